@@ -97,25 +97,25 @@ static void drop_needless_end(const struct design *d, struct check_cell *cell)
     bool has_finding = cell->kind == CELL_HARM || cell_is_lesser(cell->kind);
     if (has_finding && !shows_the_same(d, &shorter, NULL))
         return;
-    if (shorter.latest[0] != '\0' && !shows_the_same(d, &shorter, shorter.latest))
-        shorter.latest[0] = '\0';
-    memcpy(shorter.window_end, cell->line[cell->n_timing - 1], sizeof shorter.window_end);
+    if (shorter.by_line.latest[0] != '\0' && !shows_the_same(d, &shorter, shorter.by_line.latest))
+        shorter.by_line.latest[0] = '\0';
+    memcpy(shorter.lengths.window_end, cell->line[cell->n_timing - 1], sizeof shorter.lengths.window_end);
     *cell = shorter;
 }
 
 static void take_worse(struct check_cell *cell, struct check_cell other)
 {
     for (uint32_t i = 0; i < LINES_MAX / 64; i++)
-        cell->ran.bits[i] = other.ran.bits[i] |= cell->ran.bits[i];
-    reached_join(&cell->reached, &other.reached);
-    other.reached = cell->reached;
-    cell->asked = other.asked |= cell->asked;
+        cell->by_line.ran.bits[i] = other.by_line.ran.bits[i] |= cell->by_line.ran.bits[i];
+    reached_join(&cell->search.reached, &other.search.reached);
+    other.search.reached = cell->search.reached;
+    cell->search.asked = other.search.asked |= cell->search.asked;
     other.old_value = cell->old_value.n_lines > 0 ? cell->old_value : other.old_value;
     cell->harmless_runs = other.harmless_runs += cell->harmless_runs;
     if (cell->kind != CELL_ABSENT)
-        other.harmless_up_to = cell->harmless_up_to;
-    other.compared = cell->compared;
-    other.has_permits = cell->has_permits;
+        other.lengths.harmless_up_to = cell->lengths.harmless_up_to;
+    other.design.compared = cell->design.compared;
+    other.design.has_permits = cell->design.has_permits;
     if (other.kind > cell->kind)
         *cell = other;
 }
@@ -129,8 +129,8 @@ bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, c
         if (task == TASK_ARRIVALS) /* if the design turns out to be unsafe, the file's timing is enough */
             latest.kind = CELL_ABSENT;
         take_worse(&so_far, latest);
-        so_far.next = task;
-        so_far.work = c->work + more_work;
+        so_far.search.next = task;
+        so_far.search.work = c->work + more_work;
         c->ended = !c->report(c, &so_far);
     }
     return !c->ended;
@@ -142,7 +142,7 @@ static void search_with(struct cell_search *c, struct space *written, const stru
     enum space_problem problem = timed_open_row(&t, c->d, written, arrival, c->row);
     struct check_cell *found = &t.lines;
     uint64_t unjudged = found->unjudged;
-    c->cell.asked |= trial_asked(c->d->bare, written);
+    c->cell.search.asked |= trial_asked(c->d->bare, written);
     if (problem == SPACE_OK)
         row_work_out(c, t.sp, ~unjudged, found);
     else
@@ -155,13 +155,14 @@ static void search_with(struct cell_search *c, struct space *written, const stru
         take_worse(&c->cell, *found);
     if (arrival->n == 0 && unjudged != 0 && c->cell.kind != CELL_HARM && !c->ended) {
         struct explorer *kept = c->earlier;
-        const ns harmless = c->cell.harmless_up_to;
+        const ns harmless = c->cell.lengths.harmless_up_to;
         c->earlier = NULL;
         c->task = TASK_LIKELY;
         *found = (struct check_cell){.kind = CELL_ABSENT};
-        c->cell.harmless_up_to = 0; /* these rules have not been searched yet */
+        c->cell.lengths.harmless_up_to = 0; /* these rules have not been searched yet */
         row_work_out(c, written, unjudged, found);
-        c->cell.harmless_up_to = found->harmless_up_to < harmless ? found->harmless_up_to : harmless;
+        c->cell.lengths.harmless_up_to = found->lengths.harmless_up_to < harmless ? found->lengths.harmless_up_to
+                                                                                  : harmless;
         take_worse(&c->cell, *found);
         explorer_free(c->earlier);
         c->earlier = kept;
@@ -187,7 +188,7 @@ static void search_arrivals(struct cell_search *c, struct space *written)
         search_with(c, written, &arrivals[i]);
     if (c->row == ROW_NONE && is_harmless_so_far(c))
         witness_work_out(c->d, written, arrivals, n, &c->cell);
-    c->cell.asked |= trial_asked(c->d->bare, written);
+    c->cell.search.asked |= trial_asked(c->d->bare, written);
 }
 
 static uint32_t signs_of(const struct design *d, enum row row)
@@ -205,9 +206,9 @@ static void search_row(struct cell_search *c)
     const struct design *d = c->d;
     struct space *written = NULL;
     enum space_problem problem = space_new(d->bare, d->case_index, 0, 0, signs_of(d, c->row), &diags, &written);
-    c->cell.compared = c->row == ROW_NONE && problem == SPACE_OK && result_scope(written->c.judge)->compares;
+    c->cell.design.compared = c->row == ROW_NONE && problem == SPACE_OK && result_scope(written->c.judge)->compares;
     for (uint32_t i = 0; problem == SPACE_OK && i < written->c.model.n_locks; i++)
-        c->cell.has_permits |= written->c.model.locks[i].permits > 1;
+        c->cell.design.has_permits |= written->c.model.locks[i].permits > 1;
     if (problem != SPACE_OK)
         give_up_on_space(&c->cell, problem);
     else if (row_is_takeover(c->row))
@@ -229,8 +230,8 @@ void cell_work_out(struct cell_search *c)
         own_faults(c->d, &c->cell);
     else
         search_row(c);
-    c->cell.next = TASK_NONE;
-    c->cell.work = c->work;
+    c->cell.search.next = TASK_NONE;
+    c->cell.search.work = c->work;
     if (!c->ended)
         (void)c->report(c, &c->cell);
 }

@@ -102,50 +102,91 @@ struct old_value {
     char line[OLD_VALUE_LINES][CELL_LINE_BYTES];
 };
 
+/* How far the search of a cell has come. */
+struct cell_progress {
+    enum task next; /* that it waits for. Until then the cell says what is known so far */
+    uint64_t work;  /* that it has used */
+    uint32_t asked; /* the gates that it depended on */
+    struct search_reach reached;
+};
+
+/* Which lengths of a fault were tried, and which of them do harm. */
+struct cell_lengths {
+    ns bound;               /* the longest fault of the row */
+    struct lengths untried; /* the lengths between these two were left out: see keepalive.c. most 0: none */
+    ns harmless_up_to;      /* no fault of the row up to this length does harm, with the file's timing; 0: not known */
+    struct lengths all;     /* the shortest and the longest that were found to do harm, at any moment */
+    bool least_proved;      /* no shorter fault of the row does harm */
+    bool most_proved;       /* no longer one does, up to `bound` */
+    bool for_good; /* the cell's lines are of a fault that never ends, and not all shorter ones were seen to do harm */
+    struct lengths window;            /* every length in it breaks the rule, at the moment of the cell's lines */
+    char window_end[CELL_LINE_BYTES]; /* an `until` line that only the longer of these lengths need; "": none */
+};
+
+/* What is known of each line of the programs. Only a table with check_options.lines needs it. */
+struct cell_by_line {
+    struct line_set ran;          /* in some schedule */
+    struct line_set harmful;      /* a fault at this line does harm */
+    struct line_set open;         /* it is not known whether one does */
+    char latest[CELL_LINE_BYTES]; /* a fault that breaks the same rule at the last such line; "": none is known */
+};
+
+/* What holds for the whole design. The cell of ROW_NONE has it. */
+struct cell_design {
+    enum gap gap;            /* known after the arrivals */
+    char gap_name[72];       /* what the gap is about */
+    uint32_t dropped;        /* GAP_FULL_MAILBOX: how many messages */
+    bool breaks_after_until; /* a rule of the file does, without any fault */
+    bool compared;           /* it has a result to compare */
+    bool has_permits;        /* it has a semaphore */
+};
+
+/* For ROW_SEVERAL and for real programs, whose runs are only a sample. */
+struct cell_sample {
+    uint64_t played;  /* runs; ROW_SEVERAL counts only those that gave a verdict */
+    bool is_real;     /* it is about real programs, so CELL_SAFE proves nothing */
+    uint32_t planned; /* their runs, of which some were played */
+};
+
+/* For the rows that measure a takeover or an outage. */
+struct cell_takeover {
+    ns took;      /* NS_NEVER: never. 0: no other worker was asking by then */
+    bool is_open; /* it takes longer: the run ended first */
+};
+
+/* For ROW_WRITES_LOST: the writes of the run that loses most. */
+struct cell_writes {
+    uint32_t lost, acknowledged;
+};
+
 /* It has no pointers, so that a process can tell it to another. */
 struct check_cell {
     enum finding_kind kind;
     enum open_because why;
-    char rule[72];     /* that broke */
-    uint32_t faults;   /* that it took */
-    uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
-    uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
-    uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
-    char line[CELL_LINES][CELL_LINE_BYTES];
-    uint64_t unjudged;                /* the user's rules that do not fit this timing, as bits of player.h */
-    enum task next;                   /* that its search waits for. Until then the cell says what is known so far */
-    enum gap gap;                     /* ROW_NONE, after the arrivals */
-    uint64_t work;                    /* that its search has used */
-    char gap_name[72];                /* what the gap is about */
-    uint32_t dropped;                 /* GAP_FULL_MAILBOX: how many messages */
-    bool breaks_after_until;          /* ROW_NONE: a rule of the file does, without any fault */
-    struct lengths window;            /* every length in it breaks the rule, at the moment of these lines */
-    char window_end[CELL_LINE_BYTES]; /* an `until` line that only the longer of these lengths need; "": none */
-    struct lengths all;               /* the shortest and the longest that were found to do harm, at any moment */
-    bool own_faults;                  /* its run is the file's own */
-    bool compared;                    /* ROW_NONE: the design has a result to compare */
-    bool has_permits;                 /* its design has a semaphore */
-    bool for_good;     /* its lines are of a fault that never ends, and not all shorter ones were seen to do harm */
-    bool least_proved; /* no shorter fault of the row does harm */
-    bool most_proved;  /* no longer one does, up to `bound` */
-    ns bound;          /* the longest fault of the row */
-    struct lengths untried; /* the lengths between these two were left out: see keepalive.c. most 0: none */
-    ns harmless_up_to;      /* no fault of the row up to this length does harm, with the file's timing; 0: not known */
+    char rule[72];          /* that broke */
+    uint32_t faults;        /* that it took */
     uint64_t harmless_runs; /* each stands for an interval of lengths or of starts */
     bool said;              /* `may` lines choose the faults */
     uint32_t only_kinds;    /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
-    uint64_t samples;       /* that gave a verdict */
-    bool is_sampled;        /* it is about real programs, so CELL_SAFE proves nothing */
-    uint32_t planned;       /* their runs, of which `samples` were played */
-    ns takeover;            /* NS_NEVER: never. 0: no other worker was asking by then */
-    bool takeover_open;     /* it is longer: the run ended first */
-    uint32_t lost, acknowledged;  /* ROW_WRITES_LOST: the writes of the run that loses most */
-    char latest[CELL_LINE_BYTES]; /* a fault that breaks the same rule at the last such line; "": none is known */
-    struct old_value old_value;   /* ROW_WORKER_PAUSES */
-    uint32_t asked;               /* the gates that its search depended on */
-    struct search_reach reached;
-    struct line_set ran;           /* in some schedule */
-    struct line_set harmful, open; /* a fault at this line does harm; it is not known whether one does */
+
+    /* The run that shows it: see design_replay(). */
+    bool own_faults;   /* it is a run of the file as it is written, */
+    uint32_t own_case; /* with the faults of this case */
+    uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
+    uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
+    char line[CELL_LINES][CELL_LINE_BYTES];
+    uint64_t unjudged; /* the user's rules that do not fit this timing, as bits of player.h */
+
+    struct cell_progress search;
+    struct cell_lengths lengths;
+    struct cell_by_line by_line;
+
+    /* Each of these is for some rows only. */
+    struct cell_design design;
+    struct cell_sample sample;
+    struct cell_takeover takeover;
+    struct cell_writes writes;
+    struct old_value old_value; /* ROW_WORKER_PAUSES */
 };
 
 #endif

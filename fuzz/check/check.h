@@ -74,7 +74,7 @@ uint64_t design_hash(const struct design *d);
 int32_t lesson_case(const struct scenario *s);
 /* Whether it has a lock, a job, or anything to harm. */
 bool design_has_subject(const struct design *d);
-static inline enum gap design_gap(const struct design *d) { return d->cell[ROW_NONE].gap; }
+static inline enum gap design_gap(const struct design *d) { return d->cell[ROW_NONE].design.gap; }
 static inline uint32_t design_doubts(const struct design *d) { return d->answer != NULL ? d->answer->doubts : 0; }
 bool design_has_error(const struct design *d); /* as `run` would show it without any fault */
 /* The worst of its cells and its requirements. With a gap it is undecided at best. */

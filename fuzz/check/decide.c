@@ -54,7 +54,7 @@ static bool learn(struct answer *a, const struct design *searched, const struct 
 {
     bool any_new = false;
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
-        struct search_reach reached = searched->cell[row].reached;
+        struct search_reach reached = searched->cell[row].search.reached;
         if (row == ROW_SEVERAL) /* the first line is about single faults */
             reached = (struct search_reach){.branches = reached.branches, .tested = reached.tested};
         reached_join(&a->reached, &reached);

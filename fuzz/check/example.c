@@ -84,7 +84,7 @@ static bool glance_at_endless(struct sweeping *w, struct explore_options o)
 /* The frozen menu takes its lengths from the design's timers. If those are long, its runs are long too. */
 static bool try_brief_faults(struct sweeping *w)
 {
-    if (w->cell->bound == 0 || w->sp->longest < DEEPER * SHORT_FAULTS)
+    if (w->cell->lengths.bound == 0 || w->sp->longest < DEEPER * SHORT_FAULTS)
         return false;
     sweep_row(w, (struct explore_options){.wanted = w->harms,
                                           .offers = w->offers,
@@ -159,7 +159,7 @@ struct lengths window_of(struct sweeping *w)
     if (w->sp->faults[s->row[i].fault].spans > 0) /* its length would have to change too */
         return (struct lengths){0};
     /* A row may go further than this kind of fault does. What a longer one would do is then unknown. */
-    bool is_cut_off = found.most >= offer_of(w->sp, s->row[i].fault)->most && found.most < w->cell->bound;
+    bool is_cut_off = found.most >= offer_of(w->sp, s->row[i].fault)->most && found.most < w->cell->lengths.bound;
     return (struct lengths){found.least, found.most, found.exact && !is_cut_off};
 }
 
@@ -179,8 +179,8 @@ void take_example(struct sweeping *w)
 {
     const struct explored first = w->x;
     bool compares = w->sp->c.judge != NULL && result_scope(w->sp->c.judge)->compares;
-    w->cell->window = window_of(w);
-    w->cell->window.exact &= !is_excused_rule(w->x.culprit); /* beside it, another rule may be excused first */
+    w->cell->lengths.window = window_of(w);
+    w->cell->lengths.window.exact &= !is_excused_rule(w->x.culprit); /* beside it, another rule may be excused first */
     take_finding(w, &w->x.schedule, w->x.culprit);
     if (!found_harm(w) || !compares || !(culprit_bit(first.culprit) & RULES_EXCUSABLE) || w->d->quick ||
         w->player->run->result.kind >= RESULT_WRONG ||
@@ -193,10 +193,10 @@ void take_example(struct sweeping *w)
         return;
     const struct culprit named = w->x.culprit = w->player->culprit;
     const struct lengths broken = window_of(w);
-    w->cell->window = (struct lengths){wrong.least > broken.least ? wrong.least : broken.least,
-                                       wrong.most < broken.most ? wrong.most : broken.most, false};
-    if (w->cell->window.least > w->cell->window.most)
-        w->cell->window = (struct lengths){0};
+    w->cell->lengths.window = (struct lengths){wrong.least > broken.least ? wrong.least : broken.least,
+                                               wrong.most < broken.most ? wrong.most : broken.most, false};
+    if (w->cell->lengths.window.least > w->cell->lengths.window.most)
+        w->cell->lengths.window = (struct lengths){0};
     take_finding(w, &example, named);
 }
 
@@ -207,8 +207,8 @@ static void try_for_good(struct sweeping *w)
     if (!glance_at_endless(w, (struct explore_options){.wanted = w->harms}) ||
         schedule_faults(w->sp, &w->x.schedule) == 0)
         return;
-    w->cell->for_good = true;
-    w->cell->window = window_of(w);
+    w->cell->lengths.for_good = true;
+    w->cell->lengths.window = window_of(w);
     take_finding(w, &w->x.schedule, w->x.culprit);
 }
 
@@ -222,10 +222,10 @@ static void bisect_least(struct sweeping *w, struct schedule *s)
     if (i == s->n || offer_of(w->sp, s->row[i].fault)->most == 0 || w->sp->faults[s->row[i].fault].spans > 0)
         return;
     w->player->wanted = w->harms;
-    for (ns harmless = 0; w->cell->all.least - harmless > 2 * NS_PER_MS;) {
-        ns middle = s->row[i].size = (harmless + w->cell->all.least) / 2 / NS_PER_MS * NS_PER_MS;
+    for (ns harmless = 0; w->cell->lengths.all.least - harmless > 2 * NS_PER_MS;) {
+        ns middle = s->row[i].size = (harmless + w->cell->lengths.all.least) / 2 / NS_PER_MS * NS_PER_MS;
         if (player_play(w->player, s) && w->player->found)
-            w->cell->all.least = middle;
+            w->cell->lengths.all.least = middle;
         else
             harmless = middle;
     }
@@ -258,7 +258,7 @@ static void try_with_an_end(struct sweeping *w, struct schedule *finding)
         w->x = (struct explored){.found = true, .schedule = s, .culprit = w->player->culprit};
         *finding = s;
         take_example(w);
-        w->cell->all = w->cell->window;
+        w->cell->lengths.all = w->cell->lengths.window;
         return;
     }
 }
@@ -270,28 +270,28 @@ void find_lengths(struct sweeping *w, struct schedule *shortest)
     struct lengths next = {0};
     w->work = w->d->o->work / SHARE_DETAILS;
     for (;;) {
-        ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
-        next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
+        ns below = cell->lengths.all.most > 0 ? cell->lengths.all.least - 1 : cell->lengths.bound;
+        next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->lengths.least_proved);
         if (next.most == 0 || next.least > below)
             break;
         *shortest = w->x.schedule;
         /* Searches come to the most ordinary fault first, so it stays unless it is far longer. A primary stays gone. */
-        if ((cell->window.most == 0 && !is_of_primary(w)) || next.least < cell->window.least / 2)
+        if ((cell->lengths.window.most == 0 && !is_of_primary(w)) || next.least < cell->lengths.window.least / 2)
             take_example(w);
-        cell->all.least = next.least;
-        cell->all.most = next.most > cell->all.most ? next.most : cell->all.most;
+        cell->lengths.all.least = next.least;
+        cell->lengths.all.most = next.most > cell->lengths.all.most ? next.most : cell->lengths.all.most;
     }
-    if (cell->all.most == 0 && !cell->least_proved)
+    if (cell->lengths.all.most == 0 && !cell->lengths.least_proved)
         try_with_an_end(w, shortest);
-    if (cell->all.most > 0 && !cell->least_proved)
+    if (cell->lengths.all.most > 0 && !cell->lengths.least_proved)
         bisect_least(w, shortest);
-    while (cell->all.most > 0) {
-        next = harm_within(w, cell->all.most + 1, cell->bound, &cell->most_proved);
-        if (next.most <= cell->all.most)
+    while (cell->lengths.all.most > 0) {
+        next = harm_within(w, cell->lengths.all.most + 1, cell->lengths.bound, &cell->lengths.most_proved);
+        if (next.most <= cell->lengths.all.most)
             break;
-        cell->all.most = next.most;
+        cell->lengths.all.most = next.most;
     }
-    if (cell->all.most > 0 && cell->all.most < cell->bound)
+    if (cell->lengths.all.most > 0 && cell->lengths.all.most < cell->lengths.bound)
         try_for_good(w);
-    cell->for_good |= cell->all.most == 0 && endless_step(w, shortest) != NULL;
+    cell->lengths.for_good |= cell->lengths.all.most == 0 && endless_step(w, shortest) != NULL;
 }

@@ -110,9 +110,9 @@ static void time_outage(struct trial *t, enum fault_kind kind, uint32_t set, ns 
     ns took = never   ? NS_NEVER
               : works ? sim_now(r->sim) + plan->dns - at
                       : (r->end == END_HORIZON ? horizon : sim_now(r->sim)) - at;
-    if (took <= cell->takeover)
+    if (took <= cell->takeover.took)
         return;
-    *cell = (struct check_cell){.kind = CELL_TAKEOVER, .faults = 1, .takeover = took, .takeover_open = open};
+    *cell = (struct check_cell){.kind = CELL_TAKEOVER, .faults = 1, .takeover.took = took, .takeover.is_open = open};
     cell_add_dated(cell, t->sp, t->step);
 }
 
@@ -130,9 +130,10 @@ static bool loses_more(const struct run *r, struct check_cell *cell)
         lost += logs.writes.row[i].acknowledged != 0 && write_is_lost(&logs, &logs.writes.row[i]);
     }
     arena_free(&arena);
-    if (lost <= cell->lost)
+    if (lost <= cell->writes.lost)
         return false;
-    *cell = (struct check_cell){.kind = CELL_TAKEOVER, .faults = 1, .lost = lost, .acknowledged = acknowledged};
+    *cell = (struct check_cell){
+        .kind = CELL_TAKEOVER, .faults = 1, .writes.lost = lost, .writes.acknowledged = acknowledged};
     return true;
 }
 
@@ -209,7 +210,7 @@ void failover_work_out(const struct design *d, struct space *sp, enum row row, s
         count_found_losses(d, out);
     }
     for (uint32_t set = 0; set < p->n_replica_sets; set++) {
-        for (uint32_t i = 0; i < t.n && out->takeover != NS_NEVER; i++) {
+        for (uint32_t i = 0; i < t.n && out->takeover.took != NS_NEVER; i++) {
             if (row == ROW_WRITES_LOST)
                 count_losses(&t, &p->replica_sets[set], t.moment[i], out);
             else

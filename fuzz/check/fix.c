@@ -275,7 +275,7 @@ static void shorten_takeover(struct search_for_fix *x, struct found_fix *scratch
 {
     const struct design *now = out->text != NULL ? &out->design : x->d;
     struct fix fix = {out->fix.edits | UINT32_C(1) << EDIT_KEEPALIVE, out->fix.gates};
-    if (now->cell[ROW_AFTER_CUT].takeover >= SLOW_TAKEOVER && fix.edits != out->fix.edits)
+    if (now->cell[ROW_AFTER_CUT].takeover.took >= SLOW_TAKEOVER && fix.edits != out->fix.edits)
         (void)confirm(x, fix, (struct fix_limits){rank(now), ROWS}, scratch, out);
 }
 

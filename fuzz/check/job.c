@@ -30,7 +30,7 @@ static bool report_and_wait(struct cell_search *c, const struct check_cell *so_f
     const struct report report = {*so_far, meter.events - s->events_told};
     ssize_t got = -1;
     s->events_told = meter.events;
-    if (!worker_tell(&s->job->worker, &report, sizeof report) || so_far->next == TASK_NONE)
+    if (!worker_tell(&s->job->worker, &report, sizeof report) || so_far->search.next == TASK_NONE)
         quit();
     while (got < 0) {
         got = read(s->job->orders[0], &c->allowed, sizeof c->allowed);
@@ -113,7 +113,7 @@ static void note_death(struct job *j)
 {
     if (!j->has_cell || j->cell.kind != CELL_HARM)
         cell_give_up(&j->cell, OPEN_BY_DEATH);
-    j->cell.next = TASK_NONE;
+    j->cell.search.next = TASK_NONE;
     meter_add(meter.limit == UINT64_MAX ? 0 : meter.limit + 1);
 }
 
@@ -135,6 +135,6 @@ void jobs_hear(struct pool *all)
     }
     j->has_cell = true;
     stop_running(all, j);
-    if (j->cell.next == TASK_NONE)
+    if (j->cell.search.next == TASK_NONE)
         job_end(all, j);
 }

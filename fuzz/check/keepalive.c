@@ -85,5 +85,5 @@ void keepalive_shorten_faults(struct keepalive_bounds b, struct space *sp, struc
         shorten(&f->amount, longest);
     }
     if (b.keepalive > 0)
-        cell->untried = (struct lengths){.least = b.near, .most = b.keepalive - b.near};
+        cell->lengths.untried = (struct lengths){.least = b.near, .most = b.keepalive - b.near};
 }

@@ -304,7 +304,7 @@ static void search_with_faults(struct coverage_search *s)
         probes_remove(&s->wanted, &s->out->by_row[row]);
         search_row(s, row, SHORT_WORK);
         for (uint32_t i = 0; i < WORDS; i++) /* what the table's search came to is worth more work */
-            s->wanted.at[PROBE_LINE].bits[i] &= s->d->cell[row].reached.branches.bits[i];
+            s->wanted.at[PROBE_LINE].bits[i] &= s->d->cell[row].search.reached.branches.bits[i];
         s->wanted = (struct probes){{s->wanted.at[PROBE_LINE]}};
         search_row(s, row, GLANCE_WORK);
     }
@@ -352,7 +352,7 @@ static void search_design(struct coverage_search *s)
     c->never = unreached(c);
     probes_remove(&c->never, &s->seen);
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
-        probes_remove(&c->never, &(struct probes){{s->d->cell[row].reached.branches}});
+        probes_remove(&c->never, &(struct probes){{s->d->cell[row].search.reached.branches}});
 }
 
 /* The table's examples cost no search, and the harmful ones are the runs that matter most. */

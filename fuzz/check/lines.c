@@ -44,7 +44,7 @@ static void keep_latest(struct sweeping *w)
     take_lines(w, &w->x.schedule);
     w->cell = cell;
     if (late.n_lines == late.n_timing + 1 && strcmp(culprit_name(w->sp, w->x.culprit), cell->rule) == 0)
-        memcpy(cell->latest, late.line[late.n_timing], sizeof cell->latest);
+        memcpy(cell->by_line.latest, late.line[late.n_timing], sizeof cell->by_line.latest);
 }
 
 /* The quick look at each line comes first, so that a line which is slow to sweep cannot take the others' work. */
@@ -55,21 +55,21 @@ static void find_harmful(struct sweeping *w)
     uint32_t left = 0, latest_line = 0;
     w->work = w->d->o->work / SHARE_DETAILS;
     for (uint32_t line = 1; line < LINES_MAX; line++) {
-        bool harmful = line_set_has(&cell->open, line) && w->work > 0 && glance(w, line);
-        line_set_put(&cell->harmful, line, harmful);
+        bool harmful = line_set_has(&cell->by_line.open, line) && w->work > 0 && glance(w, line);
+        line_set_put(&cell->by_line.harmful, line, harmful);
         if (harmful) {
-            line_set_put(&cell->open, line, false);
+            line_set_put(&cell->by_line.open, line, false);
             latest = w->x;
             latest_line = line;
         }
-        left += line_set_has(&cell->open, line);
+        left += line_set_has(&cell->by_line.open, line);
     }
     for (uint32_t line = LINES_MAX - 1; line > 0 && left > 0 && w->work > left; line--) {
-        if (!line_set_has(&cell->open, line))
+        if (!line_set_has(&cell->by_line.open, line))
             continue;
         sweep_row(w, (struct explore_options){.wanted = w->harms, .line = line, .work = w->work / (left + 1) * 2});
-        line_set_put(&cell->harmful, line, w->x.found);
-        line_set_put(&cell->open, line, !w->x.found && w->x.end != EXPLORE_COMPLETE);
+        line_set_put(&cell->by_line.harmful, line, w->x.found);
+        line_set_put(&cell->by_line.open, line, !w->x.found && w->x.end != EXPLORE_COMPLETE);
         left--;
         if (w->x.found && line > latest_line) {
             latest = w->x;
@@ -144,22 +144,22 @@ static void find_example(struct sweeping *w, enum row row)
 
 void lines_note_ran(struct sweeping *w)
 {
-    note_ran(&w->sp->c.model, &w->cell->ran);
-    reached_note(&w->sp->c, &w->cell->reached);
+    note_ran(&w->sp->c.model, &w->cell->by_line.ran);
+    reached_note(&w->sp->c, &w->cell->search.reached);
 }
 
 void lines_work_out(struct sweeping *w, enum row row)
 {
     const struct model_plan *p = &w->sp->c.model;
     struct check_cell *cell = w->cell;
-    note_ran(p, &cell->ran);
+    note_ran(p, &cell->by_line.ran);
     if (cell->kind == CELL_HARM)
-        cell->open = cell->ran;
+        cell->by_line.open = cell->by_line.ran;
     if (cell->kind == CELL_HARM && is_of_a_line(row) && p->sim->n_processes <= PROCESSES_SEEN)
         find_harmful(w);
     if (cell->kind == CELL_SAFE && row != ROW_NONE && row < ROW_OWN_FAULTS)
         find_example(w, row);
-    note_ran(p, &cell->ran);
+    note_ran(p, &cell->by_line.ran);
 }
 
 bool design_lines(const struct design *d, struct line_facts *out)
@@ -175,10 +175,11 @@ bool design_lines(const struct design *d, struct line_facts *out)
         for (uint32_t row = 0; row < ROWS; row++) {
             const struct check_cell *cell = &d->cell[row];
             bool tried = is_of_a_line(row) && (cell->kind >= CELL_SAFE || cell->kind == CELL_SKIPPED);
-            bool open = cell->kind == CELL_UNDECIDED || cell->kind == CELL_SKIPPED || line_set_has(&cell->open, line);
-            out[line].ran |= (uint32_t)line_set_has(&cell->ran, line) << row;
+            bool open = cell->kind == CELL_UNDECIDED || cell->kind == CELL_SKIPPED ||
+                        line_set_has(&cell->by_line.open, line);
+            out[line].ran |= (uint32_t)line_set_has(&cell->by_line.ran, line) << row;
             out[line].tried |= (uint32_t)tried << row;
-            out[line].harmful |= (uint32_t)line_set_has(&cell->harmful, line) << row;
+            out[line].harmful |= (uint32_t)line_set_has(&cell->by_line.harmful, line) << row;
             out[line].open |= (uint32_t)(tried && open) << row;
         }
     }

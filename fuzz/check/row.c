@@ -65,7 +65,7 @@ static enum open_because why_not_compared(const struct space *sp)
 
 static bool waits_for(struct sweeping *w, enum task task, uint64_t done)
 {
-    w->cell->asked = trial_asked(w->d->bare, w->sp);
+    w->cell->search.asked = trial_asked(w->d->bare, w->sp);
     lines_note_ran(w);
     return cell_waits_for(w->search, task, done, w->cell);
 }
@@ -97,8 +97,8 @@ static void sweep_up_to(struct sweeping *w, ns most)
         sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser,
                                               .lesser = w->lesser,
                                               .most_size = most,
-                                              .gap_from = w->cell->untried.least,
-                                              .gap_to = w->cell->untried.most,
+                                              .gap_from = w->cell->lengths.untried.least,
+                                              .gap_to = w->cell->lengths.untried.most,
                                               .work = work,
                                               .more_work = more_work,
                                               .context = w});
@@ -113,8 +113,8 @@ static void deepen(struct sweeping *w)
 {
     struct cell_search *c = w->search;
     struct check_cell *cell = w->cell;
-    ns most = cell->untried.most > 0 ? cell->untried.least : SHORT_FAULTS;
-    for (; c->task < TASK_ARRIVALS && !is_of_clocks(w->row) && most <= cell->bound / DEEPER; most *= DEEPER) {
+    ns most = cell->lengths.untried.most > 0 ? cell->lengths.untried.least : SHORT_FAULTS;
+    for (; c->task < TASK_ARRIVALS && !is_of_clocks(w->row) && most <= cell->lengths.bound / DEEPER; most *= DEEPER) {
         sweep_up_to(w, most);
         if (found_harm(w) || w->glimpse.found || w->x.rest == EXPLORE_STEPS || w->x.rest == EXPLORE_STOPPED)
             return;
@@ -123,9 +123,9 @@ static void deepen(struct sweeping *w)
             c->earlier = NULL;
             break;
         }
-        cell->harmless_up_to = most;
+        cell->lengths.harmless_up_to = most;
         c->task = TASK_LONG;
-        if (cell->untried.most > 0)
+        if (cell->lengths.untried.most > 0)
             break;
     }
     sweep_up_to(w, 0);
@@ -163,15 +163,16 @@ static void conclude(struct sweeping *w)
     else
         cell->kind = CELL_SAFE;
     if (cell->kind < CELL_UNDECIDED)
-        cell->harmless_up_to = cell->untried.most > 0 ? cell->untried.least : cell->bound;
+        cell->lengths.harmless_up_to = cell->lengths.untried.most > 0 ? cell->lengths.untried.least
+                                                                      : cell->lengths.bound;
 }
 
 static void describe_harm(struct sweeping *w)
 {
     struct schedule found = w->x.schedule;
     take_example(w);
-    w->cell->all = w->cell->window;
-    if (schedule_faults(w->sp, &found) > 0 && w->cell->bound > 0 && waits_for_details(w))
+    w->cell->lengths.all = w->cell->lengths.window;
+    if (schedule_faults(w->sp, &found) > 0 && w->cell->lengths.bound > 0 && waits_for_details(w))
         find_lengths(w, &found);
 }
 
@@ -197,11 +198,11 @@ static void one_fault(struct sweeping *w, enum row row)
         any |= its == row;
         kinds |= (uint32_t)(its == row) << sp->offers[k].kind;
         if (its == row && row != ROW_NONE && sp->offers[k].swept && sp->offers[k].last &&
-            sp->offers[k].most > w->cell->bound)
-            w->cell->bound = sp->offers[k].most;
+            sp->offers[k].most > w->cell->lengths.bound)
+            w->cell->lengths.bound = sp->offers[k].most;
     }
-    if (w->cell->bound < w->cell->untried.most)
-        w->cell->untried = (struct lengths){0};
+    if (w->cell->lengths.bound < w->cell->lengths.untried.most)
+        w->cell->lengths.untried = (struct lengths){0};
     w->cell->said = sp->said;
     w->cell->only_kinds = sp->said && (row_kinds(row) & ~kinds) != 0 ? kinds : 0;
     if (any)
@@ -233,7 +234,7 @@ static void sample(struct sweeping *w)
         cell_give_up(cell, why_not_compared(w->sp));
     else
         cell->kind = CELL_SAFE;
-    cell->samples = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
+    cell->sample.played = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
     search_free(s);
 }
 
@@ -289,7 +290,7 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
         cell_give_up(cell, OPEN_BY_MEMORY);
     else
         work_out(&w);
-    cell->asked = trial_asked(d->bare, sp);
+    cell->search.asked = trial_asked(d->bare, sp);
     explorer_leave(c->earlier);
     player_free(w.player);
     free(plan->ran);

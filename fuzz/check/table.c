@@ -59,7 +59,7 @@ static bool answers(const struct design *other, const struct check_cell *cell, c
     const struct design_kin *a = &other->kin, *b = &d->kin;
     uint32_t gates = (a->removed ^ b->removed) | (a->off_for_all ^ b->off_for_all) |
                      (a->off_for_some ^ b->off_for_some);
-    if (!are_kin(other, d) || gates & cell->asked)
+    if (!are_kin(other, d) || gates & cell->search.asked)
         return false;
     if (cell->kind == CELL_SAFE || cell->kind == CELL_UNDECIDED)
         return (a->harms | a->lesser) == (b->harms | b->lesser) && (cell->kind == CELL_SAFE || a->harms == b->harms);
@@ -71,14 +71,14 @@ static bool takes_from_others(struct design *d, enum row row)
 {
     for (uint32_t i = 0; i < d->n_others && SINGLE_ROWS & BIT(row); i++) {
         const struct check_cell *cell = &d->others[i].cell[row];
-        if (cell->next != TASK_NONE || cell->kind >= CELL_UNDECIDED || !answers(&d->others[i], cell, d))
+        if (cell->search.next != TASK_NONE || cell->kind >= CELL_UNDECIDED || !answers(&d->others[i], cell, d))
             continue;
         ASSERT(d->quick);
         d->cell[row] = *cell;
-        d->cell[row].work = 0;
+        d->cell[row].search.work = 0;
         if (cell->kind == CELL_TWO_HOLDERS) {
             d->cell[row].kind = CELL_SAFE;
-            d->cell[row].window = (struct lengths){0};
+            d->cell[row].lengths.window = (struct lengths){0};
         }
         return true;
     }
@@ -109,9 +109,9 @@ static bool advance(struct table *t, struct column *c, enum row row)
     if (!has_turn(t, c, row) || (c->asks[row] != NULL && c->asks[row]->runs))
         return false;
     struct job *job = job_for(t, c, row);
-    if (job->has_cell && !allows(c->allowed, job->cell.next, job->cell.work)) {
+    if (job->has_cell && !allows(c->allowed, job->cell.search.next, job->cell.search.work)) {
         c->d->cell[row] = job->cell;
-        c->d->known |= job->cell.next == TASK_NONE ? BIT(row) : 0;
+        c->d->known |= job->cell.search.next == TASK_NONE ? BIT(row) : 0;
         c->asks[row] = NULL;
         c->due &= ~BIT(row);
         return true;
@@ -138,7 +138,7 @@ static bool advance_next(struct table *t)
 
 static bool is_searching(const struct design *d, enum row row)
 {
-    return SINGLE_ROWS & ~d->known & BIT(row) && d->cell[row].next <= TASK_ARRIVALS;
+    return SINGLE_ROWS & ~d->known & BIT(row) && d->cell[row].search.next <= TASK_ARRIVALS;
 }
 
 /* A table with many unsafe designs takes about as long as one with two. */
@@ -154,7 +154,8 @@ static uint64_t next_limit(const struct table *t, const struct column *c)
     uint64_t first = c->d->o->work / SHARE_FIRST_ROUND, budget = budget_of(t, c->d), left = budget, open = 0;
     uint64_t limit = c->allowed.work;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
-        uint64_t used = is_searching(c->d, row) && c->d->cell[row].work < limit ? limit : c->d->cell[row].work;
+        uint64_t used = is_searching(c->d, row) && c->d->cell[row].search.work < limit ? limit
+                                                                                       : c->d->cell[row].search.work;
         left -= used < left ? used : left;
         open += is_searching(c->d, row);
     }
@@ -174,14 +175,14 @@ static void settle(struct design *d, enum row row, enum finding_kind kind, enum 
 /* A semaphore is only in danger while all its permits are in use, and few files time their workers so. */
 static bool skips_arrivals(const struct design *d)
 {
-    return has_harm(d, SINGLE_ROWS) && !d->cell[ROW_NONE].has_permits;
+    return has_harm(d, SINGLE_ROWS) && !d->cell[ROW_NONE].design.has_permits;
 }
 
 /* A cell that has not had its arrivals is not safe, unless the design is unsafe anyway. */
 static void cut_short(struct design *d, enum row row, enum open_because why)
 {
     struct check_cell *cell = &d->cell[row];
-    if (cell->next < TASK_ARRIVALS || (cell->next == TASK_ARRIVALS && !skips_arrivals(d)))
+    if (cell->search.next < TASK_ARRIVALS || (cell->search.next == TASK_ARRIVALS && !skips_arrivals(d)))
         cell_give_up(cell, why);
 }
 
@@ -199,7 +200,7 @@ static void settle_needless(struct design *d)
     }
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (!(d->known & BIT(row)) &&
-            ((d->cell[row].next == TASK_ARRIVALS && skips_arrivals(d)) || takes_from_others(d, row)))
+            ((d->cell[row].search.next == TASK_ARRIVALS && skips_arrivals(d)) || takes_from_others(d, row)))
             d->known |= BIT(row);
 }
 
@@ -227,7 +228,8 @@ static void plan_round(struct table *t, struct column *c)
     c->allowed.work = next_limit(t, c);
     c->allowed.last = last_task(t, d);
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
-        bool goes_on = t->round < ROUND_ARRIVALS || allows(c->allowed, d->cell[row].next, d->cell[row].work);
+        bool goes_on = t->round < ROUND_ARRIVALS ||
+                       allows(c->allowed, d->cell[row].search.next, d->cell[row].search.work);
         searching |= is_searching(d, row) && goes_on;
     }
     /* Cells that end leave their share to the others, so a cell is given up only when none goes on. */
@@ -239,7 +241,7 @@ static void plan_round(struct table *t, struct column *c)
     c->allowed.details = !searching;
     for (uint32_t row = 0; row < ROWS; row++)
         if (!(d->known & BIT(row)) && may_begin(t, d, row, searching) &&
-            (!(SINGLE_ROWS & BIT(row)) || allows(c->allowed, d->cell[row].next, d->cell[row].work)))
+            (!(SINGLE_ROWS & BIT(row)) || allows(c->allowed, d->cell[row].search.next, d->cell[row].search.work)))
             c->due |= BIT(row);
 }
 
@@ -336,7 +338,7 @@ void check_undecided_cells(struct design *d)
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         if (d->cell[row].kind != CELL_UNDECIDED || d->cell[row].why != OPEN_BY_WORK)
             continue;
-        d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .bound = d->cell[row].bound};
+        d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .lengths.bound = d->cell[row].lengths.bound};
         d->known &= ~BIT(row);
         d->thorough = true;
     }

@@ -159,9 +159,9 @@ static void take_worst(struct timing *t, const struct moment *m, struct check_ce
 {
     bool open;
     ns took = play(t, m, &open);
-    if (took <= cell->takeover)
+    if (took <= cell->takeover.took)
         return;
-    *cell = (struct check_cell){.kind = CELL_TAKEOVER, .faults = 1, .takeover = took, .takeover_open = open};
+    *cell = (struct check_cell){.kind = CELL_TAKEOVER, .faults = 1, .takeover.took = took, .takeover.is_open = open};
     cell_add_dated(cell, t->sp, t->step);
 }
 
@@ -181,7 +181,7 @@ void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
     } else {
         *out = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_MEMORY};
     }
-    for (uint32_t i = 0; t != NULL && i < t->n && out->takeover != NS_NEVER; i++) {
+    for (uint32_t i = 0; t != NULL && i < t->n && out->takeover.took != NS_NEVER; i++) {
         const struct moment *m = &t->moment[i];
         sp->ids_used = ids;
         t->step = (struct step){(uint64_t)m->at, endless_fault(sp, kind, m->holder, false), STEP_DATED, 0};
@@ -189,7 +189,7 @@ void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
             take_worst(t, m, out);
     }
     bool none = t != NULL && t->n > 0 && out->kind == CELL_ABSENT && t->n_workers > 1;
-    if (none || (t != NULL && t->gave_up && out->takeover != NS_NEVER))
+    if (none || (t != NULL && t->gave_up && out->takeover.took != NS_NEVER))
         *out = (struct check_cell){.kind = CELL_TAKEOVER};
     run_free(r);
     free(t);

@@ -86,8 +86,9 @@ static uint64_t takeovers(struct space *sp, uint64_t wanted)
 
 static void set_gap(struct check_cell *cell, enum gap gap, const char *name)
 {
-    cell->gap = gap;
-    (void)snprintf(cell->gap_name, sizeof cell->gap_name, "%.*s", (int)sizeof cell->gap_name - 1, name);
+    cell->design.gap = gap;
+    (void)snprintf(cell->design.gap_name, sizeof cell->design.gap_name, "%.*s", (int)sizeof cell->design.gap_name - 1,
+                   name);
 }
 
 static bool has_rule_of_its_own(const struct compiled *c) { return c->model.n_own_rules > 0 || c->n_expectations > 0; }
@@ -130,7 +131,7 @@ static void find_full_mailbox(const struct compiled *c, struct check_cell *cell)
     const struct dropped dropped = r == NULL ? (struct dropped){0} : messages_dropped(r);
     if (dropped.n > 0) {
         set_gap(cell, GAP_FULL_MAILBOX, c->sim.names->text[dropped.node]);
-        cell->dropped = dropped.n;
+        cell->design.dropped = dropped.n;
     }
     run_free(r);
 }
@@ -153,17 +154,17 @@ void witness_work_out(const struct design *d, struct space *written, const struc
     uint64_t missing = find_plain_gap(&written->c, cell);
     uint32_t unpromoted = NONE32;
     find_full_mailbox(written->whole, cell);
-    for (uint32_t i = 0; i <= n && cell->gap == GAP_NONE && (i == 0 || missing != 0); i++) {
+    for (uint32_t i = 0; i <= n && cell->design.gap == GAP_NONE && (i == 0 || missing != 0); i++) {
         struct timed t;
         if (timed_open(&t, d, written, i == 0 ? &(struct arrival){0} : &arrivals[i - 1]) == SPACE_OK) {
             missing &= ~takeovers(t.sp, missing);
-            cell->breaks_after_until |= i == 0 && has_always_line(p, t.lines.unjudged);
+            cell->design.breaks_after_until |= i == 0 && has_always_line(p, t.lines.unjudged);
             unpromoted = i == 0 ? failover_unseen(t.sp) : unpromoted;
-            cell->asked |= trial_asked(d->bare, t.sp);
+            cell->search.asked |= trial_asked(d->bare, t.sp);
         }
         timed_close(&t, written);
     }
-    if (cell->gap == GAP_NONE && missing != 0)
+    if (cell->design.gap == GAP_NONE && missing != 0)
         set_gap(cell, GAP_NO_TAKEOVER, p->sim->names->text[granter_name(p, lowest_bit(missing))]);
     else if (unpromoted != NONE32)
         set_gap(cell, GAP_NO_FAILOVER, p->sim->names->text[p->replica_sets[unpromoted].name]);

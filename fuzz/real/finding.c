@@ -104,5 +104,5 @@ void finding_find_window(struct pool *pool, struct real_finding *f, ns longest)
         return;
     const ns most = at_longest == CELL_HARM ? longest : find_edge(pool, f, longest);
     if (most > 0)
-        f->cell.all = f->cell.window = (struct lengths){least, most, true};
+        f->cell.lengths.all = f->cell.lengths.window = (struct lengths){least, most, true};
 }

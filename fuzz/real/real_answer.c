@@ -17,10 +17,10 @@ static const char *rule_of_cell(const struct real_promise *p)
 static void fill_example(struct real_finding *f, const struct check_cell *of_row)
 {
     const struct real_plan *plan = f->trial->plan;
-    const struct lengths window = f->cell.window;
+    const struct lengths window = f->cell.lengths.window;
     f->cell = *of_row;
     f->cell.kind = CELL_HARM;
-    f->cell.all = f->cell.window = window;
+    f->cell.lengths.all = f->cell.lengths.window = window;
     (void)append_text(f->cell.rule, sizeof f->cell.rule, 0, rule_of_cell(&plan->rules->promise[f->promise]));
     for (uint32_t i = 0; i < plan->n_faults && i < CELL_LINES; i++)
         (void)append_text(f->cell.line[f->cell.n_lines++], CELL_LINE_BYTES, 0, plan->fault[i].written);
@@ -32,10 +32,10 @@ static bool fill_cells(struct real_search *s)
     struct check_cell *cells = s->design->cell;
     bool is_whole = s->left == 0 && s->untried == NULL, has_faults = false;
     for (enum row row = ROW_NONE; row < ROWS; row++) {
-        cells[row].is_sampled = true;
-        if (cells[row].planned == 0)
+        cells[row].sample.is_real = true;
+        if (cells[row].sample.planned == 0)
             continue;
-        cells[row].kind = cells[row].harmless_runs == cells[row].planned ? CELL_SAFE : CELL_UNDECIDED;
+        cells[row].kind = cells[row].harmless_runs == cells[row].sample.planned ? CELL_SAFE : CELL_UNDECIDED;
         if (s->undecided[row] != NULL)
             is_whole = false;
         if (row != ROW_NONE)

@@ -76,7 +76,7 @@ static void take_result(struct search *s, const struct candidate *c, struct tria
         trial_free(t);
         return;
     }
-    cell->samples++;
+    cell->sample.played++;
     out->holders |= t->verdict.holders;
     s->tested |= t->verdict.tested;
     if (trial_harms(t)) {
@@ -235,7 +235,7 @@ static void play_fault_free(struct search *s)
         take_result(s, &(struct candidate){.row = ROW_NONE}, t);
         return;
     }
-    out->design->cell[ROW_NONE].samples = out->design->cell[ROW_NONE].harmless_runs = 1;
+    out->design->cell[ROW_NONE].sample.played = out->design->cell[ROW_NONE].harmless_runs = 1;
     out->different = t;
 }
 
@@ -286,8 +286,8 @@ void single_faults_search(struct real_search *search)
     for (struct real_finding *f = search->findings; f != NULL; f = f->next)
         confirm(search->pool, f);
     for (enum row row = ROW_NONE; row < ROWS; row++) {
-        search->design->cell[row].planned = s.candidates.planned[row];
-        search->design->cell[row].bound = s.candidates.longest[row];
+        search->design->cell[row].sample.planned = s.candidates.planned[row];
+        search->design->cell[row].lengths.bound = s.candidates.longest[row];
         if (finding_of_row(search, row) != NULL)
             finding_find_window(search->pool, finding_of_row(search, row), s.candidates.longest[row]);
     }

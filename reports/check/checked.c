@@ -64,8 +64,8 @@ const char *checked_row_title(const struct checked *k, enum row row)
                                                        [ROW_CUT] = "a worker is cut off",
                                                        [ROW_SERVER_HANGS] = "a server pauses",
                                                        [ROW_SEVERAL] = "a fault during a recovery"};
-    return k->design->cell[row].is_sampled && of_real_programs[row] != NULL ? of_real_programs[row]
-                                                                            : row_words[row].title;
+    return k->design->cell[row].sample.is_real && of_real_programs[row] != NULL ? of_real_programs[row]
+                                                                                : row_words[row].title;
 }
 
 /* The last row is for a rule of the file. */
@@ -102,7 +102,7 @@ static const struct harm_words leaders_words[] = {
 static const struct harm_words *words_of(const struct design *d, const struct check_cell *cell)
 {
     static const struct harm_words stall = {"progress", "NEVER WORKS AGAIN", "never works again", NULL};
-    if (cell->is_sampled && strcmp(cell->rule, stall.rule) == 0)
+    if (cell->sample.is_real && strcmp(cell->rule, stall.rule) == 0)
         return &stall;
     for (uint32_t i = 0; i < sizeof leaders_words / sizeof *leaders_words && d->has_leaders; i++)
         if (strcmp(leaders_words[i].rule, cell->rule) == 0)
@@ -150,14 +150,14 @@ struct text length_text(ns length)
 
 bool cell_is_partial(const struct check_cell *cell)
 {
-    if (cell->is_sampled) /* the whole answer says so */
+    if (cell->sample.is_real) /* the whole answer says so */
         return false;
-    if (cell->all.most == 0)
-        return cell->kind == CELL_HARM && cell->for_good && !cell->least_proved;
-    return cell->kind == CELL_HARM && !(cell->least_proved && cell->most_proved);
+    if (cell->lengths.all.most == 0)
+        return cell->kind == CELL_HARM && cell->lengths.for_good && !cell->lengths.least_proved;
+    return cell->kind == CELL_HARM && !(cell->lengths.least_proved && cell->lengths.most_proved);
 }
 
-static bool has_shortest_length(const struct check_cell *cell) { return cell->all.least > NS_PER_MS; }
+static bool has_shortest_length(const struct check_cell *cell) { return cell->lengths.all.least > NS_PER_MS; }
 
 /* A model delivers when the cut ends, and TCP at its next retransmission. The `shortest` cuts in model/conformance/
  * measure the difference. */
@@ -168,21 +168,22 @@ bool cell_has_shortest_cut(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
     return (row == ROW_CUT || row == ROW_PRIMARY_CUT) && cell->kind == CELL_HARM && has_shortest_length(cell) &&
-           !cell->is_sampled && !cell_is_moot(d, row);
+           !cell->sample.is_real && !cell_is_moot(d, row);
 }
 
 /* Adds the lengths to t. */
 static struct text harm_text(struct text t, const struct check_cell *cell)
 {
-    bool from = has_shortest_length(cell), to = cell->all.most > 0 && cell->all.most < cell->bound;
+    bool from = has_shortest_length(cell),
+         to = cell->lengths.all.most > 0 && cell->lengths.all.most < cell->lengths.bound;
     if (to && from)
-        SAY(&t, " {} to {}", length_text(cell->all.least), length_text(cell->all.most));
-    else if (to && cell->most_proved)
-        SAY(&t, " up to {}", length_text(cell->all.most));
+        SAY(&t, " {} to {}", length_text(cell->lengths.all.least), length_text(cell->lengths.all.most));
+    else if (to && cell->lengths.most_proved)
+        SAY(&t, " up to {}", length_text(cell->lengths.all.most));
     else if (from)
-        SAY(&t, " from {}", length_text(cell->all.least));
-    SAY(&t, "[? if it never ends][?*][?, and for good]", cell->for_good && cell->all.most == 0, cell_is_partial(cell),
-        cell->for_good && cell->all.most > 0);
+        SAY(&t, " from {}", length_text(cell->lengths.all.least));
+    SAY(&t, "[? if it never ends][?*][?, and for good]", cell->lengths.for_good && cell->lengths.all.most == 0,
+        cell_is_partial(cell), cell->lengths.for_good && cell->lengths.all.most > 0);
     return t;
 }
 
@@ -203,18 +204,18 @@ static struct text only_text(const struct check_cell *cell)
 
 static struct text sample_text(const struct check_cell *cell)
 {
-    if (cell->harmless_runs < cell->samples)
-        return PHRASE("undecided: {} of {} runs could not be judged", cell->samples - cell->harmless_runs,
-                      cell->samples);
-    if (cell->samples < cell->planned)
-        return PHRASE("undecided: only {} of {} runs were played", cell->samples, cell->planned);
-    return PHRASE("no harm in {#run|runs}", cell->samples);
+    if (cell->harmless_runs < cell->sample.played)
+        return PHRASE("undecided: {} of {} runs could not be judged", cell->sample.played - cell->harmless_runs,
+                      cell->sample.played);
+    if (cell->sample.played < cell->sample.planned)
+        return PHRASE("undecided: only {} of {} runs were played", cell->sample.played, cell->sample.planned);
+    return PHRASE("no harm in {#run|runs}", cell->sample.played);
 }
 
 struct text cell_text(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    if (cell->planned > 0 && cell->kind != CELL_HARM)
+    if (cell->sample.planned > 0 && cell->kind != CELL_HARM)
         return sample_text(cell);
     switch (cell->kind) {
     case CELL_ABSENT:
@@ -222,13 +223,15 @@ struct text cell_text(const struct design *d, enum row row)
     case CELL_NOT_TRIED: return PHRASE("not tried");
     case CELL_TAKEOVER:
         if (row == ROW_WRITES_LOST)
-            return PHRASE("[?{} of {}|none seen]", cell->lost > 0, cell->lost, cell->acknowledged);
-        if (cell->takeover == 0)
+            return PHRASE("[?{} of {}|none seen]", cell->writes.lost > 0, cell->writes.lost, cell->writes.acknowledged);
+        if (cell->takeover.took == 0)
             return PHRASE("nobody asks");
-        return cell->takeover == NS_NEVER ? PHRASE("[?for ever|never]", row > ROW_WRITES_LOST)
-                                          : PHRASE("[?over ]{}", cell->takeover_open, length_text(cell->takeover));
+        return cell->takeover.took == NS_NEVER
+                   ? PHRASE("[?for ever|never]", row > ROW_WRITES_LOST)
+                   : PHRASE("[?over ]{}", cell->takeover.is_open, length_text(cell->takeover.took));
     case CELL_SAFE:
-        return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->samples) : PHRASE("safe{}", only_text(cell));
+        return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->sample.played)
+                                  : PHRASE("safe{}", only_text(cell));
     case CELL_TWO_HOLDERS: return PHRASE("two [?leaders|holders]{}", d->has_leaders, only_text(cell));
     case CELL_HALF_DONE: return PHRASE("half done{}", only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
@@ -240,7 +243,7 @@ struct text cell_text(const struct design *d, enum row row)
 struct text cell_words(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    if (cell->planned > 0 && cell->kind != CELL_HARM)
+    if (cell->sample.planned > 0 && cell->kind != CELL_HARM)
         return sample_text(cell);
     switch (cell->kind) {
     case CELL_ABSENT: return PHRASE("cannot happen");
@@ -342,7 +345,7 @@ static bool leaves_out(const struct design *d) { return d->cell[ROW_NONE].said; 
 bool checked_lacks_takeover(const struct checked *k)
 {
     for (const struct design *d = k->design; d < k->design + k->n; d++)
-        if (d->cell[ROW_AFTER_CUT].kind == CELL_TAKEOVER && d->cell[ROW_AFTER_CUT].takeover == 0)
+        if (d->cell[ROW_AFTER_CUT].kind == CELL_TAKEOVER && d->cell[ROW_AFTER_CUT].takeover.took == 0)
             return true;
     return false;
 }
@@ -409,9 +412,9 @@ static ns harmless_up_to(const struct design *d)
 {
     ns least = NS_NEVER;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].harmless_up_to < least)
-            least = d->cell[row].harmless_up_to;
-    return least >= d->cell[design_worst_row(d)].bound ? 0 : least; /* then only other start times are left */
+        if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].lengths.harmless_up_to < least)
+            least = d->cell[row].lengths.harmless_up_to;
+    return least >= d->cell[design_worst_row(d)].lengths.bound ? 0 : least; /* then only other start times are left */
 }
 
 static void add_safe_line(struct text *t, const struct checked *k, const struct check_cell *worst)
@@ -419,7 +422,7 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
     bool partly = false, compared = true;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         partly |= leaves_out(d);
-        compared &= d->cell[ROW_NONE].compared;
+        compared &= d->cell[ROW_NONE].design.compared;
     }
     SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
     SAY(t, "no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
@@ -521,16 +524,17 @@ struct text fix_outcome(const struct checked *k)
     SAY(&t, "[ These can still leave work half done: {}.]", rows_of(d, CELL_HALF_DONE));
     SAY(&t, "[ Undecided: {}.][ But {}.]", &open, checked_gap(d));
     if (several->kind == CELL_SAFE)
-        SAY(&t, " No harm was found in {:grouped} samples with 2 or 3 faults.", several->samples);
+        SAY(&t, " No harm was found in {:grouped} samples with 2 or 3 faults.", several->sample.played);
     else if (several->kind == CELL_HARM)
         SAY(&t, " But {#fault|faults} together can still {}.", several->faults, harm_phrase(d, several));
-    if (d->cell[ROW_AFTER_CUT].takeover > 0 && d->cell[ROW_AFTER_CUT].takeover < was->cell[ROW_AFTER_CUT].takeover / 2)
+    if (d->cell[ROW_AFTER_CUT].takeover.took > 0 &&
+        d->cell[ROW_AFTER_CUT].takeover.took < was->cell[ROW_AFTER_CUT].takeover.took / 2)
         SAY(&t, " A takeover after a cut takes {}.", cell_text(d, ROW_AFTER_CUT));
     struct text price = {0};
     for (uint32_t row = ROW_OUTAGE_CRASH; row <= ROW_OUTAGE_HANG; row++)
-        if (d->cell[row].takeover / 2 > was->cell[row].takeover)
+        if (d->cell[row].takeover.took / 2 > was->cell[row].takeover.took)
             SAY(&price, "[?; ]{} {}", price.n > 0, row_words[row].title,
-                PHRASE("[?for ]{}", d->cell[row].takeover != NS_NEVER, cell_text(d, row)));
+                PHRASE("[?for ]{}", d->cell[row].takeover.took != NS_NEVER, cell_text(d, row)));
     SAY(&t, "[ The price: {}.]", price);
     text_free(&harm);
     text_free(&open);

@@ -27,13 +27,13 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     JSON_BEGIN(t, "row", row_words[row].id, "result", result_name[cell->kind], "text", cell_text(d, row));
     if (cell->kind == CELL_UNDECIDED)
         JSON_FIELDS(t, "why", cell_why(k, cell), "harmless_runs", cell->harmless_runs, "harmless_up_to_ns",
-                    cell->harmless_up_to);
+                    cell->lengths.harmless_up_to);
     if (cell->kind == CELL_HARM || cell_is_lesser(cell->kind))
         JSON_FIELDS(t, "rule", (const char *)cell->rule);
     if (cell->kind >= CELL_TWO_HOLDERS && row == ROW_OWN_FAULTS)
         JSON_FIELDS(t, "case", scenario_case_name(d->written, cell->own_case));
     if (cell->kind != CELL_HARM)
-        json_lengths(t, "not_tried", cell->untried);
+        json_lengths(t, "not_tried", cell->lengths.untried);
     json_open(t, "faults", '[');
     for (uint32_t i = 0; i < cell->n_lines && cell->kind != CELL_SAFE; i++)
         JSON_ITEMS(t, (const char *)cell->line[i]);
@@ -44,30 +44,30 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
             JSON_ITEMS(t, (const char *)cell->old_value.line[i]);
         text_char(t, ']');
     }
-    json_lengths(t, "window", cell->window);
-    json_lengths(t, "lengths", cell->all);
-    if (cell->window.most > 0)
-        text_key_bool(t, "window_exact", cell->window.exact);
-    if (cell->window.most > 0 && cell->window_end[0] != '\0')
-        JSON_FIELDS(t, "window_until", (const char *)cell->window_end);
-    if (cell->all.most > 0) {
-        text_key_bool(t, "least_proved", cell->least_proved);
-        text_key_bool(t, "most_proved", cell->most_proved);
+    json_lengths(t, "window", cell->lengths.window);
+    json_lengths(t, "lengths", cell->lengths.all);
+    if (cell->lengths.window.most > 0)
+        text_key_bool(t, "window_exact", cell->lengths.window.exact);
+    if (cell->lengths.window.most > 0 && cell->lengths.window_end[0] != '\0')
+        JSON_FIELDS(t, "window_until", (const char *)cell->lengths.window_end);
+    if (cell->lengths.all.most > 0) {
+        text_key_bool(t, "least_proved", cell->lengths.least_proved);
+        text_key_bool(t, "most_proved", cell->lengths.most_proved);
     }
-    if (cell->for_good)
+    if (cell->lengths.for_good)
         text_key_bool(t, "for_good", true);
     if (cell_is_narrow(cell))
         text_key_bool(t, "some_kinds_only", true);
-    if (cell->bound > 0)
-        JSON_FIELDS(t, "bound_ns", cell->bound);
+    if (cell->lengths.bound > 0)
+        JSON_FIELDS(t, "bound_ns", cell->lengths.bound);
     if (row == ROW_SEVERAL)
-        JSON_FIELDS(t, "samples", cell->samples);
+        JSON_FIELDS(t, "samples", cell->sample.played);
     if (cell->kind == CELL_TAKEOVER && row == ROW_WRITES_LOST) {
-        JSON_FIELDS(t, "lost", cell->lost, "acknowledged", cell->acknowledged);
+        JSON_FIELDS(t, "lost", cell->writes.lost, "acknowledged", cell->writes.acknowledged);
     } else if (cell->kind == CELL_TAKEOVER) {
         json_number_or_null(t, row > ROW_WRITES_LOST ? "outage_ns" : "takeover_ns",
-                            cell->takeover != NS_NEVER && cell->takeover > 0, cell->takeover);
-        text_key_bool(t, "longer", cell->takeover_open);
+                            cell->takeover.took != NS_NEVER && cell->takeover.took > 0, cell->takeover.took);
+        text_key_bool(t, "longer", cell->takeover.is_open);
     }
     text_char(t, '}');
 }
@@ -169,7 +169,7 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
 {
     const struct design *d = &k->design[i];
     const struct check_cell *cell = &d->cell[row];
-    bool broken = cell_fails(k, cell), gap = cell->gap != GAP_NONE;
+    bool broken = cell_fails(k, cell), gap = cell->design.gap != GAP_NONE;
     int status = design_status(k, i) == STATUS_GOOD    ? STATUS_GOOD
                  : broken                              ? STATUS_FAILED
                  : cell->kind == CELL_UNDECIDED || gap ? STATUS_WRONG

@@ -33,7 +33,7 @@ static ns row_bound(const struct checked *k, enum row row)
 {
     ns most = 0;
     for (uint32_t i = 0; i < k->n; i++)
-        most = k->design[i].cell[row].bound > most ? k->design[i].cell[row].bound : most;
+        most = k->design[i].cell[row].lengths.bound > most ? k->design[i].cell[row].lengths.bound : most;
     return most;
 }
 
@@ -52,15 +52,15 @@ static void add_part(struct text *t, const char *class, ns from, ns to, ns whole
 /* Only lengths that were searched to the end are drawn as harmless. */
 static void add_strip(struct text *t, const struct check_cell *cell, enum finding_kind kind, ns whole)
 {
-    struct lengths lengths = kind == CELL_HARM ? cell->all : cell->window;
+    struct lengths lengths = kind == CELL_HARM ? cell->lengths.all : cell->lengths.window;
     bool window = (kind == CELL_HARM || cell_is_lesser(kind)) && lengths.most > 0 && whole > 0;
     SAY(t, "<span class=\"strip {}\">", cell_looks[window ? CELL_SAFE : kind].class);
     if (window && kind == CELL_HARM) {
-        add_part(t, "open", 0, cell->least_proved ? 0 : lengths.least, whole);
-        add_part(t, "open", lengths.most, cell->most_proved ? 0 : cell->bound, whole);
+        add_part(t, "open", 0, cell->lengths.least_proved ? 0 : lengths.least, whole);
+        add_part(t, "open", lengths.most, cell->lengths.most_proved ? 0 : cell->lengths.bound, whole);
     }
-    if (cell->bound > 0)
-        add_part(t, "none", cell->bound, whole, whole);
+    if (cell->lengths.bound > 0)
+        add_part(t, "none", cell->lengths.bound, whole, whole);
     if (window)
         add_part(t, cell_looks[kind].class, lengths.least, lengths.most, whole);
     text_add(t, "</span>");
@@ -72,7 +72,8 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
     const struct check_cell *cell = &d->cell[row];
     enum finding_kind kind = cell_shown_as(d, row);
     bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
-    bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->bound > 0 && cell->bound < row_bound(k, row);
+    bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->lengths.bound > 0 &&
+                   cell->lengths.bound < row_bound(k, row);
     if (cell_is_moot(d, row)) {
         text_add(t, "<td class=\"none\"></td>");
         return;
@@ -86,10 +87,10 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
         SAY(t, "<a href=\"{:link}\">", links->page[row]);
     else if (linked)
         SAY(t, "<a href=\"{:link}/{}\">", links->folder, cell_run_name(i, row));
-    if (row < ROW_OWN_FAULTS && !cell->is_sampled)
+    if (row < ROW_OWN_FAULTS && !cell->sample.is_real)
         add_strip(t, cell, kind, row_bound(k, row));
     SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[?, with no fault][? up to {}][?</a>]</td>", cell_looks[kind].sign,
-        cell_words(d, row), row == ROW_NONE && kind == CELL_HARM, shorter, length_text(cell->bound), linked);
+        cell_words(d, row), row == ROW_NONE && kind == CELL_HARM, shorter, length_text(cell->lengths.bound), linked);
 }
 
 static bool was_tried(const struct checked *k, enum row row)
@@ -138,8 +139,8 @@ void checked_table_html(struct text *t, const struct checked *k, const struct ta
 {
     bool one_takeover = takeovers_are_alike(k);
     text_add(t, "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"Faults and designs\"><table>\n");
-    html_thead_begin(t,
-                     k->design->cell[ROW_NONE].is_sampled ? "One fault, at some moments" : "One fault, at any moment");
+    html_thead_begin(t, k->design->cell[ROW_NONE].sample.is_real ? "One fault, at some moments"
+                                                                 : "One fault, at any moment");
     for (uint32_t i = 0; i < k->n; i++)
         html_column(t, PHRASE("{}", &k->name[i]));
     html_thead_end(t);

@@ -138,7 +138,7 @@ struct text requirement_faults(const struct requirement *r)
     struct text t = {0};
     if (r->state != REQUIREMENT_BROKEN)
         return t;
-    for (uint32_t i = 0; i < r->example->n_lines && (r->row != ROW_SEVERAL || r->example->is_sampled); i++)
+    for (uint32_t i = 0; i < r->example->n_lines && (r->row != ROW_SEVERAL || r->example->sample.is_real); i++)
         SAY(&t, "[?; ]{:shown}", i > 0, (const char *)r->example->line[i]);
     return PHRASE("[{}|{}]", t, row_words[r->row].cause);
 }

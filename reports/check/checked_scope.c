@@ -12,7 +12,7 @@
 
 struct text checked_gap(const struct design *d)
 {
-    const char *name = d->cell[ROW_NONE].gap_name;
+    const char *name = d->cell[ROW_NONE].design.gap_name;
     switch (design_gap(d)) {
     case GAP_NOTHING_JUDGED:
         return PHRASE("little was judged: it has no lock, job or rule of its own, and no data with a final value. If a "
@@ -26,7 +26,7 @@ struct text checked_gap(const struct design *d)
         return PHRASE("the nodes talk to each other, and nothing says what must be true of {:shown}. Add a line such "
                       "as `[?always|at end]: expect {:shown} [?at most once|= VALUE]`, or a `rule`",
                       name, strchr(name, '"') != NULL, name, strchr(name, '"') != NULL);
-    case GAP_FULL_MAILBOX: return reason_full_mailbox(name, d->cell[ROW_NONE].dropped, MAILBOX_DEFAULT, true);
+    case GAP_FULL_MAILBOX: return reason_full_mailbox(name, d->cell[ROW_NONE].design.dropped, MAILBOX_DEFAULT, true);
     case GAP_ONE_WORKER:
         return PHRASE("only one worker asks for {:shown}, so nobody competes for it. Add a second worker", name);
     case GAP_NO_TAKEOVER:
@@ -104,7 +104,7 @@ struct text checked_unjudged_data(const struct checked *k)
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         add_design(&left, d);
     SAY(&rest, "[? But an `always` line holds only up to `until`: later it breaks, even without faults.]",
-        k->design[k->shown].cell[ROW_NONE].breaks_after_until);
+        k->design[k->shown].cell[ROW_NONE].design.breaks_after_until);
     SAY(&rest, "[? Some data or side effects were not compared.][ But a takeover changes {}, which is not judged.]",
         left.n[LEFT_IGNORED] + left.n[LEFT_AFTER_FAILURE] > 0, &left.list[AFTER_TAKEOVER]);
     for (uint32_t i = 0; i < LISTS; i++)
@@ -133,8 +133,8 @@ static struct lengths untried_lengths(const struct checked *k)
 {
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct check_cell *cell = &k->design[i / ROWS].cell[i % ROWS];
-        if (cell->untried.most > 0 && cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED)
-            return cell->untried;
+        if (cell->lengths.untried.most > 0 && cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED)
+            return cell->lengths.untried;
     }
     return (struct lengths){0};
 }
@@ -163,7 +163,7 @@ struct scope_notes checked_scope_notes(const struct checked *k)
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         for (uint32_t row = 0; row < ROWS; row++)
             one_timing |= design_worst(d) == CELL_HARM && d->cell[row].kind == CELL_SAFE &&
-                          d->cell[row].next == TASK_ARRIVALS;
+                          d->cell[row].search.next == TASK_ARRIVALS;
         SAY(&locked_out, "{}", locked_out.n == 0 ? checked_locked_out(d) : (struct text){0});
         if (design_worst(d) == CELL_HARM && d->answer != NULL && full_mailbox.n == 0)
             SAY(&full_mailbox, "[Not judged: {}.]", dropped_without_faults(d));

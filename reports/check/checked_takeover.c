@@ -5,7 +5,10 @@
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 
-static bool nobody_asks(const struct check_cell *cell) { return cell->kind == CELL_TAKEOVER && cell->takeover == 0; }
+static bool nobody_asks(const struct check_cell *cell)
+{
+    return cell->kind == CELL_TAKEOVER && cell->takeover.took == 0;
+}
 
 static void add_holder_remark(struct text *t, const struct checked *k)
 {
@@ -20,7 +23,7 @@ static void add_holder_remark(struct text *t, const struct checked *k)
     struct text after = {0};
     for (uint32_t i = 0; i < 3; i++) {
         const struct check_cell *cell = &d->cell[ROW_AFTER_CRASH + i];
-        if (nobody_asks(cell) || cell->takeover == NS_NEVER)
+        if (nobody_asks(cell) || cell->takeover.took == NS_NEVER)
             SAY(&after, "[? or ]{}", missed++ > 0, faults[i]);
     }
     SAY(t,
@@ -66,7 +69,7 @@ void checked_takeover_remarks(struct text *t, const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
     add_holder_remark(t, k);
-    if (d->cell[ROW_OUTAGE_CRASH].takeover == NS_NEVER && d->cell[ROW_OUTAGE_CUT].takeover == NS_NEVER &&
+    if (d->cell[ROW_OUTAGE_CRASH].takeover.took == NS_NEVER && d->cell[ROW_OUTAGE_CUT].takeover.took == NS_NEVER &&
         !add_stuck_primary(t, d, ROW_OUTAGE_CRASH) && !add_stuck_primary(t, d, ROW_OUTAGE_CUT))
         text_add(t, " But no standby takes over from a primary that is gone.");
 }

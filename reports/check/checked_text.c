@@ -78,7 +78,7 @@ static struct text bound_text(const struct checked *k, enum row row)
 {
     ns least = 0, most = 0;
     for (uint32_t i = 0; row < ROWS && i < k->n; i++) {
-        ns bound = k->design[i].cell[row].bound;
+        ns bound = k->design[i].cell[row].lengths.bound;
         least = bound > 0 && (least == 0 || bound < least) ? bound : least;
         most = bound > most ? bound : most;
     }

@@ -65,8 +65,8 @@ static struct text headline(const struct real_search *s)
         return PHRASE("UNDECIDED: no harm was found, but {}.", why_undecided(s));
     return PHRASE("NO HARM FOUND in {} runs with [?one or two faults|one fault] each[?, which do not repeat exactly]"
                   "[?, but a node hung in {} of them]. That is a sample, and no proof.{}",
-                  s->pool->played, s->design->cell[ROW_SEVERAL].samples > 0, s->different != NULL, s->hung > 0, s->hung,
-                  real_doubt_words(t));
+                  s->pool->played, s->design->cell[ROW_SEVERAL].sample.played > 0, s->different != NULL, s->hung > 0,
+                  s->hung, real_doubt_words(t));
 }
 
 static void add_story(struct text *out, const struct real_finding *f)
@@ -209,10 +209,11 @@ static void add_json_cell(struct text *out, const struct real_search *s, enum ro
     else if (row == ROW_NONE && s->different != NULL)
         repeated = (struct repetition){1, 0, s->different};
     JSON_BEGIN(out, "row", row_id(row), "result", results[cell->kind], "text", cell_text(s->design, row), "runs",
-               cell->samples, "rule", f == NULL ? NULL : s->pool->plan->rules->promise[f->promise].rule);
+               cell->sample.played, "rule", f == NULL ? NULL : s->pool->plan->rules->promise[f->promise].rule);
     real_json_faults(out, example_of(s, row));
-    json_number_or_null(out, "from_ns", cell->all.most > 0, cell->all.least);
-    json_number_or_null(out, "to_ns", cell->all.most > 0 && cell->all.most < cell->bound, cell->all.most);
+    json_number_or_null(out, "from_ns", cell->lengths.all.most > 0, cell->lengths.all.least);
+    json_number_or_null(out, "to_ns", cell->lengths.all.most > 0 && cell->lengths.all.most < cell->lengths.bound,
+                        cell->lengths.all.most);
     JSON_FIELDS(out, "repeats", repeated.runs, "repeats_with_harm", repeated.harmful);
     text_key_bool(out, "exact", repeated.different == NULL);
     text_char(out, '}');

@@ -38,7 +38,8 @@ static void add_table(struct text *t, const struct covered_design *c, uint32_t f
         if (!(g->rows >> row & 1))
             continue;
         SAY(t, "<tr><th scope=\"row\">{:html} <small>[?up to {}][? (in part)]</small></th>", row_title(row),
-            cell->bound > 0, length_text(cell->bound), cell->only_kinds != 0 || cell->untried.most > 0);
+            cell->lengths.bound > 0, length_text(cell->lengths.bound),
+            cell->only_kinds != 0 || cell->lengths.untried.most > 0);
         for (uint32_t i = first; i < end; i++)
             add_cell(t, &g->requirement[i], row);
         text_add(t, "</tr>\n");

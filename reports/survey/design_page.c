@@ -55,9 +55,9 @@ static bool all_struck(const struct run *r)
 static struct check_cell shown_fault(const struct check_cell *cell)
 {
     struct check_cell shown = *cell;
-    if (cell->latest[0] != '\0') {
+    if (cell->by_line.latest[0] != '\0') {
         shown.n_lines = cell->n_timing + 1;
-        memcpy(shown.line[cell->n_timing], cell->latest, sizeof cell->latest);
+        memcpy(shown.line[cell->n_timing], cell->by_line.latest, sizeof cell->by_line.latest);
     }
     return shown;
 }
@@ -88,7 +88,7 @@ static const struct design *borrow(const struct checked *k, const struct design 
     const struct check_cell *cell = &d->cell[row];
     bool survives = row < ROW_OWN_FAULTS && (cell->kind == CELL_SAFE || cell_is_lesser(cell->kind));
     for (const struct design *other = k->design; survives && other < k->design + k->n; other++) {
-        if (other->cell[row].kind != CELL_HARM || other->cell[row].all.least > cell->bound)
+        if (other->cell[row].kind != CELL_HARM || other->cell[row].lengths.all.least > cell->lengths.bound)
             continue;
         *faults = pictured_fault(k, other, row);
         enum finding_kind kind = outcome_of(d, faults);

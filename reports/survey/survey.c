@@ -177,7 +177,7 @@ static void keep_design(struct survey_file *f, const struct checked *k, uint32_t
         if (design_worst(d) > d->cell[design_worst_row(d)].kind && d->cell[row].kind == CELL_SAFE)
             kept->kind[row] = CELL_UNDECIDED;
         kept->words[row] = kept->kind[row] == CELL_UNDECIDED ? PHRASE("undecided") : short_words(d, row);
-        if (row <= ROW_AFTER_HANG && d->cell[row].takeover > d->cell[kept->takeover_row].takeover)
+        if (row <= ROW_AFTER_HANG && d->cell[row].takeover.took > d->cell[kept->takeover_row].takeover.took)
             kept->takeover_row = row;
     }
 }
