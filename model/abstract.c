@@ -25,6 +25,7 @@
  */
 #include "model/abstract.h"
 
+#include "model/program/graph.h"
 #include "model/replicas/replica.h"
 #include "model/world/call.h"
 #include "model/world/custom_grant.h"
@@ -70,55 +71,12 @@ static inline int64_t latest_token(const struct m *m, uint32_t resource)
 
 /* --- programs ------------------------------------------------------------------------------------- */
 
-enum phase {
-    PHASE_BETWEEN,
-    PHASE_ASKS,
-    PHASE_CHECKS,
-    PHASE_GIVES_BACK,
-    PHASE_READS,
-    PHASE_WRITES,
-    PHASE_WORKS,
-    PHASE_WAITS,
-    PHASE_EFFECTS,
-    PHASE_CLAIMS,
-    PHASE_EXTENDS,
-    PHASE_COMPLETES,
-    PHASE_MANAGES,
-    PHASE_STATES,
-    PHASE_PINGS,
-    PHASE_ENDED,
-    PHASE_FAILED
-};
-
-static const uint8_t phase_of_op[OPS] = {
-    [OP_ACQUIRE] = PHASE_ASKS,       [OP_CHECK] = PHASE_CHECKS,
-    [OP_RELEASE] = PHASE_GIVES_BACK, [OP_FORCE_RELEASE] = PHASE_GIVES_BACK,
-    [OP_READ] = PHASE_READS,         [OP_WRITE] = PHASE_WRITES,
-    [OP_DELETE] = PHASE_WRITES,      [OP_FENCE] = PHASE_WRITES,
-    [OP_REQUIRE] = PHASE_CHECKS,     [OP_WORK] = PHASE_WORKS,
-    [OP_WAIT] = PHASE_WAITS,         [OP_WAIT_UNTIL] = PHASE_WAITS,
-    [OP_EFFECT] = PHASE_EFFECTS,     [OP_CLAIM] = PHASE_CLAIMS,
-    [OP_HEARTBEAT] = PHASE_EXTENDS,  [OP_COMPLETE] = PHASE_COMPLETES,
-    [OP_FAIL] = PHASE_COMPLETES,     [OP_ENQUEUE] = PHASE_MANAGES,
-    [OP_REAP] = PHASE_MANAGES,       [OP_REQUEUE] = PHASE_MANAGES,
-    [OP_UPDATE] = PHASE_STATES,      [OP_INSERT] = PHASE_STATES,
-    [OP_ERASE] = PHASE_STATES,       [OP_GET] = PHASE_READS,
-    [OP_PING] = PHASE_PINGS,         [OP_EVERY_NEXT] = PHASE_WAITS,
-    [OP_OPEN] = PHASE_ASKS,          [OP_CLOSE] = PHASE_GIVES_BACK,
-    [OP_BEGIN] = PHASE_ASKS,         [OP_COMMIT] = PHASE_COMPLETES,
-    [OP_PROMOTE] = PHASE_MANAGES,    [OP_DEMOTE] = PHASE_MANAGES,
-    [OP_ATTACH] = PHASE_MANAGES,     [OP_CONFIGURE] = PHASE_MANAGES,
-    [OP_POWER_OFF] = PHASE_MANAGES,  [OP_STOP] = PHASE_ENDED,
-    [OP_END] = PHASE_ENDED,          [OP_RECEIVE] = PHASE_WAITS,
-    [OP_SAVE] = PHASE_WRITES,        [OP_SWITCH_OFF] = PHASE_MANAGES,
-};
-
 static uint64_t hash_shape(uint64_t h, const struct instr *k, uint32_t at)
 {
-    h = hash_step(h, (uint64_t)k->op << 40 | (uint64_t)k->mode << 32 | (uint64_t)k->flags << 16 | k->lock);
+    h = hash_step(h, (uint64_t)k->op << 40 | (uint64_t)k->any_mode << 32 | (uint64_t)k->flags << 16 | k->lock);
     h = hash_step(h, (uint64_t)k->for_lock << 48 | (uint64_t)k->reg << 32 | (uint64_t)k->store << 16 | k->var);
     h = hash_step(h, (uint64_t)k->queue << 48 | (uint64_t)k->job << 32 | (uint64_t)k->job_var << 16 | k->for_var);
-    h = hash_step(h, (uint64_t)k->table << 48 | (uint64_t)k->row << 32 | (uint64_t)k->text << 16 | k->count);
+    h = hash_step(h, (uint64_t)k->table << 48 | (uint64_t)k->row << 32 | (uint64_t)k->text << 16 | k->any_operand);
     return hash_step(h, k->jump == NONE32 ? 0 : k->jump - at);
 }
 
@@ -148,7 +106,7 @@ static inline uint64_t stage_of(uint64_t phase, const struct client_state *c)
 /* Of steps that are no more than a moment, nothing but the moment is told. */
 static inline uint64_t phase_of(const struct instr *k, const struct client_state *c, bool down)
 {
-    uint64_t phase = phase_of_op[k->op];
+    uint64_t phase = op_of(k)->phase;
     if (down)
         return PHASE_ENDED;
     if (c->stage == STAGE_ENDED)

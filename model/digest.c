@@ -585,11 +585,10 @@ static void digest_holdings(const struct m *m, uint16_t client, struct hasher *h
 void digest_prepare(const struct model_plan *p, uint8_t *is_round)
 {
     for (uint32_t i = 0; i < p->n_clients; i++) {
-        const struct client_plan *plan = &p->clients[i];
-        uint32_t end = plan->keeps_for == NONE16 ? program_end(p, i) : plan->code;
-        for (uint32_t k = plan->code; k < end; k++)
-            if (p->code[k].op == OP_EVERY_INIT)
-                is_round[plan->first_var + p->code[k].var] = 1;
+        const struct ids code = program_code(p, i);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+            if (p->code[pc].op == OP_EVERY_INIT)
+                is_round[p->clients[i].first_var + p->code[pc].var] = 1;
     }
 }
 
@@ -666,14 +665,14 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
     hash_words(h, both(as_code(m, client, c->pc), c->in_handler ? as_code(m, client, c->resume_pc) : 0),
                digest_call_name(m, c->call));
     hash_word(h, (uint64_t)c->stage << 56 | (uint64_t)c->in_handler << 48 | (uint64_t)c->acting << 40 |
-                     (uint64_t)(c->voter & 0xff) << 32 | (uint64_t)c->last_job << 16 |
+                     (uint64_t)(c->step_counter & 0xff) << 32 | (uint64_t)c->last_job << 16 |
                      (c->acting ? (uint64_t)as_client(m, c->acting_owner) : 0));
     if (c->acting)
         feed(h, FEED_CLIENT, 0, c->acting_on);
     if (c->told)
         feed(h, FEED_CLIENT, 3, c->told);
-    if (c->todo)
-        feed(h, FEED_CLIENT, 1, c->todo);
+    if (c->step_memory)
+        feed(h, FEED_CLIENT, 1, c->step_memory);
     if (c->lost && client_instr(m, client)->flags & STEP_AFTER_LOSS)
         feed(h, FEED_CLIENT, 2, c->lost);
     digest_vars(m, client, h);

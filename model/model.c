@@ -6,6 +6,7 @@
 #include "model/clients/client.h"
 #include "model/clients/start_notes.h"
 #include "model/digest.h"
+#include "model/program/summary.h"
 #include "model/queries/own_rule.h"
 #include "model/replicas/replica.h"
 #include "model/services/services.h"
@@ -231,13 +232,7 @@ static void prepare_judge(struct sim *s, struct judge_name *names)
     invariants_prepare(j);
 }
 
-static bool reads_nothing(const struct model_plan *p)
-{
-    for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (p->code[pc].op == OP_READ)
-            return false;
-    return p->n_cells == 0;
-}
+static bool reads_nothing(const struct model_plan *p) { return p->n_cells == 0 && !plan_has_op(p, OP_READ); }
 
 static void prepare(struct sim *s)
 {

@@ -134,10 +134,10 @@ static bool same_handlers(const struct model_plan *p, struct ids a, uint32_t cod
 /* What does not differ with the place of a program. */
 static bool same_words(const struct instr *a, const struct instr *b)
 {
-    return a->op == b->op && a->mode == b->mode && a->flags == b->flags && a->lock == b->lock &&
+    return a->op == b->op && a->any_mode == b->any_mode && a->flags == b->flags && a->lock == b->lock &&
            a->for_lock == b->for_lock && a->reg == b->reg && a->store == b->store && a->var == b->var &&
            a->text == b->text && a->queue == b->queue && a->job == b->job && a->job_var == b->job_var &&
-           a->for_var == b->for_var && a->table == b->table && a->row == b->row && a->count == b->count &&
+           a->for_var == b->for_var && a->table == b->table && a->row == b->row && a->any_operand == b->any_operand &&
            a->duration == b->duration && a->within == b->within;
 }
 
@@ -153,7 +153,7 @@ static bool same_step(const struct pair *x, const struct instr *a, uint32_t code
         return false;
     if (!same_statement(p, a->statement, b->statement))
         return false;
-    return a->op != OP_ACQUIRE || a->mode == ACQUIRE_TRY || p->locks[a->lock].kind != LOCK_QUORUM;
+    return a->op != OP_ACQUIRE || a->acquire_mode == ACQUIRE_TRY || p->locks[a->lock].kind != LOCK_QUORUM;
 }
 
 static bool same_program(const struct pair *x, uint16_t a, uint16_t b)

@@ -46,9 +46,9 @@ uint64_t granters_of_step(const struct model_plan *p, const struct instr *k)
 {
     if (step_asks_for(p, k) == 0 && !step_claims_job(p, k))
         return 0;
-    return granter_bit(k->op == OP_ACQUIRE ? first_key_of(p, k->lock)
-                       : k->op == OP_CLAIM ? p->n_locks + k->queue
-                                           : p->n_locks + p->n_queues + k->table);
+    if (step_is(k, ON_ROW))
+        return granter_bit(p->n_locks + p->n_queues + k->table);
+    return granter_bit(k->queue != NONE16 ? p->n_locks + k->queue : first_key_of(p, k->lock));
 }
 
 uint64_t granters_asked(const struct model_plan *p, struct sim *now, uint32_t process)

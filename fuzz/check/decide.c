@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "fuzz/check/check_part.h"
+#include "model/program/graph.h"
 
 static bool lacks_takeover(enum gap gap)
 {
@@ -114,13 +115,9 @@ static bool search_again(const struct design *d, struct answer *a, bool stated)
 /* Whether some transaction is in no loop, so that nothing tries it again. */
 static bool gives_up_a_transaction(const struct model_plan *p)
 {
-    for (uint32_t begin = 0; begin < p->n_code; begin++) {
-        bool in_loop = p->code[begin].op != OP_BEGIN;
-        for (const struct instr *k = &p->code[begin]; !in_loop && k < p->code + p->n_code; k++)
-            in_loop = (k->op == OP_JUMP || k->op == OP_EVERY_NEXT) && k->jump <= begin;
-        if (!in_loop)
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].op == OP_BEGIN && loop_around(p, pc) == NONE32)
             return true;
-    }
     return false;
 }
 

@@ -10,6 +10,8 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/player.h"
+#include "model/program/graph.h"
+#include "model/program/summary.h"
 #include "model/queries/query.h"
 #include "scenarios/history/history_run.h"
 
@@ -34,7 +36,7 @@ static ns watch_period(const struct model_plan *p)
     ns period = NS_PER_S;
     for (uint32_t i = 0; i < p->n_clients; i++)
         for (uint32_t pc = p->clients[i].code; p->clients[i].background && pc < program_end(p, i); pc++)
-            if (p->code[pc].op == OP_EVERY_NEXT && p->code[pc].duration > period)
+            if (step_awaits_round(&p->code[pc]) && p->code[pc].duration > period)
                 period = p->code[pc].duration;
     return period;
 }

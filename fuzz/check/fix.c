@@ -247,7 +247,8 @@ static void find_store_writes(const struct model_plan *p, uint32_t lines[2])
     for (uint32_t client = 0; client < p->n_clients; client++) {
         const struct instr *last = NULL, *end = p->code + program_end(p, client);
         for (const struct instr *k = p->code + p->clients[client].code; k < end; k++) {
-            if (k->op == OP_JUMP || k->op == OP_EFFECT) /* the end of a branch, or a step that cannot be undone */
+            if (k->op == OP_JUMP ||
+                step_is(k, HAS_SIDE_EFFECT)) /* the end of a branch, or a step that cannot be undone */
                 last = NULL;
             if (k->op != OP_WRITE || k->origin != 0)
                 continue;

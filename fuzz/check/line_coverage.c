@@ -12,6 +12,7 @@
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/sample.h"
+#include "model/program/graph.h"
 
 #define STATE_BYTES (UINT64_C(100) << 20)
 #define SHORT_WORK (GLANCE_WORK / 8)
@@ -67,17 +68,17 @@ static struct probes probes_of(const struct model_plan *p, const struct line_set
     struct probes out = {0};
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         const struct instr *k = &p->code[pc];
-        const bool closes_repeat = k->op == OP_JUMP && k->mode == JUMP_AGAIN; /* `repeat:` has no other instruction */
+        const bool closes_repeat = step_is_jump(k, JUMP_AGAIN); /* `repeat:` has no other instruction */
         const uint8_t marks = ran == NULL ? UINT8_MAX : ran[closes_repeat ? k->jump : pc];
-        if (marks == 0 || k->op == OP_END || k->line >= LINES_MAX || !line_set_has(steps, k->line))
+        if (marks == 0 || !step_has_line(k) || k->line >= LINES_MAX || !line_set_has(steps, k->line))
             continue;
-        if (pc == 0 || k[-1].line != k->line || k[-1].op == OP_END)
+        if (pc == 0 || k[-1].line != k->line || !step_has_line(k - 1))
             line_set_put(&out.at[PROBE_LINE], k->line, true);
         if (k->below_head > 0)
             line_set_put(&out.at[PROBE_LINE], k->line - k->below_head, true);
-        if (k->op == OP_UNLESS && k->origin == 0 && marks & RAN_TRUE)
+        if (step_is_if(k) && k->origin == 0 && marks & RAN_TRUE)
             line_set_put(&out.at[PROBE_TRUE], k->line, true);
-        if (k->op == OP_UNLESS && k->origin == 0 && marks & RAN_FALSE)
+        if (step_is_if(k) && k->origin == 0 && marks & RAN_FALSE)
             line_set_put(&out.at[PROBE_FALSE], k->line, true);
     }
     return out;

@@ -19,7 +19,7 @@ struct line_set lines_with_steps(const struct model_plan *p)
 {
     struct line_set steps = {0};
     for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op != OP_END)
+        if (step_has_line(&p->code[i]))
             line_set_put(&steps, p->code[i].line, true);
     for (uint32_t i = 0; i < p->n_code; i++)
         if (p->code[i].origin != 0 && p->code[i].step_end == 0)
@@ -31,7 +31,7 @@ static void note_ran(const struct model_plan *p, struct line_set *ran)
 {
     const struct line_set steps = lines_with_steps(p);
     for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->ran[i] && p->code[i].op != OP_END && p->code[i].line < LINES_MAX)
+        if (p->ran[i] && step_has_line(&p->code[i]) && p->code[i].line < LINES_MAX)
             line_set_put(ran, p->code[i].line, line_set_has(&steps, p->code[i].line));
 }
 

@@ -3,11 +3,12 @@
  * reached.c - which handlers and branches the runs of a search came to, and which requirements they put to the test.
  */
 #include "fuzz/check/check_part.h"
+#include "model/program/graph.h"
 
 /* ran NULL: every branch counts. */
 static void add_branch(const struct model_plan *p, const uint8_t *ran, uint32_t pc, struct line_set *out)
 {
-    if (p->code[pc].op != OP_END && (ran == NULL || ran[pc]))
+    if (step_has_line(&p->code[pc]) && (ran == NULL || ran[pc]))
         line_set_put(out, p->code[pc].line, true);
 }
 
@@ -25,11 +26,11 @@ static void add_branches(const struct model_plan *p, const uint8_t *ran, struct 
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         const struct instr *k = &p->code[pc];
         add_handlers(p, ran, k->handlers, k->line, out);
-        if (k->op != OP_UNLESS || k->origin != 0)
+        if (!step_is_if(k) || k->origin != 0)
             continue;
         add_branch(p, ran, pc + 1, out);
-        const struct instr *before_else = &p->code[k->jump - 1];
-        if (before_else->op == OP_JUMP && before_else->mode == JUMP_PLAIN && before_else->jump > k->jump)
+        const struct branches b = branches_of(p, k);
+        if (b.otherwise < b.end)
             add_branch(p, ran, k->jump, out);
     }
     for (const struct client_plan *c = p->clients; c < p->clients + p->n_clients; c++)
@@ -51,7 +52,7 @@ struct line_set branches_never_run(const struct model_plan *p, const struct sear
 static bool bound_was_tested(const struct model_plan *p, name_id effect, struct times times)
 {
     for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (p->code[pc].op == OP_EFFECT && p->code[pc].text == effect && p->ran[pc])
+        if (step_is_effect(&p->code[pc], effect) && p->ran[pc])
             return true;
     return times.least > 0 || times.most == 0;
 }

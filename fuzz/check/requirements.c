@@ -84,9 +84,9 @@ static struct uses find_uses(const struct design *d)
             watch(step_claims_job(p, k) ? &u.queue : &u.lock, name);
             watch(&u.granter, name);
         }
-        if (k->op == OP_EFFECT && (k->expr != NONE32 || u.queue.any))
+        if (step_is(k, HAS_SIDE_EFFECT) && (k->expr != NONE32 || u.queue.any))
             watch(&u.keyed_effect, names[k->text]);
-        u.reads |= k->origin == 0 && (k->op == OP_READ || k->op == OP_GET);
+        u.reads |= k->origin == 0 && step_is(k, READS_DATA);
     }
     for (uint32_t i = 0; i < p->n_replica_sets; i++)
         watch(&u.server, names[p->replica_sets[i].name]);

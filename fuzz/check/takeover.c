@@ -10,6 +10,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/player.h"
+#include "model/program/summary.h"
 #include "model/queries/query.h"
 
 #define MOMENTS_MAX 48

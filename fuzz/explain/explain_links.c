@@ -6,6 +6,7 @@
 
 #include "fuzz/explain/explain_part.h"
 #include "model/plan/inner.h"
+#include "model/program/graph.h"
 
 #define TOLD_MAX 20 /* lines, beside those that are always told */
 #define ALIKE_MAX 2 /* lines for one line of one thread's program, as a loop repeats it */
@@ -43,10 +44,7 @@ static bool has_events(const struct chain *k, uint32_t step)
     return false;
 }
 
-static bool says_something(const struct instr *k)
-{
-    return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS || k->op == OP_END;
-}
+static bool says_something(const struct instr *k) { return step_is(k, COMPUTES) || step_is_if(k) || !step_has_line(k); }
 
 static bool is_in_library(const struct chain *k, const struct executed *step)
 {
@@ -74,9 +72,9 @@ static bool is_prompt_receipt(const struct steps *s, uint32_t record)
 static bool is_routine_of_node(const struct model_plan *p, const struct executed *step)
 {
     const struct instr *k = step->k;
-    if (k->op == OP_UNLESS)
+    if (step_is_if(k))
         return step->next != k + 1 || step->began == 0;
-    bool sets_up = k->op == OP_LET || (k->op == OP_SHARE && step->began == 0);
+    bool sets_up = step_is(k, ASSIGNS) && (op_of(k)->var != VAR_SHARED || step->began == 0);
     return sets_up && p->exprs[k->expr].code == EX_CONST && p->exprs[k->expr + 1].code == EX_END;
 }
 
@@ -86,7 +84,7 @@ static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
     const struct steps *s = &k->x->steps;
     if (m->step != 0) {
         const struct executed *step = step_at(s, m->step);
-        bool waits = step_waits(step->k);
+        bool waits = step_is(step->k, SLEEPS);
         bool begins_protocol = step->next != NULL && step->next->step_end != 0 && step->next->line == step->k->line;
         bool inner = step->k->step_end != 0 || begins_protocol || is_in_library(k, step);
         if (has_events(k, m->step) || !(waits || (!inner && (says_something(step->k) || m->is_last))))
@@ -176,7 +174,7 @@ static struct chain_link link_of(const struct chain *k, const struct slice_membe
     if (m->record != 0 || step == NULL)
         link.position = m->record - 1;
     else /* a wait is told where it begins */
-        link.position = step->end == NONE32 || step_waits(step->k) ? step->first : step->end;
+        link.position = step->end == NONE32 || step_is(step->k, SLEEPS) ? step->first : step->end;
     link.is_last = step != NULL && k->slice.of_step[link.step] != 0 &&
                    k->slice.members.row[k->slice.of_step[link.step] - 1].is_last;
     if (k->slice.of_step[link.step] != 0)

@@ -182,7 +182,7 @@ static void count_run(struct counting *k)
     const struct record *r = sim_trace(k->r->sim, &n);
     active_begin(&k->active, &c->model);
     for (uint32_t i = 0; i < c->model.n_code; i++)
-        if (c->model.code[i].op != OP_END)
+        if (step_has_line(&c->model.code[i]))
             could_come(k, c->model.code[i].line);
     for (uint32_t i = 0; i < n; i++) {
         active_record(&k->active, &r[i]);

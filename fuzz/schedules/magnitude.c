@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "fuzz/schedules/menu.h"
+#include "model/program/graph.h"
 
 ns round_up(ns d)
 {
@@ -68,19 +69,15 @@ static void collect_failover_times(struct build *b)
         add_lease(b, p->replica_sets[i].lag >= NS_PER_S ? p->replica_sets[i].lag : 0);
     }
     for (uint32_t i = 0; i < p->n_code && p->n_replicas > 0; i++)
-        if (p->code[i].op == OP_EVERY_NEXT && p->code[i].duration >= REQUEST_TIMEOUT_NS)
+        if (step_awaits_round(&p->code[i]) && p->code[i].duration >= REQUEST_TIMEOUT_NS)
             add_lease(b, p->code[i].duration);
 }
 
 static void collect_leases(struct build *b)
 {
     const struct model_plan *p = &b->c->model;
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        add_lease(b, p->locks[i].ttl);
-    for (uint32_t i = 0; i < p->n_queues; i++)
-        add_lease(b, p->queues[i].lease);
-    for (uint32_t i = 0; i < p->n_opens; i++)
-        add_lease(b, p->opens[i].ttl);
+    for (uint32_t i = 0; i < n_declared_leases(p); i++)
+        add_lease(b, declared_lease(p, i));
     collect_row_leases(b);
     collect_failover_times(b);
     if (b->n_leases == 0)
@@ -93,7 +90,7 @@ static void collect_steps(struct build *b)
     const struct model_plan *p = &b->c->model;
     for (uint32_t i = 0; i < p->n_code; i++) {
         const struct instr *k = &p->code[i];
-        if ((k->op == OP_WORK || k->op == OP_WAIT) && k->expr == NONE32)
+        if (step_is(k, HAS_LENGTH) && k->expr == NONE32)
             add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(k->duration + k->duration / 5));
     }
 }

@@ -6,6 +6,8 @@
 
 #include "fuzz/schedules/menu.h"
 
+#include "model/program/summary.h"
+
 /* --- one offer --------------------------------------------------------------------------------- */
 
 /* A `server` line makes its services fail together, unless the `may` line leaves one of them out. */

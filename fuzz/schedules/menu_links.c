@@ -13,6 +13,7 @@
 
 #include "fuzz/schedules/menu.h"
 #include "model/plan/within.h"
+#include "model/program/summary.h"
 
 #define TEXT_MAX 1024 /* bytes of both sides */
 #define NODES_SPLIT 8 /* that gives 119 splits */
@@ -26,14 +27,6 @@ static const char *process_name(const struct build *b, uint16_t process, char te
         return plan->names->text[plan->machines[p->machine].name];
     process_alone_text(plan, process, text, END_MAX);
     return text;
-}
-
-static bool pings(const struct build *b)
-{
-    for (uint32_t i = 0; i < b->c->model.n_code; i++)
-        if (b->c->model.code[i].op == OP_PING)
-            return true;
-    return false;
 }
 
 static uint16_t set_of(const struct build *b, uint16_t replica_process)
@@ -56,7 +49,7 @@ static bool they_talk(const struct build *b, uint16_t from, uint16_t to)
                   menu_does_something(b, to);
     served |= b->c->model.n_sends > 0 && from < to && is_worker(&b->c->model, from) && is_worker(&b->c->model, to);
     return p[from].machine != p[to].machine && !menu_leaves_switch(b, to) &&
-           (served || (b->sweeps && (from < to || !menu_is_client(b, to)) && pings(b)));
+           (served || (b->sweeps && (from < to || !menu_is_client(b, to)) && plan_has_op(&b->c->model, OP_PING)));
 }
 
 static void menu_cut_of(struct build *b, uint16_t from, uint16_t to, bool both_ways, bool holding)
@@ -103,7 +96,7 @@ void menu_cut(struct build *b)
 static uint16_t connected_server(const struct model_plan *p, const struct instr *k)
 {
     if (k->op == OP_OPEN)
-        return p->opens[k->count].ttl == 0 ? p->opens[k->count].server : NONE16;
+        return p->opens[k->open].ttl == 0 ? p->opens[k->open].server : NONE16;
     if (k->op == OP_BEGIN || (k->table != NONE16 && k->within == WITHIN_FOREVER))
         return p->tables[k->table].server;
     return NONE16;

@@ -51,12 +51,8 @@ static void add_timer(struct mixer *x, ns duration)
 static void collect_timers(struct mixer *x)
 {
     const struct model_plan *p = &x->sp->c.model;
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        add_timer(x, p->locks[i].ttl);
-    for (uint32_t i = 0; i < p->n_queues; i++)
-        add_timer(x, p->queues[i].lease);
-    for (uint32_t i = 0; i < p->n_opens; i++)
-        add_timer(x, p->opens[i].ttl);
+    for (uint32_t i = 0; i < n_declared_leases(p); i++)
+        add_timer(x, declared_lease(p, i));
     for (uint32_t i = 0; i < p->n_code; i++)
         add_timer(x, p->code[i].duration);
     for (uint32_t i = 0; i < p->n_exprs; i++)

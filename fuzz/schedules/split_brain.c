@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#include "model/program/summary.h"
 #include "model/queries/query.h"
 
 #define GRACE_LEAST (60 * NS_PER_S) /* that an old leader has, after the faults, to hear of the new term; */
@@ -14,11 +15,7 @@
 
 bool can_have_split_brain(const struct model_plan *p)
 {
-    for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == OP_ACQUIRE || p->code[i].op == OP_CLAIM || p->code[i].op == OP_HOLD ||
-            p->code[i].op == OP_LEAD)
-            return true;
-    return p->n_replicas > 0 || n_grantable(&p->roster) > p->n_locks + p->n_jobs;
+    return plan_does(p, GETS_GRANT) || p->n_replicas > 0 || n_grantable(&p->roster) > p->n_locks + p->n_jobs;
 }
 
 bool split_brain_excuse_old_leaders(struct space *sp)

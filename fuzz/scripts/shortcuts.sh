@@ -23,7 +23,7 @@ step "a search keeps the states on the way to its finding" is_noticed fuzz/exhau
 step "a widening stays though something broke in it" is_noticed fuzz/exhaust/sweep.c \
     's/? SWEEP_TOO_WIDE : w->stop;/? w->stop : w->stop;/' 'a widening'
 step "a run ends though a snapshot has old rows" is_noticed model/queries/spent.c \
-    's/k->mode == BEGIN_REPEATABLE/false/' 'a transaction that finds'
+    's/k->begin_mode == BEGIN_REPEATABLE/false/' 'a transaction that finds'
 step "a run ends early though a keepalive runs" is_noticed fuzz/exhaust/sweep_early.c \
     's/c->why == END_KEEPALIVE/false/' 'an early end'
 step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c \

@@ -8,6 +8,7 @@
 
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/search/search.h"
+#include "model/program/summary.h"
 
 #define HARM_SCHEDULES 5000
 #define HARM_EVENTS 2000000
@@ -38,10 +39,8 @@ static uint32_t oddness(const struct space *sp, const struct schedule *s, struct
 static bool can_harm(const struct compiled *c)
 {
     const struct model_plan *p = &c->model;
-    for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == OP_EFFECT)
-            return true;
-    return p->n_stores + p->n_tables + p->n_queues + p->n_own_rules + c->n_expectations > 0;
+    return plan_does(p, HAS_SIDE_EFFECT) ||
+           p->n_stores + p->n_tables + p->n_queues + p->n_own_rules + c->n_expectations > 0;
 }
 
 /* With the offers of these ranks alone. False: no memory. */

@@ -75,11 +75,11 @@ static uint32_t candidates_before(const struct m *m, uint16_t client, uint16_t l
 static bool canvass_ask(struct m *m, uint16_t client, const struct instr *k, struct holding *g)
 {
     struct client_state *c = &m->clients[client];
-    uint16_t service = (uint16_t)(m->p->locks[k->lock].service + c->voter);
+    uint16_t service = (uint16_t)(m->p->locks[k->lock].service + c->next_voter);
     uint16_t thread = client_thread(m, client);
     if (!sim_before(m->s, thread, client_name(m, client), V_ASKS, service_name(m, service)))
         return false;
-    if (c->voter == 0) {
+    if (c->next_voter == 0) {
         g->canvassing = 1;
         g->epoch = g->epoch_seen + 1;
         g->epoch_seen = g->epoch;
@@ -97,7 +97,7 @@ static bool canvass_ask(struct m *m, uint16_t client, const struct instr *k, str
     struct value f = value_int(g->epoch);
     record(m, client_process(m, client), client_name(m, client), V_ASKS, service_name(m, service), &f, 1, k->line);
     call_send(m, call);
-    c->voter++;
+    c->next_voter++;
     return true;
 }
 
@@ -107,7 +107,7 @@ void canvass_begin(struct m *m, uint16_t client, const struct instr *k)
     struct client_state *c = &m->clients[client];
     if (!canvass_ask(m, client, k, holding_of(m, client, k->lock)))
         return;
-    if (c->voter < m->p->locks[k->lock].voters)
+    if (c->next_voter < m->p->locks[k->lock].voters)
         client_soon(m, client);
     else
         c->stage = STAGE_WAIT;
@@ -179,13 +179,13 @@ static void canvass_lost(struct m *m, uint16_t client, const struct instr *k, st
     votes_give_back(m, client, k->lock, g->canvass_votes, g->epoch);
     if (g->held && g->canvass_votes & g->rests_on)
         holding_lose(m, client, k->lock); /* a voter has one vote: its old lease rested on it */
-    if (k->mode == ACQUIRE_TRY) {
+    if (k->acquire_mode == ACQUIRE_TRY) {
         client_fail(m, client, ERR_QUORUM_LOST);
         return;
     }
     c->stage = STAGE_RETRY;
     ns later = plan->ttl / 10 + plan->ttl / 100 * candidates_before(m, client, k->lock);
-    bool keeps = k->mode == ACQUIRE_WITHIN || !hopeless(m, client, k->lock);
+    bool keeps = k->acquire_mode == ACQUIRE_WITHIN || !hopeless(m, client, k->lock);
     client_timer_set(m, client, T_RETRY, CLOCK_MONOTONIC, client_clock(m, client, CLOCK_MONOTONIC) + later,
                      keeps ? TIMER_KEEPS : 0);
 }

@@ -14,6 +14,7 @@
 #include "model/clients/custom_lock.h"
 #include "model/clients/start_notes.h"
 #include "model/plan/within.h"
+#include "model/program/graph.h"
 #include "model/queries/query.h"
 #include "model/replicas/replica.h"
 #include "model/tables/connection.h"
@@ -63,8 +64,8 @@ static void leave_step(struct m *m, uint16_t client)
     if (c->call != NONE16)
         call_abandon(m, c->call);
     c->call = NONE16;
-    c->voter = 0;
-    c->todo = 0;
+    c->step_counter = 0;
+    c->step_memory = 0;
     if (c->acting)
         act_end(m, client);
 }
@@ -209,7 +210,9 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
         if (k->step_end != 0 && goes_on_at != c->pc && !(k->flags & STEP_IN_TRANSACTION))
             goes_on_at = k->step_end;
         const struct instr *next = &m->p->code[goes_on_at];
-        c->resume_pc = goes_on_at + (next != k && next->op == OP_JUMP && next->mode == JUMP_OK);
+        if (next != k && step_is_jump(next, JUMP_OK)) /* the step has failed, so its `on ok` is skipped */
+            goes_on_at++;
+        c->resume_pc = goes_on_at;
         c->in_handler = 1;
         client_go_to(m, client, wide->code);
     } else if (k->op == OP_OPEN && e == ERR_REFUSED) {
@@ -225,7 +228,7 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
 void client_fail(struct m *m, uint16_t client, enum error e)
 {
     const struct instr *k = client_instr(m, client);
-    bool hidden = (k->op == OP_READ || k->op == OP_GET) && k->jump != NONE32;
+    bool hidden = step_is(k, READS_DATA) && k->jump != NONE32;
     if (RARELY(m->p->n_replicas > 0))
         replica_step_failed(m, client, e);
     if (k->op == OP_CLAIM || reads_for_update(k) ||
@@ -236,30 +239,12 @@ void client_fail(struct m *m, uint16_t client, enum error e)
     fail(m, client, e, hidden ? k->jump : m->clients[client].pc + 1);
 }
 
-/* It takes no time, sends nothing and cannot fail. */
-static bool is_silent(const struct instr *k)
-{
-    switch (k->op) {
-    case OP_LET:
-    case OP_SHARE:
-    case OP_JUMP:
-    case OP_UNLESS:
-    case OP_LOOP_INIT:
-    case OP_LOOP_NEXT:
-    case OP_FOR_INIT:
-    case OP_FOR_NEXT:
-    case OP_EVERY_INIT:
-    case OP_RESUME: return true;
-    default: return false;
-    }
-}
-
 /* Whether a loss would end the program here, and pass a handler that a later step may have for it. */
 static bool loss_waits(const struct m *m, uint16_t client, enum error e)
 {
     const struct client_plan *plan = &m->p->clients[client];
     const struct instr *k = client_instr(m, client);
-    if (!is_silent(k) || client_handles(m, client, e))
+    if (!step_is(k, IS_SILENT) || client_handles(m, client, e))
         return false;
     for (uint32_t pc = plan->code, end = program_end(m->p, client); pc < end; pc++)
         if (!(m->p->code[pc].flags & STEP_IN_SECTION) && find_handler(m, m->p->code[pc].handlers, e))
@@ -353,7 +338,7 @@ static uint16_t acts_for(const struct m *m, uint16_t client, const struct instr 
             *resources = UINT64_C(1) << resource;
         return owner;
     }
-    if (k->op == OP_WRITE || k->op == OP_DELETE) {
+    if (step_writes_register(k)) {
         *resources = acts_by_token(m, client, k) | client_rows_held(m, client);
         return client;
     }
@@ -362,15 +347,6 @@ static uint16_t acts_for(const struct m *m, uint16_t client, const struct instr 
             *resources |= UINT64_C(1) << i;
     return client;
 }
-
-/* The steps before which lease-check is asked; of these, checking and completing are no acts. */
-static bool is_asked(const struct instr *k)
-{
-    return k->op == OP_CHECK || k->op == OP_WORK || k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_EFFECT ||
-           k->op == OP_COMPLETE;
-}
-
-static bool is_act(const struct instr *k) { return k->op != OP_CHECK && k->op != OP_COMPLETE; }
 
 /* What lease-check has against a step. Who holds nothing has no deadline. */
 static inline uint64_t lease_fails(const struct m *m, uint16_t owner, uint16_t resource, const struct holding *g)
@@ -444,7 +420,7 @@ APART static void step_fresh(struct m *m, uint16_t client, const struct instr *k
     }
     if (m->asides)
         note_work(m, client, k, owner, resources);
-    if (is_act(k))
+    if (step_is(k, ACTS_AS_HOLDER))
         act_begin(m, client, owner, resources);
     m->clients[client].stage = STAGE_ACT;
     client_soon(m, client);
@@ -495,77 +471,25 @@ void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, co
                           within == WITHIN_FOREVER ? TIMER_RETRY : TIMER_KEEPS);
 }
 
+void act_program_end(struct m *m, uint16_t client, const struct instr *k)
+{
+    (void)k;
+    client_end(m, client);
+}
+
 static ALWAYS_INLINE void step_act(struct m *m, uint16_t client, const struct instr *k)
 {
-    switch (k->op) {
-    case OP_ACQUIRE: act_acquire(m, client, k); break;
-    case OP_KEEP: act_keep(m, client, k); break;
-    case OP_CHECK: act_check(m, client, k); break;
-    case OP_RELEASE: act_release(m, client, k); break;
-    case OP_FORCE_RELEASE: act_force_release(m, client, k); break;
-    case OP_READ: act_read(m, client, k); break;
-    case OP_WRITE:
-    case OP_DELETE: act_write(m, client, k); break;
-    case OP_FENCE: act_fence(m, client, k); break;
-    case OP_REQUIRE: act_require(m, client, k); break;
-    case OP_WORK: act_work(m, client, k); break;
-    case OP_WAIT:
-    case OP_WAIT_UNTIL: act_wait(m, client, k); break;
-    case OP_EFFECT: act_effect(m, client, k); break;
-    case OP_CLAIM: act_claim(m, client, k); break;
-    case OP_HEARTBEAT:
-    case OP_COMPLETE:
-    case OP_FAIL: act_about_job(m, client, k); break;
-    case OP_ENQUEUE:
-    case OP_REQUEUE: act_name_job(m, client, k); break;
-    case OP_REAP: act_reap(m, client, k); break;
-    case OP_UPDATE:
-    case OP_INSERT:
-    case OP_ERASE:
-    case OP_GET: act_statement(m, client, k); break;
-    case OP_FOR_INIT: act_for_init(m, client, k); break;
-    case OP_FOR_NEXT: act_for_next(m, client, k); break;
-    case OP_OPEN: act_open(m, client, k); break;
-    case OP_KEEP_SESSION: act_keep_session(m, client, k); break;
-    case OP_CLOSE: act_close(m, client, k); break;
-    case OP_BEGIN:
-    case OP_COMMIT: act_transaction(m, client, k); break;
-    case OP_PING: act_ping(m, client, k); break;
-    case OP_PROMOTE:
-    case OP_DEMOTE:
-    case OP_ATTACH:
-    case OP_CONFIGURE:
-    case OP_POWER_OFF: act_on_replica(m, client, k); break;
-    case OP_CONNECT: act_connect(m, client, k); break;
-    case OP_LEAD: act_lead(m, client, k); break;
-    case OP_RESIGN: act_resign(m, client, k); break;
-    case OP_SEND: act_send(m, client, k); break;
-    case OP_RECEIVE: act_receive(m, client, k); break;
-    case OP_SAVE: act_save(m, client, k); break;
-    case OP_SWITCH_OFF: act_switch_off(m, client, k); break;
-    case OP_EXIT: act_exit(m, client, k); break;
-    case OP_SHARE:
-    case OP_LET: act_let(m, client, k); break;
-    case OP_JUMP: act_jump(m, client, k); break;
-    case OP_UNLESS: act_unless(m, client, k); break;
-    case OP_LOOP_INIT: act_loop_init(m, client, k); break;
-    case OP_LOOP_NEXT: act_loop_next(m, client, k); break;
-    case OP_EVERY_INIT: act_every_init(m, client, k); break;
-    case OP_EVERY_NEXT: act_every_next(m, client, k); break;
-    case OP_RESUME: act_resume(m, client); break;
-    case OP_HOLD: act_hold(m, client, k); break;
-    case OP_RETURN: act_return(m, client); break;
-    case OP_STOP: act_stop(m, client); break;
-    default:
-        ASSERT(k->op == OP_END);
-        client_end(m, client);
-        break;
+    switch ((enum op)k->op) {
+#define X(op, number, action, ...) \
+    case op: action(m, client, k); break;
+        OP_TABLE(X)
+#undef X
     }
 }
 
 static ALWAYS_INLINE void take_step(struct m *m, uint16_t client, const struct instr *k)
 {
-    if (m->clients[client].stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))
+    if (m->clients[client].stage == STAGE_FRESH && step_is(k, CHECKS_LEASE) && !(k->flags & STEP_IN_SECTION))
         step_fresh(m, client, k);
     else
         step_act(m, client, k);
@@ -587,7 +511,7 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
         m->p->ran[c->pc] |= RAN_STEP;
     if (RARELY(m->p->roles != NULL) && m->p->roles[c->pc] & STEP_ENDS_ROUND)
         notes_round_ends(m, client);
-    if (RARELY(c->told != 0) && !is_silent(k))
+    if (RARELY(c->told != 0) && !step_is(k, IS_SILENT))
         client_interrupt(m, client, (enum error)(c->told - 1));
     else if (RARELY(m->asides) && c->stage == STAGE_FRESH)
         note_and_take_step(m, client, k);
@@ -625,7 +549,7 @@ void client_start(struct m *m, uint16_t client)
 static void client_backs_off(struct m *m, uint16_t client)
 {
     if (repeat_after(m, client) < REPEAT_MAX_NS)
-        m->clients[client].voter++;
+        m->clients[client].backoffs++;
 }
 
 static bool has_session_at(const struct m *m, uint16_t client, uint16_t service)
@@ -678,7 +602,7 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
         watch_send(m, client);
         return;
     }
-    if (asks(k) && k->mode != ACQUIRE_TRY) {
+    if (step_is(k, ASKS_FOR_GRANT) && k->acquire_mode != ACQUIRE_TRY) {
         m->clients[client].stage = STAGE_ACT;
         client_soon(m, client);
         return;
@@ -734,7 +658,7 @@ void client_timer(struct m *m, uint16_t client, const struct timer *t)
     if (t->kind == T_CANVASS) {
         canvass_over(m, client);
     } else if (t->kind == T_RETRY) {
-        c->voter = 0;
+        c->next_voter = 0;
         c->stage = STAGE_ACT;
         client_soon(m, client);
     } else if (client_instr(m, client)->op == OP_EVERY_NEXT) {
@@ -751,7 +675,8 @@ void client_turn(struct m *m, uint16_t client, const struct message *msg)
     struct client_state *c = &m->clients[client];
     const struct instr *k = client_instr(m, client);
     uint16_t service = (uint16_t)msg->arg[0], start = (uint16_t)msg->arg[1];
-    if (c->stage != STAGE_WAIT || !asks(k) || ask_service(m, k) != service || c->call == NONE16 || c->call != msg->call)
+    if (c->stage != STAGE_WAIT || !step_is(k, ASKS_FOR_GRANT) || ask_service(m, k) != service || c->call == NONE16 ||
+        c->call != msg->call)
         return;
     uint16_t now = sim_start_count(m->s, client_process(m, client));
     uint64_t fails = conjunct_bit(C_SAME_START, start != now);
@@ -793,7 +718,8 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
     const struct instr *k = client_instr(m, client);
     struct call *c = &m->calls[call];
     if (msg->flags & MESSAGE_BOUNCE) {
-        if ((asks(k) && k->mode != ACQUIRE_TRY) || (step_watches(m->p, k) && !attempt_is_connected(m, c)))
+        if ((step_is(k, ASKS_FOR_GRANT) && k->acquire_mode != ACQUIRE_TRY) ||
+            (step_watches(m->p, k) && !attempt_is_connected(m, c)))
             return; /* asks again when the time has come */
         client_fail(m, client, ERR_UNREACHABLE);
         return;
@@ -801,7 +727,7 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
     note_answer(m, client, c, msg);
     if (RARELY(m->p->n_replicas > 0))
         replica_answered(m, client, msg);
-    if (asks(k)) {
+    if (step_is(k, ASKS_FOR_GRANT)) {
         asked_answer(m, client, call, msg);
         return;
     }
@@ -863,7 +789,7 @@ void client_crashed(struct m *m, uint16_t client)
     c->timer = c->within_timer = NONE32;
     c->call = NONE16;
     c->acting = 0;
-    c->acting_on = c->todo = 0;
+    c->acting_on = c->step_memory = 0;
     empty_variables(m, first_shared(m, client), m->p->n_shared);
     c->last_job = 0;
     c->stage = STAGE_ENDED;
@@ -905,7 +831,7 @@ const struct instr *query_waits_at(struct sim *s, uint16_t client)
         return NULL;
     const struct instr *k = in_section(m, client) ? section_caller(m, client) : client_instr(m, client);
     bool blocked = c->call != NONE16 && m->calls[c->call].flags & CALL_BLOCKED;
-    return blocked || asks(k) || step_watches(m->p, k) ? k : NULL;
+    return blocked || step_is(k, ASKS_FOR_GRANT) || step_watches(m->p, k) ? k : NULL;
 }
 
 const struct instr *query_next_round(struct sim *s, uint16_t client, ns *wait)

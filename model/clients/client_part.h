@@ -10,6 +10,11 @@
 
 #include "model/clients/client.h"
 
+/* The action of each opcode. */
+#define X(op, number, action, ...) void action(struct m *m, uint16_t client, const struct instr *k);
+OP_TABLE(X)
+#undef X
+
 /* client.c */
 /* The leases whose loss the step under way handles, a bit each: it does not act for them. */
 uint64_t client_handles_loss(const struct m *m, uint16_t client);
@@ -44,44 +49,26 @@ uint64_t client_rows_held(const struct m *m, uint16_t client);
 void note_deed_owed(struct m *m, uint16_t client);
 
 /* step_ask.c: what acquire and claim share */
-bool asks(const struct instr *k);
 void ask_within(struct m *m, uint16_t client, const struct instr *k); /* begins `within`, once a step */
 void ask_turn(struct m *m, uint16_t client, const struct instr *k);   /* called: asks anew */
 uint16_t ask_service(const struct m *m, const struct instr *k);
 
 /* step_lock.c */
-void act_acquire(struct m *m, uint16_t client, const struct instr *k);
-void act_keep(struct m *m, uint16_t client, const struct instr *k);
-void act_check(struct m *m, uint16_t client, const struct instr *k);
-void act_release(struct m *m, uint16_t client, const struct instr *k);
-void act_force_release(struct m *m, uint16_t client, const struct instr *k);
 void acquire_done(struct m *m, uint16_t client, uint16_t lock, int64_t token); /* on to the next step */
 /* The grant has reached the client: its record, its holding. */
 void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on);
 
 /* step_store.c */
-void act_write(struct m *m, uint16_t client, const struct instr *k);
-void act_fence(struct m *m, uint16_t client, const struct instr *k);
-void act_read(struct m *m, uint16_t client, const struct instr *k);
 void read_answered(struct m *m, uint16_t client, const struct message *msg);
 
 /* step_job.c */
-void act_claim(struct m *m, uint16_t client, const struct instr *k);
-void act_about_job(struct m *m, uint16_t client, const struct instr *k); /* heartbeat, complete, fail */
-void act_name_job(struct m *m, uint16_t client, const struct instr *k);  /* enqueue, requeue */
-void act_reap(struct m *m, uint16_t client, const struct instr *k);
-void act_for_init(struct m *m, uint16_t client, const struct instr *k);
-void act_for_next(struct m *m, uint16_t client, const struct instr *k);
 void claim_answered(struct m *m, uint16_t client, ns first_sent, const struct message *msg);
 /* An answer to heartbeat, complete, fail, reap, enqueue, requeue; false: the step is not over, or has failed. */
 bool job_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
 
 /* step_row.c */
-void act_statement(struct m *m, uint16_t client, const struct instr *k); /* update, insert, delete and read of a row */
 void watch_send(struct m *m, uint16_t client); /* sends the call of a `wait for`, or sends it again */
 void statement_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
-uint16_t statement_verb(const struct instr *k);
-enum request statement_request(const struct instr *k);
 bool statement_captures(struct m *m, uint16_t client, const struct instr *k,
                         uint16_t call); /* false: the run is over */
 void statement_gives_row(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row,
@@ -98,8 +85,6 @@ uint16_t named_register(struct m *m, uint16_t client, const struct instr *k);
 
 /* step_replica.c */
 bool ping_is_for_replica(struct m *m, uint16_t client, const struct instr *k);
-void act_on_replica(struct m *m, uint16_t client, const struct instr *k); /* the six requests */
-void act_connect(struct m *m, uint16_t client, const struct instr *k);
 /* These two hear of every step, in a file with replicas. */
 void replica_answered(struct m *m, uint16_t client, const struct message *msg);
 void replica_step_failed(struct m *m, uint16_t client, enum error e);
@@ -108,21 +93,6 @@ void record_named_request(struct m *m, uint16_t client, uint16_t verb, name_id o
                           uint32_t n);
 
 /* step_flow.c */
-void act_work(struct m *m, uint16_t client, const struct instr *k);
-void act_wait(struct m *m, uint16_t client, const struct instr *k);
-void act_effect(struct m *m, uint16_t client, const struct instr *k);
-void act_ping(struct m *m, uint16_t client, const struct instr *k);
-void act_require(struct m *m, uint16_t client, const struct instr *k);
-void act_let(struct m *m, uint16_t client, const struct instr *k);
-void act_unless(struct m *m, uint16_t client, const struct instr *k);
-void act_jump(struct m *m, uint16_t client, const struct instr *k);
-void act_loop_init(struct m *m, uint16_t client, const struct instr *k);
-void act_loop_next(struct m *m, uint16_t client, const struct instr *k);
-void act_every_init(struct m *m, uint16_t client, const struct instr *k);
-void act_every_next(struct m *m, uint16_t client, const struct instr *k);
-void act_resume(struct m *m, uint16_t client);
-void act_exit(struct m *m, uint16_t client, const struct instr *k);
-void act_stop(struct m *m, uint16_t client);
 /* The parts of `if`, `require` and `let` that a script needs too. False: the run is over. */
 bool step_truth(struct m *m, uint16_t client, const struct instr *k, bool *yes);
 bool step_assigns(struct m *m, uint16_t client, const struct instr *k);
@@ -147,9 +117,6 @@ void keeper_end(struct m *m, uint16_t client, uint16_t lock);          /* cancel
 void keeper_too_late(struct m *m, uint16_t client, uint16_t resource); /* T_WATCHDOG: interrupts the program */
 
 /* step_session.c */
-void act_open(struct m *m, uint16_t client, const struct instr *k);
-void act_keep_session(struct m *m, uint16_t client, const struct instr *k);
-void act_close(struct m *m, uint16_t client, const struct instr *k);
 void open_answered(struct m *m, uint16_t client, const struct message *msg);
 void handle_keep(struct m *m, uint16_t client, struct session_handle *h);
 void handles_end(struct m *m, uint16_t client); /* its program has ended, or its process has crashed */
@@ -165,19 +132,12 @@ bool hold_counts_up(struct m *m, uint16_t client, const struct instr *k);
 bool hold_counts_down(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
 
 /* step_transaction.c */
-void act_transaction(struct m *m, uint16_t client, const struct instr *k); /* begin or commit */
 void transaction_sends(struct m *m, uint16_t client, uint16_t call);
 bool transaction_answered(struct m *m, uint16_t client, const struct message *msg); /* false: step_row.c goes on */
 /* The program goes on at `to`, or (NONE32) ends. If that is outside the block, it rolls back. */
 void transaction_goes_to(struct m *m, uint16_t client, uint32_t to);
 
 /* step_node.c and mailbox.c */
-void act_lead(struct m *m, uint16_t client, const struct instr *k);
-void act_resign(struct m *m, uint16_t client, const struct instr *k);
-void act_save(struct m *m, uint16_t client, const struct instr *k);
-void act_switch_off(struct m *m, uint16_t client, const struct instr *k);
-void act_send(struct m *m, uint16_t client, const struct instr *k);
-void act_receive(struct m *m, uint16_t client, const struct instr *k);
 void node_program_ends(struct m *m, uint16_t client);
 void node_switch_timer(struct m *m, uint16_t client, const struct timer *t);
 uint16_t node_named(struct m *m, uint16_t client, const struct instr *k); /* a process; NONE16: the run has failed */

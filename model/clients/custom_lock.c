@@ -32,7 +32,7 @@ static const struct instr *return_of(const struct m *m, uint16_t client, uint16_
     uint32_t *known = &m->returns[(client * m->p->n_locks + lock) * (SECTION_RELEASE + 1) + section];
     const struct instr *first = &m->p->code[m->p->clients[client].code], *k = first + *known;
     ASSERT(section <= SECTION_RELEASE);
-    while (k->op != OP_RETURN || k->lock != lock || k->mode != section) {
+    while (k->op != OP_RETURN || k->lock != lock || k->section != section) {
         k++;
         ASSERT(k < m->p->code + m->p->n_code);
     }
@@ -49,7 +49,7 @@ const struct instr *section_caller(const struct m *m, uint16_t client)
 bool section_only_tries(const struct m *m, uint16_t client)
 {
     return in_section(m, client) && m->sections[client].section == SECTION_ACQUIRE &&
-           section_caller(m, client)->mode == ACQUIRE_TRY;
+           section_caller(m, client)->acquire_mode == ACQUIRE_TRY;
 }
 
 static void break_step_off(struct m *m, uint16_t client)
@@ -128,7 +128,7 @@ void custom_acquire(struct m *m, uint16_t client, const struct instr *k)
     if (m->p->locks[k->lock].shares)
         client_set(m, client, return_of(m, client, k->lock, SECTION_ACQUIRE)->var,
                    (struct var_state){.v = (k->flags & STEP_SHARED) != 0, .token = -1, .tag = TAG_BOOL});
-    limit_time(m, client, k->lock, k->mode == ACQUIRE_WITHIN ? k->duration : 0);
+    limit_time(m, client, k->lock, k->acquire_mode == ACQUIRE_WITHIN ? k->duration : 0);
     client_record(m, client, V_ASKS, name, NULL, 0);
     enter(m, client, k->lock, SECTION_ACQUIRE);
 }
@@ -144,8 +144,8 @@ static void copy_variables(struct m *m, uint16_t client, uint16_t owner, uint16_
 {
     const struct instr *to = return_of(m, client, lock, SECTION_RELEASE);
     const struct instr *from = return_of(m, owner, lock, SECTION_RELEASE);
-    ASSERT(to->count == from->count);
-    for (uint16_t i = 0; i < to->count; i++)
+    ASSERT(to->n_vars == from->n_vars);
+    for (uint16_t i = 0; i < to->n_vars; i++)
         client_set(m, client, (uint16_t)(to->var + i), *client_variable(m, owner, (uint16_t)(from->var + i)));
 }
 
@@ -324,8 +324,9 @@ void section_failed(struct m *m, uint16_t client, enum error e)
     }
 }
 
-void act_return(struct m *m, uint16_t client)
+void act_return(struct m *m, uint16_t client, const struct instr *k)
 {
+    (void)k;
     if (m->sections[client].section == SECTION_RELEASE)
         released(m, client);
     else
@@ -423,7 +424,7 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
     ns covered = is_over ? 0 : length.v - slept_in_lease(m, client);
     if (k->duration > 0)
         section_holds(m, client, k, time_earlier(m->s, covered, k->duration), k->duration);
-    else if (is_over && !k->mode)
+    else if (is_over && !k->holds_anyway)
         section_failed(m, client, ERR_REFUSED);
     else
         section_holds(m, client, k, covered, length.v);

@@ -25,9 +25,7 @@ void custom_left(struct m *m, uint16_t client);                        /* an `ac
 void custom_crashed(struct m *m, uint16_t client);
 const struct instr *section_caller(const struct m *m, uint16_t client);
 bool section_only_tries(const struct m *m, uint16_t client); /* it is in the attempt of an `acquire try` */
-void act_hold(struct m *m, uint16_t client, const struct instr *k);
-void act_return(struct m *m, uint16_t client);
-void section_sends(struct m *m, uint16_t client); /* a step of a section makes a request */
+void section_sends(struct m *m, uint16_t client);            /* a step of a section makes a request */
 /* The section succeeds: the process holds the lock for `length`, and believes so for `trust`. k is the OP_HOLD. */
 void section_holds(struct m *m, uint16_t client, const struct instr *k, ns length, ns trust);
 void section_failed(struct m *m, uint16_t client, enum error e);    /* no handler of the section takes it */

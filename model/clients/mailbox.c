@@ -22,8 +22,8 @@ static void note_overflow(struct m *m, uint16_t to, uint16_t from, name_id kind)
 /* False: a fault has stopped the thread, or the run has failed. */
 static bool send_to(struct m *m, uint16_t client, const struct instr *k, uint16_t to)
 {
-    const struct send_plan *plan = &m->p->sends[k->count];
-    struct value f[V_SENDS_FIELDS] = {[SENDS_KIND] = value_text(k->text), [SENDS_SEND] = value_int(k->count)};
+    const struct send_plan *plan = &m->p->sends[k->send];
+    struct value f[V_SENDS_FIELDS] = {[SENDS_KIND] = value_text(k->text), [SENDS_SEND] = value_int(k->send)};
     struct message msg = {.from = client_thread(m, client),
                           .to = m->p->sim->processes[to].first_thread,
                           .conn = NONE16,
@@ -31,7 +31,7 @@ static bool send_to(struct m *m, uint16_t client, const struct instr *k, uint16_
                           .buffered = 1,
                           .call = NONE16,
                           .what = k->text,
-                          .arg[ARG_SEND] = k->count};
+                          .arg[ARG_SEND] = k->send};
     if (!client_before(m, client, V_SENDS, process_name(m, to)))
         return false;
     for (uint32_t i = 0; i < plan->n; i++) {
@@ -62,14 +62,14 @@ static uint16_t next_other(const struct m *m, uint16_t client, uint32_t from)
 static void send_to_others(struct m *m, uint16_t client, const struct instr *k)
 {
     struct client_state *c = &m->clients[client];
-    uint16_t to = next_other(m, client, (uint32_t)c->todo);
+    uint16_t to = next_other(m, client, (uint32_t)c->next_recipient);
     if (to != NONE16 && !send_to(m, client, k, to))
         return;
     if (next_other(m, client, to + 1U) == NONE16) {
         client_next(m, client);
         return;
     }
-    c->todo = to + 1U;
+    c->next_recipient = to + 1U;
     c->stage = STAGE_ACT;
     client_soon(m, client);
 }
@@ -153,7 +153,7 @@ static void set_variables(struct m *m, uint16_t client, const struct instr *k, c
 
 static void wait_for_message(struct m *m, uint16_t client, const struct instr *k)
 {
-    bool begins_limit = m->clients[client].stage == STAGE_FRESH && k->mode != 0;
+    bool begins_limit = m->clients[client].stage == STAGE_FRESH && k->has_limit;
     ns limit = 0;
     if (begins_limit && !step_duration(m, client, k, &limit))
         return;

@@ -7,46 +7,33 @@
  * does the same: that one may make up for it, as the relay of an outbox does.
  */
 #include "model/clients/client_part.h"
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 
-static bool is_deed(const struct model_plan *p, const struct instr *k)
+static bool may_turn_away(const struct model_plan *p, uint32_t pc)
 {
-    if (k->op == OP_UPDATE || k->op == OP_INSERT || k->op == OP_ERASE)
-        return p->tables[k->table].kind == TABLE_PLAIN && k->origin == 0 && !step_is_script(p, k);
-    return k->op == OP_EFFECT || k->op == OP_WRITE || k->op == OP_DELETE;
-}
-
-static bool may_turn_away(const struct model_plan *p, const struct instr *k)
-{
-    switch (k->op) {
-    case OP_JUMP: return &p->code[k->jump] <= k;
-    case OP_CLAIM:
-    case OP_REQUIRE:
-    case OP_FOR_NEXT:
-    case OP_EVERY_NEXT:
-    case OP_RESUME:
-    case OP_RETURN:
-    case OP_EXIT:
-    case OP_STOP:
-    case OP_END: return true;
-    default: return reads_for_update(k) || statement_claims(p, k);
-    }
+    const struct instr *k = &p->code[pc];
+    if (step_closes_loop(p->code, pc) || step_ends_thread(k) || op_of(k)->flow == FLOW_RETURN)
+        return true;
+    return k->op == OP_REQUIRE || k->op == OP_CLAIM || k->op == OP_FOR_NEXT || reads_for_update(k) ||
+           statement_claims(p, k);
 }
 
 /* The first side effect that is sure to come from here on, or else the first such write. NULL: there is neither. */
 static const struct instr *next_deed(const struct model_plan *p, uint32_t pc)
 {
     const struct instr *write = NULL;
-    for (uint32_t joined = 0; !may_turn_away(p, &p->code[pc]); pc++) {
+    for (uint32_t joined = 0; !may_turn_away(p, pc); pc++) {
         const struct instr *k = &p->code[pc];
         bool sure = pc >= joined; /* no branch leads past it */
         if (sure && k->op == OP_EFFECT)
             return k;
-        if (sure && write == NULL && is_deed(p, k))
+        if (sure && write == NULL && step_changes_user_data(p, k))
             write = k;
         if (sure && k->op == OP_JUMP)
             pc = k->jump - 1;
-        else if ((k->op == OP_JUMP || k->op == OP_UNLESS || k->op == OP_LOOP_NEXT) && k->jump > joined)
+        else if (op_of(k)->flow != FLOW_NEXT && k->jump > joined)
             joined = k->jump;
     }
     return write;
@@ -72,7 +59,8 @@ static bool is_done_elsewhere(const struct model_plan *p, const struct instr *de
         bool does = false, claims = false;
         for (uint32_t pc = p->clients[i].code, end = program_end(p, i); p->clients[i].keeps_for == NONE16 && pc < end;
              pc++) {
-            does |= is_deed(p, &p->code[pc]) && same_deed(&p->code[pc], deed) && p->code[pc].line != deed->line;
+            does |= step_changes_user_data(p, &p->code[pc]) && same_deed(&p->code[pc], deed) &&
+                    p->code[pc].line != deed->line;
             claims |= claims_from(p, &p->code[pc], job);
         }
         if (does && !claims)
@@ -84,7 +72,7 @@ static bool is_done_elsewhere(const struct model_plan *p, const struct instr *de
 void note_deed_owed(struct m *m, uint16_t client)
 {
     const struct client_state *c = &m->clients[client];
-    bool has_happened = client_instr(m, client)->op == OP_EFFECT && c->stage == STAGE_WAIT && c->todo == 0;
+    bool has_happened = client_instr(m, client)->op == OP_EFFECT && c->stage == STAGE_WAIT && !c->effect_is_lost;
     const struct instr *deed = c->last_job == 0 ? NULL : next_deed(m->p, c->pc + has_happened);
     if (deed == NULL || is_done_elsewhere(m->p, deed, (uint16_t)(c->last_job - 1)))
         return;

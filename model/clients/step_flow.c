@@ -15,7 +15,9 @@
 bool step_duration(struct m *m, uint16_t client, const struct instr *k, ns *out)
 {
     struct value v;
-    *out = !step_has_range(k) ? k->duration : sim_step_length(m->s, client_thread(m, client), (uint16_t)(k->count - 1));
+    *out = k->duration;
+    if (step_has_range(k))
+        *out = sim_step_length(m->s, client_thread(m, client), (uint16_t)(k->range - 1));
     if (k->expr == NONE32)
         return true;
     if (!expr_value(m, client, k->expr, k->line, &v))
@@ -95,7 +97,7 @@ static const struct fault_plan *stall_effect(struct m *m, uint16_t client, const
         [STALLS_VALUE] = value_text(k->text), [STALLS_HAPPENS] = {fault->kind == FAULT_TIMEOUT_AFTER, TAG_BOOL}};
     record(m, client_process(m, client), client_name(m, client), V_STALLS, NONE16, f, V_STALLS_FIELDS, fault->line);
     m->clients[client].stage = STAGE_WAIT;
-    m->clients[client].todo = fault->kind == FAULT_TIMEOUT_BEFORE;
+    m->clients[client].effect_is_lost = fault->kind == FAULT_TIMEOUT_BEFORE;
     client_limit(m, client, REQUEST_TIMEOUT_NS);
     return fault;
 }
@@ -182,12 +184,12 @@ bool step_truth(struct m *m, uint16_t client, const struct instr *k, bool *yes)
 void act_require(struct m *m, uint16_t client, const struct instr *k)
 {
     bool yes;
-    if (k->count > RAISES_FAILURE) {
-        client_broken(m, client, (enum model_failure)(k->count - RAISES_FAILURE));
+    if (k->raises > RAISES_FAILURE) {
+        client_broken(m, client, (enum model_failure)(k->raises - RAISES_FAILURE));
         return;
     }
-    if (k->count > 0) {
-        client_fail(m, client, (enum error)(k->count - 1));
+    if (k->raises > 0) {
+        client_fail(m, client, (enum error)(k->raises - 1));
         return;
     }
     if (!client_before(m, client, V_REQUIRES, NONE16) || !step_truth(m, client, k, &yes))
@@ -223,7 +225,7 @@ void client_set(struct m *m, uint16_t client, uint16_t var, struct var_state val
 bool step_assigns(struct m *m, uint16_t client, const struct instr *k)
 {
     struct value v;
-    uint32_t var = k->op == OP_SHARE ? first_shared(m, client) + k->count : m->p->clients[client].first_var + k->var;
+    uint32_t var = k->op == OP_SHARE ? first_shared(m, client) + k->shared : m->p->clients[client].first_var + k->var;
     uint32_t *based = based_of(m, var), n = m->reads_nothing || m->based_at[var] == 0 ? 0 : n_sources(m->p);
     if (!expr_value(m, client, k->expr, k->line, &v))
         return false;
@@ -241,7 +243,7 @@ bool step_assigns(struct m *m, uint16_t client, const struct instr *k)
     }
     m->vars[var] = (struct var_state){
         .v = v.v, .token = -1, .version = count, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
-    for (uint16_t i = 1; i <= k->count && k->op == OP_LET; i++)
+    for (uint16_t i = 1; k->op == OP_LET && i <= k->n_emptied; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
     if (k->flags & STEP_TIMES_HOLD)
         m->sections[client].read = 1;
@@ -302,7 +304,7 @@ void act_jump(struct m *m, uint16_t client, const struct instr *k)
 {
     if (k->flags & STEP_IN_TRANSACTION)
         transaction_goes_to(m, client, k->jump);
-    if (k->mode == JUMP_AGAIN && spins(m))
+    if (k->jump_mode == JUMP_AGAIN && spins(m))
         client_broken(m, client, FAIL_SPIN);
     else
         client_go_to(m, client, k->jump);
@@ -356,20 +358,22 @@ void act_every_next(struct m *m, uint16_t client, const struct instr *k)
     if (!time_before(m->s, now, v->v)) /* else it is still to come: a loss interrupted the waiting */
         v->v += (1 + time_units(m->s, time_later(m->s, now - v->v, 1) - 1, k->duration)) * k->duration;
     m->clients[client].stage = STAGE_WAIT;
-    client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v,
-                     m->p->endless || polls_to_the_end(m, client, k) ? TIMER_KEEPS
-                     : k->mode == EVERY_POLLS                        ? TIMER_RETRY
-                                                                     : 0);
+    unsigned flags = k->every_mode == EVERY_POLLS ? TIMER_RETRY : 0;
+    if (m->p->endless || polls_to_the_end(m, client, k))
+        flags = TIMER_KEEPS;
+    client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v, flags);
 }
 
-void act_resume(struct m *m, uint16_t client)
+void act_resume(struct m *m, uint16_t client, const struct instr *k)
 {
+    (void)k;
     m->clients[client].in_handler = 0;
     client_go_to(m, client, m->clients[client].resume_pc);
 }
 
-void act_stop(struct m *m, uint16_t client)
+void act_stop(struct m *m, uint16_t client, const struct instr *k)
 {
+    (void)k;
     client_record(m, client, V_STOPS, NONE16, NULL, 0);
     client_end(m, client);
 }

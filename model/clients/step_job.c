@@ -9,6 +9,7 @@
  *  3. `reap` looks, and then sends a verdict for each attempt that it saw, one after the other.
  */
 #include "model/clients/client_part.h"
+#include "model/program/graph.h"
 #include "model/world/call.h"
 #include "model/world/gate_note.h"
 #include "model/world/holding.h"
@@ -42,7 +43,7 @@ void claim_answered(struct m *m, uint16_t client, ns first_sent, const struct me
             continue;
         int64_t token = carried_attempts(m, msg->call)[i].v;
         grant_arrived(m, client, resource, token, first_sent, 0);
-        if (k->count == 0)
+        if (k->batch == 0)
             given = job_value(m, resource, token);
         else
             client_set(m, client, (uint16_t)(k->var + 1 + i), job_value(m, resource, token));
@@ -54,16 +55,6 @@ void claim_answered(struct m *m, uint16_t client, ns first_sent, const struct me
 
 /* --- about a job that it has ------------------------------------------------------------------- */
 
-static uint16_t about_verb(uint8_t op)
-{
-    return op == OP_HEARTBEAT ? V_HEARTBEATS : op == OP_FAIL ? V_FAILS : V_COMPLETES;
-}
-
-static enum request about_request(uint8_t op)
-{
-    return op == OP_HEARTBEAT ? REQ_HEARTBEAT : op == OP_FAIL ? REQ_FAIL : REQ_COMPLETE;
-}
-
 void act_about_job(struct m *m, uint16_t client, const struct instr *k)
 {
     uint16_t resource = client_holds(m, client, k->job_var);
@@ -71,18 +62,18 @@ void act_about_job(struct m *m, uint16_t client, const struct instr *k)
         client_fail(m, client, ERR_NOT_HOLDER); /* a claim that failed left the variable empty */
         return;
     }
-    if (!client_before(m, client, about_verb(k->op), resource_name(m->p, resource)))
+    if (!client_before(m, client, op_of(k)->verb, resource_name(m->p, resource)))
         return;
-    uint16_t call = client_call(m, client, queue_of_job(m->p, resource)->service, about_request(k->op));
+    uint16_t call = client_call(m, client, queue_of_job(m->p, resource)->service, op_of(k)->request);
     if (call == NONE16)
         return;
     struct value token = value_int(client_variable(m, client, k->job_var)->token);
     m->calls[call].about = resource;
     m->calls[call].arg[ARG_TOKEN] = token.v;
     m->calls[call].arg[ARG_STAMP] = client_clock(m, client, CLOCK_WALL);
-    if (k->op != OP_HEARTBEAT)
+    if (step_is(k, ENDS_GRANT))
         keeper_end(m, client, resource);
-    client_send(m, client, about_verb(k->op), resource_name(m->p, resource), &token, 1, REQUEST_TIMEOUT_NS);
+    client_send(m, client, op_of(k)->verb, resource_name(m->p, resource), &token, 1, REQUEST_TIMEOUT_NS);
 }
 
 /* Whether what the thread holds is the attempt that the call was about: it may have been given a later one since. */
@@ -114,11 +105,10 @@ static void about_answered(struct m *m, uint16_t client, const struct call *c, b
 void act_name_job(struct m *m, uint16_t client, const struct instr *k)
 {
     const struct job_plan *job = &m->p->jobs[k->job];
-    bool adds = k->op == OP_ENQUEUE;
-    uint16_t verb = adds ? V_ENQUEUES : V_REQUEUES;
+    const uint16_t verb = op_of(k)->verb;
     if (!client_before(m, client, verb, job->object))
         return;
-    uint16_t call = client_call(m, client, m->p->queues[job->queue].service, adds ? REQ_ENQUEUE : REQ_REQUEUE);
+    uint16_t call = client_call(m, client, m->p->queues[job->queue].service, op_of(k)->request);
     if (call == NONE16)
         return;
     m->calls[call].about = job_resource(m->p, k->job);
@@ -137,7 +127,7 @@ static void look(struct m *m, uint16_t client, const struct queue_plan *queue)
 
 static void judge(struct m *m, uint16_t client, const struct queue_plan *queue)
 {
-    uint16_t resource = job_resource(m->p, queue->first_job + lowest_bit(m->clients[client].todo));
+    uint16_t resource = job_resource(m->p, queue->first_job + lowest_bit(m->clients[client].jobs_to_reap));
     if (!client_before(m, client, V_JUDGES, resource_name(m->p, resource)))
         return;
     uint16_t call = client_call(m, client, queue->service, REQ_VERDICT);
@@ -152,7 +142,7 @@ static void judge(struct m *m, uint16_t client, const struct queue_plan *queue)
 void act_reap(struct m *m, uint16_t client, const struct instr *k)
 {
     const struct queue_plan *queue = &m->p->queues[k->queue];
-    if (m->clients[client].todo == 0)
+    if (m->clients[client].jobs_to_reap == 0)
         look(m, client, queue);
     else
         judge(m, client, queue);
@@ -162,9 +152,9 @@ void act_reap(struct m *m, uint16_t client, const struct instr *k)
 static void seen(struct m *m, uint16_t client, const struct message *msg)
 {
     const struct queue_plan *queue = &m->p->queues[client_instr(m, client)->queue];
-    m->clients[client].todo = (uint64_t)msg->arg[REPLY_JOBS];
+    m->clients[client].jobs_to_reap = (uint64_t)msg->arg[REPLY_JOBS];
     for (uint32_t i = 0; i < queue->jobs; i++)
-        if (m->clients[client].todo >> i & 1)
+        if (m->clients[client].jobs_to_reap >> i & 1)
             holding_of(m, client, job_resource(m->p, queue->first_job + i))->epoch =
                 carried_attempts(m, msg->call)[i].v;
 }
@@ -176,8 +166,8 @@ static bool reap_answered(struct m *m, uint16_t client, const struct call *c, co
     if (c->kind == REQ_REAP)
         seen(m, client, msg);
     else
-        state->todo &= state->todo - 1;
-    if (state->todo == 0)
+        state->jobs_to_reap &= state->jobs_to_reap - 1;
+    if (state->jobs_to_reap == 0)
         return true;
     state->call = NONE16;
     state->stage = STAGE_ACT;

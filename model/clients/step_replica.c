@@ -4,6 +4,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/program/graph.h"
 #include "model/queries/expr.h"
 #include "model/queries/scan.h"
 #include "model/replicas/replica.h"
@@ -46,33 +47,17 @@ bool ping_is_for_replica(struct m *m, uint16_t client, const struct instr *k)
 
 /* --- requests ----------------------------------------------------------------------------------------- */
 
-struct step_row {
-    uint16_t op, verb, request;
-};
-
-static struct step_row step_row_of(const struct instr *k)
-{
-    static const struct step_row rows[] = {
-        {OP_PING, V_PINGS, REQ_STATUS},      {OP_PROMOTE, V_PROMOTES, REQ_PROMOTE},
-        {OP_DEMOTE, V_DEMOTES, REQ_DEMOTE},  {OP_CONFIGURE, V_CONFIGURES, REQ_CONFIGURE},
-        {OP_ATTACH, V_ATTACHES, REQ_ATTACH}, {OP_POWER_OFF, V_POWERS_OFF, REQ_POWER_OFF},
-    };
-    uint32_t i = 0;
-    while (i + 1 < sizeof rows / sizeof *rows && rows[i].op != k->op)
-        i++;
-    ASSERT(rows[i].op == k->op);
-    return rows[i];
-}
-
 /* The source of `attach`, what `configure` sets, or the time of `power-off`. False: as for replica_meant(). */
 static bool value_of_step(struct m *m, uint16_t client, const struct instr *k, uint16_t replica, int64_t *value)
 {
-    bool names_another = k->op == OP_ATTACH || k->mode == REPLICA_WITH || k->mode == REPLICA_WITHOUT;
-    *value = names_another           ? replica_meant(m, client, k->count, k->expr)
-             : k->op == OP_POWER_OFF ? k->duration
-                                     : k->count;
-    if (!names_another || *value == NONE16)
-        return !names_another;
+    bool names_another = k->op == OP_ATTACH || k->replica_mode == REPLICA_WITH || k->replica_mode == REPLICA_WITHOUT;
+    if (!names_another) {
+        *value = k->op == OP_POWER_OFF ? k->duration : k->sync;
+        return true;
+    }
+    *value = replica_meant(m, client, k->other_replica, k->expr);
+    if (*value == NONE16)
+        return false;
     if (m->p->replicas[*value].set == m->p->replicas[replica].set)
         return true;
     client_broken(m, client, FAIL_NO_REPLICA);
@@ -94,29 +79,29 @@ static bool token_of_step(struct m *m, uint16_t client, const struct instr *k, i
 
 void act_on_replica(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct step_row row = step_row_of(k);
+    const struct op_row *row = op_of(k);
     uint16_t replica = replica_meant(m, client, k->replica, k->name_expr);
     int64_t value, token;
     if (replica == NONE16 || !value_of_step(m, client, k, replica, &value))
         return;
-    bool by_name = k->mode == REPLICA_BY_NAME;
+    bool by_name = k->replica_mode == REPLICA_BY_NAME;
     name_id object = by_name ? set_of_replica(m->p, replica)->name : m->p->replicas[replica].name;
-    if (!client_before(m, client, row.verb, object) || !token_of_step(m, client, k, &token))
+    if (!client_before(m, client, row->verb, object) || !token_of_step(m, client, k, &token))
         return;
     const struct replica_plan *to =
         &m->p->replicas[by_name ? route_of(m, client, m->p->replicas[replica].set) : replica];
-    uint16_t call = client_call(m, client, k->op == OP_POWER_OFF ? to->power : to->service, (enum request)row.request);
+    uint16_t call = client_call(m, client, k->op == OP_POWER_OFF ? to->power : to->service, row->request);
     if (call == NONE16)
         return;
     struct call *c = &m->calls[call];
     c->arg[ARG_TOKEN] = token;
     c->arg[ARG_VALUE] = value;
-    c->arg[ARG_MODE] = k->mode;
+    c->arg[ARG_MODE] = k->replica_mode;
     c->arg[ARG_FENCES] = k->origin == 0;
     struct value f[V_ATTACHES_FIELDS] = {
         [ATTACHES_TOKEN] = value_token(token),
         [ATTACHES_TO] = value_name(k->op == OP_ATTACH ? m->p->replicas[value].name : NONE16)};
-    client_send(m, client, row.verb, object, f, verb_table[row.verb].fields,
+    client_send(m, client, row->verb, object, f, verb_table[row->verb].fields,
                 k->op == OP_PING && k->duration > 0 ? k->duration : REQUEST_TIMEOUT_NS);
 }
 
@@ -125,8 +110,8 @@ void act_connect(struct m *m, uint16_t client, const struct instr *k)
     uint16_t replica = replica_meant(m, client, k->replica, k->name_expr);
     if (replica == NONE16)
         return;
-    bool by_name = k->mode == REPLICA_BY_NAME;
-    if (k->mode == REPLICA_FOR_CLIENTS)
+    bool by_name = k->replica_mode == REPLICA_BY_NAME;
+    if (k->replica_mode == REPLICA_FOR_CLIENTS)
         route_tell(m, client, m->p->replicas[replica].set, replica);
     else
         route_choose(m, client, m->p->replicas[replica].set, by_name ? NONE16 : replica);
@@ -153,7 +138,7 @@ void record_named_request(struct m *m, uint16_t client, uint16_t verb, name_id o
 
 /* --- answers ------------------------------------------------------------------------------------------ */
 
-static bool gives_status(const struct instr *k) { return (k->op == OP_PING || k->op == OP_DEMOTE) && k->var != NONE16; }
+static bool gives_status(const struct instr *k) { return op_of(k)->var == VAR_STATUS && k->var != NONE16; }
 
 static void set_variable(struct m *m, uint16_t client, uint32_t var, struct value v)
 {
@@ -195,7 +180,7 @@ void replica_step_failed(struct m *m, uint16_t client, enum error e)
     uint16_t call = m->clients[client].call;
     for (uint32_t i = 0; gives_status(k) && i <= REPLICA_FIELDS; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
-    bool chosen = k->mode != REPLICA_BY_NAME && call != NONE16 && call_is_about(&m->calls[call], ABOUT_REPLICA);
+    bool chosen = k->replica_mode != REPLICA_BY_NAME && call != NONE16 && call_is_about(&m->calls[call], ABOUT_REPLICA);
     if (call != NONE16 && !chosen)
         route_failed(m, &m->calls[call], e);
 }

@@ -10,6 +10,7 @@
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
 #include "model/plan/within.h"
+#include "model/program/graph.h"
 #include "model/queries/expr.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
@@ -19,16 +20,6 @@
 #include "model/world/call.h"
 #include "model/world/holding.h"
 #include "model/world/shared_count.h"
-
-uint16_t statement_verb(const struct instr *k)
-{
-    return k->op == OP_UPDATE ? V_UPDATES : k->op == OP_INSERT ? V_INSERTS : k->op == OP_ERASE ? V_DELETES : V_READS;
-}
-
-enum request statement_request(const struct instr *k)
-{
-    return k->op == OP_UPDATE ? REQ_UPDATE : k->op == OP_INSERT ? REQ_INSERT : k->op == OP_ERASE ? REQ_ERASE : REQ_GET;
-}
 
 /* The row that the step names, by itself or by a variable. NONE16: `first`, whichever matches. */
 static uint16_t statement_row(const struct m *m, uint16_t client, const struct instr *k)
@@ -115,9 +106,9 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         client_fail(m, client, ERR_NOT_HOLDER); /* a statement that was refused left the variable empty */
         return;
     }
-    if (!client_before(m, client, statement_verb(k), object))
+    if (!client_before(m, client, op_of(k)->verb, object))
         return;
-    uint16_t call = client_call(m, client, m->p->tables[k->table].service, statement_request(k));
+    uint16_t call = client_call(m, client, m->p->tables[k->table].service, op_of(k)->request);
     if (call == NONE16)
         return;
     struct call *c = &m->calls[call];
@@ -147,7 +138,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     else if (k->within == WITHIN_UNSENT)
         finish_unsent(m, client, call, object);
     else
-        client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
+        client_send(m, client, op_of(k)->verb, object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
 }
 
 /* The owner, the end of the lease and whatever a claim counts up differ from attempt to attempt. */

@@ -12,6 +12,8 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/start_notes.h"
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/queries/expr.h"
 #include "model/queries/scan.h"
 #include "model/tables/table.h"
@@ -33,27 +35,17 @@ static const struct instr *end_of(const struct model_plan *p, const struct instr
     return &p->code[script->jump];
 }
 
-static bool writes_rows(const struct instr *k) { return k->op >= OP_UPDATE && k->op <= OP_ERASE; }
-
-/* How many variables a step sets, from k->var on. */
-static uint32_t variables_of(const struct model_plan *p, const struct instr *k)
-{
-    if (k->var == NONE16)
-        return 0;
-    return 1U + (step_gives_row(p, k) ? p->tables[k->table].columns : k->count);
-}
-
 static bool sets_variable(const struct model_plan *p, const struct instr *script, uint32_t var)
 {
     for (const struct instr *k = script + 1; k < end_of(p, script); k++)
-        if (var >= k->var && var < k->var + variables_of(p, k))
+        if (span_has(step_sets(p, k), (struct var_ref){var, false}))
             return true;
     return false;
 }
 
 static void empty_variables_of(struct m *m, uint16_t client, const struct instr *k)
 {
-    for (uint32_t i = 0; i < variables_of(m->p, k); i++)
+    for (uint32_t i = 0; i < step_sets(m->p, k).n; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
 }
 
@@ -97,7 +89,7 @@ static void begin_act(struct m *m, uint16_t client, const struct instr *script)
     bool writes_data = false;
     for (const struct instr *k = script + 1; k < end_of(m->p, script); k++) {
         const struct table_plan *t = k->table == NONE16 ? NULL : &m->p->tables[k->table];
-        writes_data |= t != NULL && t->kind == TABLE_PLAIN && writes_rows(k);
+        writes_data |= t != NULL && t->kind == TABLE_PLAIN && step_writes_rows(k);
         for (uint32_t i = 0; t != NULL && t->kind != TABLE_PLAIN && i < t->rows; i++)
             held &= ~(UINT64_C(1) << row_resource(m->p, t->first_row + i));
     }
@@ -108,7 +100,7 @@ static void begin_act(struct m *m, uint16_t client, const struct instr *script)
 static bool only_gives_up(const struct model_plan *p, const struct instr *script, uint16_t table)
 {
     for (const struct instr *k = script + 1; k < end_of(p, script); k++)
-        if (k->table == table && writes_rows(k) && !statement_gives_up(p, k))
+        if (k->table == table && step_writes_rows(k) && !statement_gives_up(p, k))
             return false;
     return true;
 }
@@ -132,7 +124,8 @@ static uint16_t row_at_sending(struct m *m, uint16_t client, const struct instr 
 static void give_up_rows(struct m *m, uint16_t client, const struct instr *script)
 {
     for (const struct instr *k = script + 1; k < end_of(m->p, script); k++) {
-        if (!writes_rows(k) || m->p->tables[k->table].kind == TABLE_PLAIN || !only_gives_up(m->p, script, k->table))
+        if (!step_writes_rows(k) || m->p->tables[k->table].kind == TABLE_PLAIN ||
+            !only_gives_up(m->p, script, k->table))
             continue;
         uint16_t row = row_at_sending(m, client, script, k);
         if (row != NONE16)
@@ -143,9 +136,9 @@ static void give_up_rows(struct m *m, uint16_t client, const struct instr *scrip
 void act_script(struct m *m, uint16_t client, const struct instr *k)
 {
     const struct table_plan *table = &m->p->tables[k->table];
-    if (!client_before(m, client, statement_verb(k), table->name))
+    if (!client_before(m, client, op_of(k)->verb, table->name))
         return;
-    uint16_t call = client_call(m, client, table->service, statement_request(k));
+    uint16_t call = client_call(m, client, table->service, op_of(k)->request);
     if (call == NONE16 || !statement_captures(m, client, k, call))
         return;
     for (uint32_t i = 0; k->op != OP_GET && i < m->p->statements[k->statement].captures.n; i++)
@@ -154,7 +147,7 @@ void act_script(struct m *m, uint16_t client, const struct instr *k)
     sign(m, client, &m->calls[call]);
     begin_act(m, client, k);
     give_up_rows(m, client, k);
-    client_send(m, client, statement_verb(k), table->name, NULL, 0, REQUEST_TIMEOUT_NS);
+    client_send(m, client, op_of(k)->verb, table->name, NULL, 0, REQUEST_TIMEOUT_NS);
 }
 
 /* --- on the server ------------------------------------------------------------------------------------------ */
@@ -281,7 +274,7 @@ static void sign_write(const struct script *x, struct call *c)
 static uint16_t inner_call(const struct script *x, const struct instr *k, uint16_t row)
 {
     struct m *m = x->m;
-    uint16_t call = call_new(m, x->client, table_service_here(m, k->table), statement_request(k), k->line);
+    uint16_t call = call_new(m, x->client, table_service_here(m, k->table), op_of(k)->request, k->line);
     if (call == NONE16)
         return NONE16;
     struct call *c = &m->calls[call];
@@ -358,8 +351,8 @@ static uint32_t run_step(struct script *x, const struct instr *k, const struct i
         *next = yes ? *next : &x->m->p->code[k->jump];
         return NO_ERROR;
     case OP_REQUIRE:
-        if (k->count > 0)
-            return refuse(x, k, k->count - 1U);
+        if (step_raises(k))
+            return refuse(x, k, k->raises - 1U);
         return step_truth(x->m, x->client, k, &yes) && !yes ? refuse(x, k, ERR_REFUSED) : NO_ERROR;
     default: return run_statement(x, k);
     }
@@ -383,7 +376,7 @@ static uint32_t run_steps(struct script *x)
         if (m->p->ran != NULL)
             m->p->ran[k - m->p->code] |= RAN_STEP;
         uint32_t error = run_step(x, k, &next);
-        for (uint32_t i = 0; x->late && i < variables_of(m->p, k); i++) /* the client's spare rows stay in use */
+        for (uint32_t i = 0; x->late && i < step_sets(m->p, k).n; i++) /* the client's spare rows stay in use */
             client_variable(m, x->client, (uint16_t)(k->var + i))->resource = x->saved[k->var + i].resource;
         if (error != NO_ERROR)
             next = inner_handler(x, k, error);

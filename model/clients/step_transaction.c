@@ -3,6 +3,7 @@
  * step_transaction.c - how a program enters and leaves a `transaction` block.
  */
 #include "model/clients/client_part.h"
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "model/tables/table.h"
 #include "model/tables/transaction.h"

@@ -29,14 +29,14 @@ static struct parts parts_of(const struct model_plan *p)
         has.keeper |= p->clients[i].keeper != NONE16;
     for (uint32_t i = 0; i < p->n_code; i++) {
         const struct instr *k = &p->code[i];
-        bool writes = k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_FENCE;
+        bool writes = step_writes_register(k) || k->op == OP_FENCE;
         has.writes |= writes;
         has.tokens |= writes && k->token_expr != NONE32;
         has.deletes |= k->op == OP_DELETE;
         has.checks |= k->op == OP_CHECK || k->for_var != NONE16;
         has.reaps |= k->op == OP_REAP;
         has.promotes |= k->op == OP_PROMOTE && k->origin == 0;
-        has.keys |= k->op == OP_EFFECT && k->expr != NONE32;
+        has.keys |= step_is_keyed_effect(k);
     }
     return has;
 }

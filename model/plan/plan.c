@@ -53,14 +53,6 @@ const char *model_failure_text(enum model_failure f)
     return "unknown failure";
 }
 
-uint32_t transaction_end(const struct model_plan *p, uint32_t pc)
-{
-    ASSERT(p->code[pc].flags & STEP_IN_TRANSACTION);
-    while (p->code[pc].op != OP_COMMIT)
-        pc++;
-    return pc + 1;
-}
-
 uint32_t gates_only_assumed(const struct model_plan *p)
 {
     for (uint32_t i = 0; i < p->n_tables; i++)
@@ -76,18 +68,6 @@ bool process_may_lose_memory(const struct model_plan *p, uint16_t process)
         if (v->table != NONE16 && p->sim->threads[v->thread].process == process &&
             table_is_saved_by_default(p, &p->tables[v->table]))
             return true;
-    }
-    return false;
-}
-
-bool process_handles_effect_timeout(const struct model_plan *p, uint16_t process)
-{
-    for (uint32_t i = 0; i < p->n_clients; i++) {
-        if (p->clients[i].keeps_for != NONE16 || p->sim->threads[p->clients[i].thread].process != process)
-            continue;
-        for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++)
-            if (p->code[pc].op == OP_EFFECT && step_survives_timeout(p, i, &p->code[pc]))
-                return true;
     }
     return false;
 }

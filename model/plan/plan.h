@@ -24,6 +24,7 @@
 #include "model/plan/flow.h"
 #include "model/plan/roster.h"
 #include "model/plan/step_role.h"
+#include "model/program/instr.h"
 #include "sim/sim.h"
 
 /* --- sessions ------------------------------------------------------------------------------------- */
@@ -162,96 +163,11 @@ struct expr_op {
     int64_t imm;
 };
 
-/* --- programs ----------------------------------------------------------------------------- */
+/* --- programs: see model/program/instr.h ---------------------------------------------------- */
 
-enum op {
-    OP_ACQUIRE,       /* lock; mode: enum acquire_mode; ns = `within`; var = `as` or NONE16 */
-    OP_KEEP,          /* lock, or job_var */
-    OP_CHECK,         /* lock, or job_var */
-    OP_RELEASE,       /* lock */
-    OP_FORCE_RELEASE, /* lock */
-    OP_READ,          /* reg; var */
-    OP_WRITE,         /* reg; expr = value; flags; for_lock; token_expr */
-    OP_DELETE,        /* reg; flags; for_lock; token_expr */
-    OP_FENCE,         /* store; for_lock; token_expr */
-    OP_REQUIRE,       /* expr: over variables. The language puts an OP_READ into a hidden variable before it for
-                        each `ledger.token` or register it names, whose jump leads behind the whole step (the jump of
-                        any other OP_READ is NONE32). No is ERR_REFUSED. count: 1 + the error of a `raise`, or 0 */
-    OP_WORK,          /* ns or expr; for_lock; count: 1 + its range, or 0 */
-    OP_WAIT,          /* ns or expr, on monotonic; count as for OP_WORK */
-    OP_WAIT_UNTIL,    /* ns: true time */
-    OP_EFFECT,        /* text = its name; expr = key or NONE32; for_lock */
-    OP_CLAIM,         /* queue; mode; ns; count: at most so many, 0: one and no batch; var = `as`, never NONE16. One:
-                         var is the job (value its name, token its attempt). Many: var is the batch, for OP_FOR_INIT,
-                         and takes one variable more for each job of the queue, in their order */
-    OP_HEARTBEAT,     /* job_var */
-    OP_COMPLETE,      /* job_var */
-    OP_FAIL,          /* job_var */
-    OP_ENQUEUE,       /* queue; job */
-    OP_REAP,          /* queue */
-    OP_REQUEUE,       /* job */
-    OP_UPDATE,        /* table; row, NONE16: the first that matches; statement; var, NONE16: none. A row variable takes
-                         1 + columns variables: the row (value its key), then its columns after the statement */
-    OP_INSERT,        /* table; row; statement */
-    OP_ERASE,         /* table; row; statement (no sets): `delete jobs/42 where ...` */
-    OP_GET,           /* table; row; var as for OP_UPDATE: `read jobs/42 as row`. No such row is ERR_REFUSED */
-    OP_PING,          /* target process; ns = `within`, REQUEST_TIMEOUT_NS by default */
-    OP_LET,           /* var; expr; count: how many variables behind var it empties */
-    OP_JUMP,          /* jump */
-    OP_UNLESS,        /* expr false: jump */
-    OP_LOOP_INIT,     /* var (hidden) = expr: a count. Negative or not a number is an error of the scenario */
-    OP_LOOP_NEXT,     /* var <= 0: jump (out); else var -= 1 */
-    OP_FOR_INIT,      /* var (hidden) = the batch in job_var */
-    OP_FOR_NEXT,      /* var empty: jump (out); else takes its next job into job_var, as the thread's latest; for_var:
-                         the batch */
-    OP_EVERY_INIT,    /* var (hidden) = monotonic now: first round at once */
-    OP_EVERY_NEXT,    /* var += ns; waits until the node's monotonic clock reads var, then jump (back) */
-    OP_RESUME,        /* end of a program-wide handler: goes on behind the step that failed */
-    OP_STOP,
-    OP_END,
-    OP_SHARE, /* `let my.NAME`: count = which; expr */
-    OP_EXIT,  /* ns: until it starts again, or NS_NEVER */
-    OP_OPEN,  /* count: index into opens, also for the next two; var */
-    OP_KEEP_SESSION,
-    OP_CLOSE,
-    OP_HOLD,   /* lock; expr = how long; duration = `trust`, or 0; mode = 1: `anyway`; token_expr */
-    OP_RETURN, /* ends a section: lock; mode: enum lock_section; jump: its start; var, count: the variables so far */
-    OP_BEGIN,  /* table: the one that speaks for its server; mode: enum begin_mode */
-    OP_COMMIT, /* the same table */
-    /* replica, or name_expr; mode: enum replica_mode; within. So is OP_PING if it has `replica` or var. That var takes
-       1 + REPLICA_FIELDS variables: the replica's name, then its fields */
-    OP_PROMOTE,   /* token_expr, or NONE32; the same for the next two */
-    OP_DEMOTE,    /* var, as of OP_PING, or NONE16 */
-    OP_ATTACH,    /* count: 1 + the source, or 0 and expr names it */
-    OP_CONFIGURE, /* count, expr */
-    OP_POWER_OFF, /* ns: until it starts again, or NS_NEVER */
-    OP_CONNECT,
-    OP_LEAD,    /* lock; expr = the term, or NONE32 */
-    OP_RESIGN,  /* lock */
-    OP_SEND,    /* process, or name_expr, or with neither all other nodes; text = the kind; count: index into sends */
-    OP_RECEIVE, /* text = the kind, or NONE16; var: see enum message_variable; mode 1: it has a time, as OP_WAIT has */
-    OP_SAVE,    /* expr: an EX_SHARED for each variable. It is never evaluated */
-    OP_SWITCH_OFF, /* `power-off` of a node: process, or name_expr; ns: until it starts again, or NS_NEVER */
-    OPS
-};
-
-/* The `count` of an OP_REQUIRE that is an error of the scenario: this plus its enum model_failure. */
+/* An instruction that `raises` more than this is an error of the scenario. */
 enum { RAISES_FAILURE = 1 + ERRORS };
 
-enum acquire_mode { ACQUIRE_BLOCK, ACQUIRE_TRY, ACQUIRE_WITHIN };
-/* The mode of an OP_JUMP. */
-enum jump_mode {
-    JUMP_PLAIN,
-    JUMP_BREAK,
-    JUMP_CONTINUE,
-    JUMP_AGAIN, /* to the next round of `repeat:` */
-    JUMP_OK,    /* to `on ok:`. After a failure the program goes on with the next instruction instead */
-    JUMP_ROLLBACK
-};
-enum every_mode { EVERY_PLAIN, EVERY_POLLS /* the loop has a `break`, so the run waits for it */ };
-enum begin_mode { BEGIN_PLAIN, BEGIN_REPEATABLE };
-/* The mode of a statement: what it does at a locked row. By default a change waits, and a read ignores the lock. */
-enum locked_mode { LOCKED_DEFAULT, LOCKED_WAIT, LOCKED_SKIP, LOCKED_NOWAIT };
 /* Why a transaction was undone. */
 enum undo {
     UNDO_ROLLBACK,
@@ -265,57 +181,6 @@ enum undo {
     UNDO_CHANGED,
     UNDOS
 };
-enum step_flag {
-    WRITE_IF_UNCHANGED = 1,
-    WRITE_TOKEN_EXPR = 2,
-    STEP_IN_SECTION = 128, /* of a custom lock */
-    STEP_AFTER_LOSS = 4,   /* it stands below `on lease-lost:` or `on zombie:` */
-    STEP_TIMES_HOLD = 64,  /* a `let` that reads `monotonic` for the length of a `hold for` */
-    STEP_IN_TRANSACTION = 32,
-    STEP_IN_SCRIPT = 16,
-    STEP_SHARED = 8 /* `acquire LOCK shared` */
-};
-
-struct instr {
-    uint8_t op;
-    uint8_t mode;      /* enum acquire_mode */
-    uint8_t flags;     /* enum step_flag */
-    uint8_t replica;   /* 1 + the replica that it names, also by `orders.2/7`; 0: none */
-    uint16_t lock;     /* acquire, keep, check, release */
-    uint16_t for_lock; /* `for LOCK`: what the step acts for; NONE16: the thread's latest grant */
-    uint16_t reg;      /* register */
-    uint16_t store;
-    uint16_t var;     /* within the client's variables */
-    uint16_t process; /* ping */
-    name_id text;     /* effect's name */
-    uint16_t queue;
-    uint16_t job;     /* index of a job that the file names; NONE16 */
-    uint16_t job_var; /* variable that holds a job or row; NONE16 */
-    uint16_t for_var; /* `for job`: the variable of what the step acts for; NONE16. Excludes for_lock */
-    uint16_t table;
-    uint16_t row; /* index of a row */
-    uint16_t count;
-    uint32_t statement;
-    uint32_t expr; /* index of its first struct expr_op (the last is EX_END), or NONE32 */
-    uint32_t token_expr;
-    uint32_t name_expr; /* `[EXPR]`: whom to ping, or which key of `store`; NONE32: `process` or `reg` says it */
-    uint32_t jump;
-    uint32_t line;       /* of the scenario file, for the trace and for errors */
-    uint32_t origin;     /* which line of a protocol this is, for errors; 0: none */
-    uint32_t step_end;   /* in a step that a queue's protocol makes: the instruction behind that step; else 0 */
-    uint32_t condition;  /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
-    uint32_t below_head; /* if it begins the block of an `on` or `else`: how many lines below that word it is */
-    ns duration;
-    ns within;           /* the time limit of a request other than acquire, claim and ping; 0: none is given */
-    struct ids handlers; /* `on ERROR:` blocks of this step: rows of plan->handlers */
-};
-
-static inline bool reads_for_update(const struct instr *k) { return k->op == OP_GET && k->mode != LOCKED_DEFAULT; }
-
-static inline bool step_has_range(const struct instr *k)
-{
-    return (k->op == OP_WORK || k->op == OP_WAIT || k->op == OP_RECEIVE) && k->count > 0;
-}
 
 #define ERR_IN_HANDLER ERRORS /* among a client's handlers: any error of those handlers themselves */
 
@@ -336,7 +201,7 @@ struct model_plan {
     uint32_t n_sends, n_message_fields;
     uint32_t mailbox;                /* how many messages one holds */
     uint32_t saves;                  /* 1: some step is OP_SAVE */
-    uint32_t has_node_steps;         /* 1: some step is OP_LEAD, or a later one of enum op */
+    uint32_t has_node_steps;         /* 1: some step is OF_NODE */
     uint32_t has_statement_sessions; /* 1: some `open` says `for statements` */
     uint8_t *ran;                    /* NULL, or what runs have reached: see ran_bytes() */
     const uint8_t *roles;            /* enum step_role, by instruction; NULL: nobody judges the results of its runs */
@@ -430,14 +295,6 @@ static inline uint32_t replica_flights(const struct model_plan *p)
     return p->n_replicas == 0 ? 0 : 1 + p->log * REPLICAS_MAX + p->n_replicas;
 }
 
-static inline bool plan_promotes(const struct model_plan *p)
-{
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->op == OP_PROMOTE)
-            return true;
-    return false;
-}
-
 /* Why no run of the plan depends on this gate: "no side effect has a key". NULL: one may. A line in [...] can still. */
 const char *gate_idle_because(const struct model_plan *p, enum gate g);
 bool stores_compare_tokens(const struct model_plan *p); /* false if it has stores, and none of them can */
@@ -453,15 +310,12 @@ static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
     return end;
 }
 
-/* A keeper may run a section of its program. */
-static inline bool client_has_range(const struct model_plan *p, uint32_t client)
+/* The instructions of a client's program. A keeper has none of its own. */
+static inline struct ids program_code(const struct model_plan *p, uint32_t client)
 {
-    client = p->clients[client].keeps_for == NONE16 ? client : p->clients[client].keeps_for;
-    for (uint32_t pc = p->clients[client].code, end = p->sim->n_ranges == 0 ? 0 : program_end(p, client); pc < end;
-         pc++)
-        if (step_has_range(&p->code[pc]))
-            return true;
-    return false;
+    if (p->clients[client].keeps_for != NONE16)
+        return (struct ids){0, 0};
+    return (struct ids){p->clients[client].code, program_end(p, client) - p->clients[client].code};
 }
 
 /* Whether the program goes on if this step times out. */
@@ -473,6 +327,16 @@ static inline bool step_survives_timeout(const struct model_plan *p, uint32_t cl
             if (p->handlers[i].error == ERR_TIMEOUT)
                 return true;
     return false;
+}
+
+/* The lengths of the leases that the file declares: of its locks, then its queues, then its sessions. */
+static inline uint32_t n_declared_leases(const struct model_plan *p) { return p->n_locks + p->n_queues + p->n_opens; }
+static inline ns declared_lease(const struct model_plan *p, uint32_t i)
+{
+    if (i < p->n_locks)
+        return p->locks[i].ttl;
+    i -= p->n_locks;
+    return i < p->n_queues ? p->queues[i].lease : p->opens[i - p->n_queues].ttl;
 }
 
 /* The server of a table's service. */
@@ -496,7 +360,6 @@ static inline bool table_is_saved_by_default(const struct model_plan *p, const s
 
 uint32_t gates_only_assumed(const struct model_plan *p);                    /* durable-grant if there is such a table */
 bool process_may_lose_memory(const struct model_plan *p, uint16_t process); /* it has such a table */
-bool process_handles_effect_timeout(const struct model_plan *p, uint16_t process);
 
 /* Whether its server runs it as a part of the transaction around it. */
 static inline bool step_joins_transaction(const struct model_plan *p, const struct instr *k)
@@ -504,10 +367,16 @@ static inline bool step_joins_transaction(const struct model_plan *p, const stru
     return k->flags & STEP_IN_TRANSACTION && (k->statement == NONE32 || !p->statements[k->statement].outside);
 }
 
+/* A `script` is one statement with its steps behind it: an update if one of them writes, else a read. */
+static inline bool step_is_script(const struct model_plan *p, const struct instr *k)
+{
+    return k->statement != NONE32 && p->statements[k->statement].script;
+}
+
 /* Whether it puts a row and its columns into variables. */
 static inline bool step_gives_row(const struct model_plan *p, const struct instr *k)
 {
-    return k->op >= OP_UPDATE && k->op <= OP_GET && k->var != NONE16 && p->statements[k->statement].value == NONE32;
+    return step_is(k, ON_ROW) && k->var != NONE16 && p->statements[k->statement].value == NONE32;
 }
 
 uint32_t model_bytes(const struct model_plan *p); /* of the world; a multiple of 8 */
@@ -565,19 +434,6 @@ static inline bool failure_is_limit(enum model_failure f)
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);
 const char *model_failure_text(enum model_failure f);
-
-uint32_t transaction_end(const struct model_plan *p, uint32_t pc); /* behind the block around this step */
-
-static inline bool process_can_lead(const struct model_plan *p, uint32_t process)
-{
-    for (uint32_t i = 0; i < p->n_clients && p->leadership != 0; i++) {
-        bool is_own = p->clients[i].keeps_for == NONE16 && p->sim->threads[p->clients[i].thread].process == process;
-        for (uint32_t pc = p->clients[i].code, end = is_own ? program_end(p, i) : 0; pc < end; pc++)
-            if (p->code[pc].op == OP_LEAD)
-                return true;
-    }
-    return false;
-}
 
 /* `ran` has a byte for each instruction, which any run sets when it gets there. Then comes one for each line of a rule,
  * for its `after` event, one for a transaction that a deadlock has failed, and one for each process, for `lead`. */

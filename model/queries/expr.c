@@ -558,7 +558,7 @@ uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, 
     uint32_t latest = expr_depends(m, client, k->expr, source);
     while (k->condition != 0) {
         k -= k->condition;
-        ASSERT(k->op == OP_UNLESS || k->op == OP_REQUIRE);
+        ASSERT(step_is(k, TESTS));
         uint32_t based = expr_depends(m, client, k->expr, source);
         latest = based > latest ? based : latest;
     }

@@ -4,6 +4,7 @@
  */
 #include "model/queries/guess.h"
 
+#include "model/program/graph.h"
 #include "model/queries/query.h"
 
 /* --- values ---------------------------------------------------------------------------------------------- */
@@ -129,7 +130,7 @@ bool may_be_an_error(const struct m *m, const struct instr *k)
     if (k->job_var != NONE16 || k->for_var != NONE16 || k->name_expr != NONE32 || k->token_expr != NONE32 ||
         (k->statement != NONE32 && statement_may_fail(m, k)))
         return true;
-    if (k->op == OP_LET || k->op == OP_SHARE)
+    if (step_is(k, ASSIGNS))
         return tag_of(m, k->expr, 0) == MAY_FAIL;
-    return k->op == OP_UNLESS ? tag_of(m, k->expr, 0) != TAG_BOOL : is_computed(m->p, k->expr);
+    return step_is_if(k) ? tag_of(m, k->expr, 0) != TAG_BOOL : is_computed(m->p, k->expr);
 }

@@ -8,6 +8,7 @@
  * A protocol's heartbeats may go on: what they write is no part of any result, and no rule judges it.
  */
 #include "model/judge/rule.h"
+#include "model/program/graph.h"
 #include "model/queries/guess.h"
 #include "model/queries/own_rule.h"
 #include "model/queries/spent_part.h"
@@ -25,15 +26,13 @@ static bool may_match(const struct m *m, const struct instr *k)
     return false;
 }
 
-static bool writes_rows(const struct instr *k) { return k->op >= OP_UPDATE && k->op <= OP_ERASE; }
-
 bool is_for_notes(const struct model_plan *p, uint16_t table)
 {
     bool written = false;
     for (const struct instr *k = p->code; k < p->code + p->n_code && p->tables[table].kind == TABLE_PLAIN; k++) {
-        if (writes_rows(k) && k->table == table && k->origin == 0)
+        if (step_writes_rows(k) && k->table == table && k->origin == 0)
             return false;
-        written |= writes_rows(k) && k->table == table;
+        written |= step_writes_rows(k) && k->table == table;
     }
     return written;
 }
@@ -54,19 +53,18 @@ static uint32_t ways_of(const struct m *m, const struct instr *k, struct nones n
     if (k->statement != NONE32 && m->p->statements[k->statement].script) /* one that comes late has its own values */
         return WAY_CHANGES;
     /* A worker's own thread may speak for a grant, so only its new rows are certain to be no stale writes. */
-    if (writes_rows(k) && is_for_notes(m->p, k->table))
+    if (step_writes_rows(k) && is_for_notes(m->p, k->table))
         return k->step_end == 0 || k->op == OP_INSERT ? WAY_NEXT : WAY_CHANGES;
+    if (step_ends_thread(k))
+        return 0;
     switch (k->op) {
-    case OP_STOP:
-    case OP_END:
-    case OP_EXIT: return 0;
-    case OP_CLAIM: return k->count > 0 ? WAY_NEXT : 0;
+    case OP_CLAIM: return k->batch > 0 ? WAY_NEXT : 0;
     case OP_UPDATE:
     case OP_ERASE:
-        return may_match(m, k)                                                               ? WAY_CHANGES
-               : m->p->statements[k->statement].all || m->p->statements[k->statement].upsert ? WAY_NEXT
-                                                                                             : 0;
-    case OP_JUMP: return k->mode == JUMP_OK ? WAY_NEXT | WAY_JUMP : WAY_JUMP;
+        if (may_match(m, k))
+            return WAY_CHANGES;
+        return m->p->statements[k->statement].all || m->p->statements[k->statement].upsert ? WAY_NEXT : 0;
+    case OP_JUMP: return k->jump_mode == JUMP_OK ? WAY_NEXT | WAY_JUMP : WAY_JUMP;
     case OP_EVERY_NEXT: return WAY_JUMP;
     case OP_UNLESS: {
         struct guess condition = guess_of(m, k->expr, 0, nones);
@@ -74,7 +72,7 @@ static uint32_t ways_of(const struct m *m, const struct instr *k, struct nones n
     }
     case OP_LOOP_NEXT: return WAY_NEXT | WAY_JUMP;
     case OP_READ: return k->jump == NONE32 ? WAY_NEXT : WAY_NEXT | WAY_JUMP;
-    case OP_REQUIRE: return k->count == 0 ? WAY_NEXT : 0;
+    case OP_REQUIRE: return step_raises(k) ? 0 : WAY_NEXT;
     case OP_GET: return ways_of_read(m, k);
     case OP_BEGIN: /* a protocol's transaction may begin inside the user's, which is an error */
     case OP_COMMIT: return k->origin == 0 && k->step_end == 0 ? WAY_NEXT : WAY_CHANGES;
@@ -104,7 +102,7 @@ static bool takes_time(const struct model_plan *p, const struct instr *k)
     case OP_CLAIM:
     case OP_REAP:
     case OP_PING: return plan_links_take_time(p->sim);
-    default: return writes_rows(k) && plan_links_take_time(p->sim);
+    default: return step_writes_rows(k) && plan_links_take_time(p->sim);
     }
 }
 
@@ -121,14 +119,14 @@ bool may_spin(const struct model_plan *p, uint16_t client, uint32_t closing)
             if (r.state[pc] != TO_FOLLOW)
                 continue;
             r.state[pc] = FOLLOWED;
-            if (takes_time(p, k) || k->op == OP_STOP || k->op == OP_END || k->op == OP_EXIT)
+            if (takes_time(p, k) || step_ends_thread(k))
                 continue;
-            if (k->op != OP_JUMP || k->mode == JUMP_OK)
+            if (k->op != OP_JUMP || k->jump_mode == JUMP_OK)
                 reach(&r, pc + 1, 0);
             if (k->jump != NONE32)
                 reach(&r, k->jump, 0);
             reach_handlers(p, &r, k->handlers, 0);
-            if (k->op != OP_JUMP && k->op != OP_UNLESS && k->op != OP_LET && k->op != OP_SHARE)
+            if (k->op != OP_JUMP && !step_is_if(k) && !step_is(k, ASSIGNS))
                 reach_handlers(p, &r, p->clients[client].handlers, 0);
         }
     }
@@ -145,9 +143,9 @@ static uint32_t nones_now(const struct m *m, uint32_t first, uint32_t n)
 
 static struct nones nones_after(const struct m *m, const struct instr *k, struct nones nones)
 {
-    bool sets_none = (k->op == OP_LET || k->op == OP_SHARE) && is_none(guess_of(m, k->expr, 0, nones));
-    if (k->op == OP_SHARE)
-        nones.shared &= sets_none ? UINT32_MAX : ~bit_of(k->count);
+    bool sets_none = step_is(k, ASSIGNS) && is_none(guess_of(m, k->expr, 0, nones));
+    if (op_of(k)->var == VAR_SHARED)
+        nones.shared &= sets_none ? UINT32_MAX : ~bit_of(k->shared);
     else if (sets_none)
         nones.own |= bit_of(k->var);
     else if (k->var != NONE16)
@@ -177,7 +175,7 @@ static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *share
             uint32_t ways = ways_of(m, k, before);
             if (ways & WAY_CHANGES || may_be_an_error(m, k)) /* an error is a finding too */
                 return false;
-            if (k->op == OP_JUMP && k->mode == JUMP_AGAIN && may_spin(p, client, pc))
+            if (step_is_jump(k, JUMP_AGAIN) && may_spin(p, client, pc))
                 return false;
             r.state[pc] = FOLLOWED;
             *shared = after.shared;
@@ -221,7 +219,8 @@ static bool call_is_spent(const struct m *m, uint32_t i)
     if (!call_is_about(c, ABOUT_ROW) && !call_is_about(c, ABOUT_TRANSACTION))
         return false;
     const struct instr *k = &m->p->code[c->arg[ARG_INSTR]];
-    if (k->op == OP_BEGIN && k->mode == BEGIN_REPEATABLE && c->flags & CALL_PINNED) /* its snapshot may have old rows */
+    if (k->op == OP_BEGIN && k->begin_mode == BEGIN_REPEATABLE &&
+        c->flags & CALL_PINNED) /* its snapshot may have old rows */
         return false;
     return !(ways_of(m, k, (struct nones){0}) & WAY_CHANGES);
 }

@@ -8,6 +8,7 @@
 #include "model/queries/steady.h"
 
 #include "model/judge/rule.h"
+#include "model/program/graph.h"
 #include "model/queries/expr.h"
 #include "model/queries/guess.h"
 #include "model/queries/spent_part.h"
@@ -30,7 +31,7 @@ bool steady_is_possible(const struct model_plan *p)
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
         if (k->flags & STEP_IN_SECTION && k->origin == 0 && k->op != OP_RETURN && k->op != OP_JUMP)
             return false;
-        loops |= k->origin == 0 && (k->op == OP_EVERY_NEXT || (k->op == OP_JUMP && k->mode == JUMP_AGAIN));
+        loops |= k->origin == 0 && step_repeats_uncounted(k);
     }
     return loops;
 }
@@ -92,15 +93,15 @@ static bool follow_step(struct analysis *a, uint32_t pc)
         idle = k->jump == NONE32;
         known = assign(a, known, k->var, query_register(a->m->s, k->reg));
         break;
-    case OP_LET: known = assign(a, k->count == 0 ? known : 0, k->var, v); break;
+    case OP_LET: known = assign(a, k->n_emptied == 0 ? known : 0, k->var, v); break;
     case OP_UNLESS:
         idle = v.tag == TAG_BOOL;
         next = v.v ? next : k->jump;
         break;
     case OP_JUMP:
-        if (k->mode == JUMP_OK && a->with_failures)
+        if (k->jump_mode == JUMP_OK && a->with_failures)
             reach(&a->reach, next, known);
-        idle = k->mode != JUMP_AGAIN || !may_spin(a->m->p, a->client, pc);
+        idle = k->jump_mode != JUMP_AGAIN || !may_spin(a->m->p, a->client, pc);
         next = k->jump;
         break;
     case OP_EVERY_NEXT: next = k->jump; break;
@@ -172,7 +173,7 @@ static bool process_runs(const struct m *m, uint16_t process)
 static bool is_standby(const struct m *m, uint16_t client)
 {
     const struct instr *k = &m->p->code[query_step(m->s, client)];
-    return k->op == OP_ACQUIRE && k->mode == ACQUIRE_BLOCK && k->name_expr == NONE32 &&
+    return k->op == OP_ACQUIRE && k->acquire_mode == ACQUIRE_BLOCK && k->name_expr == NONE32 &&
            !query_holds(m->s, k->lock, client_process(m, client));
 }
 

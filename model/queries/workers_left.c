@@ -9,8 +9,13 @@
  */
 #include "model/queries/workers_left.h"
 
+#include "model/program/graph.h"
 #include "model/queries/query.h"
 
+/* A `hold` is only the end of an `acquire`. */
+static bool takes_grant(const struct instr *k) { return step_is(k, GETS_GRANT) && k->op != OP_HOLD; }
+
+/* Whether a program with this step may take over an open job. One that only tidies up, as a reaper does, will not. */
 static bool is_work(const struct model_plan *p, const struct instr *k)
 {
     if (k->op == OP_UPDATE && p->tables[k->table].kind != TABLE_PLAIN) {
@@ -19,8 +24,7 @@ static bool is_work(const struct model_plan *p, const struct instr *k)
             if (set->column == p->tables[k->table].owner)
                 return p->exprs[set->expr].code != EX_CONST || p->exprs[set->expr].tag != TAG_NONE;
     }
-    return k->op == OP_LEAD || k->op == OP_CLAIM || k->op == OP_ACQUIRE || k->op == OP_EFFECT || k->op == OP_WRITE ||
-           reads_for_update(k);
+    return takes_grant(k) || step_is(k, HAS_SIDE_EFFECT) || k->op == OP_WRITE || reads_for_update(k);
 }
 
 static bool takes_jobs(const struct model_plan *p, uint16_t client)
@@ -37,7 +41,7 @@ static bool starts_again(const struct m *m, uint16_t process)
 {
     for (uint16_t i = 0; i < m->p->n_clients && !sim_process_up(m->s, process); i++)
         if (client_process(m, i) == process && m->p->clients[i].keeps_for == NONE16 &&
-            client_instr(m, i)->op == OP_EXIT && client_instr(m, i)->duration != NS_NEVER)
+            step_restarts_process(client_instr(m, i)))
             return true;
     return false;
 }
@@ -63,8 +67,7 @@ bool no_worker_is_left(const struct m *m, const struct judge *j)
 
 static bool changes_something(const struct instr *k)
 {
-    return k->op == OP_LEAD || k->op == OP_ACQUIRE || k->op == OP_CLAIM || k->op == OP_ENQUEUE || k->op == OP_EFFECT ||
-           k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_UPDATE || k->op == OP_INSERT || k->op == OP_ERASE;
+    return step_is(k, CHANGES_DATA) || takes_grant(k) || k->op == OP_ENQUEUE;
 }
 
 /* Whether both have a step that makes the same change. So a program shares work with itself, unless it only watches. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * replica_part.h - between the files of this room.
+ * replica_part.h - between the files of this folder.
  */
 #ifndef FENCEPOST_MODEL_REPLICA_PART_H
 #define FENCEPOST_MODEL_REPLICA_PART_H

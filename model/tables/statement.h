@@ -37,10 +37,4 @@ bool row_state_named(const struct m *m, uint16_t call, uint32_t row);
 /* Whether a refused statement would take this waiting job, once enough time has passed. */
 bool row_is_due_later(struct m *m, uint16_t call, uint32_t row);
 
-/* A `script` is one statement with its steps behind it: an update if one of them writes, else a read. */
-static inline bool step_is_script(const struct model_plan *p, const struct instr *k)
-{
-    return k->statement != NONE32 && p->statements[k->statement].script;
-}
-
 #endif

@@ -48,7 +48,7 @@ void tables_drop_clients(struct m *m);
  * counts how often that time has doubled. */
 static inline ns repeat_after(const struct m *m, uint16_t client)
 {
-    ns after = REQUEST_TIMEOUT_NS << m->clients[client].voter;
+    ns after = REQUEST_TIMEOUT_NS << m->clients[client].backoffs;
     return after < REPEAT_MAX_NS ? after : REPEAT_MAX_NS;
 }
 

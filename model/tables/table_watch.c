@@ -124,7 +124,7 @@ static void hold_back(struct m *m, uint16_t call)
     if (!watch_blocks(m, call) || k->timer != NONE32)
         return;
     if (!again) {
-        m->clients[k->client].voter = 0;
+        m->clients[k->client].backoffs = 0;
         transaction_blocks(m, call);
     }
     if (lock_wait(m, k) > DEADLOCK_CHECK_NS)

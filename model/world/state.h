@@ -250,18 +250,27 @@ struct client_state {
     uint32_t generation; /* steps and timers of an older one are stale */
     uint32_t timer;      /* work, wait, within, canvass; NONE32 */
     uint32_t within_timer;
-    uint16_t call;  /* the one call it waits for, NONE16 */
-    uint16_t voter; /* canvass: the next voter to ask */
-    uint8_t stage;  /* enum stage */
+    uint16_t call;             /* the one call it waits for, NONE16 */
+    union {                    /* of the step under way, which begins with 0 here */
+        uint16_t step_counter; /* only to clear or digest whichever of the others is in use */
+        uint16_t next_voter;   /* `acquire` of a quorum's lock: whom it asks next */
+        uint16_t backoffs;     /* how often TCP has doubled the time until it repeats the request */
+    };
+    uint8_t stage; /* enum stage */
     uint8_t in_handler;
-    uint8_t acting;        /* an act was noted and not yet rested */
-    uint8_t told;          /* 1 + the error of a loss that waits for the next step that can fail; 0: none */
-    uint16_t acting_owner; /* client whose grants it acts under */
-    uint16_t last_job;     /* 1 + the resource of the job or row that it was given last, 0: none */
-    uint64_t acting_on;    /* bit a resource */
-    uint64_t todo;         /* reap: the jobs still to be judged, a bit each. An effect that waits: 1 if it was lost */
-    uint64_t lost;         /* bit a resource: a handler was told that this lease is lost */
-    uint64_t may_await;    /* bit i: it may wait for a call whose slot is i modulo 64 */
+    uint8_t acting;              /* an act was noted and not yet rested */
+    uint8_t told;                /* 1 + the error of a loss that waits for the next step that can fail; 0: none */
+    uint16_t acting_owner;       /* client whose grants it acts under */
+    uint16_t last_job;           /* 1 + the resource of the job or row that it was given last, 0: none */
+    uint64_t acting_on;          /* bit a resource */
+    union {                      /* of the step under way, which begins with 0 here */
+        uint64_t step_memory;    /* only to clear or digest whichever of the others is in use */
+        uint64_t jobs_to_reap;   /* a bit for each job of the queue that `reap` has still to put back */
+        uint64_t effect_is_lost; /* 1: the side effect that it waits for has not happened */
+        uint64_t next_recipient; /* `send others`: the first process that has not had the message */
+    };
+    uint64_t lost;      /* bit a resource: a handler was told that this lease is lost */
+    uint64_t may_await; /* bit i: it may wait for a call whose slot is i modulo 64 */
 };
 _Static_assert(sizeof(struct client_state) == 64, "struct client_state has no padding");
 
@@ -508,7 +517,7 @@ static inline struct scratch *scratch_of(struct sim *s) { return sim_model_scrat
 /* What a handler begins with. */
 static inline struct m *m_of(struct sim *s) { return &scratch_of(s)->m; }
 static inline struct m m_open(struct sim *s) { return *m_of(s); } /* a copy */
-/* These two stand in layout.c, which knows what every room keeps in the world. */
+/* These two stand in layout.c, which knows what every folder keeps in the world. */
 void m_prepare(struct sim *s);
 uint32_t based_layout(const struct model_plan *p,
                       uint32_t *based_at); /* returns how many numbers; based_at may be NULL */

@@ -59,7 +59,7 @@ static struct loop busiest_loop(const struct design *d)
     }
     for (uint32_t pc = 0; best.line > 0 && pc < x.c->model.n_code; pc++) {
         const struct instr *k = &x.c->model.code[pc];
-        best.is_acquire |= k->line == best.line && k->op == OP_ACQUIRE && k->mode != ACQUIRE_TRY;
+        best.is_acquire |= k->line == best.line && k->op == OP_ACQUIRE && k->acquire_mode != ACQUIRE_TRY;
     }
     cell_run_free(&x);
     return best;

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "model/program/summary.h"
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -65,17 +66,9 @@ static bool loops_without_deadline(const struct model_plan *p)
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         if (p->own_lines[i].within > 0)
             return false;
-    for (uint32_t i = 0; i < p->n_clients; i++) {
-        bool acquired = false;
-        for (uint32_t pc = p->clients[i].code, end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
-             pc < end; pc++) {
-            const struct instr *k = &p->code[pc];
-            acquired = k->op == OP_ACQUIRE || (acquired && k->op != OP_RELEASE);
-            if (acquired && k->origin == 0 &&
-                ((k->op == OP_EVERY_NEXT && k->mode == EVERY_PLAIN) || (k->op == OP_JUMP && k->mode == JUMP_AGAIN)))
-                return true;
-        }
-    }
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (program_loops_with_lock(p, i))
+            return true;
     return false;
 }
 
@@ -92,8 +85,7 @@ static void add_design(struct names_left *left, const struct design *d)
             add_name(left, subject.left_out, subject.text);
     }
     left->has_state |= d->c->model.n_services > 0;
-    for (uint32_t pc = 0; pc < d->c->model.n_code; pc++)
-        left->switches_off |= d->c->model.code[pc].op == OP_SWITCH_OFF;
+    left->switches_off |= plan_has_op(&d->c->model, OP_SWITCH_OFF);
     left->may_stall |= loops_without_deadline(&d->c->model);
 }
 

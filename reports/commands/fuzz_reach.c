@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "fuzz/schedules/split_brain.h"
+#include "model/program/graph.h"
 #include "reports/commands/fuzz_part.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
@@ -20,7 +21,7 @@ struct unrun {
 };
 
 /* The steps of a protocol have the line that declares its lock or queue, and the user cannot see them. */
-static bool is_users_step(const struct instr *k) { return k->op != OP_END && (k->origin == 0 || k->step_end != 0); }
+static bool is_users_step(const struct instr *k) { return step_has_line(k) && (k->origin == 0 || k->step_end != 0); }
 
 /* A line such as `if n > 2: stop` counts if its `stop` never ran. */
 static struct unrun lines_never_run(const struct search *s)
@@ -37,7 +38,7 @@ static struct unrun lines_never_run(const struct search *s)
         if (!is_users_step(k))
             continue;
         state[k->line] |= s->covered.ran[pc] ? HAS_STEP | SOME_STEP_RAN : HAS_STEP;
-        if (k->op == OP_UNLESS && k->origin == 0 && k[1].line == k->line && !s->covered.ran[pc + 1])
+        if (step_is_if(k) && k->origin == 0 && k[1].line == k->line && !s->covered.ran[pc + 1])
             state[k->line] |= BRANCH_NEVER_RAN;
     }
     for (uint32_t line = 1; line <= last && state != NULL; line++)

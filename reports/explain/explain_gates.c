@@ -3,6 +3,7 @@
  * explain_gates.c - which gates would have stopped it and which would not; of a case that holds, which gate it rests
  * on. A gate that changes nothing is named as such, unless nothing in the file could use it.
  */
+#include "model/program/summary.h"
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
@@ -20,7 +21,7 @@ static const char *gate_text(const struct explanation *x, uint32_t gate)
 {
     bool by_step = gate != GATE_FENCE_FIRST;
     for (uint32_t i = 0; i < x->c->model.n_code; i++)
-        by_step |= x->c->model.code[i].op == OP_PROMOTE && x->c->model.code[i].origin == 0;
+        by_step |= step_is_users_promote(&x->c->model.code[i]);
     return by_step ? scenario_gate_text(x->scenario, gate) : "the server's protocol then stops the old primary first";
 }
 

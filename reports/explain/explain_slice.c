@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "model/judge/ledger_trace.h"
+#include "model/program/graph.h"
 #include "reports/explain/explain_part.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
@@ -37,12 +38,14 @@ static bool is_worked_out(const struct model_plan *p, uint32_t expr)
 /* An event does not show a statement's condition, or how its values were worked out. */
 static bool event_hides_text(const struct model_plan *p, const struct instr *k)
 {
-    if (k->statement == NONE32)
-        return k->op == OP_HOLD || k->op == OP_SAVE ||
-               (k->op == OP_WRITE && k->flags & (WRITE_IF_UNCHANGED | WRITE_TOKEN_EXPR)) ||
-               (k->op == OP_WRITE && is_worked_out(p, k->expr) && p->exprs[k->expr].code != EX_ME) ||
-               (k->op == OP_EFFECT && k->expr != NONE32 && is_worked_out(p, k->expr) && k->for_var == NONE16 &&
-                (p->exprs[k->expr].code != EX_VAR || p->exprs[k->expr + 1].code != EX_END));
+    if (k->op == OP_WRITE)
+        return k->flags & (WRITE_IF_UNCHANGED | WRITE_TOKEN_EXPR) ||
+               (is_worked_out(p, k->expr) && p->exprs[k->expr].code != EX_ME);
+    if (step_is_keyed_effect(k))
+        return is_worked_out(p, k->expr) && k->for_var == NONE16 &&
+               (p->exprs[k->expr].code != EX_VAR || p->exprs[k->expr + 1].code != EX_END);
+    if (!step_is(k, ON_ROW))
+        return k->op == OP_HOLD || k->op == OP_SAVE;
     const struct statement_plan *statement = &p->statements[k->statement];
     for (uint32_t i = 0; i < statement->sets.n; i++)
         if (is_worked_out(p, p->sets[statement->sets.first + i].expr))
@@ -251,7 +254,7 @@ static bool crashes_in(const struct telling *k, const struct executed *step)
     const struct sim_plan *plan = all->p->sim;
     const name_id node = plan->processes[plan->threads[all->p->clients[step->client].thread].process].name;
     const bool goes_into_lock = step->next != NULL && step->next->flags & STEP_IN_SECTION;
-    if (step->k->op == OP_EXIT || step->k->op == OP_STOP || step->k->op == OP_END || step->failed)
+    if (step_ends_thread(step->k) || step->failed)
         return false;
     for (uint32_t i = step->first; i < all->n_records && i < k->x->broke_after && (goes_into_lock || i < step->end);
          i++)
@@ -402,22 +405,22 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
     const struct instr *instr = step->k;
     struct value value;
     name_id thread = doer_name(k->x->steps.p, step->client);
-    bool waits = step_waits(instr);
+    bool waits = step_is(instr, SLEEPS);
     row->at = waits || step->end == NONE32 ? step->began : step->ended;
     row->thread = step->client;
     if (waits && instr->expr == NONE32 && !step_has_range(instr))
         SAY(&row->event, "{:name} waits [?until {:time}|for {:duration}]", &k->x->c->sim, thread,
-            instr->op == OP_WAIT_UNTIL, instr->duration, instr->duration);
-    else if (instr->op == OP_END)
+            !step_is(instr, HAS_LENGTH), instr->duration, instr->duration);
+    else if (!step_has_line(instr))
         SAY(&row->event, "{:name} reaches the end of its program", &k->x->c->sim, thread);
     else if (waits && step->next != NULL)
         SAY(&row->event, "{:name} waits, and goes on at {:time}", &k->x->c->sim, thread, step->ended);
-    else if (step->next == NULL && instr->op != OP_UNLESS && crashes_in(k, step))
+    else if (step->next == NULL && !step_is_if(instr) && crashes_in(k, step))
         SAY(&row->event, "{:name} was about to run `{:shown}`", &k->x->c->sim, thread, step_text(k, instr));
     else
-        SAY(&row->event, "{:name} [?finds|runs] `{:shown}`", &k->x->c->sim, thread, instr->op == OP_UNLESS,
+        SAY(&row->event, "{:name} [?finds|runs] `{:shown}`", &k->x->c->sim, thread, step_is_if(instr),
             step_text(k, instr));
-    if (instr->op == OP_UNLESS)
+    if (step_is_if(instr))
         SAY(&row->event, " [?true|false]", step->next == instr + 1);
     else if (step_value(&k->x->steps, step, 0, &value))
         SAY(&row->words, "it is {}", &k->x->c->sim, value);

@@ -21,13 +21,11 @@ static struct protocol_place place_of(const struct timeline *t, const struct ins
     return scenario_protocol_at(t->h.run->c->scenario, k == NULL ? 0 : k->origin);
 }
 
-static bool is_statement(const struct instr *k) { return k->op >= OP_UPDATE && k->op <= OP_GET; }
-
 static bool uses(const struct instr *k, const struct lane *lane)
 {
     if (lane->kind == LANE_LOCK)
         return k->op == OP_HOLD && k->lock == lane->index;
-    return lane->kind == LANE_TABLE && is_statement(k) && k->table == lane->index;
+    return lane->kind == LANE_TABLE && step_is(k, ON_ROW) && k->table == lane->index;
 }
 
 static struct lane table_lane(uint16_t table) { return (struct lane){.kind = LANE_TABLE, .index = table}; }
@@ -73,8 +71,8 @@ bool timeline_is_protocols_thread(const struct model_plan *p, uint32_t client)
 static bool may_send(const struct model_plan *p, const struct instr *k, const struct record *r)
 {
     if (r->verb == V_BEATS) /* it has no line */
-        return k->op == OP_OPEN && p->servers[p->opens[k->count].server].name == r->object;
-    return k->line == r->line && (is_statement(k) || k->op == OP_OPEN || k->op == OP_CLOSE);
+        return k->op == OP_OPEN && p->servers[p->opens[k->open].server].name == r->object;
+    return k->line == r->line && step_is(k, ON_ROW | ON_SESSION) && step_is(k, IS_REQUEST);
 }
 
 /* All steps of a protocol have the line of the user's word, so this is one of the same action or thread. */

@@ -5,6 +5,7 @@
 #include "reports/text/node_words.h"
 
 #include "model/plan/inner.h"
+#include "model/program/summary.h"
 #include "reports/text/template.h"
 
 struct text message_fields(const struct model_plan *p, const struct record *r)
@@ -20,10 +21,7 @@ struct text message_fields(const struct model_plan *p, const struct record *r)
 
 static bool is_timeout_of_receive(const struct model_plan *p, const struct record *r)
 {
-    for (uint32_t pc = 0; r->object == p->error_name[ERR_TIMEOUT] && pc < p->n_code; pc++)
-        if (p->code[pc].op == OP_RECEIVE && p->code[pc].line == r->line)
-            return true;
-    return false;
+    return r->object == p->error_name[ERR_TIMEOUT] && line_has_op(p, r->line, OP_RECEIVE);
 }
 
 static const char *leadership_sentence(uint16_t verb)

@@ -3,6 +3,7 @@
  * reason_doubts.c - notes on what a run left undone: programs that still wait or have died, rules that were never
  * judged, and a `check` that was switched off.
  */
+#include "model/program/summary.h"
 #include "model/world/gate.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
@@ -125,10 +126,7 @@ void reason_note_unjudged(struct reason *out, const struct run *r)
 
 bool reason_checks_are_off(const struct model_plan *p)
 {
-    for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == OP_CHECK)
-            return !gate_on(p, GATE_LEASE_CHECK);
-    return false;
+    return plan_has_op(p, OP_CHECK) && !gate_on(p, GATE_LEASE_CHECK);
 }
 
 /* Whether lease-check would have stopped the step that made this event. */

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 
 #include "model/judge/invariant.h"
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -178,16 +180,14 @@ static void read_record(struct reading *k, const struct record *r)
 
 static bool writes(const struct model_plan *p, const struct instr *k)
 {
-    return k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_EFFECT || k->op == OP_COMPLETE ||
-           (k->statement != NONE32 && p->tables[k->table].kind == TABLE_PLAIN);
+    return step_changes_user_data(p, k) || k->op == OP_COMPLETE;
 }
 
 /* The end of a `repeat every` that does more than wait and reap. */
 static bool repeats_work(const struct model_plan *p, const struct instr *k)
 {
-    for (uint32_t i = k->jump; k->op == OP_EVERY_NEXT && &p->code[i] < k; i++)
-        if (writes(p, &p->code[i]) || p->code[i].statement != NONE32 || p->code[i].op == OP_ACQUIRE ||
-            p->code[i].op == OP_ENQUEUE)
+    for (uint32_t i = k->jump; step_awaits_round(k) && &p->code[i] < k; i++)
+        if (step_is(&p->code[i], CHANGES_DATA | ON_ROW | CHANGES_QUEUE | ASKS_FOR_GRANT))
             return true;
     return false;
 }
@@ -285,9 +285,9 @@ static void note_effects(const struct reading *k)
     uint32_t most = k->out->n_notes + EFFECTS_TOLD;
     for (uint32_t i = 0; i < k->p->n_code && k->out->n_notes < most; i++) {
         uint32_t same = 0;
-        while (code[i].op == OP_EFFECT && code[same].text != code[i].text)
+        while (step_is(&code[i], HAS_SIDE_EFFECT) && code[same].text != code[i].text)
             same++;
-        if (code[i].op == OP_EFFECT && same == i)
+        if (step_is(&code[i], HAS_SIDE_EFFECT) && same == i)
             note_effect(k, code[i].text);
     }
 }
@@ -377,8 +377,8 @@ static void note_empty_variable(const struct reading *k)
                 continue;
             struct text *t = new_note(k);
             SAY(t, "{:name} failed with not-holder in line {}, because {}", k->p->sim, r->actor, r->line,
-                step->op == OP_KEEP_SESSION ? "the session is not open"
-                                            : "the variable holds no row; a refused step leaves `none` after `as`");
+                step_is(step, ON_SESSION) ? "the session is not open"
+                                          : "the variable holds no row; a refused step leaves `none` after `as`");
             return;
         }
     }

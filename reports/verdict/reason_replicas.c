@@ -3,6 +3,7 @@
  * reason_replicas.c - why a run with a failover holds, and what happened on its replicas that no rule counts.
  */
 #include "model/plan/inner.h"
+#include "model/program/summary.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -64,7 +65,7 @@ struct text reason_fencing(const struct failover *f)
             return PHRASE("{actor} switched {object} off at {at}", plan, r);
         for (uint32_t i = 0; of_replica && i < f->p->n_code; i++) {
             const struct instr *k = &f->p->code[i];
-            if (k->op != OP_PROMOTE || k->line != r->line || k->origin != 0)
+            if (!step_is_users_promote(k) || k->line != r->line)
                 continue;
             if (r->verb == V_STEPS_DOWN)
                 return PHRASE("the `promote` in line {} first demoted {actor}", plan, r, r->line);

@@ -34,6 +34,10 @@ says "$sentence"
 check "the page has the same" 0 report -o pages own.fence
 holds pages/own.html "<li>$sentence"
 
+printf 'table audit\n  row 1 n 0\nnode reader\nreader: read audit/1 where n = 1\n' | cat own.fence - >reader.fence
+check "a program that only reads a table is not among those that wrote nothing" 0 run reader.fence
+says 'note: w1 and w2 were both stopped early by lease-lost, and nothing was written'
+
 check "without all, both work and the mail goes out twice" 0 run --without all own.fence
 says 'holds, but w1 and w2 worked at the same time under redis from 30.003s to 60.005s'
 says '"send mail" happened twice (w1 at 60.005s, w2 at 70.006s)'

@@ -5,6 +5,7 @@
 #include "scenarios/facts/doers.h"
 
 #include "model/judge/ledger_trace.h"
+#include "model/program/access.h"
 
 uint16_t doer_named(const struct model_plan *p, name_id thread)
 {
@@ -16,10 +17,7 @@ uint16_t doer_named(const struct model_plan *p, name_id thread)
 
 /* --- one step ------------------------------------------------------------------------------------------ */
 
-static bool changes_table(const struct instr *k, uint32_t table)
-{
-    return (k->op == OP_UPDATE || k->op == OP_INSERT || k->op == OP_ERASE) && k->table == table;
-}
+static bool changes_table(const struct instr *k, uint32_t table) { return step_writes_rows(k) && k->table == table; }
 
 static bool changes_cell(const struct model_plan *p, const struct instr *k, uint32_t cell)
 {
@@ -31,20 +29,15 @@ static bool changes_cell(const struct model_plan *p, const struct instr *k, uint
 
 static bool changes_register(const struct model_plan *p, const struct instr *k, uint32_t reg)
 {
-    if (k->op != OP_WRITE && k->op != OP_DELETE)
+    if (!step_writes_register(k))
         return false;
-    return k->name_expr == NONE32 ? k->reg == reg : k->store == p->registers[reg].store;
+    const struct ids registers = step_registers(p, k);
+    return reg >= registers.first && reg < registers.first + registers.n;
 }
 
 static bool asks_service(const struct model_plan *p, const struct instr *k, name_id service)
 {
-    if (k->op == OP_WRITE || k->op == OP_DELETE)
-        return p->stores[k->name_expr == NONE32 ? p->registers[k->reg].store : k->store].name == service;
-    if (k->op == OP_ACQUIRE)
-        return resource_name(p, k->lock) == service;
-    if (k->op == OP_CLAIM)
-        return p->queues[k->queue].name == service;
-    return k->statement != NONE32 && k->op != OP_GET && p->tables[k->table].name == service;
+    return step_is(k, WRITES_DATA | ASKS_FOR_GRANT) && step_server_name(p, k) == service;
 }
 
 static bool makes_event(const struct model_plan *p, uint32_t client, const struct instr *k, const struct pattern *event)
@@ -55,7 +48,7 @@ static bool makes_event(const struct model_plan *p, uint32_t client, const struc
         return named == client;
     if (event->verb != V_EFFECTS)
         return event->actor == NONE16 || asks_service(p, k, event->actor);
-    return k->op == OP_EFFECT &&
+    return step_is(k, HAS_SIDE_EFFECT) &&
            (event->n_fields == 0 || event->which[0] != EFFECTS_VALUE || event->value[0] == k->text);
 }
 
@@ -63,7 +56,7 @@ static bool makes_fact(const struct model_plan *p, uint32_t client, const struct
 {
     const struct fact *f = &p->facts[p->exprs[found->op].arg];
     if (f->kind == FACT_EFFECTS)
-        return k->op == OP_EFFECT && k->text == f->pattern.value[0];
+        return step_is_effect(k, (name_id)f->pattern.value[0]);
     return f->kind == FACT_EVENT && found->value.v == 0 && makes_event(p, client, k, &f->pattern);
 }
 
@@ -74,7 +67,7 @@ static bool changes_found(const struct model_plan *p, uint32_t client, const str
     case EX_REGISTER: return changes_register(p, k, op->arg);
     case EX_CELL: return changes_cell(p, k, op->arg);
     case EX_SCAN: return changes_table(k, op->arg);
-    case EX_REPLICA: return k->op >= OP_PROMOTE && k->op <= OP_ATTACH && (k->replica == 0 || k->replica == op->arg + 1);
+    case EX_REPLICA: return step_is(k, CHANGES_ROLE) && (k->replica == 0 || k->replica == op->arg + 1);
     case EX_JOB: return k->op == OP_CLAIM;
     case EX_HOLDS:
     case EX_BELIEVES: return p->sim->processes[op->imm].name == doer_name(p, client);
@@ -131,7 +124,7 @@ bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client, ui
         const struct instr *k = &p->code[pc];
         if ((m->why == MISS_FALSE && e->when != EXPECT_ALWAYS && changes_any(p, client, k, m->found, m->n_found)) ||
             (m->why == MISS_NO_EVENT && makes_event(p, client, k, &e->pattern)) ||
-            (m->why == MISS_EFFECT && k->op == OP_EFFECT && k->text == e->text))
+            (m->why == MISS_EFFECT && step_is_effect(k, e->text)))
             any = want(wanted, pc);
     }
     return any;

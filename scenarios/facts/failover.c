@@ -5,6 +5,7 @@
 #include "scenarios/facts/failover.h"
 
 #include "model/judge/invariant.h"
+#include "model/program/summary.h"
 #include "scenarios/facts/doers.h"
 
 /* --- one replica at one moment ----------------------------------------------------------------------------- */
@@ -59,10 +60,7 @@ bool failover_is_primary(const struct failover *f, uint32_t replica, const struc
 
 bool is_power_off(const struct model_plan *p, const struct record *r)
 {
-    for (uint32_t i = 0; r->verb == V_CRASHES && p->n_replicas > 0 && i < p->n_code; i++)
-        if (p->code[i].op == OP_POWER_OFF && p->code[i].line == r->line)
-            return true;
-    return false;
+    return r->verb == V_CRASHES && p->n_replicas > 0 && line_has_op(p, r->line, OP_POWER_OFF);
 }
 
 /* --- one write --------------------------------------------------------------------------------------------- */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "model/plan/inner.h"
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "model/world/gate.h"
 #include "scenarios/facts/doers.h"
@@ -47,9 +48,10 @@ static bool asks_for_own(const struct model_plan *p, const struct instr *k)
 
 static bool stands_in_loop(const struct model_plan *p, uint32_t pc)
 {
-    for (const struct instr *k = &p->code[pc]; k < p->code + p->n_code; k++) {
-        bool jumps_back = (k->op == OP_JUMP || k->op == OP_EVERY_NEXT) && k->jump <= pc;
-        if (jumps_back && (k->op == OP_EVERY_NEXT || k->mode == JUMP_AGAIN || p->code[k->jump].op == OP_LOOP_NEXT))
+    for (uint32_t end = pc; end < p->n_code; end++) {
+        const struct instr *k = &p->code[end];
+        if (step_closes_loop(p->code, end) && k->jump <= pc &&
+            (step_repeats_uncounted(k) || loop_count(p, k->jump) != NULL))
             return true;
     }
     return false;
@@ -64,7 +66,8 @@ static bool keeps_asking(const struct model_plan *p, uint32_t line)
             continue;
         bool takes_lock = p->tables[k->table].kind == TABLE_LOCK && statement_claims(p, k);
         bool asks_the_same = p->tables[k->table].kind == TABLE_PLAIN && k->op != OP_INSERT && k->job_var == NONE16 &&
-                             p->statements[k->statement].key == NONE32 && k->mode != LOCKED_SKIP && !asks_for_own(p, k);
+                             p->statements[k->statement].key == NONE32 && k->locked_mode != LOCKED_SKIP &&
+                             !asks_for_own(p, k);
         return (takes_lock || asks_the_same) && stands_in_loop(p, pc);
     }
     return false;
@@ -76,9 +79,9 @@ static bool found_nothing(const struct model_plan *p, const struct poller *t, ui
     for (const struct instr *k = p->code; k < p->code + p->n_code && t->refused && !t->of_row; k++) {
         if (k->line != line || k->statement == NONE32 || !fits_refusal(p, k, t->table, false))
             continue;
-        if (k->mode == LOCKED_SKIP && t->met_a_lock)
+        if (k->locked_mode == LOCKED_SKIP && t->met_a_lock)
             return false;
-        if (k->op == OP_GET || statement_claims(p, k) || !asks_for_own(p, k))
+        if (step_is(k, READS_DATA) || statement_claims(p, k) || !asks_for_own(p, k))
             return true;
     }
     return false;

@@ -4,6 +4,7 @@
  *
  * Messages are the outline of a protocol. So they are nearer than the conditions and assignments between them.
  */
+#include "model/program/access.h"
 #include "scenarios/facts/slice_part.h"
 
 static name_id node_of(const struct model_plan *p, uint16_t client)
@@ -118,13 +119,12 @@ static uint32_t last_change_of_lead(const struct steps *s, const struct executed
 void slice_follow_node(struct slice *k, struct slice_member m)
 {
     const struct executed *step = step_at(k->s, m.step);
-    uint16_t op = step->k->op;
-    bool acts = op == OP_WRITE || op == OP_DELETE || op == OP_EFFECT || step->k->statement != NONE32;
+    const bool acts = step_is(step->k, CHANGES_DATA | ON_ROW);
     if (acts)
         (void)slice_add_record(k, last_change_of_lead(k->s, step), LINK_CAUSE, m.distance + 1u);
-    if (acts || op == OP_SEND || op == OP_LEAD || op == OP_RESIGN || op == OP_SWITCH_OFF)
+    if (acts || step_is(step->k, AFFECTS_PEERS))
         (void)slice_add_step(k, last_receive(k->s, step), 0, m.distance + 1u);
-    if (op == OP_RECEIVE && (step->failed || step->end >= k->end))
+    if (step->k->op == OP_RECEIVE && (step->failed || step->end >= k->end))
         follow_timeout(k, step, m.distance + SLICE_HOP);
 }
 
@@ -178,7 +178,8 @@ void slice_follow_disk(struct slice *k, const struct executed *step, uint32_t va
                 return;
             }
             lost_in = wiped;
-        } else if (!has_lost && earlier->k->op == OP_SHARE && earlier->k->count == variable && earlier->next != NULL) {
+        } else if (!has_lost && span_has(step_sets(s->p, earlier->k), (struct var_ref){variable, true}) &&
+                   earlier->next != NULL) {
             has_lost = true;
             lost_in = lost_in != 0 ? lost_in : next_crash(s, earlier);
             slice_add_step(k, i, 0, distance)->crash = lost_in;

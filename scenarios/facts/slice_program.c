@@ -5,6 +5,8 @@
  * Programs have only structured jumps, so control dependence needs no post-dominators: a step depends on an `if` that
  * encloses it, or that could have left the block.
  */
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "scenarios/facts/doers.h"
 #include "scenarios/facts/slice_part.h"
@@ -13,54 +15,26 @@
 
 /* --- the text of a program ------------------------------------------------------------------------------- */
 
-struct variable {
-    uint32_t number;
-    bool shared;
-};
-
-static bool assigns(const struct model_plan *p, const struct instr *from, const struct instr *to, struct variable v)
+static bool assigns(const struct model_plan *p, const struct instr *from, const struct instr *to, struct var_ref v)
 {
-    for (const struct instr *k = from; k < to; k++) {
-        struct ids vars = step_assigned(p, k);
-        if (v.shared ? k->op == OP_SHARE && k->count == v.number : v.number - vars.first < vars.n)
+    for (const struct instr *k = from; k < to; k++)
+        if (span_has(step_sets(p, k), v))
             return true;
-    }
     return false;
 }
 
-typedef void (*variable_fn)(void *context, struct variable v);
-
-static void expr_variables(const struct model_plan *p, uint32_t expr, variable_fn each, void *context)
+static void used_variables(const struct model_plan *p, const struct instr *step, var_visit visit, void *context)
 {
-    for (; expr != NONE32 && p->exprs[expr].code != EX_END; expr++) {
-        const struct expr_op *op = &p->exprs[expr];
-        if (op->code == EX_VAR || op->code == EX_VAR_TOKEN || op->code == EX_VAR_VERSION || op->code == EX_SHARED)
-            each(context, (struct variable){op->arg, op->code == EX_SHARED});
-    }
-}
-
-static void used_variables(const struct model_plan *p, const struct instr *step, variable_fn each, void *context)
-{
-    for (const struct instr *k = step; k < step_parts_end(p, step); k++) {
-        const struct statement_plan *statement = k->statement == NONE32 ? NULL : &p->statements[k->statement];
-        const uint32_t exprs[] = {k->expr, k->token_expr, k->name_expr, statement == NULL ? NONE32 : statement->key};
-        for (uint32_t i = 0; i < sizeof exprs / sizeof *exprs; i++)
-            expr_variables(p, exprs[i], each, context);
-        for (uint32_t i = 0; statement != NULL && i < statement->captures.n; i++)
-            expr_variables(p, p->captures[statement->captures.first + i], each, context);
-        for (uint32_t i = 0; k->op == OP_SEND && i < p->sends[k->count].n; i++)
-            expr_variables(p, p->sends[k->count].field[i].expr, each, context);
-        if (k->job_var != NONE16)
-            each(context, (struct variable){k->op == OP_FOR_NEXT ? k->for_var : k->job_var, false});
-    }
+    for (const struct instr *k = step; k < step_parts_end(p, step); k++)
+        step_reads(p, k, visit, context);
 }
 
 struct use {
-    struct variable wanted; /* number NONE32: any */
+    struct var_ref wanted; /* number NONE32: any */
     bool found;
 };
 
-static void note_use(void *context, struct variable v)
+static void note_use(void *context, struct var_ref v)
 {
     struct use *use = context;
     use->found |= use->wanted.number == NONE32 || (!v.shared && v.number == use->wanted.number);
@@ -75,8 +49,8 @@ static bool uses(const struct model_plan *p, const struct instr *k, uint32_t var
 
 bool slice_uses_result(const struct model_plan *p, const struct instr *user, const struct instr *assigner)
 {
-    struct ids vars = step_assigned(p, assigner);
-    for (uint32_t i = 0; i < vars.n; i++)
+    const struct var_span vars = step_sets(p, assigner);
+    for (uint32_t i = 0; !vars.shared && i < vars.n; i++)
         if (uses(p, user, vars.first + i))
             return true;
     return false;
@@ -95,18 +69,6 @@ bool slice_column_is_used(const struct steps *s, const struct executed *read, ui
     return false;
 }
 
-/* The instructions of an `if`: its first branch, then its `else`. */
-struct branches {
-    const struct instr *then, *otherwise, *end;
-};
-
-static struct branches branches_of(const struct model_plan *p, const struct instr *k)
-{
-    const struct instr *otherwise = &p->code[k->jump], *last = otherwise - 1;
-    bool has_else = last->op == OP_JUMP && last->mode == JUMP_PLAIN && last->jump > k->jump;
-    return (struct branches){k + 1, otherwise, has_else ? &p->code[last->jump] : otherwise};
-}
-
 /* The branch that an executed `if` did not take, as `then` up to `end`. */
 static struct branches skipped_by(const struct model_plan *p, const struct executed *step)
 {
@@ -117,16 +79,15 @@ static struct branches skipped_by(const struct model_plan *p, const struct execu
 
 static bool leaves_block(const struct model_plan *p, const struct instr *k, struct branches b)
 {
-    if (k->op == OP_JUMP)
-        return (k->mode == JUMP_BREAK || k->mode == JUMP_CONTINUE || k->mode == JUMP_ROLLBACK) &&
-               (&p->code[k->jump] < b.then || &p->code[k->jump] >= b.end);
-    return k->op == OP_STOP || k->op == OP_EXIT || k->op == OP_HOLD || (k->op == OP_REQUIRE && k->count > 0);
+    if (step_is_jump(k, JUMP_BREAK) || step_is_jump(k, JUMP_CONTINUE) || step_is_jump(k, JUMP_ROLLBACK))
+        return &p->code[k->jump] < b.then || &p->code[k->jump] >= b.end;
+    return step_ends_thread(k) || op_of(k)->flow == FLOW_RETURN || step_raises(k);
 }
 
 /* An `if` that looks at no variable only tells the nodes of one program apart. */
 static bool is_choice(const struct model_plan *p, const struct executed *step)
 {
-    return step->k->op == OP_UNLESS && step->next != NULL && uses(p, step->k, NONE32);
+    return step_is_if(step->k) && step->next != NULL && uses(p, step->k, NONE32);
 }
 
 static bool controls(const struct model_plan *p, const struct executed *choice, const struct instr *k)
@@ -144,20 +105,14 @@ static bool is_condition(const struct model_plan *p, const struct instr *k)
     if (k->statement != NONE32)
         return (k->op == OP_INSERT && (k->handlers.n > 0 || k->flags & STEP_IN_TRANSACTION)) || reads_for_update(k) ||
                step_is_script(p, k) || p->statements[k->statement].where != NONE32 || p->statements[k->statement].waits;
-    return (k->op == OP_REQUIRE && k->count == 0) || k->op == OP_CHECK || k->op == OP_FENCE || k->op == OP_RECEIVE ||
-           k->op == OP_SWITCH_OFF || (k->op == OP_WRITE && k->flags & WRITE_IF_UNCHANGED) ||
-           (k->op >= OP_PROMOTE && k->op <= OP_POWER_OFF);
+    return (step_is(k, IS_CONDITION) && !step_raises(k)) || k->flags & WRITE_IF_UNCHANGED;
 }
 
-static bool is_request(const struct instr *k)
-{
-    return k->statement != NONE32 || k->op == OP_READ || k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_OPEN;
-}
+/* A request that a custom lock can rest on. */
+static bool is_request(const struct instr *k) { return step_is(k, ON_DATA) || k->op == OP_OPEN; }
 
-static bool is_silent(const struct instr *k)
-{
-    return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS || k->op == OP_REQUIRE || k->op == OP_FOR_NEXT;
-}
+/* It only looks at variables, or sets one. */
+static bool is_local(const struct instr *k) { return step_is(k, COMPUTES | TESTS) || op_of(k)->var == VAR_NEXT_JOB; }
 
 /* --- dependences ----------------------------------------------------------------------------------------- */
 
@@ -198,7 +153,7 @@ static void follow_clock(struct following *f)
             (void)slice_add_record(f->k, fault_on(f->k, f->step, moves[i], 0, f->step->first), LINK_STATE, f->distance);
 }
 
-static void follow_variable(void *context, struct variable v)
+static void follow_variable(void *context, struct var_ref v)
 {
     struct following *f = context;
     const struct steps *s = f->k->s;
@@ -276,9 +231,9 @@ static bool gets_grant(const struct model_plan *p, const struct executed *step)
     const struct instr *k = step->k;
     if (step->failed || step->next == NULL)
         return false;
-    if (k->op == OP_ACQUIRE)
-        return !(step->next->flags & STEP_IN_SECTION);
-    return k->op == OP_CLAIM || k->op == OP_HOLD || (k->statement != NONE32 && statement_claims(p, k));
+    if (step->next->flags & ~k->flags & STEP_IN_SECTION) /* a custom lock has only begun its attempt */
+        return false;
+    return (step_is(k, GETS_GRANT) && !step_is(k, OF_NODE)) || (k->statement != NONE32 && statement_claims(p, k));
 }
 
 /* A step after a `release` depends on that too: it runs without the lock. */
@@ -289,7 +244,7 @@ static void follow_grant(struct following *f)
     for (uint32_t n = 0; i != 0 && n < LOOKED_BACK_MAX; i = step_at(s, i)->before, n++) {
         const struct executed *earlier = step_at(s, i);
         bool granted = gets_grant(s->p, earlier);
-        if (granted || earlier->k->op == OP_RELEASE || earlier->k->op == OP_COMPLETE)
+        if (granted || step_is(earlier->k, ENDS_GRANT))
             depend(f, i);
         if (granted)
             return;
@@ -316,7 +271,7 @@ static uint32_t last_inner_step(const struct slice *k, uint32_t caller)
     uint32_t last = 0;
     for (uint32_t i = caller + 1; i <= k->s->list.n && step_at(k->s, i)->first < k->end; i++) {
         const struct executed *inner = step_at(k->s, i);
-        if (inner->caller == caller && (is_request(inner->k) || inner->k->op == OP_HOLD || inner->failed))
+        if (inner->caller == caller && (is_request(inner->k) || step_is(inner->k, GETS_GRANT) || inner->failed))
             last = i;
     }
     return last;
@@ -335,7 +290,7 @@ static uint32_t effect_of(const struct slice *k, uint32_t step)
 void slice_follow_program(struct slice *k, struct slice_member m)
 {
     const struct executed *step = step_at(k->s, m.step);
-    bool silent = is_silent(step->k);
+    bool silent = is_local(step->k);
     struct following f = {k, step, silent || m.is_last ? m.until : effect_of(k, m.step),
                           m.distance + (silent ? 1u : SLICE_HOP), m.step};
     (void)slice_add_record(k, fault_on(k, step, V_PAUSES, step->first, step->end), LINK_CAUSE, m.distance);
@@ -344,13 +299,13 @@ void slice_follow_program(struct slice *k, struct slice_member m)
     follow_clock(&f);
     if (step->next != NULL && step->next->flags & ~step->k->flags & STEP_IN_SECTION)
         (void)slice_add_step(k, last_inner_step(k, m.step), m.until, m.distance + 1u);
-    if (step->k->op == OP_WORK || step_waits(step->k))
+    if (step_is(step->k, HAS_LENGTH | SLEEPS))
         f.distance += SLICE_HOP;
     if (step->k->op == OP_HOLD)
         follow_attempt(&f);
     const struct executed *caller = step->caller == 0 ? NULL : step_at(k->s, step->caller);
     if (caller != NULL &&
-        (caller->k->op == OP_RELEASE || (step->k->op == OP_HOLD && step->began - caller->began >= SLICE_LONG)))
+        (step_is(caller->k, ENDS_GRANT) || (step->k->op == OP_HOLD && step->began - caller->began >= SLICE_LONG)))
         depend(&f, step->caller);
     if (!(step->k->flags & STEP_IN_SECTION) && !gets_grant(k->s->p, step) && step->k->op != OP_ACQUIRE)
         follow_grant(&f);
@@ -374,8 +329,10 @@ static bool skips_wanted(const struct model_plan *p, const struct executed *step
 /* These say nothing of why a thread got no further. */
 static bool is_bookkeeping(const struct instr *k)
 {
-    return k->op == OP_LET || (k->op >= OP_JUMP && k->op <= OP_RESUME) || k->op == OP_END || k->op == OP_RETURN ||
-           (k->op == OP_WAIT && k->flags & STEP_IN_SECTION);
+    if (step_is(k, COMPUTES))
+        return op_of(k)->var != VAR_SHARED;
+    return step_is(k, IS_CONTROL) || !step_has_line(k) || k->op == OP_RETURN ||
+           (step_is(k, SLEEPS) && k->flags & STEP_IN_SECTION);
 }
 
 void slice_add_thread(struct slice *k, uint16_t client, const uint8_t *wanted)
@@ -407,7 +364,7 @@ void slice_follow_silence(struct slice *k, uint32_t renewal, uint32_t expiry, ui
     uint32_t sent = s->step_of[renewal - 1], last = 0;
     for (uint32_t i = sent + 1; sent != 0 && i <= s->list.n && step_at(s, i)->first < expiry; i++)
         if (step_at(s, i)->client == step_at(s, sent)->client &&
-            (step_at(s, i)->failed || is_choice(s->p, step_at(s, i)) || step_at(s, i)->k->op == OP_END ||
+            (step_at(s, i)->failed || is_choice(s->p, step_at(s, i)) || !step_has_line(step_at(s, i)->k) ||
              !is_bookkeeping(step_at(s, i)->k)))
             last = i;
     (void)slice_add_step(k, last, 0, distance);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "model/judge/ledger_trace.h"
+#include "model/program/access.h"
 #include "model/tables/statement.h"
 #include "scenarios/facts/slice_part.h"
 
@@ -176,7 +177,8 @@ static bool changes_look(const struct slice *k, const struct look *look, const s
             struct value seen;
             if (!record_changes_cell(p, cell_at(p, row, column), r) || !reads_column(k, look, column))
                 continue;
-            *unseen = r->verb == V_SETS && instr->op == OP_GET && step_value(k->s, look->step, 1 + column, &seen) &&
+            *unseen = r->verb == V_SETS && step_is(instr, READS_DATA) &&
+                      step_value(k->s, look->step, 1 + column, &seen) &&
                       !value_equal(k->s->p->sim->names, seen, field(k, r, ""));
             return true;
         }
@@ -273,7 +275,7 @@ static void follow_data(struct slice *k, struct slice_member m, const struct exe
     const struct record *r = step_record(k->s, m.record);
     uint32_t row = row_named(k->s->p, subject(k, r));
     struct look look = {step, m.record - 1, row != NONE32 || step->k->row == NONE16 ? row : step->k->row, r};
-    bool reads = step->k->op == OP_READ || step->k->op == OP_GET;
+    bool reads = step_is(step->k, READS_DATA);
     if (step->k->statement != NONE32 || reads || r->verb == V_REFUSES || step->k->flags & WRITE_IF_UNCHANGED)
         follow_sources(k, &look, m.distance);
     if (reads)
@@ -330,8 +332,7 @@ void slice_follow_state(struct slice *k, struct slice_member m)
     const struct steps *s = k->s;
     const struct record *r = step_record(s, m.record);
     const struct executed *step = s->step_of[m.record - 1] == 0 ? NULL : step_at(s, s->step_of[m.record - 1]);
-    bool on_data = step != NULL && (step->k->statement != NONE32 || step->k->op == OP_READ || step->k->op == OP_WRITE ||
-                                    step->k->op == OP_DELETE);
+    bool on_data = step != NULL && step_is(step->k, ON_DATA);
     if (r->verb == V_CRASHES || r->verb == V_RESTORES)
         add_losses(k, m);
     if (record_thread(s->p, r) != NONE16 || record_is_fault(r) || record_is_note(s->p, r))
@@ -363,10 +364,10 @@ void slice_follow_waiting(struct slice *k, struct slice_member m)
     for (uint32_t i = step->first + 1; instr->op == OP_PING && i <= at; i++)
         if (s->step_of[i - 1] == m.step && step_record(s, i)->verb == V_PINGS)
             add_state(k, last_role_change(k, step_record(s, i)->object, at), m.distance);
-    if (instr->op != OP_ACQUIRE && instr->op != OP_CLAIM)
+    if (!step_is(instr, ASKS_FOR_GRANT))
         return;
     /* It asked in vain: another's grant stood in its way, or the job came too late. */
-    name_id service = instr->op == OP_CLAIM ? s->p->queues[instr->queue].name : resource_name(s->p, instr->lock);
+    const name_id service = step_server_name(s->p, instr);
     for (uint32_t i = instr->op == OP_CLAIM ? k->end : at; i > 0; i--)
         if (step_record(s, i)->actor == service && ledger_is_transfer(step_record(s, i)->verb) && !is_by(k, i, step)) {
             add_state(k, i, m.distance);

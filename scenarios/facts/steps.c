@@ -5,7 +5,8 @@
  */
 #include "scenarios/facts/steps.h"
 
-#include "model/tables/statement.h"
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "scenarios/facts/doers.h"
 
 struct thread_seen {
@@ -20,24 +21,6 @@ struct recorder {
     struct thread_seen *thread;
     uint32_t n_seen; /* records */
 };
-
-const struct instr *step_parts_end(const struct model_plan *p, const struct instr *k)
-{
-    return step_is_script(p, k) ? &p->code[k->jump] : k + 1;
-}
-
-struct ids step_assigned(const struct model_plan *p, const struct instr *k)
-{
-    if (k->op == OP_FOR_NEXT)
-        return (struct ids){k->job_var, 1};
-    if (k->var == NONE16 || k->op == OP_RETURN || k->op == OP_KEEP_SESSION || k->op == OP_CLOSE || k->op == OP_HOLD)
-        return (struct ids){0, 0};
-    if (k->op == OP_RECEIVE)
-        return (struct ids){k->var, MESSAGE_FIRST_FIELD + p->n_message_fields};
-    if (k->op == OP_PING || k->op == OP_DEMOTE)
-        return (struct ids){k->var, 1 + REPLICA_FIELDS};
-    return (struct ids){k->var, step_gives_row(p, k) ? 1u + p->tables[k->table].columns : 1};
-}
 
 bool step_value(const struct steps *s, const struct executed *step, uint32_t i, struct value *out)
 {
@@ -143,19 +126,17 @@ static void read_records(struct recorder *w)
 static bool went_to_handler(const struct model_plan *p, const struct executed *step)
 {
     const struct instr *k = step->k;
-    bool asks = k->statement != NONE32 || k->op == OP_READ || k->op == OP_WRITE || k->op == OP_DELETE ||
-                k->op == OP_REQUIRE || k->op == OP_OPEN || k->op == OP_PING;
+    bool asks = step_is(k, IS_REQUEST | IS_CONDITION);
     return asks && k->flags & STEP_IN_SECTION && step->next != NULL && step->next != step_parts_end(p, k);
 }
 
 static void keep_values(struct recorder *w, struct executed *step)
 {
     struct steps *s = w->s;
-    bool shared = step->k->op == OP_SHARE;
-    struct ids vars = shared ? (struct ids){step->k->count, 1} : step_assigned(s->p, step->k);
+    const struct var_span vars = step_sets(s->p, step->k);
     uint32_t first = s->values.n;
     for (uint32_t i = 0; i < vars.n; i++)
-        *LIST_ADD(w->arena, &s->values) = query_variable(w->sim, step->client, vars.first + i, shared);
+        *LIST_ADD(w->arena, &s->values) = query_variable(w->sim, step->client, vars.first + i, vars.shared);
     step->values = vars.n > 0 && s->values.n == first + vars.n ? first : NONE32;
 }
 

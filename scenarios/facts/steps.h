@@ -8,6 +8,8 @@
 #ifndef FENCEPOST_SCENARIOS_STEPS_H
 #define FENCEPOST_SCENARIOS_STEPS_H
 
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "scenarios/runner/run.h"
 #include "sim/types/arena.h"
 
@@ -46,7 +48,6 @@ static inline uint16_t process_of_client(const struct model_plan *p, uint16_t cl
 {
     return p->sim->threads[p->clients[client].thread].process;
 }
-static inline bool step_waits(const struct instr *k) { return k->op == OP_WAIT || k->op == OP_WAIT_UNTIL; }
 static inline bool record_is_fault(const struct record *r) { return r->verb < V_RECEIVES; }
 static inline bool moves_clock(uint16_t verb)
 {
@@ -61,11 +62,7 @@ uint16_t record_thread(const struct model_plan *p, const struct record *r);
 /* The same, or else the client at whose request the server made it. */
 uint16_t record_client(const struct model_plan *p, const struct record *r);
 
-/* Behind the last part of an instruction. Only a script has several: its steps run on the server, as one request. */
-const struct instr *step_parts_end(const struct model_plan *p, const struct instr *k);
-/* The variables of a program that an instruction assigns. Those of `my.` are not among them. */
-struct ids step_assigned(const struct model_plan *p, const struct instr *k);
-/* What a step put into the i-th of them, or into its `my.` variable. False: it assigned nothing. */
+/* What a step put into the i-th of the variables of step_sets(). False: it assigned nothing. */
 bool step_value(const struct steps *s, const struct executed *step, uint32_t i, struct value *out);
 
 #endif

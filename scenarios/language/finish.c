@@ -372,14 +372,14 @@ void finish_plan(struct compile *c)
     c->out->asks = c->asks.row;
     c->out->n_choices = c->choices.n;
     c->out->choices = c->choices.row;
-    c->out->trigger_line = c->trigger_lines.row;
+    c->out->trigger_line = c->events.trigger_lines.row;
     c->out->n_inert = c->inert.n;
     c->out->inert = c->inert.row;
     c->out->n_ignored = c->ignored.n;
     c->out->ignored = c->ignored.row;
     c->out->n_mays = c->mays.n;
     c->out->mays = c->mays.row;
-    c->out->at_most = c->has_at_most ? c->at_most : NONE32;
+    c->out->at_most = c->events.has_at_most ? c->events.at_most : NONE32;
     if (c->arena->failed)
         return;
     widen_triggers(c);

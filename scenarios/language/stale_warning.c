@@ -4,45 +4,36 @@
  */
 #include <string.h>
 
+#include "model/program/graph.h"
 #include "scenarios/language/passes.h"
 
 /* A search through the steps that can follow, for as long as a variable keeps its value. */
 struct trail {
     const struct compile *c;
     uint32_t var, n_vars; /* a row has its columns behind it */
-    uint8_t *seen;        /* by instruction */
-    uint32_t *todo, n_todo;
+    struct worklist steps;
 };
 
-static bool is_read(const struct instr *k) { return (k->op == OP_GET || k->op == OP_READ) && k->var != NONE16; }
-
-static void trail_add(struct trail *t, uint32_t pc)
-{
-    if (pc >= t->c->code.n || t->seen[pc])
-        return;
-    t->seen[pc] = 1;
-    t->todo[t->n_todo++] = pc;
-}
+static bool is_read(const struct instr *k) { return step_is(k, READS_DATA) && k->var != NONE16; }
 
 /* `if done = 1: stop` does nothing with an old reading, or the loop would have ended when that was new. */
 static bool may_only_leave(const struct trail *t, const struct instr *k)
 {
     const struct instr *last = k->op == OP_UNLESS ? &t->c->code.row[k->jump - 1] : NULL;
-    return last != NULL && (last->op == OP_STOP || (last->op == OP_JUMP && last->mode == JUMP_BREAK));
+    return last != NULL && (last->op == OP_STOP || step_is_jump(last, JUMP_BREAK));
 }
 
 /* Goes on from the steps that were added. It follows no failure, and so takes a later read to work. */
 static void trail_follow(struct trail *t)
 {
-    while (t->n_todo > 0) {
-        uint32_t pc = t->todo[--t->n_todo];
+    for (uint32_t pc; worklist_take(&t->steps, &pc);) {
         const struct instr *k = &t->c->code.row[pc];
-        bool ends = k->op == OP_END || k->op == OP_STOP || k->op == OP_EXIT || k->op == OP_RESUME;
-        if (ends || k->var == t->var || (k->op == OP_REQUIRE && k->count > 0))
+        if (k->var == t->var)
             continue;
-        trail_add(t, k->jump);
-        if (k->op != OP_JUMP && k->op != OP_EVERY_NEXT && !may_only_leave(t, k))
-            trail_add(t, pc + 1);
+        if (may_only_leave(t, k))
+            worklist_add(&t->steps, k->jump);
+        else
+            worklist_add_successors(&t->steps, t->c->code.row, pc);
     }
 }
 
@@ -76,31 +67,29 @@ static uint32_t ignores_timeout(const struct compile *c, const struct instr *k)
 
 static bool has_earlier_reading(struct trail *t, uint32_t read)
 {
-    memset(t->seen, 0, t->c->code.n);
+    memset(t->steps.reached, 0, t->c->code.n);
     for (uint32_t pc = 0; pc < t->c->code.n; pc++)
         if (is_read(&t->c->code.row[pc]) && t->c->code.row[pc].var == t->var)
-            trail_add(t, pc + 1);
+            worklist_add(&t->steps, pc + 1);
     trail_follow(t);
-    return t->seen[read];
+    return t->steps.reached[read];
 }
 
 /* NULL: there is none. */
 static const struct instr *use_after(struct trail *t, uint32_t handler)
 {
-    memset(t->seen, 0, t->c->code.n);
-    trail_add(t, handler);
+    memset(t->steps.reached, 0, t->c->code.n);
+    worklist_add(&t->steps, handler);
     trail_follow(t);
     for (uint32_t pc = 0; pc < t->c->code.n; pc++)
-        if (t->seen[pc] && step_uses(t, &t->c->code.row[pc]))
+        if (t->steps.reached[pc] && step_uses(t, &t->c->code.row[pc]))
             return &t->c->code.row[pc];
     return NULL;
 }
 
 void warn_of_stale_readings(struct compile *c)
 {
-    struct trail t = {.c = c,
-                      .seen = arena_alloc(c->arena, c->code.n + 1),
-                      .todo = arena_alloc(c->arena, (c->code.n + 1) * sizeof *t.todo)};
+    struct trail t = {.c = c, .steps = worklist_new(c->arena, c->code.n)};
     for (uint32_t pc = 0; pc < c->code.n && !c->arena->failed && !c->s->checks_protocol; pc++) {
         ASSERT(c->code.row != NULL);
         const struct instr *k = &c->code.row[pc];

@@ -51,7 +51,7 @@ static void warn_of_unreachable(struct compile *c, const struct line *line)
 
 static void warn_of_endless_receive(struct compile *c, const struct instr *step)
 {
-    if (step->op != OP_RECEIVE || step->origin != 0 || step->mode != 0 || step->handlers.n != 1)
+    if (step->op != OP_RECEIVE || step->origin != 0 || step->has_limit || step->handlers.n != 1)
         return;
     if (c->handlers.row[step->handlers.first].error == ERR_TIMEOUT)
         diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, step->line),

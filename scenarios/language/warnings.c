@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "model/program/summary.h"
 #include "scenarios/language/passes.h"
 #include "scenarios/language/syntax/hints.h"
 
@@ -247,7 +248,7 @@ static void warn_of_idle_gates(struct compile *c)
 static bool is_used(const struct compile *c, uint32_t reg)
 {
     for (const struct instr *step = c->code.row; step < LIST_END(&c->code); step++)
-        if ((step->op == OP_READ || step->op == OP_WRITE || step->op == OP_DELETE) &&
+        if (step_is(step, ON_REGISTER) &&
             (step->name_expr != NONE32 ? step->store == c->registers.row[reg].store : step->reg == reg))
             return true;
     return false;

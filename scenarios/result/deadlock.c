@@ -6,6 +6,7 @@
  * give a permit back. So the run is played on, and a thread stays a suspect only while it makes no progress. That also
  * finds threads that poll with `try` or `retry`, and so wait at no step.
  */
+#include "model/program/graph.h"
 #include "scenarios/result/result_part.h"
 
 struct suspect {
@@ -85,9 +86,8 @@ static bool is_progress(const struct result_judge *j, const struct suspect *x, u
     if (pc == NONE32 || (pc != x->step && loop_around(p, pc) == NONE32))
         return true;
     const struct instr *k = &p->code[pc];
-    return step_asks_for(p, k) == 0 &&
-           (k->op == OP_WORK || k->op == OP_EFFECT || j->subjects.roles[pc] & STEP_CHANGES ||
-            (k->op == OP_EVERY_NEXT && k->mode == EVERY_PLAIN));
+    return step_asks_for(p, k) == 0 && ((step_is(k, ACTS_AS_HOLDER) && !step_is(k, WRITES_DATA)) ||
+                                        j->subjects.roles[pc] & STEP_CHANGES || step_is_periodic(k));
 }
 
 /* False: no suspect is left. */

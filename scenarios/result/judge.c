@@ -4,6 +4,7 @@
  */
 #include <stdlib.h>
 
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 #include "scenarios/runner/flow.h"
@@ -12,8 +13,7 @@
 static bool only_asks(const struct model_plan *p, uint32_t client)
 {
     for (const struct instr *k = p->code + p->clients[client].code; k < p->code + program_end(p, client); k++)
-        if (step_asks_for(p, k) == 0 && k->op != OP_JUMP && k->op != OP_EVERY_INIT && k->op != OP_EVERY_NEXT &&
-            k->op != OP_END)
+        if (step_asks_for(p, k) == 0 && op_of(k)->flow != FLOW_JUMP && k->op != OP_EVERY_INIT && step_has_line(k))
             return false;
     return true;
 }
@@ -63,11 +63,11 @@ static uint64_t hash_of_targets(const struct subjects *x, uint32_t pc)
     const struct instr *k = &x->p->code[pc];
     uint64_t h = hash_step(k->op, k->row);
     uint32_t cursor, value, subject;
-    for (const struct instr *part = k; part < step_behind(x->p, k); part++)
+    for (const struct instr *part = k; part < step_parts_end(x->p, k); part++)
         for (cursor = 0; (subject = step_target(x, part, &cursor, &value)) != NONE32;)
             h = hash_step(h, subject);
-    for (; k->flags & STEP_IN_TRANSACTION && x->p->code[pc].op == OP_COMMIT && k->op != OP_BEGIN; k--)
-        for (cursor = 0; (subject = step_target(x, k, &cursor, &value)) != NONE32;)
+    for (uint32_t at = pc, begin = k->op == OP_COMMIT ? transaction_begin(x->p, pc) : pc; at > begin; at--)
+        for (cursor = 0; (subject = step_target(x, &x->p->code[at], &cursor, &value)) != NONE32;)
             h = hash_step(h, subject);
     return h;
 }
@@ -181,7 +181,7 @@ static bool loops_change(const struct result_judge *j)
         if (c->keeps_for != NONE16 || (is_main && p->language >= 2 && p->sim->horizon != NS_NEVER))
             continue;
         for (uint32_t pc = c->code, end = program_end(p, i); pc < end; pc++)
-            if (p->code[pc].op == OP_EVERY_NEXT && p->code[pc].origin == 0 && p->code[pc].mode == EVERY_PLAIN &&
+            if (step_is_periodic(&p->code[pc]) && p->code[pc].origin == 0 &&
                 j->subjects.roles[p->code[pc].jump] & STEP_CHANGE_IN_ROUND)
                 return true;
     }
@@ -218,7 +218,7 @@ static void prepare(struct result_judge *j)
         return;
     j->scope.settle = j->flow->ripe;
     for (const struct fault_plan *f = c->sim.faults; f != NULL && f < c->sim.faults + c->sim.n_faults; f++)
-        if (f->kind == FAULT_WALL_JUMP && fault_size(f) > j->longest_jump)
+        if (fault_table[f->kind].traits & KIND_STEPS_WALL && fault_size(f) > j->longest_jump)
             j->longest_jump = fault_size(f);
     find_workers(j);
     deadlock_prepare(j);

@@ -2,6 +2,7 @@
  *
  * observe.c - a run that the judge plays event by event, to see when a program makes a change or ends a round.
  */
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
@@ -83,7 +84,7 @@ static void look(struct observer *o)
         o->step[i] = query_step(o->r->sim, i);
         if (before == NONE32 || o->step[i] == before)
             continue;
-        uint32_t behind = (uint32_t)(step_behind(&o->c.model, &o->c.model.code[before]) - o->c.model.code);
+        uint32_t behind = (uint32_t)(step_parts_end(&o->c.model, &o->c.model.code[before]) - o->c.model.code);
         o->served |= o->step[i] == behind ? served_by(o, i, before) : 0;
         if (!(o->roles[before] & (STEP_CHANGES | STEP_ENDS_ROUND)))
             continue;

@@ -6,6 +6,7 @@
  * Shared data and side effects need a requirement. Only shared counters stay in the result, because an increment that a
  * retry repeats is harm in any design.
  */
+#include "model/program/summary.h"
 #include "scenarios/result/result_part.h"
 
 static uint16_t machine_of_thread(const struct model_plan *p, uint16_t thread)
@@ -25,7 +26,7 @@ static uint16_t node_of_service(const struct model_plan *p, uint16_t service)
 
 static bool talks_to_worker(const struct model_plan *p, const struct client_plan *c, const struct instr *k)
 {
-    if (k->op == OP_SEND || k->op == OP_LEAD)
+    if (step_sends_or_leads(k))
         return true;
     if (k->op == OP_PING)
         return k->name_expr != NONE32 || is_worker(p, k->process);
@@ -62,7 +63,7 @@ static bool adds(const struct model_plan *p, uint32_t expr)
 /* effect-once watches a side effect whose key is the same in every attempt. */
 static bool has_stable_key(const struct subjects *x, const struct instr *k)
 {
-    return k->op == OP_EFFECT && k->expr != NONE32 && x->p->exprs[k->expr].code != EX_ME &&
+    return step_is_keyed_effect(k) && x->p->exprs[k->expr].code != EX_ME &&
            !(x->traits[subject_of_effect(x, k->text)] & TRAIT_KEYS_VARY);
 }
 

@@ -5,6 +5,9 @@
  */
 #include <stdlib.h>
 
+#include "model/program/access.h"
+#include "model/program/graph.h"
+#include "model/program/summary.h"
 #include "scenarios/result/result_part.h"
 
 #define PROBE_EVENTS 60000
@@ -69,9 +72,9 @@ static bool may_be_endless(const struct subjects *x, uint32_t subject)
     const struct model_plan *p = x->p;
     for (uint32_t end = 0; end < p->n_code; end++) {
         const struct instr *k = &p->code[end];
-        if (!(x->roles[end] & STEP_ENDS_ROUND) || (k->op == OP_JUMP && k->mode != JUMP_AGAIN))
+        if (!(x->roles[end] & STEP_ENDS_ROUND) || !(step_repeats_uncounted(k) || step_ends_thread(k)))
             continue;
-        for (uint32_t pc = k->op == OP_EXIT ? 0 : k->jump; pc < end; pc++) {
+        for (uint32_t pc = step_ends_thread(k) ? 0 : k->jump; pc < end; pc++) {
             uint32_t cursor = 0, value, target;
             while (x->of_user[pc] && (target = step_target(x, &p->code[pc], &cursor, &value)) != NONE32)
                 if (target == subject || subject == NONE32)
@@ -172,8 +175,7 @@ void result_try_restarts(struct result_judge *j)
             e->value.v != result_value(&j->calm, e->place).v)
             x->traits[subject_of_place(x, e->place)] |= TRAIT_REPEATS;
     for (const struct instr *k = x->p->code; k < x->p->code + x->p->n_code; k++) /* `key me` stops no other node */
-        if (k->op == OP_EFFECT && k->expr != NONE32 && x->p->exprs[k->expr].code == EX_ME &&
-            result_effects(&j->calm, k->text) > 1)
+        if (step_is_keyed_effect(k) && x->p->exprs[k->expr].code == EX_ME && result_effects(&j->calm, k->text) > 1)
             x->traits[subject_of_effect(x, k->text)] |= TRAIT_REPEATS;
     find_bounded(j, s);
 }
@@ -306,8 +308,7 @@ static bool works_under(const struct result_judge *j, struct sim *s, uint16_t cl
 {
     const struct model_plan *p = &j->c->model;
     const struct instr *k = &p->code[query_step(s, client)];
-    bool works = k->op == OP_WORK || k->op == OP_EFFECT || k->op == OP_WRITE ||
-                 j->subjects.roles[k - p->code] & STEP_CHANGES;
+    bool works = step_is(k, ACTS_AS_HOLDER) || j->subjects.roles[k - p->code] & STEP_CHANGES;
     return works && query_holds(s, lock, p->sim->threads[p->clients[client].thread].process);
 }
 
@@ -368,9 +369,9 @@ bool may_be_stuck(const struct result_judge *j, struct sim *s)
 /* The server that a step of the user's writes to, if it has replicas; else NONE16. */
 static uint16_t set_written_by(const struct model_plan *p, const struct instr *k)
 {
-    if (k->op == OP_WRITE || k->op == OP_DELETE)
-        return set_of_service(p, p->stores[k->name_expr == NONE32 ? p->registers[k->reg].store : k->store].service);
-    return k->op >= OP_UPDATE && k->op <= OP_ERASE ? set_of_service(p, p->tables[k->table].service) : NONE16;
+    if (step_writes_register(k))
+        return set_of_service(p, p->stores[step_store(p, k)].service);
+    return step_writes_rows(k) ? set_of_service(p, p->tables[k->table].service) : NONE16;
 }
 
 /* Who is at a step that asks for something. served: the locks that somebody has, or has had meanwhile. */

@@ -60,8 +60,6 @@ void find_after_failure(struct arena *arena, struct subjects *x);
 void find_roles(struct subjects *x); /* again whenever more was left out */
 /* ran: by instruction, whether some run without faults comes there. */
 void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran);
-const struct instr *step_behind(const struct model_plan *p, const struct instr *k); /* a script has its steps in it */
-uint32_t loop_around(const struct model_plan *p, uint32_t pc); /* its last step; NONE32: there is none */
 
 /* --- stated.c, peers.c --- */
 

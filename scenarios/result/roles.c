@@ -4,36 +4,10 @@
  * leads to. See model/plan/step_role.h.
  */
 #include "model/plan/flow.h"
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
-
-static bool is_loop_end(const struct instr *k, uint32_t pc)
-{
-    return k->op == OP_EVERY_NEXT || (k->op == OP_JUMP && k->jump <= pc);
-}
-
-/* The steps that can follow one that succeeds. */
-struct ways {
-    uint32_t n, to[2];
-};
-
-static struct ways ways_on(const struct instr *k, uint32_t pc)
-{
-    switch (k->op) {
-    case OP_STOP:
-    case OP_END:
-    case OP_EXIT:
-    case OP_RESUME:
-    case OP_RETURN: return (struct ways){0, {0}};
-    case OP_REQUIRE: return (struct ways){k->count == 0, {pc + 1}};
-    case OP_JUMP:
-    case OP_EVERY_NEXT: return (struct ways){1, {k->jump}};
-    case OP_UNLESS:
-    case OP_LOOP_NEXT:
-    case OP_FOR_NEXT: return (struct ways){2, {pc + 1, k->jump}};
-    default: return (struct ways){1, {pc + 1}};
-    }
-}
 
 /* --- steps that only a failure leads to ---------------------------------------------------------------------- */
 
@@ -56,9 +30,9 @@ static bool depends_on_failure(const struct reach *r, uint32_t expr)
 static bool reach_on(const struct reach *r, uint32_t pc)
 {
     const struct instr *k = &r->p->code[pc];
-    struct ways ways = ways_on(k, pc);
+    const struct successors ways = step_successors(r->p->code, pc);
     bool grew = false;
-    if (k->op == OP_UNLESS && depends_on_failure(r, k->expr))
+    if (step_is_if(k) && depends_on_failure(r, k->expr))
         return false;
     for (uint32_t i = 0; i < ways.n + k->handlers.n; i++) {
         uint32_t to = i < ways.n ? ways.to[i] : r->p->handlers[k->handlers.first + i - ways.n].code;
@@ -92,9 +66,11 @@ void find_after_failure(struct arena *arena, struct subjects *x)
         uint32_t first = p->clients[i].code, end = program_end(p, i);
         memset(r.failed, 0, p->n_vars);
         reach_all(&r, first, end);
-        for (const struct instr *k = &p->code[first]; k < &p->code[end]; k++)
-            if (!r.reached[k - p->code] && x->of_user[k - p->code] && (k->op == OP_LET || k->op == OP_SHARE))
-                r.failed[k->op == OP_LET ? k->var : r.vars + k->count] = 1;
+        for (uint32_t pc = first; pc < end; pc++) {
+            const struct var_span set = step_sets(p, &p->code[pc]);
+            if (!r.reached[pc] && x->of_user[pc] && step_is(&p->code[pc], COMPUTES))
+                r.failed[set.shared ? r.vars + set.first : set.first] = 1;
+        }
         reach_all(&r, first, end);
         for (uint32_t pc = first; pc < end; pc++)
             x->after_failure[pc] = !r.reached[pc];
@@ -114,12 +90,10 @@ static bool can_end(const struct reach *r, uint32_t first, uint32_t end)
         for (uint32_t i = k->handlers.first; i < k->handlers.first + k->handlers.n; i++)
             if (r->p->handlers[i].error == ERR_REFUSED)
                 r->reached[r->p->handlers[i].code] = 1;
-        ends |= k->op == OP_END || k->op == OP_STOP || k->op == OP_EXIT;
+        ends |= step_ends_thread(k);
     }
     return ends;
 }
-
-static bool restarts_itself(const struct instr *k) { return k->op == OP_EXIT && k->duration != NS_NEVER; }
 
 const uint8_t *find_services(struct arena *arena, const struct model_plan *p)
 {
@@ -132,9 +106,9 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p)
         uint32_t process = p->sim->threads[c->thread].process, end = program_end(p, i);
         bool serves = c->thread == p->sim->processes[process].first_thread && !can_end(&r, c->code, end);
         for (uint32_t pc = c->code; pc < end; pc++)
-            serves |= restarts_itself(&p->code[pc]) || step_claims_job(p, &p->code[pc]);
+            serves |= step_restarts_process(&p->code[pc]) || step_claims_job(p, &p->code[pc]);
         for (uint32_t h = c->handlers.first; h < c->handlers.first + c->handlers.n; h++)
-            serves |= restarts_itself(&p->code[p->handlers[h].code]);
+            serves |= step_restarts_process(&p->code[p->handlers[h].code]);
         is_service[process] |= serves;
     }
     return is_service;
@@ -203,14 +177,6 @@ static bool makes_change(const struct subjects *x, uint32_t pc)
     return false;
 }
 
-uint32_t loop_around(const struct model_plan *p, uint32_t pc)
-{
-    for (uint32_t end = pc; end < p->n_code && p->code[end].op != OP_END; end++)
-        if (is_loop_end(&p->code[end], end) && p->code[end].jump <= pc)
-            return end;
-    return NONE32;
-}
-
 static bool is_same_operand(const struct model_plan *p, const struct instr *k, const struct expr_op *a,
                             const struct expr_op *b)
 {
@@ -245,7 +211,7 @@ static bool last_write_wins(const struct subjects *x, const struct instr *k)
 
 static bool any_makes_change(const struct subjects *x, uint32_t pc)
 {
-    const struct instr *end = step_behind(x->p, &x->p->code[pc]);
+    const struct instr *end = step_parts_end(x->p, &x->p->code[pc]);
     while (&x->p->code[pc] < end && !makes_change(x, pc))
         pc++;
     return &x->p->code[pc] < end;
@@ -260,20 +226,21 @@ static void find_own_roles(struct subjects *x)
         const struct instr *k = &p->code[pc];
         bool changes = !(k->flags & STEP_IN_SCRIPT) && any_makes_change(x, pc);
         bool joins = k->statement != NONE32 && step_joins_transaction(p, k);
-        bool restarts = restarts_itself(k) && !x->after_failure[pc];
+        bool restarts = step_restarts_process(k) && !x->after_failure[pc];
         staged = k->op != OP_BEGIN && (staged || (joins && changes));
         changes = k->op == OP_COMMIT ? staged && x->of_user[pc] : changes && !joins;
         x->roles[pc] = changes ? STEP_CHANGES | STEP_CHANGE_IN_ROUND | STEP_CHANGE_AHEAD : 0;
-        if (x->of_user[pc] && k->step_end == 0 && (is_loop_end(k, pc) || restarts))
+        if (x->of_user[pc] && k->step_end == 0 && (step_closes_loop(p->code, pc) || restarts))
             x->roles[pc] |= STEP_ENDS_ROUND;
-        if (k->op == OP_EFFECT && k->expr == NONE32 && x->left_out[subject_of_effect(x, k->text)] != LEFT_IGNORED &&
+        if (step_is(k, HAS_SIDE_EFFECT) && k->expr == NONE32 &&
+            x->left_out[subject_of_effect(x, k->text)] != LEFT_IGNORED &&
             x->left_out[subject_of_effect(x, k->text)] != LEFT_AFTER_FAILURE)
             x->roles[pc] |= STEP_KEYLESS_EFFECT;
         if (x->compensates[pc])
             x->roles[pc] |= STEP_COMPENSATES;
         if (last_write_wins(x, pc > 0 && is_upsert_half(p, k - 1) ? k - 1 : k))
             x->roles[pc] |= STEP_LAST_WRITE_WINS;
-        if (k->op == OP_EVERY_NEXT || (k->op == OP_WAIT && loop_around(p, pc) != NONE32))
+        if (step_awaits_round(k) || (step_is_all(k, SLEEPS | HAS_LENGTH) && loop_around(p, pc) != NONE32))
             x->roles[pc] |= STEP_POLLS;
     }
 }
@@ -282,11 +249,12 @@ static uint8_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first
 {
     const struct instr *k = &x->p->code[pc];
     const uint8_t ahead = STEP_CHANGE_IN_ROUND | STEP_CHANGE_AHEAD;
-    struct ways ways = ways_on(k, pc);
+    const struct successors ways = step_successors(x->p->code, pc);
     uint8_t roles = 0;
-    if (x->roles[pc] & STEP_ENDS_ROUND) /* within the round, only what follows the loop is still to come */
-        return k->op == OP_EXIT ? x->roles[first] & STEP_CHANGE_AHEAD
-                                : (x->roles[k->jump] & STEP_CHANGE_AHEAD) | (x->roles[pc + 1] & ahead);
+    if (op_of(k)->flow == FLOW_RETURN || (x->roles[pc] & STEP_ENDS_ROUND && step_ends_thread(k)))
+        return x->roles[first] & STEP_CHANGE_AHEAD; /* it may go on anywhere, or begin again */
+    if (x->roles[pc] & STEP_ENDS_ROUND)             /* within the round, only what follows the loop is still to come */
+        return (x->roles[k->jump] & STEP_CHANGE_AHEAD) | (x->roles[pc + 1] & ahead);
     /* A protocol raises an error in the name of the user's step, so all that this step was to do is still ahead. */
     for (uint32_t i = pc;
          k->op == OP_REQUIRE && k->step_end != 0 && i > first && x->p->code[i - 1].step_end == k->step_end;)
@@ -295,7 +263,7 @@ static uint8_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first
         roles |= x->roles[ways.to[i]] & ahead;
     for (uint32_t i = k->handlers.first; i < k->handlers.first + k->handlers.n; i++)
         roles |= x->roles[x->p->handlers[i].code] & ahead;
-    return k->op == OP_RESUME ? x->roles[first] & STEP_CHANGE_AHEAD : roles;
+    return roles;
 }
 
 void find_roles(struct subjects *x)

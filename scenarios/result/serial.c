@@ -17,6 +17,7 @@
  */
 #include <stdlib.h>
 
+#include "model/program/graph.h"
 #include "scenarios/result/result_part.h"
 
 #define SERIAL_EVENTS 2000000
@@ -338,9 +339,10 @@ static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t cl
 static uint32_t first_try(const struct model_plan *p, uint16_t client)
 {
     const struct instr *k = &p->code[p->clients[client].code];
-    while (k->op == OP_WAIT || k->op == OP_WORK)
+    while (step_is(k, HAS_LENGTH))
         k++;
-    return k->op == OP_ACQUIRE && k->mode == ACQUIRE_TRY && k->handlers.n > 0 ? (uint32_t)(k - p->code) : NONE32;
+    return k->op == OP_ACQUIRE && k->acquire_mode == ACQUIRE_TRY && k->handlers.n > 0 ? (uint32_t)(k - p->code)
+                                                                                      : NONE32;
 }
 
 static void hold_running_starts(struct serial *x, const struct node *n, bool hold)

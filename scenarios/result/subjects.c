@@ -4,6 +4,8 @@
  */
 #include <stdio.h>
 
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
@@ -51,51 +53,41 @@ void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TE
 
 /* --- what a step writes ----------------------------------------------------------------------------------- */
 
-static uint32_t register_target(const struct model_plan *p, const struct instr *k, uint32_t i)
-{
-    if (k->name_expr == NONE32)
-        return i == 0 ? k->reg : NONE32;
-    return i < p->stores[k->store].registers ? p->stores[k->store].first_register + i : NONE32;
-}
-
 /* First comes the table, and then its columns. */
 static uint32_t table_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value)
 {
     const struct table_plan *t = &x->p->tables[k->table];
+    if (*cursor == 0) {
+        *cursor = 1;
+        if (k->op != OP_UPDATE || t->kind != TABLE_PLAIN)
+            return x->tables + k->table;
+    }
     for (; *cursor <= t->columns; ++*cursor) {
         uint32_t column = *cursor - 1;
-        *value = *cursor == 0 ? NONE32 : statement_sets(x->p, k, column);
-        if (*cursor == 0 ? k->op != OP_UPDATE || t->kind != TABLE_PLAIN : k->op == OP_ERASE || *value != NONE32)
-            return (*cursor)++ == 0 ? x->tables + k->table : x->columns + t->first_column + column;
+        *value = statement_sets(x->p, k, column);
+        if (k->op == OP_ERASE || *value != NONE32) {
+            ++*cursor;
+            return x->columns + t->first_column + column;
+        }
     }
     return NONE32;
 }
 
 uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value)
 {
-    *value = k->op == OP_WRITE ? k->expr : NONE32;
-    switch (k->op) {
-    case OP_WRITE:
-    case OP_DELETE: return register_target(x->p, k, (*cursor)++);
-    case OP_EFFECT: return (*cursor)++ == 0 ? subject_of_effect(x, k->text) : NONE32;
-    case OP_UPDATE:
-    case OP_INSERT:
-    case OP_ERASE: return step_is_script(x->p, k) ? NONE32 : table_target(x, k, cursor, value);
-    case OP_CLAIM:
-    case OP_ENQUEUE:
-    case OP_COMPLETE:
-    case OP_FAIL:
-    case OP_REQUEUE:
-        if (k->queue != NONE16)
-            return (*cursor)++ == 0 ? x->queues + k->queue : NONE32;
-        return *cursor < x->p->n_queues ? x->queues + (*cursor)++ : NONE32;
-    default: return NONE32;
+    struct ids targets = {0, 0};
+    *value = NONE32;
+    if (step_writes_rows(k))
+        return step_is_script(x->p, k) ? NONE32 : table_target(x, k, cursor, value);
+    if (step_writes_register(k)) {
+        targets = step_registers(x->p, k);
+        *value = k->expr;
+    } else if (step_is(k, HAS_SIDE_EFFECT)) {
+        targets = (struct ids){subject_of_effect(x, k->text), 1};
+    } else if (step_is(k, CHANGES_QUEUE)) {
+        targets = k->queue == NONE16 ? (struct ids){x->queues, x->p->n_queues} : (struct ids){x->queues + k->queue, 1};
     }
-}
-
-const struct instr *step_behind(const struct model_plan *p, const struct instr *k)
-{
-    return step_is_script(p, k) ? &p->code[k->jump] : k + 1;
+    return *cursor < targets.n ? targets.first + (*cursor)++ : NONE32;
 }
 
 static uint64_t asks_for(const struct model_plan *p, const struct instr *k)
@@ -116,7 +108,7 @@ static uint64_t asks_for(const struct model_plan *p, const struct instr *k)
 uint64_t step_asks_for(const struct model_plan *p, const struct instr *k)
 {
     uint64_t asks = 0;
-    for (const struct instr *part = k; part < step_behind(p, k); part++)
+    for (const struct instr *part = k; part < step_parts_end(p, k); part++)
         asks |= asks_for(p, part);
     return asks;
 }
@@ -131,7 +123,7 @@ static bool claims_job(const struct model_plan *p, const struct instr *k)
 bool step_claims_job(const struct model_plan *p, const struct instr *k)
 {
     bool claims = false;
-    for (const struct instr *part = k; part < step_behind(p, k); part++)
+    for (const struct instr *part = k; part < step_parts_end(p, k); part++)
         claims |= claims_job(p, part);
     return claims;
 }
@@ -197,7 +189,7 @@ void subjects_find(struct arena *arena, const struct compiled *c, struct subject
     x->queues = x->tables + p->n_tables;
     x->effects = x->queues + p->n_queues;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->op == OP_EFFECT && subject_of_effect(x, k->text) == x->effects + x->effect.n)
+        if (step_is(k, HAS_SIDE_EFFECT) && subject_of_effect(x, k->text) == x->effects + x->effect.n)
             *LIST_ADD(arena, &x->effect) = k->text;
     x->n = x->effects + x->effect.n;
     x->left_out = arena_alloc(arena, x->n + 1);

@@ -6,6 +6,8 @@
  * taints t, and t taints db/seen. A condition taints nothing: a place that is written below `if t > deadline:` is still
  * judged.
  */
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/queries/scan.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
@@ -97,34 +99,47 @@ static void taint_statement(struct taint *t, const struct instr *k)
         spread(t, var + 1 + i, *column_of(t, k->table, i));
 }
 
+static void taint_registers(struct taint *t, const struct instr *k)
+{
+    const struct ids registers = step_registers(t->x->p, k);
+    for (uint32_t reg = registers.first; reg < registers.first + registers.n; reg++)
+        if (step_is(k, WRITES_DATA))
+            spread(t, &t->subject[reg], is_tainted(t, k->expr));
+        else if (k->var != NONE16)
+            spread(t, &t->var[t->first_var + k->var], t->subject[reg]);
+}
+
+static void taint_variables(struct taint *t, const struct instr *k)
+{
+    const struct var_span set = step_sets(t->x->p, k);
+    uint8_t *var = &t->var[(set.shared ? t->x->p->n_vars : t->first_var) + set.first];
+    if (set.n == 0)
+        return;
+    if (step_is(k, COMPUTES))
+        spread(t, var, is_tainted(t, k->expr));
+    else if (op_of(k)->var == VAR_OPAQUE) /* the number of a session or a grant; a job has a name of its own */
+        spread(t, var, step_is(k, IS_REQUEST) && !step_is(k, CHANGES_QUEUE));
+    for (uint32_t i = 1; op_of(k)->var == VAR_STATUS && i < set.n; i++)
+        spread(t, var + i, true);
+    for (uint32_t i = MESSAGE_FIRST_FIELD; op_of(k)->var == VAR_MESSAGE && i < set.n; i++)
+        spread(t, var + i, t->field[i - MESSAGE_FIRST_FIELD]);
+}
+
 static void taint_step(struct taint *t, const struct instr *k)
 {
-    uint8_t *var = k->var == NONE16 ? NULL : &t->var[t->first_var + k->var];
-    uint32_t cursor = 0, value, subject;
-    struct instr as_write = *k;
     t->k = k;
-    if (k->statement != NONE32) {
+    if (step_is(k, ON_ROW)) {
         taint_statement(t, k);
-    } else if (k->op == OP_WRITE || k->op == OP_EFFECT) {
-        while ((subject = step_target(t->x, k, &cursor, &value)) != NONE32)
-            spread(t, &t->subject[subject], is_tainted(t, k->expr));
+    } else if (step_is(k, ON_REGISTER)) {
+        taint_registers(t, k);
+    } else if (step_is(k, HAS_SIDE_EFFECT)) {
+        spread(t, &t->subject[subject_of_effect(t->x, k->text)], is_tainted(t, k->expr));
     } else if (k->op == OP_SEND) {
-        const struct send_plan *send = &t->x->p->sends[k->count];
+        const struct send_plan *send = &t->x->p->sends[k->send];
         for (uint32_t i = 0; i < send->n; i++)
             spread(t, &t->field[send->field[i].number], is_tainted(t, send->field[i].expr));
-    } else if (k->op == OP_RECEIVE) {
-        for (uint32_t i = 0; var != NULL && i < t->x->p->n_message_fields; i++)
-            spread(t, var + MESSAGE_FIRST_FIELD + i, t->field[i]);
-    } else if (k->op == OP_SHARE) {
-        spread(t, &t->var[t->x->p->n_vars + k->count], is_tainted(t, k->expr));
-    } else if (k->op == OP_READ && var != NULL) {
-        as_write.op = OP_WRITE;
-        while ((subject = step_target(t->x, &as_write, &cursor, &value)) != NONE32)
-            spread(t, var, t->subject[subject]);
-    } else if (var != NULL) {
-        spread(t, var, k->op == OP_LET ? is_tainted(t, k->expr) : k->op == OP_OPEN || k->op == OP_ACQUIRE);
-        for (uint32_t i = 1; (k->op == OP_PING || k->op == OP_DEMOTE) && i <= REPLICA_FIELDS; i++)
-            spread(t, var + i, true);
+    } else {
+        taint_variables(t, k);
     }
 }
 
@@ -135,8 +150,8 @@ static void taint_all(struct taint *t)
         t->grew = false;
         for (uint32_t i = 0; i < p->n_clients; i++) {
             t->first_var = p->clients[i].first_var;
-            for (uint32_t pc = p->clients[i].code, end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
-                 pc < end; pc++)
+            const struct ids code = program_code(p, i);
+            for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
                 taint_step(t, &p->code[pc]);
         }
     }
@@ -219,7 +234,7 @@ void leave_out_varying(struct arena *arena, struct subjects *x)
             *column_of(&t, i, p->tables[i].token) = 1;
     taint_all(&t);
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->op == OP_UPDATE || k->op == OP_INSERT)
+        if (step_writes_rows(k))
             find_lease(&t, k);
     taint_all(&t);
     for (uint32_t i = 0; i < x->n; i++)

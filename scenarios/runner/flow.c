@@ -8,6 +8,8 @@
  */
 #include "scenarios/runner/flow.h"
 
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "model/queries/scan.h"
 #include "scenarios/result/result.h"
 
@@ -211,36 +213,51 @@ static bool may_count(const struct expr_op *op)
 /* A value in a message or on a node's disk is treated as one in a store. */
 static void sort_node_step(struct sorter *x, const struct instr *k)
 {
-    for (uint32_t i = 0; k->op == OP_SEND && i < x->p->sends[k->count].n; i++)
-        add(x, &x->stored, sort_of(x, x->p->sends[k->count].field[i].expr));
+    const struct var_span set = step_sets(x->p, k);
+    for (uint32_t i = 0; k->op == OP_SEND && i < x->p->sends[k->send].n; i++)
+        add(x, &x->stored, sort_of(x, x->p->sends[k->send].field[i].expr));
     for (uint32_t i = k->expr; k->op == OP_SAVE && x->p->exprs[i].code != EX_END; i++)
         add(x, &x->stored, read_from(x, shared_of(x, x->p->exprs[i].arg)));
-    for (uint32_t i = 0; k->op == OP_RECEIVE && k->var != NONE16 && i < x->p->n_message_fields; i++)
-        add(x, &x->vars[x->first_var + k->var + MESSAGE_FIRST_FIELD + i], x->stored);
+    for (uint32_t i = MESSAGE_FIRST_FIELD; op_of(k)->var == VAR_MESSAGE && i < set.n; i++)
+        add(x, &x->vars[x->first_var + set.first + i], x->stored);
     use_as_is(x, x->stored & SORT_READING);
+}
+
+/* Unless the step only assigns its expression, the exact values of all its inputs may matter. */
+static void sort_computation(struct sorter *x, const struct instr *k, uint8_t sort)
+{
+    const struct var_span set = step_sets(x->p, k);
+    if (set.n == 0)
+        return;
+    uint8_t *place = set.shared ? shared_of(x, set.first) : &x->vars[x->first_var + set.first];
+    add(x, place, sort);
+    if (step_is(k, ASSIGNS))
+        x->counts[k - x->p->code] = may_count(&x->p->exprs[k->expr]);
+    else
+        use_as_is(x, sort | read_from(x, place));
 }
 
 static void sort_step(struct sorter *x, const struct instr *k)
 {
     uint8_t sort = sort_of(x, k->expr);
     use_as_is(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
-    if (k->op >= OP_LEAD)
+    if (step_is(k, OF_NODE))
         sort_node_step(x, k);
     if (k->statement != NONE32)
         sort_statement(x, k);
     if (step_gives_row(x->p, k))
         sort_row(x, k);
-    if (k->op == OP_READ && k->var != NONE16)
+    if (step_is_all(k, ON_REGISTER | READS_DATA) && k->var != NONE16)
         add(x, &x->vars[x->first_var + k->var], x->stored);
-    if (k->op == OP_LET || k->op == OP_SHARE) {
-        add(x, k->op == OP_LET ? &x->vars[x->first_var + k->var] : shared_of(x, k->count), sort);
-        x->counts[k - x->p->code] = may_count(&x->p->exprs[k->expr]);
-        return;
-    }
-    if (k->op == OP_WRITE)
+    if (step_is(k, COMPUTES)) {
+        sort_computation(x, k, sort);
+    } else if (step_writes_register(k)) {
         add(x, &x->stored, sort);
-    x->dates_last |= k->op != OP_WRITE && sort & SORT_DATE;
-    use_as_is(x, k->op == OP_WRITE ? sort & SORT_READING : sort);
+        use_as_is(x, sort & SORT_READING);
+    } else {
+        x->dates_last |= (sort & SORT_DATE) != 0;
+        use_as_is(x, sort);
+    }
 }
 
 static void sort_table(struct sorter *x, uint16_t table)
@@ -336,7 +353,7 @@ static bool rules_name_a_time(const struct model_plan *p)
 
 static ns time_of_step(const struct model_plan *p, const struct instr *k)
 {
-    ns time = step_has_range(k) ? p->sim->ranges[k->count - 1].most : 0;
+    ns time = step_has_range(k) ? p->sim->ranges[k->range - 1].most : 0;
     note_time(&time, k->duration);
     note_time(&time, k->within);
     note_time(&time, k->statement != NONE32 || k->reg != NONE16 || k->store != NONE16 ? REQUEST_TIMEOUT_NS : 0);
@@ -355,9 +372,8 @@ static bool works_while_connected(const struct model_plan *p)
 {
     bool works = p->n_opens > 0;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        works |= k->flags & STEP_IN_TRANSACTION &&
-                 (k->op == OP_EFFECT || k->op == OP_WORK || k->op == OP_WAIT || k->op == OP_WRITE ||
-                  k->op == OP_DELETE || (k->statement != NONE32 && p->statements[k->statement].outside));
+        works |= k->flags & STEP_IN_TRANSACTION && (step_is(k, ACTS_AS_HOLDER | HAS_LENGTH) ||
+                                                    (k->statement != NONE32 && p->statements[k->statement].outside));
     return works;
 }
 
@@ -401,7 +417,7 @@ static ns time_of_program(const struct model_plan *p, uint32_t client, const int
     ns all = 0, waited = 0;
     for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
         const struct instr *k = &p->code[pc];
-        bool waits = k->op == OP_WORK || k->op == OP_WAIT || k->op == OP_EVERY_NEXT;
+        bool waits = step_is(k, HAS_LENGTH) || step_awaits_round(k);
         ns time = waits && k->expr != NONE32 ? computed : time_of_step(p, k);
         all = add_rounds(all, time, rounds[pc]);
         if ((waits || step_survives_timeout(p, client, k)) && (k->origin == 0 || rounds[pc] > 1))

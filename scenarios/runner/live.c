@@ -9,6 +9,8 @@
  *  4. The server sets the variables of a script while the client still stands before it. So the way by its `jump`,
  *     which kills nothing, must count.
  */
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "scenarios/runner/flow.h"
 
 struct liveness {
@@ -24,13 +26,10 @@ static void set_live(const struct liveness *x, uint32_t var, bool live)
         x->row[var / 64] = (x->row[var / 64] & ~(UINT64_C(1) << var % 64)) | (uint64_t)live << var % 64;
 }
 
-static void add_read(const struct liveness *x, uint32_t expr)
+static void add_read(void *liveness, struct var_ref v)
 {
-    for (; expr != NONE32 && x->p->exprs[expr].code != EX_END; expr++) {
-        const struct expr_op *op = &x->p->exprs[expr];
-        if (op->code == EX_VAR || op->code == EX_VAR_TOKEN || op->code == EX_VAR_VERSION)
-            set_live(x, op->arg, true);
-    }
+    if (!v.shared)
+        set_live(liveness, v.number, true);
 }
 
 static void add_way(const struct liveness *x, uint32_t pc)
@@ -45,28 +44,16 @@ static void add_handlers(const struct liveness *x, struct ids handlers)
         add_way(x, x->p->handlers[i].code);
 }
 
-/* How many variables from k->var on the step sets anew when it succeeds. */
-static uint32_t sets(const struct model_plan *p, const struct instr *k)
-{
-    if (k->var == NONE16)
-        return 0;
-    if (step_gives_row(p, k))
-        return 1U + p->tables[k->table].columns;
-    if (k->op == OP_RECEIVE)
-        return MESSAGE_FIRST_FIELD + p->n_message_fields;
-    if (k->op == OP_PING || k->op == OP_DEMOTE)
-        return 1U + REPLICA_FIELDS;
-    return k->op == OP_LET ? 1U + k->count : k->op == OP_READ || k->op == OP_GET;
-}
-
+/* Only the way to the next instruction kills variables: every other way may be taken before they are set. */
 static void add_success(const struct liveness *x, const struct instr *k, uint32_t pc)
 {
-    bool ends = k->op == OP_STOP || k->op == OP_END || k->op == OP_RETURN || k->op == OP_RESUME || k->op == OP_HOLD;
-    if (!ends && k->op != OP_EVERY_NEXT && (k->op != OP_JUMP || k->mode == JUMP_OK))
+    const struct var_span set = step_sets(x->p, k);
+    const enum var_use use = op_of(k)->var;
+    if (step_falls_through(k) || step_is_jump(k, JUMP_OK))
         add_way(x, pc + 1);
-    for (uint32_t i = 0; i < sets(x->p, k); i++)
-        set_live(x, k->var + i, false);
-    if (!ends)
+    for (uint32_t i = 0; !set.shared && i < set.n; i++)
+        set_live(x, set.first + i, use == VAR_OPAQUE || use == VAR_NEXT_JOB);
+    if (op_of(k)->flow != FLOW_RETURN)
         add_way(x, k->jump);
 }
 
@@ -76,7 +63,7 @@ static void add_failure(const struct liveness *x, const struct instr *k, uint32_
     if (x->client->handlers.n == 0 || k->flags & STEP_IN_SECTION)
         return;
     add_handlers(x, x->client->handlers);
-    if (k->op == OP_LET || k->op == OP_JUMP || k->op == OP_STOP || k->op == OP_END || k->op == OP_RESUME)
+    if (step_is(k, IS_SILENT) || step_ends_thread(k))
         return; /* it cannot fail, and after an interruption it is taken anew */
     add_way(x, pc + 1);
     add_way(x, pc + 2);
@@ -85,26 +72,17 @@ static void add_failure(const struct liveness *x, const struct instr *k, uint32_
 }
 
 /* The rules also ask what the conditions above a step have looked at. */
-static void add_reads(const struct liveness *x, const struct instr *k)
+static void add_reads(struct liveness *x, const struct instr *k)
 {
-    const struct statement_plan *statement = k->statement == NONE32 ? NULL : &x->p->statements[k->statement];
-    add_read(x, k->token_expr);
-    add_read(x, k->name_expr);
-    add_read(x, statement == NULL ? NONE32 : statement->key);
-    for (uint32_t i = 0; statement != NULL && i < statement->captures.n; i++)
-        add_read(x, x->p->captures[statement->captures.first + i]);
-    for (uint32_t i = 0; k->op == OP_SEND && i < x->p->sends[k->count].n; i++)
-        add_read(x, x->p->sends[k->count].field[i].expr);
-    set_live(x, k->job_var, true);
-    set_live(x, k->for_var, true);
-    if (sets(x->p, k) == 0 && k->op != OP_RETURN)
-        set_live(x, k->var, true);
-    for (add_read(x, k->expr); k->condition != 0; add_read(x, k->expr))
+    step_reads(x->p, k, add_read, x);
+    while (k->condition != 0) {
         k -= k->condition;
+        expr_reads(x->p, k->expr, add_read, x);
+    }
 }
 
 /* Returns whether its row grew. */
-static bool look_at(const struct liveness *x, uint32_t pc)
+static bool look_at(struct liveness *x, uint32_t pc)
 {
     const struct instr *k = &x->p->code[pc];
     bool grew = false;
@@ -119,7 +97,7 @@ static bool look_at(const struct liveness *x, uint32_t pc)
     return grew;
 }
 
-static void look_at_program(const struct liveness *x)
+static void look_at_program(struct liveness *x)
 {
     for (bool grew = true; grew;) {
         grew = false;

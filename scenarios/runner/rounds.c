@@ -6,6 +6,8 @@
  * `if misses >= 10` makes ten rounds. The bounds of nested loops multiply. These are estimates from the constants of a
  * program, and they only decide how long the faults of a search are.
  */
+#include "model/program/access.h"
+#include "model/program/graph.h"
 #include "scenarios/runner/flow.h"
 
 #define ROUNDS_MAX INT64_C(1000000000)
@@ -20,10 +22,10 @@ static int64_t times(int64_t a, int64_t b) { return b <= 1 ? a : a > ROUNDS_MAX 
 
 static bool is_variable(const struct expr_op *op) { return op->code == EX_VAR || op->code == EX_SHARED; }
 
-static bool assigns(const struct instr *k, const struct expr_op *variable)
+static bool assigns(const struct model_plan *p, const struct instr *k, const struct expr_op *variable)
 {
-    return variable->code == EX_VAR ? k->op == OP_LET && k->var == variable->arg
-                                    : k->op == OP_SHARE && k->count == variable->arg;
+    const struct var_span set = step_sets(p, k);
+    return step_is(k, ASSIGNS) && set.first == variable->arg && set.shared == (variable->code == EX_SHARED);
 }
 
 static bool mentions(const struct model_plan *p, const struct instr *k, const struct expr_op *variable)
@@ -43,8 +45,6 @@ static int64_t greatest_number(const struct model_plan *p, const struct instr *k
     return most < ROUNDS_MAX ? most : ROUNDS_MAX;
 }
 
-static bool is_condition(const struct instr *k) { return k->op == OP_UNLESS || k->op == OP_REQUIRE; }
-
 /* The greatest number that a variable is given or compared with. Another thread may look at a `my.` variable. */
 static int64_t limit_of(const struct program *g, const struct expr_op *variable, bool *is_tested)
 {
@@ -53,8 +53,8 @@ static int64_t limit_of(const struct program *g, const struct expr_op *variable,
     *is_tested = false;
     for (uint32_t pc = shared ? 0 : g->first; pc < (shared ? g->p->n_code : g->end); pc++) {
         const struct instr *k = &g->p->code[pc];
-        bool tests = is_condition(k) && mentions(g->p, k, variable);
-        int64_t number = tests || assigns(k, variable) ? greatest_number(g->p, k) : 0;
+        bool tests = step_is(k, TESTS) && mentions(g->p, k, variable);
+        int64_t number = tests || assigns(g->p, k, variable) ? greatest_number(g->p, k) : 0;
         most = number > most ? number : most;
         *is_tested |= tests;
     }
@@ -76,13 +76,13 @@ static int64_t bound_of(const struct program *g, const struct instr *k)
 /* The variable of a step like `let n = n + 1`, with this operator. NULL: it is no such step. */
 static const struct expr_op *stepped(const struct model_plan *p, const struct instr *k, enum expr_code by)
 {
-    if (k->op != OP_LET && k->op != OP_SHARE)
+    if (!step_is(k, ASSIGNS))
         return NULL;
     const struct expr_op *op = &p->exprs[k->expr];
     if (op[1].code == EX_END || op[2].code != by)
         return NULL;
     const struct expr_op *variable = op->code == EX_CONST ? op + 1 : op, *number = op->code == EX_CONST ? op : op + 1;
-    return number->code == EX_CONST && number->tag == TAG_INT && is_variable(variable) && assigns(k, variable)
+    return number->code == EX_CONST && number->tag == TAG_INT && is_variable(variable) && assigns(p, k, variable)
                ? variable
                : NULL;
 }
@@ -116,7 +116,7 @@ static const struct expr_op *induction_at(const struct program *g, uint32_t head
 {
     const struct expr_op *counter = is_in_loop(g, head, back, pc) ? counter_at(g->p, pc) : NULL;
     for (uint32_t before = head; counter != NULL && before < pc; before++)
-        if (is_in_loop(g, head, back, before) && assigns(&g->p->code[before], counter) &&
+        if (is_in_loop(g, head, back, before) && assigns(g->p, &g->p->code[before], counter) &&
             (counter_at(g->p, before) != NULL || !is_bypassed(g->p, head, before, pc)))
             return NULL;
     return counter;
@@ -158,7 +158,7 @@ static int64_t backed_off(const struct program *g, const struct instr *wait, int
 static uint32_t back_edge(const struct program *g, uint32_t head)
 {
     for (uint32_t pc = head < g->handlers ? g->handlers : g->end; pc-- > head;)
-        if ((g->p->code[pc].op == OP_JUMP || g->p->code[pc].op == OP_EVERY_NEXT) && g->p->code[pc].jump == head)
+        if (step_closes_loop(g->p->code, pc) && g->p->code[pc].jump == head)
             return pc;
     return NONE32;
 }
@@ -172,9 +172,8 @@ static void count_loops(const struct program *g)
     for (uint32_t head = g->first; head < g->end; head++) {
         uint32_t back = back_edge(g, head);
         int64_t rounds = 1;
-        if (back != NONE32 && code[head].op == OP_LOOP_NEXT) {
-            ASSERT(head > g->first && code[head - 1].op == OP_LOOP_INIT);
-            rounds = bound_of(g, &code[head - 1]);
+        if (back != NONE32 && loop_count(g->p, head) != NULL) {
+            rounds = bound_of(g, loop_count(g->p, head));
         } else if (back != NONE32 && head >= counters_from) {
             rounds = counted_rounds(g, head, back);
             counters_from = back + 1;
@@ -185,7 +184,7 @@ static void count_loops(const struct program *g)
             most = g->rounds[head] > most ? g->rounds[head] : most;
         else
             g->rounds[head] = times(g->rounds[head], most);
-        if (code[head].op == OP_WAIT && code[head].expr != NONE32)
+        if (step_is(&code[head], SLEEPS) && code[head].expr != NONE32)
             g->rounds[head] = backed_off(g, &code[head], g->rounds[head]);
     }
 }

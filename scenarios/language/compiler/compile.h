@@ -6,7 +6,7 @@
  * order (programs, faults, expectations). It is also the checker: scenario_parse() compiles every case
  * and throws the plans away. A problem spoils the rest of its statement (`bad`), never more.
  *
- * This room takes words, numbers and names off a statement. The rooms above it each read one kind of line, and
+ * This folder takes words, numbers and names off a statement. The folders above it each read one kind of line, and
  * scenario.c runs the passes.
  */
 #ifndef FENCEPOST_LANGUAGE_COMPILE_H
@@ -210,6 +210,62 @@ enum limit_kind {
     LIMITS
 };
 
+/* Where the next instruction stands in the program that is being compiled. programs/ keeps it. */
+struct body_state {
+    struct program *program;
+    struct block *block;
+    LIST(struct variable) vars;
+    uint32_t first_variable; /* those before it cannot be named here */
+    uint8_t section;         /* enum lock_section: this section of section_lock is being compiled */
+    uint16_t section_lock;
+    uint32_t condition; /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
+    uint32_t loops;     /* around the next instruction */
+    bool in_transaction;
+    uint32_t script; /* 1 + the instruction of the open `script`, in which in_transaction is set too; 0: none */
+    uint16_t transaction_server;
+    struct ids handled; /* the code that the next `on` line stands beside */
+    bool after_loss;    /* below `on lease-lost:` or `on zombie:` */
+};
+
+/* The expression that is being read. Its caller says what may stand in it, and programs/expr.c keeps the rest. */
+struct expr_state {
+    bool in_constant;    /* only literals and params may stand in it */
+    bool in_expectation; /* registers and locks may */
+    bool in_require;     /* registers may, and are read first */
+    bool in_let;         /* clocks may */
+    bool is_decided;     /* a constant left side of `and` or `or` has decided, so this part has no errors */
+    uint32_t parentheses, stack;
+    uint16_t scanned[SCANS_MAX]; /* the tables of the `some`, `no` and `count` that are open */
+    uint16_t scans;
+    LIST(struct hidden_read) hidden_reads;
+    LIST(struct hidden_query) hidden_queries;
+};
+
+/* The statement on a table that is being read. programs/statement.c keeps it. */
+struct sql_state {
+    bool is_open; /* columns of `table` may stand in expressions, and what is the client's is captured */
+    bool has_row; /* there is a row, whose columns have values */
+    bool may_take_next;
+    uint16_t table;
+    struct statement_plan plan;
+    LIST(struct expr_op) leaves; /* what its client gives it */
+};
+
+/* The fault, expectation, rule or question that is being read. events/ keeps it. */
+struct events_state {
+    struct fault_plan fault, may;
+    const struct event *fault_event;
+    struct own_line *own_line; /* NULL outside a rule */
+    const struct token *every; /* a rule's `every`, which needs `until` */
+    bool in_notes;             /* an event may be one that only `trace --notes` prints */
+    bool has_above;            /* an expectation stands above */
+    uint8_t above;             /* the `when` of the last one */
+    bool has_at_most;
+    uint32_t at_most;
+    LIST(uint32_t) trigger_lines;  /* by trigger */
+    LIST(struct place) ask_places; /* by question: where its time stands */
+};
+
 struct compile {
     const struct scenario *s;
     uint32_t case_index;
@@ -280,7 +336,6 @@ struct compile {
     LIST(struct range_plan) ranges;
     LIST(struct fault_plan) faults;
     LIST(struct trigger_plan) triggers;
-    LIST(uint32_t) trigger_lines;
     LIST(uint16_t) ids;
     LIST(uint32_t) marks; /* by process: see ids_add_process() */
     LIST(uint32_t) thread_marks;
@@ -292,12 +347,9 @@ struct compile {
     LIST(struct expectation) expectations;
     LIST(struct own_line) own_lines;
     LIST(struct fact) facts;
-    struct own_line *own_line; /* the line of a rule that is being read; else NULL */
-    const struct token *every; /* a rule's `every`, which needs `until` */
     LIST(struct fault_plan) mays;
     LIST(uint32_t) inert; /* lines; see variant.c */
     LIST(struct ask) asks;
-    LIST(struct place) ask_places; /* of their times */
     LIST(struct ask_choice) choices;
     struct link_plan link_default;
     bool has_net, has_sync;
@@ -306,47 +358,14 @@ struct compile {
     LIST(const char *) ignored;
     uint64_t limit[LIMITS]; /* enum limit_kind; 0: not said */
 
-    LIST(struct variable) vars; /* of the program being compiled */
-    LIST(const char *) shared;  /* the names of `my.` variables */
-    uint32_t hidden_vars;
-    uint32_t first_variable; /* those before it cannot be named here */
-    uint8_t section;         /* enum lock_section: being compiled, of section_lock */
-    uint16_t section_lock;
-    struct program *program;
-    struct block *block;
-    uint32_t condition; /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
-    uint32_t loops;     /* around the next instruction */
-    bool in_transaction;
-    uint32_t script; /* 1 + the instruction of the open `script`, in which in_transaction is set too; 0: none */
-    uint16_t transaction_server;
-    struct ids handled;                    /* the code that the next `on` line stands beside */
-    uint8_t within_is;                     /* see time_limit.c */
-    bool in_constant;                      /* only literals and params may stand in expressions */
-    bool after_loss;                       /* below `on lease-lost:` or `on zombie:` */
-    LIST(struct hidden_read) hidden_reads; /* of the `require` being compiled */
-    bool in_expectation;                   /* registers and locks may stand in expressions */
-    bool in_require;                       /* registers may, and are read first */
-    bool in_let;                           /* clocks may */
-    bool in_statement;                     /* columns of statement_table may; what is the client's is captured */
-    bool has_row;                          /* and there is a row, whose columns have values */
-    uint16_t statement_table;
-    struct statement_plan statement; /* in the making */
-    uint16_t scanned[SCANS_MAX];     /* the tables of the `some`, `no` and `count` that are open */
-    uint16_t scans;
-    bool may_take_next;
+    LIST(const char *) shared; /* the names of `my.` variables */
     LIST(struct alive_line) alive_lines;
-    LIST(struct hidden_query) hidden_queries;
-    LIST(struct expr_op) leaves; /* of the statement being compiled: what its client gives it */
-    bool in_notes;               /* what only `trace --notes` prints may */
-    bool has_above;              /* an expectation stands above */
-    uint8_t above;               /* the `when` of the last one */
-    uint32_t parentheses, stack; /* of the expression being compiled */
-    bool is_decided;             /* a constant left side of `and` or `or` has decided, so this part has no errors */
-    bool has_at_most;
-    uint32_t at_most;
-    struct fault_plan may;   /* in the making */
-    struct fault_plan fault; /* likewise */
-    const struct event *fault_event;
+    uint8_t within_is; /* see time_limit.c */
+
+    struct body_state body;
+    struct expr_state expr;
+    struct sql_state sql;
+    struct events_state events;
 };
 
 typedef void (*word_handler)(struct compile *c);
@@ -382,7 +401,7 @@ static inline const struct line *line_at(const struct compile *c, uint32_t index
 
 /* parse.c */
 /* The grammar is recursive: a time can be arithmetic, an expression can name an event, and a message can ask what
- * another case has. So these few are defined in higher rooms. */
+ * another case has. So these few are defined in higher folders. */
 void complain(struct compile *c, const struct token *at, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* "expected WHAT, found 'x'" */
 void complain_expected(struct compile *c, const char *what);

@@ -213,8 +213,8 @@ TEST("steps carry their options")
     if (c == NULL)
         return;
     const struct instr *k = c->model.code;
-    CHECK(k[0].mode == ACQUIRE_WITHIN && k[0].duration == 5 * NS_PER_S && k[0].var == 0);
-    CHECK(k[1].mode == ACQUIRE_TRY && k[1].var == NONE16);
+    CHECK(k[0].acquire_mode == ACQUIRE_WITHIN && k[0].duration == 5 * NS_PER_S && k[0].var == 0);
+    CHECK(k[1].acquire_mode == ACQUIRE_TRY && k[1].var == NONE16);
     CHECK(k[2].flags == WRITE_IF_UNCHANGED && k[2].for_lock == 0 && k[2].token_expr == NONE32);
     CHECK(k[3].flags == WRITE_TOKEN_EXPR && c->model.exprs[k[3].token_expr].imm == 5);
     CHECK(k[4].op == OP_DELETE && k[5].op == OP_FENCE && k[5].store == 0);

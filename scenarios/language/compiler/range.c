@@ -4,6 +4,7 @@
  *
  * One line is one range, however many links or programs it stands for.
  */
+#include "model/program/summary.h"
 #include "scenarios/language/compiler/compile.h"
 
 uint16_t range_of_line(struct compile *c, ns least, ns most)
@@ -27,10 +28,10 @@ uint16_t range_of_line(struct compile *c, ns least, ns most)
 
 void take_range_end(struct compile *c, const struct token *at, struct instr *i)
 {
-    ASSERT(i->op == OP_WORK || i->op == OP_WAIT || i->op == OP_RECEIVE);
+    ASSERT(step_is(i, HAS_RANGE));
     if (i->expr != NONE32)
         complain(c, at, "a range needs two fixed times, as in 1s..1m; this one is not known before the run");
-    i->count = range_of_line(c, i->duration, take_range_most(c, at, i->duration));
+    i->range = range_of_line(c, i->duration, take_range_most(c, at, i->duration));
 }
 
 static bool has_range(const struct compile *c, const struct fault_plan *f)

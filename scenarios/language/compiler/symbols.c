@@ -194,12 +194,12 @@ static void complain_undeclared(struct compile *c, const struct token *at, const
 /* A variable stands where a step needs a lock or a table. */
 static void complain_variable(struct compile *c, const struct token *at, uint16_t kinds, const char *what)
 {
-    uint32_t var = c->program == NULL || at[1].kind == T_SLASH ? NONE32 : variable_find(c, at->text);
+    uint32_t var = c->body.program == NULL || at[1].kind == T_SLASH ? NONE32 : variable_find(c, at->text);
     if (var == NONE32)
         return;
-    if (c->vars.row[var].type == TYPE_SESSION)
+    if (c->body.vars.row[var].type == TYPE_SESSION)
         complain(c, at, "'%.40s' is a session, not a %s; 'keep' renews it, and 'close' ends it", at->text, what);
-    else if (kinds == SYM_TABLE && c->vars.row[var].type != TYPE_ROW)
+    else if (kinds == SYM_TABLE && c->body.vars.row[var].type != TYPE_ROW)
         complain(c, at, "variable '%.40s' holds no row; to use its value as a key, write TABLE/[%.40s]", at->text,
                  at->text);
 }
@@ -465,8 +465,8 @@ uint16_t voter_process(const struct compile *c, const struct lock_plan *lock, ui
 /* Names are texts of tokens, which are interned: the same name is the same address. */
 uint32_t variable_find(const struct compile *c, const char *name)
 {
-    for (uint32_t i = c->first_variable; i < c->vars.n; i++)
-        if (c->vars.row[i].name == name)
+    for (uint32_t i = c->body.first_variable; i < c->body.vars.n; i++)
+        if (c->body.vars.row[i].name == name)
             return i;
     return NONE32;
 }

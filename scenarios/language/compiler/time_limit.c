@@ -28,10 +28,10 @@ static bool says_within(const struct token *t)
 /* acquire, claim and ping read their own `within`. */
 static bool is_request(const struct token *step)
 {
-    static const char *const words[] = {"read",          "write",     "delete",   "fence", "require", "release",
-                                        "force-release", "heartbeat", "complete", "fail",  "enqueue", "reap",
-                                        "requeue",       "update",    "insert",   "open",  "close",   NULL};
-    return is_among(step, words) || (token_is(step, "wait") && token_is(&step[1], "for"));
+    if (token_is(step, "wait"))
+        return token_is(&step[1], "for");
+    const uint32_t op = step->kind == T_WORD ? op_of_word(step->text) : NONE32;
+    return op != NONE32 && op_table[op].properties & TAKES_LIMIT;
 }
 
 /* Behind `within D`, if that stands at t and ends a step; else NULL. */

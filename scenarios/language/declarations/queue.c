@@ -272,7 +272,7 @@ uint16_t take_job(struct compile *c)
     if (c->bad || job != NONE16)
         return job;
     const char *object = quoted(c, text);
-    if (!c->in_expectation || !thing_elsewhere(c, object))
+    if (!c->expr.in_expectation || !thing_elsewhere(c, object))
         complain_no_job(c, at, object);
     return NONE16;
 }

@@ -197,7 +197,7 @@ TEST("what workers, reapers and operators do compiles to instructions with their
     check_ops(c, OPS(OP_CLAIM, OP_KEEP, OP_HEARTBEAT, OP_CHECK, OP_WORK, OP_WRITE, OP_DELETE, OP_FENCE, OP_EFFECT,
                      OP_LET, OP_COMPLETE, OP_FAIL, OP_CLAIM, OP_CLAIM, OP_ENQUEUE, OP_REAP, OP_REQUEUE, OP_READ,
                      OP_REQUIRE, OP_END));
-    CHECK(k[0].queue == 1 && k[0].mode == ACQUIRE_WITHIN && k[0].duration == 5 * NS_PER_S && k[0].count == 0);
+    CHECK(k[0].queue == 1 && k[0].acquire_mode == ACQUIRE_WITHIN && k[0].duration == 5 * NS_PER_S && k[0].batch == 0);
     CHECK_EQ(k[0].var, 0);
     for (uint32_t i = 1; i < 4; i++)
         CHECK(k[i].job_var == 0 && k[i].lock == NONE16);
@@ -207,8 +207,8 @@ TEST("what workers, reapers and operators do compiles to instructions with their
     CHECK_EQ(c->model.exprs[k[8].expr].code, EX_VAR);
     CHECK(c->model.exprs[k[9].expr].code == EX_VAR_TOKEN && c->model.exprs[k[9].expr].arg == 0);
     CHECK(k[10].job_var == 0 && k[11].job_var == 0);
-    CHECK(k[12].queue == 0 && k[12].mode == ACQUIRE_TRY && k[12].var != NONE16 && k[12].count == 0);
-    CHECK(k[13].count == 64 && k[13].var != NONE16);
+    CHECK(k[12].queue == 0 && k[12].acquire_mode == ACQUIRE_TRY && k[12].var != NONE16 && k[12].batch == 0);
+    CHECK(k[13].batch == 64 && k[13].var != NONE16);
     CHECK(k[14].queue == 1 && k[14].job == 1 && k[15].queue == 0);
     CHECK(k[16].job == 1 && k[16].queue == 1);
     CHECK(k[1].statement == NONE32 && k[1].table == NONE16 && k[1].row == NONE16 && k[1].for_var == NONE16);
@@ -227,7 +227,7 @@ TEST("for takes the jobs of a batch one by one, and jumps behind its lines when 
     const struct instr *k = c->model.code;
     check_ops(c, OPS(OP_CLAIM, OP_FOR_INIT, OP_FOR_NEXT, OP_WORK, OP_COMPLETE, OP_JUMP, OP_JUMP, OP_JUMP, OP_FOR_INIT,
                      OP_FOR_NEXT, OP_HEARTBEAT, OP_JUMP, OP_STOP, OP_END));
-    CHECK_EQ(k[0].count, 3);
+    CHECK_EQ(k[0].batch, 3);
     CHECK(k[1].job_var == k[0].var && k[1].var != k[0].var);
     CHECK(k[2].var == k[1].var && k[2].job_var == k[4].job_var && k[2].jump == 8);
     CHECK_EQ(k[7].jump, 2);

@@ -112,11 +112,11 @@ TEST("steps and expectations carry the replica that they name")
                                                   "  read docs.2/[me]\n"
                                                   "at 1s: expect orders.2/7.n = 1\n");
     const struct instr *ping = step_of(c, OP_PING), *promote = step_of(c, OP_PROMOTE);
-    CHECK(ping->mode == REPLICA_BY_NAME && ping->replica == 1 && ping->var == 0);
-    CHECK(promote->replica == 0 && promote->mode == REPLICA_LOSING_UNAPPLIED && promote->within == NS_PER_S);
+    CHECK(ping->replica_mode == REPLICA_BY_NAME && ping->replica == 1 && ping->var == 0);
+    CHECK(promote->replica == 0 && promote->replica_mode == REPLICA_LOSING_UNAPPLIED && promote->within == NS_PER_S);
     CHECK(c != NULL && c->model.exprs[promote->token_expr].arg == 1 + REPLICA_TOKEN);
-    CHECK(step_of(c, OP_ATTACH)->replica == 1 && step_of(c, OP_ATTACH)->count == 3);
-    CHECK(step_of(c, OP_CONFIGURE)->mode == REPLICA_WITHOUT && step_of(c, OP_CONFIGURE)->expr != NONE32);
+    CHECK(step_of(c, OP_ATTACH)->replica == 1 && step_of(c, OP_ATTACH)->other_replica == 3);
+    CHECK(step_of(c, OP_CONFIGURE)->replica_mode == REPLICA_WITHOUT && step_of(c, OP_CONFIGURE)->expr != NONE32);
     CHECK_EQ(step_of(c, OP_CONNECT)->replica, 2);
     CHECK_EQ(step_of(c, OP_GET)->replica, 3);
     CHECK_EQ(step_of(c, OP_READ)->replica, 2);

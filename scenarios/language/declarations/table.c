@@ -568,8 +568,8 @@ bool statement_on_row(struct compile *c, const struct token *step, uint16_t *tab
     if (token_is(step, "update") || token_is(step, "read") || token_is(step, "insert") || token_is(step, "delete")) {
         uint32_t var = step[1].kind == T_WORD ? variable_find(c, step[1].text) : NONE32;
         *table = table_at(c, &step[1 + (first_is_next(c, &step[1]) || all_is_next(c, &step[1]))]);
-        if (*table == NONE16 && var != NONE32 && c->vars.row[var].type == TYPE_ROW)
-            *table = c->vars.row[var].table;
+        if (*table == NONE16 && var != NONE32 && c->body.vars.row[var].type == TYPE_ROW)
+            *table = c->body.vars.row[var].table;
     }
     return *table != NONE16;
 }
@@ -700,7 +700,7 @@ uint16_t take_row_on(struct compile *c, uint8_t *replica)
         return NONE16;
     name_id name = row_name(c, table, key->text);
     uint16_t row = row_find(c, name);
-    if (row == NONE16 && (!c->in_expectation || !thing_elsewhere(c, name_text(c, name))))
+    if (row == NONE16 && (!c->expr.in_expectation || !thing_elsewhere(c, name_text(c, name))))
         complain_no_row(c, at, name_text(c, name));
     return row;
 }

@@ -4,6 +4,7 @@
  *
  * An edit only guesses where it belongs. Whether the result reads, and whether it helps, is for the caller to find out.
  */
+#include "model/program/summary.h"
 #include "scenarios/language/design/fix_part.h"
 
 #include <stdio.h>
@@ -307,18 +308,10 @@ static bool sets_default(const struct fixing *f, uint32_t i)
     return is_inline(f, i) && token_is(let - 2, "none") && let[4].kind != T_END && strcmp(let[5].text, "0") == 0;
 }
 
-/* In other files, a variable that survives a crash would only hide a retry from the search. */
-static bool sends_or_leads(const struct model_plan *p)
-{
-    for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == OP_SEND || p->code[i].op == OP_LEAD)
-            return true;
-    return false;
-}
-
+/* Only among peers: in other files, a variable that survives a crash would only hide a retry from the search. */
 static void edit_save(struct fixing *f, uint32_t i)
 {
-    const char *name = is_step(f, i, "let") && sends_or_leads(&f->c->model) ? variable_set_by(f, i) : NULL;
+    const char *name = is_step(f, i, "let") && plan_sends_or_leads(&f->c->model) ? variable_set_by(f, i) : NULL;
     const char *wanted = name == NULL ? NULL : variable_to_save(f);
     if (wanted == NULL || strcmp(name, wanted) != 0 || sets_default(f, i) || is_saved_in_time(f, i, name))
         return;

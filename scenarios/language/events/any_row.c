@@ -5,13 +5,10 @@
  * The trace names the table itself where a statement has no row yet, as in `update first jobs`. Files and saved
  * searches count those events alone. So the name means the rows only for a thread that has no such statement.
  */
+#include "model/program/graph.h"
 #include "scenarios/language/events/events.h"
 
-static bool is_sent_as(const struct instr *k, uint16_t verb)
-{
-    return (k->op == OP_GET && verb == V_READS) || (k->op == OP_UPDATE && verb == V_UPDATES) ||
-           (k->op == OP_INSERT && verb == V_INSERTS) || (k->op == OP_ERASE && verb == V_DELETES);
-}
+static bool is_sent_as(const struct instr *k, uint16_t verb) { return step_is(k, ON_ROW) && op_of(k)->verb == verb; }
 
 static bool names_a_row(const struct model_plan *p, const struct instr *k)
 {

@@ -32,9 +32,9 @@ static void take_answer(struct compile *c, struct ask_choice *choice)
         choice->times = take_effects(c, &choice->effect, false);
         return;
     }
-    c->in_expectation = true;
+    c->expr.in_expectation = true;
     struct expr x = take_expr(c);
-    c->in_expectation = false;
+    c->expr.in_expectation = false;
     if (!c->bad && x.type != TYPE_BOOL)
         complain(c, at, "a choice needs a comparison after 'if', not an event; it is checked at the end of the run");
     choice->expr = x.first;
@@ -109,7 +109,7 @@ void compile_ask(struct compile *c)
     if (good && as_written(c))
         check_count(c, at, ask.n_choices);
     *LIST_ADD(c->arena, &c->asks) = ask;
-    *LIST_ADD(c->arena, &c->ask_places) = token_place(time);
+    *LIST_ADD(c->arena, &c->events.ask_places) = token_place(time);
 }
 
 /* --- times ---------------------------------------------------------------------------------------- */
@@ -127,7 +127,7 @@ static struct ask_time *time_find(struct checks *checks, struct place place)
 void note_ask_times(struct compile *c)
 {
     for (uint32_t i = 0; i < c->asks.n && as_written(c); i++) {
-        struct ask_time *one = time_find(c->checks, c->ask_places.row[i]);
+        struct ask_time *one = time_find(c->checks, c->events.ask_places.row[i]);
         one->comes = one->comes || c->until == 0 || c->asks.row[i].at <= c->until;
         one->until = c->until > one->until ? c->until : one->until;
     }

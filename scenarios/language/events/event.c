@@ -37,12 +37,12 @@ uint32_t take_verb(struct compile *c)
     /* Older verbs have the words that come to mind for `lead`, `receive` and `save`. */
     if (c->out->model.leadership != 0 && c->replicas.n == 0 && take_word(c, "leads"))
         return V_TAKES_LEAD;
-    if (c->sends.n > 0 && !c->in_notes && take_word(c, "receives"))
+    if (c->sends.n > 0 && !c->events.in_notes && take_word(c, "receives"))
         return V_RECEIVED;
     if (c->out->model.saves && take_word(c, "saves"))
         return V_PERSISTS;
     for (uint32_t v = 0; v < VERBS; v++) {
-        if (verb_table[v].flags & VERB_NOTE && !c->in_notes)
+        if (verb_table[v].flags & VERB_NOTE && !c->events.in_notes)
             continue;
         words[n++] = verb_table[v].name;
         if (take_word(c, verb_table[v].name))
@@ -74,10 +74,10 @@ static name_id take_error_object(struct compile *c)
 
 static name_id take_register_object(struct compile *c)
 {
-    bool before = c->in_expectation;
-    c->in_expectation = true;
+    bool before = c->expr.in_expectation;
+    c->expr.in_expectation = true;
     uint16_t reg = take_register(c);
-    c->in_expectation = before;
+    c->expr.in_expectation = before;
     return c->bad || reg >= c->registers.n ? NONE16 : c->registers.row[reg].name;
 }
 
@@ -111,20 +111,20 @@ bool object_is_next(const struct compile *c, uint32_t verb)
 static name_id take_job_object(struct compile *c)
 {
     const struct token *at = c->t;
-    bool before = c->in_expectation;
-    c->in_expectation = true;
+    bool before = c->expr.in_expectation;
+    c->expr.in_expectation = true;
     uint16_t job = take_job(c);
-    c->in_expectation = before;
+    c->expr.in_expectation = before;
     return c->bad ? NONE16 : job != NONE16 ? c->jobs.row[job].object : name_of(c, tokens_text(c->arena, at, at + 1));
 }
 
 name_id take_row_name(struct compile *c, bool cell)
 {
     const struct token *at = c->t;
-    bool before = c->in_expectation;
-    c->in_expectation = true;
+    bool before = c->expr.in_expectation;
+    c->expr.in_expectation = true;
     take_row(c);
-    c->in_expectation = before;
+    c->expr.in_expectation = before;
     if (!c->bad && cell)
         take_column(c, symbol_at(c, symbol_find(c, at->text))->table);
     if (c->bad)

@@ -140,7 +140,7 @@ static bool pattern_ends(const struct compile *c)
 {
     bool goes_on = c->t->kind == T_COLON || c->t->kind == T_ORDINAL || at_word(c, "and") || at_word(c, "or") ||
                    at_word(c, "within");
-    return c->t->kind == T_END || c->t->kind == T_RPAREN || (c->own_line != NULL && goes_on);
+    return c->t->kind == T_END || c->t->kind == T_RPAREN || (c->events.own_line != NULL && goes_on);
 }
 
 static bool at_late_object(const struct compile *c, uint32_t verb)
@@ -229,9 +229,9 @@ void take_pattern(struct compile *c, struct expectation *e)
     bool note = p->at >= 0 && take_symbol(c, T_LPAREN);
     const struct token *subject = c->t;
     p->actor = take_subject(c, &symbol);
-    c->in_notes = p->at >= 0;
+    c->events.in_notes = p->at >= 0;
     uint32_t verb = c->bad ? NONE32 : take_verb(c);
-    c->in_notes = false;
+    c->events.in_notes = false;
     check_subject(c, subject, symbol, verb);
     if (c->bad)
         return;
@@ -365,7 +365,7 @@ static uint32_t note_trigger(struct compile *c, const struct event *event)
     if (event == NULL)
         return NONE32;
     *LIST_ADD(c->arena, &c->triggers) = event->plan;
-    *LIST_ADD(c->arena, &c->trigger_lines) = c->line->number;
+    *LIST_ADD(c->arena, &c->events.trigger_lines) = c->line->number;
     return c->triggers.n - 1;
 }
 
@@ -374,11 +374,11 @@ static void check_above(struct compile *c)
 {
     const struct token *at = line_start(c->s, c->line);
     static const char counts[] = "'within' counts from the expectation above it";
-    if (!c->has_above)
+    if (!c->events.has_above)
         complain(c, at, "%s, but in case %.40s there is none", counts, c->out->name);
-    else if (c->above == EXPECT_END)
+    else if (c->events.above == EXPECT_END)
         complain(c, at, "%s, but nothing happens after 'at end'", counts);
-    else if (c->above == EXPECT_ALWAYS)
+    else if (c->events.above == EXPECT_ALWAYS)
         complain(c, at, "%s, but 'always' has no time", counts);
 }
 
@@ -411,16 +411,16 @@ void compile_expectation(struct compile *c, enum expect_when when, ns time, cons
     const struct token *at = c->t;
     if (when == EXPECT_WITHIN)
         check_above(c);
-    c->has_above = true;
-    c->above = (uint8_t)when;
+    c->events.has_above = true;
+    c->events.above = (uint8_t)when;
     e.negated = take_word(c, "not");
     if (e.negated && c->checks != NULL && joins_conditions(c->t))
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(at),
                   "this 'not' covers the whole line; write 'not (A or B)' to say so, or '(not A) or B' for one part");
-    c->in_expectation = true;
+    c->expr.in_expectation = true;
     if (!c->bad)
         take_what(c, &e);
-    c->in_expectation = false;
+    c->expr.in_expectation = false;
     statement_end(c);
     if (when == EXPECT_ALWAYS && e.what == EXPECT_EFFECT && (e.negated || e.times.least > 0))
         complain(c, at, "no side effect has happened when a run begins; write 'at most' here, or use 'at end:'");

@@ -153,7 +153,7 @@ static struct ids take_services(struct compile *c)
 static void note_text(struct compile *c, const struct token *from)
 {
     if (!c->bad)
-        c->fault.text = name_of(c, tokens_text(c->arena, from, c->t));
+        c->events.fault.text = name_of(c, tokens_text(c->arena, from, c->t));
 }
 
 /* --- processes and machines ------------------------------------------------------------------------------ */
@@ -174,9 +174,9 @@ static bool take_thread(struct compile *c)
         return false;
     }
     name_used(c, text);
-    c->fault.thread = symbol_at(c, index)->thread;
-    c->fault.a = (struct ids){c->ids.n, 1};
-    *LIST_ADD(c->arena, &c->ids) = c->threads.row[c->fault.thread].process;
+    c->events.fault.thread = symbol_at(c, index)->thread;
+    c->events.fault.a = (struct ids){c->ids.n, 1};
+    *LIST_ADD(c->arena, &c->ids) = c->threads.row[c->events.fault.thread].process;
     return true;
 }
 
@@ -207,12 +207,12 @@ static struct ids take_nodes(struct compile *c)
 static void fault_timeout(struct compile *c)
 {
     const struct token *from = ++c->t;
-    c->fault.a = take_nodes(c);
+    c->events.fault.a = take_nodes(c);
     note_text(c, from);
     if (take_word(c, "before"))
-        c->fault.kind = FAULT_TIMEOUT_BEFORE;
+        c->events.fault.kind = FAULT_TIMEOUT_BEFORE;
     else if (take_word(c, "after"))
-        c->fault.kind = FAULT_TIMEOUT_AFTER;
+        c->events.fault.kind = FAULT_TIMEOUT_AFTER;
     else
         complain_expected(c, "'before effect' or 'after effect'");
     need_word(c, "effect");
@@ -221,12 +221,12 @@ static void fault_timeout(struct compile *c)
 static void take_slew(struct compile *c)
 {
     const struct token *at = c->t;
-    c->fault.kind = FAULT_SLEW;
-    c->fault.amount = take_signed_duration(c);
+    c->events.fault.kind = FAULT_SLEW;
+    c->events.fault.amount = take_signed_duration(c);
     need_word(c, "over");
-    c->fault.duration = take_duration(c, 1);
-    ns size = c->fault.amount < 0 ? -c->fault.amount : c->fault.amount;
-    if (!c->bad && size > c->fault.duration / 2)
+    c->events.fault.duration = take_duration(c, 1);
+    ns size = c->events.fault.amount < 0 ? -c->events.fault.amount : c->events.fault.amount;
+    if (!c->bad && size > c->events.fault.duration / 2)
         complain(c, at, "a clock can slew by at most half of the time after 'over'");
 }
 
@@ -234,11 +234,11 @@ static void fault_clock(struct compile *c)
 {
     static const char *const words[] = {"drifts", "slews"};
     const struct token *from = ++c->t;
-    c->fault.kind = FAULT_DRIFT;
-    c->fault.a = take_machines(c);
+    c->events.fault.kind = FAULT_DRIFT;
+    c->events.fault.a = take_machines(c);
     note_text(c, from);
     if (take_word(c, "drifts"))
-        c->fault.amount = take_ppb(c);
+        c->events.fault.amount = take_ppb(c);
     else if (take_word(c, "slews"))
         take_slew(c);
     else if (c->t->kind == T_WORD)
@@ -276,32 +276,32 @@ static void fault_restore(struct compile *c)
 {
     const struct token *from = ++c->t;
     uint32_t first = c->ids.n;
-    c->fault.kind = FAULT_RESTORE;
-    c->fault.duration = 0;
+    c->events.fault.kind = FAULT_RESTORE;
+    c->events.fault.duration = 0;
     take_paths(c, SYM_PLACE, "service or server", visit_restored, &first);
-    c->fault.a = (struct ids){first, c->ids.n - first};
+    c->events.fault.a = (struct ids){first, c->ids.n - first};
     note_text(c, from);
     if (!take_word(c, "to"))
         complain_expected(c, "'to' and the time of the backup");
     const struct token *time = c->t;
-    c->fault.amount = take_duration(c, 0);
-    if (c->fault.at >= 0 && c->fault.amount > c->fault.at)
+    c->events.fault.amount = take_duration(c, 0);
+    if (c->events.fault.at >= 0 && c->events.fault.amount > c->events.fault.at)
         complain(c, time, "this backup would be taken after the restore; write an earlier time");
     if (c->out->sim.n_backups == RESTORES_MAX)
         complain(c, from - 1, "a case can have at most %u restores", RESTORES_MAX);
     if (!c->bad)
-        c->fault.backup = (uint8_t)c->out->sim.n_backups++;
+        c->events.fault.backup = (uint8_t)c->out->sim.n_backups++;
 }
 
 static void fault_order(struct compile *c)
 {
     uint32_t first = c->ids.n;
-    c->fault.kind = FAULT_RESUME_ORDER;
-    c->fault.order = take_word(c, "timers") ? RESUME_TIMERS_FIRST : RESUME_MESSAGES_FIRST;
-    if (c->fault.order == RESUME_MESSAGES_FIRST)
+    c->events.fault.kind = FAULT_RESUME_ORDER;
+    c->events.fault.order = take_word(c, "timers") ? RESUME_TIMERS_FIRST : RESUME_MESSAGES_FIRST;
+    if (c->events.fault.order == RESUME_MESSAGES_FIRST)
         need_word(c, "messages");
     need_word(c, "first");
-    const struct event *e = c->fault_event;
+    const struct event *e = c->events.fault_event;
     if (!c->bad && (e == NULL || e->plan.before || e->plan.verb != V_RESUMES)) {
         complain(c, c->t - 2, "'%s first' must follow 'after NAME resumes:'", c->t[-2].text);
         return;
@@ -309,12 +309,12 @@ static void fault_order(struct compile *c)
     if (c->bad)
         return;
     if (symbol_at(c, e->actor)->kinds & (SYM_THREAD | SYM_MAIN)) {
-        c->fault.thread = symbol_at(c, e->actor)->thread;
-        *LIST_ADD(c->arena, &c->ids) = c->threads.row[c->fault.thread].process;
+        c->events.fault.thread = symbol_at(c, e->actor)->thread;
+        *LIST_ADD(c->arena, &c->ids) = c->threads.row[c->events.fault.thread].process;
     } else if (symbol_at(c, e->actor)->kinds & SYM_PLACE) {
         visit_processes(c, e->actor, &first);
     }
-    c->fault.a = (struct ids){first, c->ids.n - first};
+    c->events.fault.a = (struct ids){first, c->ids.n - first};
 }
 
 /* --- the network --------------------------------------------------------------------------------------------- */
@@ -351,7 +351,7 @@ static void take_sides(struct compile *c)
     } while (take_symbol(c, T_BAR));
     if (!c->bad && side.number < 2)
         complain_expected(c, "'|' and the other side");
-    c->fault.a = (struct ids){side.first, c->machines.n};
+    c->events.fault.a = (struct ids){side.first, c->machines.n};
 }
 
 struct link_ends {
@@ -393,15 +393,15 @@ static void set_ends(struct fault_plan *f, struct link_ends ends)
 static void fault_heal(struct compile *c)
 {
     c->t++;
-    c->fault.kind = FAULT_HEAL;
-    c->fault.text = name_of(c, "everything");
+    c->events.fault.kind = FAULT_HEAL;
+    c->events.fault.text = name_of(c, "everything");
 }
 
 static bool take_ordinal(struct compile *c)
 {
     if (c->bad || c->t->kind != T_ORDINAL)
         return false;
-    c->fault.ordinal = (uint32_t)c->t++->value;
+    c->events.fault.ordinal = (uint32_t)c->t++->value;
     return true;
 }
 
@@ -425,7 +425,7 @@ static void take_thread_or_processes(struct compile *c)
 {
     const char *word = c->t[-1].text;
     if (!take_thread(c))
-        c->fault.a = take_processes(c, "node, thread or service");
+        c->events.fault.a = take_processes(c, "node, thread or service");
     else if (c->t->kind == T_WORD && !word_reserved(c->t->text))
         complain(c, c->t, "a thread must be paused alone; give it a '%s' line of its own", word);
 }
@@ -433,21 +433,21 @@ static void take_thread_or_processes(struct compile *c)
 static void take_whom(struct compile *c)
 {
     const struct token *from = c->t;
-    if (kind_has(c->fault.kind, KIND_THREADS))
+    if (kind_has(c->events.fault.kind, KIND_THREADS))
         take_thread_or_processes(c);
-    else if (kind_has(c->fault.kind, KIND_SIDES))
+    else if (kind_has(c->events.fault.kind, KIND_SIDES))
         take_sides(c);
-    else if (fault_hits(&c->fault, HITS_MESSAGE)) /* one message goes only one way */
-        set_ends(&c->fault, take_link(c, false));
+    else if (fault_hits(&c->events.fault, HITS_MESSAGE)) /* one message goes only one way */
+        set_ends(&c->events.fault, take_link(c, false));
     else
-        take_targets(c, &c->fault);
+        take_targets(c, &c->events.fault);
     note_text(c, from);
 }
 
 static void take_for(struct compile *c)
 {
-    if (c->fault.duration == NS_NEVER && take_word(c, "for"))
-        c->fault.duration = take_duration(c, 1);
+    if (c->events.fault.duration == NS_NEVER && take_word(c, "for"))
+        c->events.fault.duration = take_duration(c, 1);
 }
 
 /* Reads the word at the start of the form, and moves the form past it. */
@@ -465,7 +465,7 @@ static void need_form_word(struct compile *c, const char **form)
 /* `for D` may also follow `losing` or `holding`, and the `#N` of a message may also follow its amount. */
 static void take_form(struct compile *c, const char *form)
 {
-    bool is_message = fault_hits(&c->fault, HITS_MESSAGE), has_ordinal = false;
+    bool is_message = fault_hits(&c->events.fault, HITS_MESSAGE), has_ordinal = false;
     while (*form != '\0') {
         if (*form == ' ') {
             form++;
@@ -473,23 +473,23 @@ static void take_form(struct compile *c, const char *form)
             take_whom(c);
             has_ordinal = is_message && take_ordinal(c);
         } else if (take_gap(&form, "{amount}")) {
-            c->fault.amount = take_duration(c, is_message ? 0 : 1);
+            c->events.fault.amount = take_duration(c, is_message ? 0 : 1);
             if (is_message && !has_ordinal)
                 take_ordinal(c);
         } else if (take_gap(&form, "{signed}")) {
-            c->fault.amount = take_signed_duration(c);
+            c->events.fault.amount = take_signed_duration(c);
         } else if (take_gap(&form, "{length}")) {
-            c->fault.duration = take_duration(c, 1);
+            c->events.fault.duration = take_duration(c, 1);
         } else if (take_gap(&form, "{for}")) {
             take_for(c);
         } else if (take_gap(&form, "{losing}")) {
-            take_losing(c, &c->fault.losing);
+            take_losing(c, &c->events.fault.losing);
             take_for(c);
         } else if (take_gap(&form, "{holding}")) {
-            c->fault.holding = take_word(c, "holding");
+            c->events.fault.holding = take_word(c, "holding");
             take_for(c);
         } else if (take_gap(&form, "{overtaken}")) {
-            c->fault.overtaken = take_word(c, "overtaken");
+            c->events.fault.overtaken = take_word(c, "overtaken");
         } else {
             need_form_word(c, &form);
         }
@@ -507,7 +507,7 @@ static void fault_by_form(struct compile *c)
     const struct fault_row *row = fault_table;
     for (; !begins_with_word(row->form, c->t->text); row++)
         ASSERT(row + 1 < fault_table + FAULTS);
-    c->fault.kind = (uint8_t)(row - fault_table);
+    c->events.fault.kind = (uint8_t)(row - fault_table);
     take_form(c, row->form);
 }
 
@@ -515,10 +515,10 @@ static void fault_by_form(struct compile *c)
 
 static void stretch_all(struct compile *c)
 {
-    c->fault.kind = FAULT_STRETCH_ALL;
-    c->fault.all = c->t->kind == T_END;
-    if (!c->fault.all)
-        take_range(c, &c->fault.duration, &c->fault.amount);
+    c->events.fault.kind = FAULT_STRETCH_ALL;
+    c->events.fault.all = c->t->kind == T_END;
+    if (!c->events.fault.all)
+        take_range(c, &c->events.fault.duration, &c->events.fault.amount);
     take_ordinal(c);
 }
 
@@ -530,8 +530,8 @@ static void take_stretched_thread(struct compile *c)
     if (node != NONE32 && symbol_at(c, node)->thread == NONE16) {
         complain(c, from, "this replica has no main program; name one of its threads");
     } else if (node != NONE32) {
-        c->fault.thread = c->processes.row[symbol_at(c, node)->program].first_thread;
-        c->fault.a = (struct ids){c->ids.n, 1};
+        c->events.fault.thread = c->processes.row[symbol_at(c, node)->program].first_thread;
+        c->events.fault.a = (struct ids){c->ids.n, 1};
         *LIST_ADD(c->arena, &c->ids) = symbol_at(c, node)->program;
     }
     note_text(c, from);
@@ -547,14 +547,14 @@ static void fault_stretch(struct compile *c)
         stretch_all(c);
         return;
     }
-    c->fault.kind = arrow->kind == T_ARROW ? FAULT_STRETCH_MESSAGE : FAULT_STRETCH_STEP;
+    c->events.fault.kind = arrow->kind == T_ARROW ? FAULT_STRETCH_MESSAGE : FAULT_STRETCH_STEP;
     if (arrow->kind == T_ARROW)
         take_whom(c);
     else
         take_stretched_thread(c);
     take_ordinal(c);
     need_word(c, "to");
-    c->fault.amount = take_duration(c, 0);
+    c->events.fault.amount = take_duration(c, 0);
 }
 
 /* --- one line -------------------------------------------------------------------------------------------------- */
@@ -584,22 +584,22 @@ void compile_fault(struct compile *c, ns at, const struct event *event)
     ids_fit(c);
     if (c->faults.n >= FAULTS_MAX)
         complain(c, c->t, "a scenario can have at most %u faults", FAULTS_MAX);
-    c->fault = (struct fault_plan){.thread = NONE16,
-                                   .at = event == NULL ? at : -1,
-                                   .duration = NS_NEVER,
-                                   .ordinal = 1,
-                                   .line = c->line->number,
-                                   .text = NONE16};
-    c->fault_event = event;
+    c->events.fault = (struct fault_plan){.thread = NONE16,
+                                          .at = event == NULL ? at : -1,
+                                          .duration = NS_NEVER,
+                                          .ordinal = 1,
+                                          .line = c->line->number,
+                                          .text = NONE16};
+    c->events.fault_event = event;
     if (!c->bad)
         dispatch_fault(c);
     if (c->bad)
         return;
-    *LIST_ADD(c->arena, &c->faults) = c->fault;
+    *LIST_ADD(c->arena, &c->faults) = c->events.fault;
     if (event == NULL)
         return;
     struct trigger_plan plan = event->plan;
     plan.fault = c->faults.n - 1;
     *LIST_ADD(c->arena, &c->triggers) = plan;
-    *LIST_ADD(c->arena, &c->trigger_lines) = c->line->number;
+    *LIST_ADD(c->arena, &c->events.trigger_lines) = c->line->number;
 }

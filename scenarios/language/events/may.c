@@ -52,8 +52,8 @@ static bool take_up_to(struct compile *c)
 
 static void take_longest(struct compile *c)
 {
-    if (c->may.amount == 0 && take_up_to(c))
-        c->may.amount = take_duration(c, 1);
+    if (c->events.may.amount == 0 && take_up_to(c))
+        c->events.may.amount = take_duration(c, 1);
 }
 
 static void take_fastest(struct compile *c)
@@ -61,8 +61,8 @@ static void take_fastest(struct compile *c)
     if (!take_up_to(c))
         return;
     const struct token *at = c->t;
-    c->may.amount = take_ppb(c);
-    if (!c->bad && c->may.amount <= 0)
+    c->events.may.amount = take_ppb(c);
+    if (!c->bad && c->events.may.amount <= 0)
         complain(c, at, "this must be more than 0ppm; a search tries both fast and slow clocks");
 }
 
@@ -71,14 +71,14 @@ static void take_fastest(struct compile *c)
 static void take_whom(struct compile *c)
 {
     const struct token *from = c->t;
-    if (kind_has(c->may.kind, KIND_THREADS)) {
-        c->may.a = take_stoppable(c, visit_only_processes);
+    if (kind_has(c->events.may.kind, KIND_THREADS)) {
+        c->events.may.a = take_stoppable(c, visit_only_processes);
         c->t = c->bad ? c->t : from;
-        c->may.b = take_stoppable(c, visit_only_threads);
-    } else if (kind_has(c->may.kind, KIND_SIDES)) {
-        c->may.a = take_machines(c);
+        c->events.may.b = take_stoppable(c, visit_only_threads);
+    } else if (kind_has(c->events.may.kind, KIND_SIDES)) {
+        c->events.may.a = take_machines(c);
     } else {
-        take_targets(c, &c->may);
+        take_targets(c, &c->events.may);
     }
 }
 
@@ -91,9 +91,9 @@ static void may_fault(struct compile *c)
     const char *space = strchr(row->may, ' ');
     if (space != NULL)
         need_word(c, space + 1);
-    c->may.kind = (uint8_t)(row - fault_table);
-    c->may.all = !name_is_next(c);
-    if (!c->may.all)
+    c->events.may.kind = (uint8_t)(row - fault_table);
+    c->events.may.all = !name_is_next(c);
+    if (!c->events.may.all)
         take_whom(c);
     if (row->sizes & SIZE_RATE)
         take_fastest(c);
@@ -101,8 +101,8 @@ static void may_fault(struct compile *c)
         return;
     take_longest(c); /* `up to` may stand before or after the other option */
     if (strstr(row->form, "{losing}") != NULL)
-        take_losing(c, &c->may.losing);
-    c->may.holding = strstr(row->form, "{holding}") != NULL && take_word(c, "holding");
+        take_losing(c, &c->events.may.losing);
+    c->events.may.holding = strstr(row->form, "{holding}") != NULL && take_word(c, "holding");
     take_longest(c);
 }
 
@@ -116,13 +116,13 @@ void compile_may(struct compile *c)
 #undef X
     };
     c->t++;
-    c->may = (struct fault_plan){.line = c->line->number};
+    c->events.may = (struct fault_plan){.line = c->line->number};
     ids_fit(c);
     if (!c->bad)
         dispatch_word(c, rows, sizeof rows / sizeof *rows, "fault that may happen");
     statement_end(c);
     if (!c->bad)
-        *LIST_ADD(c->arena, &c->mays) = c->may;
+        *LIST_ADD(c->arena, &c->mays) = c->events.may;
 }
 
 void compile_at_most(struct compile *c)
@@ -131,11 +131,11 @@ void compile_at_most(struct compile *c)
     int64_t n = take_count(c, 1, AT_MOST_MAX, "a number of faults");
     if (!take_word(c, "fault"))
         need_word(c, "faults");
-    if (c->has_at_most)
+    if (c->events.has_at_most)
         complain(c, at, "'at most' appears twice in this case; remove one");
     statement_end(c);
     if (c->bad)
         return;
-    c->has_at_most = true;
-    c->at_most = (uint32_t)n;
+    c->events.has_at_most = true;
+    c->events.at_most = (uint32_t)n;
 }

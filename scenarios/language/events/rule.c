@@ -10,7 +10,7 @@
 bool fact_is_next(struct compile *c)
 {
     const struct token *t = c->t;
-    if (c->own_line == NULL || c->scans > 0)
+    if (c->events.own_line == NULL || c->expr.scans > 0)
         return false;
     if (t->kind == T_DURATION)
         return t[1].kind == T_WORD && !token_is(&t[1], "and") && !token_is(&t[1], "or");
@@ -48,8 +48,8 @@ static struct pattern take_rule_event(struct compile *c)
 uint16_t take_fact(struct compile *c)
 {
     const struct token *from = c->t;
-    struct fact f = {.kind = FACT_EVENT, .bit = UINT32_C(1) << c->own_line->facts.n};
-    if (c->own_line->facts.n == LINE_FACTS_MAX || c->facts.n == NONE16) {
+    struct fact f = {.kind = FACT_EVENT, .bit = UINT32_C(1) << c->events.own_line->facts.n};
+    if (c->events.own_line->facts.n == LINE_FACTS_MAX || c->facts.n == NONE16) {
         complain(c, from, "a line of a rule can name at most %d events, and a file %d", LINE_FACTS_MAX, NONE16);
     } else if (at_word(c, "no")) {
         struct expectation e = {0};
@@ -67,7 +67,7 @@ uint16_t take_fact(struct compile *c)
         return 0;
     f.text = tokens_text(c->arena, from, c->t);
     *LIST_ADD(c->arena, &c->facts) = f;
-    c->own_line->facts.n++;
+    c->events.own_line->facts.n++;
     return (uint16_t)(c->facts.n - 1);
 }
 
@@ -114,7 +114,7 @@ static name_id first_actor(struct compile *c, const struct token *t)
 
 static void take_own_line(struct compile *c)
 {
-    struct own_line *l = c->own_line;
+    struct own_line *l = c->events.own_line;
     take_when(c, l);
     need_word(c, "expect");
     const struct token *from = c->t;
@@ -133,17 +133,17 @@ static void take_own_line(struct compile *c)
     l->text = tokens_text(c->arena, from, c->t);
     *LIST_ADD(c->arena, &c->own_lines) = *l;
     if (l->when == OWN_EVERY)
-        c->every = line_start(c->s, c->line);
+        c->events.every = line_start(c->s, c->line);
 }
 
 static void take_line_below(struct compile *c, void *rule)
 {
     struct own_line l = {.rule = *(uint32_t *)rule, .facts = {c->facts.n, 0}, .line = c->line->number};
-    c->own_line = &l;
-    c->in_expectation = true;
+    c->events.own_line = &l;
+    c->expr.in_expectation = true;
     take_line(c, take_own_line);
-    c->in_expectation = false;
-    c->own_line = NULL;
+    c->expr.in_expectation = false;
+    c->events.own_line = NULL;
 }
 
 void compile_rule(struct compile *c)
@@ -163,16 +163,17 @@ void compile_requirement(struct compile *c)
         return;
     }
     c->out->model.own_rule_name[rule - INVARIANTS] = name_of(c, END_RULE);
-    c->has_above = true;
-    c->above = EXPECT_END;
+    c->events.has_above = true;
+    c->events.above = EXPECT_END;
     take_line_below(c, &rule);
 }
 
 void finish_rules(struct compile *c)
 {
     struct model_plan *p = &c->out->model;
-    if (c->every != NULL && c->until == 0)
-        diag_add(c->diags, token_place(c->every), "'every' never ends; end the run with a line such as 'until 5m'");
+    if (c->events.every != NULL && c->until == 0)
+        diag_add(c->diags, token_place(c->events.every),
+                 "'every' never ends; end the run with a line such as 'until 5m'");
     p->own_rules = c->s->rules;
     p->n_own_rules = c->s->n_rules;
     p->hidden_rules = c->s->hidden_rules | c->out->ignored_rules;

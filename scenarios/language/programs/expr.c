@@ -27,7 +27,7 @@ static struct expr push(struct compile *c, struct expr_op op, enum value_type ty
 {
     struct expr e = {c->exprs.n, (uint8_t)type, op.code == EX_CONST, op.imm};
     *LIST_ADD(c->arena, &c->exprs) = op;
-    if (++c->stack > EXPR_STACK)
+    if (++c->expr.stack > EXPR_STACK)
         complain(c, c->t, "this expression needs more than %d values at once; split it up", EXPR_STACK);
     return e;
 }
@@ -45,12 +45,12 @@ static struct expr push_arg(struct compile *c, enum expr_code code, uint16_t arg
 /* What is the client's: within a statement it is captured when that is sent, and goes with it. */
 static struct expr push_client(struct compile *c, enum expr_code code, uint16_t arg, enum value_type type)
 {
-    if (!c->in_statement)
+    if (!c->sql.is_open)
         return push_arg(c, code, arg, type);
-    if (c->leaves.n >= CAPTURES_MAX)
+    if (c->sql.leaves.n >= CAPTURES_MAX)
         complain(c, c->t, "a statement takes at most %u values from its client", CAPTURES_MAX);
-    *LIST_ADD(c->arena, &c->leaves) = (struct expr_op){(uint16_t)code, arg, 0, 0};
-    return push_arg(c, EX_CAPTURE, (uint16_t)(c->leaves.n - 1), type);
+    *LIST_ADD(c->arena, &c->sql.leaves) = (struct expr_op){(uint16_t)code, arg, 0, 0};
+    return push_arg(c, EX_CAPTURE, (uint16_t)(c->sql.leaves.n - 1), type);
 }
 
 /* --- operators ------------------------------------------------------------------------------------------ */
@@ -113,12 +113,12 @@ static struct expr fold_binary(struct compile *c, const struct token *at, enum e
 {
     int64_t value = 0;
     bool fits = fold(op, a.value, b.value, &value) && (type != TYPE_NS || (value <= NS_MAX && value >= -NS_MAX));
-    if (!fits && !c->is_decided)
+    if (!fits && !c->expr.is_decided)
         complain(c, at, "this number is too large");
     if (c->exprs.n < a.first + 2)
         return a;
     c->exprs.n = a.first;
-    c->stack -= 2;
+    c->expr.stack -= 2;
     return push_const(c, tag_of(type), value, type);
 }
 
@@ -129,7 +129,7 @@ static bool names_node(const struct compile *c, const struct token *first, const
         return token_is(first, "me");
     uint32_t variable = first->kind == T_WORD ? variable_find(c, first->text) : NONE32;
     return first + 2 == last && token_is(last, "from") && variable != NONE32 &&
-           c->vars.row[variable].type == TYPE_MESSAGE;
+           c->body.vars.row[variable].type == TYPE_MESSAGE;
 }
 
 /* For text_warning.c. The comparison began at `first`, and has just been read. */
@@ -157,13 +157,13 @@ static struct expr binary(struct compile *c, const struct token *at, enum expr_c
         return a;
     bool product = op == EX_MUL || op == EX_DIV;
     enum value_type type = product ? product_type(c, at, op, a.type, b.type) : check_types(c, at, op, a, b);
-    if (op == EX_DIV && b.constant && b.value == 0 && !c->is_decided)
+    if (op == EX_DIV && b.constant && b.value == 0 && !c->expr.is_decided)
         complain(c, at, "division by zero");
     bool plain = (a.type == TYPE_INT || a.type == TYPE_NS || a.type == TYPE_BOOL) && a.type == b.type;
     if (!c->bad && a.constant && b.constant && (plain || product))
         return fold_binary(c, at, op, a, b, type);
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){(uint16_t)op, 0, 0, 0};
-    c->stack--;
+    c->expr.stack--;
     return (struct expr){a.first, (uint8_t)type, false, 0};
 }
 
@@ -227,7 +227,7 @@ static uint16_t take_store_key(struct compile *c, const char **key, uint8_t *rep
 {
     uint32_t index = take_store_on(c, replica);
     *key = NULL;
-    bool divides = is_operator(c->t) && c->t[1].kind != T_WORD && (c->in_expectation || c->in_require);
+    bool divides = is_operator(c->t) && c->t[1].kind != T_WORD && (c->expr.in_expectation || c->expr.in_require);
     if (!divides && take_symbol(c, T_SLASH))
         *key = take_name(c, "a key after '/'")->text;
     return index == NONE32 ? NONE16 : symbol_at(c, index)->store;
@@ -249,21 +249,21 @@ uint16_t take_register_on(struct compile *c, uint8_t *replica)
     uint16_t store = take_store_key(c, &key, replica);
     if (c->bad || store == NONE16)
         return 0;
-    return c->in_expectation ? register_known(c, at, store, key) : register_get(c, store, key);
+    return c->expr.in_expectation ? register_known(c, at, store, key) : register_get(c, store, key);
 }
 
 /* `require` reads a register into a hidden variable, once. */
 static uint16_t read_first(struct compile *c, uint16_t reg, uint8_t replica)
 {
-    for (uint32_t i = 0; i < c->hidden_reads.n; i++)
-        if (c->hidden_reads.row[i].reg == reg && c->hidden_reads.row[i].replica == replica)
-            return c->hidden_reads.row[i].var;
+    for (uint32_t i = 0; i < c->expr.hidden_reads.n; i++)
+        if (c->expr.hidden_reads.row[i].reg == reg && c->expr.hidden_reads.row[i].replica == replica)
+            return c->expr.hidden_reads.row[i].var;
     uint16_t var = hidden_variable(c);
     struct instr *read = emit(c, OP_READ);
     read->reg = reg;
     read->var = var;
     read->replica = replica;
-    *LIST_ADD(c->arena, &c->hidden_reads) = (struct hidden_read){reg, var, replica};
+    *LIST_ADD(c->arena, &c->expr.hidden_reads) = (struct hidden_read){reg, var, replica};
     return var;
 }
 
@@ -272,12 +272,12 @@ static struct expr primary_register(struct compile *c)
     const struct token *at = c->t;
     uint32_t index = symbol_find(c, at->text);
     uint16_t store = symbol_at(c, index)->store;
-    if (!c->in_expectation && !c->in_require) {
+    if (!c->expr.in_expectation && !c->expr.in_require) {
         complain(c, at, "a program must read a stored value before it uses it, as in read %.30s as x", at->text);
         return expr_none();
     }
     bool mark = at[1].kind == T_DOT && token_is(&at[2], "token");
-    if (mark && c->in_expectation) {
+    if (mark && c->expr.in_expectation) {
         name_used(c, at->text);
         c->t += 3;
         return push_arg(c, EX_MARK, store, TYPE_INT);
@@ -288,7 +288,7 @@ static struct expr primary_register(struct compile *c)
     }
     uint8_t replica = 0;
     uint16_t reg = mark ? register_get(c, store, NULL) : take_register_on(c, &replica);
-    if (c->in_expectation)
+    if (c->expr.in_expectation)
         return push(c, (struct expr_op){EX_REGISTER, reg, replica, 0}, TYPE_ANY);
     uint16_t var = read_first(c, reg, replica);
     bool token = c->t->kind == T_DOT && token_is(&c->t[1], "token");
@@ -301,7 +301,7 @@ static struct expr primary_register(struct compile *c)
 /* .COLUMN behind a variable that holds a row; .token, where no column is called so, is the one that counts attempts. */
 static struct expr row_field(struct compile *c, uint32_t index)
 {
-    const struct variable *v = &c->vars.row[index];
+    const struct variable *v = &c->body.vars.row[index];
     const struct table_plan *table = &c->tables.row[v->table];
     const struct token *field = &c->t[1];
     bool token = token_is(field, "token") && column_find(c, v->table, "token") == NONE32 && table->token != NONE16;
@@ -316,7 +316,7 @@ static struct expr row_field(struct compile *c, uint32_t index)
 /* What a variable is without a field. */
 static struct expr whole_variable(struct compile *c, const struct token *at, uint32_t index)
 {
-    const struct variable *v = &c->vars.row[index];
+    const struct variable *v = &c->body.vars.row[index];
     bool named = v->type == TYPE_MESSAGE || v->type == TYPE_JOB || v->type == TYPE_ROW ||
                  v->type == TYPE_REPLICA; /* its value is its name, or key */
     if (v->type == TYPE_GRANT)
@@ -332,7 +332,7 @@ static struct expr whole_variable(struct compile *c, const struct token *at, uin
 static struct expr primary_variable(struct compile *c, uint32_t index)
 {
     static const char *const words[] = {"token", "version"};
-    const struct variable *v = &c->vars.row[index];
+    const struct variable *v = &c->body.vars.row[index];
     const struct token *at = c->t++;
     variable_used(c, index);
     if (!v->set)
@@ -366,11 +366,11 @@ static struct expr primary_variable(struct compile *c, uint32_t index)
  * yet. */
 static uint32_t column_here(struct compile *c)
 {
-    if (!c->in_statement || c->t[1].kind == T_DOT ||
+    if (!c->sql.is_open || c->t[1].kind == T_DOT ||
         (c->t[1].kind == T_SLASH && table_at(c, c->t) != NONE16 && c->t->glued))
         return NONE32;
-    uint32_t column = column_find(c, c->statement_table, c->t->text);
-    if (c->has_row || column == NONE32)
+    uint32_t column = column_find(c, c->sql.table, c->t->text);
+    if (c->sql.has_row || column == NONE32)
         return column;
     if (variable_find(c, c->t->text) == NONE32)
         complain(c, c->t, "column '%.60s' has no value yet, because the row is new", c->t->text);
@@ -380,8 +380,8 @@ static uint32_t column_here(struct compile *c)
 static struct expr primary_column(struct compile *c, uint32_t column)
 {
     c->t++;
-    column_used(c, c->statement_table, column);
-    uint8_t type = column_at(c, c->statement_table, column)->type;
+    column_used(c, c->sql.table, column);
+    uint8_t type = column_at(c, c->sql.table, column)->type;
     return push_arg(c, EX_COLUMN, (uint16_t)column, (enum value_type)type);
 }
 
@@ -398,7 +398,7 @@ static struct expr primary_cell(struct compile *c)
 {
     const struct token *at = c->t;
     uint16_t table = table_at(c, at);
-    if (!c->in_expectation)
+    if (!c->expr.in_expectation)
         complain(c, at, "a program must read a row before it uses it, as in read %.30s/... as row", at->text);
     uint8_t replica;
     uint16_t row = take_row_on(c, &replica);
@@ -520,12 +520,13 @@ static struct expr primary_clock(struct compile *c)
                             : token_is(c->t, "monotonic") ? CLOCK_MONOTONIC
                             : token_is(c->t, "boottime")
                                 ? CLOCK_BOOTTIME
-                                : clock_of_leases(c,
-                                                  c->section == SECTION_NONE ? 0 : c->locks.row[c->section_lock].lacks);
+                                : clock_of_leases(c, c->body.section == SECTION_NONE
+                                                         ? 0
+                                                         : c->locks.row[c->body.section_lock].lacks);
     refuse_in_script(c, "the node's clocks (its own is 'now')");
-    if (token_is(c->t, "lease-clock") && c->section == SECTION_NONE)
+    if (token_is(c->t, "lease-clock") && c->body.section == SECTION_NONE)
         complain(c, c->t, "only the steps of a custom lock can read 'lease-clock'; use 'monotonic' or 'boottime'");
-    if (!c->in_let)
+    if (!c->expr.in_let)
         complain(c, c->t, "read the clock into a variable first, as in let t = %s", c->t->text);
     c->t++;
     return push_arg(c, EX_CLOCK, (uint16_t)clock, TYPE_NS);
@@ -548,25 +549,25 @@ static struct expr unknown_value(struct compile *c)
 {
     const char *words[72 + COLUMNS_MAX];
     uint32_t n = 0;
-    uint16_t table = c->scans > 0                    ? c->scanned[c->scans - 1]
-                     : c->in_statement && c->has_row ? c->statement_table
-                                                     : NONE16;
+    uint16_t table = c->expr.scans > 0                  ? c->expr.scanned[c->expr.scans - 1]
+                     : c->sql.is_open && c->sql.has_row ? c->sql.table
+                                                        : NONE16;
     for (uint32_t k = 0; table != NONE16 && k < c->tables.row[table].columns; k++)
         words[n++] = name_text(c, column_at(c, table, k)->name);
     uint32_t most = n + 64;
     n += parameters_at(c->s, c->t->origin, words + n, most - n);
-    for (uint32_t i = 0; i < c->vars.n && n < most; i++)
-        if (c->vars.row[i].name[0] != '\0')
-            words[n++] = c->vars.row[i].name;
+    for (uint32_t i = 0; i < c->body.vars.n && n < most; i++)
+        if (c->body.vars.row[i].name[0] != '\0')
+            words[n++] = c->body.vars.row[i].name;
     for (uint32_t i = 0; i < c->symbols.n && n < most; i++)
         if (c->symbols.row[i].kinds & SYM_PARAM ||
-            (c->symbols.row[i].kinds & SYM_STORE && (c->in_expectation || c->in_require)) ||
-            (c->symbols.row[i].kinds & SYM_TABLE && c->in_expectation))
+            (c->symbols.row[i].kinds & SYM_STORE && (c->expr.in_expectation || c->expr.in_require)) ||
+            (c->symbols.row[i].kinds & SYM_TABLE && c->expr.in_expectation))
             words[n++] = name_text(c, c->symbols.row[i].name);
     words[n++] = "none";
-    if (!c->in_expectation)
+    if (!c->expr.in_expectation)
         words[n++] = "me";
-    if (c->in_statement)
+    if (c->sql.is_open)
         words[n++] = "now";
     if (token_is(line_start(c->s, c->line), "let")) {
         words[n++] = "monotonic";
@@ -581,7 +582,7 @@ static struct expr unknown_value(struct compile *c)
             c->t->text[length + 1] <= '9')
             complain(c, c->t, "'%.60s' reads as one name; to subtract, put a space on each side of '-'", c->t->text);
     }
-    bool clause = c->in_statement && (at_word(c, "where") || at_word(c, "set"));
+    bool clause = c->sql.is_open && (at_word(c, "where") || at_word(c, "set"));
     if (c->t->kind == T_WORD && !word_reserved(c->t->text) && !clause)
         complain_unknown(c, c->t, "value", words, n);
     else
@@ -610,11 +611,11 @@ static struct expr primary_word(struct compile *c)
         return primary_column(c, column);
     if (c->bad)
         return expr_none();
-    if (c->in_statement && take_word(c, "now"))
-        return push_arg(c, EX_NOW, c->statement_table, TYPE_NS);
-    if (c->script != 0 && take_word(c, "now"))
-        return push_arg(c, EX_NOW, c->code.row[c->script - 1].table, TYPE_NS);
-    uint32_t variable = c->in_expectation ? NONE32 : variable_find(c, c->t->text);
+    if (c->sql.is_open && take_word(c, "now"))
+        return push_arg(c, EX_NOW, c->sql.table, TYPE_NS);
+    if (c->body.script != 0 && take_word(c, "now"))
+        return push_arg(c, EX_NOW, c->code.row[c->body.script - 1].table, TYPE_NS);
+    uint32_t variable = c->expr.in_expectation ? NONE32 : variable_find(c, c->t->text);
     if (variable != NONE32)
         return primary_variable(c, variable);
     if (shared_is_next(c)) {
@@ -623,15 +624,15 @@ static struct expr primary_word(struct compile *c)
     }
     if (take_word(c, "none"))
         return push_const(c, TAG_NONE, 0, TYPE_NONE);
-    if (!c->in_expectation && take_word(c, "me"))
+    if (!c->expr.in_expectation && take_word(c, "me"))
         return push_client(c, EX_ME, 0, TYPE_ANY);
     if (at_word(c, "wall") || at_word(c, "monotonic") || at_word(c, "boottime"))
         return primary_clock(c);
-    if (c->in_expectation && at_word(c, "token"))
+    if (c->expr.in_expectation && at_word(c, "token"))
         return primary_last_token(c);
-    if (c->in_expectation && job_is_next(c))
+    if (c->expr.in_expectation && job_is_next(c))
         return primary_job(c);
-    if (c->in_expectation && holds_is_next(c))
+    if (c->expr.in_expectation && holds_is_next(c))
         return primary_holds(c);
     struct expr of_replica;
     if (take_replica_value(c, &of_replica))
@@ -643,7 +644,7 @@ static struct expr primary_word(struct compile *c)
         return primary_cell(c);
     if (index != NONE32 && symbol_at(c, index)->kinds & SYM_NODE)
         return primary_node(c, index);
-    if (!c->in_expectation && take_word(c, "unique"))
+    if (!c->expr.in_expectation && take_word(c, "unique"))
         return push_client(c, EX_UNIQUE, 0, TYPE_ANY);
     return at_word(c, "lease-clock") ? primary_clock(c) : unknown_value(c);
 }
@@ -668,19 +669,19 @@ static struct expr parse_or(struct compile *c);
 
 static struct expr parenthesis(struct compile *c)
 {
-    if (c->parentheses++ >= PARENTHESES_MAX)
+    if (c->expr.parentheses++ >= PARENTHESES_MAX)
         complain(c, c->t, "parentheses nest at most %u deep", PARENTHESES_MAX);
     c->t++;
     struct expr e = c->bad ? expr_none() : parse_or(c);
     need_symbol(c, T_RPAREN);
-    c->parentheses--;
+    c->expr.parentheses--;
     return e;
 }
 
 static struct expr parse_value(struct compile *c)
 {
     /* A variable of a custom lock hides a param of the file. */
-    bool hidden = c->section != SECTION_NONE && c->t->kind == T_WORD && variable_find(c, c->t->text) != NONE32;
+    bool hidden = c->body.section != SECTION_NONE && c->t->kind == T_WORD && variable_find(c, c->t->text) != NONE32;
     const struct token *literal = hidden ? NULL : peek_literal(c);
     if (fact_is_next(c))
         return push_arg(c, EX_FACT, take_fact(c), TYPE_BOOL);
@@ -688,7 +689,7 @@ static struct expr parse_value(struct compile *c)
         return parenthesis(c);
     if (literal != NULL)
         return primary_literal(c, literal);
-    if (c->in_constant) {
+    if (c->expr.in_constant) {
         complain_expected(c, "a number, a duration or a param");
         return expr_none();
     }
@@ -745,8 +746,8 @@ static struct expr parse_comparison(struct compile *c)
     e = binary(c, op, (enum expr_code)(EX_EQ + (op->kind - T_EQ)), e, right);
     if (!c->bad && c->t->kind >= T_EQ && c->t->kind <= T_GE)
         complain(c, c->t, "comparisons cannot be chained; %s",
-                 c->scans > 0 ? "to compare a count, put it in parentheses, as in (count jobs where n = 1) >= 2"
-                              : "write a < b and b < c");
+                 c->expr.scans > 0 ? "to compare a count, put it in parentheses, as in (count jobs where n = 1) >= 2"
+                                   : "write a < b and b < c");
     return e;
 }
 
@@ -768,29 +769,29 @@ static struct expr parse_not(struct compile *c)
 /* With `param n = 0`, `n != 0 and 4 / n > 2` is false, as it is with a variable. */
 static struct expr parse_and(struct compile *c)
 {
-    const bool was_decided = c->is_decided;
+    const bool was_decided = c->expr.is_decided;
     struct expr e = parse_not(c), last = e;
     while (at_word(c, "and")) {
         const struct token *op = c->t++;
-        c->is_decided |= last.constant && last.value == 0;
+        c->expr.is_decided |= last.constant && last.value == 0;
         last = parse_not(c);
         e = binary(c, op, EX_AND, e, last);
     }
-    c->is_decided = was_decided;
+    c->expr.is_decided = was_decided;
     return e;
 }
 
 static struct expr parse_or(struct compile *c)
 {
-    const bool was_decided = c->is_decided;
+    const bool was_decided = c->expr.is_decided;
     struct expr e = parse_and(c), last = e;
     while (at_word(c, "or") && !is_or_update(c->t)) {
         const struct token *op = c->t++;
-        c->is_decided |= last.constant && last.value != 0;
+        c->expr.is_decided |= last.constant && last.value != 0;
         last = parse_and(c);
         e = binary(c, op, EX_OR, e, last);
     }
-    c->is_decided = was_decided;
+    c->expr.is_decided = was_decided;
     return e;
 }
 
@@ -800,7 +801,7 @@ struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type
 
 struct expr take_expr(struct compile *c)
 {
-    c->parentheses = c->stack = 0;
+    c->expr.parentheses = c->expr.stack = 0;
     struct expr e = parse_or(c);
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};
     emit_hidden_queries(c);
@@ -810,10 +811,10 @@ struct expr take_expr(struct compile *c)
 static struct expr constant_of(struct compile *c, struct expr (*parse)(struct compile *c))
 {
     uint32_t first = c->exprs.n;
-    c->parentheses = c->stack = 0;
-    c->in_constant = true;
+    c->expr.parentheses = c->expr.stack = 0;
+    c->expr.in_constant = true;
     struct expr e = parse(c);
-    c->in_constant = false;
+    c->expr.in_constant = false;
     c->exprs.n = first;
     return c->bad ? expr_none() : e;
 }

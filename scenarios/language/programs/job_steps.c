@@ -24,26 +24,19 @@ void step_claim(struct compile *c)
     c->t++;
     i.queue = take_queue(c);
     if (!c->bad && peek_literal(c) != NULL)
-        i.count = (uint16_t)take_count(c, 1, BATCH_MAX, "a number of jobs");
+        i.batch = (uint16_t)take_count(c, 1, BATCH_MAX, "a number of jobs");
     while (!c->bad && c->t->kind != T_END)
         if (!take_waiting(c, &i))
             no_option(c, words, 3);
     if (i.var == NONE16)
-        i.var = hidden_jobs(c, i.queue, i.count);
+        i.var = hidden_jobs(c, i.queue, i.batch);
     emit_instr(c, i);
 }
 
 /* heartbeat, complete, fail: a job that a variable holds. */
 void step_job(struct compile *c)
 {
-    static const struct {
-        const char *word;
-        enum op op;
-    } ops[] = {{"heartbeat", OP_HEARTBEAT}, {"complete", OP_COMPLETE}, {"fail", OP_FAIL}};
-    struct instr i = instr_none(OP_FAIL);
-    for (size_t k = 0; k < sizeof ops / sizeof *ops; k++)
-        if (at_word(c, ops[k].word))
-            i.op = (uint8_t)ops[k].op;
+    struct instr i = instr_none(op_of_word(c->t->text));
     c->t++;
     i.job_var = take_held(c, 1u << TYPE_JOB, "a job");
     if (!c->bad && i.job_var == NONE16)

@@ -162,7 +162,7 @@ void step_send(struct compile *c)
     }
     while (!c->bad && c->t->kind != T_END)
         take_field(c, kind, &send);
-    i.count = (uint16_t)c->sends.n;
+    i.send = (uint16_t)c->sends.n;
     *LIST_ADD(c->arena, &c->sends) = send;
     emit_instr(c, i);
 }
@@ -175,8 +175,8 @@ void step_receive(struct compile *c)
         i.text = name_of(c, take_text(c));
     }
     while (!c->bad && c->t->kind != T_END) {
-        if (i.mode == 0 && take_word(c, "within")) {
-            i.mode = 1;
+        if (!i.has_limit && take_word(c, "within")) {
+            i.has_limit = 1;
             take_time(c, &i);
         } else if (i.var == NONE16 && take_word(c, "as")) {
             i.var = take_variable(c);

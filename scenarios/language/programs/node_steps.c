@@ -44,7 +44,7 @@ void declare_leadership(struct compile *c)
 
 struct instr begin_node_step(struct compile *c, enum op op)
 {
-    if (c->section != SECTION_NONE)
+    if (c->body.section != SECTION_NONE)
         complain(c, c->t, "'%s' is a step of a node's own program; it cannot stand in a lock", c->t->text);
     c->t++;
     return instr_none(op);
@@ -94,7 +94,7 @@ static bool may_lead(const struct compile *c)
 {
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "lead")) != NULL;)
         for (const struct runner *r = c->runners.row; r < LIST_END(&c->runners); r++)
-            if (&c->programs.row[r->program] == c->program && node_may_run(c, r->symbol, step))
+            if (&c->programs.row[r->program] == c->body.program && node_may_run(c, r->symbol, step))
                 return true;
     return false;
 }
@@ -175,10 +175,9 @@ void finish_node_steps(struct compile *c)
     p->n_message_fields = c->message_fields.n;
     for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++) {
         p->saves |= k->op == OP_SAVE;
-        p->has_node_steps |= k->op >= OP_LEAD;
-        p->leaders_act |= k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_EFFECT ||
-                          (k->op >= OP_UPDATE && k->op <= OP_ERASE);
-        if (k->op < OP_LEAD && k->lock + 1 == p->leadership)
+        p->has_node_steps |= step_is(k, OF_NODE);
+        p->leaders_act |= step_is(k, CHANGES_DATA);
+        if (!step_is(k, OF_NODE) && k->lock + 1 == p->leadership)
             diag_add(c->diags, token_place(line_start(c->s, source_line(&c->s->src, k->line))),
                      "no service grants 'leadership'; use 'lead' and 'resign'");
     }

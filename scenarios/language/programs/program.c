@@ -46,13 +46,13 @@ void emit_instr(struct compile *c, struct instr i)
     _Static_assert(LINES_MAX < FAIL_ORIGIN, "a failure holds both its line and its origin");
     i.line = c->line->number;
     i.origin = line_token(c->s, c->line, c->line->n)->origin;
-    i.condition = c->condition == 0 ? 0 : c->code.n + 1 - c->condition;
-    i.flags |= c->after_loss ? STEP_AFTER_LOSS : 0;
-    if (c->in_transaction)
+    i.condition = c->body.condition == 0 ? 0 : c->code.n + 1 - c->body.condition;
+    i.flags |= c->body.after_loss ? STEP_AFTER_LOSS : 0;
+    if (c->body.in_transaction)
         join_transaction(c, &i);
     *LIST_ADD(c->arena, &c->code) = i;
-    if (i.op == OP_UNLESS || i.op == OP_REQUIRE)
-        c->condition = c->code.n;
+    if (step_is(&i, TESTS))
+        c->body.condition = c->code.n;
 }
 
 struct instr *emit(struct compile *c, enum op op)
@@ -73,25 +73,18 @@ void jump_here(struct compile *c, uint32_t from)
         c->code.row[from].jump = c->code.n;
 }
 
-/* The steps stand first in enum op. */
-static bool can_fail(uint8_t op)
-{
-    return op <= OP_PING || op == OP_RECEIVE || op == OP_SWITCH_OFF || op == OP_BEGIN ||
-           (op >= OP_OPEN && op <= OP_CLOSE) || (op >= OP_PROMOTE && op <= OP_POWER_OFF);
-}
-
 /* --- variables --------------------------------------------------------------------------------------- */
 
 uint16_t hidden_variable(struct compile *c)
 {
-    *LIST_ADD(c->arena, &c->vars) = (struct variable){.name = "", .type = TYPE_ANY, .table = NONE16};
-    return (uint16_t)(c->vars.n - 1);
+    *LIST_ADD(c->arena, &c->body.vars) = (struct variable){.name = "", .type = TYPE_ANY, .table = NONE16};
+    return (uint16_t)(c->body.vars.n - 1);
 }
 
 static void variable_key(const struct compile *c, uint32_t variable, char *out, size_t size)
 {
-    uint32_t line = c->s->src.lines.row[c->program->line].number;
-    snprintf(out, size, "%u:%s", line, c->vars.row[variable].name);
+    uint32_t line = c->s->src.lines.row[c->body.program->line].number;
+    snprintf(out, size, "%u:%s", line, c->body.vars.row[variable].name);
 }
 
 void variable_used(struct compile *c, uint32_t variable)
@@ -134,8 +127,8 @@ static uint32_t variables_behind(const struct compile *c, struct variable_kind k
 /* A new variable, and those that stand behind it. */
 static uint32_t variable_add(struct compile *c, const char *name, struct variable_kind kind)
 {
-    uint32_t index = c->vars.n;
-    *LIST_ADD(c->arena, &c->vars) = (struct variable){
+    uint32_t index = c->body.vars.n;
+    *LIST_ADD(c->arena, &c->body.vars) = (struct variable){
         .name = name, .type = (uint8_t)kind.type, .reads = kind.reads, .table = kind.table, .lock = kind.table};
     for (uint32_t n = variables_behind(c, kind); n > 0; n--)
         hidden_variable(c);
@@ -160,12 +153,12 @@ static uint32_t variable_of_kind(struct compile *c, const struct token *t, struc
     uint32_t known = variable_find(c, t->text);
     if (known != NONE32 && empties)
         return known;
-    bool replaces = known != NONE32 && c->vars.row[known].empty && kind.type >= TYPE_GRANT;
+    bool replaces = known != NONE32 && c->body.vars.row[known].empty && kind.type >= TYPE_GRANT;
     if (replaces)
-        c->vars.row[known].name = ""; /* it has no room behind it for columns */
+        c->body.vars.row[known].name = ""; /* it has no room behind it for columns */
     if (known == NONE32 || replaces)
         known = variable_add(c, t->text, kind);
-    struct variable *v = known < c->vars.n ? &c->vars.row[known] : &c->vars.spare;
+    struct variable *v = known < c->body.vars.n ? &c->body.vars.row[known] : &c->body.vars.spare;
     check_kind(c, t, v, kind);
     v->reads = (v->reads || v->empty) && kind.reads;
     v->empty = empties;
@@ -180,14 +173,14 @@ static void variable_declare(struct compile *c, const struct token *t, struct va
     c->bad = false;
     if (word_reserved(t->text))
         complain(c, t, "'%s' is a reserved word; give the variable another name", t->text);
-    else if (index != NONE32 && symbol_at(c, index)->kinds != 0 && c->section == SECTION_NONE)
+    else if (index != NONE32 && symbol_at(c, index)->kinds != 0 && c->body.section == SECTION_NONE)
         complain_declared(c, t, index, 0);
     if (c->bad)
         return;
     uint32_t known = variable_of_kind(c, t, kind);
-    struct variable *v = known < c->vars.n ? &c->vars.row[known] : &c->vars.spare;
+    struct variable *v = known < c->body.vars.n ? &c->body.vars.row[known] : &c->body.vars.spare;
     v->sets++;
-    if (known >= c->vars.n || c->checks == NULL)
+    if (known >= c->body.vars.n || c->checks == NULL)
         return;
     variable_key(c, known, key, sizeof key);
     name_declared(c, t, key, "variable");
@@ -198,7 +191,7 @@ static void variable_has_value(struct compile *c, const struct token *t, struct 
     uint32_t known = variable_find(c, t->text);
     (void)kind;
     if (known != NONE32)
-        c->vars.row[known].set = 1;
+        c->body.vars.row[known].set = 1;
 }
 
 static bool is_number_token(const struct compile *c, const struct token *t)
@@ -223,6 +216,13 @@ static void kind_of_claim(struct compile *c, const struct token *step, struct va
         kind->table = symbol_at(c, index)->queue;
 }
 
+/* Whether the row of this step says that its variable gets a plain value. `let` names that variable in its own way. */
+static bool step_sets_plain_value(const struct token *step)
+{
+    const uint32_t op = step->kind == T_WORD ? op_of_word(step->text) : NONE32;
+    return op != NONE32 && op != OP_LET && op_table[op].var == VAR_VALUE;
+}
+
 /* What `as NAME` of this step names; false: nothing. */
 static bool kind_of_as(struct compile *c, const struct token *step, struct variable_kind *kind)
 {
@@ -242,7 +242,7 @@ static bool kind_of_as(struct compile *c, const struct token *step, struct varia
     else if (token_is(step, "read"))
         kind->reads = true;
     else
-        return false;
+        return step_sets_plain_value(step);
     return true;
 }
 
@@ -271,7 +271,7 @@ void find_variables(struct compile *c, const struct line *line)
 {
     variable_visit visit = variable_declare;
     visit_steps(c, (uint32_t)(line - c->s->src.lines.row), line->end, step_variables, &visit);
-    if (c->vars.n > VARIABLES_MAX)
+    if (c->body.vars.n > VARIABLES_MAX)
         diag_add(c->diags, (struct place){line->number, 1, 1, 0}, "a program has at most %u variables", VARIABLES_MAX);
 }
 
@@ -281,19 +281,19 @@ void step_let(struct compile *c)
     c->t++;
     if (shared_is_next(c)) {
         i.op = OP_SHARE;
-        i.count = take_shared(c);
+        i.shared = take_shared(c);
     } else {
         i.var = take_variable(c);
     }
     need_symbol(c, T_EQ);
-    c->in_let = true;
+    c->expr.in_let = true;
     struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
-    c->in_let = false;
+    c->expr.in_let = false;
     i.expr = e.first;
-    if (!c->bad && i.var < c->vars.n) {
-        struct variable *v = &c->vars.row[i.var];
+    if (!c->bad && i.var < c->body.vars.n) {
+        struct variable *v = &c->body.vars.row[i.var];
         v->type = v->sets == 1 && strcmp(v->name, KEY_VARIABLE) != 0 ? e.type : v->type;
-        i.count = (uint16_t)variables_behind(c, (struct variable_kind){(enum value_type)v->type, false, v->table});
+        i.n_emptied = (uint16_t)variables_behind(c, (struct variable_kind){(enum value_type)v->type, false, v->table});
     }
     emit_instr(c, i);
 }
@@ -344,12 +344,12 @@ void compile_body(struct compile *c)
             compile_step(c);
         return;
     }
-    struct block below = {index + 1, c->line->end}, *outer = c->block;
+    struct block below = {index + 1, c->line->end}, *outer = c->body.block;
     if (!c->bad && below.at == below.end)
         complain(c, c->t, "expected steps, on this line or indented below it");
-    c->block = &below;
+    c->body.block = &below;
     compile_lines(c, &below);
-    c->block = outer;
+    c->body.block = outer;
 }
 
 /* --- handlers --------------------------------------------------------------------------------------------- */
@@ -398,9 +398,9 @@ static bool take_outcomes(struct compile *c, struct handler_rows *h, bool progra
         uint32_t outcome = take_outcome(c);
         if (handler_code(h, outcome) != NONE32)
             complain(c, word, "there is already an 'on %s' above", word->text);
-        if (c->in_transaction && outcome < ERRORS && outcome != ERR_REFUSED)
+        if (c->body.in_transaction && outcome < ERRORS && outcome != ERR_REFUSED)
             check_inner_handler(c, word);
-        if (c->in_transaction && outcome == ON_FAILURE)
+        if (c->body.in_transaction && outcome == ON_FAILURE)
             warn_of_inner_failure(c, word);
         if (outcome == ON_OK && program_wide)
             complain(c, word, "'on ok' must follow a step or a block");
@@ -429,12 +429,12 @@ static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
         need_word(c, "on");
         statement_end(c);
     } else {
-        uint32_t condition = c->condition;
-        bool after_loss = c->after_loss;
-        c->after_loss = after_loss || loss;
+        uint32_t condition = c->body.condition;
+        bool after_loss = c->body.after_loss;
+        c->body.after_loss = after_loss || loss;
         compile_body(c);
-        c->after_loss = after_loss;
-        c->condition = condition;
+        c->body.after_loss = after_loss;
+        c->body.condition = condition;
     }
     uint32_t jump = emit_jump(c, end, NONE32);
     note_head(c, start, head);
@@ -497,7 +497,7 @@ void handle_errors(struct compile *c, uint32_t errors, struct ids code, uint32_t
 bool code_can_fail(const struct compile *c, uint32_t start)
 {
     for (uint32_t i = start; i < c->code.n; i++)
-        if (can_fail(c->code.row[i].op) || c->code.row[i].step_end != 0)
+        if (step_is(&c->code.row[i], CAN_FAIL) || c->code.row[i].step_end != 0)
             return true;
     return start == c->code.n; /* the step had a problem of its own */
 }
@@ -528,14 +528,14 @@ static void attach_handlers(struct compile *c, struct block *b, uint32_t start)
     uint32_t over = emit_jump(c, OP_JUMP, NONE32);
     while (next_is(c, b, "on")) {
         block_take(c, b);
-        c->handled = (struct ids){start, end - start};
+        c->body.handled = (struct ids){start, end - start};
         compile_on(c, &h, OP_JUMP);
     }
     jump_here(c, over);
     for (uint32_t i = 0; i < h.n; i++)
         jump_here(c, h.jump[i]);
     if (ok < c->code.n) {
-        c->code.row[ok].mode = JUMP_OK;
+        c->code.row[ok].jump_mode = JUMP_OK;
         c->code.row[ok].jump = handler_code(&h, ON_OK);
     }
     cover_code(c, start, end, &h);
@@ -584,9 +584,9 @@ void step_else(struct compile *c)
 /* True: the branch ends with `stop`, `exit`, `break` or `continue`. */
 static bool compile_branch(struct compile *c)
 {
-    uint32_t condition = c->condition;
+    uint32_t condition = c->body.condition;
     compile_body(c);
-    c->condition = condition;
+    c->body.condition = condition;
     const struct instr *last = c->code.n > 0 ? &c->code.row[c->code.n - 1] : &c->code.spare;
     return last->op == OP_STOP || last->op == OP_EXIT || (last->op == OP_JUMP && last->jump == NONE32);
 }
@@ -598,15 +598,15 @@ void step_if(struct compile *c)
     struct expr e = take_expr(c);
     if (!c->bad && e.type != TYPE_BOOL && e.type != TYPE_ANY)
         complain(c, at, "'if' needs a comparison");
-    uint32_t outer = c->condition, unless = emit_jump(c, OP_UNLESS, NONE32);
+    uint32_t outer = c->body.condition, unless = emit_jump(c, OP_UNLESS, NONE32);
     if (unless < c->code.n)
         c->code.row[unless].expr = e.first;
     bool stops = compile_branch(c);
-    bool otherwise = next_is(c, c->block, "else");
+    bool otherwise = next_is(c, c->body.block, "else");
     uint32_t over = otherwise ? emit_jump(c, OP_JUMP, NONE32) : NONE32;
     jump_here(c, unless);
     if (otherwise) {
-        block_take(c, c->block);
+        block_take(c, c->body.block);
         c->t++;
         uint32_t head = c->line->number;
         stops = compile_branch(c) || stops;
@@ -614,14 +614,14 @@ void step_if(struct compile *c)
         jump_here(c, over);
     }
     if (!stops) /* else it decides about the rest of the block, as a `require` does */
-        c->condition = outer;
+        c->body.condition = outer;
 }
 
 void step_leave(struct compile *c)
 {
-    if (c->loops == 0)
+    if (c->body.loops == 0)
         complain(c, c->t, "'%s' must stand inside a 'repeat' or a 'for'", c->t->text);
-    emit(c, OP_JUMP)->mode = token_is(c->t, "break") ? JUMP_BREAK : JUMP_CONTINUE;
+    emit(c, OP_JUMP)->jump_mode = token_is(c->t, "break") ? JUMP_BREAK : JUMP_CONTINUE;
     c->t++;
 }
 
@@ -631,7 +631,7 @@ static bool land_jumps(struct compile *c, uint32_t start, enum jump_mode mode)
     bool found = false;
     for (uint32_t i = start; i < c->code.n; i++) {
         struct instr *k = &c->code.row[i];
-        if (k->op == OP_JUMP && k->mode == mode && k->jump == NONE32) {
+        if (step_is_jump(k, mode) && k->jump == NONE32) {
             k->jump = c->code.n;
             found = true;
         }
@@ -643,25 +643,25 @@ static bool land_jumps(struct compile *c, uint32_t start, enum jump_mode mode)
 static bool compile_loop(struct compile *c, struct instr back, uint32_t again)
 {
     const struct line *line = c->line;
-    uint32_t condition = c->condition;
+    uint32_t condition = c->body.condition;
     variables_set(c, (uint32_t)(line - c->s->src.lines.row), line->end); /* what a round sets, the next may use */
-    c->loops++;
+    c->body.loops++;
     compile_body(c);
-    c->loops--;
+    c->body.loops--;
     c->line = line;
     bool continues = land_jumps(c, again, JUMP_CONTINUE);
     back.jump = again;
     emit_instr(c, back);
     bool breaks = land_jumps(c, again, JUMP_BREAK);
     if (continues && !breaks) /* `if ...: continue` decides nothing behind the loop */
-        c->condition = condition;
+        c->body.condition = condition;
     return breaks;
 }
 
 /* Of a loop that has no count and no `break`. */
 static void note_endless(struct compile *c, struct place at, bool restless)
 {
-    struct program *p = c->program;
+    struct program *p = c->body.program;
     if (block_says(c, c->line, "stop") || (restless && block_says(c, c->line, "exit")))
         return;
     p->repeats = p->timeless ? p->repeats : at;
@@ -677,7 +677,7 @@ static void repeat_every(struct compile *c)
     next.var = hidden_variable(c);
     emit(c, OP_EVERY_INIT)->var = next.var;
     if (compile_loop(c, next, c->code.n))
-        c->code.row[c->code.n - 1].mode = EVERY_POLLS;
+        c->code.row[c->code.n - 1].every_mode = EVERY_POLLS;
     else
         note_endless(c, at, false);
 }
@@ -686,8 +686,8 @@ static void repeat_for_ever(struct compile *c)
 {
     struct place at = token_place(&c->t[-1]);
     struct instr back = instr_none(OP_JUMP);
-    back.mode = JUMP_AGAIN;
-    if (!compile_loop(c, back, c->code.n) && !next_is(c, c->block, "on"))
+    back.jump_mode = JUMP_AGAIN;
+    if (!compile_loop(c, back, c->code.n) && !next_is(c, c->body.block, "on"))
         note_endless(c, at, true);
 }
 
@@ -758,28 +758,28 @@ static void compile_lines_of_program(struct compile *c, const struct line *line)
     struct handler_rows h = {.n = 0};
     struct block lines = {(uint32_t)(line - c->s->src.lines.row) + 1, line->end};
     struct block handlers = skip_program_handlers(c, &lines);
-    c->block = &lines;
+    c->body.block = &lines;
     compile_lines(c, &lines);
     c->line = line;
     emit(c, OP_END);
-    c->block = &handlers;
-    c->condition = 0;
+    c->body.block = &handlers;
+    c->body.condition = 0;
     while (block_next(c, &handlers) < handlers.end) {
         block_take(c, &handlers);
         compile_on(c, &h, OP_RESUME);
     }
-    c->program->handlers = handlers_add(c, (struct ids){0, 0}, &h);
-    c->block = NULL;
+    c->body.program->handlers = handlers_add(c, (struct ids){0, 0}, &h);
+    c->body.block = NULL;
 }
 
 /* w1: stop */
 static void compile_inline_program(struct compile *c)
 {
     struct block none = {0, 0};
-    c->block = &none;
+    c->body.block = &none;
     compile_body(c);
     emit(c, OP_END);
-    c->block = NULL;
+    c->body.block = NULL;
 }
 
 /* The code that ends the process and starts it again; nodes that wait equally long share it. */
@@ -800,14 +800,14 @@ static uint32_t emit_restart(struct compile *c, uint32_t first, const struct sym
 static void hand_out_handlers(struct compile *c, const struct line *line)
 {
     uint32_t first = c->code.n;
-    c->condition = 0;
+    c->body.condition = 0;
     for (uint32_t i = 0; i < c->clients.n && !c->arena->failed; i++) {
         struct client_plan *client = &c->clients.row[i];
-        if (&c->programs.row[c->program_of.row[i]] != c->program || client->keeps_for != NONE16)
+        if (&c->programs.row[c->program_of.row[i]] != c->body.program || client->keeps_for != NONE16)
             continue;
         name_id name = c->machines.row[c->processes.row[c->threads.row[client->thread].process].machine].name;
         const struct symbol *node = symbol_at(c, symbol_find(c, name_text(c, name)));
-        client->handlers = c->program->handlers;
+        client->handlers = c->body.program->handlers;
         if (node->restart == 0 || line->of_queue || line->of_server)
             continue;
         struct handler_rows h = {.row = {{ON_FAILURE, emit_restart(c, first, node)}}, .n = 1};
@@ -821,9 +821,9 @@ static void hand_out_handlers(struct compile *c, const struct line *line)
 static void compile_program(struct compile *c, struct program *p)
 {
     const struct line *line = &c->s->src.lines.row[p->line];
-    c->program = p;
-    c->vars.n = 0;
-    c->condition = 0;
+    c->body.program = p;
+    c->body.vars.n = 0;
+    c->body.condition = 0;
     c->line = line;
     find_variables(c, line);
     statement_begin(c, line);
@@ -842,8 +842,8 @@ static void compile_program(struct compile *c, struct program *p)
         compile_inline_program(c);
     hand_out_handlers(c, line);
     compile_custom_locks(c);
-    p->vars = c->vars.n;
-    c->program = NULL;
+    p->vars = c->body.vars.n;
+    c->body.program = NULL;
 }
 
 void compile_programs(struct compile *c)

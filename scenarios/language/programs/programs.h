@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * programs.h - what other rooms may use of programs, their steps and their expressions.
+ * programs.h - what other folders may use of programs, their steps and their expressions.
  */
 #ifndef FENCEPOST_LANGUAGE_PROGRAMS_H
 #define FENCEPOST_LANGUAGE_PROGRAMS_H

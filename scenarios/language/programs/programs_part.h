@@ -8,7 +8,7 @@
 #include "scenarios/language/programs/programs.h"
 
 /* sections.c */
-void compile_custom_locks(struct compile *c); /* those that c->program uses */
+void compile_custom_locks(struct compile *c); /* those that c->body.program uses */
 void step_hold(struct compile *c);
 void step_keep_itself(struct compile *c); /* behind a `keep` that names nothing */
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
@@ -16,7 +16,7 @@ void check_custom_step(struct compile *c, const struct token *at, const struct i
 /* statement.c */
 void take_rest(struct compile *c, struct instr *i); /* the options, in any order; emits the statement */
 void statement_start(struct compile *c, uint16_t table, bool has_row);
-uint32_t statement_add(struct compile *c); /* c->statement, with its sets and captures */
+uint32_t statement_add(struct compile *c); /* c->sql.plan, with its sets and captures */
 void step_update(struct compile *c);
 void step_finish(struct compile *c);
 void step_insert(struct compile *c);
@@ -169,6 +169,6 @@ void refuse_in_script(struct compile *c, const char *what); /* the value at c->t
 
 /* variant.c */
 void take_step(struct compile *c, word_handler take);
-void emit_failure(struct compile *c, uint16_t raises); /* a false OP_REQUIRE; raises: its count */
+void emit_failure(struct compile *c, uint16_t raises); /* a false OP_REQUIRE; see `raises` in instr.h */
 
 #endif

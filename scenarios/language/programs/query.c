@@ -20,8 +20,8 @@ bool is_own_name(struct compile *c)
 {
     uint32_t index = symbol_find(c, c->t->text);
     return (index != NONE32 && symbol_at(c, index)->kinds != 0) ||
-           (!c->in_expectation && variable_find(c, c->t->text) != NONE32) ||
-           (c->in_statement && column_find(c, c->statement_table, c->t->text) != NONE32);
+           (!c->expr.in_expectation && variable_find(c, c->t->text) != NONE32) ||
+           (c->sql.is_open && column_find(c, c->sql.table, c->t->text) != NONE32);
 }
 
 bool query_is_next(struct compile *c)
@@ -45,9 +45,9 @@ static uint16_t take_visible_table(struct compile *c)
     if (c->bad)
         return NONE16;
     uint16_t table = symbol_at(c, index)->table;
-    if (c->in_statement && machine_of(c, table) != machine_of(c, c->statement_table))
+    if (c->sql.is_open && machine_of(c, table) != machine_of(c, c->sql.table))
         complain(c, at, "'%.40s' and '%.40s' are on different servers; declare both with the same 'at'", at->text,
-                 name_text(c, c->tables.row[c->statement_table].name));
+                 name_text(c, c->tables.row[c->sql.table].name));
     return table;
 }
 
@@ -58,9 +58,9 @@ static void take_condition(struct compile *c, uint16_t table)
         return;
     }
     const struct token *at = c->t;
-    c->scanned[c->scans++] = table;
+    c->expr.scanned[c->expr.scans++] = table;
     struct expr e = take_inner_expr(c);
-    c->scans--;
+    c->expr.scans--;
     if (e.type != TYPE_BOOL && e.type != TYPE_ANY)
         complain(c, at, "'where' needs a comparison");
 }
@@ -69,7 +69,7 @@ static struct expr take_query(struct compile *c)
 {
     const struct token *word = c->t++;
     uint16_t table = take_visible_table(c);
-    if (c->scans == SCANS_MAX)
+    if (c->expr.scans == SCANS_MAX)
         complain(c, word, "'some', 'no' and 'count' nest at most %d deep", SCANS_MAX);
     if (c->bad)
         return no_expr;
@@ -79,12 +79,12 @@ static struct expr take_query(struct compile *c)
         return no_expr;
     c->exprs.row[e.first].imm = c->exprs.n - e.first;
     add_op(c, EX_SCAN_END, table, c->exprs.row[e.first].imm);
-    c->stack--;
+    c->expr.stack--;
     if (token_is(word, "count"))
         return e;
     expr_push(c, (struct expr_op){EX_CONST, 0, TAG_INT, 0}, TYPE_INT);
     add_op(c, token_is(word, "some") ? EX_GT : EX_EQ, 0, 0);
-    c->stack--;
+    c->expr.stack--;
     e.type = TYPE_BOOL;
     return e;
 }
@@ -96,15 +96,15 @@ static struct expr take_table_cell(struct compile *c);
 /* The query at c->t, or in a script also a cell, as the value of a statement, which stays open. */
 static struct expr take_sent_query(struct compile *c)
 {
-    bool in_let = c->in_let, in_require = c->in_require;
-    c->in_let = c->in_require = false;
+    bool in_let = c->expr.in_let, in_require = c->expr.in_require;
+    c->expr.in_let = c->expr.in_require = false;
     bool is_cell = c->t[1].kind == T_SLASH;
     statement_start(c, table_at(c, &c->t[!is_cell]), false);
     struct expr e = is_cell ? take_table_cell(c) : take_query(c);
-    c->statement.value = e.first;
+    c->sql.plan.value = e.first;
     add_op(c, EX_END, 0, 0);
-    c->in_let = in_let;
-    c->in_require = in_require;
+    c->expr.in_let = in_let;
+    c->expr.in_require = in_require;
     return e;
 }
 
@@ -112,29 +112,29 @@ static struct expr take_sent_query(struct compile *c)
 static struct expr take_hidden_query(struct compile *c)
 {
     struct hidden_query query = {c->t, hidden_variable(c)};
-    uint32_t ops = c->exprs.n, stack = c->stack;
+    uint32_t ops = c->exprs.n, stack = c->expr.stack;
     struct expr e = take_sent_query(c);
-    c->in_statement = false;
+    c->sql.is_open = false;
     c->exprs.n = ops;
-    c->stack = stack;
-    *LIST_ADD(c->arena, &c->hidden_queries) = query;
+    c->expr.stack = stack;
+    *LIST_ADD(c->arena, &c->expr.hidden_queries) = query;
     return expr_push(c, (struct expr_op){EX_VAR, query.var, 0, 0}, (enum value_type)e.type);
 }
 
 void emit_hidden_queries(struct compile *c)
 {
     const struct token *end = c->t;
-    for (uint32_t k = 0; k < c->hidden_queries.n && !c->bad; k++) {
+    for (uint32_t k = 0; k < c->expr.hidden_queries.n && !c->bad; k++) {
         struct instr i = instr_none(OP_GET);
-        c->t = c->hidden_queries.row[k].at;
-        c->stack = 0;
+        c->t = c->expr.hidden_queries.row[k].at;
+        c->expr.stack = 0;
         take_sent_query(c);
-        i.table = c->statement_table;
-        i.var = c->hidden_queries.row[k].var;
+        i.table = c->sql.table;
+        i.var = c->expr.hidden_queries.row[k].var;
         i.statement = statement_add(c);
         emit_instr(c, i);
     }
-    c->hidden_queries.n = 0;
+    c->expr.hidden_queries.n = 0;
     c->t = end;
 }
 
@@ -154,9 +154,9 @@ void finish_hidden_queries(struct compile *c, uint32_t start)
 /* The nearest table that has the column counts. */
 static bool take_scanned_column(struct compile *c, struct expr *out)
 {
-    for (uint16_t depth = c->scans;
+    for (uint16_t depth = c->expr.scans;
          depth-- > 0 && c->t[1].kind != T_DOT && !(c->t[1].kind == T_SLASH && c->t->glued);) {
-        uint16_t table = c->scanned[depth];
+        uint16_t table = c->expr.scanned[depth];
         if (column_find(c, table, c->t->text) == NONE32)
             continue;
         uint32_t column = take_column_name(c, table);
@@ -170,12 +170,12 @@ static bool take_scanned_column(struct compile *c, struct expr *out)
 struct expr take_row_key(struct compile *c, bool inner)
 {
     const struct token *at = ++c->t;
-    uint32_t open = inner ? c->parentheses : 0;
+    uint32_t open = inner ? c->expr.parentheses : 0;
     if (open >= PARENTHESES_MAX)
         complain(c, at, "parentheses and brackets nest at most %u deep", PARENTHESES_MAX);
-    c->parentheses = open + 1;
+    c->expr.parentheses = open + 1;
     struct expr e = c->bad ? no_expr : inner ? take_inner_expr(c) : take_expr(c);
-    c->parentheses = open;
+    c->expr.parentheses = open;
     if (e.type != TYPE_ANY && e.type != TYPE_INT && e.type != TYPE_TEXT)
         complain(c, at, "%s", model_failure_text(FAIL_ROW_KEY));
     need_symbol(c, T_CLOSE);
@@ -185,7 +185,7 @@ struct expr take_row_key(struct compile *c, bool inner)
 static bool cell_is_next(struct compile *c)
 {
     return table_at(c, c->t) != NONE16 && c->t[1].kind == T_SLASH &&
-           (c->in_statement || c->script != 0 || (c->in_expectation && c->t[2].kind == T_OPEN));
+           (c->sql.is_open || c->body.script != 0 || (c->expr.in_expectation && c->t[2].kind == T_OPEN));
 }
 
 /* TABLE/[EXPR].COLUMN or TABLE/KEY.COLUMN */
@@ -213,16 +213,16 @@ static struct expr take_table_cell(struct compile *c)
 
 uint16_t next_capture(struct compile *c)
 {
-    if (c->statement.next == NONE16) {
-        c->statement.next = (uint16_t)c->leaves.n;
-        *LIST_ADD(c->arena, &c->leaves) = (struct expr_op){EX_CONST, 0, TAG_NONE, 0};
+    if (c->sql.plan.next == NONE16) {
+        c->sql.plan.next = (uint16_t)c->sql.leaves.n;
+        *LIST_ADD(c->arena, &c->sql.leaves) = (struct expr_op){EX_CONST, 0, TAG_NONE, 0};
     }
-    return c->statement.next;
+    return c->sql.plan.next;
 }
 
 static struct expr take_next(struct compile *c)
 {
-    if (!c->may_take_next)
+    if (!c->sql.may_take_next)
         complain(c, c->t, "'next' can only be the value of a column, or the key of a new row");
     c->t++;
     return expr_push(c, (struct expr_op){EX_CAPTURE, next_capture(c), 0, 0}, TYPE_INT);
@@ -231,11 +231,11 @@ static struct expr take_next(struct compile *c)
 bool take_table_value(struct compile *c, struct expr *out)
 {
     if (query_is_next(c))
-        *out = c->in_expectation || c->in_statement ? take_query(c) : take_hidden_query(c);
-    else if (c->scans > 0 && take_word(c, "now"))
-        *out = expr_push(c, (struct expr_op){EX_NOW, c->scanned[c->scans - 1], 0, 0}, TYPE_NS);
+        *out = c->expr.in_expectation || c->sql.is_open ? take_query(c) : take_hidden_query(c);
+    else if (c->expr.scans > 0 && take_word(c, "now"))
+        *out = expr_push(c, (struct expr_op){EX_NOW, c->expr.scanned[c->expr.scans - 1], 0, 0}, TYPE_NS);
     else if (cell_is_next(c))
-        *out = c->in_expectation || c->in_statement ? take_table_cell(c) : take_hidden_query(c);
+        *out = c->expr.in_expectation || c->sql.is_open ? take_table_cell(c) : take_hidden_query(c);
     else if (take_scanned_column(c, out))
         return true;
     else if (at_word(c, "next") && !is_own_name(c))
@@ -261,10 +261,10 @@ static void take_blocking(struct compile *c, const struct token *first)
 {
     if (c->bad || c->arena->failed || !take_word(c, "blocking"))
         return;
-    const struct expr_op *scan = &c->exprs.row[c->statement.value];
+    const struct expr_op *scan = &c->exprs.row[c->sql.plan.value];
     if (!token_is(first, "no") || scan->code != EX_SCAN || scan[scan->imm + 3].code != EX_END) /* SCAN_END, 0, EQ */
         complain(c, c->t - 1, "'blocking' needs a condition of the form: no TABLE [where EXPR]");
-    c->statement.blocking = 1;
+    c->sql.plan.blocking = 1;
 }
 
 void step_wait_for(struct compile *c)
@@ -285,11 +285,11 @@ void step_wait_for(struct compile *c)
     if (c->bad)
         return;
     statement_start(c, i.table, takes_row);
-    c->statement.waits = 1;
+    c->sql.plan.waits = 1;
     c->out->model.watched = 1;
     if (!takes_row) {
         const struct token *first = c->t;
-        c->statement.value = take_watched(c, "wait for");
+        c->sql.plan.value = take_watched(c, "wait for");
         take_blocking(c, first);
         statement_end(c);
     }
@@ -307,8 +307,8 @@ void compile_alive(struct compile *c)
             complain(c, c->t - 1, "the table already says when a grant ends; use one 'alive' or one 'until'");
         statement_start(c, alive->table, true);
         table->alive = take_watched(c, "alive");
-        c->in_statement = false;
-        if (c->leaves.n > 0)
+        c->sql.is_open = false;
+        if (c->sql.leaves.n > 0)
             complain(c, alive->from, "'alive' belongs to no node; use the owner column in place of 'me'");
         if (c->t != alive->to)
             complain(c, alive->from, "put the condition of 'alive' in parentheses");

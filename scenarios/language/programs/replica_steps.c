@@ -71,8 +71,8 @@ static uint8_t take_replica(struct compile *c, uint32_t *expr)
 static void take_other_replica(struct compile *c, struct instr *i)
 {
     const struct token *at = c->t;
-    i->count = take_replica(c, &i->expr);
-    if (i->count != 0 && i->replica != 0 && set_of(c, i->count) != set_of(c, i->replica))
+    i->other_replica = take_replica(c, &i->expr);
+    if (i->other_replica != 0 && i->replica != 0 && set_of(c, i->other_replica) != set_of(c, i->replica))
         complain_no_replica(c, at, set_of(c, i->replica));
 }
 
@@ -103,7 +103,7 @@ static void take_options(struct compile *c, struct instr *i, uint32_t takes)
             i->var = take_variable(c);
         } else if (takes & TAKES_LOSING && take_word(c, "losing")) {
             need_word(c, "unapplied");
-            i->mode = REPLICA_LOSING_UNAPPLIED;
+            i->replica_mode = REPLICA_LOSING_UNAPPLIED;
         } else if (takes & TAKES_FOR && take_word(c, "for")) {
             i->duration = take_duration(c, 1);
         } else if (takes & TAKES_WITHIN && take_word(c, "within")) {
@@ -150,10 +150,10 @@ void step_configure(struct compile *c)
     for (uint32_t k = 0; i.replica == 0 && k < c->replica_sets.n; k++)
         replicas = c->replica_sets.row[k].n > replicas ? c->replica_sets.row[k].n : replicas;
     if (take_sync(c, replicas, &sync)) {
-        i.mode = REPLICA_SET_SYNC;
-        i.count = sync;
+        i.replica_mode = REPLICA_SET_SYNC;
+        i.sync = sync;
     } else if (at_word(c, "without") || at_word(c, "with")) {
-        i.mode = token_is(c->t++, "with") ? REPLICA_WITH : REPLICA_WITHOUT;
+        i.replica_mode = token_is(c->t++, "with") ? REPLICA_WITH : REPLICA_WITHOUT;
         take_other_replica(c, &i);
     } else if (c->t->kind == T_WORD) {
         complain_unknown(c, c->t, "setting", words, 5);
@@ -181,7 +181,7 @@ static bool take_server_name(struct compile *c, struct instr *i)
     if (set == NULL)
         return false;
     name_used(c, c->t++->text);
-    i->mode = REPLICA_BY_NAME;
+    i->replica_mode = REPLICA_BY_NAME;
     i->replica = (uint8_t)(set->first + 1);
     return true;
 }
@@ -189,14 +189,14 @@ static bool take_server_name(struct compile *c, struct instr *i)
 void step_connect(struct compile *c)
 {
     struct instr i = instr_none(OP_CONNECT);
-    if (c->in_transaction)
+    if (c->body.in_transaction)
         complain(c, c->t, "a transaction stays on its replica; put 'connect' before the block");
     c->t++;
     if (!take_server_name(c, &i))
         i.replica = take_replica(c, &i.name_expr);
-    if (i.mode != REPLICA_BY_NAME && take_word(c, "for")) {
+    if (i.replica_mode != REPLICA_BY_NAME && take_word(c, "for")) {
         need_word(c, "clients");
-        i.mode = REPLICA_FOR_CLIENTS;
+        i.replica_mode = REPLICA_FOR_CLIENTS;
     }
     emit_instr(c, i);
 }

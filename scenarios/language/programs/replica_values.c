@@ -37,7 +37,7 @@ bool take_replica_value(struct compile *c, struct expr *out)
     if (index == NONE32 && set != NULL && !is_data)
         complain_no_replica(c, at, set);
     if (index == NONE32 ||
-        (is_data && (end->kind == T_SLASH || (end->kind != T_DOT && (c->in_expectation || c->in_require)))))
+        (is_data && (end->kind == T_SLASH || (end->kind != T_DOT && (c->expr.in_expectation || c->expr.in_require)))))
         return false;
     const struct symbol *s = symbol_at(c, index);
     c->t = end;
@@ -46,7 +46,7 @@ bool take_replica_value(struct compile *c, struct expr *out)
         out->constant = false;
         return true;
     }
-    if (!c->in_expectation)
+    if (!c->expr.in_expectation)
         complain(c, at, "a program must ask a replica first, as in 'ping %.40s as r', and then use r.role",
                  name_text(c, s->name));
     enum value_type type;

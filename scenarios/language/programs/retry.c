@@ -69,7 +69,7 @@ static struct retry take_retry(struct compile *c)
 
 static bool uses_transaction(const struct compile *c, uint32_t start)
 {
-    for (uint32_t i = start; c->in_transaction && i < c->code.n; i++)
+    for (uint32_t i = start; c->body.in_transaction && i < c->code.n; i++)
         if (c->code.row[i].statement < c->statements.n && !c->statements.row[c->code.row[i].statement].outside)
             return true;
     return false;
@@ -86,7 +86,7 @@ static void check_attempt(struct compile *c, const struct retry *r, uint32_t sta
 {
     if (!code_can_fail(c, start))
         complain(c, r->word, "nothing in this 'retry' can fail; to run steps again anyway, use 'repeat'");
-    else if (c->script != 0)
+    else if (c->body.script != 0)
         complain(c, r->word, "a script has no loops; put the 'retry' around the script");
     else if (r->errors != 1u << ERR_REFUSED && uses_transaction(c, start))
         complain(c, r->word,
@@ -99,7 +99,7 @@ static void emit_wait(struct compile *c, const struct retry *r, uint32_t again)
     struct instr wait = instr_none(OP_WAIT);
     if (r->limit == NONE32) {
         wait = instr_none(OP_EVERY_NEXT);
-        wait.mode = EVERY_POLLS;
+        wait.every_mode = EVERY_POLLS;
         wait.jump = again;
         wait.var = hidden_variable(c);
         emit(c, OP_EVERY_INIT)->var = wait.var;
@@ -125,14 +125,14 @@ void step_retry(struct compile *c)
 {
     uint32_t problems = c->diags->total;
     struct retry r = take_retry(c);
-    uint32_t again = emit_count(c, &r), start = c->code.n, condition = c->condition, vars = c->vars.n;
+    uint32_t again = emit_count(c, &r), start = c->code.n, condition = c->body.condition, vars = c->body.vars.n;
     compile_attempt(c, &r);
     if (c->diags->total > problems || c->arena->failed)
         return;
     check_attempt(c, &r, start);
     /* After a program-wide handler the program goes on behind a JUMP_OK, and must then pass the `on ok` too. */
     uint32_t done = emit_jump(c, OP_JUMP, NONE32);
-    uint32_t failed = ok_follows(c, *c->block) ? emit_jump(c, OP_JUMP, NONE32) : NONE32;
+    uint32_t failed = ok_follows(c, *c->body.block) ? emit_jump(c, OP_JUMP, NONE32) : NONE32;
     uint32_t wait = c->code.n;
     emit_wait(c, &r, again);
     handle_errors(c, r.errors, (struct ids){start, done - start}, wait);
@@ -140,13 +140,13 @@ void step_retry(struct compile *c)
     if (r.limit != NONE32) {
         emit_jump(c, OP_JUMP, again);
         jump_here(c, again);
-        c->condition = condition;
-        c->vars.n = vars; /* later steps may depend on a hidden variable, whichever copy has set it */
+        c->body.condition = condition;
+        c->body.vars.n = vars; /* later steps may depend on a hidden variable, whichever copy has set it */
         compile_attempt(c, &r);
     }
     jump_here(c, done);
     if (failed < c->code.n) {
-        c->code.row[done].mode = JUMP_OK;
+        c->code.row[done].jump_mode = JUMP_OK;
         c->code.row[failed].jump = c->code.n + 1;
     }
 }

@@ -10,13 +10,13 @@
 
 void refuse_in_script(struct compile *c, const char *what)
 {
-    if (c->script != 0)
+    if (c->body.script != 0)
         complain(c, c->t, "a script runs on the server, which cannot see %s; use 'let' above the block", what);
 }
 
 void check_script_handler(struct compile *c, const struct token *word)
 {
-    if (c->script != 0)
+    if (c->body.script != 0)
         complain(c, word,
                  "inside a script there is only 'on refused'; put 'on %s' beside the 'script' line, below "
                  "its block",
@@ -36,8 +36,6 @@ void check_one_kind_of_block(struct compile *c, const struct token *at, uint16_t
     }
 }
 
-static bool is_statement(const struct instr *i) { return i->op >= OP_UPDATE && i->op <= OP_GET; }
-
 static bool is_loop(const struct compile *c, const struct instr *i)
 {
     return i->op == OP_LOOP_INIT || i->op == OP_EVERY_INIT || i->op == OP_FOR_INIT ||
@@ -50,7 +48,7 @@ void join_script(struct compile *c, struct instr *i)
     i->flags |= STEP_IN_SCRIPT;
     if (c->bad || c->arena->failed || i->op == OP_EVERY_NEXT)
         return;
-    const char *server = name_text(c, c->servers.row[c->transaction_server].name);
+    const char *server = name_text(c, c->servers.row[c->body.transaction_server].name);
     bool computes = i->op == OP_LET || i->op == OP_UNLESS || i->op == OP_JUMP || i->op == OP_REQUIRE;
     if (is_loop(c, i))
         complain(c, at, "a script has no loops; use 'update all' or 'delete all', or put the loop around the block");
@@ -58,13 +56,13 @@ void join_script(struct compile *c, struct instr *i)
         complain(c, at, "a script cannot stop its node; end it with 'raise refused', and handle that below the block");
     else if (i->reg != NONE16 || i->store != NONE16)
         complain(c, at, "a script covers only the tables at %.40s; use a table, or move this out of the block", server);
-    else if (is_statement(i) ? c->statements.row[i->statement].waits : !computes)
+    else if (step_is(i, ON_ROW) ? c->statements.row[i->statement].waits : !computes)
         complain(c, at,
                  "a script takes no time, and has only statements on rows, 'if', 'let', 'require' and 'raise'; "
                  "move this step out of the block");
-    else if (i->origin != 0 && c->code.row[c->script - 1].origin == 0)
+    else if (i->origin != 0 && c->code.row[c->body.script - 1].origin == 0)
         complain(c, at, "a step of a protocol sends requests of its own; move it out of the script");
-    else if (is_statement(i) && c->tables.row[i->table].server != c->transaction_server)
+    else if (step_is(i, ON_ROW) && c->tables.row[i->table].server != c->body.transaction_server)
         complain(c, at, "a script runs on one server, and table '%.40s' is not at %.40s; move this out of the block",
                  name_text(c, c->tables.row[i->table].name), server);
     else if (i->replica != 0)
@@ -76,10 +74,10 @@ void join_script(struct compile *c, struct instr *i)
 
 static void capture_variable(struct compile *c, uint16_t code, uint16_t var)
 {
-    for (uint32_t i = 0; i < c->leaves.n; i++)
-        if (c->leaves.row[i].code == code && c->leaves.row[i].arg == var)
+    for (uint32_t i = 0; i < c->sql.leaves.n; i++)
+        if (c->sql.leaves.row[i].code == code && c->sql.leaves.row[i].arg == var)
             return;
-    *LIST_ADD(c->arena, &c->leaves) = (struct expr_op){code, var, 0, 0};
+    *LIST_ADD(c->arena, &c->sql.leaves) = (struct expr_op){code, var, 0, 0};
 }
 
 /* set: the variables that the script has certainly set before this expression. */
@@ -95,7 +93,7 @@ static void capture_reads(struct compile *c, uint32_t expr, const bool *set)
 static void capture_step(struct compile *c, const struct instr *k, const bool *set)
 {
     capture_reads(c, k->expr, set);
-    if (!is_statement(k))
+    if (!step_is(k, ON_ROW))
         return;
     const struct statement_plan *s = &c->statements.row[k->statement];
     capture_reads(c, s->key, set);
@@ -112,10 +110,10 @@ static void capture_inputs(struct compile *c, uint32_t first)
     uint32_t joined = 0; /* from here on, no jump leads past a step */
     for (uint32_t pc = first + 1; pc < c->code.n; pc++) {
         const struct instr *k = &c->code.row[pc];
-        bool is_query = is_statement(k) && c->statements.row[k->statement].value != NONE32;
+        bool is_query = step_is(k, ON_ROW) && c->statements.row[k->statement].value != NONE32;
         capture_step(c, k, set);
         if (k->var != NONE16 && (pc >= joined || is_query)) {
-            uint32_t behind = is_statement(k) && !is_query ? c->tables.row[k->table].columns : k->count;
+            uint32_t behind = step_is(k, ON_ROW) && !is_query ? c->tables.row[k->table].columns : k->n_emptied;
             for (uint32_t i = 0; i <= behind; i++)
                 set[k->var + i] = true;
         }
@@ -137,21 +135,21 @@ static void finish_script(struct compile *c, const struct token *at, uint32_t fi
                      "a script is one request, so line %u cannot have a time limit of its own; write it here, "
                      "as in 'script db within 2s:'",
                      k->line);
-        if (is_statement(k) && (k->op != OP_GET || script->op == OP_GET)) {
+        if (step_is(k, ON_ROW) && (k->op != OP_GET || script->op == OP_GET)) {
             script->op = k->op == OP_GET ? OP_GET : OP_UPDATE;
             script->table = k->table;
         }
     }
-    if (c->vars.n > SCRIPT_VARIABLES_MAX)
+    if (c->body.vars.n > SCRIPT_VARIABLES_MAX)
         complain(c, at, "a program with a script has at most %u variables, with the columns of their rows; reuse some",
                  SCRIPT_VARIABLES_MAX);
     if (c->bad)
         return;
     statement_start(c, script->table, false);
     capture_inputs(c, first);
-    if (c->leaves.n > CAPTURES_MAX)
+    if (c->sql.leaves.n > CAPTURES_MAX)
         complain(c, at, "a script takes at most %u values from its client; split it up", CAPTURES_MAX);
-    c->statement.script = 1;
+    c->sql.plan.script = 1;
     script->statement = statement_add(c);
 }
 
@@ -170,7 +168,7 @@ void step_script(struct compile *c)
     const struct token *at = c->t++;
     const struct line *line = c->line;
     struct instr script = instr_none(OP_GET);
-    uint32_t first = c->code.n, loops = c->loops, problems = c->diags->total;
+    uint32_t first = c->code.n, loops = c->body.loops, problems = c->diags->total;
     uint16_t server = take_server(c);
     script.within = take_script_limit(c);
     check_one_kind_of_block(c, at, server, true);
@@ -182,14 +180,14 @@ void step_script(struct compile *c)
     emit_instr(c, script);
     if (c->arena->failed)
         return;
-    c->script = first + 1;
-    c->in_transaction = true;
-    c->transaction_server = server;
-    c->loops = 0; /* no `break` leads out of it */
+    c->body.script = first + 1;
+    c->body.in_transaction = true;
+    c->body.transaction_server = server;
+    c->body.loops = 0; /* no `break` leads out of it */
     compile_body(c);
-    c->loops = loops;
-    c->in_transaction = false;
-    c->script = 0;
+    c->body.loops = loops;
+    c->body.in_transaction = false;
+    c->body.script = 0;
     c->line = line;
     if (c->diags->total == problems && !c->arena->failed)
         finish_script(c, at, first);

@@ -17,7 +17,7 @@ static void take_hold_token(struct compile *c, struct instr *i)
         if (e.type != TYPE_INT && e.type != TYPE_ANY && (e.type != TYPE_NS || e.constant))
             complain(c, at, "a token must be a number");
         i->token_expr = e.first;
-    } else if (!c->bad && c->section == SECTION_ACQUIRE && !c->locks.row[i->lock].tokenless) {
+    } else if (!c->bad && c->body.section == SECTION_ACQUIRE && !c->locks.row[i->lock].tokenless) {
         complain_expected(c, "'token', because another 'hold' of this lock has one");
     }
 }
@@ -45,22 +45,22 @@ static void take_kind(struct compile *c, const struct instr *i)
 void step_hold(struct compile *c)
 {
     struct instr i = instr_none(OP_HOLD);
-    if (c->section != SECTION_ACQUIRE && c->section != SECTION_RENEW) {
+    if (c->body.section != SECTION_ACQUIRE && c->body.section != SECTION_RENEW) {
         complain(c, c->t, "'hold' belongs below 'to acquire:' or 'to renew:' of a custom lock");
         return;
     }
-    i.lock = c->section_lock;
+    i.lock = c->body.section_lock;
     bool own_line = token_is(line_start(c->s, c->line), "hold");
-    if (own_line && block_next(c, c->block) < c->block->end)
+    if (own_line && block_next(c, c->body.block) < c->body.block->end)
         complain(c, c->t, "'hold' ends 'to %s', so the steps below it never run; put it last",
-                 section_words[c->section]);
+                 section_words[c->body.section]);
     c->t++;
     if (take_word(c, "while")) {
         if (c->locks.row[i.lock].renews || c->custom[i.lock].timed)
             complain(c, c->t - 1, "the beats of its session renew this lock; remove 'to renew:' and 'hold for'");
-        i.count = take_session(c);
+        i.open = take_session(c);
         if (!c->bad && take_word(c, "counted"))
-            c->opens.row[i.count].traits |= OPEN_COUNTED;
+            c->opens.row[i.open].traits |= OPEN_COUNTED;
         take_kind(c, &i);
         take_hold_token(c, &i);
         emit_instr(c, i);
@@ -70,19 +70,19 @@ void step_hold(struct compile *c)
     if (c->bad)
         return;
     const struct token *at = c->t;
-    c->in_let = true; /* a pause between a `let` and this step would make the grant too long */
+    c->expr.in_let = true; /* a pause between a `let` and this step would make the grant too long */
     struct expr e = take_expr(c);
-    c->in_let = false;
+    c->expr.in_let = false;
     if ((e.type != TYPE_NS && e.type != TYPE_ANY) || (e.constant && e.value <= 0))
         complain(c, at, "'hold for' needs a duration above 0s, with a unit, as in 10s");
     i.expr = e.first;
     if (take_word(c, "trust"))
         i.duration = take_duration(c, 1);
     else
-        i.mode = take_word(c, "anyway");
+        i.holds_anyway = take_word(c, "anyway");
     if (i.duration > 0 && at_word(c, "anyway"))
         complain(c, c->t, "a 'hold' with 'trust' never fails; remove 'anyway'");
-    c->locks.row[i.lock].holds_late |= i.duration > 0 || i.mode;
+    c->locks.row[i.lock].holds_late |= i.duration > 0 || i.holds_anyway;
     take_kind(c, &i);
     take_hold_token(c, &i);
     emit_instr(c, i);
@@ -91,10 +91,10 @@ void step_hold(struct compile *c)
 /* It is a fact about the lock, so it makes no instruction. */
 void step_keep_itself(struct compile *c)
 {
-    struct lock_plan *lock = &c->locks.row[c->section_lock];
-    const struct line *section = line_at(c, c->custom[c->section_lock].section[SECTION_ACQUIRE]);
+    struct lock_plan *lock = &c->locks.row[c->body.section_lock];
+    const struct line *section = line_at(c, c->custom[c->body.section_lock].section[SECTION_ACQUIRE]);
     const struct token *at = c->t - 1;
-    if (c->section != SECTION_ACQUIRE || at != line_start(c->s, c->line) || c->line->depth != section->depth + 1)
+    if (c->body.section != SECTION_ACQUIRE || at != line_start(c->s, c->line) || c->line->depth != section->depth + 1)
         complain(c, at, "this 'keep' counts for every attempt; put it on its own line, directly below 'to acquire:'");
     else if (!lock->renews)
         complain(c, at, "'keep' cannot renew this lock, because it has no 'to renew:'");
@@ -106,14 +106,14 @@ void step_keep_itself(struct compile *c)
         return;
     need_word(c, "release");
     lock->releases_first = 1;
-    uint32_t release = c->custom[c->section_lock].section[SECTION_RELEASE];
+    uint32_t release = c->custom[c->body.section_lock].section[SECTION_RELEASE];
     if (!c->bad && (release == 0 || block_says(c, line_at(c, release), "close")))
         complain(c, at, "'then release' needs a 'to release:' that the keeper can run, so one without 'close'");
 }
 
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i)
 {
-    if (c->section != SECTION_NONE && i->lock != NONE16)
+    if (c->body.section != SECTION_NONE && i->lock != NONE16)
         complain(c, at, "the steps of a custom lock cannot use a lock");
     if (!lock_is_custom(c, i->lock) || i->lock + 1 == c->out->model.leadership)
         return;
@@ -138,13 +138,13 @@ static void compile_section(struct compile *c, const struct line *line)
     struct block none = {0, 0};
     bool holds = block_says(c, line, "hold");
     statement_begin(c, line);
-    if (c->section != SECTION_RELEASE && !holds)
+    if (c->body.section != SECTION_RELEASE && !holds)
         complain(c, c->t, "'to %s' can never succeed; end it with a step such as 'hold for 30s'",
-                 section_words[c->section]);
+                 section_words[c->body.section]);
     c->t += 2;
-    c->block = &none;
+    c->body.block = &none;
     compile_body(c);
-    c->block = NULL;
+    c->body.block = NULL;
 }
 
 /* The variables that the length of a `hold for` is computed from. */
@@ -159,7 +159,7 @@ static bool add_sources(struct compile *c, struct hold_sources *s, uint32_t expr
     bool reads = false;
     for (const struct expr_op *op = &c->exprs.row[expr]; op->code != EX_END; op++) {
         reads = reads || (op->code == EX_CLOCK && op->arg == CLOCK_MONOTONIC);
-        if (op->code != EX_VAR || op->arg >= c->vars.n || s->known[op->arg])
+        if (op->code != EX_VAR || op->arg >= c->body.vars.n || s->known[op->arg])
             continue;
         s->known[op->arg] = true;
         *LIST_ADD(c->arena, &s->vars) = op->arg;
@@ -169,7 +169,7 @@ static bool add_sources(struct compile *c, struct hold_sources *s, uint32_t expr
 
 static void mark_hold_times(struct compile *c, uint32_t code)
 {
-    struct hold_sources s = {.known = arena_alloc(c->arena, c->vars.n + 1)};
+    struct hold_sources s = {.known = arena_alloc(c->arena, c->body.vars.n + 1)};
     if (c->diags->total > 0 || c->arena->failed)
         return;
     for (uint32_t i = code; i < c->code.n; i++)
@@ -185,7 +185,7 @@ static void mark_hold_times(struct compile *c, uint32_t code)
 static void add_shared_variable(struct compile *c)
 {
     uint32_t word = interner_find(&c->s->src.words, "shared", strlen("shared"));
-    *LIST_ADD(c->arena, &c->vars) = (struct variable){
+    *LIST_ADD(c->arena, &c->body.vars) = (struct variable){
         .name = word == UINT32_MAX ? "" : c->s->src.words.text.row[word], .type = TYPE_BOOL, .set = 1, .table = NONE16};
 }
 
@@ -193,11 +193,11 @@ static void compile_sections(struct compile *c, uint16_t lock)
 {
     const struct custom_lock *custom = &c->custom[lock];
     const struct line *line = line_at(c, custom->line);
-    struct program inner = {.line = custom->line, .code = c->code.n}, *outer = c->program;
-    c->program = &inner;
-    c->section_lock = lock;
-    c->section = SECTION_ACQUIRE;
-    c->first_variable = c->vars.n;
+    struct program inner = {.line = custom->line, .code = c->code.n}, *outer = c->body.program;
+    c->body.program = &inner;
+    c->body.section_lock = lock;
+    c->body.section = SECTION_ACQUIRE;
+    c->body.first_variable = c->body.vars.n;
     if (c->locks.row[lock].shares)
         add_shared_variable(c);
     visit_sections(c, lock, check_inner_step, NULL);
@@ -205,31 +205,31 @@ static void compile_sections(struct compile *c, uint16_t lock)
         if (custom->section[i] != 0)
             find_variables(c, line_at(c, custom->section[i]));
     variables_set(c, custom->line + 1, line->end); /* an earlier attempt may have set any of them */
-    for (; c->section < SECTIONS; c->section++) {
+    for (; c->body.section < SECTIONS; c->body.section++) {
         struct instr end = instr_none(OP_RETURN);
         end.jump = c->code.n;
-        c->condition = 0;
-        if (custom->section[c->section] != 0)
-            compile_section(c, line_at(c, custom->section[c->section]));
+        c->body.condition = 0;
+        if (custom->section[c->body.section] != 0)
+            compile_section(c, line_at(c, custom->section[c->body.section]));
         end.lock = lock;
-        end.mode = c->section;
-        end.var = (uint16_t)c->first_variable;
-        end.count = (uint16_t)(c->vars.n - c->first_variable);
+        end.section = c->body.section;
+        end.var = (uint16_t)c->body.first_variable;
+        end.n_vars = (uint16_t)(c->body.vars.n - c->body.first_variable);
         c->line = line;
         emit_instr(c, end);
     }
     for (uint32_t i = inner.code; i < c->code.n; i++)
         c->code.row[i].flags |= STEP_IN_SECTION;
     mark_hold_times(c, inner.code);
-    c->section = SECTION_NONE;
-    c->first_variable = 0;
-    c->program = outer;
+    c->body.section = SECTION_NONE;
+    c->body.first_variable = 0;
+    c->body.program = outer;
 }
 
 void compile_custom_locks(struct compile *c)
 {
     uint64_t used = 0;
-    for (uint32_t i = c->program->code; i < c->code.n; i++)
+    for (uint32_t i = c->body.program->code; i < c->code.n; i++)
         if (lock_is_custom(c, c->code.row[i].lock) && c->code.row[i].lock + 1 != c->out->model.leadership)
             used |= UINT64_C(1) << c->code.row[i].lock;
     for (uint16_t lock = 0; lock < c->locks.n && !c->arena->failed; lock++)

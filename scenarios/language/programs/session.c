@@ -5,6 +5,7 @@
  *     open SERVER [ttl D [renew D] [trust D] [from answer] [while connected] | for statements] as NAME
  *     keep NAME,  close NAME,  insert ... of NAME
  */
+#include "model/program/graph.h"
 #include "scenarios/language/programs/programs_part.h"
 
 #define OPENS_MAX 64u
@@ -69,7 +70,7 @@ void note_sessions(struct compile *c)
 
 static void check_section(struct compile *c, const struct token *at, enum op op)
 {
-    if (c->section == SECTION_RENEW || (c->section == SECTION_RELEASE && op != OP_CLOSE))
+    if (c->body.section == SECTION_RENEW || (c->body.section == SECTION_RELEASE && op != OP_CLOSE))
         complain(c, at, "a lock opens and keeps its session in 'to acquire:', and closes it in 'to release:'");
 }
 
@@ -77,7 +78,8 @@ void step_open(struct compile *c)
 {
     const struct token *at = c->t++;
     struct instr i = instr_none(OP_OPEN);
-    struct open_plan open = {.server = take_server(c), .lock = c->section == SECTION_NONE ? NONE16 : c->section_lock};
+    struct open_plan open = {.server = take_server(c),
+                             .lock = c->body.section == SECTION_NONE ? NONE16 : c->body.section_lock};
     check_section(c, at, OP_OPEN);
     uint32_t seen = 0;
     while (!c->bad && c->t->kind != T_END)
@@ -88,13 +90,13 @@ void step_open(struct compile *c)
     if (c->opens.n == OPENS_MAX || c->servers.n * c->runners.n * SESSIONS_PER_THREAD > SESSIONS_MAX)
         complain(c, at, "too many sessions: a case can have %u 'open' steps, and %u pairs of a thread and a server",
                  OPENS_MAX, SESSIONS_MAX / SESSIONS_PER_THREAD);
-    if (c->bad || c->arena->failed || c->vars.row[i.var].type != TYPE_SESSION)
+    if (c->bad || c->arena->failed || c->body.vars.row[i.var].type != TYPE_SESSION)
         return;
-    struct variable *v = &c->vars.row[i.var];
-    i.count = (uint16_t)c->opens.n;
+    struct variable *v = &c->body.vars.row[i.var];
+    i.open = (uint16_t)c->opens.n;
     if (v->table != NONE16 && c->opens.row[v->table].server != open.server)
         complain(c, at, "'%.40s' is used for sessions of two servers; use two names", v->name);
-    open.handle = v->table = v->table != NONE16 ? v->table : i.count;
+    open.handle = v->table = v->table != NONE16 ? v->table : i.open;
     if (open.traits & OPEN_FOR_STATEMENTS)
         c->out->model.has_statement_sessions = 1;
     *LIST_ADD(c->arena, &c->opens) = open;
@@ -105,7 +107,7 @@ void step_open(struct compile *c)
 bool session_is_next(const struct compile *c)
 {
     uint32_t index = c->t->kind == T_WORD ? variable_find(c, c->t->text) : NONE32;
-    return index != NONE32 && c->vars.row[index].type == TYPE_SESSION;
+    return index != NONE32 && c->body.vars.row[index].type == TYPE_SESSION;
 }
 
 uint16_t take_session(struct compile *c)
@@ -114,10 +116,10 @@ uint16_t take_session(struct compile *c)
     uint16_t var = take_held(c, 1u << TYPE_SESSION, "a session");
     if (var == NONE16)
         complain_expected(c, "a session, as in open db as s");
-    else if (c->vars.row[var].table == NONE16 && c->diags->total == 0)
+    else if (c->body.vars.row[var].table == NONE16 && c->diags->total == 0)
         complain(c, at, "no line above opens session '%.40s'", at->text);
-    c->bad = c->bad || c->vars.row[var].table >= c->opens.n;
-    return c->bad ? NONE16 : c->vars.row[var].table;
+    c->bad = c->bad || c->body.vars.row[var].table >= c->opens.n;
+    return c->bad ? NONE16 : c->body.vars.row[var].table;
 }
 
 void emit_session_step(struct compile *c, enum op op)
@@ -125,7 +127,7 @@ void emit_session_step(struct compile *c, enum op op)
     struct instr i = instr_none(op);
     check_section(c, c->t - 1, op);
     i.var = session_is_next(c) ? (uint16_t)variable_find(c, c->t->text) : NONE16;
-    i.count = take_session(c);
+    i.open = take_session(c);
     emit_instr(c, i);
 }
 
@@ -154,41 +156,28 @@ void take_session_clause(struct compile *c, struct instr *i)
 static void warn_unless_kept(struct compile *c, uint32_t open)
 {
     for (uint32_t i = 0; i < c->code.n; i++)
-        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].count == c->opens.row[open].handle)
+        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].open == c->opens.row[open].handle)
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[open],
               "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");
 }
 
-static bool goes_on_below(const struct instr *k)
-{
-    return k->op != OP_JUMP && k->op != OP_EVERY_NEXT && k->op != OP_END && k->op != OP_STOP && k->op != OP_EXIT &&
-           k->op != OP_RESUME;
-}
-
 /* Follows the program from each `keep` up to a `close`. It skips handlers: there a new session is normal. */
 static void warn_if_reopened(struct compile *c, uint32_t handle)
 {
-    LIST(uint32_t) todo = {0};
-    bool *seen = arena_alloc(c->arena, c->code.n * sizeof *seen);
+    struct worklist steps = worklist_new(c->arena, c->code.n);
     for (uint32_t i = 0; i < c->code.n; i++)
-        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].count == handle)
-            *LIST_ADD(c->arena, &todo) = i;
-    while (todo.n > 0 && seen != NULL) {
-        uint32_t at = todo.row[--todo.n];
-        if (at >= c->code.n || seen[at])
-            continue;
+        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].open == handle)
+            worklist_add(&steps, i);
+    for (uint32_t at; worklist_take(&steps, &at);) {
         const struct instr *k = &c->code.row[at];
-        seen[at] = true;
-        if (k->op == OP_CLOSE && k->count == handle)
+        if (k->op == OP_CLOSE && k->open == handle)
             continue;
-        if (k->op == OP_OPEN && c->opens.row[k->count].handle == handle)
-            diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[k->count],
+        if (k->op == OP_OPEN && c->opens.row[k->open].handle == handle)
+            diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[k->open],
                       "this 'open' stops the 'keep' of the earlier session in its variable; 'close' that session "
                       "first, or use another variable");
-        *LIST_ADD(c->arena, &todo) = k->jump;
-        if (goes_on_below(k))
-            *LIST_ADD(c->arena, &todo) = at + 1;
+        worklist_add_successors(&steps, c->code.row, at);
     }
 }
 

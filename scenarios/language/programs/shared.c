@@ -55,7 +55,7 @@ void complain_node_variable(struct compile *c)
 
 uint16_t take_shared(struct compile *c)
 {
-    if (c->program == NULL)
+    if (c->body.program == NULL)
         complain(c, c->t, "only a program can read a 'my.' variable; write it to a store to check it here");
     else if (variable_find(c, c->t->text) != NONE32)
         complain(c, c->t, "this program has a variable named 'my'; give it another name");

@@ -27,25 +27,25 @@
 
 void statement_start(struct compile *c, uint16_t table, bool has_row)
 {
-    c->in_statement = true;
-    c->has_row = has_row;
-    c->statement_table = table;
-    c->leaves.n = 0;
-    c->statement = (struct statement_plan){
+    c->sql.is_open = true;
+    c->sql.has_row = has_row;
+    c->sql.table = table;
+    c->sql.leaves.n = 0;
+    c->sql.plan = (struct statement_plan){
         .where = NONE32, .sets = {c->sets.n, 0}, .key = NONE32, .value = NONE32, .by = NONE16, .next = NONE16};
 }
 
 uint32_t statement_add(struct compile *c)
 {
-    struct statement_plan s = c->statement;
+    struct statement_plan s = c->sql.plan;
     s.sets.n = c->sets.n - s.sets.first;
-    s.captures = (struct ids){c->captures.n, c->leaves.n};
-    for (uint32_t i = 0; i < c->leaves.n; i++) {
+    s.captures = (struct ids){c->captures.n, c->sql.leaves.n};
+    for (uint32_t i = 0; i < c->sql.leaves.n; i++) {
         *LIST_ADD(c->arena, &c->captures) = c->exprs.n;
-        *LIST_ADD(c->arena, &c->exprs) = c->leaves.row[i];
+        *LIST_ADD(c->arena, &c->exprs) = c->sql.leaves.row[i];
         *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};
     }
-    c->in_statement = false;
+    c->sql.is_open = false;
     *LIST_ADD(c->arena, &c->statements) = s;
     return c->statements.n - 1;
 }
@@ -84,23 +84,23 @@ static uint32_t take_where(struct compile *c)
 static void take_set(struct compile *c)
 {
     const struct token *name = take_name(c, "a column and its new value");
-    uint32_t column = c->bad ? NONE32 : column_find(c, c->statement_table, name->text);
+    uint32_t column = c->bad ? NONE32 : column_find(c, c->sql.table, name->text);
     if (!c->bad && column == NONE32 && table_at(c, &name[-1]) != NONE16)
         complain(c, &name[-2], "put this value in parentheses, because more columns follow");
     else if (!c->bad && column == NONE32)
         complain(c, name, "'%s' is a reserved word; expected a column and its new value", name->text);
-    for (uint32_t i = c->statement.sets.first; i < c->sets.n && !c->bad; i++)
+    for (uint32_t i = c->sql.plan.sets.first; i < c->sets.n && !c->bad; i++)
         if (c->sets.row[i].column == column)
             complain(c, name, "column '%.60s' appears twice; remove one", name->text);
     const struct token *value = c->t;
     if (value->kind == T_EQ)
         complain(c, value, "write columns and values without '=' and commas, as in 'set state \"done\" owner me'");
-    c->may_take_next = true;
+    c->sql.may_take_next = true;
     struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
-    c->may_take_next = false;
+    c->sql.may_take_next = false;
     if (c->bad)
         return;
-    column_holds(c, value, c->statement_table, column, e.type);
+    column_holds(c, value, c->sql.table, column, e.type);
     *LIST_ADD(c->arena, &c->sets) = (struct set_plan){column, e.first};
 }
 
@@ -116,7 +116,7 @@ static void warn_of_bare_key(struct compile *c, const struct token *key)
 {
     uint32_t var = variable_find(c, key->text);
     bool is_value = token_is(key, "next") || token_is(key, "me") || token_is(key, "unique") ||
-                    (var != NONE32 && c->vars.row[var].set && c->vars.row[var].type != TYPE_ROW);
+                    (var != NONE32 && c->body.vars.row[var].set && c->body.vars.row[var].type != TYPE_ROW);
     if (is_value && c->checks != NULL && key->origin == 0)
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(key),
                   "this is the one row named '%.40s'; to use the value as the key, write %.40s/[%.40s]", key->text,
@@ -135,7 +135,7 @@ static void take_own_row(struct compile *c, struct instr *i)
 bool row_variable_is_next(const struct compile *c)
 {
     uint32_t index = c->t->kind == T_WORD && c->t[1].kind != T_SLASH ? variable_find(c, c->t->text) : NONE32;
-    return index != NONE32 && c->vars.row[index].type == TYPE_ROW;
+    return index != NONE32 && c->body.vars.row[index].type == TYPE_ROW;
 }
 
 /* first TABLE, or all TABLE */
@@ -166,7 +166,7 @@ static bool take_keyed_target(struct compile *c, struct instr *i)
     if (c->bad)
         return false;
     statement_start(c, i->table, i->op != OP_INSERT);
-    c->statement.key = key;
+    c->sql.plan.key = key;
     if (next)
         next_capture(c);
     else
@@ -184,7 +184,7 @@ static bool take_target(struct compile *c, struct instr *i)
         take_whole_table(c, i);
     } else if (i->op != OP_INSERT && row_variable_is_next(c)) {
         i->job_var = take_held(c, 1u << TYPE_ROW, "a row");
-        i->table = c->bad ? NONE16 : c->vars.row[i->job_var].table;
+        i->table = c->bad ? NONE16 : c->body.vars.row[i->job_var].table;
     } else {
         take_own_row(c, i);
     }
@@ -193,7 +193,7 @@ static bool take_target(struct compile *c, struct instr *i)
     if (c->bad)
         return false;
     statement_start(c, i->table, i->op != OP_INSERT);
-    c->statement.all = all;
+    c->sql.plan.all = all;
     if (all)
         name_transaction_events(c);
     return true;
@@ -201,22 +201,21 @@ static bool take_target(struct compile *c, struct instr *i)
 
 static bool take_order(struct compile *c, const struct instr *i)
 {
-    if (c->statement.by != NONE16 || !take_word(c, "by"))
+    if (c->sql.plan.by != NONE16 || !take_word(c, "by"))
         return false;
-    if (i->row != NONE16 || i->job_var != NONE16 || c->statement.key != NONE32 || c->statement.all ||
-        c->statement.upsert)
+    if (i->row != NONE16 || i->job_var != NONE16 || c->sql.plan.key != NONE32 || c->sql.plan.all || c->sql.plan.upsert)
         complain(c, c->t - 1, "'by' chooses among rows, so it needs 'first', as in read first jobs by priority");
-    c->statement.by = (uint16_t)take_column_name(c, i->table);
-    c->statement.down = take_word(c, "down");
+    c->sql.plan.by = (uint16_t)take_column_name(c, i->table);
+    c->sql.plan.down = take_word(c, "down");
     return true;
 }
 
 static bool take_option(struct compile *c, struct instr *i)
 {
-    if (c->statement.all && at_word(c, "as"))
+    if (c->sql.plan.all && at_word(c, "as"))
         complain(c, c->t, "'as' keeps one row, but 'all' changes many; remove the 'as', or write 'first'");
-    else if (c->statement.where == NONE32 && take_word(c, "where"))
-        c->statement.where = take_where(c);
+    else if (c->sql.plan.where == NONE32 && take_word(c, "where"))
+        c->sql.plan.where = take_where(c);
     else if (i->var == NONE16 && take_word(c, "as"))
         i->var = take_variable(c);
     else
@@ -256,7 +255,7 @@ void step_finish(struct compile *c)
 {
     struct instr i = instr_none(OP_UPDATE);
     const struct token *at = ++c->t;
-    if (c->in_transaction)
+    if (c->body.in_transaction)
         complain(c, at - 1, "'finish' sends nothing, so it cannot be part of a transaction; use 'update'");
     else if (!row_variable_is_next(c))
         complain_expected(c, "a variable that holds a row of a table 'as queue'");
@@ -291,17 +290,17 @@ static void check_or_update(struct compile *c)
 static void take_or_update(struct compile *c, struct instr *insert)
 {
     struct instr update = instr_none(OP_UPDATE);
-    struct statement_plan inserts = c->statement;
+    struct statement_plan inserts = c->sql.plan;
     inserts.sets.n = c->sets.n - inserts.sets.first;
-    inserts.upsert = c->statement.upsert = 1;
+    inserts.upsert = c->sql.plan.upsert = 1;
     update.table = insert->table;
     update.row = insert->row;
     update.replica = insert->replica;
     c->t += 3;
-    c->has_row = true;
-    c->statement.sets.first = c->sets.n;
-    c->statement.next = NONE16;
-    c->statement.where = NONE32;
+    c->sql.has_row = true;
+    c->sql.plan.sets.first = c->sets.n;
+    c->sql.plan.next = NONE16;
+    c->sql.plan.where = NONE32;
     check_lines(c);
     take_sets(c);
     take_options(c, &update);
@@ -335,7 +334,7 @@ void step_insert(struct compile *c)
     if (!c->bad && at_word(c, "where")) {
         check_lines(c);
         c->t++;
-        c->statement.where = take_where(c);
+        c->sql.plan.where = take_where(c);
     }
     if (!c->bad && is_or_update(c->t))
         take_or_update(c, &i);

@@ -54,7 +54,7 @@ static void take_acts_for(struct compile *c, struct instr *i, bool writes)
         complain_no_variable(c);
     else if (i->for_var == NONE16)
         i->for_lock = take_own_lock(c);
-    else if (!c->bad && writes && c->vars.row[i->for_var].type == TYPE_ROW)
+    else if (!c->bad && writes && c->body.vars.row[i->for_var].type == TYPE_ROW)
         complain(c, at, "a row is not a token; name the column that holds one, as in token %.40s.epoch", at->text);
 }
 
@@ -95,7 +95,7 @@ uint16_t take_held(struct compile *c, uint32_t types, const char *what)
     uint32_t index = c->bad || c->t->kind != T_WORD ? NONE32 : variable_find(c, c->t->text);
     if (index == NONE32)
         return NONE16;
-    const struct variable *v = &c->vars.row[index];
+    const struct variable *v = &c->body.vars.row[index];
     variable_used(c, index);
     if (!(types >> v->type & 1))
         complain_held(c, v, what);
@@ -108,11 +108,11 @@ uint16_t take_held(struct compile *c, uint32_t types, const char *what)
 void complain_no_variable(struct compile *c)
 {
     static const char expected[] = "a variable that holds a job, as in claim jobs as job";
-    uint32_t n = 0, room = diags_full(c->diags) ? 0 : c->vars.n;
+    uint32_t n = 0, room = diags_full(c->diags) ? 0 : c->body.vars.n;
     const char **words = arena_alloc(c->arena, (room + 1) * sizeof *words);
     for (uint32_t i = 0; words != NULL && i < room; i++)
-        if (c->vars.row[i].type == TYPE_JOB && c->vars.row[i].name[0] != '\0')
-            words[n++] = c->vars.row[i].name;
+        if (c->body.vars.row[i].type == TYPE_JOB && c->body.vars.row[i].name[0] != '\0')
+            words[n++] = c->body.vars.row[i].name;
     if (n > 0 && c->t->kind == T_WORD)
         complain_unknown(c, c->t, "job", words, n);
     else
@@ -154,13 +154,13 @@ void take_time(struct compile *c, struct instr *i)
 bool take_waiting(struct compile *c, struct instr *i)
 {
     const struct token *at = c->t;
-    bool again = i->mode != ACQUIRE_BLOCK && (at_word(c, "try") || at_word(c, "within"));
+    bool again = i->acquire_mode != ACQUIRE_BLOCK && (at_word(c, "try") || at_word(c, "within"));
     if (again) {
         complain(c, at, "use either 'try' or 'within', not both");
     } else if (take_word(c, "try")) {
-        i->mode = ACQUIRE_TRY;
+        i->acquire_mode = ACQUIRE_TRY;
     } else if (take_word(c, "within")) {
-        i->mode = ACQUIRE_WITHIN;
+        i->acquire_mode = ACQUIRE_WITHIN;
         i->duration = take_duration(c, 1);
     } else if (i->var == NONE16 && take_word(c, "as")) {
         i->var = take_variable(c);
@@ -183,28 +183,21 @@ static void step_acquire(struct compile *c)
             no_option(c, words, 4);
     if (!c->bad && i.flags & STEP_SHARED && !c->locks.row[i.lock].shares)
         complain(c, c->t - 1, "this lock has no shared grants; remove 'readers off' from its line");
-    if (!c->bad && i.var < c->vars.n)
-        c->vars.row[i.var].lock = i.lock;
+    if (!c->bad && i.var < c->body.vars.n)
+        c->body.vars.row[i.var].lock = i.lock;
     emit_instr(c, i);
 }
 
 /* keep, check, release, force-release: a lock, or for the first two a job that a variable holds. */
 static void step_lock(struct compile *c)
 {
-    static const struct {
-        const char *word;
-        enum op op;
-    } ops[] = {{"keep", OP_KEEP}, {"check", OP_CHECK}, {"release", OP_RELEASE}, {"force-release", OP_FORCE_RELEASE}};
-    struct instr i = instr_none(OP_CHECK);
-    for (size_t k = 0; k < sizeof ops / sizeof *ops; k++)
-        if (at_word(c, ops[k].word))
-            i.op = (uint8_t)ops[k].op;
+    struct instr i = instr_none(op_of_word(c->t->text));
     c->t++;
     if (i.op == OP_KEEP && session_is_next(c)) {
         emit_session_step(c, OP_KEEP_SESSION);
         return;
     }
-    if (i.op == OP_KEEP && c->section != SECTION_NONE && (c->t->kind == T_END || at_word(c, "within"))) {
+    if (i.op == OP_KEEP && c->body.section != SECTION_NONE && (c->t->kind == T_END || at_word(c, "within"))) {
         step_keep_itself(c);
         return;
     }
@@ -308,8 +301,8 @@ static void step_delete(struct compile *c)
 /* The lock of the nearest `acquire` above; NONE16: there is none, or a `claim` is nearer. */
 static uint16_t lock_above(const struct compile *c)
 {
-    for (uint32_t i = c->code.n; i > c->program->code; i--)
-        if (c->code.row[i - 1].op == OP_ACQUIRE || c->code.row[i - 1].op == OP_CLAIM)
+    for (uint32_t i = c->code.n; i > c->body.program->code; i--)
+        if (step_is(&c->code.row[i - 1], ASKS_FOR_GRANT))
             return c->code.row[i - 1].lock;
     return NONE16;
 }
@@ -332,10 +325,10 @@ static void step_require(struct compile *c)
     struct instr i = instr_none(OP_REQUIRE);
     const struct token *at = ++c->t;
     uint32_t start = c->code.n;
-    c->hidden_reads.n = 0;
-    c->in_require = true;
+    c->expr.hidden_reads.n = 0;
+    c->expr.in_require = true;
     struct expr e = take_expr(c);
-    c->in_require = false;
+    c->expr.in_require = false;
     if (!c->bad && e.type != TYPE_BOOL && e.type != TYPE_ANY)
         complain(c, at, "'require' needs a comparison");
     i.expr = e.first;
@@ -349,8 +342,8 @@ static void step_require(struct compile *c)
 /* The variable of the job or row that a key is taken from; NONE16: none. Without that job there is no effect. */
 static uint16_t job_of_key(const struct compile *c, const struct expr_op *key)
 {
-    for (uint16_t var = 0; var < c->vars.n && (key->code == EX_VAR || key->code == EX_VAR_TOKEN); var++) {
-        const struct variable *v = &c->vars.row[var];
+    for (uint16_t var = 0; var < c->body.vars.n && (key->code == EX_VAR || key->code == EX_VAR_TOKEN); var++) {
+        const struct variable *v = &c->body.vars.row[var];
         bool row = v->type == TYPE_ROW && v->table < c->tables.n;
         uint32_t last = var + (row ? c->tables.row[v->table].columns : 0u);
         if ((row || v->type == TYPE_JOB) && key->arg >= var && key->arg <= last)

@@ -6,12 +6,10 @@
  */
 #include "scenarios/language/programs/programs_part.h"
 
-static bool is_statement(const struct instr *i) { return i->op >= OP_UPDATE && i->op <= OP_GET; }
-
 /* A statement of the block's own server. */
 static bool is_covered(const struct compile *c, const struct instr *i)
 {
-    return is_statement(i) && !c->statements.row[i->statement].outside;
+    return step_is(i, ON_ROW) && !c->statements.row[i->statement].outside;
 }
 
 /* A protocol stands for another service, with a connection of its own. But it may not span two servers itself. */
@@ -34,25 +32,25 @@ static uint16_t other_service(const struct compile *c, const struct instr *i)
 void join_transaction(struct compile *c, struct instr *i)
 {
     const struct token *at = line_start(c->s, c->line);
-    if (c->script != 0) {
+    if (c->body.script != 0) {
         join_script(c, i);
         return;
     }
     i->flags |= STEP_IN_TRANSACTION;
-    if (c->bad || c->arena->failed || c->transaction_server == NONE16)
+    if (c->bad || c->arena->failed || c->body.transaction_server == NONE16)
         return;
-    const struct server_plan *server = &c->servers.row[c->transaction_server];
+    const struct server_plan *server = &c->servers.row[c->body.transaction_server];
     const char *name = name_text(c, server->name);
     uint16_t other = other_service(c, i);
-    bool elsewhere = is_statement(i) && c->tables.row[i->table].server != c->transaction_server;
+    bool elsewhere = step_is(i, ON_ROW) && c->tables.row[i->table].server != c->body.transaction_server;
     if (elsewhere && is_of_other_service(c, i))
         c->statements.row[i->statement].outside = 1;
     else if (elsewhere)
         complain(c, at, "a transaction cannot span two databases: table '%.40s' is not at %.40s",
                  name_text(c, c->tables.row[i->table].name), name);
-    else if (is_statement(i) && c->statements.row[i->statement].waits)
+    else if (step_is(i, ON_ROW) && c->statements.row[i->statement].waits)
         complain(c, at, "'wait for' cannot stand in a transaction; put it before the block");
-    else if (is_statement(i) && i->replica != 0)
+    else if (step_is(i, ON_ROW) && i->replica != 0)
         complain(c, at,
                  "a transaction stays on one replica; remove the number, and put 'connect %.40s' before the block",
                  name_text(c, c->replicas.row[i->replica - 1].name));
@@ -64,14 +62,14 @@ void join_transaction(struct compile *c, struct instr *i)
                  name);
 }
 
-/* c->handled is the code that the `on` line at `word` stands beside. */
+/* c->body.handled is the code that the `on` line at `word` stands beside. */
 void check_inner_handler(struct compile *c, const struct token *word)
 {
     check_script_handler(c, word);
-    for (uint32_t i = c->handled.first; i < c->handled.first + c->handled.n; i++)
-        if ((c->code.row[i].op <= OP_PING || c->code.row[i].op >= OP_PROMOTE) && !is_covered(c, &c->code.row[i]))
+    for (uint32_t i = c->body.handled.first; i < c->body.handled.first + c->body.handled.n; i++)
+        if (step_is(&c->code.row[i], CAN_FAIL | ON_REPLICA | OF_NODE) && !is_covered(c, &c->code.row[i]))
             return;
-    if (c->handled.n > 0)
+    if (c->body.handled.n > 0)
         complain(c, word,
                  "'%s' undoes the whole transaction; put 'on %s' beside the 'transaction' line, below its block",
                  word->text, word->text);
@@ -80,9 +78,9 @@ void check_inner_handler(struct compile *c, const struct token *word)
 void warn_of_inner_failure(struct compile *c, const struct token *word)
 {
     check_script_handler(c, word);
-    if (c->checks == NULL || word->origin != 0 || c->script != 0)
+    if (c->checks == NULL || word->origin != 0 || c->body.script != 0)
         return;
-    for (uint32_t i = c->handled.first; i < c->handled.first + c->handled.n; i++)
+    for (uint32_t i = c->body.handled.first; i < c->body.handled.first + c->body.handled.n; i++)
         if (is_covered(c, &c->code.row[i]))
             diag_warn(c->checks->warnings, DIAG_WARNING, token_place(word),
                       "a deadlock or timeout undoes the transaction and skips this line; write 'on refused' here, and "
@@ -103,8 +101,8 @@ static void finish_block(struct compile *c, uint32_t begin, uint16_t server)
     uint16_t table = c->services.row[c->servers.row[server].service].table;
     for (uint32_t at = c->code.n - 1; at > begin; at--) {
         struct instr *i = &c->code.row[at];
-        if (i->op == OP_JUMP && i->mode == JUMP_ROLLBACK)
-            i->jump = c->code.n + ok_follows(c, *c->block);
+        if (step_is_jump(i, JUMP_ROLLBACK))
+            i->jump = c->code.n + ok_follows(c, *c->body.block);
         if (!is_covered(c, i))
             continue;
         table = i->table;
@@ -131,12 +129,12 @@ void step_transaction(struct compile *c)
     static const char *const words[] = {"repeatable"};
     const struct line *line = c->line;
     uint32_t begin = c->code.n;
-    if (c->in_transaction && (c->script != 0 || at_word(c, "script"))) {
+    if (c->body.in_transaction && (c->body.script != 0 || at_word(c, "script"))) {
         complain(c, c->t, "a %s cannot stand inside a %s; remove this line, or end that block first", c->t->text,
-                 c->script != 0 ? "script" : "transaction");
+                 c->body.script != 0 ? "script" : "transaction");
         return;
     }
-    if (c->in_transaction) {
+    if (c->body.in_transaction) {
         complain(c, c->t, "a transaction cannot stand inside another; remove this line, or end the other first");
         return;
     }
@@ -151,24 +149,24 @@ void step_transaction(struct compile *c)
         complain_unknown(c, c->t, "option of a transaction", words, 1);
     check_one_kind_of_block(c, line_start(c->s, line), server, false);
     name_transaction_events(c);
-    c->in_transaction = true;
-    c->transaction_server = server;
-    emit(c, OP_BEGIN)->mode = repeatable ? BEGIN_REPEATABLE : BEGIN_PLAIN;
+    c->body.in_transaction = true;
+    c->body.transaction_server = server;
+    emit(c, OP_BEGIN)->begin_mode = repeatable ? BEGIN_REPEATABLE : BEGIN_PLAIN;
     compile_body(c);
     c->line = line;
     emit(c, OP_COMMIT);
-    c->in_transaction = false;
+    c->body.in_transaction = false;
     if (server != NONE16 && !c->arena->failed)
         finish_block(c, begin, server);
 }
 
 void step_rollback(struct compile *c)
 {
-    if (c->script != 0)
+    if (c->body.script != 0)
         complain(c, c->t, "a script undoes nothing; check with 'require' before its first change");
-    if (!c->in_transaction)
+    if (!c->body.in_transaction)
         complain(c, c->t, "'rollback' must stand inside a 'transaction'");
-    emit(c, OP_JUMP)->mode = JUMP_ROLLBACK;
+    emit(c, OP_JUMP)->jump_mode = JUMP_ROLLBACK;
     c->t++;
 }
 
@@ -176,15 +174,19 @@ bool take_locking(struct compile *c, struct instr *i)
 {
     if (at_word(c, "skip") || at_word(c, "nowait"))
         complain(c, c->t, "'%s' must come right after 'for update', in a 'read'", c->t->text);
-    if (i->op != OP_GET || c->statement.waits || i->mode != LOCKED_DEFAULT || !take_word(c, "for"))
+    if (i->op != OP_GET || c->sql.plan.waits || i->locked_mode != LOCKED_DEFAULT || !take_word(c, "for"))
         return false;
-    if (!c->in_transaction && c->checks != NULL && !c->s->checks_protocol)
+    if (!c->body.in_transaction && c->checks != NULL && !c->s->checks_protocol)
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(c->t - 1),
                   "'for update' keeps no lock outside a transaction; put this step in a 'transaction' block");
     need_word(c, "update");
-    i->mode = take_word(c, "skip") ? LOCKED_SKIP : take_word(c, "nowait") ? LOCKED_NOWAIT : LOCKED_WAIT;
-    if (i->mode == LOCKED_SKIP)
+    i->locked_mode = LOCKED_WAIT;
+    if (take_word(c, "skip")) {
+        i->locked_mode = LOCKED_SKIP;
         need_word(c, "locked");
+    } else if (take_word(c, "nowait")) {
+        i->locked_mode = LOCKED_NOWAIT;
+    }
     return true;
 }
 
@@ -203,7 +205,7 @@ static bool reads_other_rows(const struct compile *c, uint32_t expr)
 /* Whether it searches a whole table for one row. */
 static bool takes_first(const struct compile *c, const struct instr *i)
 {
-    const struct statement_plan *s = is_statement(i) ? &c->statements.row[i->statement] : NULL;
+    const struct statement_plan *s = step_is(i, ON_ROW) ? &c->statements.row[i->statement] : NULL;
     return s != NULL && i->op != OP_INSERT && i->row == NONE16 && i->job_var == NONE16 && s->key == NONE32 && !s->all &&
            !s->upsert && !s->script;
 }
@@ -215,8 +217,9 @@ void plan_transactions(struct compile *c)
     for (uint32_t k = 0; k < c->code.n; k++) {
         const struct instr *i = &c->code.row[k];
         m->row_locks |= i->op == OP_BEGIN || reads_for_update(i);
-        m->snapshots |= i->op == OP_BEGIN ? i->mode == BEGIN_REPEATABLE : i->mode == LOCKED_WAIT && takes_first(c, i);
-        all = all || (is_statement(i) && c->statements.row[i->statement].all && !(i->flags & STEP_IN_SCRIPT));
+        m->snapshots |= i->op == OP_BEGIN ? i->begin_mode == BEGIN_REPEATABLE
+                                          : i->locked_mode == LOCKED_WAIT && takes_first(c, i);
+        all = all || (step_is(i, ON_ROW) && c->statements.row[i->statement].all && !(i->flags & STEP_IN_SCRIPT));
     }
     m->snapshots |= all;
     if (m->row_locks || all)
@@ -225,7 +228,7 @@ void plan_transactions(struct compile *c)
         return;
     for (struct instr *i = c->code.row; i < LIST_END(&c->code); i++)
         if (i->op != OP_GET && takes_first(c, i))
-            i->mode = LOCKED_SKIP;
+            i->locked_mode = LOCKED_SKIP;
     for (uint32_t i = 0; i < c->statements.n; i++)
         m->snapshots |= reads_other_rows(c, c->statements.row[i].where);
     for (uint32_t i = 0; i < c->sets.n; i++)

@@ -30,29 +30,29 @@ static struct mark mark_now(const struct compile *c)
 {
     return (struct mark){.faults = c->faults.n,
                          .triggers = c->triggers.n,
-                         .trigger_lines = c->trigger_lines.n,
+                         .trigger_lines = c->events.trigger_lines.n,
                          .mays = c->mays.n,
                          .ids = c->ids.n,
                          .exprs = c->exprs.n,
                          .expectations = c->expectations.n,
                          .asks = c->asks.n,
-                         .ask_places = c->ask_places.n,
+                         .ask_places = c->events.ask_places.n,
                          .choices = c->choices.n,
                          .code = c->code.n,
-                         .condition = c->condition,
+                         .condition = c->body.condition,
                          .handlers = c->handlers.n,
                          .statements = c->statements.n,
                          .sets = c->sets.n,
                          .captures = c->captures.n,
-                         .has_above = c->has_above,
-                         .above = c->above};
+                         .has_above = c->events.has_above,
+                         .above = c->events.above};
 }
 
 static void take_back(struct compile *c, const struct mark *m)
 {
     c->faults.n = m->faults;
     c->triggers.n = m->triggers;
-    c->trigger_lines.n = m->trigger_lines;
+    c->events.trigger_lines.n = m->trigger_lines;
     c->mays.n = m->mays;
     c->ids.n = m->ids;
     for (uint32_t i = 0; i < c->marks.n; i++)
@@ -62,16 +62,16 @@ static void take_back(struct compile *c, const struct mark *m)
     c->exprs.n = m->exprs;
     c->expectations.n = m->expectations;
     c->asks.n = m->asks;
-    c->ask_places.n = m->ask_places;
+    c->events.ask_places.n = m->ask_places;
     c->choices.n = m->choices;
     c->code.n = m->code;
-    c->condition = m->condition;
+    c->body.condition = m->condition;
     c->handlers.n = m->handlers;
     c->statements.n = m->statements;
     c->sets.n = m->sets;
     c->captures.n = m->captures;
-    c->has_above = m->has_above;
-    c->above = m->above;
+    c->events.has_above = m->has_above;
+    c->events.above = m->above;
 }
 
 /* Whether it reads; if not, nothing is said and nothing of it is left. */
@@ -102,7 +102,7 @@ void take_line(struct compile *c, word_handler take)
 void emit_failure(struct compile *c, uint16_t raises)
 {
     struct instr i = instr_none(OP_REQUIRE);
-    i.count = raises;
+    i.raises = raises;
     i.expr = c->exprs.n;
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_CONST, 0, TAG_BOOL, 0};
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};

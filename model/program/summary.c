@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * summary.c - see summary.h.
+ */
+#include "model/program/summary.h"
+
+#include "model/program/graph.h"
+
+/* --- all programs of a plan ----------------------------------------------------------------------------- */
+
+bool plan_does(const struct model_plan *p, uint32_t properties)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (step_is(&p->code[pc], properties))
+            return true;
+    return false;
+}
+
+bool plan_has_op(const struct model_plan *p, enum op op)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].op == op)
+            return true;
+    return false;
+}
+
+bool line_has_op(const struct model_plan *p, uint32_t line, enum op op)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].op == op && p->code[pc].line == line)
+            return true;
+    return false;
+}
+
+bool plan_sends_or_leads(const struct model_plan *p)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (step_sends_or_leads(&p->code[pc]))
+            return true;
+    return false;
+}
+
+/* --- the programs of one process ------------------------------------------------------------------------ */
+
+/* The program of this client if it runs in this process, and otherwise nothing. */
+static struct ids code_in_process(const struct model_plan *p, uint32_t client, uint32_t process)
+{
+    if (p->sim->threads[p->clients[client].thread].process != process)
+        return (struct ids){0, 0};
+    return program_code(p, client);
+}
+
+bool process_can_lead(const struct model_plan *p, uint32_t process)
+{
+    for (uint32_t client = 0; client < p->n_clients && p->leadership != 0; client++) {
+        const struct ids code = code_in_process(p, client, process);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+            if (p->code[pc].op == OP_LEAD)
+                return true;
+    }
+    return false;
+}
+
+bool process_handles_effect_timeout(const struct model_plan *p, uint32_t process)
+{
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        const struct ids code = code_in_process(p, client, process);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+            if (step_is(&p->code[pc], HAS_SIDE_EFFECT) && step_survives_timeout(p, client, &p->code[pc]))
+                return true;
+    }
+    return false;
+}
+
+/* --- one program ---------------------------------------------------------------------------------------- */
+
+bool client_has_range(const struct model_plan *p, uint32_t client)
+{
+    if (p->sim->n_ranges == 0)
+        return false;
+    const uint16_t keeps_for = p->clients[client].keeps_for;
+    const struct ids code = program_code(p, keeps_for == NONE16 ? client : keeps_for);
+    for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+        if (step_has_range(&p->code[pc]))
+            return true;
+    return false;
+}
+
+bool program_loops_with_lock(const struct model_plan *p, uint32_t client)
+{
+    const struct ids code = program_code(p, client);
+    bool holds = false;
+    for (const struct instr *k = &p->code[code.first]; k < &p->code[code.first + code.n]; k++) {
+        if (k->op == OP_ACQUIRE || k->op == OP_RELEASE)
+            holds = k->op == OP_ACQUIRE;
+        if (holds && k->origin == 0 && (step_is_periodic(k) || step_is_jump(k, JUMP_AGAIN)))
+            return true;
+    }
+    return false;
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * summary.h - what whole programs do: they write, lead, send, loop for ever.
+ *
+ * The answers come from the text of a program: it has such a step, whether or not a run gets there. Each answer reads
+ * the instructions anew, so a run keeps those that it needs often in its plan.
+ */
+#ifndef FENCEPOST_MODEL_SUMMARY_H
+#define FENCEPOST_MODEL_SUMMARY_H
+
+#include "model/plan/plan.h"
+
+/* Whether some instruction has one of these properties, or this opcode. */
+bool plan_does(const struct model_plan *p, uint32_t properties);
+bool plan_has_op(const struct model_plan *p, enum op op);
+bool line_has_op(const struct model_plan *p, uint32_t line, enum op op);
+
+static inline bool plan_promotes(const struct model_plan *p) { return plan_has_op(p, OP_PROMOTE); }
+/* Whether this instruction is a `promote` that the file itself has, and not a server's protocol. */
+static inline bool step_is_users_promote(const struct instr *k) { return k->op == OP_PROMOTE && k->origin == 0; }
+
+/* Whether this step sends a message or leads, which makes its node one of several peers. */
+static inline bool step_sends_or_leads(const struct instr *k) { return k->op == OP_SEND || k->op == OP_LEAD; }
+bool plan_sends_or_leads(const struct model_plan *p);
+
+bool process_can_lead(const struct model_plan *p, uint32_t process);
+bool process_handles_effect_timeout(const struct model_plan *p, uint32_t process);
+/* For a keeper, that of its program counts: it may run a section of it. */
+bool client_has_range(const struct model_plan *p, uint32_t client);
+/* Whether the user's program has a loop without an end in which it holds a lock, as a leader does. */
+bool program_loops_with_lock(const struct model_plan *p, uint32_t client);
+
+#endif
