@@ -1,11 +1,11 @@
 #!/bin/sh
 # tidy.sh ROOT: the rules of the house that a machine can check. Prints "file:line: what" for each breach.
 #
-#   top level   only the rooms and the files named below
+#   top level   only the folders and the files named below
 #   files       an SPDX line; no tabs, no blanks at a line's end, no line over 120 columns
-#   rooms       each C file stands in a room of the map in its top folder's README.md; a room has at most 40 names
-#   includes    one way: fencepost.c -> reports -> fuzz -> scenarios -> model -> sim, and within these a room includes
-#               only the rooms above it in the map. A *_part.h is for its own room. Tests are free within their folder
+#   folders     each C file stands in a folder of the map in its top folder's README.md; a folder has at most 40 names
+#   includes    one way: fencepost.c -> reports -> fuzz -> scenarios -> model -> sim, and within these a folder includes
+#               only those above it in the map. A *_part.h is for its own folder. Tests are free within their folder
 #   judge       the judge, the rules and the history include nothing that knows the kernel or a program: see `stands_alone`
 #   calls       nothing that allocates, prints, or reads the machine, below the places named in `allowed`
 #   types       no float, no 128-bit integer, no type whose size the machine chooses
@@ -24,7 +24,7 @@ trap 'rm -f "$bad"' EXIT
 for name in *; do
     case $name in
     sim | model | scenarios | fuzz | reports | build | Makefile | README.md | LICENSE | fencepost.c) ;;
-    *) echo "$name: nothing but the rooms stands at the top" >>"$bad" ;;
+    *) echo "$name: nothing but the five folders stands at the top" >>"$bad" ;;
     esac
 done
 
@@ -36,8 +36,8 @@ sources=$(find sim model scenarios fuzz reports fencepost.c -name '*.[ch]' ! -pa
 ROOMS=$(for top in sim model scenarios fuzz reports; do sed -n 's/^| `\([a-z]*\/[^`]*\)` |.*/\1/p' $top/README.md; done)
 export ROOMS
 for room in $ROOMS; do
-    [ -e "$room" ] || echo "${room%%/*}/README.md: there is no room $room" >>"$bad"
-    [ ! -d "$room" ] || [ "$(ls "$room" | wc -l)" -le 40 ] || echo "$room: more than 40 names; split the room" >>"$bad"
+    [ -e "$room" ] || echo "${room%%/*}/README.md: there is no folder $room" >>"$bad"
+    [ ! -d "$room" ] || [ "$(ls "$room" | wc -l)" -le 40 ] || echo "$room: more than 40 names; split the folder" >>"$bad"
 done
 
 # --- line by line -----------------------------------------------------------------------
@@ -112,12 +112,12 @@ length($0) > 120 { breach("longer than 120 columns") }
     path = $0
     sub(/^[^"]*"/, "", path)
     sub(/".*/, "", path)
-    if (path !~ /^(sim|model|scenarios|fuzz|reports)\//) breach("an include names its room: " path)
-    else if (room(path) > room(FILENAME)) breach("a lower room includes a higher one: " path)
-    else if (!is_test(FILENAME) && rank(FILENAME) && rank(path) > rank(FILENAME)) breach("a lower room includes a higher one: " path)
+    if (path !~ /^(sim|model|scenarios|fuzz|reports)\//) breach("an include names its top folder: " path)
+    else if (room(path) > room(FILENAME)) breach("a lower folder includes a higher one: " path)
+    else if (!is_test(FILENAME) && rank(FILENAME) && rank(path) > rank(FILENAME)) breach("a lower folder includes a higher one: " path)
     else if (!is_test(FILENAME) && is_test(path)) breach("only tests include " path)
     else if (!is_test(FILENAME) && path ~ /_part\.h$/ && folder(path) != folder(FILENAME) &&
-             !(folder(path) == "sim/linux/" && FILENAME ~ /^sim\/linux\//)) breach("a header of another room: " path)
+             !(folder(path) == "sim/linux/" && FILENAME ~ /^sim\/linux\//)) breach("a header of another folder: " path)
     if (!is_test(FILENAME) && stands_alone(FILENAME) && !stands_alone(path))
         breach("it has only a roster and events, but includes " path)
     if (path == "sim/tests/test.h" && !(FILENAME ~ /_test\.c$/ || FILENAME == "sim/tests/test.c"))
@@ -130,7 +130,7 @@ length($0) > 120 { breach("longer than 120 columns") }
     if (path !~ /^(stdbool|stddef|stdint|limits|inttypes|string)\.h$/) {
         group = path == "stdlib.h" ? "alloc" : path ~ /^(time|sys\/resource|sys\/time)\.h$/ ? "clock" : \
                 path ~ /^(math|float)\.h$/ ? "float" : path ~ /^(ctype|locale|wchar|wctype|threads|pthread)\.h$/ ? "never" : "stdio"
-        if (!allowed(group)) breach("a header of libc that this room has no use for: <" path ">")
+        if (!allowed(group)) breach("a header of libc that this folder has no use for: <" path ">")
     }
 }
 {

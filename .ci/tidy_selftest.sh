@@ -54,17 +54,17 @@ good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct t
 tidy
 if [ $status -eq 0 ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "the good tree fails:"; echo "$out"; fi
 
-bad sim/a.c 'lower room' '#include "model/plan/words.h"'
-bad model/a.c 'lower room' '#include "scenarios/runner/run.h"'
-bad scenarios/language/a.c 'lower room' '#include "fuzz/schedules/sample.h"'
-bad fuzz/a.c 'lower room' '#include "reports/text/text.h"'
-bad fuzz/low/a.c 'lower room' '#include "fuzz/high/a.h"'
-bad fuzz/high/a.c 'another room' '#include "fuzz/low/a_part.h"'
+bad sim/a.c 'lower folder' '#include "model/plan/words.h"'
+bad model/a.c 'lower folder' '#include "scenarios/runner/run.h"'
+bad scenarios/language/a.c 'lower folder' '#include "fuzz/schedules/sample.h"'
+bad fuzz/a.c 'lower folder' '#include "reports/text/text.h"'
+bad fuzz/low/a.c 'lower folder' '#include "fuzz/high/a.h"'
+bad fuzz/high/a.c 'another folder' '#include "fuzz/low/a_part.h"'
 bad fuzz/high/a.c 'only tests' '#include "fuzz/tests/a.h"'
 bad scenarios/a.c 'in no map' '/* SPDX-License-Identifier: MIT */'
-bad fuzz/README.md 'no room' '| `fuzz/gone/` | nothing |'
+bad fuzz/README.md 'no folder' '| `fuzz/gone/` | nothing |'
 bad model/a.c 'gate_acts' 'int a = gate_on(p, 0);'
-bad sim/a.c 'names its room' '#include "queue.h"'
+bad sim/a.c 'names its top folder' '#include "queue.h"'
 bad model/a.c 'only tests' '#include "sim/tests/test.h"'
 bad sim/a.c 'no use for' '#include <stdio.h>'
 bad model/a.c 'no use for' '#include <stdlib.h>'
@@ -113,7 +113,7 @@ verdict 'SPDX' 'a file without a licence line'
 fresh
 for i in $(seq 40); do : >"$tree/fuzz/low/$i.txt"; done
 tidy
-verdict 'more than 40' 'a room that is too full'
+verdict 'more than 40' 'a folder that is too full'
 
 fresh
 mkdir "$tree/src"
