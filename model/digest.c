@@ -719,6 +719,8 @@ static uint64_t digest_client(const struct m *m, uint16_t client)
     digest_holdings(m, client, &own);
     if (m->p->n_shared > 0)
         hash_word(&own, digest_shared(m, client));
+    if (m->p->n_drawers > 0)
+        hash_word(&own, m->draws[client]);
     if (m->p->n_opens > 0)
         handles_digest(m, client, &own);
     if (m->p->roles != NULL && sim_head(m->s)->gauging.searching)

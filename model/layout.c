@@ -148,6 +148,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.view_cells = take(&room, views * p->n_cells, sizeof *m.view_cells);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.notes = take(&room, p->n_clients, sizeof *m.notes);
+    m.draws = take(&room, p->n_drawers > 0 ? p->n_clients : 0, sizeof *m.draws);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.saved = take(&room, p->saves * p->sim->n_processes * p->n_shared, sizeof *m.saved);
     m.mailboxes = take(&room, p->n_sends > 0 ? p->sim->n_processes : 0, mailbox_bytes(p));

@@ -268,6 +268,8 @@ bool twins_alike(const struct model_plan *p, uint16_t a, uint16_t b)
     const struct pair x = {p, a, b};
     if (p->has_node_steps) /* `send others` goes by the order of the nodes, and an answer asks which nodes have led */
         return false;
+    if (p->n_drawers > 0) /* each thread has draws of its own */
+        return false;
     return p->n_replicas == 0 && p->token_mode == TOKEN_COUNTER && is_plain(p, a) && is_plain(p, b) &&
            same_threads(&x) && same_machines(&x) && same_links(&x) && same_programs(&x) && !are_named(&x);
 }

@@ -33,8 +33,12 @@ static void stretch(struct sim *s, struct strike strike, void *length)
 
 ns sim_step_length(struct sim *s, uint16_t thread, uint16_t range)
 {
+    return sim_stretched(s, thread, range, usual_length(s, range));
+}
+
+ns sim_stretched(struct sim *s, uint16_t thread, uint16_t range, ns length)
+{
     struct world *w = s->world;
-    ns length = usual_length(s, range);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < w->armed_n; i++) {
         struct armed armed = s->armed[i];

@@ -41,9 +41,12 @@ struct world;
 
 /* --- the kinds of fault --------------------------------------------------------------- */
 
-/* Whether a `stretch all` is about this range. It names one by `duration`, `amount` and `ordinal`. */
+/* Whether a `stretch all` is about this range. It names one by `duration`, `amount` and `ordinal`.
+ * It leaves `random` alone: draws that are equal for ever would stall a correct election. */
 static inline bool stretch_names(const struct fault_plan *f, const struct range_plan *r)
 {
+    if (r->is_random)
+        return false;
     return f->all || (f->duration == r->least && f->amount == r->most && f->ordinal == r->ordinal);
 }
 
@@ -421,6 +424,8 @@ bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to);
 ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to);
 /* How long this thread's step with a range takes. It is a decision point. */
 ns sim_step_length(struct sim *s, uint16_t thread, uint16_t range);
+/* The same for a use of a range that has this length unless it is stretched. */
+ns sim_stretched(struct sim *s, uint16_t thread, uint16_t range, ns length);
 /* Takes the oldest `timeout` fault that waits for a side effect of this process. NULL: there is none. */
 const struct fault_plan *sim_take_timeout(struct sim *s, uint16_t process);
 /* Whether some trigger still waits for a record with this verb. */

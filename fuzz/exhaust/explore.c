@@ -243,7 +243,7 @@ static bool find_twins(struct explorer *x)
 
 /* --- bound after bound --------------------------------------------------------------------------------------- */
 
-static bool has_ranges(const struct space *sp) { return sp->n_offers > sp->first_base; }
+static bool has_ranges(const struct space *sp) { return sp->n_offers > sp->first_base || sp->c.model.n_drawers > 0; }
 
 /* Single uses of ranges come before the next base, because what they break has a window. */
 static void pass_over_bases(struct explorer *x, struct pass pass)

@@ -93,6 +93,11 @@ static void collect_steps(struct build *b)
         if (step_is(k, HAS_LENGTH) && k->expr == NONE32)
             add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(k->duration + k->duration / 5));
     }
+    for (uint32_t i = 0; i < p->sim->n_ranges; i++) {
+        const struct range_plan *r = &p->sim->ranges[i];
+        if (r->is_random)
+            add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(r->most + r->most / 5));
+    }
 }
 
 /* Whatever is near it, and not as long as the calm run, gives way. */

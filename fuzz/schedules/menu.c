@@ -727,11 +727,16 @@ static void add_bases(struct build *b)
 {
     const struct sim_plan *plan = &b->c->sim;
     struct fault_plan f = menu_blank(FAULT_STRETCH_ALL);
+    uint32_t plain = 0;
+    for (uint32_t i = 0; i < plan->n_ranges; i++)
+        plain += !plan->ranges[i].is_random;
     f.all = 1;
-    if (plan->n_ranges > 0)
+    if (plain > 0)
         add_offer(b, &f, 0, NONE16, NONE16);
     f.all = 0;
-    for (uint32_t i = 0; plan->n_ranges > 1 && i < plan->n_ranges; i++) {
+    for (uint32_t i = 0; plain > 1 && i < plan->n_ranges; i++) {
+        if (plan->ranges[i].is_random)
+            continue;
         f.duration = plan->ranges[i].least;
         f.amount = plan->ranges[i].most;
         f.ordinal = plan->ranges[i].ordinal;

@@ -53,6 +53,9 @@ static void collect_timers(struct mixer *x)
     const struct model_plan *p = &x->sp->c.model;
     for (uint32_t i = 0; i < n_declared_leases(p); i++)
         add_timer(x, declared_lease(p, i));
+    for (uint32_t i = 0; i < p->sim->n_ranges; i++)
+        if (p->sim->ranges[i].is_random)
+            add_timer(x, p->sim->ranges[i].most);
     for (uint32_t i = 0; i < p->n_code; i++)
         add_timer(x, p->code[i].duration);
     for (uint32_t i = 0; i < p->n_exprs; i++)

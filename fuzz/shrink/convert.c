@@ -153,8 +153,9 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
         return true; /* where it stands says which */
     if (file->kind == FAULT_STRETCH_ALL)
         return file->all == offer->all &&
-               (file->all ||
-                stretch_names(file, &(struct range_plan){offer->duration, offer->amount, 0, offer->ordinal}));
+               (file->all || stretch_names(file, &(struct range_plan){.least = offer->duration,
+                                                                      .most = offer->amount,
+                                                                      .ordinal = (uint16_t)offer->ordinal}));
     if (file->kind == FAULT_RESUME_ORDER && file->order != offer->order)
         return false;
     if (file->holding != offer->holding || !same_thread(k, file->thread, offer->thread))

@@ -442,17 +442,22 @@ uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum reques
     return call;
 }
 
-void client_limit(struct m *m, uint16_t client, ns within)
+void client_limit_at(struct m *m, uint16_t client, enum clock_kind clock, ns deadline)
 {
     struct client_state *c = &m->clients[client];
-    ASSERT(within > 0);
     if (c->within_timer != NONE32)
         return;
     c->within_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
-                                                      .clock = CLOCK_MONOTONIC,
+                                                      .clock = (uint8_t)clock,
                                                       .flags = client_timer_flags(m, client, TIMER_KEEPS),
                                                       .kind = T_WITHIN,
-                                                      .deadline = client_clock(m, client, CLOCK_MONOTONIC) + within});
+                                                      .deadline = deadline});
+}
+
+void client_limit(struct m *m, uint16_t client, ns within)
+{
+    ASSERT(within > 0);
+    client_limit_at(m, client, CLOCK_MONOTONIC, client_clock(m, client, CLOCK_MONOTONIC) + within);
 }
 
 void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n,
@@ -648,7 +653,12 @@ void client_timer(struct m *m, uint16_t client, const struct timer *t)
     case T_SWITCH_OFF:
     case T_SWITCH_ON: node_switch_timer(m, client, t); return;
     case T_WITHIN: within_over(m, client); return;
-    case T_HOLD: hold_expire(m, client, (uint16_t)t->subject); return;
+    case T_HOLD:
+        if (is_leadership(m->p, (uint16_t)t->subject))
+            node_lease_over(m, client);
+        else
+            hold_expire(m, client, (uint16_t)t->subject);
+        return;
     case T_GIVE_UP: custom_time_is_up(m, client, (uint16_t)t->subject); return;
     default: break;
     }

@@ -37,6 +37,7 @@ void empty_variables(struct m *m, uint32_t first, uint32_t n); /* of one thread 
 void client_broken(struct m *m, uint16_t client, enum model_failure f);
 bool client_handles(const struct m *m, uint16_t client, enum error e); /* if its current step fails so */
 void client_limit(struct m *m, uint16_t client, ns within); /* begins the time limit of a step, unless it has begun */
+void client_limit_at(struct m *m, uint16_t client, enum clock_kind clock, ns deadline); /* the same, with its end */
 /* The job or row that a variable holds; NONE16: none. */
 uint16_t client_holds(const struct m *m, uint16_t client, uint16_t var);
 /* What `for LOCK`, `for job` of a step names; NONE16: it has no `for`, or the variable is empty. */
@@ -139,6 +140,8 @@ void transaction_goes_to(struct m *m, uint16_t client, uint32_t to);
 
 /* step_node.c and mailbox.c */
 void node_program_ends(struct m *m, uint16_t client);
+void node_lease_over(struct m *m, uint16_t client);                          /* T_HOLD of the leadership */
+bool step_due(struct m *m, uint16_t client, const struct instr *k, ns *out); /* false: the run has failed */
 void node_switch_timer(struct m *m, uint16_t client, const struct timer *t);
 uint16_t node_named(struct m *m, uint16_t client, const struct instr *k); /* a process; NONE16: the run has failed */
 bool step_duration(struct m *m, uint16_t client, const struct instr *k, ns *out); /* false: the run has failed */

@@ -151,10 +151,27 @@ static void set_variables(struct m *m, uint16_t client, const struct instr *k, c
                      (struct value){got->value[i], field_tag(got->tags, i)});
 }
 
+static void wait_until_due(struct m *m, uint16_t client, const struct instr *k)
+{
+    ns due;
+    if (!step_due(m, client, k, &due))
+        return;
+    set_variables(m, client, k, NULL);
+    m->clients[client].stage = STAGE_WAIT;
+    if (time_before(m->s, client_clock(m, client, CLOCK_BOOTTIME), due))
+        client_limit_at(m, client, CLOCK_BOOTTIME, due);
+    else
+        client_fail(m, client, ERR_TIMEOUT);
+}
+
 static void wait_for_message(struct m *m, uint16_t client, const struct instr *k)
 {
     bool begins_limit = m->clients[client].stage == STAGE_FRESH && k->has_limit;
     ns limit = 0;
+    if (begins_limit && step_has_due(k)) {
+        wait_until_due(m, client, k);
+        return;
+    }
     if (begins_limit && !step_duration(m, client, k, &limit))
         return;
     set_variables(m, client, k, NULL);

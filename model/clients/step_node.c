@@ -2,8 +2,11 @@
  *
  * step_node.c - `lead`, `resign`, `save` and `power-off`: what nodes do that have no lock service.
  *
- * Leading is a grant of the lock `leadership`, which a node gives to itself and which never expires. The first
- * thread of the node has the grant, and every thread has the term as the token of its writes.
+ * Leading is a grant of the lock `leadership`, which a node gives to itself. The first thread of the node has the
+ * grant, and every thread has the term as the token of its writes.
+ *
+ * With `until`, an observer's timer ends the grant, also in a paused node. The threads keep their holdings until the
+ * node resigns, as with a lock that has expired: so lease-check refuses their steps, and without it they write on.
  */
 #include "model/clients/client_part.h"
 #include "model/queries/expr.h"
@@ -18,6 +21,66 @@ static void stop_leading(struct m *m, uint16_t process, uint32_t line)
     for (uint16_t i = first; i < end; i++)
         if (holding_of(m, i, lock)->held)
             holding_end(m, i, lock);
+}
+
+static struct hold *lead_of(const struct m *m, uint16_t process)
+{
+    uint16_t end;
+    return hold_of(m, clients_of(m, process, &end), (uint16_t)(m->p->leadership - 1));
+}
+
+static void lose_lead(struct m *m, uint16_t process, uint32_t line)
+{
+    uint16_t end, first = clients_of(m, process, &end);
+    services_change(m);
+    record(m, process, process_name(m, process), V_LOSES_LEAD, NONE16, NULL, 0, line);
+    hold_free(m, first, (uint16_t)(m->p->leadership - 1), line);
+}
+
+void node_lease_over(struct m *m, uint16_t client)
+{
+    lead_of(m, client_process(m, client))->timer = NONE32;
+    lose_lead(m, client_process(m, client), 0);
+}
+
+/* The node leads, and from now on it does so until this time. */
+static void set_end_of_lead(struct m *m, uint16_t process, uint16_t lock, ns due)
+{
+    uint16_t end, first = clients_of(m, process, &end);
+    struct hold *lead = lead_of(m, process);
+    timer_stop(m, &lead->timer);
+    if (due != NS_NEVER)
+        lead->timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, first),
+                                                      .clock = CLOCK_BOOTTIME,
+                                                      .flags = TIMER_OBSERVER,
+                                                      .kind = T_HOLD,
+                                                      .subject = lock,
+                                                      .deadline = due});
+    for (uint16_t i = first; i < end; i++) {
+        if (principal(m, i) != i)
+            continue;
+        holding_of(m, i, lock)->deadline = due;
+        holding_renewed(m, i, lock, 0, 0);
+    }
+}
+
+/* The lease is over when the node says `lead`. Its threads get a holding all the same, so that lease-check refuses the
+ * steps that follow. It is no new grant, so their writes still speak for the one that they had last. */
+static void lead_too_late(struct m *m, uint16_t process, const struct instr *k, int64_t term, ns due)
+{
+    uint16_t end;
+    if (lead_of(m, process)->running)
+        lose_lead(m, process, k->line);
+    for (uint16_t i = clients_of(m, process, &end); i < end; i++) {
+        if (principal(m, i) != i)
+            continue;
+        struct holding *g = holding_of(m, i, k->lock);
+        const uint32_t grant = g->grant;
+        holding_end(m, i, k->lock);
+        g->deadline = due;
+        holding_acquired(m, i, k->lock, term, 0, 0);
+        g->grant = grant;
+    }
 }
 
 static void begin_to_lead(struct m *m, uint16_t process, const struct instr *k, int64_t term)
@@ -35,33 +98,60 @@ static void begin_to_lead(struct m *m, uint16_t process, const struct instr *k, 
         m->p->ran[ran_leader(m->p, process)] = 1;
 }
 
+bool step_due(struct m *m, uint16_t client, const struct instr *k, ns *out)
+{
+    struct value due;
+    if (!expr_value(m, client, k->due_expr, k->line, &due))
+        return false;
+    const ns now = client_clock(m, client, CLOCK_BOOTTIME);
+    if (due.tag != TAG_NS || time_before(m->s, now + NS_MAX, due.v)) {
+        client_broken(m, client, FAIL_DUE);
+        return false;
+    }
+    *out = time_later(m->s, due.v, now);
+    return true;
+}
+
 void act_lead(struct m *m, uint16_t client, const struct instr *k)
 {
     const struct holding *g = holding_of(m, client, k->lock);
+    const uint16_t process = client_process(m, client);
     struct value term = value_int(0);
+    ns due = NS_NEVER;
     if (k->expr != NONE32 && !expr_value(m, client, k->expr, k->line, &term))
         return;
     if (term.tag != TAG_INT || time_before(m->s, term.v, 0)) {
         client_broken(m, client, FAIL_TERM);
         return;
     }
-    if (!g->held || !time_same(m->s, g->token, term.v)) {
+    if (step_has_due(k) && !step_due(m, client, k, &due))
+        return;
+    if (step_has_due(k) && !time_before(m->s, client_clock(m, client, CLOCK_BOOTTIME), due)) {
+        lead_too_late(m, process, k, term.v, due);
+        client_next(m, client);
+        return;
+    }
+    if (!lead_of(m, process)->running || !time_same(m->s, g->token, term.v)) {
         const struct value shown = shown_token(m, k->lock, term.v);
         if (!client_before(m, client, V_TAKES_LEAD, NONE16))
             return;
-        stop_leading(m, client_process(m, client), k->line);
+        stop_leading(m, process, k->line);
         client_record(m, client, V_TAKES_LEAD, NONE16, &shown, 1);
-        begin_to_lead(m, client_process(m, client), k, term.v);
+        begin_to_lead(m, process, k, term.v);
     }
+    if (due != NS_NEVER || g->deadline != NS_NEVER)
+        set_end_of_lead(m, process, k->lock, due);
     client_next(m, client);
 }
 
 void act_resign(struct m *m, uint16_t client, const struct instr *k)
 {
     if (m->p->leadership != 0 && holding_of(m, client, k->lock)->held) {
-        if (!client_before(m, client, V_RESIGNS, NONE16))
-            return;
-        client_record(m, client, V_RESIGNS, NONE16, NULL, 0);
+        if (lead_of(m, client_process(m, client))->running) {
+            if (!client_before(m, client, V_RESIGNS, NONE16))
+                return;
+            client_record(m, client, V_RESIGNS, NONE16, NULL, 0);
+        }
         stop_leading(m, client_process(m, client), k->line);
     }
     client_next(m, client);

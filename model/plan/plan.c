@@ -26,6 +26,7 @@ const char *model_failure_text(enum model_failure f)
         return "this rule is false before anything has happened (a value is none until it is written); allow for that, "
                "or use `always within` or `after`";
     case FAIL_TERM: return "the term is not a number of 0 or more; give it a first value, as in `let my.term = 0`";
+    case FAIL_DUE: return "the value after `until` is not a time; compute it as in `let due = boottime + 1s`";
     case FAIL_NO_NODE: return "the value in brackets is not the name of a node with a program";
     case FAIL_NO_PROCESS: return "the value in brackets is not the name of a node or service";
     case FAIL_NO_REGISTER: return "the value in brackets is not a key; use a node, a job, a row, or a text of one word";

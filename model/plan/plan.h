@@ -151,7 +151,8 @@ enum expr_code {
     EX_FACT,    /* only in rules; arg = fact: see own_rule.h */
     EX_SHARED,  /* arg = which `my.` variable */
     EX_REPLICA, /* only in expectations and rules; arg = replica, imm = enum replica_field */
-    EX_END
+    EX_END,
+    EX_RANDOM, /* arg = its row of the sim's ranges: the thread's next draw */
 };
 
 enum job_phase { JOB_ABSENT, JOB_WAITING, JOB_RUNNING, JOB_DONE, JOB_DEAD };
@@ -202,6 +203,7 @@ struct model_plan {
     uint32_t mailbox;                /* how many messages one holds */
     uint32_t saves;                  /* 1: some step is OP_SAVE */
     uint32_t has_node_steps;         /* 1: some step is OF_NODE */
+    uint32_t n_drawers;              /* programs of threads that have a `random` */
     uint32_t has_statement_sessions; /* 1: some `open` says `for statements` */
     uint8_t *ran;                    /* NULL, or what runs have reached: see ran_bytes() */
     const uint8_t *roles;            /* enum step_role, by instruction; NULL: nobody judges the results of its runs */
@@ -416,6 +418,7 @@ enum model_failure {
     FAIL_LOCK_NONE, /* the key of a lock is none */
     FAIL_LOCK_KEY,  /* or a value that the file does not foresee */
     FAIL_TERM,
+    FAIL_DUE,
     FAIL_NO_NODE
 };
 /* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */

@@ -58,7 +58,8 @@ struct client_plan {
     uint16_t vars;       /* how many variables its program has */
     uint32_t first_var;  /* into the world's variables */
     uint32_t code;       /* first instruction; a keeper has none */
-    uint32_t background; /* 1: a thread of a server protocol, which keeps no run going */
+    uint16_t background; /* 1: a thread of a server protocol, which keeps no run going */
+    uint16_t drawer;     /* how many threads before it have a `random` in their programs */
     struct ids handlers; /* program-wide `on ERROR:` blocks: rows of plan->handlers */
 };
 
@@ -444,6 +445,8 @@ static inline bool gate_on_for(const struct roster *p, enum gate g, uint32_t res
 /* The enum clock_kind on which a client measures this lease. NONE16: one that belongs to no lock. */
 static inline uint16_t lease_clock(const struct roster *p, uint32_t resource)
 {
+    if (is_leadership(p, resource)) /* the program has computed its end from this clock */
+        return CLOCK_BOOTTIME;
     return lacks_of(p, resource) >> GATE_SAFE_CLOCK & 1 ? p->lacking_clock : p->lease_clock;
 }
 /* The clock on which the service ends the lease of a lock, a job or a row. */

@@ -223,7 +223,8 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_OVERFLOWS, "overflows", "a full mailbox drops a message", LATER,                                          \
       F(OVERFLOWS_KIND, "") F(OVERFLOWS_FROM, "from"))\
     X(V_PERSISTS, "persists", "the variables of a `save` are on the node's disk; also written `saves`", BOTH, )        \
-    X(V_SWITCHES_OFF, "switches-off", "a node asks for another to be switched off", BOTH, )
+    X(V_SWITCHES_OFF, "switches-off", "a node asks for another to be switched off", BOTH, )                            \
+    X(V_LOSES_LEAD, "loses-lead", "the time of `lead until` has come, so the node leads no more", LATER, )
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)

@@ -41,7 +41,7 @@ struct instr {
         uint8_t acquire_mode, jump_mode, every_mode, begin_mode, locked_mode, replica_mode; /* enums of these names */
         uint8_t section;                                                                    /* enum lock_section */
         uint8_t holds_anyway;                                                               /* 1: `hold ... anyway` */
-        uint8_t has_limit;                                                                  /* 1: `receive within` */
+        uint8_t has_limit; /* 1: `receive within` or `until` */
     };
     uint8_t flags;   /* enum step_flag */
     uint8_t replica; /* 1 + the replica that it names, also by `orders.2/7`; 0: none */
@@ -73,7 +73,10 @@ struct instr {
     };
     uint32_t statement;
     uint32_t expr; /* index of its first struct expr_op; the last is EX_END */
-    uint32_t token_expr;
+    union {
+        uint32_t token_expr;
+        uint32_t due_expr; /* `until DUE`: a time on the node's boottime clock. Such a step has no token_expr */
+    };
     uint32_t name_expr; /* `[EXPR]`: it names a node, a replica or a key, in place of `process`, `replica` or `reg` */
     uint32_t jump;
     uint32_t line;       /* of the scenario file, for the trace and for errors */
@@ -101,6 +104,10 @@ static inline bool step_is_all(const struct instr *k, uint32_t properties)
 static inline bool step_writes_rows(const struct instr *k) { return step_is_all(k, ON_ROW | WRITES_DATA); }
 static inline bool step_writes_register(const struct instr *k) { return step_is_all(k, ON_REGISTER | WRITES_DATA); }
 static inline bool step_has_range(const struct instr *k) { return step_is(k, HAS_RANGE) && k->range > 0; }
+static inline bool step_has_due(const struct instr *k)
+{
+    return (k->op == OP_LEAD || k->op == OP_RECEIVE) && k->due_expr != NONE32;
+}
 static inline bool step_raises(const struct instr *k) { return k->op == OP_REQUIRE && k->raises > 0; }
 static inline bool step_is_jump(const struct instr *k, enum jump_mode mode)
 {

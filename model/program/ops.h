@@ -245,13 +245,13 @@ enum op_phase {
       .verb = V_POWERS_OFF, .request = REQ_POWER_OFF, .phase = PHASE_MANAGES) \
     X(OP_CONNECT, 52, act_connect, "connect", ON_REPLICA) \
     /* --- nodes without a lock service --- */ \
-    /* lock; expr is the term if it has one */ \
+    /* lock; expr is the term if it has one; due_expr */ \
     X(OP_LEAD, 53, act_lead, "lead", OF_NODE | GETS_GRANT | AFFECTS_PEERS) \
     /* lock */ \
     X(OP_RESIGN, 54, act_resign, "resign", OF_NODE | AFFECTS_PEERS) \
     /* To process, to name_expr, or with neither to all other nodes. text is the kind; send */ \
     X(OP_SEND, 55, act_send, "send", OF_NODE | AFFECTS_PEERS) \
-    /* text is the kind if it names one. With has_limit it waits for duration, expr or range */ \
+    /* text is the kind if it names one. With has_limit it waits for duration, expr or range, or until due_expr */ \
     X(OP_RECEIVE, 56, act_receive, "receive", OF_NODE | CAN_FAIL | HAS_RANGE | IS_CONDITION, .var = VAR_MESSAGE, \
       .phase = PHASE_WAITS) \
     /* expr has an EX_SHARED for each variable, and is never evaluated */ \

@@ -74,16 +74,32 @@ bool process_handles_effect_timeout(const struct model_plan *p, uint32_t process
 
 /* --- one program ---------------------------------------------------------------------------------------- */
 
-bool client_has_range(const struct model_plan *p, uint32_t client)
+static bool step_draws(const struct model_plan *p, const struct instr *k)
+{
+    for (uint32_t i = k->expr; i != NONE32 && p->exprs[i].code != EX_END; i++)
+        if (p->exprs[i].code == EX_RANDOM)
+            return true;
+    return false;
+}
+
+static bool has_range(const struct model_plan *p, uint32_t client, bool random)
 {
     if (p->sim->n_ranges == 0)
         return false;
     const uint16_t keeps_for = p->clients[client].keeps_for;
     const struct ids code = program_code(p, keeps_for == NONE16 ? client : keeps_for);
     for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
-        if (step_has_range(&p->code[pc]))
+        if (random ? step_draws(p, &p->code[pc]) : step_has_range(&p->code[pc]))
             return true;
     return false;
+}
+
+bool client_has_plain_range(const struct model_plan *p, uint32_t client) { return has_range(p, client, false); }
+bool client_draws(const struct model_plan *p, uint32_t client) { return has_range(p, client, true); }
+
+bool client_has_range(const struct model_plan *p, uint32_t client)
+{
+    return client_has_plain_range(p, client) || client_draws(p, client);
 }
 
 bool program_loops_with_lock(const struct model_plan *p, uint32_t client)

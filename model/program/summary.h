@@ -26,6 +26,9 @@ bool plan_sends_or_leads(const struct model_plan *p);
 bool process_can_lead(const struct model_plan *p, uint32_t process);
 bool process_handles_effect_timeout(const struct model_plan *p, uint32_t process);
 /* For a keeper, that of its program counts: it may run a section of it. */
+/* Whether the program that this thread runs or keeps for has a plain range, a `random`, or either. */
+bool client_has_plain_range(const struct model_plan *p, uint32_t client);
+bool client_draws(const struct model_plan *p, uint32_t client);
 bool client_has_range(const struct model_plan *p, uint32_t client);
 /* Whether the user's program has a loop without an end in which it holds a lock, as a leader does. */
 bool program_loops_with_lock(const struct model_plan *p, uint32_t client);

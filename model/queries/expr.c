@@ -14,6 +14,7 @@
 #include "model/queries/own_rule.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
+#include "model/world/draw.h"
 
 static bool compare(const struct sim *s, uint16_t code, struct value a, struct value b, struct value *out,
                     enum model_failure *failure)
@@ -243,6 +244,7 @@ APART static struct value rare_operand(struct m *m, uint16_t client, const struc
     case EX_ME: return client_identity(m, client);
     case EX_CLOCK: return value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg));
     case EX_UNIQUE: return next_unique(m);
+    case EX_RANDOM: return value_ns(draw_next(m, client, op->arg));
     case EX_REGISTER:
     case EX_REPLICA:
     case EX_CELL:
@@ -567,6 +569,8 @@ uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, 
 
 static uint8_t op_origin(const struct m *m, uint16_t client, const struct expr_op *op)
 {
+    if (op->code == EX_RANDOM)
+        return ORIGIN_ATTEMPT;
     if (!is_variable(op) && op->code != EX_VAR_TOKEN)
         return op->code == EX_ME || op->code == EX_CLOCK || op->code == EX_NOW || op->code == EX_UNIQUE ? ORIGIN_ATTEMPT
                                                                                                         : ORIGIN_PLAIN;

@@ -76,7 +76,7 @@ static uint32_t tag_of_pair(uint16_t code, uint32_t a, uint32_t b)
 
 static uint32_t tag_of_operand(const struct m *m, const struct expr_op *op, uint32_t row)
 {
-    if (op->code == EX_CLOCK || op->code == EX_NOW)
+    if (op->code == EX_CLOCK || op->code == EX_NOW || op->code == EX_RANDOM)
         return TAG_NS;
     const struct guess g = guess_of_operand(m, op, row, (struct nones){0});
     return g.is == VALUE ? (uint32_t)g.value.tag : ANY_TAG;

@@ -27,13 +27,19 @@ static void note_belief(struct m *m, uint16_t client, uint16_t resource, struct 
            resource_name(m->p, resource), &f, 1, 0);
 }
 
+/* The end of `lead until` is the program's own word, so it needs no safeguard. */
+static bool heeds_deadline(const struct m *m, uint16_t resource)
+{
+    return gate_acts(m, GATE_LEASE_CHECK) || is_leadership(m->p, resource);
+}
+
 bool holding_valid(const struct m *m, uint16_t client, uint16_t resource)
 {
     const struct holding *g = holding_of(m, client, resource);
     if (!g->held || g->lost)
         return false;
-    return !gate_acts(m, GATE_LEASE_CHECK) || !clock_passed(m->s, thread_machine(m->s, client_thread(m, client)),
-                                                            lease_clock(m->p, resource), g->deadline);
+    return !heeds_deadline(m, resource) || !clock_passed(m->s, thread_machine(m->s, client_thread(m, client)),
+                                                         lease_clock(m->p, resource), g->deadline);
 }
 
 static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct holding *g)
@@ -46,7 +52,7 @@ static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct
         return;
     }
     note_belief(m, client, resource, g, true);
-    if (gate_acts(m, GATE_LEASE_CHECK) && g->deadline != NS_NEVER)
+    if (heeds_deadline(m, resource) && g->deadline != NS_NEVER)
         g->belief_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                           .clock = (uint8_t)lease_clock(m->p, resource),
                                                           .flags = TIMER_OBSERVER,

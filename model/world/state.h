@@ -450,6 +450,7 @@ struct m {
     struct session_handle *handles; /* [client][open] */
     struct client_state *clients;
     struct start_notes *notes; /* [client] */
+    uint8_t *draws;            /* [client]: its position in the cycle of draw.c, which outlasts a crash */
     struct var_state *vars;
     struct value *saved;          /* [process][n_shared]: what `save` has put on its disk */
     unsigned char *mailboxes;     /* see mailbox_of() */

@@ -49,7 +49,7 @@ struct names_left {
     struct text list[LISTS];
     uint32_t n[LISTS];
     bool has_state; /* a server that a restore or a lost disk could set back */
-    bool may_stall, switches_off;
+    bool may_stall, switches_off, draws;
 };
 
 static void add_name(struct names_left *left, uint32_t reason, const char *name)
@@ -86,6 +86,7 @@ static void add_design(struct names_left *left, const struct design *d)
     }
     left->has_state |= d->c->model.n_services > 0;
     left->switches_off |= plan_has_op(&d->c->model, OP_SWITCH_OFF);
+    left->draws |= d->c->model.n_drawers > 0;
     left->may_stall |= loops_without_deadline(&d->c->model);
 }
 
@@ -194,5 +195,9 @@ struct scope_notes checked_scope_notes(const struct checked *k)
             notes.not_tried.n > 0, length_text(untried.least), length_text(untried.most), length_text(untried.least));
     SAY(&notes.not_tried, "[?[? ]The switch of `power-off` was taken never to fail.]", left.switches_off,
         notes.not_tried.n > 0);
+    SAY(&notes.not_tried,
+        "[?[? ]With a fault, each node took its fixed draws of `random`. Without faults, one draw at a time had every "
+        "value. `fencepost fuzz` varies many draws together with faults.]",
+        left.draws, notes.not_tried.n > 0);
     return notes;
 }

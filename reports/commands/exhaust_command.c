@@ -155,7 +155,12 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
         has_both_sizes |= sp->kinds >> kind & 1 && fault_table[kind].sizes == SIZE_BOTH;
     if (has_both_sizes)
         add_untried(t, e, "most slowdowns", "A slow service had every amount or every length, but not both at once.");
-    if (sp->c.sim.n_ranges > 0)
+    if (sp->c.model.n_drawers > 0)
+        add_untried(
+            t, e, "most draws of `random`",
+            "With a fault, each node took its fixed draws of `random`. With no fault, each single draw also had "
+            "every value.");
+    if (sp->n_offers > sp->first_base)
         add_untried(t, e, "most values inside ranges",
                     "Ranges were all at their lower end, all at their upper end, and each alone at its upper end. "
                     "With no fault, each single use also had every length.");

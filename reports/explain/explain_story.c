@@ -4,6 +4,7 @@
  *
  * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause.
  */
+#include "model/program/summary.h"
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
@@ -33,11 +34,19 @@ static void add_fault(struct text *t, const struct explanation *x, const struct 
         NAMED("size", f->amount < 0 ? -f->amount : f->amount), NAMED("direction", f->amount < 0 ? "back" : "ahead"));
 }
 
+/* A stretch names a thread. If that has no other range, it has set a draw of `random`. */
+static bool sets_draw(const struct explanation *x, const struct fault_plan *f)
+{
+    const struct model_plan *p = &x->c->model;
+    return f->kind == FAULT_STRETCH_STEP && p->n_drawers > 0 &&
+           !client_has_plain_range(p, p->actor_of[f->thread].client);
+}
+
 struct text told_fault(const struct explanation *x, const struct fault_fact *row)
 {
     const struct fault_plan *f = &x->c->sim.faults[row->fault];
     struct text t = {0};
-    add_fault(&t, x, f, fault_table[f->kind].noun);
+    add_fault(&t, x, f, sets_draw(x, f) ? "the draw of {who}" : fault_table[f->kind].noun);
     return t;
 }
 
@@ -87,7 +96,7 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
         more = more || (n == 1 && lost != NULL && lost->at >= at);
         SAY(t, "{:time} ", at);
         const struct fault_plan *f = &x->c->sim.faults[row->fault];
-        add_fault(t, x, f, fault_table[f->kind].story);
+        add_fault(t, x, f, sets_draw(x, f) ? "{who} drew a random {size:duration}" : fault_table[f->kind].story);
     }
     text_add(t, more ? ", and " : "");
     if (named < n)

@@ -65,6 +65,7 @@ static const char *function_of(uint16_t verb)
     case V_BEGINS: return "begin";
     case V_SENDS_COMMIT: return "commit";
     case V_TAKES_LEAD: return "lead";
+    case V_LOSES_LEAD:
     case V_RESIGNS: return "resign";
     case V_SENDS: return "send";
     case V_RECEIVED: return "receive";
@@ -79,7 +80,7 @@ static name_id subject_of(const struct exported *x, const struct record *r)
 {
     const struct model_plan *p = x->model;
     uint16_t resource = history_name(&x->h, r->object)->resource;
-    if (r->verb == V_TAKES_LEAD || r->verb == V_RESIGNS)
+    if (r->verb == V_TAKES_LEAD || r->verb == V_RESIGNS || r->verb == V_LOSES_LEAD)
         return p->locks[p->leadership - 1].name;
     if (r->verb == V_RECEIVED)
         return field_name(r, RECEIVED_FROM);

@@ -42,6 +42,7 @@ static const char *sentence(const struct model_plan *p, const struct record *r)
     switch (r->verb) {
     case V_TAKES_LEAD: return "{actor} begins to lead[ in term {term}]";
     case V_RESIGNS: return "{actor} stops leading";
+    case V_LOSES_LEAD: return "{actor} leads no more, because its lease is over";
     case V_SENDS: return "{actor} sends {value}[ ({fields})] to {object}";
     case V_RECEIVED: return "{actor} receives {value} from {from}";
     case V_OVERFLOWS: return "{actor} has a full mailbox, and drops {value} from {from}";

@@ -110,7 +110,7 @@ static uint32_t last_change_of_lead(const struct steps *s, const struct executed
     name_id node = node_of(s->p, step->client);
     for (uint32_t i = step->first; i > 0 && !is_crash_of(step_record(s, i), node); i--) {
         const struct record *r = step_record(s, i);
-        if ((r->verb == V_TAKES_LEAD || r->verb == V_RESIGNS) && is_by_node(s, r, node))
+        if ((r->verb == V_TAKES_LEAD || r->verb == V_RESIGNS || r->verb == V_LOSES_LEAD) && is_by_node(s, r, node))
             return i;
     }
     return 0;

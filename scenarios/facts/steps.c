@@ -82,7 +82,8 @@ static uint32_t step_for(const struct recorder *w, const struct record *r)
     uint16_t own = record_thread(s->p, r), client = record_client(s->p, r);
     uint32_t cause = r->cause == 0 ? 0 : s->step_of[r->cause - 1];
     if (r->verb == V_RECEIVES || r->verb == V_LOSES || r->verb == V_HOLDS || r->verb == V_DELAYS ||
-        r->verb == V_DUPLICATES || r->verb == V_REORDERS || r->verb == V_OVERFLOWS)
+        r->verb == V_DUPLICATES || r->verb == V_REORDERS || r->verb == V_OVERFLOWS ||
+        (r->verb == V_LOSES_LEAD && r->line == 0))
         return cause;
     if (record_is_fault(r) || is_by_timer(s, r) || r->verb == V_BREAKS)
         return 0;

@@ -144,7 +144,7 @@ static void crashed(struct history *h, uint16_t lane)
 static bool work_goes_on(uint16_t verb)
 {
     return verb == V_PAUSES || verb == V_RESUMES || verb == V_BELIEVES || verb == V_DOUBTS || verb == V_RECEIVES ||
-           verb == V_HEARS || verb == V_CHOICE || verb == V_OVERFLOWS;
+           verb == V_HEARS || verb == V_CHOICE || verb == V_OVERFLOWS || verb == V_LOSES_LEAD;
 }
 
 static void of_client(struct history *h, uint16_t client, const struct record *r)

@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "model/program/summary.h"
 #include "scenarios/language/events/events.h"
 #include "scenarios/language/passes.h"
 #include "scenarios/language/program_usage.h"
@@ -332,8 +333,18 @@ static void note_clocks(struct compile *c)
     }
     for (uint32_t i = 0; i < c->tables.n; i++)
         read |= c->tables.row[i].expiry != 0 ? 1U << CLOCK_WALL : 0;
+    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++)
+        read |= step_has_due(k) ? 1U << CLOCK_BOOTTIME : 0;
     c->out->sim.clocks_are_read = read;
     c->out->sim.clocks_are_sent = (c->off.all >> GATE_ONE_CLOCK & 1) << CLOCK_WALL;
+}
+
+static void number_drawers(struct compile *c)
+{
+    struct model_plan *m = &c->out->model;
+    for (uint32_t i = 0; i < c->clients.n; i++)
+        if (c->clients.row[i].keeps_for == NONE16 && client_draws(m, i))
+            c->clients.row[i].drawer = (uint16_t)m->n_drawers++;
 }
 
 /* Without a `case` line, a file that does nothing would hold. */
@@ -363,6 +374,7 @@ void finish_plan(struct compile *c)
     set_lists(c);
     set_modes(c);
     note_clocks(c);
+    number_drawers(c);
     if (!c->arena->failed)
         check_stretches(c);
     set_limits(c);

@@ -45,6 +45,7 @@ static bool operand_is_tainted(const struct taint *t, const struct expr_op *op, 
     case EX_CLOCK:
     case EX_NOW:
     case EX_UNIQUE:
+    case EX_RANDOM:
     case EX_VAR_TOKEN:
     case EX_VAR_VERSION: return true;
     case EX_VAR: return t->var[t->first_var + op->arg];

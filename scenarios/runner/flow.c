@@ -96,6 +96,8 @@ static uint8_t of_operand(struct sorter *x, const struct expr_op *op)
     case EX_CLOCK:
     case EX_NOW: return SORT_READING | SORT_CLOCKED;
     case EX_UNIQUE: return SORT_UNIQUE;
+    case EX_RANDOM: /* a search varies a draw, as it varies what a clock reads */
+        return of_constant(x, TAG_NS, x->p->sim->ranges[op->arg].most) | SORT_CLOCKED;
     case EX_REGISTER: return x->stored;
     case EX_CELL: return read_from(x, cell_column(x, op->arg));
     case EX_COLUMN: return read_from(x, column_of(x, x->table, op->arg));
@@ -240,7 +242,10 @@ static void sort_computation(struct sorter *x, const struct instr *k, uint8_t so
 static void sort_step(struct sorter *x, const struct instr *k)
 {
     uint8_t sort = sort_of(x, k->expr);
-    use_as_is(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
+    if (step_has_due(k)) /* the step compares it with a reading */
+        x->flow->absolute |= (sort_of(x, k->due_expr) & SORT_DURATION) != 0;
+    else
+        use_as_is(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
     if (step_is(k, OF_NODE))
         sort_node_step(x, k);
     if (k->statement != NONE32)

@@ -43,11 +43,12 @@ struct link_plan {
 };
 
 /* A line that leaves a time open: `net delay 1ms..200ms`, `work 1s..1m`. A run takes the least, unless it is
- * stretched. */
+ * stretched. Of `random 150ms..300ms` it takes the value that the model has drawn. */
 struct range_plan {
     ns least, most;
     uint32_t line;
-    uint32_t ordinal; /* among the lines with the same two ends, from 1 */
+    uint16_t ordinal; /* among the plain ranges with the same two ends, from 1 */
+    bool is_random;
 };
 
 enum losing { LOSING_VOLATILE, LOSING_UNSYNCED, LOSING_EVERYTHING, LOSING_MEMORY, LOSINGS };

@@ -233,6 +233,7 @@ struct expr_state {
     bool in_expectation; /* registers and locks may */
     bool in_require;     /* registers may, and are read first */
     bool in_let;         /* clocks may */
+    bool may_draw;       /* `random` may */
     bool is_decided;     /* a constant left side of `and` or `or` has decided, so this part has no errors */
     uint32_t parentheses, stack;
     uint16_t scanned[SCANS_MAX]; /* the tables of the `some`, `no` and `count` that are open */
@@ -437,6 +438,8 @@ ns take_range_most(struct compile *c, const struct token *at, ns least); /* behi
 
 /* range.c */
 uint16_t range_of_line(struct compile *c, ns least, ns most); /* 1 + its row; 0: the two ends are the same */
+uint16_t random_range_of_line(struct compile *c, ns least, ns most);
+bool refuse_random(struct compile *c); /* complains if the word `random` is next, and is no param */
 void take_range_end(struct compile *c, const struct token *at, struct instr *i); /* behind the time of a step */
 void check_stretches(struct compile *c);
 

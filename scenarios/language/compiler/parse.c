@@ -275,6 +275,8 @@ ns take_duration(struct compile *c, ns least)
 {
     const struct token *at = c->t;
     ns value = least;
+    if (refuse_random(c))
+        return least;
     if (at->kind == T_LPAREN || (at->kind != T_END && is_operator(at + 1))) {
         struct expr e = take_constant(c);
         if (e.type != TYPE_NS)

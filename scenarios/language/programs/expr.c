@@ -646,6 +646,8 @@ static struct expr primary_word(struct compile *c)
         return primary_node(c, index);
     if (!c->expr.in_expectation && take_word(c, "unique"))
         return push_client(c, EX_UNIQUE, 0, TYPE_ANY);
+    if (at_word(c, "random"))
+        return take_random(c);
     return at_word(c, "lease-clock") ? primary_clock(c) : unknown_value(c);
 }
 
@@ -690,7 +692,8 @@ static struct expr parse_value(struct compile *c)
     if (literal != NULL)
         return primary_literal(c, literal);
     if (c->expr.in_constant) {
-        complain_expected(c, "a number, a duration or a param");
+        if (!refuse_random(c))
+            complain_expected(c, "a number, a duration or a param");
         return expr_none();
     }
     return c->t->kind == T_WORD ? named_word(c) : unknown_value(c);

@@ -176,13 +176,21 @@ void step_receive(struct compile *c)
     }
     while (!c->bad && c->t->kind != T_END) {
         if (!i.has_limit && take_word(c, "within")) {
+            const struct token *limit = c->t;
             i.has_limit = 1;
             take_time(c, &i);
+            warn_of_equal_timeouts(c, limit, &i);
+        } else if (!i.has_limit && take_word(c, "until")) {
+            i.has_limit = 1;
+            take_due(c, &i);
+        } else if (at_word(c, "within") || at_word(c, "until")) {
+            complain(c, c->t, "a 'receive' has one time limit; keep either 'within' or 'until'");
         } else if (i.var == NONE16 && take_word(c, "as")) {
             i.var = take_variable(c);
         } else {
             complain(c, c->t,
-                     "a message is taken with 'receive [\"KIND\"] [within D] [as NAME]', and a job with 'claim'");
+                     "a message is taken with 'receive [\"KIND\"] [within D | until DUE] [as NAME]', and a job with "
+                     "'claim'");
         }
     }
     emit_instr(c, i);

@@ -31,8 +31,11 @@ void declare_leadership(struct compile *c)
         c->broken = true;
         return;
     }
-    struct lock_plan lock = {
-        .name = s->name, .kind = LOCK_CUSTOM, .service = NONE16, .ttl = NS_PER_MS, .tokenless = lead[1].kind == T_END};
+    struct lock_plan lock = {.name = s->name,
+                             .kind = LOCK_CUSTOM,
+                             .service = NONE16,
+                             .ttl = NS_PER_MS,
+                             .tokenless = !token_is(&lead[1], "term")};
     while (lock_services[lock.row].kind != LOCK_CUSTOM)
         lock.row++;
     s->kinds = SYM_LOCK;
@@ -61,9 +64,13 @@ void step_lead(struct compile *c)
         if ((term.type != TYPE_INT && term.type != TYPE_ANY) || (term.constant && term.value < 0))
             complain(c, value, "a term is a number of 0 or more, as in lead term 1");
         i.expr = term.first;
-    } else if (c->t->kind != T_END) {
-        complain_expected(c, "the end of the line or 'term', as in lead term 1");
+    } else if (c->t->kind != T_END && !at_word(c, "until")) {
+        complain_expected(c, "the end of the line, 'term' or 'until', as in lead term 1");
     }
+    if (take_word(c, "until"))
+        take_due(c, &i);
+    if (!c->bad && i.expr == NONE32 && at_word(c, "term"))
+        complain(c, c->t, "the term comes first, as in lead term 1 until due");
     if (!c->bad && i.lock < c->locks.n && c->locks.row[i.lock].tokenless != (i.expr == NONE32))
         complain(c, at, "the 'lead' in line %u has %s term; give one to every 'lead' of a case, or to none",
                  symbol_at(c, symbol_find(c, "leadership"))->line[1], i.expr == NONE32 ? "a" : "no");

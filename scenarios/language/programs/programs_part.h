@@ -106,6 +106,11 @@ void step_connect(struct compile *c);
 bool pings_replica(struct compile *c); /* c->t is behind `ping`, also for the next */
 void step_ping_replica(struct compile *c);
 
+/* times.c */
+struct expr take_random(struct compile *c);
+void take_due(struct compile *c, struct instr *i); /* behind the word `until` */
+void warn_of_equal_timeouts(struct compile *c, const struct token *at, const struct instr *i);
+
 /* node_steps.c and messages.c */
 void step_lead(struct compile *c);
 void step_resign(struct compile *c);

@@ -134,7 +134,9 @@ void no_option(struct compile *c, const char *const *words, uint32_t n)
 void take_time(struct compile *c, struct instr *i)
 {
     const struct token *at = c->t;
+    c->expr.may_draw = true;
     struct expr e = take_expr(c);
+    c->expr.may_draw = false;
     if (c->bad)
         return;
     if (e.type != TYPE_NS && e.type != TYPE_ANY)

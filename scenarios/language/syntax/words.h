@@ -168,13 +168,14 @@
       "any other error, and `ok` is success",                                                                          \
       "ping w2 within 1s\non timeout:\n  wait 1s")                                                                     \
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
-    X("lead", WORDS_STEPS, 1, step_lead, "lead [term EXPR]",                                                           \
-      "the node acts as the leader from now on; the term is the fencing token of its writes", "lead term 1")           \
+    X("lead", WORDS_STEPS, 1, step_lead, "lead [term EXPR] [until DUE]",                                               \
+      "the node leads from now on, or until `boottime` reaches DUE; the term is the fencing token of its writes",      \
+      "lead term 1")                                                                                                   \
     X("resign", WORDS_STEPS, 1, step_resign, "resign",                                                                 \
       "the node stops leading, as it does in a crash and when its last program ends", "resign")                        \
     X("send", WORDS_STEPS, 1, step_send, "send NODE | others | [EXPR] \"KIND\" [FIELD VALUE ...]",                     \
       "sends one message with up to 4 fields, and gets no answer and no error", "send others \"beat\" term 1")         \
-    X("receive", WORDS_STEPS, 1, step_receive, "receive [\"KIND\"] [within D] [as NAME]",                              \
+    X("receive", WORDS_STEPS, 1, step_receive, "receive [\"KIND\"] [within D | until DUE] [as NAME]",                  \
       "takes the oldest such message, with `.kind`, `.from` and its fields", "receive within 5s")                      \
     X("save", WORDS_STEPS, 1, step_save, "save my.NAME...",                                                            \
       "writes variables to the node's disk, where a restart finds them", "save my.term")                               \
@@ -287,7 +288,7 @@
       "a service or a whole server restarts with the data and tokens that it had at that time",                        \
       "at 5s: restore ledger to 2s")                                                                                   \
     X("stretch", WORDS_FAULTS, 1, fault_stretch, "stretch A -> B [#N] to D | NAME [#N] to D | all [D..D [#N]]",        \
-      "the next message, or the next step with a range, takes this long; with `all`, ranges take their upper end",     \
+      "the next message, step with a range, or `random` takes this long; with `all`, ranges take their upper end",     \
       "at 5s: stretch w1 -> ledger to 80ms")                                                                           \
     X("timers", WORDS_FAULTS, 1, fault_order, "after NAME resumes: timers first",                                      \
       "after a pause, overdue timers run before waiting messages", "after w1 resumes: timers first")                   \
@@ -351,6 +352,9 @@
     X("my.NAME", WORDS_STEPS, 1, "let my.NAME = EXPR",                                                                 \
       "a variable that all threads of the process share; it is `none` at the start and after a crash",                 \
       "let my.count = 1")                                                                                              \
+    X("random", WORDS_STEPS, 1, "let NAME = random D..D",                                                              \
+      "a duration that differs between nodes and between draws; also in `wait`, `work` and `receive within`",          \
+      "wait random 150ms..300ms")                                                                                      \
     X("unique", WORDS_STEPS, 1, "let NAME = unique", "a new value each time, in no order, like a UUID",                \
       "write ledger/x unique")                                                                                         \
     X("[EXPR]", WORDS_STEPS, 1, "ping [EXPR], STORE/[EXPR]", "uses a value as the name of a node or as a key",         \

@@ -1,0 +1,165 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# times_test.sh: `random`, `receive until` and `lead until`: stories, messages, and what the searches make of them.
+. sim/tests/outside.sh
+
+awk '/^fencepost 2/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
+    "$tree/model/clients/times.stories"
+for file in story-*; do
+    check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
+done
+
+program() { printf 'fencepost 2\nnode a b\na, b:\n  %b\n  send others "x"\n  receive\n' "$1" >a.fence; }
+while IFS='|' read -r steps message; do
+    program "$steps"
+    check "$steps" 2 run a.fence
+    cat err >>out
+    says "$message"
+done <<'END'
+wait random 2s..1s|4:15: error: this range ends before it begins; write the shorter time first
+wait random 2s|4:8: error: 'random' needs a range of durations, as in random 150ms..300ms
+wait random|'random' needs a range
+wait random 1s..|expected a duration
+wait random 1..5|expected a duration, as in 10s
+let t = 1s\n  wait random 1s..2s + t|write (random 1s..2s) + t
+if random 1s..2s > 1s: stop|4:6: error: 'random' can stand only in a program's 'let', 'wait', 'work' and 'receive within'
+repeat every random 1s..2s: work 1s|'random' can stand only in
+receive until boottime + random 1s..2s|draw it there, as in let d = random 1s..2s
+wait random 1s..2s\n  stop\nat 0s: stretch all\na.two:|'stretch all' leaves 'random' alone
+receive until 5s|4:17: error: 'until' takes a time on the node's clock, not a duration; write 'within'
+lead until 5s|lead until asked + 2s
+receive until 5|the value after 'until' is not a time
+let due = monotonic + 1s\n  receive until due|the 'boottime' clock, which no line reads
+receive until my.due\n  let my.due = boottime|the value after `until` is not a time
+receive within 1s until boottime|keep either 'within' or 'until'
+lead until boottime + 1s term 1|the term comes first
+END
+
+program 'receive within 150ms..300ms\n  on timeout: go on'
+check "a plain range as the timeout of several nodes gets a warning" 0 run -q a.fence
+complains "4:18: warning: all nodes that run this line take the same time"
+
+# election NODES
+election() {
+    cat >election.fence <<END
+fencepost 2
+node n1..n$1
+until 1s
+n1..n$1:
+  let term = 0
+  let votes = 0
+  let due = boottime + random 150ms..300ms
+  repeat:
+    receive until due as m
+    on timeout:
+      if votes <= $1 / 2:
+        let term = term + 1
+        let votes = 1
+        let due = boottime + random 150ms..300ms
+        send others "ask" term term
+      else:
+        let due = boottime + 50ms
+        send others "beat" term term
+      continue
+    if m.term < term: continue
+    if m.term > term:
+      resign
+      let term = m.term
+      let votes = 0
+      if m.kind = "ask": send [m.from] "vote" term term
+    if m.kind != "vote":
+      let due = boottime + random 150ms..300ms
+      continue
+    let votes = votes + 1
+    if votes > $1 / 2:
+      lead term term
+      let due = boottime
+END
+}
+for nodes in 3 5 7; do
+    election $nodes
+    printf '%s\n' 'at 170ms: expect n1 holds leadership' 'at 500ms: crash n1' >>election.fence
+    check "$nodes nodes elect a leader in the first term, and the next in the second" 0 trace election.fence
+    says "takes-lead term 2"
+    says_not "term 3"
+done
+
+cat >close.fence <<'END'
+fencepost 2
+node a b
+a, b:
+  receive within random 150ms..300ms
+  on timeout:
+    send others "mine"
+    lead
+    wait 1s
+may duplicate a -> b
+END
+check "the fixed draws of two nodes are apart" 0 run -q close.fence
+check "exhaust makes them nearly equal" 1 exhaust -j 1 --faults 0 close.fence
+check "so does fuzz, with no fault" 1 fuzz -j 1 --schedules 2000 -o found.fence close.fence
+complains "only ordinary timing"
+check "the finding has the draw" 0 explain found.fence
+says "drew a random"
+
+cat >safe.fence <<'END'
+fencepost 2
+node a b
+a, b:
+  wait random 1s..2s
+  if me = a: lead term 1
+  if me = b: lead term 2
+  wait 5s
+END
+check "check says which draws it tried" 0 check -j 1 safe.fence
+says "fixed draws"
+
+cat >lease.fence <<'END'
+fencepost 2
+scenario "minimum_master_nodes, and two sides that overlap"
+
+case zen holds      # who hears no master, and sees two of three nodes, is the master
+case joins holds    # a node backs one master at a time, for 3s; the master counts on that for less
+
+node n1 n2 n3
+until 20s
+
+n1, n2, n3:
+  let patience = 3s
+  if me = "n2": let patience = 4s
+  if me = "n3": let patience = 5s
+  let heard = boottime                 # it may have backed somebody before a restart
+  let due = heard
+  let master = none
+  let asked = none
+  repeat:
+    let t = boottime
+    if t >= due:
+      let due = t + 1s
+      if asked != none:                # nobody answered the last ping
+        resign
+        let master = none
+        let asked = none
+      if master = me or heard <= t - patience:
+        let master = me
+        let heard = t
+        let asked = t
+        send others "ping" asked t
+    receive within due - t as m
+    on timeout: continue
+    let t = boottime
+    if m.kind = "pong" and m.asked = asked and master = me:
+      lead until m.asked + 2s
+      let asked = none
+    if m.kind = "ping":
+      [joins] if master != m.from and heard > t - 3s: continue
+      resign
+      let master = m.from
+      let heard = t
+      send [m.from] "pong" asked m.asked
+END
+check "two sides that overlap have two masters" 1 fuzz -j 1 --schedules 3000 --case zen -o zen.fence lease.fence
+check "a master that counts on its majority for less time than it is backed is alone" 0 \
+    fuzz -j 1 --schedules 3000 --case joins lease.fence
+conclude
