@@ -191,7 +191,7 @@ static void search_arrivals(struct cell_search *c, struct space *written)
     c->cell.search.asked |= trial_asked(c->d->bare, written);
 }
 
-static uint32_t signs_of(const struct design *d, enum row row)
+static rule_set signs_of(const struct design *d, enum row row)
 {
     bool has_data = design_has_data(d->bare);
     if (row_is_takeover(row))

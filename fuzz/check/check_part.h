@@ -18,9 +18,9 @@ enum share {
 
 /* The warnings that mean two holders. A mere belief counts only where there is nothing else to judge: a program that
  * has ended with an error believes for ever. */
-static inline uint32_t two_holders(bool has_data)
+static inline rule_set two_holders(bool has_data)
 {
-    return UINT32_C(1) << INV_SINGLE_ACTOR | (uint32_t)!has_data << INV_SINGLE_HOLDER;
+    return RULE_BIT(INV_SINGLE_ACTOR) | (rule_set)!has_data << INV_SINGLE_HOLDER;
 }
 
 /* What counts as harm in this design, and what is less, as bits of player.h. c is the case as it was compiled. */

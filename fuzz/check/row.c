@@ -263,7 +263,7 @@ static void work_out(struct sweeping *w)
 /* A steady state proves that the data is final, and only observes the locks. A repeated token harms only by a write. */
 static bool only_data_is_harm(const struct sweeping *w)
 {
-    const uint64_t others = w->harms & ~(uint64_t)(RULES_OF_RESULTS | UINT32_C(1) << INV_TOKEN_ORDER);
+    const uint64_t others = w->harms & ~(RULES_OF_RESULTS | RULE_BIT(INV_TOKEN_ORDER));
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (others >> i & 1 && rule_of(&w->sp->c.model, i)->kind != INV_HARM)
             return false;
@@ -276,13 +276,13 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
     struct model_plan *plan = &sp->c.model;
     struct sweeping w = {.d = d, .search = c, .sp = sp, .row = c->row, .cell = cell, .work = UINT64_MAX / 2};
     sp->c.skips_history = true;
-    rules &= ~(uint64_t)(RULES_OF_RESULTS & ~sp->c.signs);
+    rules &= ~(RULES_OF_RESULTS & ~sp->c.signs);
     w.harms = design_harms(d, sp->whole) & rules & ~(UINT64_C(1) << INV_LINEARIZABLE);
     w.lesser = design_lesser(d, sp->whole) & rules & (d->quick ? WHOLE_WORK_WANTED : UINT64_MAX);
     if (cell_is_lesser(c->cell.kind)) /* another timing has shown that already */
         w.lesser &= c->cell.kind == CELL_TWO_HOLDERS ? WHOLE_WORK_WANTED : 0;
     if (sp->c.judge != NULL)
-        sp->excusable = result_scope(sp->c.judge)->excusable & (uint32_t)w.harms;
+        sp->excusable = result_scope(sp->c.judge)->excusable & w.harms;
     sp->ends_when_steady = only_data_is_harm(&w) && steady_is_possible(plan);
     plan->ran = calloc(ran_bytes(plan), 1);
     w.player = plan->ran == NULL ? NULL : player_new(sp, w.harms);

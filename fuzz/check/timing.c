@@ -27,7 +27,7 @@ static void add_time_line(struct check_cell *cell, const char *before, const cha
 
 static ns sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
 
-static enum space_problem open_space(struct timed *t, const struct design *d, uint32_t signs, ns last_start)
+static enum space_problem open_space(struct timed *t, const struct design *d, rule_set signs, ns last_start)
 {
     static struct diags diags;
     struct cell_run x = design_with_lines(d, &t->lines, &diags);

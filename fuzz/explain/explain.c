@@ -131,7 +131,7 @@ static bool play(struct explaining *e, const struct scenario *s, struct diags *d
     x->run = run_case(x->c, &options);
     uint32_t rule = x->run == NULL ? NONE32 : result_rule(x->run->result.kind);
     if (rule != NONE32 && (rule == INV_RIGHT_RESULT || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
-        x->c->signs |= x->signs = UINT32_C(1) << rule;
+        x->c->signs |= x->signs = RULE_BIT(rule);
         run_free(x->run);
         x->run = run_case(x->c, &options);
     }

@@ -162,7 +162,7 @@ struct explanation {
     struct change base; /* of the command line */
     struct compiled *c; /* owned, as all below */
     struct run *run;    /* played, with trace and notes */
-    uint32_t signs;     /* that count although the case does not name them */
+    rule_set signs;     /* that count although the case does not name them */
     enum explained what;
     uint32_t index;     /* see enum explained */
     uint32_t invariant; /* what re-runs are asked for; RULES + i: expectation i; NONE32: whatever counts */

@@ -26,7 +26,7 @@ struct gates_options {
     uint64_t seed;
     uint32_t seeds; /* how many searches the median is of, 1 to GATES_SEEDS */
     uint32_t workers;
-    uint32_t signs;  /* bits INV_x that count besides */
+    rule_set signs;  /* bits INV_x that count besides */
     bool pairs;      /* else each alone, no more */
     bool table_only; /* the slower half of the seeds may be given up, and count as missed. Findings get no text */
     bool (*tick)(void *context, const char *what); /* between two searches; false: stop */

@@ -53,7 +53,7 @@ const char *keep_result_text(enum keep_result result)
 }
 
 static uint64_t hash_options(uint64_t h, const struct setting *settings, uint32_t n_settings, uint32_t without,
-                             uint32_t put_back, uint32_t signs)
+                             uint32_t put_back, rule_set signs)
 {
     h = hash_step(h, n_settings);
     for (uint32_t i = 0; i < n_settings; i++)
@@ -63,7 +63,7 @@ static uint64_t hash_options(uint64_t h, const struct setting *settings, uint32_
 }
 
 bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
-                   uint32_t put_back, uint32_t signs, struct keep_keys *out)
+                   uint32_t put_back, rule_set signs, struct keep_keys *out)
 {
     size_t n;
     char *text = scenario_print(s, &n);

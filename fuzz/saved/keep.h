@@ -76,7 +76,7 @@ struct keep {
 /* The command line adds settings, gates taken away and put back, and signs (as space_new() takes them). False: no
  * memory. */
 bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
-                   uint32_t put_back, uint32_t signs, struct keep_keys *out);
+                   uint32_t put_back, rule_set signs, struct keep_keys *out);
 
 /* Makes the folder if it is not there (its parent is), and locks it until keep_close(), or until this process is dead;
  * processes that it forks do not hold the lock. Within one process a folder is opened once. Nothing is written into a

@@ -22,7 +22,7 @@ static uint32_t calm_points;
 static bool is_small; /* a world of this file, whose runs are short */
 
 /* False: nothing can be searched. The scenario is the caller's. */
-static bool begin_with(struct scenario *s, uint32_t signs)
+static bool begin_with(struct scenario *s, rule_set signs)
 {
     struct diags d = {0};
     scenario = s;

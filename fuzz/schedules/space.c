@@ -335,7 +335,7 @@ static void note_bounds(struct space *sp)
     sp->bounds.horizon = sp->c.sim.horizon < NS_MAX ? sp->c.sim.horizon : NS_MAX;
 }
 
-static enum space_problem fill(struct space *sp, uint32_t signs)
+static enum space_problem fill(struct space *sp, rule_set signs)
 {
     struct build b = {.sp = sp, .arena = &sp->arena, .c = sp->whole};
     enum space_problem problem;
@@ -380,7 +380,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
 }
 
 static enum space_problem make(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                               uint32_t signs, ns last_start, struct diags *diags, struct space **out)
+                               rule_set signs, ns last_start, struct diags *diags, struct space **out)
 {
     struct space *sp = calloc(1, sizeof *sp);
     *out = sp;
@@ -399,12 +399,12 @@ static enum space_problem make(const struct scenario *s, uint32_t case_index, ui
 }
 
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                             uint32_t signs, struct diags *diags, struct space **out)
+                             rule_set signs, struct diags *diags, struct space **out)
 {
     return make(s, case_index, without, put_back, signs, NS_NEVER, diags, out);
 }
 
-enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, uint32_t signs, ns last_start,
+enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs, ns last_start,
                                    struct diags *diags, struct space **out)
 {
     return make(s, case_index, 0, 0, signs, last_start, diags, out);

@@ -54,7 +54,7 @@ struct offer {
 
 struct space {
     struct compiled *whole;    /* as compiled; owned */
-    uint32_t named_signs;      /* bits INV_x of the signs that the case or the caller names */
+    rule_set named_signs;      /* bits INV_x of the signs that the case or the caller names */
     uint32_t gates_asked;      /* by the runs in this space so far: see gate_acts() */
     struct compiled c;         /* the same with the menu, and of the expectations only `always`: what a search plays */
     struct fault_plan *faults; /* of c.sim, to be written from `room` on */
@@ -83,7 +83,7 @@ struct space {
     uint8_t *retries;      /* by process: 1 if it may send more requests after one has timed out */
     uint32_t at_most;      /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;             /* there are `may` lines */
-    uint32_t excusable;    /* rules that count only if the result does not excuse them; the caller may set it */
+    rule_set excusable;    /* rules that count only if the result does not excuse them; the caller may set it */
     struct run *ahead;     /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */
     bool needs_harm;       /* with `ahead`: nor is an old leader that stays. The caller may set it */
     bool ends_when_steady; /* sweeps may end a run in a steady state: see model/queries/steady.h */
@@ -121,9 +121,9 @@ enum space_problem {
 /* without, put_back: bits GATE_x, as scenario_compile() takes them. signs: bits INV_x that count as if the case named
  * them; with one of RULES_OF_RESULTS, the space has a judge of results. On SPACE_OK *out is to be freed. */
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                             uint32_t signs, struct diags *diags, struct space **out);
+                             rule_set signs, struct diags *diags, struct space **out);
 /* The same for a run that goes on after its faults: none begins later than last_start. */
-enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, uint32_t signs, ns last_start,
+enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs, ns last_start,
                                    struct diags *diags, struct space **out);
 void space_free(struct space *sp);
 /* Whether the file's own faults or expectations may still act when no program can change any data. */

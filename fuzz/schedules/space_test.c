@@ -702,7 +702,7 @@ TEST("signs that a search looks for count as if the case named them")
     struct diags d = {0};
     struct scenario *s = reads(searched_writers);
     struct space *sp;
-    CHECK_EQ(space_new(s, 0, 0, 0, UINT32_C(1) << INV_SINGLE_ACTOR, &d, &sp), SPACE_OK);
+    CHECK_EQ(space_new(s, 0, 0, 0, RULE_BIT(INV_SINGLE_ACTOR), &d, &sp), SPACE_OK);
     CHECK(player_verdict(sp) >> INV_SINGLE_ACTOR & 1);
     space_free(sp);
     CHECK_EQ(space_new(s, 0, 0, 0, 0, &d, &sp), SPACE_OK);

@@ -242,12 +242,12 @@ static uint64_t find_rules(bool *every_overlap)
 }
 
 /* The warnings that runs must judge. They are those of `fencepost shrink`, which reads the inputs. */
-static uint32_t warnings_for(uint64_t rules)
+static rule_set warnings_for(uint64_t rules)
 {
-    uint32_t warnings = rules == 0 ? UINT32_C(1) << INV_RIGHT_RESULT : 0;
+    rule_set warnings = rules == 0 ? RULE_BIT(INV_RIGHT_RESULT) : 0;
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (rules >> i & 1 && invariant_table[i].kind == INV_SIGN)
-            warnings |= UINT32_C(1) << i;
+            warnings |= RULE_BIT(i);
     return warnings;
 }
 

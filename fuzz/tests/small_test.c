@@ -347,7 +347,7 @@ void small_text(uint64_t seed, char out[SMALL_TEXT_MAX])
         LINE(&m, "always: expect not ledger = 2\n");
 }
 
-uint32_t small_signs(uint64_t seed) { return sample_hash(seed, 1000) % 3 == 0 ? 0 : (uint32_t)sample_hash(seed, 1001); }
+rule_set small_signs(uint64_t seed) { return sample_hash(seed, 1000) % 3 == 0 ? 0 : (uint32_t)sample_hash(seed, 1001); }
 
 bool small_finds(struct player *p, uint64_t seed, uint32_t points)
 {

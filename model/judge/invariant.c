@@ -225,7 +225,7 @@ static void note_together(struct judge *j, enum invariant i, ns at, name_id node
         state->broke = 0;
     state->broke_at = at;
     state->broke_by = node;
-    state->broke |= UINT32_C(1) << i;
+    state->broke |= RULE_BIT(i);
     for (uint32_t k = 0; k < state->n_violations && !state->over; k++)
         if (time_same(j->gauging, state->violations[k].at, at) && state->violations[k].node == node &&
             state->violations[k].invariant < INVARIANTS)

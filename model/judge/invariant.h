@@ -25,7 +25,7 @@ struct who {
 _Static_assert(sizeof(struct who) == 4, "struct who has no padding");
 
 struct invariant_state {
-    uint64_t broken; /* bit INV_x: reported already */
+    rule_set broken; /* reported already */
     ns quiet_from;   /* true time of the latest beginning or end of a fault, as far as its record foretells it */
     ns longest;      /* the longest lease that a grant gave; those of the plan are not counted here */
     uint32_t n_violations;
@@ -37,12 +37,12 @@ struct invariant_state {
     name_id service; /* whose record that was */
     uint16_t speaks; /* enum speaks, of the latest statement on a row */
     ns broke_at;     /* the latest breach of any rule, also a repeated one: when, by whom, and of which rules */
-    uint32_t broke_by, broke;
-    uint32_t together[INVARIANTS + INVARIANTS % 2]; /* by rule: the rules that broke with its violation, a bit each */
+    uint32_t broke_by, spare;
+    rule_set broke;
+    rule_set together[INVARIANTS]; /* by rule: the rules that broke with its violation */
     struct violation violations[RULES];
 };
-_Static_assert(sizeof(struct invariant_state) ==
-                   64 + 4 * (INVARIANTS + INVARIANTS % 2) + RULES * sizeof(struct violation),
+_Static_assert(sizeof(struct invariant_state) == 72 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
                "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */

@@ -44,11 +44,12 @@ static bool has_semaphore(const struct roster *p)
 /* Lists the judged rules and the shared memory in the order in which they hear an event. Returns how many. */
 static uint32_t rows_in_order(const struct roster *p, const struct rule **rows)
 {
-    uint32_t n = 0, skip = p->unjudged;
+    uint32_t n = 0;
+    rule_set skip = p->unjudged;
     for (uint32_t i = 0; i < sizeof heard_first; i++) {
         if (!(skip >> heard_first[i] & 1))
             rows[n++] = rule_table[heard_first[i]];
-        skip |= UINT32_C(1) << heard_first[i];
+        skip |= RULE_BIT(heard_first[i]);
     }
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (!(skip >> i & 1))

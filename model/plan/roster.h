@@ -255,7 +255,7 @@ struct program_usage {
     uint32_t off_for_all; /* what a run goes by: off for every service, */ \
     uint32_t off_for_some; /* and off for those that lack it */ \
     uint32_t language; /* From 2 on no-lock-forever is a failure, and a main program polls until `until` */ \
-    uint32_t unjudged; /* bits of warnings that nobody asks for: no note is made for their sake */ \
+    rule_set unjudged; /* bits of warnings that nobody asks for: no note is made for their sake */ \
     uint16_t lease_clock; /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */ \
     uint16_t lacking_clock; /* the same, for a lock that lacks safe-clock: see lease_clock() */ \
     uint16_t leadership; /* 1 + the custom lock that `lead` takes; 0: no step leads */ \
@@ -286,7 +286,7 @@ struct program_usage {
     uint32_t effects; /* capacity: distinct effects; `limit effects`, default 32 */ \
     uint32_t n_own_rules; \
     const struct invariant_word *own_rules; \
-    uint32_t hidden_rules; /* built-in rules that the file ignores, or whose names it has taken */ \
+    rule_set hidden_rules; /* built-in rules that the file ignores, or whose names it has taken */ \
     name_id error_name[ERRORS]; \
     name_id what[MESSAGE_WORDS]; \
     name_id why_failed, why_expired, why_operator, why_enqueued; /* of V_RETURNS: "failed", "expired" ... */ \

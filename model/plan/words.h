@@ -448,22 +448,25 @@ enum invariant {
 #define OWN_RULES_MAX 8
 #define RULES (INVARIANTS + OWN_RULES_MAX)
 
+/* A set of rules has a bit for each. A search gives the three highest bits meanings of its own: see player.h. */
+typedef uint64_t rule_set;
+#define RULE_BIT(rule) ((rule_set)1 << (rule))
+_Static_assert(RULES <= 61, "a set of rules has a bit for each rule");
+
 /* These are judged by the result of a run (scenarios/result/), and not by its events. */
-#define RULES_OF_RESULTS (UINT32_C(1) << INV_RIGHT_RESULT | UINT32_C(1) << INV_WHOLE_WORK)
+#define RULES_OF_RESULTS (RULE_BIT(INV_RIGHT_RESULT) | RULE_BIT(INV_WHOLE_WORK))
 /* A run can break these and still end with the only result that is possible without faults. */
-#define RULES_EXCUSABLE                                                                                           \
-    (UINT32_C(1) << INV_NO_STALE_WRITE | UINT32_C(1) << INV_NO_LOST_UPDATE | UINT32_C(1) << INV_OWNER_COMPLETES | \
-     UINT32_C(1) << INV_FINAL_STAYS_FINAL | UINT32_C(1) << INV_TOKEN_ORDER)
+#define RULES_EXCUSABLE                                                                            \
+    (RULE_BIT(INV_NO_STALE_WRITE) | RULE_BIT(INV_NO_LOST_UPDATE) | RULE_BIT(INV_OWNER_COMPLETES) | \
+     RULE_BIT(INV_FINAL_STAYS_FINAL) | RULE_BIT(INV_TOKEN_ORDER))
 
 /* Warnings that break when something has taken too long. */
-#define RULES_OF_WAITING (UINT32_C(1) << INV_PROGRESS | UINT32_C(1) << INV_NO_LOCK_FOREVER)
-_Static_assert(RULES <= 32, "a set of rules fits into 32 bits");
+#define RULES_OF_WAITING (RULE_BIT(INV_PROGRESS) | RULE_BIT(INV_NO_LOCK_FOREVER))
 
-/* A search judges these warnings only if it is asked to. Two need notes that nothing else hears. All that come after
- * `progress` are newer than version 1 of the language, and their memory would change what an old search counts. */
-#define RULES_ON_REQUEST                                                  \
-    (UINT32_C(1) << INV_SINGLE_HOLDER | UINT32_C(1) << INV_SINGLE_ACTOR | \
-     ((UINT32_C(1) << INVARIANTS) - (UINT32_C(2) << INV_PROGRESS)))
+/* A search judges these warnings only if it is asked to. Two need notes that nothing else hears. The other three
+ * are newer than version 1 of the language, and their memory would change what an old search counts. */
+#define RULES_ON_REQUEST \
+    (RULE_BIT(INV_SINGLE_HOLDER) | RULE_BIT(INV_SINGLE_ACTOR) | RULE_BIT(INV_NO_LOCK_FOREVER) | RULES_OF_RESULTS)
 
 struct invariant_word {
     const char *name;

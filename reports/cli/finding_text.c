@@ -78,7 +78,7 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     how.without_all = false;
     /* The file says `violates`, and not which signs are looked for. */
     if (invariant_table[invariant].kind == INV_SIGN && !is_old_leader(f->target->sp, invariant))
-        how.look.signs |= UINT32_C(1) << invariant;
+        how.look.signs |= RULE_BIT(invariant);
     struct compiled *c = scenario_compile(w->l.scenario, 0, 0, 0, &diags);
     bool good = c != NULL && target_open(&w->target, &w->l, 0, &how) == STATUS_GOOD;
     if (good)

@@ -36,7 +36,7 @@ struct looking {
     unsigned arms;                       /* bits of enum arm */
     uint64_t find;                       /* bits INV_x; 0: what makes the verdict */
     const char *find_own[OWN_RULES_MAX]; /* names that only a file can know; name i is bit INVARIANTS + i of `find` */
-    uint32_t signs;                      /* bits INV_x of signs that count besides */
+    rule_set signs;                      /* bits INV_x of signs that count besides */
     bool reaches;                        /* looks for situations: */
     struct situation_set reach;
     uint32_t rediscover; /* 0: no; 1 + enum strip_may */

@@ -119,8 +119,6 @@ int looking_take_arm(const char *value, unsigned *arms)
     return STATUS_WRONG;
 }
 
-#define BIT(invariant) (UINT64_C(1) << (invariant))
-
 static const char *name_to_find(const struct options *o, uint32_t bit)
 {
     return bit < INVARIANTS ? invariant_table[bit].name : o->look.find_own[bit - INVARIANTS];
@@ -136,8 +134,8 @@ int looking_take_find(const char *value, struct options *o)
         if (i >= INVARIANTS && name_to_find(o, i) == NULL)
             o->look.find_own[i - INVARIANTS] = value;
         if (strcmp(value, name_to_find(o, i)) == 0) {
-            o->look.find |= BIT(i);
-            o->look.signs |= (uint32_t)(BIT(i) & OVERLAP_RULES); /* named by itself, it counts every overlap */
+            o->look.find |= RULE_BIT(i);
+            o->look.signs |= RULE_BIT(i) & OVERLAP_RULES; /* named by itself, it counts every overlap */
             return STATUS_GOOD;
         }
     }
@@ -302,12 +300,12 @@ static int complain_space(const struct target *t, enum space_problem problem, co
     return STATUS_WRONG;
 }
 
-uint32_t target_signs(const struct options *o)
+rule_set target_signs(const struct options *o)
 {
-    uint32_t signs = o->look.signs;
+    rule_set signs = o->look.signs;
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (o->look.find >> i & 1 && invariant_table[i].kind == INV_SIGN)
-            signs |= UINT32_C(1) << i;
+            signs |= RULE_BIT(i);
     return signs;
 }
 
@@ -324,7 +322,7 @@ int target_rules(const struct model_plan *p, const struct options *o, uint64_t *
                            name_to_find(o, i));
             return STATUS_WRONG;
         }
-        *rules |= BIT(rule);
+        *rules |= RULE_BIT(rule);
     }
     return STATUS_GOOD;
 }
@@ -345,7 +343,7 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         t->scenario = t->stripped;
         t->case_index = 0;
     }
-    uint32_t signs = target_signs(o) | (o->look.reaches || o->look.find != 0 ? 0 : UINT32_C(1) << INV_RIGHT_RESULT);
+    rule_set signs = target_signs(o) | (o->look.reaches || o->look.find != 0 ? 0 : RULE_BIT(INV_RIGHT_RESULT));
     enum space_problem problem = space_new(t->scenario, t->case_index, front_without(o, t->scenario),
                                            front_put_back(o, t->scenario), signs, &diags, &t->sp);
     if (problem != SPACE_OK)

@@ -58,7 +58,7 @@ struct target {
 };
 
 /* Bits INV_x of the signs among what is to be found. */
-uint32_t target_signs(const struct options *o);
+rule_set target_signs(const struct options *o);
 /* Adds the rules that --find names to *rules. Complains of a name that the file does not have. */
 int target_rules(const struct model_plan *p, const struct options *o, uint64_t *rules);
 /* The space of a case; complains itself. t is to be closed in any case. */

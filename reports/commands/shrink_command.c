@@ -145,7 +145,7 @@ static int from_file(struct shrinking *k)
         return status;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
         if (rule_of(&c->model, c->expected[i].invariant)->kind == INV_SIGN)
-            k->own.look.signs |= UINT32_C(1) << c->expected[i].invariant;
+            k->own.look.signs |= RULE_BIT(c->expected[i].invariant);
     status = from_lines(k, c, STRIP_KINDS, &breaks);
     if (status == STATUS_GOOD && !breaks) /* times matter: those that a person chose stay */
         status = from_lines(k, c, STRIP_LOOSE, &breaks);

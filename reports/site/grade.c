@@ -69,7 +69,7 @@ static void tell_difference(struct text *t, const struct scenario *given, const 
 /* --- the cases that stay --------------------------------------------------------------------------------------- */
 
 /* Runs a case that was handed in; NULL: *status says why, or it does not compile, which was told. */
-static struct run *play(const struct loaded *l, const char *name, uint32_t signs, struct compiled **c, int *status)
+static struct run *play(const struct loaded *l, const char *name, rule_set signs, struct compiled **c, int *status)
 {
     const struct run_options plain = {.plain = true};
     int32_t i = scenario_case_find(l->scenario, name);
@@ -212,7 +212,7 @@ static int judge_case(struct graded *g, const struct scenario *given, const stru
     ASSERT(wanted != NULL || diags.no_memory);
     if (wanted == NULL)
         return front_no_memory();
-    struct run *r = play(handed_in, scenario_case_name(given, i), UINT32_C(1) << INV_RIGHT_RESULT, &c, &status);
+    struct run *r = play(handed_in, scenario_case_name(given, i), RULE_BIT(INV_RIGHT_RESULT), &c, &status);
     if (r != NULL)
         judge_run(g, wanted, handed_in, r);
     run_free(r);

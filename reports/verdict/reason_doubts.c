@@ -109,10 +109,10 @@ static bool happened(const struct run *r, const struct pattern *event)
 void reason_note_unjudged(struct reason *out, const struct run *r)
 {
     const struct model_plan *p = &r->model;
-    uint32_t with_lines = 0;
+    rule_set with_lines = 0;
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
-        with_lines |= UINT32_C(1) << l->rule;
+        with_lines |= RULE_BIT(l->rule);
         if (l->when == OWN_AFTER && !happened(r, &l->after))
             reason_add_note(out,
                             PHRASE("line {} of the rule {} was never judged, because its `after` event did not happen",

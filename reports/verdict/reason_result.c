@@ -15,12 +15,12 @@ static bool counts_a_result(const struct run *r)
 }
 
 /* A bit for each rule whose breach is harm by itself. */
-static uint32_t harms_of(const struct run *r)
+static rule_set harms_of(const struct run *r)
 {
-    uint32_t broke = 0;
+    rule_set broke = 0;
     for (uint32_t i = 0; i < r->n_violations; i++) {
         uint32_t rule = r->violation[i].invariant;
-        broke |= (uint32_t)(rule_of(&r->model, rule)->kind == INV_HARM || RULES_EXCUSABLE >> rule & 1) << rule;
+        broke |= (rule_set)(rule_of(&r->model, rule)->kind == INV_HARM || RULES_EXCUSABLE >> rule & 1) << rule;
     }
     return broke;
 }
@@ -43,7 +43,7 @@ void reason_note_deadlock(struct reason *out, const struct run *r)
 
 void reason_note_result(struct reason *out, const struct run *r)
 {
-    uint32_t harms = harms_of(r);
+    rule_set harms = harms_of(r);
     if (counts_a_result(r))
         return;
     if (harms & ~RULES_EXCUSABLE) {
@@ -54,7 +54,7 @@ void reason_note_result(struct reason *out, const struct run *r)
     const struct run *judged = r->judge != NULL ? r : again;
     out->failed |= judged == NULL;
     if (judged != NULL && judged->result.kind >= RESULT_HALF_DONE &&
-        (judged->result.n_deadlocked > 0 || (harms & ~(UINT32_C(1) << INV_TOKEN_ORDER | judged->result.excused)) == 0))
+        (judged->result.n_deadlocked > 0 || (harms & ~(RULE_BIT(INV_TOKEN_ORDER) | judged->result.excused)) == 0))
         reason_add_note(out, result_note(judged));
     if (judged != NULL && judged->result.excused != 0)
         reason_add_note(out, PHRASE("{}", HARMED_NO_DATA));

@@ -116,7 +116,7 @@ struct compiled {
     bool to_mend;  /* ... `until mended`: it may hold as well */
     uint32_t n_expected;
     struct expected_violation expected[VIOLATIONS_MAX];
-    uint32_t signs; /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */
+    rule_set signs; /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */
     uint32_t n_expectations;
     const struct expectation *expectations; /* in file order */
     uint32_t n_asks, n_choices;
@@ -131,9 +131,10 @@ struct compiled {
     uint32_t n_used_names;
     const char *const *used_names;
     uint32_t n_ignored;
-    const char *const *ignored;        /* the places of its `ignore` lines: `stats/a.tries`, `effect "mail"` */
-    uint32_t ignored_rules, confirmed; /* its `ignore rule` lines: bits INV_x, and bits DOUBT_x */
-    ns lasts_until;                    /* `until TIME exactly`; else 0 */
+    const char *const *ignored; /* the places of its `ignore` lines: `stats/a.tries`, `effect "mail"` */
+    rule_set ignored_rules;     /* by its `ignore rule` lines */
+    uint32_t confirmed;         /* bits DOUBT_x, from the same lines */
+    ns lasts_until;             /* `until TIME exactly`; else 0 */
     struct result_judge *judge; /* NULL; or whoever has copied the case gave all its runs this one: see result.h */
     uint32_t n_mays;
     const struct fault_plan *mays; /* in file order */
@@ -154,9 +155,9 @@ struct compiled {
 };
 
 /* What even a brief run must judge: the warnings that the case names, and the one that language 2 makes a failure. */
-static inline uint32_t signs_judged(const struct compiled *c)
+static inline rule_set signs_judged(const struct compiled *c)
 {
-    return c->signs | (uint32_t)(c->model.language >= 2) << INV_NO_LOCK_FOREVER;
+    return c->signs | (rule_set)(c->model.language >= 2) << INV_NO_LOCK_FOREVER;
 }
 
 /* --- a scenario ------------------------------------------------------------------------------ */

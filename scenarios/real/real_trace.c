@@ -82,8 +82,8 @@ static void make_roster(struct roster *roster, struct tables *t, const struct re
     *roster = (struct roster){.sim = &t->sim, .language = 2, .has_custom = 1, .n_clients = n};
     roster->actor_of = t->actors;
     roster->clients = t->clients;
-    roster->unjudged = ~(1U << INV_EFFECT_ONCE | 1U << INV_NO_LOST_JOB | 1U << INV_SINGLE_HOLDER |
-                         1U << INV_ONE_LEADER_PER_TERM | 1U << INV_SINGLE_PRIMARY);
+    roster->unjudged = ~(RULE_BIT(INV_EFFECT_ONCE) | RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_SINGLE_HOLDER) |
+                         RULE_BIT(INV_ONE_LEADER_PER_TERM) | RULE_BIT(INV_SINGLE_PRIMARY));
     list_resources(roster, t, plan);
 }
 

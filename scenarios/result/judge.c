@@ -156,16 +156,16 @@ static void find_left_out_data(struct result_judge *j)
     }
 }
 
-static uint32_t excusable_rules(const struct result_judge *j)
+static rule_set excusable_rules(const struct result_judge *j)
 {
     const struct subjects *x = &j->subjects;
-    uint32_t rules = j->scope.has_places && j->scope.settles && !j->scope.has_endless ? RULES_EXCUSABLE : 0;
+    rule_set rules = j->scope.has_places && j->scope.settles && !j->scope.has_endless ? RULES_EXCUSABLE : 0;
     for (uint32_t i = 0; i < x->tables; i++)
         if (x->left_out[i] == LEFT_VARIES || x->left_out[i] == LEFT_IGNORED)
-            rules &= ~(UINT32_C(1) << INV_TOKEN_ORDER);
+            rules &= ~(RULE_BIT(INV_TOKEN_ORDER));
     for (uint32_t i = 0; i < x->p->n_tables; i++)
         if (x->p->tables[i].kind == TABLE_QUEUE && !jobs_end_alike(x->p, i))
-            rules &= ~(UINT32_C(1) << INV_OWNER_COMPLETES | UINT32_C(1) << INV_FINAL_STAYS_FINAL);
+            rules &= ~(RULE_BIT(INV_OWNER_COMPLETES) | RULE_BIT(INV_FINAL_STAYS_FINAL));
     return rules;
 }
 

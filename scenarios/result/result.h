@@ -77,8 +77,8 @@ struct deadlocked {
 
 struct result_verdict {
     enum result_kind kind;
-    uint32_t excused;  /* bits of RULES_EXCUSABLE: the rules that broke, but left the only result that is possible */
-    uint32_t unproved; /* the same for rules that may have done so, where there are too many workers to tell */
+    rule_set excused;  /* bits of RULES_EXCUSABLE: the rules that broke, but left the only result that is possible */
+    rule_set unproved; /* the same for rules that may have done so, where there are too many workers to tell */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */
@@ -134,7 +134,7 @@ struct result_scope {
     bool meets_outage;  /* in a reference run so far, a write found no primary. Such a run is no measure of others */
     bool has_endless;   /* some place is LEFT_UNSETTLED */
     bool loops_change;  /* a loop that keeps no run going can make a change */
-    uint32_t excusable; /* bits of RULES_EXCUSABLE that some run may be excused for */
+    rule_set excusable; /* bits of RULES_EXCUSABLE that some run may be excused for */
     ns settle;          /* after so long without a change, none is to come */
 };
 const struct result_scope *result_scope(const struct result_judge *j);

@@ -309,12 +309,12 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
 }
 
 /* Of those that can be excused. */
-static uint32_t broken_rules(struct sim *s)
+static rule_set broken_rules(struct sim *s)
 {
     const struct violation *v;
-    uint32_t broke = 0;
+    rule_set broke = 0;
     for (uint32_t i = query_violations(s, &v); i-- > 0;)
-        broke |= (UINT32_C(1) << v[i].invariant) & RULES_EXCUSABLE;
+        broke |= RULE_BIT(v[i].invariant) & RULES_EXCUSABLE;
     return broke;
 }
 
@@ -357,12 +357,13 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
 
 /* The rules that broke are excused together, or not at all. A start whose write got no answer may have been
  * overwritten. So it is left out only if no more has happened than a repeated token. */
-static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
+static rule_set excuse(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
 {
-    uint32_t broke = broken_rules(s), optional = 0;
+    const rule_set broke = broken_rules(s);
+    uint32_t optional = 0;
     if ((broke & j->scope.excusable) == 0 || query_overwritten(s) & j->left_out_data)
         return 0;
-    for (uint32_t i = 0; i < starts->n && broke == UINT32_C(1) << INV_TOKEN_ORDER; i++)
+    for (uint32_t i = 0; i < starts->n && broke == RULE_BIT(INV_TOKEN_ORDER); i++)
         optional |= (uint32_t)starts->start[i].optional << i;
     for (uint32_t left_out = 0; left_out <= optional; left_out++)
         if ((left_out & ~optional) == 0 && is_only_result(j, s, starts, left_out, finished))
@@ -445,7 +446,7 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
 {
     bool fault_lasts = faults_last(j, s, false);
     const struct cast cast = cast_of(j, s, fault_lasts);
-    uint32_t broke = broken_rules(s);
+    rule_set broke = broken_rules(s);
     if (!j->scope.compares || cast.too_many || j->suspects != NULL ||
         (broke != 0 && (cast.partial || fault_lasts || sim_faults_outstanding(s))))
         return false;

@@ -117,7 +117,7 @@ void tally_free(struct tally *t)
 
 /* What a re-run said: one bit for each invariant that broke, and the verdict. */
 struct rerun {
-    uint32_t broke;
+    rule_set broke;
     enum verdict verdict;
 };
 
@@ -136,7 +136,7 @@ static bool rerun(const struct scenario *s, uint32_t i, uint32_t without, uint32
         out->verdict = r->verdict;
         out->broke = 0;
         for (uint32_t k = 0; k < r->n_violations; k++)
-            out->broke |= UINT32_C(1) << r->violation[k].invariant;
+            out->broke |= RULE_BIT(r->violation[k].invariant);
     }
     run_free(r);
     compiled_free(c);
@@ -146,7 +146,7 @@ static bool rerun(const struct scenario *s, uint32_t i, uint32_t without, uint32
 /* What the case says of itself. */
 struct stated {
     bool violates, lacks;
-    uint32_t invariants; /* bits of those it names */
+    rule_set invariants; /* bits of those it names */
 };
 
 static bool stated_by(const struct scenario *s, uint32_t i, uint32_t gate, struct stated *out, struct decision *d,
@@ -161,15 +161,15 @@ static bool stated_by(const struct scenario *s, uint32_t i, uint32_t gate, struc
     out->lacks = c->model.removed >> gate & 1;
     out->invariants = 0;
     for (uint32_t k = 0; k < c->n_expected; k++)
-        out->invariants |= UINT32_C(1) << c->expected[k].invariant;
+        out->invariants |= RULE_BIT(c->expected[k].invariant);
     compiled_free(c);
     return true;
 }
 
 /* The invariants that the first failing case breaks; sets d->failing to the first that lacks the gate. */
-static bool find_failing(const struct scenario *s, struct decision *d, uint32_t *invariants, struct diags *diags)
+static bool find_failing(const struct scenario *s, struct decision *d, rule_set *invariants, struct diags *diags)
 {
-    uint32_t first = 0;
+    rule_set first = 0;
     *invariants = 0;
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
         struct stated stated;
@@ -187,7 +187,7 @@ static bool find_failing(const struct scenario *s, struct decision *d, uint32_t 
     return true;
 }
 
-static bool try_put_back(const struct scenario *s, struct decision *d, uint32_t invariants, struct diags *diags)
+static bool try_put_back(const struct scenario *s, struct decision *d, rule_set invariants, struct diags *diags)
 {
     struct rerun stated, again;
     if (!rerun(s, (uint32_t)d->failing, 0, 0, &stated, d, diags) ||
@@ -199,7 +199,7 @@ static bool try_put_back(const struct scenario *s, struct decision *d, uint32_t 
         d->how = DECIDED_PUT_BACK;
         return false;
     }
-    uint32_t same = again.broke & invariants;
+    rule_set same = again.broke & invariants;
     d->still = again.broke == 0 ? 1 : 1u + lowest_bit(same != 0 ? same : again.broke);
     return true;
 }
@@ -212,7 +212,7 @@ void replay_decided_by(const struct scenario *s, struct decision *d, struct diag
         return;
     ASSERT(gate < GATES_MAX);
     d->gate = (uint32_t)gate;
-    uint32_t invariants;
+    rule_set invariants;
     if (!find_failing(s, d, &invariants, diags))
         return;
     if (d->failing >= 0 && !try_put_back(s, d, invariants, diags))

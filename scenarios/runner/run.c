@@ -29,7 +29,7 @@ static void keep_evidence(void *run, const struct breach *b)
 }
 
 static struct run *new_with(const struct compiled *c, const struct sim_model *model, unsigned options,
-                            uint32_t unjudged)
+                            rule_set unjudged)
 {
     struct run *r = calloc(1, sizeof *r);
     if (r == NULL)

@@ -253,7 +253,7 @@ TEST("options of locks, stores and nodes reach the plan, in any order of declara
     CHECK(c->sim.limits.messages == 500 && c->sim.limits.steps == 2000);
     CHECK(c->model.lease_clock == CLOCK_WALL && c->model.token_mode == TOKEN_RANDOM);
     CHECK(c->model.count_mode == COUNT_REACHABLE);
-    CHECK_EQ(c->signs, 1u << INV_SINGLE_ACTOR);
+    CHECK_EQ(c->signs, RULE_BIT(INV_SINGLE_ACTOR));
 }
 
 TEST("a main thread is struck alone under a name of its own")
@@ -431,7 +431,7 @@ TEST("a line stands for the cases and gates in its brackets, a statement's rest 
     CHECK_EQ(c->n_expected, 2);
     CHECK_STR(name(c, c->expected[0].by), "w1");
     CHECK(c->expected[0].from == NS_PER_S && c->expected[0].to == 2 * NS_PER_S);
-    CHECK_EQ(c->signs, 1u << INV_SINGLE_ACTOR);
+    CHECK_EQ(c->signs, RULE_BIT(INV_SINGLE_ACTOR));
     c = plan_of(gated, 1);
     if (c == NULL)
         return;

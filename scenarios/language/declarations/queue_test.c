@@ -457,7 +457,7 @@ TEST("`with progress D` says within which time progress must show")
                                        "case b without safe-clock with clock wall progress 5s violates progress\n"
                                        "queue q lease 3s\nnode w1\nw1: reap q\n",
                                        0);
-    CHECK(c != NULL && c->model.stated[INV_PROGRESS] == 60 * NS_PER_S && c->signs == 1u << INV_PROGRESS);
+    CHECK(c != NULL && c->model.stated[INV_PROGRESS] == 60 * NS_PER_S && c->signs == RULE_BIT(INV_PROGRESS));
     struct compiled *b = compiles(planned.scenario, 1);
     CHECK(b != NULL && b->model.stated[INV_PROGRESS] == 5 * NS_PER_S && b->model.lease_clock == CLOCK_WALL);
     compiled_free(b);

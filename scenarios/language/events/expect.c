@@ -484,7 +484,7 @@ static void take_violation(struct compile *c)
         return;
     c->out->expected[c->out->n_expected++] = v;
     if (v.invariant < INVARIANTS && invariant_table[v.invariant].kind == INV_SIGN)
-        c->out->signs |= UINT32_C(1) << v.invariant;
+        c->out->signs |= RULE_BIT(v.invariant);
 }
 
 static void take_sign(struct compile *c)
@@ -493,7 +493,7 @@ static void take_sign(struct compile *c)
     uint32_t sign = take_invariant(c, true);
     if (c->out->signs >> sign & 1)
         complain(c, at, "'%s' appears twice; remove one", at->text);
-    c->out->signs |= UINT32_C(1) << sign;
+    c->out->signs |= RULE_BIT(sign);
 }
 
 void compile_case_line(struct compile *c)

@@ -139,7 +139,7 @@ static void take_ignored_rule(struct compile *c)
     if (at->kind != T_WORD)
         complain_expected(c, "the name of a built-in rule, as in ignore rule effect-once");
     else if (rule < INVARIANTS)
-        c->out->ignored_rules |= UINT32_C(1) << rule;
+        c->out->ignored_rules |= RULE_BIT(rule);
     else if (rule != NONE32)
         complain(c, at, "only a built-in rule can be ignored; remove the lines of '%.60s' instead", at->text);
     else if (doubt < DOUBTS)

@@ -25,7 +25,7 @@ static void add_rule(struct scenario *s, const struct line *line, const struct t
     uint32_t built_in = find_rule(s, name);
     bool empty = true;
     if (built_in != NONE32) {
-        s->hidden_rules |= UINT32_C(1) << built_in;
+        s->hidden_rules |= RULE_BIT(built_in);
         diag_warn(&s->warnings, DIAG_WARNING, token_place(name),
                   "this rule replaces the built-in rule '%s'; rename it to have both judged", name->text);
     }

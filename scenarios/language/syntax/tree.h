@@ -62,7 +62,8 @@ struct scenario {
     LIST(struct unused) unused;
     struct diags warnings;
     struct invariant_word rules[OWN_RULES_MAX];
-    uint32_t n_rules, hidden_rules; /* as in struct model_plan */
+    uint32_t n_rules;
+    rule_set hidden_rules; /* as in struct model_plan */
 
     /* See expand.h. */
     struct scenario *written; /* the file before its expansion, owned; NULL: nothing was expanded */
