@@ -218,12 +218,15 @@ static uint32_t unused_bytes(const void *model_plan)
 
 static bool is_excused(const void *sim) { return sim_excused(sim); }
 
+static void decisions_full(void *sim, uint32_t line) { sim_fail(sim, FAIL_DECISIONS, line); }
+
 static void prepare_judge(struct sim *s, struct judge_name *names)
 {
     const struct m *m = m_of(s);
     struct judge *j = &scratch_of(s)->judge;
     judge_prepare(&m->p->roster, names);
     *j = (struct judge){.gauging = GAUGING(s), .p = &m->p->roster, .m = m->inv, .names = names, .host.context = s};
+    j->host.decisions_full = decisions_full;
     if (m->p->flow != NULL) {
         j->host.excused = is_excused;
         j->host.greatest = m->p->flow->greatest;

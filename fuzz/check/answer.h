@@ -10,7 +10,7 @@
 #include "fuzz/check/cell.h"
 
 enum requirement_source {
-    SOURCE_STATED,  /* by an `always`, `at end` or `rule` line */
+    SOURCE_STATED,  /* by an `always`, `at end` or `rule` line, or a `decide` or `expect` step */
     SOURCE_IMPLIED, /* by a lock, a queue, replicas, or the key of a side effect */
     SOURCE_ASSUMED  /* from the runs without faults */
 };
@@ -59,6 +59,9 @@ struct answer {
 enum finding_kind answer_verdict(const struct answer *a);
 /* The most important requirement in this state; NULL: there is none. */
 const struct requirement *answer_first(const struct answer *a, enum requirement_state state);
+/* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
+ * any `decide` that ran, but each `expect` has to run. */
+uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);
 /* Notes that these faults break it. Returns whether it was not known to be broken. */
 bool requirement_break(struct requirement *r, enum row row, const struct check_cell *example);
 void answer_free(struct answer *a);

@@ -78,7 +78,7 @@ static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
 /* What some run of a search has come to. It is no part of any state. */
 struct search_reach {
     struct line_set branches; /* handlers and branches, by the line of their first step */
-    struct line_set tested;   /* requirements whose `after` event or side effect has happened */
+    struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
     struct endings endings;
     uint64_t leaders; /* bit i % 64: process i has led */
     bool deadlock;    /* a database has failed a transaction for one */

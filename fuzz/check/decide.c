@@ -10,6 +10,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "model/program/graph.h"
+#include "model/program/summary.h"
 
 static bool lacks_takeover(enum gap gap)
 {
@@ -19,6 +20,20 @@ static bool lacks_takeover(enum gap gap)
 static bool line_was_tested(const struct answer *a, uint32_t line)
 {
     return line >= LINES_MAX || line_set_has(&a->reached.tested, line);
+}
+
+uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r)
+{
+    uint32_t untested = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        if (!(step_states(k) & r->wanted))
+            continue;
+        if (k->op == OP_DECIDE && line_was_tested(a, k->line))
+            return 0;
+        if (untested == 0 && !line_was_tested(a, k->line))
+            untested = k->line;
+    }
+    return untested;
 }
 
 static bool was_tested(const struct design *d, const struct answer *a, const struct requirement *r)
@@ -31,6 +46,8 @@ static bool was_tested(const struct design *d, const struct answer *a, const str
     for (uint32_t i = 0; i < p->n_own_lines && r->topic == TOPIC_RULE; i++)
         if (r->wanted >> p->own_lines[i].rule & 1 && !line_was_tested(a, p->own_lines[i].line))
             return false;
+    if (r->wanted & plan_states(p))
+        return answer_untested_step(a, p, r) == 0;
     return line_was_tested(a, r->line);
 }
 

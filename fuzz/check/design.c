@@ -8,6 +8,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/player.h"
+#include "model/program/summary.h"
 #include "scenarios/runner/encoding.h"
 
 static void comment_out(char *text, size_t length, const struct line_set *lines)
@@ -163,7 +164,7 @@ bool design_has_subject(const struct design *d)
 {
     struct diags diags;
     struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
-    bool has = c == NULL || n_resources(&c->model) > 0 || design_has_data(d->bare);
+    bool has = c == NULL || n_resources(&c->model) > 0 || plan_states(&c->model) != 0 || design_has_data(d->bare);
     compiled_free(c);
     return has;
 }

@@ -4,6 +4,7 @@
  */
 #include "fuzz/check/check_part.h"
 #include "model/program/graph.h"
+#include "model/program/summary.h"
 
 /* ran NULL: every branch counts. */
 static void add_branch(const struct model_plan *p, const uint8_t *ran, uint32_t pc, struct line_set *out)
@@ -80,6 +81,9 @@ void reached_note(const struct compiled *c, struct search_reach *out)
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         if (own_line_was_tested(p, i))
             line_set_put(&out->tested, p->own_lines[i].line, true);
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (step_states(&p->code[pc]) != 0 && p->ran[pc])
+            line_set_put(&out->tested, p->code[pc].line, true);
     for (uint32_t i = 0; i < p->sim->n_processes; i++)
         out->leaders |= (uint64_t)p->ran[ran_leader(p, i)] << i % 64;
     out->deadlock |= p->ran[ran_deadlock(p)];

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "fuzz/check/check_part.h"
+#include "model/program/summary.h"
 
 bool requirements_are_same(const struct requirement *a, const struct requirement *b)
 {
@@ -43,11 +44,18 @@ static struct requirement of_own_line(const struct model_plan *p, const struct o
                                 .line = l->line};
 }
 
-static struct requirement of_rule(uint32_t rule, enum requirement_topic topic, const char *name)
+static enum requirement_source source_of(uint32_t rule, enum requirement_topic topic)
 {
+    if (rule == INV_AGREEMENT || rule == INV_ASSERTION)
+        return SOURCE_STATED;
     bool assumed = rule == INV_NO_LOST_UPDATE ||
                    (RULES_OF_RESULTS >> rule & 1 && topic != TOPIC_PROGRESS && topic != TOPIC_EFFECT_UNDER_LOCK);
-    return (struct requirement){.source = assumed ? SOURCE_ASSUMED : SOURCE_IMPLIED,
+    return assumed ? SOURCE_ASSUMED : SOURCE_IMPLIED;
+}
+
+static struct requirement of_rule(uint32_t rule, enum requirement_topic topic, const char *name)
+{
+    return (struct requirement){.source = source_of(rule, topic),
                                 .topic = topic,
                                 .wanted = UINT64_C(1) << rule,
                                 .rule = invariant_table[rule].name,
@@ -119,6 +127,8 @@ static struct watched watched_by(const struct design *d, const struct uses *u, u
     case INV_SINGLE_HOLDER:
     case INV_SINGLE_ACTOR:
     case INV_TOKEN_ORDER: return u->lock;
+    case INV_AGREEMENT:
+    case INV_ASSERTION: return (struct watched){plan_states(p) >> rule & 1, NULL};
     case INV_RIGHT_RESULT: return (struct watched){false, NULL}; /* its parts are listed instead */
     case INV_WHOLE_WORK: return (struct watched){scope->has_places && !scope->has_peers, NULL};
     default: return (struct watched){d->c->signs >> rule & 1, NULL};

@@ -14,6 +14,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/explain/trial.h"
+#include "model/program/summary.h"
 #include "model/queries/query.h"
 #include "scenarios/facts/dropped.h"
 
@@ -112,7 +113,8 @@ static uint64_t find_plain_gap(const struct compiled *c, struct check_cell *cell
     }
     if (has_rule_of_its_own(c))
         return shared;
-    if (asked == 0 && p->n_replicas == 0 && !result_scope(c->judge)->has_peers && !result_scope(c->judge)->has_places)
+    if (asked == 0 && p->n_replicas == 0 && plan_states(p) == 0 && !result_scope(c->judge)->has_peers &&
+        !result_scope(c->judge)->has_places)
         set_gap(cell, GAP_NOTHING_JUDGED, "");
     for (uint32_t i = 0; i < result_subjects(c->judge); i++) {
         result_subject(c->judge, i, &subject);

@@ -361,7 +361,7 @@ static void say_counts(struct text *l, const struct search *s)
     say_u64(l, "reached-at", s->reached_at);
 }
 
-/* The number of instructions, and then those that never ran. */
+/* The number of instructions, and then those that never ran. Only a search that saw a decision has a second line. */
 static void say_reach(struct text *l, const struct search *s)
 {
     lines_word(l, "reach");
@@ -371,6 +371,12 @@ static void say_reach(struct text *l, const struct search *s)
     for (uint32_t pc = 0; pc < s->sp->c.model.n_code; pc++)
         if (s->covered.ran[pc] == 0)
             lines_u64(l, pc);
+    lines_line(l);
+    if (s->covered.decided == 0)
+        return;
+    lines_word(l, "decided");
+    lines_u64(l, s->covered.decided);
+    lines_u64(l, s->covered.other_decider);
     lines_line(l);
 }
 
@@ -542,6 +548,12 @@ static void read_reach(struct reading *r, struct kept *t)
             t->covered.ran[pc] = 0;
     }
     reading_line_over(r);
+    if (!reading_next_is(r, "decided"))
+        return;
+    reading_line(r, "decided");
+    t->covered.decided = reading_u64(r, t->covered.runs);
+    t->covered.other_decider = reading_u64(r, t->covered.decided);
+    reading_line_over(r);
 }
 
 static void read_schedule(struct reading *r, const struct kept *t, struct schedule *out)
@@ -693,6 +705,8 @@ static void put_state(struct search *s, struct kept *t)
     if (t->covered.ran != NULL) {
         s->covered.runs = t->covered.runs;
         s->covered.handovers = t->covered.handovers;
+        s->covered.decided = t->covered.decided;
+        s->covered.other_decider = t->covered.other_decider;
         memcpy(s->covered.ran, t->covered.ran, s->sp->c.model.n_code);
     }
     old.covered = t->covered;

@@ -98,6 +98,7 @@ static bool play_calm_quickly(struct build *b)
     bool whole = run_play(r, &(struct run_options){.after = note_progress, .context = b}) && r->end == END_HORIZON &&
                  r->verdict != VERDICT_ERROR;
     sp->calm_end = r->end_ns < sp->last_start ? r->end_ns : sp->last_start;
+    sp->calm_decider = query_first_decider(r->sim);
     sp->calm_steps = r->events + sim_skipped(r->sim);
     /* A trace also has notes, which this run does not count. */
     whole = whole && sp->calm_steps < sp->c.sim.limits.steps && 4 * sp->calm_steps < sp->c.sim.limits.records;
@@ -127,6 +128,7 @@ static bool play_calm(struct build *b, enum space_problem *problem)
     *problem = !played ? SPACE_NO_MEMORY : r->verdict == VERDICT_ERROR ? SPACE_ENDLESS : SPACE_OK;
     if (played) {
         sp->calm_end = polls ? end_without_silence(r) : r->end_ns;
+        sp->calm_decider = query_first_decider(r->sim);
         sp->calm_steps = r->events;
         sp->calm_end = sp->calm_end < sp->last_start ? sp->calm_end : sp->last_start;
         b->busy_until = r->end == END_IDLE ? sp->calm_end : b->busy_until;

@@ -54,7 +54,7 @@ static void tell(struct text *b, const struct search *s, uint32_t task)
 /* The last of what a process tells. */
 struct total {
     uint64_t steps;
-    uint32_t runs, handovers;
+    uint32_t runs, handovers, decided, other_decider;
     uint32_t no_memory, spare;
 };
 
@@ -63,6 +63,17 @@ static void add_total(struct search *s, struct total total)
     s->steps += total.steps;
     s->covered.runs += total.runs;
     s->covered.handovers += total.handovers;
+    s->covered.decided += total.decided;
+    s->covered.other_decider += total.other_decider;
+}
+
+static void count_reach(const struct search *s, struct total *total)
+{
+    struct sim *sim = s->player->run->sim;
+    const name_id decider = query_first_decider(sim);
+    total->handovers += query_handed_over(sim);
+    total->decided += decider != NONE16;
+    total->other_decider += decider != NONE16 && decider != s->sp->calm_decider;
 }
 
 /* It comes right before the total. */
@@ -82,8 +93,8 @@ static struct total play_share(struct search *s, const struct task *tasks, uint3
             s->o.played(s->o.context, s->player);
         tell(out, s, i);
         total.runs++;
-        if (s->o.narrow && query_handed_over(s->player->run->sim))
-            total.handovers++;
+        if (s->o.narrow)
+            count_reach(s, &total);
         if ((s->o.hasty || n < CREW_LEAST) && s->player->found)
             break;
     }

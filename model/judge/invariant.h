@@ -214,6 +214,8 @@ struct judge_host {
     /* Only in a search: whether it has stopped somebody for ever, without being asked to. */
     bool (*excused)(const void *context);
     ns greatest; /* in a search: the longest time that the programs name */
+    /* Ends the run with an error, because `agreement` has no room for the decision in this line. */
+    void (*decisions_full)(void *context, uint32_t line);
     /* The rules of a file: they hear each event last, and their memory is a part of the digest. */
     bool (*hears)(const void *context, uint32_t verb);
     hear_fn hear;
@@ -344,6 +346,9 @@ static inline bool judge_free(const struct inv_lock *l) { return !l->record || l
 
 /* What the verbs that end, move or extend a grant have in common: their first four fields. */
 enum { T_TOKEN, T_BY, T_START, T_BY_START };
+
+/* rule_agreement.c: the node that decided first; NONE16: none has. */
+name_id judge_first_decider(const struct judge *j);
 
 /* inv_replica.c */
 struct log_point judge_head(const struct judge *j, uint32_t replica);

@@ -365,14 +365,14 @@ static void zombie_write(struct world *w, int64_t token)
 static void zombie_write_breaks(struct world *w) { zombie_write(w, 1); }
 static void zombie_write_twin(struct world *w) { zombie_write(w, 2); }
 
-/* Those of jobs, replicas and time are told in tests of their own; linearizable is judged from a whole trace. */
+/* Those of jobs, replicas, time and steps are told in tests of their own; linearizable is judged from a whole trace. */
 static bool told_here(uint32_t i)
 {
     static const bool elsewhere[INVARIANTS] = {
         [INV_OWNER_COMPLETES] = true, [INV_FINAL_STAYS_FINAL] = true, [INV_NO_LOST_JOB] = true,
         [INV_LINEARIZABLE] = true,    [INV_SINGLE_CLAIM] = true,      [INV_PROGRESS] = true,
         [INV_NO_LOCK_FOREVER] = true, [INV_SINGLE_PRIMARY] = true,    [INV_RIGHT_RESULT] = true,
-        [INV_WHOLE_WORK] = true,
+        [INV_WHOLE_WORK] = true,      [INV_AGREEMENT] = true,         [INV_ASSERTION] = true,
     };
     return invariant_table[i].built && !elsewhere[i];
 }

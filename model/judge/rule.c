@@ -25,6 +25,7 @@ static uint32_t parts_of(const struct roster *p)
 {
     uint32_t parts = (p->n_stores ? HAS_STORE : 0u) | (p->n_queues ? HAS_QUEUE : 0u) | (p->n_tables ? HAS_TABLE : 0u);
     parts |= p->leadership != 0 ? HAS_LEADERS : 0u;
+    parts |= p->decisions > 0 ? HAS_DECISIONS : 0u;
     parts |= p->n_replicas > 0 ? HAS_REPLICAS : 0u;
     for (uint32_t i = 0; i < p->n_locks; i++)
         parts |= p->locks[i].kind == LOCK_QUORUM ? HAS_LOCK | HAS_QUORUM : HAS_LOCK;

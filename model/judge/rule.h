@@ -18,7 +18,8 @@ enum {
     HAS_QUEUE = 8,
     HAS_TABLE = 16,
     HAS_REPLICAS = 32,
-    HAS_LEADERS = 64
+    HAS_LEADERS = 64,
+    HAS_DECISIONS = 128
 };
 
 struct hearing {

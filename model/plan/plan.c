@@ -28,6 +28,12 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_TERM: return "the term is not a number of 0 or more; give it a first value, as in `let my.term = 0`";
     case FAIL_DUE: return "the value after `until` is not a time; compute it as in `let due = boottime + 1s`";
     case FAIL_NO_NODE: return "the value in brackets is not the name of a node with a program";
+    case FAIL_DECISIONS:
+        return "the nodes have decided at more indexes than the rule `agreement` can remember; raise `limit decisions` "
+               "(at most 4096)";
+    case FAIL_DECIDES_NONE: return "the value to decide is none; give it a value, or test `if VALUE != none` first";
+    case FAIL_DECISION_INDEX:
+        return "the index of this decision is not a number, a text or a node; give it a first value, as in `let i = 1`";
     case FAIL_NO_PROCESS: return "the value in brackets is not the name of a node or service";
     case FAIL_NO_REGISTER: return "the value in brackets is not a key; use a node, a job, a row, or a text of one word";
     case FAIL_ROW_KEY: return "the key of a row must be a name, a text or a number";

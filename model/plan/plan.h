@@ -87,6 +87,8 @@ struct statement_plan {
 
 #define MAILBOX_DEFAULT 16 /* messages */
 #define MAILBOX_MAX 1024
+#define DECISIONS_DEFAULT 64 /* indexes */
+#define DECISIONS_MAX 4096
 #define MESSAGE_FIELDS_MAX 4 /* of one `send` */
 #define FIELD_NAMES_MAX 16   /* of all of them */
 
@@ -419,7 +421,10 @@ enum model_failure {
     FAIL_LOCK_KEY,  /* or a value that the file does not foresee */
     FAIL_TERM,
     FAIL_DUE,
-    FAIL_NO_NODE
+    FAIL_NO_NODE,
+    FAIL_DECISIONS, /* capacity `decisions` */
+    FAIL_DECIDES_NONE,
+    FAIL_DECISION_INDEX
 };
 /* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */
 struct bad_values {
@@ -432,7 +437,7 @@ struct bad_values {
 static inline bool failure_is_limit(enum model_failure f)
 {
     return f == FAIL_CALLS || f == FAIL_EFFECTS || f == FAIL_ROWS || f == FAIL_TRANSACTIONS || f == FAIL_CHANGES ||
-           f == FAIL_LOG || f == FAIL_TERMS;
+           f == FAIL_DECISIONS || f == FAIL_LOG || f == FAIL_TERMS;
 }
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);

@@ -284,6 +284,7 @@ struct program_usage {
     uint32_t n_transactions; /* open at once; 0: there are none. An `all` outside a block is one too */ \
     uint32_t n_shared; /* names of `my.` variables */ \
     uint32_t effects; /* capacity: distinct effects; `limit effects`, default 32 */ \
+    uint32_t decisions; /* capacity: indexes that are decided; 0: no step decides */ \
     uint32_t n_own_rules; \
     const struct invariant_word *own_rules; \
     rule_set hidden_rules; /* built-in rules that the file ignores, or whose names it has taken */ \

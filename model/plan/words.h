@@ -224,7 +224,11 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(OVERFLOWS_KIND, "") F(OVERFLOWS_FROM, "from"))\
     X(V_PERSISTS, "persists", "the variables of a `save` are on the node's disk; also written `saves`", BOTH, )        \
     X(V_SWITCHES_OFF, "switches-off", "a node asks for another to be switched off", BOTH, )                            \
-    X(V_LOSES_LEAD, "loses-lead", "the time of `lead until` has come, so the node leads no more", LATER, )
+    X(V_LOSES_LEAD, "loses-lead", "the time of `lead until` has come, so the node leads no more", LATER, )             \
+    X(V_DECIDES, "decides", "a node decides a value", BOTH, F(DECIDES_VALUE, "") F(DECIDES_INDEX, "at"))               \
+    /* .v1 and so on: the values of the variables that its step lists */                                               \
+    X(V_FINDS_FALSE, "finds-false", "the condition of an `expect` step is false", LATER, F(FALSE_CONDITION, "")        \
+      F(FALSE_1, ".v1") F(FALSE_2, ".v2") F(FALSE_3, ".v3") F(FALSE_4, ".v4") F(FALSE_5, ".v5") F(FALSE_6, ".v6"))
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
@@ -433,7 +437,13 @@ static inline const char *invariant_kind_title(uint32_t kind)
       "`run` counts it only if the case names it; `check`, `fuzz` and `exhaust` always do")                            \
     X(INV_WHOLE_WORK, rule_whole_work, "whole-work", INV_SIGN, 1,                                                      \
       "no worker leaves its work half done, unless a restart or another worker finishes it",                           \
-      "work may stay half done while its worker is down, or while a fault lasts")
+      "work may stay half done while its worker is down, or while a fault lasts")                                      \
+    X(INV_AGREEMENT, rule_agreement, "agreement", INV_HARM, 1,                                                         \
+      "all decisions for one index have the same value, also across a restart",                                        \
+      "a node may never decide, or decide a value that nobody proposed")                                               \
+    X(INV_ASSERTION, rule_assertion, "assertion", INV_HARM, 1,                                                         \
+      "the condition of an `expect` step is true whenever a program comes to it",                                      \
+      "a step that no program comes to is not checked")
 #define FOREVER_HOLDS "a lock whose holder has crashed is free again within a stated time (by default two leases)"
 #define FOREVER_BUT "a holder that is alive may keep its lock for ever"
 

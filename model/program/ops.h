@@ -17,7 +17,7 @@ enum op_property {
     ON_ROW = 1 << 1,      /* it is a statement on a table, and has a `statement` */
     ON_SESSION = 1 << 2,
     ON_REPLICA = 1 << 3,
-    OF_NODE = 1 << 4, /* the node's leadership, mailbox, disk or power. Symmetry reduction is off for such a file */
+    OF_NODE = 1 << 4, /* the node's leadership, mailbox, disk, power or requirements. It turns symmetry reduction off */
 
     /* How it runs. */
     IS_REQUEST = 1 << 5,  /* it asks a server or another process, and waits for the answer */
@@ -244,6 +244,11 @@ enum op_phase {
     X(OP_POWER_OFF, 51, act_on_replica, "power-off", IS_REQUEST | CAN_FAIL | ON_REPLICA | IS_CONDITION, \
       .verb = V_POWERS_OFF, .request = REQ_POWER_OFF, .phase = PHASE_MANAGES) \
     X(OP_CONNECT, 52, act_connect, "connect", ON_REPLICA) \
+    /* --- requirements --- */ \
+    /* expr is the value, and token_expr the index if it has one */ \
+    X(OP_DECIDE, 59, act_decide, "decide", OF_NODE | AFFECTS_PEERS) \
+    /* text is expr as written. token_expr lists variables to show, with their names in imm, and is never evaluated */ \
+    X(OP_EXPECT, 60, act_expect, "expect", OF_NODE | TESTS) \
     /* --- nodes without a lock service --- */ \
     /* lock; expr is the term if it has one; due_expr */ \
     X(OP_LEAD, 53, act_lead, "lead", OF_NODE | GETS_GRANT | AFFECTS_PEERS) \

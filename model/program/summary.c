@@ -40,6 +40,14 @@ bool plan_sends_or_leads(const struct model_plan *p)
     return false;
 }
 
+rule_set plan_states(const struct model_plan *p)
+{
+    rule_set rules = 0;
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        rules |= step_states(&p->code[pc]);
+    return rules;
+}
+
 /* --- the programs of one process ------------------------------------------------------------------------ */
 
 /* The program of this client if it runs in this process, and otherwise nothing. */

@@ -23,6 +23,15 @@ static inline bool step_is_users_promote(const struct instr *k) { return k->op =
 static inline bool step_sends_or_leads(const struct instr *k) { return k->op == OP_SEND || k->op == OP_LEAD; }
 bool plan_sends_or_leads(const struct model_plan *p);
 
+/* The rule that judges a step which states a requirement. The set is empty for any other step. */
+static inline rule_set step_states(const struct instr *k)
+{
+    if (k->op == OP_DECIDE)
+        return RULE_BIT(INV_AGREEMENT);
+    return k->op == OP_EXPECT ? RULE_BIT(INV_ASSERTION) : 0;
+}
+rule_set plan_states(const struct model_plan *p); /* the same for all steps */
+
 bool process_can_lead(const struct model_plan *p, uint32_t process);
 bool process_handles_effect_timeout(const struct model_plan *p, uint32_t process);
 /* For a keeper, that of its program counts: it may run a section of it. */

@@ -347,3 +347,5 @@ bool query_handed_over(struct sim *s)
             return true;
     return false;
 }
+
+name_id query_first_decider(struct sim *s) { return judge_first_decider(&scratch_of(s)->judge); }

@@ -104,7 +104,8 @@ uint64_t query_outcome(struct sim *s);
 void query_restored(struct sim *s);
 /* Whether a lock, a job or the lead has gone from one node to another, or a standby was promoted. */
 bool query_handed_over(struct sim *s);
-bool query_serving(struct sim *s); /* whether a server is still working on a request */
+name_id query_first_decider(struct sim *s); /* the node that made the first decision; NONE16: there was none */
+bool query_serving(struct sim *s);          /* whether a server is still working on a request */
 /* Whether nothing travels, and no program can change any data any more, even if requests fail and programs restart. */
 bool query_spent(struct sim *s);
 ns query_faults_end(struct sim *s); /* the latest time at which a fault so far has begun, or ends */

@@ -86,6 +86,8 @@ static const struct harm_words {
     {"single-actor", "TWO HOLDERS", "two holders", "let two work under the lock at once"},
     {"single-primary", "TWO PRIMARIES", "two primaries", "let two primaries confirm writes"},
     {"one-leader-per-term", "TWO LEADERS", "two leaders in a term", "make two leaders in one term"},
+    {"agreement", "DISAGREE", "two decisions differ", "lead to two different decisions"},
+    {"assertion", "BROKEN", "false `expect` step", "make an `expect` step false"},
     {"owner-releases", "BROKEN", "wrong release", "let an old holder release another's lock"},
     {"right-result", "WRONG", "wrong result", "lead to a wrong result"},
     {"whole-work", "HALF DONE", "half-done work", "leave work half done"},
@@ -99,6 +101,13 @@ static const struct harm_words leaders_words[] = {
     {"no-stale-write", "STALE", "stale write", "let an old leader overwrite newer data"},
 };
 
+/* A file may have its own rule called `agreement` or `assertion`. Real programs have no plan. */
+static bool replaces_rule_of_step(const struct design *d, const char *name)
+{
+    const bool is_of_step = strcmp(name, "agreement") == 0 || strcmp(name, "assertion") == 0;
+    return is_of_step && d->c != NULL && rule_named(&d->c->model, name) >= INVARIANTS;
+}
+
 static const struct harm_words *words_of(const struct design *d, const struct check_cell *cell)
 {
     static const struct harm_words stall = {"progress", "NEVER WORKS AGAIN", "never works again", NULL};
@@ -108,7 +117,8 @@ static const struct harm_words *words_of(const struct design *d, const struct ch
         if (strcmp(leaders_words[i].rule, cell->rule) == 0)
             return &leaders_words[i];
     const struct harm_words *w = harm_words;
-    while (w->rule != NULL && strcmp(w->rule, cell->rule) != 0)
+    const bool is_own = replaces_rule_of_step(d, cell->rule);
+    while (w->rule != NULL && (is_own || strcmp(w->rule, cell->rule) != 0))
         w++;
     return w;
 }

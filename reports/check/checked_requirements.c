@@ -34,6 +34,8 @@ static const char *const rule_sentence[INVARIANTS] = {
     [INV_SINGLE_ACTOR] = "nobody works under [{name:shown}|a lock] after it has gone to another",
     [INV_NO_LOCK_FOREVER] = "the lock of a crashed holder becomes free again",
     [INV_RIGHT_RESULT] = "the data and the side effects end as without faults",
+    [INV_AGREEMENT] = "no two decisions for one index differ",
+    [INV_ASSERTION] = "the condition of each `expect` step is true",
     [INV_WHOLE_WORK] = "no work stays half done",
 };
 
@@ -152,6 +154,11 @@ struct text requirements_open(const struct design *d)
     if (r != NULL && r->source == SOURCE_IMPLIED)
         return PHRASE(
             "no two different nodes have led, in any of the runs. Let another node `lead` when the first is gone");
+    if (r != NULL && r->wanted == RULE_BIT(INV_AGREEMENT))
+        return PHRASE("no node decided anything, in any of the runs. `fencepost trace` shows what they did instead");
+    if (r != NULL && r->wanted == RULE_BIT(INV_ASSERTION))
+        return PHRASE("no run reached the `expect` in line {}. Move it to where a program comes, or remove it",
+                      answer_untested_step(d->answer, &d->c->model, r));
     if (r != NULL)
         return PHRASE("this was not tested, because no run has its event or side effect: {}", requirement_text(d, r));
     return PHRASE("no requirement is left to check. State one with an `always` or `at end` line");

@@ -61,7 +61,7 @@ static void note_simplified(void *case_name, const char *protocol, const char *t
 static void answer_unused(const struct target *target)
 {
     const struct compiled *c = target->sp->whole;
-    if (c->model.n_sends == 0 && c->model.leadership == 0)
+    if (c->model.n_sends == 0 && c->model.leadership == 0 && c->model.decisions == 0)
         return;
     struct run *r = run_case(c, NULL);
     if (r == NULL)
@@ -69,6 +69,8 @@ static void answer_unused(const struct target *target)
     answer_add(ANSWER_NOTE, target->name, reason_dropped_messages(r));
     if (reason_nobody_led(r))
         answer_add(ANSWER_NOTE, target->name, PHRASE("without further faults, no node reaches a `lead` step"));
+    if (reason_nobody_decided(r))
+        answer_add(ANSWER_NOTE, target->name, PHRASE("without further faults, no node decides anything"));
     run_free(r);
 }
 

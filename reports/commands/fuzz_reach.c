@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * fuzz_reach.c - what a search that found nothing has reached: how many runs changed the leader or holder, and which
- * lines never ran. If no run had a failover, "nothing found" says little.
+ * fuzz_reach.c - what a search that found nothing has reached: how many runs changed the leader or holder, how many
+ * decided something, and which lines never ran. If no run had a failover, "nothing found" says little.
  */
 #include <stdlib.h>
 
@@ -56,6 +56,23 @@ static const char *holder_word(const struct model_plan *p)
     return "holder";
 }
 
+/* Without `lead`, a first decision by another node is the sign that the proposer has changed. */
+static bool counts_other_deciders(const struct search *s)
+{
+    return s->sp->c.model.leadership == 0 && s->sp->calm_decider != NONE16;
+}
+
+static void add_decisions(struct text *t, const struct search *s)
+{
+    const struct search_coverage *c = &s->covered;
+    SAY(t, "[?{:grouped}|none] of {:grouped} run[?s] decided something", c->decided > 0, c->decided, c->runs,
+        c->runs != 1);
+    if (counts_other_deciders(s))
+        SAY(t, ", and in [?{:grouped}|none] the first to decide was another node than {:name}", &s->sp->c.sim,
+            c->other_decider > 0, c->other_decider, s->sp->calm_decider);
+    text_add(t, "; ");
+}
+
 struct text fuzz_reach_text(const struct search *s)
 {
     const struct model_plan *p = &s->sp->c.model;
@@ -64,6 +81,8 @@ struct text fuzz_reach_text(const struct search *s)
     if (can_have_split_brain(p))
         SAY(&t, "[?{:grouped}|none] of {:grouped} run[?s] changed the {}; ", s->covered.handovers > 0,
             s->covered.handovers, s->covered.runs, s->covered.runs != 1, holder_word(p));
+    if (p->decisions > 0)
+        add_decisions(&t, s);
     SAY(&t, "[?every line ran|line[?s] ]", unrun.n == 0, unrun.n > 1);
     for (uint32_t i = 0; i < unrun.n && i < LINES_TOLD; i++)
         SAY(&t, "[?[? and |, ]]{}", i > 0, i + 1 == unrun.n, unrun.line[i]);
@@ -78,6 +97,10 @@ void fuzz_reach_json(struct text *t, const struct search *s)
     t->failed |= unrun.line == NULL;
     json_open(t, "reached", '{');
     JSON_FIELDS(t, "runs", s->covered.runs, "handovers", s->covered.handovers);
+    if (s->sp->c.model.decisions > 0)
+        JSON_FIELDS(t, "decided", s->covered.decided);
+    if (counts_other_deciders(s))
+        JSON_FIELDS(t, "other_first_decider", s->covered.other_decider);
     json_open(t, "lines_never_run", '[');
     for (uint32_t i = 0; i < unrun.n; i++)
         JSON_ITEMS(t, unrun.line[i]);

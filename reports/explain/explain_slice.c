@@ -41,6 +41,8 @@ static bool event_hides_text(const struct model_plan *p, const struct instr *k)
     if (k->op == OP_WRITE)
         return k->flags & (WRITE_IF_UNCHANGED | WRITE_TOKEN_EXPR) ||
                (is_worked_out(p, k->expr) && p->exprs[k->expr].code != EX_ME);
+    if (k->op == OP_DECIDE)
+        return is_worked_out(p, k->expr) || is_worked_out(p, k->token_expr);
     if (step_is_keyed_effect(k))
         return is_worked_out(p, k->expr) && k->for_var == NONE16 &&
                (p->exprs[k->expr].code != EX_VAR || p->exprs[k->expr + 1].code != EX_END);

@@ -70,6 +70,7 @@ static const char *function_of(uint16_t verb)
     case V_SENDS: return "send";
     case V_RECEIVED: return "receive";
     case V_PERSISTS: return "save";
+    case V_DECIDES: return "decide";
     case V_SWITCHES_OFF: return "power-off";
     default: return NULL;
     }
@@ -125,6 +126,19 @@ static void operation(struct writer *w, const struct client *c, const char *type
     text_add(w->t, ":value ");
 }
 
+/* With an index it is the pair of index and value, as Jepsen writes independent keys. */
+static void decided_value(struct writer *w, const struct record *r)
+{
+    const bool has_index = r->tag[DECIDES_INDEX] != TAG_NONE;
+    if (has_index) {
+        text_char(w->t, '[');
+        edn_value(w->t, w->x, field_value(r, DECIDES_INDEX));
+        text_char(w->t, ' ');
+    }
+    edn_value(w->t, w->x, field_value(r, DECIDES_VALUE));
+    text_add(w->t, has_index ? "]" : "");
+}
+
 /* What the client asked for: a write's value, nothing for what it wants to be told, else its token. */
 static void asked_value(struct writer *w, const struct record *r)
 {
@@ -132,6 +146,8 @@ static void asked_value(struct writer *w, const struct record *r)
         edn_value(w->t, w->x, field_value(r, WRITES_VALUE));
     else if (r->verb == V_SENDS || r->verb == V_RECEIVED)
         edn_value(w->t, w->x, line_field(w->x->sim, r, ""));
+    else if (r->verb == V_DECIDES)
+        decided_value(w, r);
     else if (r->verb == V_TAKES_LEAD)
         fence(w->t, field_value(r, TAKES_LEAD_TERM));
     else if (r->verb == V_DELETES)

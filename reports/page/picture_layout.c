@@ -137,7 +137,7 @@ static bool is_noted(const struct picture *p, const struct record *r, uint16_t l
     if (r->verb == V_REFUSES)
         return (picture_is_storage(p, lane) || is_kind(p, lane, LANE_QUEUE)) && !line_is_detail(plan, r) &&
                !finds_nothing(plan, r);
-    return r->verb == V_EFFECTS || r->verb == V_REPEATS;
+    return r->verb == V_EFFECTS || r->verb == V_REPEATS || r->verb == V_DECIDES;
 }
 
 static void pin_failure(struct picture *p, const struct violation *v, ns at)

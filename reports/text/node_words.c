@@ -6,6 +6,7 @@
 
 #include "model/plan/inner.h"
 #include "model/program/summary.h"
+#include "reports/text/line.h"
 #include "reports/text/template.h"
 
 struct text message_fields(const struct model_plan *p, const struct record *r)
@@ -15,6 +16,28 @@ struct text message_fields(const struct model_plan *p, const struct record *r)
     for (uint32_t i = 0; send != NULL && i < send->n; i++) {
         struct value v = {r->field[SENDS_1 + i], r->tag[SENDS_1 + i]};
         SAY(&t, "[?, ]{:name} {}", p->sim, i > 0, send->field[i].name, v);
+    }
+    return t;
+}
+
+struct text false_condition(const struct sim_plan *plan, const struct record *r)
+{
+    if (r->verb != V_FINDS_FALSE || r->tag[FALSE_CONDITION] != TAG_TEXT)
+        return (struct text){0};
+    return PHRASE("{:shown}", plan->names->text[r->field[FALSE_CONDITION]]);
+}
+
+struct text false_variables(const struct model_plan *p, const struct record *r)
+{
+    struct text t = {0};
+    const struct instr *k = p->code, *end = p->code + p->n_code;
+    if (r->verb != V_FINDS_FALSE)
+        return t;
+    while (k < end && (k->op != OP_EXPECT || k->line != r->line || k->text != r->field[FALSE_CONDITION]))
+        k++;
+    for (uint32_t i = 0; k < end && p->exprs[k->token_expr + i].code != EX_END; i++) {
+        const struct value v = {r->field[FALSE_1 + i], r->tag[FALSE_1 + i]};
+        SAY(&t, "[?, ]{:name} = {}", p->sim, i > 0, (name_id)p->exprs[k->token_expr + i].imm, v);
     }
     return t;
 }
@@ -48,6 +71,8 @@ static const char *sentence(const struct model_plan *p, const struct record *r)
     case V_OVERFLOWS: return "{actor} has a full mailbox, and drops {value} from {from}";
     case V_PERSISTS: return "{actor} saves to its disk";
     case V_SWITCHES_OFF: return "{actor} switches {object} off";
+    case V_DECIDES: return "{actor} decides {value}[ for index {index}]";
+    case V_FINDS_FALSE: return "{actor} finds [`{condition}`|{value}] false[ ({variables})]";
     case V_LOSES: return "{actor} loses a message ({what}) from {object} to {to}";
     case V_HOLDS: return "{actor} holds back a message ({what}) from {object} to {to}";
     case V_DELAYS: return "{actor} delays a message ({what}) from {object} to {to}[ by {by}]";
@@ -61,6 +86,7 @@ bool node_words(struct text *t, const struct model_plan *p, const struct record 
 {
     const char *words = p->has_node_steps ? sentence(p, r) : NULL;
     if (words != NULL)
-        SAY(t, words, p->sim, r, NAMED("fields", message_fields(p, r)));
+        SAY(t, words, p->sim, r, NAMED("fields", message_fields(p, r)), NAMED("index", line_field(p->sim, r, "at")),
+            NAMED("condition", false_condition(p->sim, r)), NAMED("variables", false_variables(p, r)));
     return words != NULL;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * reason_unused.c - notes on what a file says and a run did not use: messages that a full mailbox dropped, a `lead`
- * that nobody reached, and a fault that met no message.
+ * or `decide` that nobody reached, and a fault that met no message.
  */
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -35,6 +35,7 @@ static bool has_verb(const struct run *r, uint16_t verb)
 }
 
 bool reason_nobody_led(const struct run *r) { return r->model.leadership != 0 && !has_verb(r, V_TAKES_LEAD); }
+bool reason_nobody_decided(const struct run *r) { return r->model.decisions > 0 && !has_verb(r, V_DECIDES); }
 
 static bool line_has_event(const struct run *r, uint32_t line)
 {
@@ -70,5 +71,7 @@ void reason_note_unused(struct reason *out, const struct run *r)
         return;
     if (reason_nobody_led(r))
         reason_add_note(out, PHRASE("no node reached a `lead` step, so the rules about leaders had nothing to judge"));
+    if (reason_nobody_decided(r))
+        reason_add_note(out, PHRASE("no node decided anything, so the rule agreement had nothing to judge"));
     note_unmet_faults(out, r);
 }

@@ -6,6 +6,7 @@
 #include "reports/verdict/verdict.h"
 
 #include "model/judge/rule.h"
+#include "reports/text/node_words.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
 #include "reports/verdict/outcome.h"
@@ -176,6 +177,16 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "[?{}]", permits_of(f) > 0, permits_of(f));
     else if (strcmp(word, "writer_of_same") == 0)
         SAY(t, "[?{object}]", f->plan, r, writes_the_same(f->a, r));
+    else if (strcmp(word, "index") == 0)
+        SAY(t, "[{}]", f->plan, line_field(f->plan, r, "at"));
+    else if (strcmp(word, "earlier_start") == 0)
+        SAY(t, "[?, before its restart]", r->actor == f->a->actor && r->start != f->a->start);
+    else if (strcmp(word, "step_line") == 0)
+        SAY(t, "[?{}]", r->line != 0, r->line);
+    else if (strcmp(word, "condition") == 0)
+        SAY(t, "{}", false_condition(f->plan, r));
+    else if (strcmp(word, "variables") == 0)
+        SAY(t, "{}", f->run == NULL ? (struct text){0} : false_variables(&f->run->model, r));
     else
         return add_phrase(t, f, word, r);
     return true;

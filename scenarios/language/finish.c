@@ -130,6 +130,15 @@ static uint64_t repeated_asks(const struct compile *c)
     return (uint64_t)c->clients.n * (uint64_t)(3 * (keepalive / REQUEST_TIMEOUT_NS));
 }
 
+/* Either all `decide` steps of a case have an index, or none has. */
+static uint32_t decisions_needed(const struct compile *c)
+{
+    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++)
+        if (k->op == OP_DECIDE)
+            return k->token_expr == NONE32 ? 1 : capacity(c, LIMIT_DECISIONS, DECISIONS_DEFAULT);
+    return 0;
+}
+
 /* What is never used costs no snapshot anything, and a paused service or a holding link keeps messages for hours. */
 static void set_limits(struct compile *c)
 {
@@ -154,6 +163,7 @@ static void set_limits(struct compile *c)
         c->out->model.calls = NONE16 - flights;
     c->out->sim.n_calls = c->out->model.calls + flights;
     c->out->model.mailbox = capacity(c, LIMIT_MAILBOX, MAILBOX_DEFAULT);
+    c->out->model.decisions = decisions_needed(c);
     c->out->states_mailbox = c->limit[LIMIT_MAILBOX] != 0;
     c->out->model.effects = has_effects(c) ? capacity(c, LIMIT_EFFECTS, c->jobs.n > 32 ? 64 : 32) : 0;
 }

@@ -14,11 +14,23 @@
  */
 #include "scenarios/language/syntax/tree.h"
 
+/* A node may be called `every`. */
+static bool names_a_moment(const struct token *t)
+{
+    return token_is(t, "at") || token_is(t, "before") || token_is(t, "after") || token_is(t, "within") ||
+           token_is(t, "always") || (token_is(t, "every") && t[1].kind != T_COLON && t[1].kind != T_COMMA);
+}
+
+/* Behind any other colon, as in `if x > 1: expect y = 2`, the word begins a step. */
 bool line_expects(const struct token *t)
 {
-    for (; t->kind != T_END; t++)
-        if (t->kind == T_COLON && token_is(&t[1], "expect"))
-            return true;
+    for (const struct token *clause = t; t->kind != T_END; t++) {
+        if (t->kind != T_COLON)
+            continue;
+        if (token_is(&t[1], "expect"))
+            return names_a_moment(skip_filters(clause));
+        clause = t + 1;
+    }
     return false;
 }
 

@@ -138,7 +138,8 @@ static void warn_of_idle_limit(struct compile *c, const struct line *line)
 {
     static const struct {
         const char *limit, *needs;
-    } limits[] = {{"mailbox", "send"}, {"rows", "table"}, {"log", "replicas"}, {"terms", "replicas"}};
+    } limits[] = {
+        {"mailbox", "send"}, {"decisions", "decide"}, {"rows", "table"}, {"log", "replicas"}, {"terms", "replicas"}};
     const struct token *t = line_start(c->s, line);
     for (size_t i = 0; i < sizeof limits / sizeof *limits && token_is(t, "limit"); i++)
         if (token_is(&t[1], limits[i].limit) && !file_has_word(c, limits[i].needs))

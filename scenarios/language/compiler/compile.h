@@ -206,6 +206,7 @@ enum limit_kind {
     LIMIT_ROWS,
     LIMIT_LOG,
     LIMIT_TERMS,
+    LIMIT_DECISIONS,
     LIMIT_MAILBOX,
     LIMITS
 };

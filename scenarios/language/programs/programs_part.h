@@ -134,6 +134,10 @@ const struct token *next_message_field(const struct token *t);
 /* Whether the step is in a program of this node. True also for one of another case, whose nodes are not known here. */
 bool node_may_run(const struct compile *c, uint32_t node, const struct token *step);
 
+/* requirement_steps.c */
+void step_decide(struct compile *c);
+void step_expect(struct compile *c);
+
 /* message_warnings.c */
 void warn_of_unread_field(struct compile *c, const struct token *kind, const struct token *field);
 void warn_of_missing_field(struct compile *c, const struct token *variable, const struct token *field);

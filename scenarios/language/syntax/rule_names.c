@@ -24,11 +24,12 @@ static void add_rule(struct scenario *s, const struct line *line, const struct t
 {
     uint32_t built_in = find_rule(s, name);
     bool empty = true;
-    if (built_in != NONE32) {
+    if (built_in != NONE32)
         s->hidden_rules |= RULE_BIT(built_in);
+    /* These two judge only their own steps, which give the warning. */
+    if (built_in != NONE32 && built_in != INV_AGREEMENT && built_in != INV_ASSERTION)
         diag_warn(&s->warnings, DIAG_WARNING, token_place(name),
                   "this rule replaces the built-in rule '%s'; rename it to have both judged", name->text);
-    }
     for (const struct line *below = line + 1; below < s->src.lines.row + line->end; below++)
         empty = empty && below->n == 0;
     if (empty)

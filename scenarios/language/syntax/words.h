@@ -179,6 +179,11 @@
       "takes the oldest such message, with `.kind`, `.from` and its fields", "receive within 5s")                      \
     X("save", WORDS_STEPS, 1, step_save, "save my.NAME...",                                                            \
       "writes variables to the node's disk, where a restart finds them", "save my.term")                               \
+    X("decide", WORDS_STEPS, 1, step_decide, "decide EXPR [at INDEX]",                                                 \
+      "the node acts on this value for good; `agreement` breaks if two decisions for one index differ",                \
+      "decide 7 at 2")                                                                                                 \
+    X("expect", WORDS_STEPS, 1, step_expect, "expect EXPR",                                                            \
+      "breaks `assertion` if a condition on the node's variables is false; the program goes on", "expect x != 3")      \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
     X("hold", WORDS_LOCKS, 1, step_hold,                                                                               \
@@ -540,6 +545,8 @@
     X("log", WORDS_LIMITS, 1, "limit log N", "changed rows that replicas have yet to copy or apply (default 128)",     \
       "limit log 256")                                                                                                 \
     X("terms", WORDS_LIMITS, 1, "limit terms N", "promotions of one server (default 32)", "limit terms 64")            \
+    X("decisions", WORDS_LIMITS, 1, "limit decisions N", "different indexes of `decide` (default 64)",                 \
+      "limit decisions 256")                                                                                           \
     X("mailbox", WORDS_LIMITS, 1, "limit mailbox N",                                                                   \
       "messages that wait for a node's `receive` (default 16); further ones are dropped", "limit mailbox 64")          \
     X("link", WORDS_DEFAULTS, 1, "net delay D", "a message takes 1 ms, and messages arrive in order (`stream`)",       \
