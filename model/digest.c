@@ -271,8 +271,8 @@ static void digest_calls(struct m *m, struct hasher *h)
 /* An answer carries what its call was replied. */
 uint64_t digest_argument(const struct m *m, const struct message *msg, int i)
 {
-    if (RARELY(msg->kind == MSG_OF_NODE))
-        return as_value(m, msg->arg[i], field_tag(msg->tags, (uint32_t)i));
+    if (RARELY(msg->kind == MSG_OF_NODE) && i != ARG_SEND)
+        return as_value(m, msg->arg[i], field_tag(msg->tags, (uint32_t)(i < ARG_SEND ? i : i - 1)));
     bool value = msg->kind == MSG_ANSWER && i == REPLY_VALUE;
     return value ? as_value(m, msg->arg[i], (uint32_t)msg->arg[REPLY_TAG]) : (uint64_t)msg->arg[i];
 }
@@ -748,13 +748,16 @@ uint64_t digest_process(const struct m *m, uint16_t process)
 static void digest_nodes(const struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
-    for (uint32_t i = 0; i < p->saves * p->sim->n_processes * p->n_shared; i++)
-        hash_words(h, as_value(m, m->saved[i].v, (uint32_t)m->saved[i].tag), m->saved[i].tag);
+    for (uint32_t i = 0; i < p->saves * p->sim->n_processes * p->n_shared; i++) {
+        hash_words(h, as_value(m, m->saved[i].v, m->saved[i].tag), m->saved[i].tag);
+        if (p->entries > 0)
+            hash_word(h, (uint64_t)m->saved[i].index);
+    }
     for (uint32_t process = 0; p->n_sends > 0 && process < p->sim->n_processes; process++) {
         const struct mailbox *box = mailbox_of(m, process);
         hash_word(h, box->n);
         for (const struct received *r = box->message; r < box->message + box->n; r++) {
-            hash_word(h, both(r->from, (uint32_t)r->send << 16 | r->tags));
+            hash_word(h, both(r->from, r->send << 16 | (uint16_t)r->tags) | r->tags >> 16 << 48);
             for (uint32_t i = 0; i < p->sends[r->send].n; i++)
                 hash_word(h, as_value(m, r->value[i], field_tag(r->tags, i)));
         }

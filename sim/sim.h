@@ -56,7 +56,8 @@ ns fault_size(const struct fault_plan *f); /* the number that fault_sized() repl
 
 /* --- messages and events -------------------------------------------------------------- */
 
-#define MESSAGE_ARGS 5
+#define MESSAGE_ARGS 9
+#define MESSAGE_USUAL_ARGS 5 /* few messages have more */
 
 enum message_flag {
     MESSAGE_BOUNCE = 1,   /* came back: nobody runs there (`unreachable`). from/to already swapped */
@@ -73,11 +74,11 @@ struct message {
     uint16_t call;        /* the model's call slot, NONE16 if none; see sim_flights() */
     uint32_t cause;       /* bookkeeping: set by the kernel */
     name_id what;         /* for the trace: "write", "grant" ... */
-    uint16_t tags;        /* the model's: tags of args, 2 bits .. as it likes */
-    uint32_t spare2;
+    uint16_t spare;
+    uint32_t tags; /* the model's: tags of args, 2 bits .. as it likes */
     int64_t arg[MESSAGE_ARGS];
 };
-_Static_assert(sizeof(struct message) == 64, "struct message fills a line of the cache");
+_Static_assert(sizeof(struct message) == 96, "struct message has no padding");
 
 enum timer_flag {
     TIMER_KEEPS = 1,   /* the run goes on for it */

@@ -125,10 +125,13 @@ static uint64_t digest_message(struct sim *s, const struct message *m)
     struct hasher h = {0, 0};
     hash_four(&h, call, way, sort, 0);
     UNROLLED
-    for (int i = 0; i < MESSAGE_ARGS; i++)
+    for (int i = 0; i < MESSAGE_USUAL_ARGS; i++)
         any |= (uint64_t)m->arg[i];
+    const bool is_wide = m->tags > UINT16_MAX; /* a further argument has a tag */
+    if (RARELY(is_wide))
+        hash_word(&h, m->tags);
     bool renamed = s->head.gauging.searching && s->model->argument != NULL;
-    for (int i = 0; i < MESSAGE_ARGS && any; i++)
+    for (int i = 0; i < (is_wide ? MESSAGE_ARGS : MESSAGE_USUAL_ARGS) && (any || is_wide); i++)
         hash_word(&h, renamed ? s->model->argument(s, m, i) : (uint64_t)m->arg[i]);
     return h.h;
 }

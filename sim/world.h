@@ -73,7 +73,7 @@ struct laned { /* see lane.h */
     struct key key;
     struct message message;
 };
-_Static_assert(sizeof(struct laned) == 80, "struct laned has no padding");
+_Static_assert(sizeof(struct laned) == 112, "struct laned has no padding");
 #define LANE_END (-1) /* the time of the place behind the last one. Without its sign, it is later than NS_NEVER */
 
 struct process {

@@ -97,6 +97,8 @@ void record_named_request(struct m *m, uint16_t client, uint16_t verb, name_id o
 /* The parts of `if`, `require` and `let` that a script needs too. False: the run is over. */
 bool step_truth(struct m *m, uint16_t client, const struct instr *k, bool *yes);
 bool step_assigns(struct m *m, uint16_t client, const struct instr *k);
+/* Puts a value that was made from the step's expression into the step's variable. */
+void step_stores(struct m *m, uint16_t client, const struct instr *k, struct value v);
 void note_choice(struct m *m, uint16_t client, const struct instr *k);
 struct var_state *client_variable(struct m *m, uint16_t client, uint16_t var);
 uint32_t *client_based(struct m *m, uint16_t client, uint16_t var); /* [n_sources] */

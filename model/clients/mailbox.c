@@ -9,9 +9,6 @@
 #include "model/clients/client_part.h"
 #include "model/queries/expr.h"
 
-enum { ARG_SEND = MESSAGE_FIELDS_MAX }; /* the arguments before it are the values */
-_Static_assert(ARG_SEND < MESSAGE_ARGS && TAGS <= 16, "a message has room for its fields");
-
 static void note_overflow(struct m *m, uint16_t to, uint16_t from, name_id kind)
 {
     const struct value f[] = {
@@ -24,6 +21,7 @@ static bool send_to(struct m *m, uint16_t client, const struct instr *k, uint16_
 {
     const struct send_plan *plan = &m->p->sends[k->send];
     struct value f[V_SENDS_FIELDS] = {[SENDS_KIND] = value_text(k->text), [SENDS_SEND] = value_int(k->send)};
+    struct value further[V_ENCLOSES_FIELDS] = {0};
     struct message msg = {.from = client_thread(m, client),
                           .to = m->p->sim->processes[to].first_thread,
                           .conn = NONE16,
@@ -35,11 +33,14 @@ static bool send_to(struct m *m, uint16_t client, const struct instr *k, uint16_
     if (!client_before(m, client, V_SENDS, process_name(m, to)))
         return false;
     for (uint32_t i = 0; i < plan->n; i++) {
-        if (!expr_value(m, client, plan->field[i].expr, k->line, &f[SENDS_1 + i]))
+        struct value *v = i < FIELDS_OF_SENDS ? &f[SENDS_1 + i] : &further[i - FIELDS_OF_SENDS];
+        if (!expr_value(m, client, plan->field[i].expr, k->line, v))
             return false;
-        msg.arg[i] = f[SENDS_1 + i].v;
-        msg.tags |= (uint16_t)(f[SENDS_1 + i].tag << 4 * i);
+        msg.arg[arg_of_field(i)] = v->v;
+        msg.tags |= (uint32_t)v->tag << 4 * i;
     }
+    if (plan->n > FIELDS_OF_SENDS)
+        client_record(m, client, V_ENCLOSES, NONE16, further, V_ENCLOSES_FIELDS);
     client_record(m, client, V_SENDS, process_name(m, to), f, V_SENDS_FIELDS);
     /* Closed links hold no more messages than all mailboxes could take. */
     if (sim_held(m->s) >= m->p->mailbox * m->p->sim->n_processes && sim_link_delay(m->s, msg.from, msg.to) == NS_NEVER)
@@ -72,6 +73,21 @@ static void send_to_others(struct m *m, uint16_t client, const struct instr *k)
     c->next_recipient = to + 1U;
     c->stage = STAGE_ACT;
     client_soon(m, client);
+}
+
+/* `var` has the first process that the loop has not had yet. */
+void act_next_other(struct m *m, uint16_t client, const struct instr *k)
+{
+    struct var_state *cursor = client_variable(m, client, k->var);
+    const uint16_t other = next_other(m, client, (uint32_t)cursor->v);
+    m->state->counted++;
+    if (other == NONE16) {
+        client_go_to(m, client, k->jump);
+        return;
+    }
+    cursor->v = other + 1;
+    client_set(m, client, k->job_var, (struct var_state){.v = process_name(m, other), .token = -1, .tag = TAG_NAME});
+    client_next(m, client);
 }
 
 void act_send(struct m *m, uint16_t client, const struct instr *k)
@@ -123,8 +139,9 @@ void mailbox_deliver(struct m *m, uint16_t client, const struct message *msg)
     if (!is_wanted)
         return;
     struct received *last = &box->message[box->n++];
-    *last = (struct received){from, msg->what, (uint16_t)msg->arg[ARG_SEND], msg->tags, {0}};
-    memcpy(last->value, msg->arg, sizeof last->value);
+    *last = (struct received){from, msg->what, (uint32_t)msg->arg[ARG_SEND], msg->tags, {0}};
+    for (uint32_t i = 0; i < m->p->sends[last->send].n; i++)
+        last->value[i] = msg->arg[arg_of_field(i)];
 }
 
 static void set_variable(struct var_state *var, struct value v)

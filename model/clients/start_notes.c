@@ -8,6 +8,7 @@
 
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/queries/entries.h"
 #include "model/queries/query.h"
 #include "model/tables/transaction.h"
 
@@ -32,6 +33,14 @@ struct value query_variable(struct sim *s, uint16_t client, uint32_t number, boo
     const struct m *m = m_of(s);
     uint32_t at = (shared ? first_shared(m, client) : m->p->clients[client].first_var) + number;
     return at < m->p->n_vars ? (struct value){m->vars[at].v, m->vars[at].tag} : value_none();
+}
+
+struct value query_index(struct sim *s, uint16_t client, uint32_t number, bool shared)
+{
+    const struct m *m = m_of(s);
+    const struct var_state *entry =
+        &m->vars[(shared ? first_shared(m, client) : m->p->clients[client].first_var) + number];
+    return entry->tag == TAG_NONE ? value_none() : entry_index(entry);
 }
 
 static uint8_t role_now(const struct m *m, uint16_t client)

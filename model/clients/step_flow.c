@@ -5,6 +5,8 @@
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
 #include "model/clients/start_notes.h"
+#include "model/program/access.h"
+#include "model/queries/entries.h"
 #include "model/queries/expr.h"
 #include "model/tables/transaction.h"
 #include "model/world/gate_note.h"
@@ -222,15 +224,13 @@ void client_set(struct m *m, uint16_t client, uint16_t var, struct var_state val
         memset(client_based(m, client, var), 0, sizeof(uint32_t) * n_sources(m->p));
 }
 
-bool step_assigns(struct m *m, uint16_t client, const struct instr *k)
+void step_stores(struct m *m, uint16_t client, const struct instr *k, struct value v)
 {
-    struct value v;
-    uint32_t var = k->op == OP_SHARE ? first_shared(m, client) + k->shared : m->p->clients[client].first_var + k->var;
+    const bool is_shared = op_of(k)->var == VAR_SHARED;
+    uint32_t var = is_shared ? first_shared(m, client) + k->shared : m->p->clients[client].first_var + k->var;
     uint32_t *based = based_of(m, var), n = m->reads_nothing || m->based_at[var] == 0 ? 0 : n_sources(m->p);
-    if (!expr_value(m, client, k->expr, k->line, &v))
-        return false;
     uint64_t sources = n == 0 ? 0 : step_sources(m, client, k);
-    uint32_t count = k->op == OP_SHARE ? shared_count_after(m, client, k) : 0;
+    uint32_t count = is_shared ? shared_count_after(m, client, k) : 0;
     if (m->p->flow != NULL)
         m->state->counted += m->p->flow->counts[k - m->p->code];
     for (uint16_t i = 0; i < n; i++) { /* right also where the variable stands in its own expression */
@@ -247,6 +247,14 @@ bool step_assigns(struct m *m, uint16_t client, const struct instr *k)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
     if (k->flags & STEP_TIMES_HOLD)
         m->sections[client].read = 1;
+}
+
+bool step_assigns(struct m *m, uint16_t client, const struct instr *k)
+{
+    struct value v;
+    if (!expr_value(m, client, k->expr, k->line, &v))
+        return false;
+    step_stores(m, client, k, v);
     return true;
 }
 
@@ -254,6 +262,44 @@ FLAT void act_let(struct m *m, uint16_t client, const struct instr *k)
 {
     if (step_assigns(m, client, k))
         client_next(m, client);
+}
+
+static uint32_t first_entry(const struct m *m, uint16_t client, const struct instr *k)
+{
+    const struct var_span span = step_sets(m->p, k);
+    return (span.shared ? first_shared(m, client) : m->p->clients[client].first_var) + span.first;
+}
+
+/* Entries move when others are set. So the first variable remembers for all of them what they were made from. */
+void act_set_entry(struct m *m, uint16_t client, const struct instr *k)
+{
+    const uint32_t first = first_entry(m, client, k);
+    struct value index, value;
+    if (!expr_value(m, client, k->name_expr, k->line, &index) || !expr_value(m, client, k->expr, k->line, &value))
+        return;
+    const bool varies = m->vars[first].origin != ORIGIN_PLAIN || expr_origin(m, client, k->expr) != ORIGIN_PLAIN;
+    for (uint32_t source = 0; !m->reads_nothing && m->based_at[first] != 0 && source < n_sources(m->p); source++) {
+        const uint32_t made = expr_based(m, client, k->expr, source);
+        if (made != 0)
+            based_of(m, first)[source] = made;
+    }
+    m->vars[first].origin = ORIGIN_PLAIN;
+    const int failure = entry_set(m, &m->vars[first], index, value);
+    if (failure != 0) {
+        client_broken(m, client, (enum model_failure)failure);
+        return;
+    }
+    if (varies && m->vars[first].tag != TAG_NONE)
+        m->vars[first].origin = ORIGIN_ATTEMPT;
+    if (m->p->flow != NULL)
+        m->state->counted += m->p->flow->counts[k - m->p->code];
+    client_next(m, client);
+}
+
+void act_clear(struct m *m, uint16_t client, const struct instr *k)
+{
+    empty_variables(m, first_entry(m, client, k), m->p->entries);
+    client_next(m, client);
 }
 
 /* An `if` that skips a `let` has chosen that variable's value too: `let n = 0`, then `if x != none: let n = x`. */

@@ -176,7 +176,7 @@ void node_program_ends(struct m *m, uint16_t client)
 
 /* --- the disk ------------------------------------------------------------------------------------ */
 
-static struct value *disk_of(const struct m *m, uint16_t process)
+static struct var_state *disk_of(const struct m *m, uint16_t process)
 {
     return &m->saved[(size_t)process * m->p->n_shared];
 }
@@ -193,7 +193,11 @@ void act_save(struct m *m, uint16_t client, const struct instr *k)
         return;
     for (const struct expr_op *op = &m->p->exprs[k->expr]; op->code != EX_END; op++) {
         const struct var_state *var = &m->vars[first_shared(m, client) + op->arg];
-        disk_of(m, client_process(m, client))[op->arg] = (struct value){var->v, var->tag};
+        struct var_state *saved = &disk_of(m, client_process(m, client))[op->arg];
+        if (op->imm > 0)
+            memcpy(saved, var, (size_t)op->imm * sizeof *var);
+        else
+            *saved = (struct var_state){.v = var->v, .token = var->tag == TAG_NONE ? 0 : -1, .tag = var->tag};
     }
     client_record(m, client, V_PERSISTS, NONE16, NULL, 0);
     client_next(m, client);
@@ -205,12 +209,11 @@ void node_crashed(struct m *m, uint16_t process, enum losing losing)
     uint16_t end, first = clients_of(m, process, &end);
     empty_mailbox(m, process);
     for (uint32_t i = 0; first != NONE16 && m->p->saves && i < m->p->n_shared; i++) {
-        struct value *saved = &disk_of(m, process)[i];
+        struct var_state *saved = &disk_of(m, process)[i];
         if (losing == LOSING_EVERYTHING)
-            *saved = value_none();
+            *saved = (struct var_state){0};
         if (saved->tag != TAG_NONE)
-            m->vars[first_shared(m, first) + i] = (struct var_state){
-                .v = saved->v, .token = -1, .tag = (uint8_t)saved->tag};
+            m->vars[first_shared(m, first) + i] = *saved;
     }
 }
 
@@ -223,12 +226,10 @@ uint16_t node_named(struct m *m, uint16_t client, const struct instr *k)
         return k->process;
     if (!expr_value(m, client, k->name_expr, k->line, &name))
         return NONE16;
-    for (uint16_t i = 0; name.tag != TAG_NONE && i < m->p->sim->n_processes; i++)
-        if (is_worker(m->p, i) && (value_equal(m->p->sim->names, name, value_name(process_name(m, i))) ||
-                                   value_equal(m->p->sim->names, name, value_text(m->p->identity[i]))))
-            return i;
-    client_broken(m, client, FAIL_NO_NODE);
-    return NONE16;
+    const uint16_t process = node_with_name(m->p, name);
+    if (process == NONE16)
+        client_broken(m, client, FAIL_NO_NODE);
+    return process;
 }
 
 static void set_switch_timer(struct m *m, uint16_t process, enum timer_kind kind, const struct instr *k, ns delay)

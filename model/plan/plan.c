@@ -27,6 +27,10 @@ const char *model_failure_text(enum model_failure f)
                "or use `always within` or `after`";
     case FAIL_TERM: return "the term is not a number of 0 or more; give it a first value, as in `let my.term = 0`";
     case FAIL_DUE: return "the value after `until` is not a time; compute it as in `let due = boottime + 1s`";
+    case FAIL_INDEX:
+        return "an index must be a number, a text or a node, and this one is none or a duration; test it first";
+    case FAIL_ENTRIES:
+        return "this indexed variable is full; remove entries that are no longer needed, or raise `limit entries`";
     case FAIL_NO_NODE: return "the value in brackets is not the name of a node with a program";
     case FAIL_DECISIONS:
         return "the nodes have decided at more indexes than the rule `agreement` can remember; raise `limit decisions` "

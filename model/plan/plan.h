@@ -89,8 +89,9 @@ struct statement_plan {
 #define MAILBOX_MAX 1024
 #define DECISIONS_DEFAULT 64 /* indexes */
 #define DECISIONS_MAX 4096
-#define MESSAGE_FIELDS_MAX 4 /* of one `send` */
-#define FIELD_NAMES_MAX 16   /* of all of them */
+#define MESSAGE_FIELDS_MAX 8 /* of one `send` */
+#define FIELDS_OF_SENDS 4    /* so many fit into its event; V_ENCLOSES has the others */
+#define FIELD_NAMES_MAX 32   /* of all of them */
 
 /* `receive ... as m` fills these variables. The fields follow, in the order of their names in the case. */
 enum message_variable { MESSAGE_KIND, MESSAGE_FROM, MESSAGE_FIRST_FIELD };
@@ -104,15 +105,27 @@ struct send_plan {
     } field[MESSAGE_FIELDS_MAX];
 };
 
+/* The value of a field in a `sends` event, which must be a part of a trace. */
+static inline struct value sent_value(const struct record *r, uint32_t field)
+{
+    ASSERT(r->verb == V_SENDS);
+    if (field < FIELDS_OF_SENDS)
+        return (struct value){r->field[SENDS_1 + field], r->tag[SENDS_1 + field]};
+    ASSERT(r[-1].verb == V_ENCLOSES);
+    return (struct value){r[-1].field[field - FIELDS_OF_SENDS], r[-1].tag[field - FIELDS_OF_SENDS]};
+}
+
 /* --- expressions --------------------------------------------------------------------------- */
 
 /* Postfix; each op pushes one value or works on the top of a stack of at most EXPR_STACK. */
 #define EXPR_STACK 32
+#define ENTRIES_DEFAULT 8 /* of one indexed variable */
+#define ENTRIES_MAX 128
 #define SCANS_MAX 3 /* `some`, `no` and `count` inside each other */
 
 enum expr_code {
     EX_CONST,       /* imm, tag */
-    EX_VAR,         /* arg = variable: its value */
+    EX_VAR,         /* arg = variable: its value. imm: if it is indexed, how many variables it takes; else 0 */
     EX_VAR_TOKEN,   /* arg = variable: `first.token` (the grant's) or `x.token` (the mark the read saw) */
     EX_VAR_VERSION, /* arg = variable: the version that the read saw */
     EX_ME,          /* the node's identity, a TAG_TEXT or TAG_NAME */
@@ -149,12 +162,20 @@ enum expr_code {
     EX_SCAN_END,    /* arg and imm as of its EX_SCAN */
     EX_MUL,
     EX_DIV,
-    EX_UNIQUE,  /* a number that no other reading gives */
-    EX_FACT,    /* only in rules; arg = fact: see own_rule.h */
-    EX_SHARED,  /* arg = which `my.` variable */
-    EX_REPLICA, /* only in expectations and rules; arg = replica, imm = enum replica_field */
-    EX_END,
-    EX_RANDOM, /* arg = its row of the sim's ranges: the thread's next draw */
+    EX_UNIQUE,    /* a number that no other reading gives */
+    EX_FACT,      /* only in rules; arg = fact: see own_rule.h */
+    EX_SHARED,    /* arg = which `my.` variable; imm as of EX_VAR */
+    EX_REPLICA,   /* only in expectations and rules; arg = replica, imm = enum replica_field */
+    EX_RANDOM,    /* arg = its row of the sim's ranges: the thread's next draw */
+    EX_REMAINDER, /* from here on they are operators again: see is_operand() */
+    EX_MIN,
+    EX_MAX,
+    /* These four work on an indexed variable, which is their first operand: see programs/indexed.c of the language. */
+    EX_ENTRY, /* arg = that variable; tag = EX_VAR or EX_SHARED */
+    EX_COUNT, /* imm: the distance to its EX_WHERE, before which the condition stands; 0: it has none */
+    EX_VALUE, /* the entry that is being counted */
+    EX_WHERE, /* adds 1 if the condition is true. imm: the distance back to its EX_COUNT; 0: a group is counted */
+    EX_END
 };
 
 enum job_phase { JOB_ABSENT, JOB_WAITING, JOB_RUNNING, JOB_DONE, JOB_DEAD };
@@ -165,6 +186,22 @@ struct expr_op {
     uint32_t tag; /* EX_CONST. EX_REGISTER and EX_CELL: 1 + the replica of `orders.2/7`, or 0 */
     int64_t imm;
 };
+
+static inline bool is_scan_op(const struct expr_op *op) { return op->code >= EX_SCAN && op->code <= EX_SCAN_END; }
+
+/* It replaces the value on top of the stack. */
+static inline bool is_unary(const struct expr_op *op)
+{
+    return op->code == EX_NEG || op->code == EX_NOT || op->code == EX_CELL_AT || op->code == EX_COUNT ||
+           op->code == EX_VALUE;
+}
+
+/* It puts a value on the stack, and is neither an operator nor a part of a scan. */
+static inline bool is_operand(const struct expr_op *op)
+{
+    return op->code < EX_NEG || (op->code > EX_OR && op->code < EX_SCAN) ||
+           (op->code > EX_DIV && op->code < EX_REMAINDER);
+}
 
 /* --- programs: see model/program/instr.h ---------------------------------------------------- */
 
@@ -202,6 +239,7 @@ struct model_plan {
     const struct flow *flow; /* only the plan of a search has it */
     const struct send_plan *sends;
     uint32_t n_sends, n_message_fields;
+    uint32_t entries;                /* how many an indexed variable can have; 0: the plan has no such variable */
     uint32_t mailbox;                /* how many messages one holds */
     uint32_t saves;                  /* 1: some step is OP_SAVE */
     uint32_t has_node_steps;         /* 1: some step is OF_NODE */
@@ -424,7 +462,9 @@ enum model_failure {
     FAIL_NO_NODE,
     FAIL_DECISIONS, /* capacity `decisions` */
     FAIL_DECIDES_NONE,
-    FAIL_DECISION_INDEX
+    FAIL_DECISION_INDEX,
+    FAIL_INDEX,
+    FAIL_ENTRIES
 };
 /* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */
 struct bad_values {
@@ -437,9 +477,9 @@ struct bad_values {
 static inline bool failure_is_limit(enum model_failure f)
 {
     return f == FAIL_CALLS || f == FAIL_EFFECTS || f == FAIL_ROWS || f == FAIL_TRANSACTIONS || f == FAIL_CHANGES ||
-           f == FAIL_DECISIONS || f == FAIL_LOG || f == FAIL_TERMS;
+           f == FAIL_DECISIONS || f == FAIL_LOG || f == FAIL_TERMS || f == FAIL_ENTRIES;
 }
-/* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
+/* + - * / % of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);
 const char *model_failure_text(enum model_failure f);
 

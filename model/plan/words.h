@@ -136,7 +136,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE,                                                     \
       F(HEARS_VALUE, "") F(HEARS_KEY, ".key") F(HEARS_VERSION, ".version"))                                            \
     X(V_ENDS, "ends", "a program reaches its end", VERB_NOTE, )                                                        \
-    /* asides: model/world/gate.h says what the fields are */ \
+    /* asides: model/world/gate.h says what the fields are */                                                          \
     X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, )                                         \
     X(V_GUARDS, "guards", "a run reaches a safeguard, whether it is on or off", VERB_NOTE | VERB_ASIDE,                \
       F(GUARDS_GATE, ".gate") F(GUARDS_FAILS, ".fails") F(GUARDS_ON, ".on"))                                           \
@@ -168,7 +168,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(BLOCKS_OF, "of") F(BLOCKS_BEHIND, "behind"))                                                                   \
     X(V_STAGES, "stages", "a transaction changes a row; others do not see it yet", LATER, F(STAGES_OF, "of"))          \
     X(V_APPLIES, "applies", "a database commits a transaction", BOTH, F(APPLIES_CHANGES, "changes"))                   \
-    X(V_UNDOES, "undoes", "a database rolls a transaction back", LATER, F(UNDOES_WHY, "why"))                       \
+    X(V_UNDOES, "undoes", "a database rolls a transaction back", LATER, F(UNDOES_WHY, "why"))                          \
     /* more asides for the rules. This one comes before the write; .tally: see shared_count.h */                       \
     X(V_SAVES, "saves", "a write saves a `my.` variable in which threads count", VERB_NOTE | VERB_ASIDE,               \
       F(SAVES_START, ".start") F(SAVES_VARIABLE, ".variable") F(SAVES_TALLY, ".tally"))                                \
@@ -207,11 +207,11 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_RELIES, "relies-on", "a client learns that a replica has acknowledged its write", VERB_NOTE,                   \
       F(RELIES_POSITION, "position") F(RELIES_BRANCH, ".branch") F(RELIES_OF, "of"))                                   \
     X(V_LACKS, "lacks", "the current primary has changed or gone back, and lacks a job's row",                         \
-      VERB_NOTE | VERB_ASIDE, ) \
+      VERB_NOTE | VERB_ASIDE, )                                                                                        \
     /* asides that correct what the rules remember of a row. .row: its index in the roster */                          \
     X(V_CUTS_SHORT, "cuts-short", "a change of the data has ended a lease before its time", VERB_NOTE | VERB_ASIDE, )  \
     X(V_REUSES, "reuses", "a spare row gets a new key", VERB_NOTE | VERB_ASIDE, F(REUSES_ROW, ".row"))                 \
-    /* it comes right before that grant */ \
+    /* it comes right before that grant */                                                                             \
     X(V_SHARES, "shares", "the next grant of a lock is a shared one: other readers may hold it too", LATER, )          \
     /* nodes without a lock service. .send: index into the plan's sends, which names the values */                     \
     X(V_TAKES_LEAD, "takes-lead", "a node begins to lead; also written `leads`", BOTH, F(TAKES_LEAD_TERM, "term"))     \
@@ -220,15 +220,18 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(SENDS_KIND, "") F(SENDS_SEND, ".send") F(SENDS_1, ".v1") F(SENDS_2, ".v2") F(SENDS_3, ".v3") F(SENDS_4, ".v4"))\
     X(V_RECEIVED, "received", "a program takes a message from its mailbox; also written `receives`", LATER,            \
       F(RECEIVED_KIND, "") F(RECEIVED_FROM, "from"))                                                                   \
-    X(V_OVERFLOWS, "overflows", "a full mailbox drops a message", LATER,                                          \
-      F(OVERFLOWS_KIND, "") F(OVERFLOWS_FROM, "from"))\
+    X(V_OVERFLOWS, "overflows", "a full mailbox drops a message", LATER,                                               \
+      F(OVERFLOWS_KIND, "") F(OVERFLOWS_FROM, "from"))                                                                 \
     X(V_PERSISTS, "persists", "the variables of a `save` are on the node's disk; also written `saves`", BOTH, )        \
     X(V_SWITCHES_OFF, "switches-off", "a node asks for another to be switched off", BOTH, )                            \
     X(V_LOSES_LEAD, "loses-lead", "the time of `lead until` has come, so the node leads no more", LATER, )             \
     X(V_DECIDES, "decides", "a node decides a value", BOTH, F(DECIDES_VALUE, "") F(DECIDES_INDEX, "at"))               \
     /* .v1 and so on: the values of the variables that its step lists */                                               \
     X(V_FINDS_FALSE, "finds-false", "the condition of an `expect` step is false", LATER, F(FALSE_CONDITION, "")        \
-      F(FALSE_1, ".v1") F(FALSE_2, ".v2") F(FALSE_3, ".v3") F(FALSE_4, ".v4") F(FALSE_5, ".v5") F(FALSE_6, ".v6"))
+      F(FALSE_1, ".v1") F(FALSE_2, ".v2") F(FALSE_3, ".v3") F(FALSE_4, ".v4") F(FALSE_5, ".v5") F(FALSE_6, ".v6")) \
+    /* it comes right before the `sends` of a message with more than four fields */                                    \
+    X(V_ENCLOSES, "encloses", "the further fields of the message that a node sends next", VERB_NOTE,                   \
+      F(ENCLOSES_5, ".v5") F(ENCLOSES_6, ".v6") F(ENCLOSES_7, ".v7") F(ENCLOSES_8, ".v8"))
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)

@@ -11,12 +11,14 @@
 struct var_span step_sets(const struct model_plan *p, const struct instr *k)
 {
     const enum var_use use = op_of(k)->var;
+    if (step_sets_entries(k))
+        return (struct var_span){k->var == NONE16 ? k->shared : k->var, p->entries, k->var == NONE16};
     if (use == VAR_SHARED)
         return (struct var_span){k->shared, 1, true};
     if (k->var == NONE16 || use == VAR_UNUSED || use == VAR_READ)
         return (struct var_span){0, 0, false};
     struct var_span span = {k->var, 1, false};
-    if (use == VAR_NEXT_JOB)
+    if (use == VAR_NEXT_ITEM)
         span.first = k->job_var;
     else if (use == VAR_MESSAGE)
         span.n = MESSAGE_FIRST_FIELD + p->n_message_fields;
@@ -49,13 +51,13 @@ void expr_reads(const struct model_plan *p, uint32_t expr, var_visit visit, void
         return;
     for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++)
         if (op->code == EX_VAR || op->code == EX_VAR_TOKEN || op->code == EX_VAR_VERSION || op->code == EX_SHARED)
-            visit(context, (struct var_ref){op->arg, op->code == EX_SHARED});
+            visit(context, (struct var_span){op->arg, op->imm > 0 ? (uint32_t)op->imm : 1, op->code == EX_SHARED});
 }
 
 static void visit_own(uint16_t var, var_visit visit, void *context)
 {
     if (var != NONE16)
-        visit(context, (struct var_ref){var, false});
+        visit(context, (struct var_span){var, 1, false});
 }
 
 void step_reads(const struct model_plan *p, const struct instr *k, var_visit visit, void *context)
@@ -63,11 +65,13 @@ void step_reads(const struct model_plan *p, const struct instr *k, var_visit vis
     const enum var_use use = op_of(k)->var;
     for (uint32_t i = 0, expr; (expr = step_expr(p, k, i)) != NONE32; i++)
         expr_reads(p, expr, visit, context);
-    if (use != VAR_NEXT_JOB)
+    if (use != VAR_NEXT_ITEM)
         visit_own(k->job_var, visit, context);
     visit_own(k->for_var, visit, context);
-    if (use == VAR_READ || use == VAR_UPDATED || use == VAR_NEXT_JOB)
+    if (use == VAR_READ || use == VAR_UPDATED || use == VAR_NEXT_ITEM)
         visit_own(k->var, visit, context);
+    if (use == VAR_ENTRY)
+        visit(context, step_sets(p, k));
 }
 
 /* --- places --------------------------------------------------------------------------------------------- */

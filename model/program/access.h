@@ -26,6 +26,11 @@ static inline bool span_has(struct var_span span, struct var_ref v)
     return span.shared == v.shared && v.number >= span.first && v.number < span.first + span.n;
 }
 
+static inline bool step_sets_entries(const struct instr *k)
+{
+    return op_of(k)->var == VAR_ENTRY || op_of(k)->var == VAR_ENTRIES;
+}
+
 /* The variables that the instruction sets if it succeeds. */
 struct var_span step_sets(const struct model_plan *p, const struct instr *k);
 
@@ -33,8 +38,8 @@ struct var_span step_sets(const struct model_plan *p, const struct instr *k);
  * a table evaluates are not among them: they see the client's variables only through its captures, which are. */
 uint32_t step_expr(const struct model_plan *p, const struct instr *k, uint32_t i);
 
-/* These call back for each variable that is read, perhaps several times. expr may be NONE32. */
-typedef void (*var_visit)(void *context, struct var_ref v);
+/* These call back for each variable that is read, perhaps several times. An indexed one is one span. expr may be NONE32. */
+typedef void (*var_visit)(void *context, struct var_span read);
 void expr_reads(const struct model_plan *p, uint32_t expr, var_visit visit, void *context);
 void step_reads(const struct model_plan *p, const struct instr *k, var_visit visit, void *context);
 

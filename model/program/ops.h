@@ -57,15 +57,17 @@ enum op_property {
 /* What an instruction does with its `var`, if it has one. access.h turns this into the variables themselves. */
 enum var_use {
     VAR_UNUSED,
-    VAR_READ,    /* it only reads the variable */
-    VAR_UPDATED, /* it reads the variable, and then sets it */
-    VAR_VALUE,   /* it sets the variable, whatever that held before. So do the next four */
-    VAR_ROW,     /* the variables of the row's columns follow it */
-    VAR_MESSAGE, /* those of enum message_variable follow it */
-    VAR_STATUS,  /* those of a replica's fields follow it */
-    VAR_OPAQUE,  /* a grant, a job, a session or the state of a loop. The model may look at the old one too */
-    VAR_SHARED,  /* it sets the `my.` variable that `shared` names, and has no var */
-    VAR_NEXT_JOB /* it reads var and for_var, and sets job_var */
+    VAR_READ,      /* it only reads the variable */
+    VAR_UPDATED,   /* it reads the variable, and then sets it */
+    VAR_VALUE,     /* it sets the variable, whatever that held before. So do the next four */
+    VAR_ROW,       /* the variables of the row's columns follow it */
+    VAR_MESSAGE,   /* those of enum message_variable follow it */
+    VAR_STATUS,    /* those of a replica's fields follow it */
+    VAR_OPAQUE,    /* a grant, a job, a session or the state of a loop. The model may look at the old one too */
+    VAR_SHARED,    /* it sets the `my.` variable that `shared` names, and has no var */
+    VAR_NEXT_ITEM, /* it reads var and for_var, and sets job_var */
+    VAR_ENTRY,     /* it sets one entry of an indexed variable, so it counts as reading and setting all of them */
+    VAR_ENTRIES    /* it sets all of them */
 };
 
 /* Where the program goes on if the instruction succeeds. graph.h has the details. */
@@ -110,6 +112,10 @@ enum op_phase {
     X(OP_LET, 26, act_let, "let", IS_SILENT | COMPUTES | ASSIGNS, .var = VAR_VALUE) \
     /* `let my.NAME`: shared = expr */ \
     X(OP_SHARE, 38, act_let, "", IS_SILENT | COMPUTES | ASSIGNS, .var = VAR_SHARED) \
+    /* `let NAME[name_expr] = expr`. NAME is var, or without that `shared`; the same for the next */ \
+    X(OP_SET_ENTRY, 61, act_set_entry, "", IS_SILENT | COMPUTES, .var = VAR_ENTRY) \
+    /* `let NAME = none`, of an indexed variable */ \
+    X(OP_CLEAR, 62, act_clear, "", IS_SILENT | COMPUTES, .var = VAR_ENTRIES) \
     /* Fails with `refused` if expr is false, or always with what `raises` says. A read into a hidden variable \
      * comes before it for each register that it names */ \
     X(OP_REQUIRE, 9, act_require, "require", CAN_FAIL | TAKES_LIMIT | TESTS | IS_CONDITION, .phase = PHASE_CHECKS) \
@@ -125,7 +131,10 @@ enum op_phase {
     /* var = the batch in job_var */ \
     X(OP_FOR_INIT, 31, act_for_init, "for", IS_SILENT | IS_CONTROL, .var = VAR_OPAQUE) \
     /* Takes the next job of the batch for_var from var into job_var, or leaves the loop by jump */ \
-    X(OP_FOR_NEXT, 32, act_for_next, "", IS_SILENT | IS_CONTROL, .var = VAR_NEXT_JOB, .flow = FLOW_BRANCH) \
+    X(OP_FOR_NEXT, 32, act_for_next, "", IS_SILENT | IS_CONTROL, .var = VAR_NEXT_ITEM, .flow = FLOW_BRANCH) \
+    /* `for NAME in others`: puts the next node into job_var and counts in var, or leaves the loop by jump */ \
+    X(OP_NEXT_OTHER, 63, act_next_other, "", IS_SILENT | IS_CONTROL | OF_NODE, .var = VAR_NEXT_ITEM, \
+      .flow = FLOW_BRANCH) \
     /* var = the monotonic clock */ \
     X(OP_EVERY_INIT, 33, act_every_init, "", IS_SILENT | IS_CONTROL, .var = VAR_OPAQUE) \
     /* Adds duration to var, waits until that time, and goes back to jump. It has an every_mode */ \

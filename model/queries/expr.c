@@ -11,10 +11,33 @@
  * say what it was based on (no-lost-update). Of several reads the oldest counts.
  */
 #include "model/queries/expr.h"
+#include "model/queries/entries.h"
 #include "model/queries/own_rule.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
 #include "model/world/draw.h"
+
+uint16_t node_with_name(const struct model_plan *p, struct value name)
+{
+    for (uint16_t i = 0; value_is_word(name) && i < (uint16_t)p->sim->n_processes; i++)
+        if (is_worker(p, i) && (value_equal(p->sim->names, name, value_name(p->sim->processes[i].name)) ||
+                                value_equal(p->sim->names, name, value_text(p->identity[i]))))
+            return i;
+    return NONE16;
+}
+
+/* Nodes are ordered as the file declares them. Only nodes that lead or send messages have an order, because symmetry
+ * reduction takes other nodes for each other. */
+COLD static bool compare_nodes(const struct model_plan *p, uint16_t code, struct value a, struct value b, bool *yes)
+{
+    const uint16_t first = node_with_name(p, a), second = node_with_name(p, b);
+    if (!p->has_node_steps || first == NONE16 || second == NONE16)
+        return false;
+    const uint16_t x = p->sim->processes[first].machine, y = p->sim->processes[second].machine;
+    const bool less = code == EX_LT || code == EX_GE ? x < y : y < x;
+    *yes = less == (code == EX_LT || code == EX_GT);
+    return true;
+}
 
 static bool compare(const struct sim *s, uint16_t code, struct value a, struct value b, struct value *out,
                     enum model_failure *failure)
@@ -26,8 +49,10 @@ static bool compare(const struct sim *s, uint16_t code, struct value a, struct v
     } else if (none) {
         yes = false;
     } else if (!value_is_number(a) || a.tag != b.tag) {
-        *failure = FAIL_TYPE;
-        return false;
+        if (!compare_nodes(sim_model_plan(s), code, a, b, &yes)) {
+            *failure = FAIL_TYPE;
+            return false;
+        }
     } else {
         bool less = code == EX_LT || code == EX_GE ? time_before(s, a.v, b.v) : time_before(s, b.v, a.v);
         yes = less == (code == EX_LT || code == EX_GT);
@@ -44,7 +69,7 @@ static bool overflows(enum expr_code code, int64_t a, int64_t b)
     case EX_ADD: return b > 0 ? a > INT64_MAX - b : a < INT64_MIN - b;
     case EX_SUB: return b < 0 ? a > INT64_MAX + b : a < INT64_MIN + b;
     case EX_MUL: return b != 0 && magnitude(a) > magnitude((a < 0) == (b < 0) ? INT64_MAX : INT64_MIN) / magnitude(b);
-    default: ASSERT(code == EX_DIV); return a == INT64_MIN && b == -1;
+    default: ASSERT(code == EX_DIV || code == EX_REMAINDER); return a == INT64_MIN && b == -1;
     }
 }
 
@@ -52,12 +77,15 @@ int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out)
 {
     if (overflows(code, a, b))
         return FAIL_OVERFLOW;
-    if (code != EX_DIV)
-        *out = code == EX_ADD ? a + b : code == EX_SUB ? a - b : a * b;
-    else if (b != 0)
-        *out = a / b;
-    else
+    if ((code == EX_DIV || code == EX_REMAINDER) && b == 0)
         return FAIL_DIVISION;
+    switch (code) {
+    case EX_ADD: *out = a + b; break;
+    case EX_SUB: *out = a - b; break;
+    case EX_MUL: *out = a * b; break;
+    case EX_DIV: *out = a / b; break;
+    default: *out = a % b; break;
+    }
     return 0;
 }
 
@@ -68,6 +96,8 @@ static uint64_t result_tag(uint16_t code, struct value a, struct value b)
         return TAG_NONE;
     if (code == EX_ADD || code == EX_SUB)
         return a.tag == b.tag ? a.tag : TAG_NONE;
+    if (code == EX_REMAINDER)
+        return a.tag == TAG_INT && b.tag == TAG_INT ? TAG_INT : TAG_NONE;
     if (b.tag == TAG_INT)
         return a.tag;
     if (code == EX_MUL)
@@ -88,7 +118,7 @@ static bool arithmetic(uint16_t code, struct value a, struct value b, struct val
 
 static bool is_arithmetic(uint16_t code)
 {
-    return code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV;
+    return code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV || code == EX_REMAINDER;
 }
 
 #define PARTS_MAX 10 /* a search follows each remainder of a division by a number up to this */
@@ -115,12 +145,27 @@ COLD static void note_product(const struct m *m, const struct expr_op *op, struc
                                          part ? MARGIN_PART : MARGIN_QUOTIENT, at + 1});
 }
 
+static bool extreme(const struct m *m, uint16_t code, struct value a, struct value b, struct value *out,
+                    enum model_failure *failure)
+{
+    if (!value_is_number(a) || a.tag != b.tag) {
+        *failure = FAIL_TYPE;
+        return false;
+    }
+    *out = time_before(m->s, a.v, b.v) == (code == EX_MIN) ? a : b;
+    return true;
+}
+
 static bool binary(const struct m *m, const struct expr_op *op, struct value a, struct value b, struct value *out,
                    enum model_failure *failure)
 {
     uint16_t code = op->code;
-    if (RARELY(code >= EX_MUL) && sim_head(m->s)->gauging.gauge != NULL)
-        note_product(m, op, a, b);
+    if (RARELY(code >= EX_MUL)) {
+        if (code == EX_MIN || code == EX_MAX)
+            return extreme(m, code, a, b, out, failure);
+        if (sim_head(m->s)->gauging.gauge != NULL)
+            note_product(m, op, a, b);
+    }
     if (is_arithmetic(code))
         return arithmetic(code, a, b, out, failure);
     if (code == EX_AND || code == EX_OR) {
@@ -157,6 +202,8 @@ static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
     return false;
 }
 
+static bool is_entry_op(const struct expr_op *op) { return op->code >= EX_ENTRY && op->code <= EX_WHERE; }
+
 bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value *values, uint32_t known,
                        struct value *out)
 {
@@ -165,9 +212,9 @@ bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value 
     uint32_t n = 0;
     for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
         bool good = true;
-        if (op->code == EX_CONST || (op->code == EX_VAR && op->arg < 32 && known >> op->arg & 1)) {
+        if (op->code == EX_CONST || (op->code == EX_VAR && op->imm == 0 && op->arg < 32 && known >> op->arg & 1)) {
             stack[n++] = op->code == EX_CONST ? (struct value){op->imm, op->tag} : values[op->arg];
-        } else if (is_operand(op) || is_scan_op(op)) {
+        } else if (is_operand(op) || is_scan_op(op) || is_entry_op(op)) {
             good = false;
         } else if (op->code == EX_NEG || op->code == EX_NOT) {
             ASSERT(n >= 1);
@@ -294,10 +341,10 @@ static uint32_t left_side(const struct model_plan *p, uint32_t at)
         const struct expr_op *op = &p->exprs[--at];
         if (is_scan_op(op) || op[1].code == EX_AND || op[1].code == EX_OR)
             return NONE32;
-        if (is_arithmetic(op->code))
-            missing++;
-        else if (op->code != EX_NEG)
+        if (is_operand(op))
             missing--;
+        else if (!is_unary(op))
+            missing++;
     }
     return at - 1;
 }
@@ -337,7 +384,7 @@ COLD static const struct expr_op *skip_decided_side(const struct expr_op *op, st
             depth++;
         } else if (is_operand(op) || op->code == EX_SCAN_COLUMN) {
             depth++;
-        } else if (op->code != EX_NEG && op->code != EX_NOT && op->code != EX_CELL_AT) {
+        } else if (!is_unary(op)) {
             const struct value left = depth - 2 < valid ? stack[depth - 2] : value_none();
             if ((op->code == EX_AND || op->code == EX_OR) && left.tag == TAG_BOOL && left.v == (op->code == EX_OR)) {
                 stack[depth - 1] = left;
@@ -354,12 +401,50 @@ COLD static const struct expr_op *skip_decided_side(const struct expr_op *op, st
     return NULL;
 }
 
+static const struct var_state *entries_of(const struct m *m, uint16_t client, const struct expr_op *op)
+{
+    if (op->code == EX_ENTRY)
+        return &m->vars[variable_at(m, client, &(struct expr_op){.code = (uint16_t)op->tag, .arg = op->arg})];
+    return &m->vars[variable_at(m, client, op - 1)];
+}
+
+/* Runs an op on an indexed variable, at a stack whose top is *top. `counted` is the entry that a `where` looks at.
+ * Returns the op after which to go on; NULL: it has failed. */
+static const struct expr_op *entry_step(const struct m *m, uint16_t client, const struct expr_op *op, struct value *top,
+                                        uint32_t *counted, enum model_failure *failure)
+{
+    if (op->code == EX_ENTRY) {
+        *failure = FAIL_INDEX;
+        return entry_get(m, entries_of(m, client, op), top[0], &top[-1]) ? op : NULL;
+    }
+    if (op->code == EX_VALUE) {
+        const struct var_state *entry = &entries_of(m, client, op)[*counted];
+        *top = (struct value){entry->v, entry->tag};
+        return op;
+    }
+    if (op->code == EX_COUNT) {
+        const uint32_t n = entry_count(m, entries_of(m, client, op));
+        *top = value_int(op->imm == 0 ? n : 0);
+        *counted = 0;
+        return n == 0 ? op + op->imm : op;
+    }
+    const struct expr_op *count = op - op->imm;
+    *failure = FAIL_TYPE;
+    if (top->tag != TAG_BOOL)
+        return NULL;
+    top[-1].v += top->v;
+    if (op->imm == 0)
+        return op;
+    return ++*counted < entry_count(m, entries_of(m, client, count)) ? count : op;
+}
+
 APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
                                struct value *out, enum model_failure *failure)
 {
     struct value stack[EXPR_STACK];
     struct scan scan = {.depth = 0};
     struct gauge *gauge = sim_head(m->s)->gauging.gauge;
+    uint32_t counted = 0;
     uint32_t n = 0, noted[EXPR_STACK + 1]; /* the gauge's margins before each value was worked out */
     for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
         struct value left = value_none(), right = value_none();
@@ -379,8 +464,16 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
                 return false;
             continue;
         }
-        const bool has_one_side = op->code == EX_NEG || op->code == EX_NOT;
-        if (has_one_side) {
+        const bool has_sides = !is_unary(op) && !is_entry_op(op); /* which an error names */
+        if (is_entry_op(op)) {
+            const struct expr_op *next = entry_step(m, client, op, &stack[n - 1], &counted, failure);
+            if (!is_unary(op))
+                n--;
+            if (next != NULL) {
+                op = next;
+                continue;
+            }
+        } else if (is_unary(op)) {
             ASSERT(n >= 1);
             if (unary(op->code, &stack[n - 1], failure))
                 continue;
@@ -398,7 +491,7 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
         uint32_t depth = n;
         const struct expr_op *decided = skip_decided_side(op, stack, &depth, &scan);
         if (decided == NULL) {
-            if (!has_one_side)
+            if (has_sides)
                 keep_sides(m, op, left, right);
             return false;
         }
@@ -446,7 +539,8 @@ static struct value plain_value(const struct m *m, uint16_t client, const struct
 
 static bool is_binary(const struct expr_op *op)
 {
-    return (op->code >= EX_ADD && op->code <= EX_OR) || op->code == EX_MUL || op->code == EX_DIV;
+    return (op->code >= EX_ADD && op->code <= EX_OR) || op->code == EX_MUL || op->code == EX_DIV ||
+           (op->code >= EX_REMAINDER && op->code <= EX_ENTRY);
 }
 
 /* Most expressions of programs have only variables, constants and binary operators. This evaluates those with the top
@@ -471,11 +565,18 @@ static bool run_plain(const struct m *m, uint16_t client, const struct expr_op *
         } else if (is_binary(op)) {
             ASSERT(n >= 1);
             left = below[--n];
+        } else if (op->code == EX_COUNT && op->imm == 0) {
+            top = value_int(entry_count(m, entries_of(m, client, op)));
+            continue;
         } else {
             return false;
         }
-        if (!binary(m, op, left, right, &top, &failure))
+        if (RARELY(op->code == EX_ENTRY)) {
+            if (!entry_get(m, entries_of(m, client, op), right, &top))
+                return false;
+        } else if (!binary(m, op, left, right, &top, &failure)) {
             return false;
+        }
     }
     *out = top;
     return true;

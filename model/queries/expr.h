@@ -39,6 +39,8 @@ uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, 
 uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k);
 uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr); /* the same for one expression */
 uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr);   /* enum origin */
-struct value client_identity(const struct m *m, uint16_t client);         /* `me` */
+/* The process of the node that has this name or identity, and a program; NONE16: there is none. */
+uint16_t node_with_name(const struct model_plan *p, struct value name);
+struct value client_identity(const struct m *m, uint16_t client); /* `me` */
 
 #endif

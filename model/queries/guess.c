@@ -30,6 +30,8 @@ static struct guess guess_of_operand(const struct m *m, const struct expr_op *op
     if (op->code == EX_COLUMN)
         return (struct guess){VALUE, query_cell(m->s, cell_at(m->p, row, op->arg))};
     uint32_t known = op->code == EX_VAR ? nones.own : op->code == EX_SHARED ? nones.shared : 0;
+    if (op->imm > 0) /* it is indexed */
+        known = 0;
     return (struct guess){known & bit_of(op->arg) ? VALUE : UNKNOWN, value_none()};
 }
 
@@ -44,7 +46,7 @@ struct guess guess_of(const struct m *m, uint32_t expr, uint32_t row, struct non
             stack[n++] = (struct guess){.is = UNKNOWN};
         } else if (is_operand(op)) {
             stack[n++] = guess_of_operand(m, op, row, nones);
-        } else if (op->code == EX_NEG || op->code == EX_NOT || op->code == EX_CELL_AT) {
+        } else if (is_unary(op)) {
             ASSERT(n > 0);
             stack[n - 1].is = op->code == EX_NOT && stack[n - 1].is == YES ? NO : UNKNOWN;
         } else {
@@ -86,7 +88,7 @@ static uint32_t tag_of(const struct m *m, uint32_t expr, uint32_t row)
 {
     uint32_t stack[EXPR_STACK] = {0}, n = 0;
     for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++) {
-        if (is_scan_op(op) || op->code == EX_NEG)
+        if (is_scan_op(op) || (is_unary(op) && op->code != EX_NOT))
             return MAY_FAIL;
         if (is_operand(op)) {
             stack[n++] = tag_of_operand(m, op, row);

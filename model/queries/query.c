@@ -294,8 +294,11 @@ uint64_t query_shared(struct sim *s)
 {
     const struct m *m = m_of(s);
     uint64_t h = 0;
-    for (uint32_t i = m->p->n_vars - m->p->sim->n_processes * m->p->n_shared; i < m->p->n_vars; i++)
+    for (uint32_t i = m->p->n_vars - m->p->sim->n_processes * m->p->n_shared; i < m->p->n_vars; i++) {
         h = hash_step(hash_step(h, (uint64_t)m->vars[i].v), m->vars[i].tag);
+        if (m->p->entries > 0 && m->vars[i].tag != TAG_NONE)
+            h = hash_step(h, (uint64_t)m->vars[i].index);
+    }
     return h;
 }
 

@@ -54,6 +54,8 @@ struct program_place {
 struct program_place query_place(struct sim *s, uint16_t client);
 /* A variable of a thread's program; shared: a `my.` variable of its process. */
 struct value query_variable(struct sim *s, uint16_t client, uint32_t number, bool shared);
+/* The index of the entry that such a variable holds, if it is a part of an indexed one; none: it is empty. */
+struct value query_index(struct sim *s, uint16_t client, uint32_t number, bool shared);
 /* Whether the program was given this lock, job or row, and has not given it back. Its lease may be over. */
 bool query_has(struct sim *s, uint16_t client, uint16_t resource);
 

@@ -13,16 +13,9 @@ struct scan {
     bool begun; /* the expression has looked into a table: from here on a sum with none is none, as in SQL */
 };
 
-static inline bool is_scan_op(const struct expr_op *op) { return op->code >= EX_SCAN && op->code <= EX_SCAN_END; }
 /* Runs such an op on a stack of *n values. Returns the op after which to go on; NULL: a `where` gave no yes or no. */
 const struct expr_op *scan_step(const struct m *m, struct scan *scan, const struct expr_op *op, struct value *stack,
                                 uint32_t *n);
-
-/* It puts a value on the stack, and is neither an operator nor a part of a scan. */
-static inline bool is_operand(const struct expr_op *op)
-{
-    return (op->code < EX_NEG || op->code > EX_OR) && !is_scan_op(op) && op->code != EX_MUL && op->code != EX_DIV;
-}
 
 struct value normal_key(const struct m *m, struct value key);
 struct value row_key(const struct m *m, uint32_t row);

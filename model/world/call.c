@@ -125,7 +125,7 @@ void call_answer_again(struct m *m, uint16_t call)
     msg.kind = MSG_ANSWER;
     msg.call = call;
     msg.what = m->p->what[answer_what(c)];
-    msg.tags = (uint16_t)c->answer;
+    msg.tags = c->answer;
     for (int i = 0; i < 4; i++)
         msg.arg[i] = c->reply[i];
     sim_send(m->s, &msg);

@@ -290,7 +290,10 @@ enum origin { ORIGIN_PLAIN, ORIGIN_ATTEMPT = 255 /* it differs between attempts:
 
 struct var_state {
     int64_t v;
-    int64_t token;    /* `first.token`, or the mark a read saw; -1: none */
+    union {
+        int64_t token; /* `first.token`, or the mark a read saw; -1: none */
+        int64_t index; /* of an entry of an indexed variable: see entries.h */
+    };
     uint32_t version; /* `x.version`: of the register it was read from. Of a `my.` variable: see shared_count.h */
     uint8_t tag;
     uint8_t origin;    /* enum origin */
@@ -298,15 +301,20 @@ struct var_state {
 };
 _Static_assert(sizeof(struct var_state) == 24, "struct var_state has no padding");
 
+/* A message between nodes has its index into the plan's sends among its values. */
+enum { ARG_SEND = MESSAGE_USUAL_ARGS - 1 };
+_Static_assert(MESSAGE_FIELDS_MAX < MESSAGE_ARGS && TAGS <= 16, "a message has room for its fields");
+static inline uint32_t arg_of_field(uint32_t field) { return field < ARG_SEND ? field : field + 1; }
+
 /* The messages that have come to a node, oldest first. See mailbox.c. */
 struct received {
     uint16_t from; /* a process */
     name_id kind;
-    uint16_t send; /* index into the plan's sends */
-    uint16_t tags; /* four bits for each value */
+    uint32_t send; /* index into the plan's sends */
+    uint64_t tags; /* four bits for each value */
     int64_t value[MESSAGE_FIELDS_MAX];
 };
-_Static_assert(sizeof(struct received) == 40, "struct received has no padding");
+_Static_assert(sizeof(struct received) == 80, "struct received has no padding");
 struct mailbox {
     uint64_t n;
     struct received message[]; /* as many as the plan's `mailbox` says */
@@ -316,7 +324,7 @@ static inline uint32_t mailbox_bytes(const struct model_plan *p)
 {
     return (uint32_t)(sizeof(struct mailbox) + p->mailbox * sizeof(struct received));
 }
-static inline uint8_t field_tag(uint16_t tags, uint32_t field) { return (uint8_t)(tags >> 4 * field & 15); }
+static inline uint8_t field_tag(uint64_t tags, uint32_t field) { return (uint8_t)(tags >> 4 * field & 15); }
 
 /* One program thread and one lock, job or row. */
 struct holding {
@@ -452,7 +460,7 @@ struct m {
     struct start_notes *notes; /* [client] */
     uint8_t *draws;            /* [client]: its position in the cycle of draw.c, which outlasts a crash */
     struct var_state *vars;
-    struct value *saved;          /* [process][n_shared]: what `save` has put on its disk */
+    struct var_state *saved;      /* [process][n_shared]: what `save` has put on its disk */
     unsigned char *mailboxes;     /* see mailbox_of() */
     struct section_run *sections; /* these two: see custom_lock.h */
     struct hold *holds;

@@ -400,6 +400,21 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     SAY(&row->source, "{}", source_words(k, link));
 }
 
+/* What an indexed variable holds after this step: "[1] = 3, [2] = 5". */
+static struct text entries_words(const struct steps *s, const struct executed *step)
+{
+    struct text t = {0};
+    struct value value, index;
+    for (uint32_t i = 0; i < s->p->entries && step_value(s, step, i, &value) && value.tag != TAG_NONE; i++) {
+        (void)step_value(s, step, s->p->entries + i, &index);
+        text_add(&t, i > 0 ? ", [" : "[");
+        SAY(&t, "{}", s->p->sim, index);
+        text_add(&t, "] = ");
+        SAY(&t, "{}", s->p->sim, value);
+    }
+    return t;
+}
+
 /* A step that makes no event. */
 static void tell_step(struct telling *k, struct told *row, const struct chain_link *link)
 {
@@ -424,6 +439,8 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
             step_text(k, instr));
     if (step_is_if(instr))
         SAY(&row->event, " [?true|false]", step->next == instr + 1);
+    else if (step_sets_entries(instr) && step_value(&k->x->steps, step, 0, &value))
+        SAY(&row->words, "it now has [{}|no entries]", entries_words(&k->x->steps, step));
     else if (step_value(&k->x->steps, step, 0, &value))
         SAY(&row->words, "it is {}", &k->x->c->sim, value);
     add_clause(&row->words, origin_words(k, link));

@@ -190,8 +190,8 @@ static void json_message(struct text *t, const struct model_plan *p, const struc
         struct text name = {0};
         text_add(&name, "message.");
         text_add(&name, line_name(p->sim, send->field[i].name));
-        if (r->tag[SENDS_1 + i] != TAG_NONE)
-            json_field(t, p->sim, text_c(&name), field_of(r, SENDS_1 + i));
+        if (sent_value(r, i).tag != TAG_NONE)
+            json_field(t, p->sim, text_c(&name), sent_value(r, i));
         text_done(t, &name);
     }
 }

@@ -126,6 +126,7 @@ static const char *const templates[VERBS] = {
     [V_ACTS] = "acts as the holder of {object}" TOKEN,
     [V_RESTS] = "stops acting as the holder of {object}" TOKEN,
     [V_HEARS] = "gets an answer[ ({value})][ about {object}]",
+    [V_ENCLOSES] = "fills in a long message",
     [V_ENDS] = "reaches the end of its program",
     [V_BREAKS] = "is named by the rule {object}, which breaks",
     [V_TAKES_OVER] = "becomes the current primary of {object}",

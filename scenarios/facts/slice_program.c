@@ -34,10 +34,10 @@ struct use {
     bool found;
 };
 
-static void note_use(void *context, struct var_ref v)
+static void note_use(void *context, struct var_span read)
 {
     struct use *use = context;
-    use->found |= use->wanted.number == NONE32 || (!v.shared && v.number == use->wanted.number);
+    use->found |= use->wanted.number == NONE32 || span_has(read, use->wanted);
 }
 
 static bool uses(const struct model_plan *p, const struct instr *k, uint32_t variable)
@@ -112,7 +112,7 @@ static bool is_condition(const struct model_plan *p, const struct instr *k)
 static bool is_request(const struct instr *k) { return step_is(k, ON_DATA) || k->op == OP_OPEN; }
 
 /* It only looks at variables, or sets one. */
-static bool is_local(const struct instr *k) { return step_is(k, COMPUTES | TESTS) || op_of(k)->var == VAR_NEXT_JOB; }
+static bool is_local(const struct instr *k) { return step_is(k, COMPUTES | TESTS) || op_of(k)->var == VAR_NEXT_ITEM; }
 
 /* --- dependences ----------------------------------------------------------------------------------------- */
 
@@ -153,8 +153,9 @@ static void follow_clock(struct following *f)
             (void)slice_add_record(f->k, fault_on(f->k, f->step, moves[i], 0, f->step->first), LINK_STATE, f->distance);
 }
 
-static void follow_variable(void *context, struct var_ref v)
+static void follow_variable(void *context, struct var_span read)
 {
+    const struct var_ref v = {read.first, read.shared};
     struct following *f = context;
     const struct steps *s = f->k->s;
     const struct model_plan *p = s->p;
@@ -330,7 +331,7 @@ static bool skips_wanted(const struct model_plan *p, const struct executed *step
 static bool is_bookkeeping(const struct instr *k)
 {
     if (step_is(k, COMPUTES))
-        return op_of(k)->var != VAR_SHARED;
+        return k->var != NONE16; /* and not a `my.` variable */
     return step_is(k, IS_CONTROL) || !step_has_line(k) || k->op == OP_RETURN ||
            (step_is(k, SLEEPS) && k->flags & STEP_IN_SECTION);
 }

@@ -138,7 +138,9 @@ static void keep_values(struct recorder *w, struct executed *step)
     uint32_t first = s->values.n;
     for (uint32_t i = 0; i < vars.n; i++)
         *LIST_ADD(w->arena, &s->values) = query_variable(w->sim, step->client, vars.first + i, vars.shared);
-    step->values = vars.n > 0 && s->values.n == first + vars.n ? first : NONE32;
+    for (uint32_t i = 0; step_sets_entries(step->k) && i < vars.n; i++)
+        *LIST_ADD(w->arena, &s->values) = query_index(w->sim, step->client, vars.first + i, vars.shared);
+    step->values = vars.n > 0 && !w->arena->failed ? first : NONE32;
 }
 
 static void end_step(struct recorder *w, struct executed *step, struct program_place now)

@@ -62,7 +62,8 @@ uint16_t record_thread(const struct model_plan *p, const struct record *r);
 /* The same, or else the client at whose request the server made it. */
 uint16_t record_client(const struct model_plan *p, const struct record *r);
 
-/* What a step put into the i-th of the variables of step_sets(). False: it assigned nothing. */
+/* What a step put into the i-th of the variables of step_sets(). The indexes of an indexed variable follow its
+ * values, in the same order. False: it assigned nothing. */
 bool step_value(const struct steps *s, const struct executed *step, uint32_t i, struct value *out);
 
 #endif

@@ -119,21 +119,6 @@ static void note_insert(struct compile *c, const struct token *step, void *conte
         f->numbered[table] = true;
 }
 
-/* 0: the file does not say. The line itself is checked later, with the other limits. */
-static uint32_t stated_limit(struct compile *c)
-{
-    for (uint32_t i = 0; i < c->s->src.lines.n; i++) {
-        const struct line *line = &c->s->src.lines.row[i];
-        const struct token *t = line->n > 0 && line->depth == 0 ? line_start(c->s, line) : NULL;
-        if (t == NULL || !token_is(t, "limit") || !token_is(&t[1], "rows") || !line_seen(c, line))
-            continue;
-        c->t = t + 2;
-        const struct token *n = peek_literal(c);
-        return n != NULL && n->value > 0 && n->value <= ROWS_LIMIT_MAX ? (uint32_t)n->value : 0;
-    }
-    return 0;
-}
-
 static uint32_t spare_rows(uint32_t limit) { return (limit + 1) / 2; }
 
 static uint32_t limit_that_fits(const struct compile *c, const struct forecast *f)
@@ -215,7 +200,7 @@ void foresee_keys(struct compile *c)
     for (; f.program < c->programs.n + c->locks.n; f.program++)
         visit_program(c, f.program, note_insert, &f);
     c->bad = false;
-    uint32_t stated = stated_limit(c), limit = stated != 0 ? stated : limit_that_fits(c, &f);
+    uint32_t stated = stated_limit(c, "rows", ROWS_LIMIT_MAX), limit = stated != 0 ? stated : limit_that_fits(c, &f);
     for (uint32_t i = 0; i < c->tables.n; i++) {
         uint16_t table = (uint16_t)i;
         if (f.open[table] == NULL)

@@ -98,7 +98,7 @@ static struct column_ref negated_column(const struct compile *c, uint32_t expr, 
             stack[n++] = ref;
             continue;
         }
-        bool has_two = op->code != EX_CELL_AT && op->code != EX_NEG && op->code != EX_NOT;
+        bool has_two = !is_unary(op);
         ASSERT(n > has_two);
         n -= has_two;
         if (op->code == EX_CELL_AT)

@@ -115,7 +115,7 @@ struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t
         out->without = without;
         out->model.removed |= without & off.any; /* it was said, even if it changes nothing */
         out->put_back = put_back;
-        out->asked_for = s->cases.row[i].with | put_back;
+        out->asked_for = (s->cases.row[i].with_all ? 0 : s->cases.row[i].with) | put_back;
         out->model.says_durable = out->asked_for >> GATE_DURABLE_GRANT & 1;
         out->declined = s->cases.row[i].without | without;
     }

@@ -65,11 +65,13 @@ static void top_sync(struct compile *c)
 
 static void top_limit(struct compile *c)
 {
-    static const char *const words[LIMITS] = {"events",  "pending", "messages", "records", "labels",    "calls",
-                                              "effects", "rows",    "log",      "terms",   "decisions", "mailbox"};
+    static const char *const words[LIMITS] = {"events",    "pending", "messages", "records", "labels",
+                                              "calls",     "effects", "rows",     "log",     "terms",
+                                              "decisions", "mailbox", "entries"};
     /* Pending events have a slot of 20 bits, a call one of 16. */
-    static const uint32_t most[LIMITS] = {COUNT_MAX, 1000000,        1000000, 10000000,  10000000,      65000,
-                                          65000,     ROWS_LIMIT_MAX, LOG_MAX, TERMS_MAX, DECISIONS_MAX, MAILBOX_MAX};
+    static const uint32_t most[LIMITS] = {COUNT_MAX,     1000000,     1000000,        10000000, 10000000,
+                                          65000,         65000,       ROWS_LIMIT_MAX, LOG_MAX,  TERMS_MAX,
+                                          DECISIONS_MAX, MAILBOX_MAX, ENTRIES_MAX};
     const struct token *name = ++c->t;
     uint32_t k = 0;
     while (k < LIMITS && !take_word(c, words[k]))

@@ -231,7 +231,7 @@ static void warn_of_idle_gates(struct compile *c)
     const struct case_row *row = &c->s->cases.row[c->case_index];
     if (row->without_all || row->to_mend || !gates_same(c->off, row->off))
         return;
-    uint32_t idle = (row->with | row->without) & c->out->idle;
+    uint32_t idle = ((row->with_all ? 0 : row->with) | row->without) & c->out->idle;
     const char *said = "with";
     for (const struct token *t = line_token(c->s, &c->s->src.lines.row[row->line], 2);
          t < &c->s->src.tokens.row[row->result]; t++) {

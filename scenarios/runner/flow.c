@@ -121,20 +121,24 @@ static uint8_t of_sum(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
 static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a, uint8_t b)
 {
     uint8_t both = a | b;
+    if (op->code == EX_ENTRY) { /* the variable has the sorts of all its entries */
+        use_as_is(x, b);
+        return a;
+    }
     x->dates_last |= both & SORT_DATE && !(op->code >= EX_EQ && op->code <= EX_GE && both & SORT_READING);
     if (op->code != EX_EQ && op->code != EX_NE)
         use_as_is(x, both & SORT_UNIQUE);
     if (op->code == EX_ADD || op->code == EX_SUB)
         return of_sum(x, op->code, a, b);
-    if (op->code != EX_MUL && op->code != EX_DIV) {
+    if (op->code != EX_MUL && op->code != EX_DIV && op->code != EX_REMAINDER) {
         x->flow->absolute |= (both & SORT_TIMES) == SORT_TIMES;
-        return 0;
+        return op->code == EX_MIN || op->code == EX_MAX ? both : 0;
     }
     bool gives_time = op->code == EX_MUL ? both & SORT_TIMES : a & SORT_TIMES && !(b & SORT_TIMES);
     use_as_is(x, both);
     x->flow->scales |= (both & SORT_CLOCKED) != 0;
-    x->flow->opaque &= gives_time || (op->code == EX_DIV && !(a & SORT_TIMES)) || !x->has_unique;
-    x->curves[op - x->p->exprs] |= b & SORT_CLOCKED && (op->code == EX_DIV || a & SORT_CLOCKED);
+    x->flow->opaque &= gives_time || (op->code != EX_MUL && !(a & SORT_TIMES)) || !x->has_unique;
+    x->curves[op - x->p->exprs] |= b & SORT_CLOCKED && (op->code != EX_MUL || a & SORT_CLOCKED);
     return (both & SORT_CLOCKED) | (gives_time ? SORT_DURATION : 0);
 }
 
@@ -155,7 +159,10 @@ static uint8_t sort_of(struct sorter *x, uint32_t expr)
             stack[n++] = 0;
         } else if (op->code == EX_SCAN_COLUMN) {
             stack[n++] = read_from(x, column_of(x, scanned[op->imm], op->arg));
-        } else if (op->code == EX_CELL_AT || op->code == EX_NEG || op->code == EX_NOT) {
+        } else if (op->code == EX_COUNT || op->code == EX_VALUE) {
+            ASSERT(n > 0);
+            stack[n - 1] = op->code == EX_COUNT ? 0 : stack[n - 1];
+        } else if (is_unary(op)) {
             ASSERT(n > 0);
             use_as_is(x, stack[n - 1]);
             if (op->code == EX_CELL_AT)
@@ -232,10 +239,11 @@ static void sort_computation(struct sorter *x, const struct instr *k, uint8_t so
     if (set.n == 0)
         return;
     uint8_t *place = set.shared ? shared_of(x, set.first) : &x->vars[x->first_var + set.first];
-    add(x, place, sort);
-    if (step_is(k, ASSIGNS))
+    for (uint32_t i = 0; i < (step_sets_entries(k) ? set.n : 1); i++)
+        add(x, place + i, sort);
+    if (step_is(k, ASSIGNS) || op_of(k)->var == VAR_ENTRY)
         x->counts[k - x->p->code] = may_count(&x->p->exprs[k->expr]);
-    else
+    else if (op_of(k)->var != VAR_ENTRIES)
         use_as_is(x, sort | read_from(x, place));
 }
 

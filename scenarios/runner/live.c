@@ -26,10 +26,10 @@ static void set_live(const struct liveness *x, uint32_t var, bool live)
         x->row[var / 64] = (x->row[var / 64] & ~(UINT64_C(1) << var % 64)) | (uint64_t)live << var % 64;
 }
 
-static void add_read(void *liveness, struct var_ref v)
+static void add_read(void *liveness, struct var_span read)
 {
-    if (!v.shared)
-        set_live(liveness, v.number, true);
+    for (uint32_t i = 0; !read.shared && i < read.n; i++)
+        set_live(liveness, read.first + i, true);
 }
 
 static void add_way(const struct liveness *x, uint32_t pc)
@@ -52,7 +52,7 @@ static void add_success(const struct liveness *x, const struct instr *k, uint32_
     if (step_falls_through(k) || step_is_jump(k, JUMP_OK))
         add_way(x, pc + 1);
     for (uint32_t i = 0; !set.shared && i < set.n; i++)
-        set_live(x, set.first + i, use == VAR_OPAQUE || use == VAR_NEXT_JOB);
+        set_live(x, set.first + i, use == VAR_OPAQUE || use == VAR_NEXT_ITEM);
     if (op_of(k)->flow != FLOW_RETURN)
         add_way(x, k->jump);
 }

@@ -95,6 +95,7 @@ enum value_type {
     TYPE_JOB,
     TYPE_BATCH,
     TYPE_ROW,
+    TYPE_INDEXED, /* the variables for its further entries follow it */
     TYPE_MESSAGE, /* see enum message_variable */
     TYPE_REPLICA, /* the answer of one; the variables of its fields follow it */
     TYPE_SESSION  /* the variable's `table` is its first `open` */
@@ -208,6 +209,7 @@ enum limit_kind {
     LIMIT_TERMS,
     LIMIT_DECISIONS,
     LIMIT_MAILBOX,
+    LIMIT_ENTRIES,
     LIMITS
 };
 
@@ -239,6 +241,8 @@ struct expr_state {
     uint32_t parentheses, stack;
     uint16_t scanned[SCANS_MAX]; /* the tables of the `some`, `no` and `count` that are open */
     uint16_t scans;
+    bool in_where; /* of a `count` of entries or of a group; `counted` is then what `value` stands for */
+    struct expr_op counted;
     LIST(struct hidden_read) hidden_reads;
     LIST(struct hidden_query) hidden_queries;
 };
@@ -360,7 +364,8 @@ struct compile {
     LIST(const char *) ignored;
     uint64_t limit[LIMITS]; /* enum limit_kind; 0: not said */
 
-    LIST(const char *) shared; /* the names of `my.` variables */
+    LIST(const char *) shared; /* the names of `my.` variables; "" for the further entries of an indexed one */
+    uint32_t entries;          /* as in the plan */
     LIST(struct alive_line) alive_lines;
     uint8_t within_is; /* see time_limit.c */
 
@@ -437,6 +442,9 @@ bool is_session_clause(const struct compile *c, const struct token *t); /* `of S
 bool block_says(struct compile *c, const struct line *line, const char *word);
 ns take_range_most(struct compile *c, const struct token *at, ns least); /* behind the `..` */
 
+/* What `limit NAME` says, before that line is checked with the other limits. 0: nothing that is valid. */
+uint32_t stated_limit(struct compile *c, const char *name, uint32_t most);
+
 /* range.c */
 uint16_t range_of_line(struct compile *c, ns least, ns most); /* 1 + its row; 0: the two ends are the same */
 uint16_t random_range_of_line(struct compile *c, ns least, ns most);
@@ -466,6 +474,9 @@ void symbol_unknown(struct compile *c, const struct token *at, const char *text,
 void complain_declared(struct compile *c, const struct token *at, uint32_t symbol, uint16_t kind);
 /* NAME... with ranges, groups and leader.*; calls back once for each symbol. */
 void take_paths(struct compile *c, uint16_t kinds, const char *what, symbol_visit visit, void *context);
+bool is_group(const struct compile *c, const struct token *t);
+/* As take_paths(), for the group at c->t alone. */
+void take_group(struct compile *c, uint16_t kinds, const char *what, symbol_visit visit, void *context);
 /* `w1` or `w1..w9`: calls back with each text. */
 void take_names(struct compile *c, text_visit visit, void *context);
 bool range_read(const char *from, const char *to, struct range *r);

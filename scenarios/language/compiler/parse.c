@@ -354,3 +354,17 @@ bool block_says(struct compile *c, const struct line *line, const char *word)
 
 /* In a file without sessions, `of` may be a column. */
 bool is_session_clause(const struct compile *c, const struct token *t) { return c->has_sessions && token_is(t, "of"); }
+
+uint32_t stated_limit(struct compile *c, const char *name, uint32_t most)
+{
+    for (uint32_t i = 0; i < c->s->src.lines.n; i++) {
+        const struct line *line = &c->s->src.lines.row[i];
+        const struct token *t = line->n > 0 && line->depth == 0 ? line_start(c->s, line) : NULL;
+        if (t == NULL || !token_is(t, "limit") || !token_is(&t[1], name) || !line_seen(c, line))
+            continue;
+        c->t = t + 2;
+        const struct token *n = peek_literal(c);
+        return n != NULL && n->value > 0 && n->value <= most ? (uint32_t)n->value : 0;
+    }
+    return 0;
+}

@@ -427,6 +427,17 @@ static void take_one_path(struct compile *c, struct paths *p)
     }
 }
 
+bool is_group(const struct compile *c, const struct token *t)
+{
+    const uint32_t index = t->kind == T_WORD ? symbol_find(c, t->text) : NONE32;
+    return index != NONE32 && c->symbols.row[index].kinds & SYM_GROUP;
+}
+
+void take_group(struct compile *c, uint16_t kinds, const char *what, symbol_visit visit, void *context)
+{
+    take_one_path(c, &(struct paths){kinds, what, visit, context});
+}
+
 /* A word behind a name that is no name, nor near one, is left to whoever reads on: it knows what may come. */
 static bool may_be_name(struct compile *c)
 {

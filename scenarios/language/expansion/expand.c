@@ -264,7 +264,8 @@ static uint32_t put_phrase(struct expander *x, struct scope in, const struct tok
     uint32_t taken = x->pass == PASS_LOCKS ? put_lock_key(x, in, start, t) : 0;
     if (taken > 0)
         return taken;
-    if (t > start && t->kind == T_OPEN && next != NULL && next->kind == BIND_NAME && t[2].kind == T_CLOSE) {
+    if (t > start && t->kind == T_OPEN && !opens_index(t) && next != NULL && next->kind == BIND_NAME &&
+        t[2].kind == T_CLOSE) {
         put_binding(x, next, t, t[-1].kind != T_SLASH && !token_is(&t[-1], "ping"));
         return 3;
     }

@@ -81,6 +81,8 @@ const struct token *list_names(struct expander *x, struct scope in, const struct
 
 bool is_for_over_names(struct scope in, const struct line *line, const struct token *t)
 {
+    if (line->depth > 0 && is_for_over_others(in.src, t))
+        return false;
     if (!token_is(t, "for") || t[1].kind != T_WORD || !token_is(&t[2], "in"))
         return token_is(t, "for") && line->depth == 0 && t[1].kind == T_WORD;
     bool one_word = t[3].kind == T_WORD && (t[4].kind == T_COLON || t[4].kind == T_END);

@@ -3,7 +3,7 @@
  * expr.c - expressions: read by precedence, folded where constant, checked where a type is known,
  * and left as postfix code.
  *
- *     or  <  and  <  not  <  = != < <= > >=  <  + -  <  * and /
+ *     or  <  and  <  not  <  = != < <= > >=  <  + -  <  * / %
  *
  * What may stand in one depends on where it stands: variables in programs; registers and locks in
  * expectations; registers in `require`, which reads them first; clocks in `let`; columns in statements.
@@ -19,6 +19,12 @@
 static const char *const type_names[] = {"a value",     "none",    "a number", "a duration", "a text",
                                          "a condition", "a grant", "a job",    "a batch",    "a row"};
 
+const char *type_name(uint8_t type)
+{
+    ASSERT(type < sizeof type_names / sizeof *type_names);
+    return type_names[type];
+}
+
 /* --- code -------------------------------------------------------------------------------------------- */
 
 static struct expr expr_none(void) { return (struct expr){NONE32, TYPE_ANY, false, 0}; }
@@ -30,6 +36,13 @@ static struct expr push(struct compile *c, struct expr_op op, enum value_type ty
     if (++c->expr.stack > EXPR_STACK)
         complain(c, c->t, "this expression needs more than %d values at once; split it up", EXPR_STACK);
     return e;
+}
+
+void expr_apply(struct compile *c, struct expr_op op)
+{
+    *LIST_ADD(c->arena, &c->exprs) = op;
+    if (!is_unary(&op))
+        c->expr.stack--;
 }
 
 static struct expr push_const(struct compile *c, enum tag tag, int64_t v, enum value_type type)
@@ -59,6 +72,8 @@ static bool is_number(uint8_t type) { return type == TYPE_INT || type == TYPE_NS
 
 static enum value_type product_type(struct compile *c, const struct token *at, enum expr_code op, uint8_t a, uint8_t b)
 {
+    if (op == EX_REMAINDER && (a == TYPE_NS || b == TYPE_NS))
+        complain(c, at, "'%%' takes two numbers, and no duration");
     if (!is_number(a) || !is_number(b) || (b == TYPE_NS && a == (op == EX_MUL ? TYPE_NS : TYPE_INT)))
         complain(c, at, "'%s' cannot be used between %s and %s", at->text, type_names[a], type_names[b]);
     if (b == TYPE_NS)
@@ -77,7 +92,8 @@ static enum value_type check_types(struct compile *c, const struct token *at, en
                      type_names[b.type]);
         return TYPE_BOOL;
     }
-    bool arithmetic = op == EX_ADD || op == EX_SUB, none = a.type == TYPE_NONE || b.type == TYPE_NONE;
+    bool arithmetic = op == EX_ADD || op == EX_SUB || op == EX_MIN || op == EX_MAX,
+         none = a.type == TYPE_NONE || b.type == TYPE_NONE;
     if (!arithmetic && none)
         return TYPE_BOOL;
     bool ordered = op != EX_EQ && op != EX_NE;
@@ -99,6 +115,8 @@ static bool fold(enum expr_code op, int64_t a, int64_t b, int64_t *out)
     case EX_GE: *out = a >= b; return true;
     case EX_AND: *out = a && b; return true;
     case EX_OR: *out = a || b; return true;
+    case EX_MIN: *out = a < b ? a : b; return true;
+    case EX_MAX: *out = a < b ? b : a; return true;
     default: return expr_calculate(op, a, b, out) == 0;
     }
 }
@@ -155,15 +173,14 @@ static struct expr binary(struct compile *c, const struct token *at, enum expr_c
 {
     if (c->bad)
         return a;
-    bool product = op == EX_MUL || op == EX_DIV;
+    bool product = op == EX_MUL || op == EX_DIV || op == EX_REMAINDER;
     enum value_type type = product ? product_type(c, at, op, a.type, b.type) : check_types(c, at, op, a, b);
-    if (op == EX_DIV && b.constant && b.value == 0 && !c->expr.is_decided)
+    if (product && op != EX_MUL && b.constant && b.value == 0 && !c->expr.is_decided)
         complain(c, at, "division by zero");
     bool plain = (a.type == TYPE_INT || a.type == TYPE_NS || a.type == TYPE_BOOL) && a.type == b.type;
     if (!c->bad && a.constant && b.constant && (plain || product))
         return fold_binary(c, at, op, a, b, type);
-    *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){(uint16_t)op, 0, 0, 0};
-    c->expr.stack--;
+    expr_apply(c, (struct expr_op){.code = (uint16_t)op});
     return (struct expr){a.first, (uint8_t)type, false, 0};
 }
 
@@ -547,6 +564,7 @@ static struct expr primary_literal(struct compile *c, const struct token *litera
 
 static struct expr unknown_value(struct compile *c)
 {
+    refuse_count(c);
     const char *words[72 + COLUMNS_MAX];
     uint32_t n = 0;
     uint16_t table = c->expr.scans > 0                  ? c->expr.scanned[c->expr.scans - 1]
@@ -604,6 +622,8 @@ static struct expr primary_node(struct compile *c, uint32_t index)
 static struct expr primary_word(struct compile *c)
 {
     struct expr of_table;
+    if (take_indexed_value(c, &of_table))
+        return of_table;
     if (c->tables.n > 0 && take_table_value(c, &of_table))
         return of_table;
     uint32_t column = column_here(c);
@@ -657,7 +677,12 @@ static struct expr named_word(struct compile *c)
     const struct token *t = c->t;
     struct value_name name = {.op = c->exprs.n};
     struct expr e = primary_word(c);
-    if (c->bad || e.constant || c->exprs.n != name.op + 1)
+    refuse_index(c, t);
+    if (c->bad || e.constant || c->exprs.n == name.op)
+        return e;
+    if (c->exprs.row[c->exprs.n - 1].code == EX_ENTRY)
+        name.op = c->exprs.n - 1;
+    if (c->exprs.n != name.op + 1)
         return e;
     for (size_t n = 0; t < c->t && n < sizeof name.text; t++) {
         n = append_text(name.text, sizeof name.text, n, n == 0 || t[-1].glued ? "" : " ");
@@ -669,15 +694,34 @@ static struct expr named_word(struct compile *c)
 
 static struct expr parse_or(struct compile *c);
 
-static struct expr parenthesis(struct compile *c)
+struct expr take_nested_expr(struct compile *c)
 {
     if (c->expr.parentheses++ >= PARENTHESES_MAX)
-        complain(c, c->t, "parentheses nest at most %u deep", PARENTHESES_MAX);
-    c->t++;
+        complain(c, c->t - 1, "parentheses nest at most %u deep", PARENTHESES_MAX);
     struct expr e = c->bad ? expr_none() : parse_or(c);
-    need_symbol(c, T_RPAREN);
     c->expr.parentheses--;
     return e;
+}
+
+static struct expr parenthesis(struct compile *c)
+{
+    c->t++;
+    struct expr e = take_nested_expr(c);
+    need_symbol(c, T_RPAREN);
+    return e;
+}
+
+/* min(A, B) or max(A, B) */
+static struct expr extreme(struct compile *c)
+{
+    const struct token *at = c->t;
+    c->t += 2;
+    const struct expr a = take_nested_expr(c);
+    if (!c->bad && !take_symbol(c, T_COMMA))
+        complain(c, c->t, "'%s' takes two values, as in %s(a, b)", at->text, at->text);
+    const struct expr b = take_nested_expr(c);
+    need_symbol(c, T_RPAREN);
+    return binary(c, at, token_is(at, "min") ? EX_MIN : EX_MAX, a, b);
 }
 
 static struct expr parse_value(struct compile *c)
@@ -689,6 +733,8 @@ static struct expr parse_value(struct compile *c)
         return push_arg(c, EX_FACT, take_fact(c), TYPE_BOOL);
     if (c->t->kind == T_LPAREN)
         return parenthesis(c);
+    if (is_min_or_max(c->t))
+        return extreme(c);
     if (literal != NULL)
         return primary_literal(c, literal);
     if (c->expr.in_constant) {
@@ -715,11 +761,14 @@ static struct expr parse_primary(struct compile *c)
 static struct expr parse_product(struct compile *c)
 {
     struct expr e = parse_primary(c);
-    while (!c->bad && (c->t->kind == T_STAR || c->t->kind == T_SLASH)) {
+    while (!c->bad && (c->t->kind == T_STAR || c->t->kind == T_SLASH || c->t->kind == T_PERCENT)) {
         const struct token *op = c->t++;
         if (op->glued || op[-1].glued)
             complain(c, op, "put a space on each side of '%s'", op->text);
-        e = binary(c, op, op->kind == T_STAR ? EX_MUL : EX_DIV, e, parse_primary(c));
+        enum expr_code code = op->kind == T_STAR ? EX_MUL : EX_DIV;
+        if (op->kind == T_PERCENT)
+            code = EX_REMAINDER;
+        e = binary(c, op, code, e, parse_primary(c));
     }
     return e;
 }
@@ -749,8 +798,9 @@ static struct expr parse_comparison(struct compile *c)
     e = binary(c, op, (enum expr_code)(EX_EQ + (op->kind - T_EQ)), e, right);
     if (!c->bad && c->t->kind >= T_EQ && c->t->kind <= T_GE)
         complain(c, c->t, "comparisons cannot be chained; %s",
-                 c->expr.scans > 0 ? "to compare a count, put it in parentheses, as in (count jobs where n = 1) >= 2"
-                                   : "write a < b and b < c");
+                 c->expr.scans > 0 || c->expr.in_where
+                     ? "to compare a count, put it in parentheses, as in (count jobs where n = 1) >= 2"
+                     : "write a < b and b < c");
     return e;
 }
 

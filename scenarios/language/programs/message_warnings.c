@@ -59,7 +59,7 @@ static const char *advice_for(const char *field)
     if (word_among(field, "every repeat times retry"))
         return "to send again and again, write 'repeat every 2s: send ...'";
     if (word_among(field, "to"))
-        return "for more recipients, write 'send others' or one 'send' for each";
+        return "for more recipients, write 'send others' or 'send GROUP'";
     return NULL;
 }
 
@@ -86,9 +86,9 @@ static bool is_received_as(const struct compile *c, const char *kind, const char
     return false;
 }
 
-static bool sends_field(const struct token *send, const char *field)
+static bool sends_field(const struct compile *c, const struct token *send, const char *field)
 {
-    for (const struct token *t = message_kind(send); (t = next_message_field(t)) != NULL; t++)
+    for (const struct token *t = message_kind(send); (t = next_message_field(c, t)) != NULL; t++)
         if (token_is(t, field))
             return true;
     return false;
@@ -99,7 +99,7 @@ void warn_of_missing_field(struct compile *c, const struct token *variable, cons
     if (!wants_warnings(c, field))
         return;
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "send")) != NULL;)
-        if (sends_field(step, field->text) && is_received_as(c, message_kind(step)->text, variable->text))
+        if (sends_field(c, step, field->text) && is_received_as(c, message_kind(step)->text, variable->text))
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, token_place(field),
               "%.40s.%.40s is always none, because no message that is received as '%.40s' has this field",
@@ -111,7 +111,7 @@ void warn_of_unreceived(struct compile *c, const struct token *recipient, const 
     if (!wants_warnings(c, recipient) || recipient + 1 != kind)
         return;
     const uint32_t node = symbol_find(c, recipient->text);
-    if (node == NONE32)
+    if (node == NONE32 || is_group(c, recipient))
         return;
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "receive")) != NULL;)
         if (receives_kind(step, kind->text) && node_may_run(c, node, step))
@@ -130,5 +130,5 @@ void warn_of_no_others(struct compile *c, const struct token *others)
         if (c->runners.row[i].symbol != c->runners.row[0].symbol)
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, token_place(others),
-              "no other node has a program, so this message goes to nobody");
+              "no other node has a program, so 'others' means nobody");
 }

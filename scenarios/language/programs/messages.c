@@ -17,12 +17,25 @@ const struct token *next_step(const struct compile *c, const struct token *t, co
     return NULL;
 }
 
+/* The bracket or parenthesis that closes this one; t itself if it opens none. */
+static const struct token *end_of_brackets(const struct token *t)
+{
+    for (uint32_t open = 0; t->kind != T_END; t++) {
+        if (t->kind == T_OPEN || t->kind == T_LPAREN)
+            open++;
+        else if (open > 0 && (t->kind == T_CLOSE || t->kind == T_RPAREN))
+            open--;
+        if (open == 0)
+            break;
+    }
+    return t;
+}
+
 const struct token *message_kind(const struct token *step)
 {
     const struct token *t = step + 1;
-    if (token_is(step, "send") && t->kind == T_OPEN)
-        while (t->kind != T_CLOSE && t->kind != T_END)
-            t++;
+    if (token_is(step, "send"))
+        t = end_of_brackets(t);
     if (token_is(step, "send") && t->kind != T_END)
         t++;
     return t->kind == T_STRING ? t : NULL;
@@ -48,11 +61,17 @@ static bool ends_value(const struct token *t)
 }
 
 /* A word that follows a whole value names a field. */
-const struct token *next_message_field(const struct token *t)
+const struct token *next_message_field(const struct compile *c, const struct token *t)
 {
-    for (; t != NULL && t->kind != T_END; t++)
-        if (ends_value(t) && t[1].kind == T_WORD && !is_operator_word(&t[1]))
+    bool counts = false;
+    for (; t != NULL && (t = end_of_brackets(t))->kind != T_END; t++) {
+        const bool is_count = is_count_operator(c, t);
+        counts |= is_count;
+        if (counts && token_is(&t[1], "where"))
+            t++;
+        else if (!is_count && ends_value(t) && t[1].kind == T_WORD && !is_operator_word(&t[1]))
             return &t[1];
+    }
     return NULL;
 }
 
@@ -60,7 +79,7 @@ const struct token *next_message_field(const struct token *t)
 void find_message_fields(struct compile *c)
 {
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "send")) != NULL;)
-        for (const struct token *t = message_kind(step); (t = next_message_field(t)) != NULL; t++)
+        for (const struct token *t = message_kind(step); (t = next_message_field(c, t)) != NULL; t++)
             if (field_number(c, t->text) == NONE32 && c->message_fields.n < FIELD_NAMES_MAX)
                 *LIST_ADD(c->arena, &c->message_fields) = t->text;
 }
@@ -119,7 +138,7 @@ static void take_field(struct compile *c, const struct token *kind, struct send_
         warn_of_unread_field(c, kind, name);
 }
 
-/* A service has no mailbox, and neither has a group. */
+/* A service has no mailbox. */
 static void refuse_service(struct compile *c)
 {
     static const struct {
@@ -132,9 +151,7 @@ static void refuse_service(struct compile *c)
     uint32_t index = c->t->kind == T_WORD ? symbol_find(c, c->t->text) : NONE32;
     if (index == NONE32 || symbol_at(c, index)->kinds & SYM_NODE || variable_find(c, c->t->text) != NONE32)
         return;
-    if (symbol_at(c, index)->kinds & SYM_GROUP)
-        complain(c, c->t, "'%.40s' is a group, and a message has one recipient; write 'send others', or use 'for'",
-                 c->t->text);
+
     const struct line *declared = source_line(&c->s->src, symbol_at(c, index)->line[1]);
     uint16_t kinds = declared != NULL && declared->of_queue ? SYM_QUEUE : symbol_at(c, index)->kinds;
     for (size_t i = 0; i < sizeof services / sizeof *services; i++)
@@ -143,6 +160,20 @@ static void refuse_service(struct compile *c)
                      c->t->text, services[i].noun, services[i].step);
 }
 
+struct recipients {
+    LIST(uint16_t) processes;
+    const struct token *group;
+};
+
+static void add_recipient(struct compile *c, uint32_t node, void *context)
+{
+    struct recipients *to = context;
+    if (!has_program(c, symbol_at(c, node)->program))
+        complain(c, to->group, "node '%.40s' of this group has no program", name_text(c, symbol_at(c, node)->name));
+    *LIST_ADD(c->arena, &to->processes) = symbol_at(c, node)->program;
+}
+
+/* A message to a group is one step for each member, so a crash can come between two of them. */
 void step_send(struct compile *c)
 {
     const struct token *step = c->t, *kind = message_kind(step);
@@ -151,7 +182,10 @@ void step_send(struct compile *c)
     refuse_service(c);
     if (kind == NULL && (c->t->kind != T_WORD || c->t[1].kind != T_DOT))
         complain(c, step, "a message is written as 'send NODE \"KIND\"', and a side effect as 'effect \"send mail\"'");
-    if (symbol_find(c, "others") != NONE32 || !take_word(c, "others"))
+    struct recipients to = {.group = is_group(c, c->t) ? c->t : NULL};
+    if (to.group != NULL)
+        take_group(c, SYM_NODE, "node", add_recipient, &to);
+    else if (symbol_find(c, "others") != NONE32 || !take_word(c, "others"))
         take_node(c, &i);
     else
         warn_of_no_others(c, step + 1);
@@ -164,7 +198,12 @@ void step_send(struct compile *c)
         take_field(c, kind, &send);
     i.send = (uint16_t)c->sends.n;
     *LIST_ADD(c->arena, &c->sends) = send;
-    emit_instr(c, i);
+    if (to.processes.n == 0)
+        emit_instr(c, i);
+    for (uint32_t k = 0; k < to.processes.n; k++) {
+        i.process = to.processes.row[k];
+        emit_instr(c, i);
+    }
 }
 
 void step_receive(struct compile *c)

@@ -126,15 +126,19 @@ void step_save(struct compile *c)
             complain(c, c->t, "'save' takes 'my.' variables, as in save my.term; a store is written with 'write'");
         else if (c->exprs.n - i.expr == SAVED_MAX)
             complain(c, c->t, "one 'save' takes at most %d variables", SAVED_MAX);
+        else if (indexed_is_next(c))
+            *LIST_ADD(c->arena, &c->exprs) = take_indexed(c);
         else
             *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){.code = EX_SHARED, .arg = take_shared(c)};
+        if (opens_index(c->t))
+            complain(c, c->t, "'save' takes a whole variable, with all of its entries; remove this index");
         (void)take_symbol(c, T_COMMA);
     } while (!c->bad && c->t->kind != T_END);
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){.code = EX_END};
     emit_instr(c, i);
 }
 
-static bool has_program(const struct compile *c, uint16_t process)
+bool has_program(const struct compile *c, uint16_t process)
 {
     for (uint32_t i = 0; i < c->clients.n; i++)
         if (c->threads.row[c->clients.row[i].thread].process == process)

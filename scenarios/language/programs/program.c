@@ -98,21 +98,26 @@ void variable_used(struct compile *c, uint32_t variable)
 
 typedef void (*variable_visit)(struct compile *c, const struct token *t, struct variable_kind kind);
 
-static const char *kind_name(uint8_t type)
+const char *kind_name(uint8_t type)
 {
-    return type == TYPE_GRANT     ? "a grant"
-           : type == TYPE_JOB     ? "a job"
-           : type == TYPE_SESSION ? "a session"
-           : type == TYPE_REPLICA ? "the answer of a replica"
-           : type == TYPE_MESSAGE ? "a message"
-           : type == TYPE_BATCH   ? "a batch"
-           : type == TYPE_ROW     ? "a row"
-                                  : "a value";
+    switch (type) {
+    case TYPE_GRANT: return "a grant";
+    case TYPE_JOB: return "a job";
+    case TYPE_SESSION: return "a session";
+    case TYPE_REPLICA: return "the answer of a replica";
+    case TYPE_MESSAGE: return "a message";
+    case TYPE_BATCH: return "a batch";
+    case TYPE_ROW: return "a row";
+    case TYPE_INDEXED: return "an indexed variable";
+    default: return "a value";
+    }
 }
 
 /* How many variables stand behind one: of a row those of its columns, of a batch those of the queue's jobs. */
 static uint32_t variables_behind(const struct compile *c, struct variable_kind kind)
 {
+    if (kind.type == TYPE_INDEXED)
+        return c->entries - 1;
     if (kind.type == TYPE_REPLICA)
         return REPLICA_FIELDS;
     if (kind.type == TYPE_MESSAGE)
@@ -138,7 +143,12 @@ static uint32_t variable_add(struct compile *c, const char *name, struct variabl
 static void check_kind(struct compile *c, const struct token *t, const struct variable *v, struct variable_kind kind)
 {
     uint8_t have = v->type < TYPE_GRANT ? TYPE_ANY : v->type, more = (uint8_t)kind.type;
-    if (have != more)
+    if (have != more && (have == TYPE_INDEXED || more == TYPE_INDEXED))
+        complain(
+            c, t,
+            "'%.40s' is indexed in one line and not in another; set an entry as in let %.40s[1] = 5, or use two names",
+            t->text, t->text);
+    else if (have != more)
         complain(c, t, "'%.60s' is %s here but %s elsewhere; use two names", t->text, kind_name(have), kind_name(more));
     else if (have == TYPE_ROW && v->table != kind.table)
         complain(c, t, "'%.60s' is used for rows of two tables; use two names", t->text);
@@ -251,7 +261,10 @@ static void step_variables(struct compile *c, const struct token *step, void *co
 {
     const variable_visit *visit = context;
     struct variable_kind kind;
-    if (token_is(step, "let") && step[1].kind == T_WORD && step[2].kind != T_DOT)
+    if (token_is(step, "let") && step[1].kind == T_WORD && opens_index(&step[2]))
+        (*visit)(c, &step[1], (struct variable_kind){TYPE_INDEXED, false, NONE16});
+    else if (is_for_over_others(&c->s->src, step) ||
+             (token_is(step, "let") && step[1].kind == T_WORD && step[2].kind != T_DOT))
         (*visit)(c, &step[1], (struct variable_kind){TYPE_ANY, false, NONE16});
     else if (token_is(step, "for") && step[1].kind == T_WORD)
         (*visit)(c, &step[1], (struct variable_kind){TYPE_JOB, false, NONE16});
@@ -279,6 +292,10 @@ void step_let(struct compile *c)
 {
     struct instr i = instr_none(OP_LET);
     c->t++;
+    if (indexed_is_next(c)) {
+        step_let_indexed(c);
+        return;
+    }
     if (shared_is_next(c)) {
         i.op = OP_SHARE;
         i.shared = take_shared(c);
@@ -591,6 +608,14 @@ static bool compile_branch(struct compile *c)
     return last->op == OP_STOP || last->op == OP_EXIT || (last->op == OP_JUMP && last->jump == NONE32);
 }
 
+/* The further `else` lines belong to this `if`. True: one of its branches stops. */
+static bool compile_else_if(struct compile *c)
+{
+    const uint32_t condition = c->body.condition;
+    step_if(c);
+    return c->body.condition != condition;
+}
+
 void step_if(struct compile *c)
 {
     c->t++;
@@ -609,7 +634,7 @@ void step_if(struct compile *c)
         block_take(c, c->body.block);
         c->t++;
         uint32_t head = c->line->number;
-        stops = compile_branch(c) || stops;
+        stops = (at_word(c, "if") ? compile_else_if(c) : compile_branch(c)) || stops;
         note_head(c, over + 1, head);
         jump_here(c, over);
     }
@@ -719,9 +744,30 @@ void step_repeat(struct compile *c)
     jump_here(c, next);
 }
 
+static void for_others(struct compile *c)
+{
+    struct instr init = instr_none(OP_LOOP_INIT), next = begin_node_step(c, OP_NEXT_OTHER);
+    next.job_var = take_variable(c);
+    warn_of_no_others(c, c->t + 1);
+    c->t += 2;
+    init.var = next.var = hidden_variable(c);
+    init.expr = c->exprs.n;
+    *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){.code = EX_CONST, .tag = TAG_INT};
+    *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){.code = EX_END};
+    emit_instr(c, init);
+    const uint32_t head = c->code.n;
+    emit_instr(c, next);
+    compile_loop(c, instr_none(OP_JUMP), head);
+    jump_here(c, head);
+}
+
 /* for V in BATCH: */
 void step_for(struct compile *c)
 {
+    if (is_for_over_others(&c->s->src, c->t)) {
+        for_others(c);
+        return;
+    }
     c->t++;
     uint16_t job = take_variable(c), var = hidden_variable(c);
     need_word(c, "in");
@@ -849,6 +895,7 @@ static void compile_program(struct compile *c, struct program *p)
 void compile_programs(struct compile *c)
 {
     uint32_t first_var = 0;
+    find_entries(c);
     find_message_fields(c);
     for (uint32_t i = 0; i < c->programs.n && !c->arena->failed; i++)
         compile_program(c, &c->programs.row[i]);

@@ -33,10 +33,14 @@ void emit_session_step(struct compile *c, enum op op);
 void take_session_clause(struct compile *c, struct instr *i); /* into token_expr */
 
 /* expr.c */
-struct expr take_inner_expr(struct compile *c); /* a part of the expression under way */
+struct expr take_inner_expr(struct compile *c);        /* a part of the expression under way */
+struct expr take_nested_expr(struct compile *c);       /* the same, one level deeper, as in parentheses */
+void expr_apply(struct compile *c, struct expr_op op); /* an operator, to the values that were pushed last */
+const char *type_name(uint8_t type);                   /* "a number" */
 struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
 
 /* program.c */
+const char *kind_name(uint8_t type); /* what a variable holds: "a grant", "a value" */
 void variable_used(struct compile *c, uint32_t variable);
 void compile_body(struct compile *c);
 void find_variables(struct compile *c, const struct line *line);
@@ -63,6 +67,18 @@ bool code_can_fail(const struct compile *c, uint32_t start);
 uint32_t take_errors(struct compile *c); /* ERROR, ERROR ...: a bit each */
 /* These errors of the code lead to the handler, unless they have one already. */
 void handle_errors(struct compile *c, uint32_t errors, struct ids code, uint32_t handler);
+
+/* indexed.c */
+void find_entries(struct compile *c); /* before any program is compiled */
+bool file_indexes(const struct compile *c,
+                  const struct token *variable); /* some `let` gives NAME or my.NAME an index */
+bool indexed_is_next(struct compile *c);
+struct expr_op take_indexed(struct compile *c);                         /* the operand that stands for the variable */
+bool is_count_operator(const struct compile *c, const struct token *t); /* before an indexed variable or a group */
+bool take_indexed_value(struct compile *c, struct expr *out); /* an entry, `count` or `value`. False: none is next */
+void refuse_index(struct compile *c, const struct token *variable); /* if one follows this plain variable */
+void refuse_count(struct compile *c);                               /* if a plain variable follows it */
+void step_let_indexed(struct compile *c);                           /* c->t is behind `let` */
 
 /* retry.c */
 void step_retry(struct compile *c);
@@ -124,13 +140,14 @@ struct instr begin_node_step(struct compile *c, enum op op);
 const struct token *next_step(const struct compile *c, const struct token *t, const char *word);
 /* For a step that has no counterpart: whether the file is a finding, which may have lost it. */
 bool excuse_unpaired(struct compile *c, const struct token *at);
+bool has_program(const struct compile *c, uint16_t process);
 void take_node(struct compile *c, struct instr *i); /* NODE or [EXPR] */
 void find_message_fields(struct compile *c);        /* before any program is compiled */
 /* .NAME behind this variable. Returns an enum message_variable. */
 uint32_t take_message_field(struct compile *c, const struct token *variable);
 const struct token *message_kind(const struct token *step); /* of a `send` or `receive`; NULL: it names none */
 /* The name of the next field of a `send`, from its kind or from a field's value on. NULL: there is no more. */
-const struct token *next_message_field(const struct token *t);
+const struct token *next_message_field(const struct compile *c, const struct token *t);
 /* Whether the step is in a program of this node. True also for one of another case, whose nodes are not known here. */
 bool node_may_run(const struct compile *c, uint32_t node, const struct token *step);
 

@@ -27,6 +27,7 @@ static uint16_t shared_find(const struct compile *c, const char *name)
 static void find_shared(struct compile *c)
 {
     const bool unset = has_note(c->s, NOTE_OF_SHARED);
+    uint32_t names = 0;
     for (uint32_t i = 0; i < c->s->src.tokens.n; i++) {
         const struct token *t = &c->s->src.tokens.row[i];
         /* A protocol may set it in an action that this file never uses. */
@@ -34,10 +35,13 @@ static void find_shared(struct compile *c)
         if (!(token_is(t, "let") || in_protocol || (unset && t->kind != T_END)) || !token_is(&t[1], "my") ||
             t[2].kind != T_DOT || t[3].kind != T_WORD || shared_find(c, t[3].text) != NONE16)
             continue;
-        if (c->shared.n == SHARED_MAX)
+        if (names++ == SHARED_MAX) {
             complain(c, &t[3], "a scenario has at most %d 'my.' variables", SHARED_MAX);
-        else
-            *LIST_ADD(c->arena, &c->shared) = t[3].text;
+            return;
+        }
+        *LIST_ADD(c->arena, &c->shared) = t[3].text;
+        for (uint32_t n = file_indexes(c, &t[1]) ? c->entries : 1; n > 1; n--)
+            *LIST_ADD(c->arena, &c->shared) = "";
     }
 }
 
@@ -51,6 +55,16 @@ void complain_node_variable(struct compile *c)
              "only a node itself can read its variables; write the value to a store, as in 'write %.30s/[me] 1', "
              "and use %.30s/%.30s",
              name->text, name->text, t->text);
+}
+
+static void complain_unknown_shared(struct compile *c, const struct token *name)
+{
+    const char *names[SHARED_MAX];
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < c->shared.n && n < SHARED_MAX; i++)
+        if (c->shared.row[i][0] != '\0')
+            names[n++] = c->shared.row[i];
+    complain_unknown(c, name, "'my.' variable", names, n);
 }
 
 uint16_t take_shared(struct compile *c)
@@ -67,6 +81,6 @@ uint16_t take_shared(struct compile *c)
     if (c->shared.n == 0)
         complain(c, name, "no line sets my.%.40s; set it with 'let'", name->text);
     else if (index == NONE16)
-        complain_unknown(c, name, "'my.' variable", c->shared.row, c->shared.n);
+        complain_unknown_shared(c, name);
     return index;
 }

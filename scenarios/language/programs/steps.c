@@ -35,14 +35,7 @@ static void complain_held(struct compile *c, const struct variable *v, const cha
     else if (v->type == TYPE_ROW)
         complain(c, c->t, "'%.40s' is a row of a table, not %s; change it with 'update'", name, what);
     else
-        complain(c, c->t, "'%.40s' is %s, not %s", name,
-                 v->type == TYPE_GRANT     ? "a grant"
-                 : v->type == TYPE_SESSION ? "a session"
-                 : v->type == TYPE_MESSAGE ? "a message"
-                 : v->type == TYPE_REPLICA ? "the answer of a replica"
-                 : v->type == TYPE_JOB     ? "a job"
-                                           : "a value",
-                 what);
+        complain(c, c->t, "'%.40s' is %s, not %s", name, kind_name(v->type), what);
 }
 
 /* Behind `for`: a job or row that a variable holds, or a lock. A row has no issuer of tokens: `writes` go without. */

@@ -338,10 +338,10 @@ static void lex_ordinal(struct lexer *l)
 }
 
 static const char *const symbols[TOKEN_KINDS] = {
-    [T_COLON] = ":", [T_COMMA] = ",", [T_DOT] = ".",    [T_DOTS] = "..",  [T_SLASH] = "/",
-    [T_STAR] = "*",  [T_BAR] = "|",   [T_ARROW] = "->", [T_MINUS] = "-",  [T_PLUS] = "+",
-    [T_EQ] = "=",    [T_NE] = "!=",   [T_LT] = "<",     [T_LE] = "<=",    [T_GT] = ">",
-    [T_GE] = ">=",   [T_OPEN] = "[",  [T_CLOSE] = "]",  [T_LPAREN] = "(", [T_RPAREN] = ")"};
+    [T_COLON] = ":",   [T_COMMA] = ",",  [T_DOT] = ".",    [T_DOTS] = "..", [T_SLASH] = "/", [T_STAR] = "*",
+    [T_PERCENT] = "%", [T_BAR] = "|",    [T_ARROW] = "->", [T_MINUS] = "-", [T_PLUS] = "+",  [T_EQ] = "=",
+    [T_NE] = "!=",     [T_LT] = "<",     [T_LE] = "<=",    [T_GT] = ">",    [T_GE] = ">=",   [T_OPEN] = "[",
+    [T_CLOSE] = "]",   [T_LPAREN] = "(", [T_RPAREN] = ")"};
 
 const char *token_symbol(enum token_kind kind) { return symbols[kind] == NULL ? "" : symbols[kind]; }
 

@@ -25,6 +25,7 @@ enum token_kind {
     T_DOTS,
     T_SLASH,
     T_STAR,
+    T_PERCENT,
     T_BAR,
     T_ARROW,
     T_MINUS,

@@ -60,7 +60,37 @@ bool line_is_program(const struct scenario *s, const struct line *line)
 
 bool is_operator(const struct token *t)
 {
-    return (t->kind == T_PLUS || t->kind == T_MINUS || t->kind == T_STAR || t->kind == T_SLASH) && !t->glued;
+    return (t->kind == T_PLUS || t->kind == T_MINUS || t->kind == T_STAR || t->kind == T_SLASH ||
+            t->kind == T_PERCENT) &&
+           !t->glued;
+}
+
+bool opens_index(const struct token *t)
+{
+    static const char *const before_value[] = {"send",      "ping",    "promote", "demote", "attach", "configure",
+                                               "power-off", "connect", "to",      "with",   "without"};
+    if (t->kind != T_OPEN || t[-1].kind != T_WORD || !t[-1].glued)
+        return false;
+    for (size_t i = 0; i < sizeof before_value / sizeof *before_value; i++)
+        if (token_is(t - 1, before_value[i]))
+            return t[-2].kind == T_DOT;
+    return true;
+}
+
+bool is_for_over_others(const struct source *src, const struct token *t)
+{
+    if (!token_is(t, "for") || t[1].kind != T_WORD || !token_is(&t[2], "in") || !token_is(&t[3], "others") ||
+        t[4].kind != T_COLON)
+        return false;
+    for (const struct token *word = src->tokens.row + 1; word < LIST_END(&src->tokens); word++)
+        if (token_is(word, "others") && !token_is(word - 1, "in") && !token_is(word - 1, "send"))
+            return false;
+    return true;
+}
+
+bool is_min_or_max(const struct token *t)
+{
+    return (token_is(t, "min") || token_is(t, "max")) && t->glued && t[1].kind == T_LPAREN;
 }
 
 /* The words that stand where a name can stand, or end a list of names. Every other word of the language may be

@@ -145,6 +145,9 @@ ten=$(printf 'gate g%s "t"\n' 0 1 2 3 4 5 6 7 8 9)
 refused "13:6: error: a scenario can have at most 10" "$ten" 'gate more "t"'
 reads "ten safeguards" 0 "$ten" 'case two without all holds' 'node a' '[-g9] a: effect "e"' '[two] at end: expect effect "e" once'
 complains "3:6: warning: safeguard 'g0' changes nothing"
+reads "with all" 0 'gate g "t"' 'gate h "u"' 'case two with all without h holds' 'node a' 'a:' '  [g] effect "e"' \
+    '  [h] effect "e"' '  wait 1s' '[two] at end: expect effect "e" once'
+refused "'all' stands after both" 'case two with all without all holds'
 reads "gate is still a name" 0 'node gate' 'gate:' '  wait 1s' 'gate.timer: wait 1s'
 reads "the name of a later built-in safeguard" 0 'gate fence-first "t"' 'node a' '[fence-first] a: effect "e"'
 check "can be switched off" 0 trace --without fence-first a.fence

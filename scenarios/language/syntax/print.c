@@ -64,7 +64,8 @@ void out_tokens(struct text *o, const struct token *from, const struct token *to
             break;
         bool divides = (t > from && is_division(t)) || is_division(t + 1);
         if (divides || (t + 2 < to && would_be_fraction(t)) ||
-            (!glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t)))
+            (!glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t) && !opens_index(t + 1) &&
+             !is_min_or_max(t)))
             text_add(o, " ");
     }
 }

@@ -218,7 +218,8 @@ static void put_back(const struct scenario *s, struct case_row *row, const struc
     if (!gate_exists(&s->own_gates, gate))
         diag_add(d, token_place(t), GATE_NEEDS_REPLICAS, t->text);
     else if (row->with & bit)
-        diag_add(d, token_place(t), "'%s' appears twice; remove one", t->text);
+        diag_add(d, token_place(t),
+                 row->with_all ? "'all' includes '%s'; remove this name" : "'%s' appears twice; remove one", t->text);
     else if (case_option(row, bit, 0, &option, &value))
         diag_add(d, token_place(t), "'%s' contradicts 'with %s %s': keep one of the two", t->text, option, value);
     else if (row->without & bit && !row->without_all)
@@ -238,6 +239,13 @@ static const struct token *read_option(const struct scenario *s, struct case_row
         diag_add(d, token_place(t), "'token none' belongs to a lock, as in 'lock redis central ttl 30s token none'");
         return value + 1;
     }
+    if (token_is(t, "all")) {
+        if (row->without_all)
+            diag_add(d, token_place(t), "'all' stands after both 'without' and 'with'; keep one of the two");
+        row->with = gates_all(&s->own_gates) & ~row->without;
+        row->with_all = true;
+        return t + 1;
+    }
     int32_t gate = t->kind == T_WORD ? gate_find(&s->own_gates, t->text) : -1;
     if (gate >= 0) {
         put_back(s, row, t, (uint32_t)gate, d);
@@ -247,7 +255,8 @@ static const struct token *read_option(const struct scenario *s, struct case_row
         const struct option_row *o = &options[i];
         if (!token_is(t, o->option) || !token_is(value, o->value))
             continue;
-        if (s->language >= 2 && !(row->with >> o->gate & 1)) /* the option says how the gate is lacking */
+        if (s->language >= 2 &&
+            (row->with_all || !(row->with >> o->gate & 1))) /* the option says how the gate is lacking */
             row->without |= UINT32_C(1) << o->gate;
         if (!(row->without >> o->gate & 1))
             diag_add(d, token_place(t), "'with %s %s' needs %s to be off; write 'without %s' first", o->option,
@@ -305,12 +314,14 @@ static const struct token *read_gates(const struct scenario *s, struct case_row 
         diag_add(d, token_place(t), "expected the name of a safeguard after 'without'");
     for (; !case_clause_ends(t); t++) {
         if (token_is(t, "all")) {
+            if (row->with_all)
+                diag_add(d, token_place(t), "'all' stands after both 'with' and 'without'; keep one of the two");
             row->without = gates_all(&s->own_gates) & ~row->with;
             row->without_all = true;
             continue;
         }
         int32_t gate = read_gate(s, t, d);
-        if (gate >= 0 && row->with >> gate & 1 && !row->without_all)
+        if (gate >= 0 && row->with >> gate & 1 && !row->without_all && !row->with_all)
             diag_add(d, token_place(t), "'%s' stands after both 'with' and 'without'; keep one of the two", t->text);
         else if (gate >= 0 && (row->without >> gate & 1))
             diag_add(d, token_place(t),

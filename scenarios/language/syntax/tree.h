@@ -21,7 +21,7 @@ struct case_row {
     uint32_t lacks;                         /* what its locks and queues lack, whatever the line says */
     uint32_t result;                        /* token index of `holds` or `violates`, or of the end of the line */
     uint16_t clock, token_mode, count_mode; /* NONE16, or what `with` chose */
-    bool without_all;
+    bool without_all, with_all;
     bool to_mend;          /* `until mended` */
     ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: not said */
 };
@@ -144,8 +144,12 @@ bool line_is_program(const struct scenario *s, const struct line *line);
 bool line_is_top_level(const struct scenario *s, const struct line *line);
 bool line_is_block(const struct scenario *s, const struct line *line);
 bool is_top_word(const char *text);
-bool is_header_word(const char *text);   /* of a line that tree.c reads, whatever follows */
-bool is_operator(const struct token *t); /* + - * /, with a space behind it */
+bool is_header_word(const char *text);     /* of a line that tree.c reads, whatever follows */
+bool is_operator(const struct token *t);   /* + - * / %, with a space behind it */
+bool opens_index(const struct token *t);   /* the bracket of `votes[i]`, but not that of `send[m.from]` */
+bool is_min_or_max(const struct token *t); /* `min(` or `max(` */
+/* `for NAME in others:`, in a file that has nothing called `others` */
+bool is_for_over_others(const struct source *src, const struct token *t);
 bool word_reserved(const char *text);
 
 /* Asked some twenty times a line: most words differ in their first letter. */

@@ -21,8 +21,8 @@
       "gives the title; indent `source`, `lesson`, `decided-by` and `reach` below it",                                 \
       "scenario \"A paused leader overwrites its successor\"")                                                         \
     X("case", WORDS_DECLARATIONS, 1, top_case,                                                                         \
-      "case NAME [with SAFEGUARD | OPTION VALUE ...] [without SAFEGUARD ... | all] [holds | violates RULE [by "        \
-      "NODE] [at T1..T2] [and ...] [until mended]]",                                                                   \
+      "case NAME [with SAFEGUARD | all | OPTION VALUE ...] [without SAFEGUARD ... | all] "                             \
+      "[holds | violates RULE [by NODE] [at T1..T2] [and ...] [until mended]]",                                        \
       "names one run and predicts its result, by default `holds`; with `until mended` (for lessons), the case also "   \
       "passes once it is fixed", "case fenced with store-token")                                                       \
     X("safeguard", WORDS_DECLARATIONS, 1, top_header, "safeguard NAME \"TEXT\"",                                       \
@@ -49,16 +49,16 @@
     X("node", WORDS_DECLARATIONS, 1, top_node,                                                                         \
       "node NAME... [wall +D] [drift +Nppm] [identity \"TEXT\"] [restart after D]",                                    \
       "declares machines that can run a program; with `restart`, an unhandled error starts it again, as a pod does",   \
-      "node w8 wall +3s drift +200ppm identity \"host-7\"")                \
+      "node w8 wall +3s drift +200ppm identity \"host-7\"")                                                            \
     X("lock", WORDS_DECLARATIONS, 1, top_lock,                                                                         \
-      "lock NAME central | redis | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] "   \
-      "[at NODE] [token none] [permits N] [reentrant] [keys NAME...]",                                                \
+      "lock NAME central | redis | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] "     \
+      "[at NODE] [token none] [permits N] [reentrant] [keys NAME...]",                                                 \
       "declares a lock service; with `token none` it gives no fencing token, and with `permits` it is a semaphore",    \
       "lock backup central ttl 10s")                                                                                   \
     X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
       "store NAME [at NODE] [marks per key] [forgets requests] [no conditional writes] [guarded by LOCK] "             \
       "[KEY VALUE]... [= VALUE]",                                                                                      \
-      "declares a key-value store; NAME/KEY is a key, and NAME alone a single value. Both may have a first value", \
+      "declares a key-value store; NAME/KEY is a key, and NAME alone a single value. Both may have a first value",     \
       "store archive at w2")                                                                                           \
     X("group", WORDS_DECLARATIONS, 1, top_group, "group NAME = NAME...",                                               \
       "gives one name to several nodes or services", "group east = w1 leader.1 leader.2")                              \
@@ -76,11 +76,11 @@
       "expects something within this time of the expectation above",                                                   \
       "at 5s: expect w1 holds leader\nwithin 20s: expect w2 acquires leader")                                          \
     X("always", WORDS_EXPECTATIONS, 1, top_always, "always: expect EXPR",                                              \
-      "expects something after every event; searches judge it too", "always: expect not ledger = 3")                  \
-    X("rule", WORDS_EXPECTATIONS, 1, compile_rule, \
-      "rule NAME \"TEXT\", below it always [within D]: | after EVENT [within D]: | every D: | at end: expect ...", \
-      "adds a rule of your own, which every command treats like a built-in one", \
-      "rule saved \"a holder saves its work\"\n  after w1 acquires leader within 1m: expect ledger commits w1") \
+      "expects something after every event; searches judge it too", "always: expect not ledger = 3")                   \
+    X("rule", WORDS_EXPECTATIONS, 1, compile_rule,                                                                     \
+      "rule NAME \"TEXT\", below it always [within D]: | after EVENT [within D]: | every D: | at end: expect ...",     \
+      "adds a rule of your own, which every command treats like a built-in one",                                       \
+      "rule saved \"a holder saves its work\"\n  after w1 acquires leader within 1m: expect ledger commits w1")        \
     X("ask", WORDS_EXPECTATIONS, 1, top_ask, "ask at TIME \"QUESTION\", below it \"CHOICE\" if EXPR ...",              \
       "asks students a question; the answer is the choice that is true at the end",                                    \
       "ask at 5s \"What will it say at the end?\"\n  \"one\" if ledger = 1\n  \"another\" if not ledger = 1")          \
@@ -89,7 +89,7 @@
       "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
     X("queue", WORDS_QUEUES, 1, top_queue,                                                                             \
       "queue NAME lease D [attempts N] [margin D] [renew D] [at NODE], below it job \"NAME\" ...",                     \
-      "declares a job queue; a job is dead after N attempts; `renew` takes effect only in a case "                  \
+      "declares a job queue; a job is dead after N attempts; `renew` takes effect only in a case "                     \
       "without lease-covers-work",                                                                                     \
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
@@ -161,7 +161,8 @@
       "repeat 3:\n  ping w2\n  on failure: continue\n  work 1s")                                                       \
     X("if", WORDS_STEPS, 1, step_if, "if EXPR: ... else:", "runs the lines below if the condition is true",            \
       "if x = 3:\n  stop\nelse:\n  work 1s")                                                                           \
-    X("else", WORDS_STEPS, 1, step_else, "else:", "runs the lines below if the condition of the `if` is false",        \
+    X("else", WORDS_STEPS, 1, step_else, "else: | else if EXPR:",                                                      \
+      "runs the lines below if the condition of the `if` is false; with `else if`, only if its own is true",           \
       "if x != none:\n  work 1s\nelse:\n  stop")                                                                       \
     X("on", WORDS_STEPS, 1, step_on, "on ERROR[, ERROR] | failure | ok: STEPS, on ERROR: go on",                       \
       "handles an error of the step or block above; at the top of a program, it covers every step; `failure` is "      \
@@ -173,8 +174,9 @@
       "lead term 1")                                                                                                   \
     X("resign", WORDS_STEPS, 1, step_resign, "resign",                                                                 \
       "the node stops leading, as it does in a crash and when its last program ends", "resign")                        \
-    X("send", WORDS_STEPS, 1, step_send, "send NODE | others | [EXPR] \"KIND\" [FIELD VALUE ...]",                     \
-      "sends one message with up to 4 fields, and gets no answer and no error", "send others \"beat\" term 1")         \
+    X("send", WORDS_STEPS, 1, step_send, "send NODE | GROUP | others | [EXPR] \"KIND\" [FIELD VALUE ...]",             \
+      "sends a message with up to 8 fields, and gets no answer and no error; a group may include the sender",          \
+      "send others \"beat\" term 1")                                                                                   \
     X("receive", WORDS_STEPS, 1, step_receive, "receive [\"KIND\"] [within D | until DUE] [as NAME]",                  \
       "takes the oldest such message, with `.kind`, `.from` and its fields", "receive within 5s")                      \
     X("save", WORDS_STEPS, 1, step_save, "save my.NAME...",                                                            \
@@ -346,9 +348,9 @@
     X("quorum", WORDS_LOCKS, 1, "lock NAME quorum voters N ttl D",                                                     \
       "a client needs a majority of the voters NAME.1 to NAME.N; its token is the election's number (the epoch)",      \
       "lock chief quorum voters 5 ttl 10s service-margin 200ms")                                                       \
-    X("redis", WORDS_LOCKS, 1, "lock NAME redis ttl D", \
-      "one Redis server: it gives no token, expires the key by its wall clock, and releases by value", \
-      "lock cache redis ttl 30s") \
+    X("redis", WORDS_LOCKS, 1, "lock NAME redis ttl D",                                                                \
+      "one Redis server: it gives no token, expires the key by its wall clock, and releases by value",                 \
+      "lock cache redis ttl 30s")                                                                                      \
     X("within", WORDS_STEPS, 1, "STEP ... within D",                                                                   \
       "limits the time of a request; after a `timeout`, nobody knows if it was done", "write ledger/x 1 within 50ms")  \
     X("forever", WORDS_TABLES, 1, "STATEMENT ... within forever",                                                      \
@@ -360,6 +362,19 @@
     X("random", WORDS_STEPS, 1, "let NAME = random D..D",                                                              \
       "a duration that differs between nodes and between draws; also in `wait`, `work` and `receive within`",          \
       "wait random 150ms..300ms")                                                                                      \
+    X("NAME[INDEX]", WORDS_STEPS, 1, "let NAME[INDEX] = EXPR, let my.NAME[INDEX] = EXPR",                              \
+      "an indexed variable: a set, a log or a map. An index is a number, a text or a node, and an entry is `none` "    \
+      "until it is set; `let NAME = none` empties the variable", "let votes[me] = 1\nif votes[w2] = none: stop")       \
+    X("count NAME", WORDS_STEPS, 1, "count NAME | GROUP [where EXPR]",                                                 \
+      "is the number of entries, or of nodes in the group; with `where`, of those that meet a condition on `value`",   \
+      "let match[me] = 2\nif (count match where value >= 2) > 1: stop")                                                \
+    X("others", WORDS_STEPS, 1, "for NAME in others:",                                                                 \
+      "runs the lines below for each other node that has a program; a message to it is `send [NAME]`",                 \
+      "for peer in others: let match[peer] = 0\nif (count match) > 1: stop")                                           \
+    X("min", WORDS_STEPS, 1, "min(A, B), max(A, B)", "the smaller or the larger of two numbers or durations",          \
+      "work min(1s, 2s)")                                                                                              \
+    X("%", WORDS_STEPS, 1, "A % B", "the remainder of a division of two numbers; it has the sign of A",                \
+      "write ledger/x 7 % 3")                                                                                          \
     X("unique", WORDS_STEPS, 1, "let NAME = unique", "a new value each time, in no order, like a UUID",                \
       "write ledger/x unique")                                                                                         \
     X("[EXPR]", WORDS_STEPS, 1, "ping [EXPR], STORE/[EXPR]", "uses a value as the name of a node or as a key",         \
@@ -409,8 +424,8 @@
       "updates the row if it exists already; fails with `refused` if it does not match `where`",                       \
       "table tasks\nw2.two:\n  insert tasks/42 tries 1 or update set tries tries + 1 where tries < 3")                 \
     X("for update", WORDS_TABLES, 1, "read ROW ... for update [skip locked | nowait]",                                 \
-      "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`; " \
-      "a deadlock is a `conflict` too",        \
+      "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`; "       \
+      "a deadlock is a `conflict` too",                                                                                \
       "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n"                                      \
       "    read first tasks for update skip locked")                                                                   \
     X("locked", WORDS_TABLES, 1, "as queue locked done COLUMN = VALUE",                                                \
@@ -436,11 +451,11 @@
     X("next", WORDS_TABLES, 1, "insert TABLE/[next] ..., set COLUMN next",                                             \
       "is the server's next number, as from a sequence; all uses in one statement give the same number",               \
       "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[next] rank next")                                        \
-    X("own next", WORDS_TABLES, 1, "own next", "gives a table its own counter for `next`", \
-      "table tasks\n  own next\n  row 42 rank 1") \
-    X("blocking", WORDS_TABLES, 1, "wait for no TABLE [where EXPR] blocking", \
-      "waits as for a lock that the sessions of those rows hold; a deadlock or `lock-wait` ends it with `conflict`", \
-      "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1 blocking") \
+    X("own next", WORDS_TABLES, 1, "own next", "gives a table its own counter for `next`",                             \
+      "table tasks\n  own next\n  row 42 rank 1")                                                                      \
+    X("blocking", WORDS_TABLES, 1, "wait for no TABLE [where EXPR] blocking",                                          \
+      "waits as for a lock that the sessions of those rows hold; a deadlock or `lock-wait` ends it with `conflict`",   \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1 blocking")                            \
     X("TABLE/[EXPR]", WORDS_TABLES, 1, "TABLE/[EXPR], TABLE/[EXPR].COLUMN",                                            \
       "names a row by a value; a statement can read the cells of any table on its server",                             \
       "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[me] rank tasks/42.rank + 1")                             \
@@ -493,7 +508,7 @@
     X("diskless", WORDS_REPLICAS, 1, "replicas N diskless",                                                            \
       "a replica comes back from a crash with the data of the start", "server db replicas 2 diskless")                 \
     X("REPLICA.role", WORDS_REPLICAS, 1, "ping REPLICA | SERVER as NAME, expect REPLICA.role = \"primary\"",           \
-      "a replica has a `role`, `source`, `term`, `position`, `applied` and `token`; a failed ping gives `none`", \
+      "a replica has a `role`, `source`, `term`, `position`, `applied` and `token`; a failed ping gives `none`",       \
       "server db replicas 2\nat end: expect db.2.role = \"standby\"")                                                  \
     X("TABLE.N/KEY", WORDS_REPLICAS, 1, "TABLE.N/KEY, STORE.N/KEY", "names a row or a key on one replica",             \
       "store docs replicas 2\nw2.two: read docs.2/a")                                                                  \
@@ -549,6 +564,8 @@
       "limit decisions 256")                                                                                           \
     X("mailbox", WORDS_LIMITS, 1, "limit mailbox N",                                                                   \
       "messages that wait for a node's `receive` (default 16); further ones are dropped", "limit mailbox 64")          \
+    X("entries", WORDS_LIMITS, 1, "limit entries N",                                                                   \
+      "entries of one indexed variable (default 8, or one for each program if that is more)", "limit entries 32")      \
     X("link", WORDS_DEFAULTS, 1, "net delay D", "a message takes 1 ms, and messages arrive in order (`stream`)",       \
       "net delay 1ms")                                                                                                 \
     X("disk", WORDS_DEFAULTS, 1, "sync D", "a write to disk takes 1 ms", "sync 1ms")                                   \

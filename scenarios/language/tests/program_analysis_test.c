@@ -25,7 +25,7 @@ static const struct model_plan *program(const char *lines, const struct instr **
 }
 
 /* A bit for each variable; those of `my.` begin at bit 32. */
-static void note_read(void *bits, struct var_ref v) { *(uint64_t *)bits |= UINT64_C(1) << (v.number + 32 * v.shared); }
+static void note_read(void *bits, struct var_span v) { *(uint64_t *)bits |= UINT64_C(1) << (v.first + 32 * v.shared); }
 
 static uint64_t reads(const struct model_plan *p, const struct instr *k)
 {
@@ -56,7 +56,8 @@ TEST("the properties of an opcode do not contradict each other")
         const enum var_use var = op_of(&k)->var;
         CHECK(!step_is(&k, IS_SILENT) || !step_is(&k, CAN_FAIL | IS_REQUEST | HAS_LENGTH | SLEEPS | CHANGES_DATA));
         CHECK(!step_is(&k, ASSIGNS) || step_is(&k, COMPUTES));
-        CHECK(!step_is(&k, COMPUTES) || var == VAR_VALUE || var == VAR_UPDATED || var == VAR_SHARED);
+        CHECK(!step_is(&k, COMPUTES) || var == VAR_VALUE || var == VAR_UPDATED || var == VAR_SHARED ||
+              step_sets_entries(&k));
         CHECK(!step_is(&k, ACTS_AS_HOLDER) || step_is(&k, CHECKS_LEASE));
         CHECK(!step_is(&k, CHECKS_LEASE | TAKES_LIMIT) || step_is(&k, CAN_FAIL));
         CHECK(!step_is(&k, ASKS_FOR_GRANT) || step_is(&k, GETS_GRANT));
