@@ -103,6 +103,41 @@ complains "only ordinary timing"
 check "the finding has the draw" 0 explain found.fence
 says "drew a random"
 
+cat >narrow.fence <<'END'
+fencepost 2
+node a b
+a:
+  lead
+  wait 9s
+b:
+  let d = random 1s..100s
+  if d * 3 > 61s and d * 3 < 61001ms: lead
+END
+check "exhaust finds the few values of a draw that do harm" 1 exhaust -j 1 --faults 0 narrow.fence
+
+# The lost message leaves b one draw behind, and nothing else remembers it.
+cat >position.fence <<'END'
+fencepost 2
+node a b
+until 20s
+a:
+  lead
+  send b "draw"
+  wait 20s
+b:
+  receive within 1s
+  on timeout: go on
+  on ok: let d = random 0s..12s
+  wait until 10s
+  let d = random 0s..12s
+  let e = random 0s..12s
+  if d = 500ms and e = 5500ms: lead
+may drop a -> b
+END
+check "without the fault, b begins with its second draw" 0 run -q position.fence
+check "states that differ only in the next draw are not merged" 1 check -j 1 position.fence
+says "one lost message"
+
 cat >safe.fence <<'END'
 fencepost 2
 node a b
