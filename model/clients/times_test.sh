@@ -27,6 +27,7 @@ if random 1s..2s > 1s: stop|4:6: error: 'random' can stand only in a program's '
 repeat every random 1s..2s: work 1s|'random' can stand only in
 receive until boottime + random 1s..2s|draw it there, as in let d = random 1s..2s
 wait random 1s..2s\n  stop\nat 0s: stretch all\na.two:|'stretch all' leaves 'random' alone
+let n = count v where value < random 1s..2s\n  let v[1] = n|'random' cannot stand in a 'where'; draw it first
 receive until 5s|4:17: error: 'until' takes a time on the node's clock, not a duration; write 'within'
 lead until 5s|lead until asked + 2s
 receive until 5|the value after 'until' is not a time

@@ -255,9 +255,9 @@ void step_let_indexed(struct compile *c)
         i.name_expr = take_index(c, take_expr).first;
     need_symbol(c, T_EQ);
     if (i.op == OP_SET_ENTRY && !c->bad) {
-        c->expr.in_let = true;
+        c->expr.in_let = c->expr.may_draw = true;
         i.expr = take_expr(c).first;
-        c->expr.in_let = false;
+        c->expr.in_let = c->expr.may_draw = false;
     } else if (!c->bad && !take_word(c, "none")) {
         complain(c, at, "'%.40s' is indexed; set one entry, as in let %s%.40s[1] = 5, or empty it with = none",
                  name_in(at)->text, is_shared_name(at) ? "my." : "", name_in(at)->text);

@@ -29,7 +29,7 @@ struct expr take_random(struct compile *c)
     const struct expr bad = {NONE32, TYPE_ANY, false, 0};
     const uint32_t stack = c->expr.stack, parentheses = c->expr.parentheses;
     refuse_in_script(c, "'random'");
-    if (c->expr.scans > 0 || c->sql.is_open)
+    if (c->expr.scans > 0 || c->expr.in_where || c->sql.is_open)
         complain(c, c->t, "'random' cannot stand in a 'where'; draw it first, as in let d = random 1s..2s");
     if (c->bad || (!c->expr.may_draw && refuse_random(c)))
         return bad;
