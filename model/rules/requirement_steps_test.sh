@@ -66,6 +66,25 @@ check "a crash before a decision takes it away" 0 run p.fence
 program 'decide me at me' 'decide "a" at "a"' 'decide 2 at 1' 'decide 3 at "1"'
 check "a node is equal to its name, and a number is not equal to a text" 0 run p.fence
 
+program 'decide me at 2'
+printf 'at end: expect a decides a at 2\nat end: expect not a decides a at 3\n' >>p.fence
+check "an expectation can name the value and the index" 0 run p.fence
+
+cat >alike.fence <<'END'
+fencepost 2
+node a b
+a:
+  receive within 1s
+  on timeout: decide 2
+  on ok: decide 1
+  wait until 10s
+  decide 1
+b: send a "x"
+may drop
+END
+check "a search tells apart two states that differ only in what was decided" 1 exhaust alike.fence --faults 1 -j 1
+says 'violates agreement'
+
 program 'repeat 100: decide 1 at 1' 'decide 2 at 2'
 echo 'limit decisions 2' >>p.fence
 check "the same decision again takes no room" 0 run p.fence
@@ -78,6 +97,8 @@ program 'let x = 1' 'if x = 2: decide x'
 check "a run says that nothing was decided" 0 run p.fence
 says 'no node decided anything'
 check "so does fuzz" 0 fuzz p.fence -n 20 -j 1
+says 'no node decides anything'
+check "and exhaust" 0 exhaust p.fence --faults 1 -j 1
 says 'no node decides anything'
 check "and check does not call it safe" 4 check p.fence -j 1
 says 'no node decided anything, in any of the runs'
@@ -96,6 +117,9 @@ check "an assertion alone is enough to judge" 0 check p.fence -j 1
 program 'let x = 1' 'wait 1s' 'expect x = 1' 'if x = 2: expect x = 3'
 check "one that no run reaches is not safe" 4 check p.fence -j 1
 says 'no run reached the `expect` in line 7'
+program 'let n = 0' 'repeat 5000:' '  wait 1s' '  let n = n + 1' '  expect n != 4000'
+check "a search skips no round of a loop that has one" 1 exhaust p.fence --faults 1 -j 1
+says 'violates assertion'
 
 # --- bad input ---
 

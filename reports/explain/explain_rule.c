@@ -73,7 +73,9 @@ static void tell_violation(struct telling *k, const struct violation *v)
         rule_of(&k->x->c->model, v->invariant)->holds_when);
     struct text facts = {0};
     verdict_sentence(&facts, k->x->run, v);
-    SAY(add(k), "[?In this run,|But] {}.", v->invariant == INV_ONE_LEADER_PER_TERM, facts);
+    const bool has_its_own_contrast = v->invariant == INV_ONE_LEADER_PER_TERM || v->invariant == INV_AGREEMENT ||
+                                      v->invariant == INV_ASSERTION;
+    SAY(add(k), "[?In this run,|But] {}.", has_its_own_contrast, facts);
     if (v->invariant >= INVARIANTS)
         tell_evidence(k, v);
 }

@@ -252,8 +252,9 @@ function fillTable(e, run) {
 
 /* --- the file --------------------------------------------------------------------------- */
 
-/* Lines that tell how the story ends: verdicts, expectations, what a choice is true for, comments. */
-const TELLS = /^\s*(\[[^\]]*\]\s*)?(scenario\b|source\b|reach\b|ask\b|case\b|lesson\b|decided-by\b|".*" if\b|#|.*\bexpect\b)/;
+/* Lines that tell how the story ends: verdicts, expectations, what a choice is true for, comments.
+ * An `expect` step is part of its program, and stays. */
+const TELLS = /^\s*(\[[^\]]*\]\s*)?(scenario\b|source\b|reach\b|ask\b|case\b|lesson\b|decided-by\b|".*" if\b|#|(.*:\s*)?(at|before|after|within|always|every)\b.*\bexpect\b)/;
 
 function withoutComment(line) {
   return /^(?:[^"#]|"(?:\\.|[^"\\])*")*/.exec(line)[0];

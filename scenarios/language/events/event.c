@@ -104,6 +104,8 @@ static bool verb_of_job_alone(uint32_t verb)
 
 bool object_is_next(const struct compile *c, uint32_t verb)
 {
+    if (verb == V_DECIDES) /* a name behind it is the value */
+        return false;
     return !c->bad &&
            (c->t->kind == T_WORD || (c->t->kind == T_STRING && (verb_of_job(verb) || verb_of_job_alone(verb))));
 }
