@@ -256,7 +256,7 @@ enum op_phase {
     /* --- requirements --- */ \
     /* expr is the value, and token_expr the index if it has one */ \
     X(OP_DECIDE, 59, act_decide, "decide", OF_NODE | AFFECTS_PEERS) \
-    /* text is expr as written. token_expr lists variables to show, with their names in imm, and is never evaluated */ \
+    /* text is expr as written. token_expr lists variables to show, with their names in tag, and is never evaluated */ \
     X(OP_EXPECT, 60, act_expect, "expect", OF_NODE | TESTS) \
     /* --- nodes without a lock service --- */ \
     /* lock; expr is the term if it has one; due_expr */ \

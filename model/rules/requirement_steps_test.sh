@@ -109,6 +109,9 @@ program 'let my.n = 1' 'let x = 2s' 'expect my.n > 1 or x < x' 'decide 5'
 check "a false condition is shown with its values, and the program goes on" 0 trace p.fence
 says 'a expected `my.n > 1 or x < x` in line 6, which was false at 0.000s: my.n = 1, x = 2s'
 says 'a decides 5'
+program 'let i = 2' 'let my.log[1] = 5' 'expect my.log[i] = 5'
+check "an indexed variable is not shown as if it had one value" 1 run p.fence
+says 'false at 0.000s: i = 2'
 program 'if my.n = none: let my.n = 0' 'let my.n = my.n + 1' 'save my.n' 'expect my.n = 1' 'wait 1s'
 check "check finds the fault that makes it false" 1 check p.fence -j 1
 says 'can make an `expect` step false'

@@ -36,7 +36,7 @@ struct text false_variables(const struct model_plan *p, const struct record *r)
         k++;
     for (uint32_t i = 0; k < end && p->exprs[k->token_expr + i].code != EX_END; i++) {
         const struct value v = {r->field[FALSE_1 + i], r->tag[FALSE_1 + i]};
-        SAY(&t, "[?, ]{:name} = {}", p->sim, i > 0, (name_id)p->exprs[k->token_expr + i].imm, v);
+        SAY(&t, "[?, ]{:name} = {}", p->sim, i > 0, (name_id)p->exprs[k->token_expr + i].tag, v);
     }
     return t;
 }

@@ -63,16 +63,17 @@ void step_decide(struct compile *c)
 
 /* --- expect -------------------------------------------------------------------------------------- */
 
-/* The name of the variable that an op reads, as the file writes it. NONE16: it reads none that has a name. */
+/* The name of the variable that an op reads, as the file writes it. NONE16: it reads no plain variable with a name. */
 static name_id name_of_variable(struct compile *c, struct expr_op op)
 {
     char name[2 * NAME_BYTES_MAX + 2];
+    const bool is_indexed = op.imm != 0;
+    if ((op.code != EX_VAR && op.code != EX_SHARED) || is_indexed)
+        return NONE16;
     if (op.code == EX_SHARED) {
         (void)snprintf(name, sizeof name, "my.%s", c->shared.row[op.arg]);
         return name_of(c, name);
     }
-    if (op.code != EX_VAR)
-        return NONE16;
     /* The fields of a message and the columns of a row are nameless variables behind the one that holds it. */
     const struct variable *whole = &c->body.vars.row[op.arg];
     uint32_t behind = 0;
@@ -94,7 +95,7 @@ static name_id name_of_variable(struct compile *c, struct expr_op op)
 static bool is_listed(const struct compile *c, uint32_t list, name_id name)
 {
     for (uint32_t i = list; i < c->exprs.n; i++)
-        if (c->exprs.row[i].imm == name)
+        if (c->exprs.row[i].tag == name)
             return true;
     return false;
 }
@@ -107,7 +108,7 @@ static uint32_t list_variables(struct compile *c, uint32_t condition)
          i++) {
         struct expr_op op = c->exprs.row[i];
         const name_id name = name_of_variable(c, op);
-        op.imm = name;
+        op.tag = name;
         if (name != NONE16 && !is_listed(c, list, name))
             *LIST_ADD(c->arena, &c->exprs) = op;
     }
