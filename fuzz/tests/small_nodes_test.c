@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * small_nodes_test.c - small random files of nodes that send messages, save variables and lead: see small.h.
+ * small_nodes_test.c - small random files of nodes that send messages, save variables, lead and decide: see small.h.
  */
 #include <stdio.h>
 
@@ -46,12 +46,36 @@ static void votes(uint64_t *state, char *out, size_t size)
                    late, before, after, counts);
 }
 
+/* Two proposers ask one voter for a slot of its log. */
+static void slots(uint64_t *state, char *out, size_t size)
+{
+    const char *save = PICK(state, "save my.log", "save my.log", "wait 5ms");
+    const char *answer = PICK(state, "send pair", "send [m.from]");
+    const char *slot = PICK(state, "1", "n % 2", "min(n, 2)", "count pair where value < me");
+    const char *pause = PICK(state, "random 20ms..120ms", "40ms", "max(10ms, 30ms * n)");
+    const char *wait = PICK(state, "within 80ms", "until due", "within random 50ms..90ms");
+    const char *act = PICK(state, "decide m.owner at m.slot", "expect m.slot = want", "expect (count seen) < 3",
+                           "if m.owner = me: lead until due", "if m.owner = me: lead until boottime + 100ms");
+    (void)snprintf(out, size,
+                   "node a b v\ngroup pair = a b\n"
+                   "v:\n  repeat:\n    receive \"ask\" as m\n    if my.log[m.slot] = none:\n"
+                   "      let my.log[m.slot] = m.from\n      %s\n    else if (count my.log where value = m.from) > 1:\n"
+                   "      continue\n    %s \"is\" slot m.slot owner my.log[m.slot]\n"
+                   "pair:\n  let n = 0\n  repeat 2:\n    let n = n + 1\n    let want = %s\n    wait %s\n"
+                   "    let due = boottime + 100ms\n    for peer in others: send [peer] \"ask\" slot want\n"
+                   "    receive \"is\" %s as m\n    on timeout: continue\n    let seen[m.slot] = m.owner\n"
+                   "    %s\n    if seen[want] = me and due = none: stop\n",
+                   save, answer, slot, pause, wait, act);
+}
+
 void small_nodes_text(uint64_t seed, char out[SMALL_TEXT_MAX])
 {
     uint64_t state = seed;
     const char *fault = PICK(&state, "pause", "crash", "crash", "cut", "partition", "delay", "duplicate");
     size_t n = (size_t)snprintf(out, SMALL_TEXT_MAX, "fencepost 2\nuntil 900ms\nmay %s up to 400ms\n", fault);
-    if (seed % 2 == 0)
+    if (seed % 3 == 2)
+        slots(&state, out + n, SMALL_TEXT_MAX - n);
+    else if (seed % 2 == 0)
         heartbeat(&state, out + n, SMALL_TEXT_MAX - n);
     else
         votes(&state, out + n, SMALL_TEXT_MAX - n);
@@ -60,7 +84,7 @@ void small_nodes_text(uint64_t seed, char out[SMALL_TEXT_MAX])
 TEST("every small file of nodes reads")
 {
     static char text[SMALL_TEXT_MAX];
-    for (uint64_t seed = 0; seed < 64; seed++) {
+    for (uint64_t seed = 0; seed < 256; seed++) {
         small_nodes_text(seed, text);
         struct scenario *s = reads(text);
         CHECK(s != NULL);

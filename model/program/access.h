@@ -38,7 +38,8 @@ struct var_span step_sets(const struct model_plan *p, const struct instr *k);
  * a table evaluates are not among them: they see the client's variables only through its captures, which are. */
 uint32_t step_expr(const struct model_plan *p, const struct instr *k, uint32_t i);
 
-/* These call back for each variable that is read, perhaps several times. An indexed one is one span. expr may be NONE32. */
+/* These call back for each variable that is read, perhaps several times. An indexed variable is one span.
+ * expr may be NONE32. */
 typedef void (*var_visit)(void *context, struct var_span read);
 void expr_reads(const struct model_plan *p, uint32_t expr, var_visit visit, void *context);
 void step_reads(const struct model_plan *p, const struct instr *k, var_visit visit, void *context);

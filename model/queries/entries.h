@@ -3,8 +3,8 @@
  * entries.h - indexed variables, such as `votes[m.from]` and `my.log[i]`.
  *
  * One takes as many consecutive variables as the plan's `entries` says. Each of them holds an entry: its value, and its
- * index. The entries come first, sorted by index, and the rest is zeros. So equal contents are equal bytes, in whichever
- * order they were set, and crashes, `save` and digests treat them like any other variable.
+ * index. The entries come first, sorted by index, and the rest is zeros. So equal contents are equal bytes, in
+ * whichever order they were set, and crashes, `save` and digests treat them like any other variable.
  */
 #ifndef FENCEPOST_MODEL_ENTRIES_H
 #define FENCEPOST_MODEL_ENTRIES_H

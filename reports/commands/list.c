@@ -162,7 +162,7 @@ static void split_brain(struct text *t)
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (SPLIT_BRAIN_RULES >> i & 1)
             SAY(t, "  {:<21}{}\n", invariant_table[i].name, invariant_table[i].holds_when);
-    text_add(t, "\n`fencepost new heartbeat` and `fencepost new election` print files to start from.\n");
+    text_add(t, "\n`fencepost new heartbeat` prints a file to start from, as do `election`, `paxos` and `raft`.\n");
 }
 
 /* The lines of a file with `runs`. Models do not have them. */

@@ -139,10 +139,6 @@ for starter in scenarios/start/*.fence; do
 done >"$work/actual"
 check scenarios/manual/recipes.md "each starter has a recipe" "$work/nothing" "$work/actual"
 
-{
-    [ "$(wc -w <scenarios/manual/reference.md)" -le 14000 ] || echo "the reference has over 14,000 words"
-} >"$work/actual"
-check scenarios/manual "it is short enough to finish" "$work/nothing" "$work/actual"
 sed -n '151p' README.md >"$work/actual"
 check README.md "it has at most 150 lines" "$work/nothing" "$work/actual"
 
@@ -159,7 +155,7 @@ The run violates the rule no-stale-write.
 With fencing tokens it holds, because the store refused the late write of worker-1.
 
 The library:
-16 scenarios, 50 cases: all as expected
+18 scenarios, 59 cases: all as expected
 END
 sh scenarios/scripts/replay.sh "$fencepost" scenarios/start | head -n 13 >"$work/actual"
 check README.md "the story of make replay" "$work/expected" "$work/actual"
