@@ -97,7 +97,12 @@ bool mixer_open(struct mixer *x, struct player *p)
 
 uint32_t mixer_useful(const struct mixer *x, uint32_t kinds)
 {
-    return (kinds & x->kinds) != 0 ? kinds & x->kinds : x->kinds;
+    /* Without `volatile`, gcc 12.2 at -O2 computes the `and` from a register that it never loaded. */
+    volatile uint32_t useful = kinds & x->kinds;
+
+    if (useful == 0)
+        return x->kinds;
+    return useful;
 }
 
 /* --- one mix ------------------------------------------------------------------------------------------------ */

@@ -184,3 +184,11 @@ TEST("five nodes beside a store are split two against three, and no stored place
     CHECK(last_other < first_stored);
     searched_free(&s);
 }
+
+TEST("of the kinds that a search asks for, the useful ones are kept; if none is useful, it gets all useful kinds")
+{
+    static struct mixer mixer = {.kinds = 0x06};
+    CHECK_EQ(mixer_useful(&mixer, 0x03), 0x02);
+    CHECK_EQ(mixer_useful(&mixer, 0x0c), 0x04);
+    CHECK_EQ(mixer_useful(&mixer, 0x09), 0x06);
+}
