@@ -36,6 +36,13 @@ let x[1] = 1\n  let y = count x where value + 1|'where' needs a comparison
 let x[1] = 1\n  let y = count x where (count x where value = 1) = 1|one 'count ... where' cannot stand inside another
 let x[1] = 1\n  if count x where value = 1 > 0: stop|to compare a count, put it in parentheses
 let x[1] = 1\n  update t/1 set n x[1]|a server cannot read an indexed variable
+let votes[1] = 1\n  let y = count vote|did you mean 'votes'?
+let my.votes[1] = 1\n  let y = count votes|did you mean 'my.votes'?
+let x[1] = 1\n  let y = count(x)|write the number of entries as (count NAME)
+let y = count others where value < me|count a group instead
+let x[1] = true|use 1 for true
+if 1 == 1: stop|compare with a single '='
+assert 1 = 1|did you mean 'expect'?
 let y = min(1)|'min' takes two values
 let y = max(1, 1s)|'max' cannot be used between a number and a duration
 let y = 5s % 2|'%' takes two numbers

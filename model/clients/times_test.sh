@@ -30,12 +30,23 @@ wait random 1s..2s\n  stop\nat 0s: stretch all\na.two:|'stretch all' leaves 'ran
 let n = count v where value < random 1s..2s\n  let v[1] = n|'random' cannot stand in a 'where'; draw it first
 receive until 5s|4:17: error: 'until' takes a time on the node's clock, not a duration; write 'within'
 lead until 5s|lead until asked + 2s
+let due = boottime + 1s\n  receive until due\n  let due = random 1s..2s|6:13: error: this is a duration, but 'until' in line 5
+let t = boottime\n  let my.lease = 2s\n  lead until my.lease|put 'boottime +' before it
 receive until 5|the value after 'until' is not a time
 let due = monotonic + 1s\n  receive until due|the 'boottime' clock, which no line reads
 receive until my.due\n  let my.due = boottime|the value after `until` is not a time
 receive within 1s until boottime|keep either 'within' or 'until'
 lead until boottime + 1s term 1|the term comes first
 END
+
+program 'let asked = boottime\n  wait 2s\n  lead until asked + 1s'
+check "run says why nobody led" 0 run a.fence
+says 'no node reached a `lead` step before its `until` time'
+
+program 'let asked = boottime\n  lead until asked + 1s'
+check "check speaks of leaders in a file that has only leases" 1 check a.fence
+says 'two leaders'
+says_not 'primaries'
 
 program 'receive within 150ms..300ms\n  on timeout: go on'
 check "a plain range as the timeout of several nodes gets a warning" 0 run -q a.fence

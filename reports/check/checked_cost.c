@@ -43,6 +43,15 @@ static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line
     return loop;
 }
 
+/* Such a line repeats as often as its messages come, so the user cannot slow it down. */
+static bool line_receives(const struct model_plan *p, uint32_t line)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].line == line && p->code[pc].op == OP_RECEIVE && !p->code[pc].has_limit)
+            return true;
+    return false;
+}
+
 /* Of the run without faults. Line 0: nothing repeats there. */
 static struct loop busiest_loop(const struct design *d)
 {
@@ -55,6 +64,8 @@ static struct loop busiest_loop(const struct design *d)
         lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
     for (uint32_t line = 1; line <= lines; line++) {
         const struct loop loop = loop_at(trace, n, line, plan_exchange(&x.c->sim));
+        if (line_receives(&x.c->model, line))
+            continue;
         best = loop.rounds >= ROUNDS_LEAST && loop.period > 0 && loop.rounds > best.rounds ? loop : best;
     }
     for (uint32_t pc = 0; best.line > 0 && pc < x.c->model.n_code; pc++) {

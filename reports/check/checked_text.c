@@ -236,9 +236,19 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
                 (const char *)told->case_name, k->wrote_fix));
 }
 
+static bool harm_needs_several_faults(const struct design *d)
+{
+    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
+        if (d->cell[row].kind == CELL_HARM || d->cell[row].kind == CELL_SKIPPED)
+            return false;
+    return d->cell[ROW_SEVERAL].kind == CELL_HARM;
+}
+
 void checked_fix_text(struct text *t, const struct checked *k)
 {
-    if (k->fix.text == NULL) {
+    if (k->fix.text == NULL && harm_needs_several_faults(&k->design[k->shown])) {
+        add_line(t, k, "", PHRASE("No fix was looked for, because this harm needs several faults."));
+    } else if (k->fix.text == NULL) {
         add_line(t, k, "",
                  k->stopped != NULL ? PHRASE("No fix was found before {}.", k->stopped)
                                     : PHRASE("No fix: no known edit was seen to remove any of the harm."));

@@ -62,6 +62,14 @@ static void note_unmet_faults(struct reason *out, const struct run *r)
     }
 }
 
+static bool leads_until(const struct model_plan *p)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].op == OP_LEAD && step_has_due(&p->code[pc]))
+            return true;
+    return false;
+}
+
 void reason_note_unused(struct reason *out, const struct run *r)
 {
     struct text dropped = reason_dropped_messages(r);
@@ -70,7 +78,9 @@ void reason_note_unused(struct reason *out, const struct run *r)
     if (outcome_verdict(r) != VERDICT_HOLDS)
         return;
     if (reason_nobody_led(r))
-        reason_add_note(out, PHRASE("no node reached a `lead` step, so the rules about leaders had nothing to judge"));
+        reason_add_note(out, PHRASE("no node reached a `lead` step[? before its `until` time], so the rules about "
+                                    "leaders had nothing to judge",
+                                    leads_until(&r->model)));
     if (reason_nobody_decided(r))
         reason_add_note(out, PHRASE("no node decided anything, so the rule agreement had nothing to judge"));
     note_unmet_faults(out, r);

@@ -200,7 +200,7 @@ bool design_has_leaders(const struct scenario *s)
 {
     for (const struct token *t = s->src.tokens.row + 1; t < LIST_END(&s->src.tokens); t++)
         if (token_is(t, "lead") && (t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON) &&
-            (t[1].kind == T_END || token_is(&t[1], "term")))
+            (t[1].kind == T_END || token_is(&t[1], "term") || token_is(&t[1], "until")))
             return true;
     return false;
 }

@@ -266,7 +266,7 @@ static uint32_t put_phrase(struct expander *x, struct scope in, const struct tok
         return taken;
     if (t > start && t->kind == T_OPEN && !opens_index(t) && next != NULL && next->kind == BIND_NAME &&
         t[2].kind == T_CLOSE) {
-        put_binding(x, next, t, t[-1].kind != T_SLASH && !token_is(&t[-1], "ping"));
+        put_binding(x, next, t, t[-1].kind != T_SLASH && !token_is(&t[-1], "ping") && !token_is(&t[-1], "send"));
         return 3;
     }
     if (token_is(t, "count") && next != NULL && next->kind == BIND_NAMES) {

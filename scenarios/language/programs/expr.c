@@ -565,6 +565,10 @@ static struct expr primary_literal(struct compile *c, const struct token *litera
 static struct expr unknown_value(struct compile *c)
 {
     refuse_count(c);
+    if (c->t->kind == T_EQ && c->t[-1].kind == T_EQ)
+        complain(c, c->t, "compare with a single '=', as in x = 1");
+    if (at_word(c, "true") || at_word(c, "false"))
+        complain(c, c->t, "expected a value, found '%s'; use 1 for true, and 0 or none for false", c->t->text);
     const char *words[72 + COLUMNS_MAX];
     uint32_t n = 0;
     uint16_t table = c->expr.scans > 0                  ? c->expr.scanned[c->expr.scans - 1]

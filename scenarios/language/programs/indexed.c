@@ -12,6 +12,7 @@
  * So an analysis that looks for the variables of an expression needs to know nothing of indexes.
  */
 #include "scenarios/language/programs/programs_part.h"
+#include "scenarios/language/syntax/hints.h"
 
 /* --- which variables are indexed ------------------------------------------------------------------------ */
 
@@ -175,11 +176,16 @@ static bool count_is_a_name(const struct compile *c)
     return symbol_find(c, "count") != NONE32;
 }
 
+static bool is_others(const struct compile *c, const struct token *t)
+{
+    return token_is(t, "others") && symbol_find(c, "others") == NONE32 && !file_indexes(c, t);
+}
+
 bool is_count_operator(const struct compile *c, const struct token *t)
 {
     if (!token_is(t, "count") || t[-1].kind == T_DOT)
         return false;
-    return file_indexes(c, t + 1) || (is_group(c, t + 1) && !count_is_a_name(c));
+    return file_indexes(c, t + 1) || ((is_group(c, t + 1) || is_others(c, t + 1)) && !count_is_a_name(c));
 }
 
 struct members {
@@ -212,6 +218,23 @@ static struct expr take_count_of_group(struct compile *c)
     return count;
 }
 
+static struct expr take_count_of_others(struct compile *c)
+{
+    int64_t others = -1;
+    for (const struct runner *r = c->runners.row; r < LIST_END(&c->runners); r++) {
+        const struct runner *first = c->runners.row;
+        while (first->symbol != r->symbol)
+            first++;
+        if (first == r)
+            others++;
+    }
+    if (c->expr.in_expectation || token_is(c->t + 2, "where"))
+        complain(c, c->t + 1,
+                 "'count others' stands only in a node's steps, and takes no 'where'; count a group instead");
+    c->t += 2;
+    return expr_push(c, (struct expr_op){.code = EX_CONST, .tag = TAG_INT, .imm = others}, TYPE_INT);
+}
+
 bool take_indexed_value(struct compile *c, struct expr *out)
 {
     if (c->expr.in_where && take_word(c, "value")) {
@@ -223,6 +246,8 @@ bool take_indexed_value(struct compile *c, struct expr *out)
         *out = take_entry(c);
     } else if (is_count_operator(c, c->t) && is_group(c, c->t + 1)) {
         *out = take_count_of_group(c);
+    } else if (is_count_operator(c, c->t) && is_others(c, c->t + 1)) {
+        *out = take_count_of_others(c);
     } else if (is_count_operator(c, c->t) && !c->expr.in_expectation) {
         *out = take_count_of_entries(c);
     } else {
@@ -233,11 +258,21 @@ bool take_indexed_value(struct compile *c, struct expr *out)
 
 void refuse_count(struct compile *c)
 {
-    if (!at_word(c, "count") || c->t[1].kind != T_WORD)
+    const struct token *counted = c->t + 1;
+    if (c->t->kind == T_WORD && word_among(c->t->text, "count len length size") && counted->kind == T_LPAREN)
+        complain(c, c->t, "write the number of entries as (count NAME), as in (count votes) > 2");
+    if (c->bad || !at_word(c, "count") || counted->kind != T_WORD || c->expr.in_expectation)
         return;
-    if (is_shared_name(c->t + 1) || variable_find(c, c->t[1].text) != NONE32)
-        complain(c, c->t + 1, "'count' takes a group, a table or an indexed variable; no line gives '%.40s' an entry",
-                 name_in(c->t + 1)->text);
+    const char *name = name_in(counted)->text;
+    for (const struct token *let = c->s->src.tokens.row; (let = next_step(c, let, "let")) != NULL && !c->bad;) {
+        const char *indexed = name_in(let + 1)->text;
+        if (opens_index(name_in(let + 1) + 1) && nearest_word(name, strlen(name), &indexed, 1) != NULL)
+            complain(c, counted, "no line of this program gives '%.40s' an entry; did you mean '%s%.40s'?", name,
+                     is_shared_name(let + 1) ? "my." : "", indexed);
+    }
+    if (is_shared_name(counted) || variable_find(c, name) != NONE32 || c->tables.n == 0)
+        complain(c, counted, "'count' takes a group, a table or an indexed variable; no line gives '%.40s' an entry",
+                 name);
 }
 
 /* --- setting -------------------------------------------------------------------------------------------- */

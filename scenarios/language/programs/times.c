@@ -60,6 +60,52 @@ static bool reads_boottime(const struct compile *c)
     return false;
 }
 
+/* The variable that this `let` sets, without any `my.`. */
+static const struct token *variable_of_let(const struct token *let)
+{
+    if (token_is(&let[1], "my") && let[2].kind == T_DOT)
+        return &let[3];
+    return &let[1];
+}
+
+/* A value that names no variable and no clock is a duration, such as `2s` or `random 1s..2s`. */
+static bool is_plain_duration(struct compile *c, const struct token *value)
+{
+    const struct token *const here = c->t;
+    bool has_duration = false, has_name = false;
+    for (c->t = value; c->t->kind != T_END; c->t++) {
+        const struct token *literal = peek_literal(c);
+        if (literal != NULL)
+            has_duration |= literal->kind == T_DURATION && literal->value != 0;
+        else
+            has_name |= c->t->kind == T_WORD && !token_is(c->t, "random");
+    }
+    c->t = here;
+    return has_duration && !has_name;
+}
+
+/* With the `boottime +` forgotten, the time has passed at once, and a lease or a timer silently does nothing. */
+static void refuse_duration_as_due(struct compile *c, const struct token *due)
+{
+    const bool is_shared = token_is(due, "my") && due[1].kind == T_DOT;
+    const struct token *name = is_shared ? due + 2 : due;
+    if (name->kind != T_WORD || name + 1 != c->t || c->body.program == NULL)
+        return;
+    const struct line *head = &c->s->src.lines.row[c->body.program->line];
+    const struct line *last = &c->s->src.lines.row[head->end - 1];
+    const struct token *end = &c->s->src.tokens.row[last->first + last->n];
+    for (const struct token *let = &c->s->src.tokens.row[head->first];
+         (let = next_step(c, let, "let")) != NULL && let < end;) {
+        const struct token *set = variable_of_let(let);
+        if (token_is(set, name->text) && (set != let + 1) == is_shared && set[1].kind == T_EQ &&
+            is_plain_duration(c, set + 2))
+            complain(c, set + 2,
+                     "this is a duration, but 'until' in line %u needs a time on the node's clock; put 'boottime +' "
+                     "before it",
+                     token_place(due).line);
+    }
+}
+
 void take_due(struct compile *c, struct instr *i)
 {
     const struct token *at = c->t;
@@ -78,6 +124,7 @@ void take_due(struct compile *c, struct instr *i)
         complain(c, at,
                  "'until' takes a time on the 'boottime' clock, which no line reads; compute it as in let due = "
                  "boottime + 1s");
+    refuse_duration_as_due(c, at);
     i->due_expr = due.first;
 }
 

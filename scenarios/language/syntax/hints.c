@@ -35,7 +35,7 @@ static const struct {
     {{"word here"}, "desc descending", "did you mean 'down', as in 'by priority down'?"},
     {{"word here"}, "asc ascending", "leave it out: 'by' takes the smallest value first"},
     {{"word here"}, "order sort", "write just 'by', as in 'read first jobs by priority'"},
-    {{"step"}, "assert", "did you mean 'require'?"},
+    {{"step"}, "assert", "did you mean 'expect'? To stop quietly if a condition is false, write 'require'"},
     {{"step", "word here"}, "timeout", "limit the wait with 'within', as in 'acquire LOCK within 5s'"},
     {{"step", "statement"},
      "cron every schedule loop while",

@@ -83,7 +83,8 @@ bool is_for_over_others(const struct source *src, const struct token *t)
         t[4].kind != T_COLON)
         return false;
     for (const struct token *word = src->tokens.row + 1; word < LIST_END(&src->tokens); word++)
-        if (token_is(word, "others") && !token_is(word - 1, "in") && !token_is(word - 1, "send"))
+        if (token_is(word, "others") && !token_is(word - 1, "in") && !token_is(word - 1, "send") &&
+            !token_is(word - 1, "count"))
             return false;
     return true;
 }
