@@ -1,10 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# deep_test.sh [CASE...]: a plain `fuzz`, with no `may` line, finds the bugs of this folder, which need several faults.
+# deep_test.sh [CASE...]: a plain `fuzz`, with no `may` line, finds the bugs of this folder, which need several faults,
+# and those of the starters paxos and raft.
 # Slow: it plays up to 100,000 schedules for each bug and seed.
 #
-# Three comments in each file say what must happen:
+# Three comments in each file of this folder say what must happen:
 #
 #   # finds: CASE...   each is found with all seeds but one
 #   # quiet: CASE...   these are correct, so nothing is found
@@ -22,6 +23,18 @@ is_chosen() { [ -z "$chosen" ] || echo " $chosen " | grep -qF " $1 "; }
 
 # search CASE SEED SCHEDULES. With --steps 1, no time goes into the proof that a finding is minimal.
 search() { "${FENCEPOST_FAST:-$fencepost}" fuzz "$file" --case "$1" --seed "$2" -n "$3" --steps 1 --json >out 2>err; }
+
+# starter NAME: a copy without the faults that stage its mistakes, and with the three comments.
+starter() {
+    source=$tree/scenarios/start/$1.fence
+    {
+        grep -v '^\[' "$source"
+        awk '$1 == "case" && / violates / { print "# finds: " $2 }' "$source"
+        printf '# quiet: %s\n# rule: agreement\n' "$1"
+    } >"starter-$1.fence"
+}
+starter paxos
+starter raft
 
 finds() {
     name="${file##*/}: fuzz finds $1"
@@ -50,7 +63,7 @@ is_quiet() {
     if search "$1" 1 20000; then good; else bad "status $?"; fi
 }
 
-for file in "$tree"/fuzz/deep/*.fence; do
+for file in "$tree"/fuzz/deep/*.fence starter-*.fence; do
     name=${file##*/}
     for key in finds quiet rule; do
         [ -n "$(listed $key)" ] || bad "has no comment '# $key:'"

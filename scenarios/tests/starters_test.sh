@@ -15,6 +15,12 @@ for file in "$tree"/scenarios/start/*.fence; do
     silent
     grep -m 1 '^case ' "$file" >first
     holds first 'case today violates '
+    if [ "$kind" = raft ]; then
+        # Its heartbeats give a cut link more runs than the default work can try.
+        check "check finds no harm in the cure of raft, and claims no proof" 4 check --work 20% --case raft "$file"
+        says 'UNDECIDED: no harm was found'
+        continue
+    fi
     samples || proven "$file" # check makes nearly the same search
     check "check calls the cure of $kind safe" 0 check -j 1 --case "$(last_case "$file")" "$file"
     if head -n 1 out | grep -q '^SAFE'; then good; else bad "the answer does not begin with SAFE"; fi

@@ -56,6 +56,10 @@ leaders() {
         cpu "$BUILD/fencepost" fuzz fuzz/seeded/election.fence --case $name -j 1 -n 100000 |
             awk -v name=$name '{ printf "fuzz of the election, case %s: %d schedules a second\n", name, 100000 / $1 }'
     done
+    for file in scenarios/start/paxos.fence fuzz/deep/paxos.fence; do # with and without indexed variables
+        cpu "$BUILD/fencepost" fuzz $file --case paxos -j 1 -n 50000 |
+            awk -v file=$file '{ printf "fuzz of %s: %d schedules a second\n", file, 50000 / $1 }'
+    done
     for name in today witness stonith fenced; do
         echo "check of heartbeat, case $name: $(cpu "$BUILD/fencepost" check scenarios/start/heartbeat.fence --case $name) s"
     done
