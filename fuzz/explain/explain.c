@@ -171,10 +171,11 @@ struct explanation *explain_new(const struct scenario *s, uint32_t case_index, c
     failover_read(&e.x->failover, e.x->run, e.x->what == EXPLAINED_RULE ? &e.x->run->violation[e.x->index] : NULL,
                   &e.x->arena);
     explain_faults(&e);
-    if (change->depth == EXPLAIN_ALL) {
+    if (change->depth == EXPLAIN_ALL || e.x->c->model.n_sends > 0)
         explain_gates(&e);
+    explain_cures(&e);
+    if (change->depth == EXPLAIN_ALL)
         explain_windows(&e);
-    }
     explain_pairs(&e);
     explain_chain(&e);
     return e.no_memory || e.x->arena.failed ? give_up(&e, diags) : e.x;

@@ -12,6 +12,7 @@
 #ifndef FENCEPOST_FUZZ_EXPLAIN_H
 #define FENCEPOST_FUZZ_EXPLAIN_H
 
+#include "scenarios/facts/decisive.h"
 #include "scenarios/facts/doers.h"
 #include "scenarios/facts/failover.h"
 #include "scenarios/facts/slice.h"
@@ -153,6 +154,13 @@ struct gate_pair {
     struct replayed replay;
 };
 
+/* A safeguard of the file with which nothing breaks. */
+struct cure {
+    uint32_t gate;
+    uint32_t line;      /* its first step; 0: there is no such safeguard */
+    uint32_t departure; /* the first record that it changes; 0: it saves a variable */
+};
+
 /* --- all of it ------------------------------------------------------------------------------------ */
 
 struct explanation {
@@ -169,7 +177,9 @@ struct explanation {
     struct failover failover;
     struct steps steps;
     struct divergence divergence;
-    uint32_t broke_after; /* so many records */
+    struct decisive decisive;
+    struct cure cure, saving_cure; /* in the end, the first is the one that belongs to the decisive step */
+    uint32_t broke_after;          /* so many records */
     uint32_t n_links;
     struct chain_link *link; /* in the order of the trace */
     uint32_t n_faults;

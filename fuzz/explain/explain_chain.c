@@ -227,8 +227,7 @@ static void add_needed_faults(struct chain *k)
     }
 }
 
-/* How many records there were when the rule broke. */
-static uint32_t chain_end(const struct explanation *x)
+uint32_t explain_chain_end(const struct explanation *x)
 {
     const struct violation *v = &x->run->violation[x->index];
     if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION)
@@ -242,7 +241,7 @@ void explain_chain(struct explaining *e)
 {
     struct explanation *x = e->x;
     struct chain k = {.x = x, .records = x->steps.record, .n = x->steps.n_records};
-    if (x->what == EXPLAINED_END || !slice_begin(&k.slice, x->run, &x->steps, chain_end(x), &x->arena))
+    if (x->what == EXPLAINED_END || !slice_begin(&k.slice, x->run, &x->steps, explain_chain_end(x), &x->arena))
         return;
     x->broke_after = k.slice.end;
     begin(&k);
@@ -253,6 +252,8 @@ void explain_chain(struct explaining *e)
     if (x->what != EXPLAINED_HOLDS)
         add_fatal_errors(&k);
     slice_follow(&k.slice);
+    if (!x->arena.failed)
+        explain_cause(&k);
     if (!x->arena.failed)
         explain_choose_links(&k);
     explain_divergence(e);

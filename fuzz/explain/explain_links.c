@@ -8,8 +8,9 @@
 #include "model/plan/inner.h"
 #include "model/program/graph.h"
 
-#define TOLD_MAX 20 /* lines, beside those that are always told */
-#define ALIKE_MAX 2 /* lines for one line of one thread's program, as a loop repeats it */
+#define TOLD_MAX 20        /* lines, beside those that are always told */
+#define TOLD_WITH_CAUSE 12 /* the same, if the decisive step and its evidence are among those */
+#define ALIKE_MAX 2        /* lines for one line of one thread's program, as a loop repeats it */
 /* These are added to the distance of a step inside a library's protocol, which the user did not write. */
 #define IN_LIBRARY 9
 #define IN_BROKEN_LIBRARY 4 /* if a rule about grants broke, the protocol itself is in question */
@@ -68,12 +69,26 @@ static bool is_prompt_receipt(const struct steps *s, uint32_t record)
     return sent != 0 && step_record(s, record)->at - step_record(s, sent)->at <= s->p->sim->link_default.delay_min;
 }
 
+/* It sets the variable of a `receive until`. */
+static bool sets_timer(const struct model_plan *p, const struct instr *assignment)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_RECEIVE && step_has_due(k) && p->exprs[assignment->expr].code == EX_CLOCK &&
+            p->exprs[k->due_expr].code == EX_VAR && p->exprs[k->due_expr].arg == assignment->var)
+            return true;
+    return false;
+}
+
 /* The loop of a node asks many questions of each message, and most do not apply. Its constants are in the file. */
 static bool is_routine_of_node(const struct model_plan *p, const struct executed *step)
 {
     const struct instr *k = step->k;
     if (step_is_if(k))
         return step->next != k + 1 || step->began == 0;
+    if (k->op == OP_CLEAR || (step_is(k, ASSIGNS) && sets_timer(p, k)))
+        return true;
+    if (k->op == OP_SET_ENTRY)
+        return p->exprs[k->name_expr].code == EX_CONST && p->exprs[k->expr].code == EX_CONST;
     bool sets_up = step_is(k, ASSIGNS) && (op_of(k)->var != VAR_SHARED || step->began == 0);
     return sets_up && p->exprs[k->expr].code == EX_CONST && p->exprs[k->expr + 1].code == EX_END;
 }
@@ -82,6 +97,8 @@ static bool is_routine_of_node(const struct model_plan *p, const struct executed
 static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
 {
     const struct steps *s = &k->x->steps;
+    if (explain_is_evidence(k->x, m->record, m->step))
+        return ALWAYS;
     if (m->step != 0) {
         const struct executed *step = step_at(s, m->step);
         bool waits = step_is(step->k, SLEEPS);
@@ -90,7 +107,7 @@ static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
         if (has_events(k, m->step) || !(waits || (!inner && (says_something(step->k) || m->is_last))))
             return NEVER_TOLD;
         if (m->crash != 0)
-            return ALWAYS;
+            return k->x->decisive.kind == DECISIVE_NONE ? ALWAYS : 1u + m->distance + ROUTINE;
         if (s->p->n_sends > 0 && !m->is_last && is_routine_of_node(s->p, step))
             return 1u + m->distance + ROUTINE;
         return 1u + m->distance + (inner && step->k->flags & STEP_IN_SECTION ? IN_LIBRARY : 0);
@@ -126,8 +143,9 @@ static bool are_alike(const struct steps *s, const struct chain_link *a, const s
 /* A poll, a renewal or a condition says the same in each round. */
 static uint32_t alike_max(const struct steps *s, const struct chain_link *link)
 {
-    if (link->record == 0 && s->p->n_sends > 0) /* each round has another message */
-        return ALIKE_MAX;
+    /* Each round has another message. But the line of an indexed variable shows all of its entries. */
+    if (link->record == 0 && s->p->n_sends > 0)
+        return step_sets_entries(step_at(s, link->step)->k) ? 1 : ALIKE_MAX;
     uint16_t verb = link->record == 0 ? V_REFUSES : step_record(s, link->record)->verb;
     return verb == V_REFUSES || verb == V_EXTENDS || verb == V_PINGS || verb == V_LOSES || verb == V_WORKS ||
                    verb == V_REVERTS
@@ -139,14 +157,16 @@ static void choose_told(struct chain *k)
 {
     struct explanation *x = k->x;
     uint32_t *rank = arena_alloc(&x->arena, (x->n_links + 1) * sizeof *rank), n = 0;
+    const uint32_t most = x->decisive.kind == DECISIVE_NONE ? TOLD_MAX : TOLD_WITH_CAUSE;
     for (uint32_t i = 0; rank != NULL && i < x->n_links; i++)
         rank[i] = rank_of(k, &k->slice.members.row[i]);
-    for (uint32_t now = ALWAYS; rank != NULL && now <= SLICE_FARTHEST && n < TOLD_MAX; now++)
-        for (uint32_t i = 0; i < x->n_links && n < TOLD_MAX; i++) {
+    for (uint32_t now = ALWAYS; rank != NULL && now <= SLICE_FARTHEST && n < most; now++)
+        for (uint32_t i = 0; i < x->n_links && n < most; i++) {
             uint32_t alike = 0;
             for (uint32_t j = 0; rank[i] == now && j < x->n_links; j++)
                 alike += x->link[j].told && are_alike(&x->steps, &x->link[i], &x->link[j]);
-            bool insists = now == ALWAYS && x->link[i].why != LINK_CAUSE;
+            bool insists = now == ALWAYS &&
+                           (x->link[i].why != LINK_CAUSE || explain_is_evidence(x, x->link[i].record, x->link[i].step));
             if (rank[i] != now || (!insists && alike >= alike_max(&x->steps, &x->link[i])))
                 continue;
             x->link[i].told = true;

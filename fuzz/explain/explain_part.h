@@ -44,7 +44,7 @@ struct change change_without(struct explaining *e, const struct fault_fact *cons
 /* A fault and what it waits for as a line of the language; NULL: no line says that. t NULL: it is dated. */
 const char *explain_line(struct explaining *e, const struct fault_plan *f, const struct trigger_plan *t);
 
-/* --- explain_chain.c, explain_links.c, explain_divergence.c, explain_rounds.c -------------------- */
+/* --- explain_chain.c, explain_cause.c, explain_links.c, explain_divergence.c, explain_rounds.c --- */
 
 struct chain {
     struct explanation *x;
@@ -53,6 +53,10 @@ struct chain {
     uint32_t n;
 };
 
+uint32_t explain_chain_end(const struct explanation *x); /* how many records there were when the rule broke */
+void explain_cures(struct explaining *e);                /* after explain_gates() */
+void explain_cause(struct chain *k); /* finds the decisive step, and adds its evidence to the slice */
+bool explain_is_evidence(const struct explanation *x, uint32_t record, uint32_t step); /* the step, if record is 0 */
 void explain_choose_links(struct chain *k);    /* turns the slice into the explanation's links */
 void explain_divergence(struct explaining *e); /* after that */
 /* Tells the round in which a counter first went wrong, in place of later rounds that repeat it. */

@@ -113,7 +113,7 @@ check "exhaust makes them nearly equal" 1 exhaust -j 1 --faults 0 close.fence
 check "so does fuzz, with no fault" 1 fuzz -j 1 --schedules 2000 -o found.fence close.fence
 complains "only ordinary timing"
 check "the finding has the draw" 0 explain found.fence
-says "drew a random"
+says "came out as"
 
 cat >narrow.fence <<'END'
 fencepost 2

@@ -155,10 +155,11 @@ void telling_make(struct telling *k, const struct explanation *x, const struct o
         reason_make(&reason, file, x->run);
     else if (x->what == EXPLAINED_RULE)
         reason_read_trace(&reason, x->run);
+    tell_cause(k);
     tell_story(k, &reason);
     tell_rule(k, &reason);
     reason_done(&k->story, &reason);
-    k->failed |= k->story.failed;
+    k->failed |= k->story.failed || k->cause.failed;
     tell_replicas(k);
     tell_chain(k);
     tell_beliefs(k);
@@ -176,6 +177,7 @@ void telling_free(struct telling *k)
         text_free(&k->row[i].event);
         text_free(&k->row[i].source);
     }
+    text_free(&k->cause);
     text_free(&k->story);
     arena_free(&k->arena);
     memset(k, 0, sizeof *k);

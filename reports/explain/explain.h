@@ -58,6 +58,7 @@ struct telling {
     const struct outcome_file *file;
     const struct options *o; /* of the command line: --set, and the change that is explained */
     const char *program;     /* as commands call it */
+    struct text cause;       /* the decisive step, which is read first; empty: none is known */
     struct text story;       /* two sentences: what went wrong for whom, and what came of it */
     uint32_t n, cap, n_commands;
     struct told *row, spare; /* for LIST_ADD */

@@ -145,7 +145,8 @@ static void tell_save(struct telling *k)
     const struct record *records = sim_trace(x->run->sim, &n);
     for (uint32_t i = 0; i < x->n_links; i++) {
         const struct chain_link *link = &x->link[i];
-        if (link->crash == 0 || link->record != 0)
+        if (link->crash == 0 || link->record != 0 ||
+            (x->decisive.kind != DECISIVE_NONE && link->step != x->decisive.assignment))
             continue;
         const struct record *crash = &records[link->crash - 1];
         if (field_name(crash, CRASHES_LOSING) == x->c->sim.losing_name[LOSING_EVERYTHING])

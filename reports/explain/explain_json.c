@@ -6,6 +6,7 @@
  *      "explains":"rule","invariant":"no-stale-write","at_ns":..,"story":..,"replays":62,
  *      "lost_writes":[{"writer":"app","of":"orders/7","acknowledged_by":"db.1","at_ns":..,"record":6,
  *                      "never_on":["db.2"],"left_on":["db.1"]}],      only in a file with replicas
+ *      "cause":{"kind":"lost state","text":..,"record":31,"gate":"save-vote","line":68},      only if one is known
  *      "chain":[{"record":2,"why":"cause","told":true}, ..],           record: its index, as `trace --json` counts
  *      "faults":[{"line":25,"came":true,"at_ns":..,"need":"needed","other_line":null,
  *                 "windows":[{"of":"length","own":12000000000,"tried":[[10000000000,"holds"], ..]}]}],
@@ -140,6 +141,7 @@ void explain_json(struct text *t, const struct telling *k)
     JSON_FIELDS(t, "story", &k->story, "replays", x->replays);
     if (x->c->model.n_replicas > 0)
         explain_json_lost(t, x);
+    explain_json_cause(t, k);
     add_chain(t, x);
     add_faults(t, x);
     add_gates(t, x);

@@ -25,6 +25,9 @@ struct text told_event(const struct telling *k, const struct record *r);
 
 /* explain_story.c. The reason has a sentence only if the case holds. */
 void tell_story(struct telling *k, struct reason *reason);
+/* explain_cause.c */
+void tell_cause(struct telling *k);
+void explain_json_cause(struct text *t, const struct telling *k);
 /* explain_rule.c */
 void tell_rule(struct telling *k, struct reason *reason);
 /* explain_slice.c */

@@ -325,7 +325,7 @@ static struct text divergence_words(const struct telling *k, const struct chain_
                       "[?; this repeats until {:time}]",
                       &k->x->c->sim, record_of(k, link->wrong.record), record_of(k, link->wrong.record)->verb == V_SETS,
                       link->wrong.expected, link->wrong.repeats_until != 0, link->wrong.repeats_until);
-    if (link->record != d->record)
+    if (link->record != d->record || k->x->decisive.kind != DECISIVE_NONE)
         return PHRASE("");
     return PHRASE("first difference from the run without faults, which [?has this step at {:time}|has no such step]",
                   d->at != NS_NEVER, d->at == NS_NEVER ? 0 : d->at);
@@ -384,6 +384,8 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
         lease_words(&row->event, k->x->run, r);
     else
         SAY(&row->event, "{}", told_event(k, r));
+    if (link->record == k->x->decisive.record)
+        text_add(&row->words, "THE DECISIVE STEP");
     add_mark(k, &mark, link);
     add_clause(&row->words, statement_words(k, link));
     add_clause(&row->words, actor_words(k, link));

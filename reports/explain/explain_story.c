@@ -27,13 +27,6 @@ static const struct record *record_at(const struct explanation *x, uint32_t reco
 
 /* --- what went wrong -------------------------------------------------------------------------------- */
 
-static void add_fault(struct text *t, const struct explanation *x, const struct fault_plan *f, const char *words)
-{
-    SAY(t, words, NAMED("who", name_words(x, f->text)),
-        NAMED("length", PHRASE("[?{:duration}]", f->duration != NS_NEVER, f->duration)),
-        NAMED("size", f->amount < 0 ? -f->amount : f->amount), NAMED("direction", f->amount < 0 ? "back" : "ahead"));
-}
-
 /* A stretch names a thread. If that has no other range, it has set a draw of `random`. */
 static bool sets_draw(const struct explanation *x, const struct fault_plan *f)
 {
@@ -42,11 +35,24 @@ static bool sets_draw(const struct explanation *x, const struct fault_plan *f)
            !client_has_plain_range(p, p->actor_of[f->thread].client);
 }
 
+/* The name that events have: p1, and not p1.main. */
+static name_id drawer(const struct explanation *x, const struct fault_plan *f)
+{
+    return doer_name(&x->c->model, x->c->model.actor_of[f->thread].client);
+}
+
+static void add_fault(struct text *t, const struct explanation *x, const struct fault_plan *f, const char *words)
+{
+    SAY(t, words, NAMED("who", name_words(x, sets_draw(x, f) ? drawer(x, f) : f->text)),
+        NAMED("length", PHRASE("[?{:duration}]", f->duration != NS_NEVER, f->duration)),
+        NAMED("size", f->amount < 0 ? -f->amount : f->amount), NAMED("direction", f->amount < 0 ? "back" : "ahead"));
+}
+
 struct text told_fault(const struct explanation *x, const struct fault_fact *row)
 {
     const struct fault_plan *f = &x->c->sim.faults[row->fault];
     struct text t = {0};
-    add_fault(&t, x, f, sets_draw(x, f) ? "the draw of {who}" : fault_table[f->kind].noun);
+    add_fault(&t, x, f, sets_draw(x, f) ? "the random choice of {size:duration} by {who}" : fault_table[f->kind].noun);
     return t;
 }
 
@@ -96,7 +102,8 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
         more = more || (n == 1 && lost != NULL && lost->at >= at);
         SAY(t, "{:time} ", at);
         const struct fault_plan *f = &x->c->sim.faults[row->fault];
-        add_fault(t, x, f, sets_draw(x, f) ? "{who} drew a random {size:duration}" : fault_table[f->kind].story);
+        add_fault(t, x, f,
+                  sets_draw(x, f) ? "{who}'s `random` came out as {size:duration}" : fault_table[f->kind].story);
     }
     text_add(t, more ? ", and " : "");
     if (named < n)

@@ -131,6 +131,10 @@ void explain_safeguards_text(struct text *t, const struct telling *k) { add_part
 
 void explain_text(struct text *t, const struct telling *k)
 {
+    if (k->cause.n > 0) {
+        add_wrapped(t, &k->cause, 0);
+        text_char(t, '\n');
+    }
     add_wrapped(t, &k->story, 0);
     text_char(t, '\n');
     add_head(t, k);

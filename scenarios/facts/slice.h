@@ -66,6 +66,9 @@ void slice_follow(struct slice *k);
 uint32_t slice_statement_of(const struct steps *s, uint32_t record);
 /* The `sends` of the message that a `received` takes. */
 uint32_t slice_sending_of(const struct steps *s, uint32_t received);
+/* Whether a step is a `save` that put this `my.` variable on the disk. */
+bool slice_step_saves(const struct steps *s, uint32_t number, uint32_t variable);
+bool slice_crash_takes_disk(const struct steps *s, const struct record *crash);
 /* Whether a read asks for this column in its WHERE, or its program looks at it afterwards. */
 bool slice_column_is_used(const struct steps *s, const struct executed *read, uint32_t column);
 

@@ -5,17 +5,8 @@
  * Messages are the outline of a protocol. So they are nearer than the conditions and assignments between them.
  */
 #include "model/program/access.h"
+#include "scenarios/facts/quorum.h"
 #include "scenarios/facts/slice_part.h"
-
-static name_id node_of(const struct model_plan *p, uint16_t client)
-{
-    return client == NONE16 ? NONE16 : p->sim->processes[process_of_client(p, client)].name;
-}
-
-static bool is_by_node(const struct steps *s, const struct record *r, name_id node)
-{
-    return node_of(s->p, record_thread(s->p, r)) == node;
-}
 
 static bool is_crash_of(const struct record *r, name_id node) { return r->verb == V_CRASHES && r->actor == node; }
 
@@ -42,11 +33,11 @@ static bool is_for(const struct steps *s, uint32_t record, name_id node, name_id
 static uint32_t arrival_of(const struct steps *s, uint32_t received)
 {
     const struct record *r = step_record(s, received);
-    name_id node = node_of(s->p, record_thread(s->p, r)), kind = (name_id)r->field[RECEIVED_KIND];
+    name_id node = record_node(s->p, r), kind = (name_id)r->field[RECEIVED_KIND];
     uint32_t i = received, taken = 0;
     for (; i > 0 && !is_crash_of(step_record(s, i), node); i--) {
         const struct record *q = step_record(s, i);
-        taken += q->verb == V_RECEIVED && q->field[RECEIVED_KIND] == kind && is_by_node(s, q, node);
+        taken += q->verb == V_RECEIVED && q->field[RECEIVED_KIND] == kind && record_node(s->p, q) == node;
     }
     while (++i < received)
         if (step_record(s, i)->verb == V_RECEIVES && step_record(s, i + 1)->verb != V_OVERFLOWS &&
@@ -80,7 +71,7 @@ void slice_follow_message(struct slice *k, struct slice_member received)
 /* The first message that could have ended the wait. It may also have found the mailbox full before the wait began. */
 static void follow_timeout(struct slice *k, const struct executed *step, uint32_t distance)
 {
-    name_id node = node_of(k->s->p, step->client);
+    name_id node = node_of_client(k->s->p, step->client);
     uint32_t dropped = 0;
     for (uint32_t i = 1; i <= step->end && i <= k->end; i++) {
         const struct record *r = step_record(k->s, i);
@@ -94,23 +85,15 @@ static void follow_timeout(struct slice *k, const struct executed *step, uint32_
     add_way(k, dropped, distance);
 }
 
-/* The `receive` that a thread has been acting on. */
-static uint32_t last_receive(const struct steps *s, const struct executed *step)
-{
-    uint32_t i = step->before;
-    while (i != 0 && step_at(s, i)->k->op != OP_RECEIVE)
-        i = step_at(s, i)->before;
-    return i;
-}
-
 /* --- leading --------------------------------------------------------------------------------------------- */
 
 static uint32_t last_change_of_lead(const struct steps *s, const struct executed *step)
 {
-    name_id node = node_of(s->p, step->client);
+    name_id node = node_of_client(s->p, step->client);
     for (uint32_t i = step->first; i > 0 && !is_crash_of(step_record(s, i), node); i--) {
         const struct record *r = step_record(s, i);
-        if ((r->verb == V_TAKES_LEAD || r->verb == V_RESIGNS || r->verb == V_LOSES_LEAD) && is_by_node(s, r, node))
+        if ((r->verb == V_TAKES_LEAD || r->verb == V_RESIGNS || r->verb == V_LOSES_LEAD) &&
+            record_node(s->p, r) == node)
             return i;
     }
     return 0;
@@ -123,14 +106,14 @@ void slice_follow_node(struct slice *k, struct slice_member m)
     if (acts)
         (void)slice_add_record(k, last_change_of_lead(k->s, step), LINK_CAUSE, m.distance + 1u);
     if (acts || step_is(step->k, AFFECTS_PEERS))
-        (void)slice_add_step(k, last_receive(k->s, step), 0, m.distance + 1u);
+        (void)slice_add_step(k, receive_before(k->s, m.step), 0, m.distance + 1u);
     if (step->k->op == OP_RECEIVE && (step->failed || step->end >= k->end))
         follow_timeout(k, step, m.distance + SLICE_HOP);
 }
 
 /* --- the disk -------------------------------------------------------------------------------------------- */
 
-static bool saves(const struct steps *s, uint32_t number, uint32_t variable)
+bool slice_step_saves(const struct steps *s, uint32_t number, uint32_t variable)
 {
     const struct executed *step = step_at(s, number);
     bool names = false, persists = false;
@@ -141,13 +124,18 @@ static bool saves(const struct steps *s, uint32_t number, uint32_t variable)
     return persists;
 }
 
+bool slice_crash_takes_disk(const struct steps *s, const struct record *crash)
+{
+    return crash->tag[CRASHES_LOSING] != TAG_NONE &&
+           crash->field[CRASHES_LOSING] == s->p->sim->losing_name[LOSING_EVERYTHING];
+}
+
 /* The node's last crash that took its disk, up to this record; 0: none. */
 static uint32_t last_loss_of_disk(const struct steps *s, name_id node, uint32_t i)
 {
     for (; i > 0; i--) {
         const struct record *r = step_record(s, i);
-        if (is_crash_of(r, node) && r->tag[CRASHES_LOSING] != TAG_NONE &&
-            r->field[CRASHES_LOSING] == s->p->sim->losing_name[LOSING_EVERYTHING])
+        if (is_crash_of(r, node) && slice_crash_takes_disk(s, r))
             break;
     }
     return i;
@@ -156,7 +144,7 @@ static uint32_t last_loss_of_disk(const struct steps *s, name_id node, uint32_t 
 static uint32_t next_crash(const struct steps *s, const struct executed *step)
 {
     uint32_t i = step->first + 1;
-    while (i < s->n_records && !is_crash_of(step_record(s, i), node_of(s->p, step->client)))
+    while (i < s->n_records && !is_crash_of(step_record(s, i), node_of_client(s->p, step->client)))
         i++;
     return i;
 }
@@ -165,14 +153,14 @@ void slice_follow_disk(struct slice *k, const struct executed *step, uint32_t va
                        uint32_t distance)
 {
     const struct steps *s = k->s;
-    name_id node = node_of(s->p, step->client);
+    name_id node = node_of_client(s->p, step->client);
     uint32_t wiped = last_loss_of_disk(s, node, crash), lost_in = 0;
     bool has_lost = false;
     for (uint32_t i = step->acted; i > 0; i--) {
         const struct executed *earlier = step_at(s, i);
-        if (earlier->first >= crash || node_of(s->p, earlier->client) != node)
+        if (earlier->first >= crash || node_of_client(s->p, earlier->client) != node)
             continue;
-        if (saves(s, i, variable)) {
+        if (slice_step_saves(s, i, variable)) {
             if (earlier->first >= wiped) {
                 slice_add_step(k, i, 0, distance)->crash = crash;
                 return;

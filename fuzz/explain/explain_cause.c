@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_cause.c - chooses the decisive step of a run whose nodes send messages (scenarios/facts/decisive.h).
+ *
+ * A safeguard of the file that cures the run knows best: the step is the first one that it changes. Times do not count
+ * in that comparison, because a safeguard may take time. One that saves is the exception. It shifts all later steps,
+ * and may cure a run by luck, so it is named only together with a value that a crash has lost.
+ */
+#include "fuzz/explain/explain_part.h"
+
+static bool is_compared(const struct record *r) { return record_is_outward(r) || r->verb == V_SWITCHES_OFF; }
+
+static bool same_value(const struct model_plan *p, struct value a, const struct model_plan *q, struct value b)
+{
+    if (a.tag != b.tag)
+        return false;
+    if (a.tag == TAG_NAME || a.tag == TAG_TEXT)
+        return explain_same_name(p, (name_id)a.v, q, (name_id)b.v);
+    return a.tag == TAG_NS || a.tag == TAG_NONE || a.v == b.v;
+}
+
+static struct value field_of(const struct record *r, uint32_t i) { return (struct value){r->field[i], r->tag[i]}; }
+
+static bool same_deed(const struct model_plan *p, const struct record *a, const struct model_plan *q,
+                      const struct record *b)
+{
+    bool same = a->verb == b->verb && explain_same_name(p, a->object, q, b->object);
+    for (uint32_t i = 0; same && a->verb != V_SENDS && i < p->sim->verbs[a->verb].fields; i++)
+        same = same_value(p, field_of(a, i), q, field_of(b, i));
+    if (!same || a->verb != V_SENDS)
+        return same;
+    const uint32_t n = p->sends[a->field[SENDS_SEND]].n;
+    same = n == q->sends[b->field[SENDS_SEND]].n && same_value(p, field_of(a, SENDS_KIND), q, field_of(b, SENDS_KIND));
+    for (uint32_t i = 0; same && i < n; i++)
+        same = same_value(p, sent_value(a, i), q, sent_value(b, i));
+    return same;
+}
+
+/* The first event of a run that its thread does not have at the same place in the other run; NULL: none. */
+static const struct record *first_change(const struct run *run, const struct run *other)
+{
+    const struct model_plan *p = &run->c->model, *q = &other->c->model;
+    uint32_t n, n_theirs;
+    const struct record *ours = sim_trace(run->sim, &n), *theirs = sim_trace(other->sim, &n_theirs), *first = NULL;
+    for (uint32_t client = 0; client < p->n_clients; client++)
+        for (uint32_t i = 0, twin = 0; i < n && (first == NULL || &ours[i] < first); i++) {
+            if (!is_compared(&ours[i]) || ours[i].actor != doer_name(p, client))
+                continue;
+            while (twin < n_theirs &&
+                   !(is_compared(&theirs[twin]) && explain_same_name(p, ours[i].actor, q, theirs[twin].actor)))
+                twin++;
+            if (twin == n_theirs || !same_deed(p, &ours[i], q, &theirs[twin++]))
+                first = &ours[i];
+        }
+    return first;
+}
+
+static bool has_line(const struct model_plan *p, uint32_t line)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->line == line)
+            return true;
+    return false;
+}
+
+/* The first step of a plan whose line the other plan lacks; NULL: none. */
+static const struct instr *extra_step(const struct model_plan *p, const struct model_plan *other)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (step_has_line(k) && k->origin == 0 && !has_line(other, k->line))
+            return k;
+    return NULL;
+}
+
+/* Of several cures, the one that changes the run last is the most precise. */
+static void note_cure(struct explanation *x, uint32_t gate, const struct run *cured)
+{
+    const struct instr *k = extra_step(&cured->c->model, &x->c->model);
+    if (k != NULL && k->op == OP_SAVE) {
+        x->saving_cure = (struct cure){gate, k->line, 0};
+        return;
+    }
+    k = k != NULL ? k : extra_step(&x->c->model, &cured->c->model);
+    const struct record *ours = first_change(x->run, cured), *theirs = first_change(cured, x->run);
+    if (k == NULL || ours == NULL || !record_is_outward(ours) || (theirs != NULL && theirs->at < ours->at))
+        return;
+    const uint32_t record = (uint32_t)(ours - x->steps.record) + 1;
+    if (record > x->cure.departure && record <= explain_chain_end(x) && x->steps.step_of[record - 1] != 0)
+        x->cure = (struct cure){gate, k->line, record};
+}
+
+static bool has_cause(const struct explanation *x)
+{
+    return x->c->model.n_sends > 0 && (x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS);
+}
+
+void explain_cures(struct explaining *e)
+{
+    struct explanation *x = e->x;
+    for (const struct gate_fact *g = x->gate; has_cause(x) && g < x->gate + x->n_gates; g++) {
+        struct replay_open cured;
+        if (g->gate < GATES || g->replay.end != REPLAY_HOLDS)
+            continue;
+        if (replay_open(e, &g->replay.change, 0, &cured))
+            note_cure(x, g->gate, cured.run);
+        replay_close(&cured);
+    }
+}
+
+static bool is_idle(const void *x, uint32_t record) { return explain_need_of(x, record) == NEED_NOT; }
+
+bool explain_is_evidence(const struct explanation *x, uint32_t record, uint32_t step)
+{
+    const struct decisive *d = &x->decisive;
+    if (record == 0)
+        return step != 0 && step == d->assignment;
+    bool found = record == d->record || record == d->earlier || record == d->message || record == d->crash;
+    found |= record == d->own.record || record == d->other.record;
+    for (uint32_t i = 0; i < QUORUM_MAX; i++)
+        found |= record == d->own.sent[i] || record == d->other.sent[i];
+    return found;
+}
+
+void explain_cause(struct chain *k)
+{
+    struct explanation *x = k->x;
+    if (!has_cause(x))
+        return;
+    const struct violation *v = x->what == EXPLAINED_RULE ? &x->run->violation[x->index] : NULL;
+    if (x->saving_cure.line != 0 || x->cure.line == 0)
+        x->decisive = decisive_lost_state(&k->slice, is_idle, x);
+    if (x->decisive.record != 0 && x->saving_cure.line == 0 && k->slice.of_step[x->decisive.assignment] == 0) {
+        /* No dependence leads to this loss, so a message that should not have counted is the better evidence. */
+        const struct decisive other = decisive_in_run(&k->slice, v);
+        if (other.kind == DECISIVE_STALE || other.kind == DECISIVE_TWICE || other.kind == DECISIVE_LOWERED)
+            x->decisive = other;
+    }
+    if (x->decisive.record != 0)
+        x->cure = x->saving_cure;
+    else if (x->cure.line != 0)
+        x->decisive = decisive_at(&k->slice, v, x->cure.departure);
+    else
+        x->decisive = decisive_in_run(&k->slice, v);
+    for (uint32_t i = 1; i <= k->slice.end; i++)
+        if (explain_is_evidence(x, i, 0))
+            (void)slice_add_record(&k->slice, i, LINK_CAUSE, i == x->decisive.record ? 0 : 3 * SLICE_HOP);
+    struct slice_member *assignment = slice_add_step(&k->slice, x->decisive.assignment, 0, 2 * SLICE_HOP);
+    if (x->decisive.kind == DECISIVE_LOST)
+        assignment->crash = x->decisive.crash;
+    slice_follow(&k->slice);
+}
