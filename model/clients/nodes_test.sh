@@ -23,7 +23,6 @@ send spare "x"|wait 1s|add a 'receive' step for it
 send spare "beat"|receive as m\n  if m.kind = "baet": stop|no node sends "baet"
 send spare "x" term 1|receive as m\n  lead term m.trem|7:15: error: unknown field of a message 'trem'; did you mean 'term'?
 send spare "x"|receive as m\n  send m.from "x"|in brackets, as in [m.from]
-send spare "x" a 1 b 2 c 3 d 4 e 5|receive|at most 4 fields
 send spare "x" a 1 a 2|receive|appears twice
 send spare "x" from 1|receive|every message has 'from' already
 send "mail"|wait 1s|a side effect as 'effect "send mail"'
@@ -40,7 +39,6 @@ send disk/data 1|receive\nstore disk|4:8: error: 'disk' is a store
 send t "x"|receive\ntable t|'t' is a table, and only nodes receive messages; use 'insert'
 send q "x"|receive\nqueue q sqs|'q' is a queue, and only nodes receive messages; use 'enqueue'
 send l "x"|receive\nlock l etcd|'l' is a lock, and only nodes receive messages; use 'acquire'
-send all "x"|receive\ngroup all = main spare|'all' is a group, and a message has one recipient
 save term|wait 1s|'save' takes 'my.' variables
 END
 

@@ -170,8 +170,6 @@ static void option_unknown(const struct scenario *s, const struct token *option,
         diag_unknown(d, token_place(value), "value", value->text, words, n);
     else if (option->kind == T_COMMA || token_is(option, "and"))
         diag_add(d, token_place(option), "put only spaces between safeguards, as in 'with store-token lease-check'");
-    else if (token_is(option, "all"))
-        diag_add(d, token_place(option), "there is no 'with all'; name each safeguard. " LIST_GATES);
     else if (option->kind != T_WORD || is_case_word(option))
         diag_add(d, token_place(option), "expected the name of a safeguard after 'with'; " LIST_GATES);
     else

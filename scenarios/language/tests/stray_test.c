@@ -43,7 +43,6 @@ TEST("a wrong or misplaced 'with' leads to the right form")
         {"case c with fencing", "1:13: unknown safeguard 'fencing'; did you mean 'store-token'?"},
         {"case c with", "1:12: expected the name of a safeguard after 'with'; " LIST_GATES},
         {"case c with holds", "1:13: expected the name of a safeguard after 'with'; " LIST_GATES},
-        {"case c with all", "1:13: there is no 'with all'; name each safeguard. " LIST_GATES},
         {"case c with lease-check, store-token",
          "1:24: put only spaces between safeguards, as in 'with store-token lease-check'"},
         {"case c violates single-grant with store-token", "1:30: " STRAY},
