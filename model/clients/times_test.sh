@@ -41,7 +41,7 @@ END
 
 program 'let asked = boottime\n  wait 2s\n  lead until asked + 1s'
 check "run says why nobody led" 0 run a.fence
-says 'no node reached a `lead` step before its `until` time'
+says "no node reached a \`lead\` step before its \`until\` time"
 
 program 'let asked = boottime\n  lead until asked + 1s'
 check "check speaks of leaders in a file that has only leases" 1 check a.fence

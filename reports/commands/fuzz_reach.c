@@ -78,6 +78,8 @@ struct text fuzz_reach_text(const struct search *s)
     const struct model_plan *p = &s->sp->c.model;
     const struct unrun unrun = lines_never_run(s);
     struct text t = {.failed = unrun.line == NULL};
+    if (unrun.line == NULL)
+        return t;
     if (can_have_split_brain(p))
         SAY(&t, "[?{:grouped}|none] of {:grouped} run[?s] changed the {}; ", s->covered.handovers > 0,
             s->covered.handovers, s->covered.runs, s->covered.runs != 1, holder_word(p));

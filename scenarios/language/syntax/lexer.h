@@ -11,6 +11,7 @@
 #include "scenarios/language/syntax/diag.h"
 #include "sim/types/arena.h"
 
+/* Saved searches hash these numbers, so a new kind goes at the end. */
 enum token_kind {
     T_END,
     T_WORD,
@@ -25,7 +26,6 @@ enum token_kind {
     T_DOTS,
     T_SLASH,
     T_STAR,
-    T_PERCENT,
     T_BAR,
     T_ARROW,
     T_MINUS,
@@ -40,6 +40,7 @@ enum token_kind {
     T_CLOSE,
     T_LPAREN,
     T_RPAREN,
+    T_PERCENT,
     TOKEN_KINDS
 };
 

@@ -373,7 +373,7 @@
       "for peer in others: let match[peer] = 0\nif (count match) > 1: stop")                                           \
     X("min", WORDS_STEPS, 1, "min(A, B), max(A, B)", "the smaller or the larger of two numbers or durations",          \
       "work min(1s, 2s)")                                                                                              \
-    X("%", WORDS_STEPS, 1, "A % B", "the remainder of a division of two numbers, as 7 % 3 is 1 and -7 % 3 is -1",                \
+    X("%", WORDS_STEPS, 1, "A % B", "the remainder of a division: 7 % 3 is 1, and -7 % 3 is -1",                       \
       "write ledger/x 7 % 3")                                                                                          \
     X("unique", WORDS_STEPS, 1, "let NAME = unique", "a new value each time, in no order, like a UUID",                \
       "write ledger/x unique")                                                                                         \
