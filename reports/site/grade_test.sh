@@ -122,6 +122,11 @@ done
 cp keys/03-*.fence wider.fence
 echo "[yours] may step wall db" >>wider.fence
 check "the same search finds the limit of a fix" 1 fuzz -j 1 -n 3000 --case yours wider.fence
+cp keys/06-*.fence wider.fence
+echo "[yours] may crash a" >>wider.fence
+check "a late request from before a crash has the same owner, and the fix of lesson 6 does not cover it" 1 \
+    fuzz -j 1 -n 50000 --steps 1 --case yours wider.fence
+says 'violates owner-extends by a'
 cp keys/09-*.fence wider.fence
 echo "[yours] may pause w1 up to 4s" >>wider.fence
 check "short pauses add up, and the fix of lesson 9 does not cover them" 1 fuzz -j 1 -n 20000 --steps 1 --case yours wider.fence
