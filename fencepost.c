@@ -85,9 +85,8 @@ static const struct command commands[] = {
     {"new", "KIND", "print a starter scenario to adapt", "fencepost new redis-lock -o mine.fence",
      "fencepost new real -o mine.fence -- python3 worker.py",
      "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, consumer-group, balance, transfer, "
-     "semaphore, outbox, idempotency-key, active-passive, heartbeat, election or failover. Edit the file to match your "
-     "system, then run it. "
-     "`new real -- COMMAND` writes a file that runs your own program.",
+     "semaphore, outbox, idempotency-key, active-passive, heartbeat, election, paxos, raft or failover. Edit the file "
+     "to match your system, then run it. `new real -- COMMAND` writes a file that runs your own program.",
      command_new, ON_NEW, 0},
     {"check", "FILE...", "try each single fault, and find the fix", "fencepost check mine.fence",
      "fencepost check mine.fence --vary ttl=10s,30s,1m",

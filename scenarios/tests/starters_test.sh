@@ -14,7 +14,8 @@ for file in "$tree"/scenarios/start/*.fence; do
     check "$kind runs without a warning" 0 run -q "$kind.fence"
     silent
     grep -m 1 '^case ' "$file" >first
-    holds first 'case today violates '
+    holds first 'case today '
+    holds first ' violates '
     if [ "$kind" = raft ]; then
         # Its heartbeats give a cut link more runs than the default work can try.
         check "check finds no harm in the cure of raft, and claims no proof" 4 check --work 20% --case raft "$file"
