@@ -24,7 +24,7 @@ const uint32_t n_ops = ROWS;
 uint32_t op_of_word(const char *word)
 {
     for (uint32_t op = 0; op < ROWS && word[0] != '\0'; op++)
-        if (strcmp(op_table[op].word, word) == 0)
+        if (op_table[op].word[0] == word[0] && strcmp(op_table[op].word, word) == 0)
             return op;
     return NONE32;
 }
