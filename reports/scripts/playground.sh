@@ -12,7 +12,7 @@ fi
 # The page has a limit on its size, and unrolled loops only make it larger. All but the inner loops of a search is
 # optimised for size.
 small='reports scenarios/language scenarios/facts scenarios/history scenarios/real model/plan'
-small="$small fuzz/check fuzz/explain fuzz/saved fuzz/shrink"
+small="$small scenarios/result fuzz/check fuzz/exhaust fuzz/explain fuzz/saved fuzz/shrink"
 wasi=reports/playground/wasi
 $MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS='-O2 -fno-unroll-loops' COLD="$small" COLD_CFLAGS=-Oz LDFLAGS= \
     CPPFLAGS="-I$wasi -include $wasi/missing.h -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN -D_WASI_EMULATED_GETPID" \
