@@ -34,6 +34,7 @@ for name in stories/verdicts stories/queries stories/sessions stories/custom_loc
     FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
 done
 for script in model/conformance/recorded_test.sh model/clients/nodes_test.sh reports/check/requirements_test.sh \
+    model/clients/indexed_test.sh model/clients/times_test.sh model/rules/requirement_steps_test.sh \
     reports/check/depth_test.sh reports/explain/explain_nodes_test.sh reports/explain/explain_replicas_test.sh; do
     FENCEPOST=$dir/mixed_fencepost sh "$script" | grep '^FAIL'
 done
