@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define LONG_FAULT (120 * NS_PER_S)
+
 enum finding_kind answer_verdict(const struct answer *a)
 {
     const struct requirement *broken = answer_first(a, REQUIREMENT_BROKEN);
@@ -19,30 +21,42 @@ enum finding_kind answer_verdict(const struct answer *a)
 }
 
 /* The rows go from the most ordinary fault to the rarest. A pause that needs "timers first" is rarer than all of
- * them. */
+ * them, and a fault that must last for minutes is rarer still. */
 static uint32_t rarity(enum row row, const struct check_cell *example)
 {
     if (row >= ROW_OWN_FAULTS)
-        return 2 * ROWS + row;
+        return 3 * ROWS + row;
     if (example->kind == CELL_HALF_DONE && row == ROW_WORKER_CRASHES)
         return ROW_NONE + 1;
+    if (example->lengths.all.least > LONG_FAULT)
+        return 2 * ROWS + row;
     for (uint32_t i = 0; i < example->n_lines; i++)
         if (strstr(example->line[i], "timers first") != NULL)
             return ROWS + row;
     return row;
 }
 
-enum priority { PRIORITY_STATED, PRIORITY_IMPLIED, PRIORITY_ASSUMED, PRIORITY_SEVERAL_FAULTS, PRIORITY_HALF_DONE };
+enum priority {
+    PRIORITY_STATED,
+    PRIORITY_SEEN, /* users see a mail that comes twice, and not the stale write that led to it */
+    PRIORITY_IMPLIED,
+    PRIORITY_ASSUMED,
+    PRIORITY_SEVERAL_FAULTS,
+    PRIORITY_HALF_DONE
+};
 
 static enum priority priority_of(const struct requirement *r)
 {
+    const uint64_t seen = RULE_BIT(INV_EFFECT_ONCE) | RULE_BIT(INV_NO_LOST_ACK) | RULE_BIT(INV_NO_LOST_JOB);
     if (r->wanted == WHOLE_WORK_WANTED)
         return PRIORITY_HALF_DONE;
     if (r->row >= ROW_OWN_FAULTS)
         return PRIORITY_SEVERAL_FAULTS;
     if (r->source == SOURCE_STATED)
         return PRIORITY_STATED;
-    return r->source == SOURCE_IMPLIED || r->topic == TOPIC_EFFECT ? PRIORITY_IMPLIED : PRIORITY_ASSUMED;
+    if (r->topic == TOPIC_EFFECT || r->wanted & seen)
+        return PRIORITY_SEEN;
+    return r->source == SOURCE_IMPLIED ? PRIORITY_IMPLIED : PRIORITY_ASSUMED;
 }
 
 static bool comes_before(const struct requirement *a, const struct requirement *b)

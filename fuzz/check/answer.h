@@ -27,10 +27,11 @@ enum requirement_state {
 enum requirement_topic {
     TOPIC_LINE, /* one `always` or `at end` line */
     TOPIC_RULE,
-    TOPIC_EFFECT, /* this and the next three are the parts of right-result */
+    TOPIC_EFFECT, /* this and the next four are the parts of right-result */
     TOPIC_EFFECT_UNDER_LOCK,
     TOPIC_DATA,
     TOPIC_PROGRESS,
+    TOPIC_ONE_LEADER,
     TOPIC_NO_ERROR
 };
 
@@ -50,7 +51,8 @@ struct requirement {
 struct answer {
     struct arena arena;
     LIST(struct requirement) requirements;
-    uint32_t doubts; /* bits DOUBT_x: what was accepted, although the file has not confirmed it */
+    uint32_t doubts;                  /* bits DOUBT_x: what was accepted, although the file has not confirmed it */
+    LIST(struct uncompared) unjudged; /* see DOUBT_UNJUDGED; one for each subject */
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
 };

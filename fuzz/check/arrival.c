@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * arrival.c - other moments at which the workers could begin.
+ * arrival.c - other timings of a design: other moments at which the workers begin, and unequal links.
  *
  * A file shows one timing, and that may hide the danger: the rival gives up before the lease ends, or never asks while
  * the first worker is busy. So each different program gets the lock or job first, and its rivals ask
@@ -9,6 +9,9 @@
  *     late     one lease and one second after the end of its turn
  *
  * Only starts are delayed. Without any lock or queue, the rivals of a worker are those that run the same program.
+ *
+ * Equal links can hide the danger too: every standby then gets a write at the same instant. So each replica in turn
+ * gets slower links to the others, unless the file has a `net` line for one of them.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -228,6 +231,31 @@ static bool leads_its_program(const struct cast *cast, const struct member *m)
         has_rival |= are_rivals(m, other);
     }
     return has_rival;
+}
+
+static bool has_usual_links(const struct model_plan *p, const struct replica_set *set, uint32_t replica)
+{
+    const struct sim_plan *plan = p->sim;
+    const uint16_t machine = plan->processes[process_of_replica(p, replica)].machine;
+    for (uint32_t other = set->first; other < (uint32_t)set->first + set->n; other++) {
+        const uint16_t peer = plan->processes[process_of_replica(p, other)].machine;
+        if (other != replica && (plan_link(plan, machine, peer) != &plan->link_default ||
+                                 plan_link(plan, peer, machine) != &plan->link_default))
+            return false;
+    }
+    return true;
+}
+
+/* The two replicas of a pair have the same link. */
+uint32_t find_slow_replicas(const struct model_plan *p, struct arrival out[ARRIVALS_MAX])
+{
+    uint32_t n = 0;
+    for (const struct replica_set *set = p->replica_sets; set != NULL && set < p->replica_sets + p->n_replica_sets;
+         set++)
+        for (uint32_t i = set->n > 2 ? 0 : 1; i < set->n && n < ARRIVALS_MAX; i++)
+            if (has_usual_links(p, set, set->first + i))
+                out[n++] = (struct arrival){.slow_replica = 1 + set->first + i};
+    return n;
 }
 
 uint32_t find_arrivals(struct space *sp, struct arrival out[ARRIVALS_MAX])

@@ -84,6 +84,19 @@ static bool shows_the_same(const struct design *d, const struct check_cell *cell
     return again.kind == cell->kind && strcmp(again.rule, cell->rule) == 0;
 }
 
+/* A rule of the file is false at the end of many a run that ends in the middle of its fault. That shows nothing. */
+static bool ends_during_fault(const struct design *d, const struct check_cell *cell)
+{
+    struct cell_run x;
+    design_replay(d, cell, &x);
+    const bool during = x.r != NULL && x.harm != NONE32 && x.r->violation[x.harm].invariant >= INVARIANTS &&
+                        x.r->violation[x.harm].at == x.c->sim.horizon &&
+                        (sim_faults_outstanding(x.r->sim) || query_faults_end(x.r->sim) > x.c->sim.horizon ||
+                         sim_last_arrival(x.r->sim) - x.c->sim.horizon > plan_exchange(&x.c->sim));
+    cell_run_free(&x);
+    return during;
+}
+
 /* Most examples need no later end, and are easier to read without it. */
 static void drop_needless_end(const struct design *d, struct check_cell *cell)
 {
@@ -95,7 +108,7 @@ static void drop_needless_end(const struct design *d, struct check_cell *cell)
     memmove(shorter.line[shorter.n_timing], cell->line[cell->n_timing],
             (cell->n_lines - cell->n_timing) * sizeof *cell->line);
     bool has_finding = cell->kind == CELL_HARM || cell_is_lesser(cell->kind);
-    if (has_finding && !shows_the_same(d, &shorter, NULL))
+    if (has_finding && (!shows_the_same(d, &shorter, NULL) || ends_during_fault(d, &shorter)))
         return;
     if (shorter.by_line.latest[0] != '\0' && !shows_the_same(d, &shorter, shorter.by_line.latest))
         shorter.by_line.latest[0] = '\0';
@@ -114,6 +127,7 @@ static void take_worse(struct check_cell *cell, struct check_cell other)
     cell->harmless_runs = other.harmless_runs += cell->harmless_runs;
     if (cell->kind != CELL_ABSENT)
         other.lengths.harmless_up_to = cell->lengths.harmless_up_to;
+    cell->sample.played = other.sample.played += cell->sample.played;
     other.design.compared = cell->design.compared;
     other.design.has_permits = cell->design.has_permits;
     if (other.kind > cell->kind)
@@ -131,6 +145,7 @@ bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, c
         take_worse(&so_far, latest);
         so_far.search.next = task;
         so_far.search.work = c->work + more_work;
+        so_far.search.needs = c->needs;
         c->ended = !c->report(c, &so_far);
     }
     return !c->ended;
@@ -151,7 +166,7 @@ static void search_with(struct cell_search *c, struct space *written, const stru
         try_plain_run(c->d, found);
     if (!c->ended)
         drop_needless_end(c->d, found);
-    if (arrival->n == 0 || found->kind != CELL_UNDECIDED || found->why != OPEN_BY_NOTHING)
+    if (arrival_is_written(arrival) || found->kind != CELL_UNDECIDED || found->why != OPEN_BY_NOTHING)
         take_worse(&c->cell, *found);
     if (arrival->n == 0 && unjudged != 0 && c->cell.kind != CELL_HARM && !c->ended) {
         struct explorer *kept = c->earlier;
@@ -175,6 +190,19 @@ static bool is_harmless_so_far(const struct cell_search *c)
     return !c->ended && c->cell.kind >= CELL_SAFE && c->cell.kind < CELL_UNDECIDED;
 }
 
+/* The links between replicas matter in a failover. What other timings have shown says nothing about these. */
+static void search_slow_replicas(struct cell_search *c, struct space *written)
+{
+    struct arrival slow[ARRIVALS_MAX];
+    const uint32_t n = c->row == ROW_NONE || row_needs_replicas(c->row) ? find_slow_replicas(&written->c.model, slow)
+                                                                        : 0;
+    for (uint32_t i = 0; i < n && is_harmless_so_far(c); i++) {
+        explorer_free(c->earlier);
+        c->earlier = NULL;
+        search_with(c, written, &slow[i]);
+    }
+}
+
 static void search_arrivals(struct cell_search *c, struct space *written)
 {
     struct arrival arrivals[ARRIVALS_MAX];
@@ -186,6 +214,7 @@ static void search_arrivals(struct cell_search *c, struct space *written)
         cell_give_up(&c->cell, OPEN_BY_MEMORY);
     for (uint32_t i = 0; i < n && is_harmless_so_far(c); i++)
         search_with(c, written, &arrivals[i]);
+    search_slow_replicas(c, written);
     if (c->row == ROW_NONE && is_harmless_so_far(c))
         witness_work_out(c->d, written, arrivals, n, &c->cell);
     c->cell.search.asked |= trial_asked(c->d->bare, written);
@@ -198,6 +227,34 @@ static rule_set signs_of(const struct design *d, enum row row)
         return 0;
     return RULES_OF_RESULTS |
            (!has_data || (!d->quick && row != ROW_SEVERAL) ? two_holders(has_data && !d->has_leaders) : 0);
+}
+
+/* If a counter needs longer faults, *written becomes a space that has them. */
+static void search_longer_faults(struct cell_search *c, struct space **written)
+{
+    static struct diags diags;
+    const struct design *d = c->d;
+    struct space *longer = NULL;
+    const bool ends_too_soon = !c->ended && c->cell.kind == CELL_UNDECIDED && c->cell.why == OPEN_BY_END;
+    if (!(is_harmless_so_far(c) || ends_too_soon) || !c->cell.search.reached.counts)
+        return;
+    const ns patience = counters_patience(*written, c->row);
+    c->cell.search.asked |= trial_asked(d->bare, *written);
+    if (patience == NS_NEVER)
+        cell_give_up(&c->cell, OPEN_BY_COUNTER);
+    if (patience == 0 || patience == NS_NEVER)
+        return;
+    enum space_problem problem = space_new_until(d->bare, d->case_index, signs_of(d, c->row),
+                                                 (struct fault_times){NS_NEVER, patience}, &diags, &longer);
+    if (problem != SPACE_OK) {
+        give_up_on_space(&c->cell, problem);
+        return;
+    }
+    space_free(*written);
+    *written = longer;
+    c->cell.kind = CELL_ABSENT; /* the next search covers all that this one did */
+    c->task = TASK_LONG;
+    search_with(c, longer, &(struct arrival){0});
 }
 
 static void search_row(struct cell_search *c)
@@ -215,8 +272,10 @@ static void search_row(struct cell_search *c)
         row_work_out(c, written, UINT64_MAX, &c->cell);
     else
         search_with(c, written, &(struct arrival){0});
-    if (problem == SPACE_OK && c->row < ROW_OWN_FAULTS)
+    if (problem == SPACE_OK && c->row < ROW_OWN_FAULTS) {
+        search_longer_faults(c, &written);
         search_arrivals(c, written);
+    }
     if (problem != SPACE_OK && c->row == ROW_NONE)
         try_plain_run(d, &c->cell);
     explorer_free(c->earlier);

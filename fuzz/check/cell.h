@@ -38,8 +38,9 @@ enum open_because {
     OPEN_BY_ORDERS,
     OPEN_BY_OUTAGE,
     OPEN_BY_END,
-    OPEN_BY_STATES, /* they do not fit into the memory that a search may use */
-    OPEN_BY_MEMORY, /* the machine has no more */
+    OPEN_BY_COUNTER, /* see counters.c */
+    OPEN_BY_STATES,  /* they do not fit into the memory that a search may use */
+    OPEN_BY_MEMORY,  /* the machine has no more */
     OPEN_BY_DEATH
 };
 
@@ -79,9 +80,11 @@ static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
 struct search_reach {
     struct line_set branches; /* handlers and branches, by the line of their first step */
     struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
+    struct line_set changes;  /* writes and side effects */
     struct endings endings;
     uint64_t leaders; /* bit i % 64: process i has led */
-    bool deadlock;    /* a database has failed a transaction for one */
+    bool counts;      /* a number that is compared has had three values or more */
+    uint8_t mishaps;  /* bits of enum mishap */
 };
 void reached_join(struct search_reach *all, const struct search_reach *more);
 
@@ -106,6 +109,7 @@ struct old_value {
 struct cell_progress {
     enum task next; /* that it waits for. Until then the cell says what is known so far */
     uint64_t work;  /* that it has used */
+    uint64_t needs; /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
     uint32_t asked; /* the gates that it depended on */
     struct search_reach reached;
 };
@@ -141,9 +145,9 @@ struct cell_design {
     bool has_permits;        /* it has a semaphore */
 };
 
-/* For ROW_SEVERAL and for real programs, whose runs are only a sample. */
+/* For ROW_SEVERAL, for a row whose sweep is long, and for real programs. */
 struct cell_sample {
-    uint64_t played;  /* runs; ROW_SEVERAL counts only those that gave a verdict */
+    uint64_t played;  /* runs; of a model, only those that gave a verdict */
     bool is_real;     /* it is about real programs, so CELL_SAFE proves nothing */
     uint32_t planned; /* their runs, of which some were played */
 };

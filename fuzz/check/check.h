@@ -134,11 +134,13 @@ struct found_fix {
     char claim[512]; /* what the new case predicts; "": that it holds */
     struct scenario *scenario;
     struct design design; /* its table */
+    bool is_partial;      /* it makes the requirements of the file hold, but leaves other harm */
     /* If work stays half done: the lines of two writes that lack a transaction because a store has none. Or 0. */
     uint32_t store_writes[2];
 };
 /* The smallest set of edits that leaves no harm in the table; else the one that leaves least.
- * It is for one of n designs, which have their tables. */
+ * It is for one of n designs, which have their tables. If that finds none, it may be called again once the design has
+ * its answer, and then looks for a partial fix. */
 void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out);
 void found_fix_free(struct found_fix *f);
 

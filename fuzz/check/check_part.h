@@ -10,11 +10,16 @@
 
 /* The one budget is `work` of check_options. These get such a part of it. */
 enum share {
-    SHARE_FIX = 8,      /* the table of a fix */
-    SHARE_UNSAFE = 16,  /* a design, once it is known to be unsafe */
-    SHARE_DETAILS = 64, /* the lengths of one harmful cell, and as much for its lines; or the row of several faults */
+    SHARE_UNDECIDED = 4, /* a design, once one of its cells plainly cannot finish */
+    SHARE_FIX = 8,       /* the table of a fix */
+    SHARE_UNSAFE = 16,   /* a design, once it is known to be unsafe */
+    SHARE_SAMPLES = 32,  /* the samples of one row */
+    SHARE_DETAILS = 64,  /* the lengths of one harmful cell, and as much for its lines; or the row of several faults */
+    SHARE_TRIAL = 64,    /* a cell, before it gets its samples and may be given up */
     SHARE_FIRST_ROUND = 256 /* a cell in its first round of sweeps */
 };
+
+static inline uint64_t trial_work(const struct design *d) { return d->o->work / SHARE_TRIAL; }
 
 /* The warnings that mean two holders. A mere belief counts only where there is nothing else to judge: a program that
  * has ended with an error believes for ever. */
@@ -41,8 +46,11 @@ struct arrival {
         uint16_t process;
         ns at;
     } start[RESULT_WORKERS_MAX];
-    ns delay; /* the longest */
+    ns delay;              /* the longest */
+    uint32_t slow_replica; /* 1 + the replica whose links to the others are slower; 0: none */
 };
+static inline bool arrival_is_written(const struct arrival *a) { return a->n == 0 && a->slow_replica == 0; }
+uint32_t find_slow_replicas(const struct model_plan *p, struct arrival out[ARRIVALS_MAX]); /* how many */
 uint32_t find_arrivals(struct space *sp, struct arrival out[ARRIVALS_MAX]); /* how many; NONE32: no memory */
 uint32_t granter_of(const struct model_plan *p, uint32_t resource);
 static inline uint64_t granter_bit(uint32_t granter) { return UINT64_C(1) << granter % 64; }
@@ -51,6 +59,8 @@ uint64_t granters_of_step(const struct model_plan *p, const struct instr *k);
 /* Those that a worker asks at this moment; now NULL: anywhere in its programs. */
 uint64_t granters_asked(const struct model_plan *p, struct sim *now, uint32_t process);
 ns lease_of(const struct model_plan *p, struct sim *s, uint32_t resource); /* it has just been granted */
+
+#define STATE_BYTES (UINT64_C(400) << 20) /* of one search */
 
 /* Faults up to this length come first. It outlasts the 100s for which a machine repeats the close of a connection. */
 #define SHORT_FAULTS (120 * NS_PER_S)
@@ -64,6 +74,11 @@ struct keepalive_bounds {
 struct keepalive_bounds keepalive_bounds(const struct space *written, enum row row);
 struct arrival keepalive_arrival(struct keepalive_bounds b, struct arrival a);
 void keepalive_shorten_faults(struct keepalive_bounds b, struct space *sp, struct check_cell *cell);
+
+/* counters.c: how long a fault of this row must last, until the counters that it moves have reached their limits.
+ * 0: the space's faults are long enough. NS_NEVER: a counter was still moving when the work ran out. */
+ns counters_patience(struct space *sp, enum row row);
+void differences_clear(const struct model_plan *p);
 
 /* timing.c */
 struct timed {
@@ -106,7 +121,8 @@ struct cell_search {
     /* The rest is its own. */
     bool ended;
     enum task task;
-    uint64_t work;
+    uint64_t work, needs; /* as in struct cell_progress */
+    bool has_samples;
     struct check_cell cell;   /* the worst of the timings that are done */
     struct explorer *earlier; /* see explore_options */
 };
@@ -141,6 +157,7 @@ uint32_t row_kinds(enum row row);
 void sweep_row(struct sweeping *w, struct explore_options o);
 void cell_add_line(struct check_cell *cell, const char *line);
 void cell_give_up(struct check_cell *cell, enum open_because why);
+enum open_because why_not_compared(const struct space *sp);
 /* Searches the row with one timing, for these rules. The cell has the lines of that timing. */
 void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struct check_cell *cell);
 /* example.c. Its searches fill w->x, and return whether they found harm. */
@@ -156,6 +173,9 @@ bool try_round_numbers(struct sweeping *w); /* in the middle of a sweep, so it f
 void take_finding(struct sweeping *w, const struct schedule *schedule, struct culprit culprit);
 void take_example(struct sweeping *w); /* gives the cell the finding of w->x, or a plainer one */
 void find_lengths(struct sweeping *w, struct schedule *shortest);
+/* samples.c */
+void sample_several_faults(struct sweeping *w); /* gives ROW_SEVERAL its cell */
+bool sample_row(struct sweeping *w);            /* single faults of the row. Harm goes into w->glimpse */
 /* cell.c. It ends with a report whose `next` is TASK_NONE, unless an earlier one has ended it. */
 void cell_work_out(struct cell_search *c);
 /* Reports until this task is allowed. found: what the timing under way has shown so far. False: the search has
@@ -170,6 +190,8 @@ bool list_requirements(const struct design *d, struct answer *a);
 /* Marks those that the run of this cell breaks. The cell has to outlive the answer. Returns whether any is new. */
 bool mark_broken(struct answer *a, const struct design *d, enum row row, const struct check_cell *cell);
 bool requirements_are_same(const struct requirement *a, const struct requirement *b);
+/* unjudged.c: fills a->unjudged, for a design without harm. */
+void find_unjudged_changes(const struct design *d, struct answer *a);
 /* lines.c */
 struct line_set lines_with_steps(const struct model_plan *p);
 void lines_note_ran(struct sweeping *w); /* in its searches so far */

@@ -191,10 +191,12 @@ static uint32_t find_doubts(const struct design *d, const struct answer *a)
     }
     if (a->reached.endings.n > 0)
         doubts |= UINT32_C(1) << DOUBT_ENDING;
-    if (a->reached.deadlock && gives_up_a_transaction(&d->c->model))
+    if (a->reached.mishaps & MISHAP_DEADLOCK && gives_up_a_transaction(&d->c->model))
         doubts |= UINT32_C(1) << DOUBT_DEADLOCK;
     if (order_is_doubtful(d, &(struct result_pair){0}))
         doubts |= UINT32_C(1) << DOUBT_ORDER;
+    if (a->unjudged.n > 0)
+        doubts |= UINT32_C(1) << DOUBT_UNJUDGED;
     return doubts & ~d->c->confirmed;
 }
 
@@ -204,6 +206,7 @@ static void decide(struct design *d, struct answer *a, bool is_shown)
     if (is_complete(d))
         settle(d, a, UINT64_MAX);
     if (design_worst(d) != CELL_HARM) {
+        find_unjudged_changes(d, a);
         a->doubts = find_doubts(d, a);
         a->never_ran = branches_never_run(&d->c->model, &a->reached);
         result_try_takeovers(d->judge);

@@ -158,7 +158,7 @@ static bool promotes_after_write(struct trial *t, enum fault_kind kind, const st
     const struct record *trace = sim_trace(t->r->sim, &n);
     for (const struct record *r = trace; r < trace + n; r++) {
         confirmed |= r->verb == V_CONFIRMS && r->object != NONE16;
-        if (r->verb == V_LEADS && confirmed && r->at >= at)
+        if (r->verb == V_LEADS && confirmed)
             return true;
     }
     return false;

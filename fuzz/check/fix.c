@@ -5,6 +5,9 @@
  * A table costs seconds, and one run a few milliseconds. So each set of edits first gets the faults that have done harm
  * so far. Only the set that survives most of them, and of those the smallest, gets a table. What that table finds joins
  * the faults for the next set. A set that keeps the program from doing its work gets no table.
+ *
+ * If no set removes any harm, one may still make the requirements of the file hold. That is a partial fix, and the same
+ * search finds it when only those requirements count.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +20,7 @@
 
 #define TABLES_MAX 4
 #define PARTS_MAX (EDITS + GATES_MAX)
+#define RANK_OF_ROW 4 /* that has harm. It outweighs all else */
 #define SETS_MAX 256
 #define HARMS_MAX (ROWS * (TABLES_MAX + 1))
 #define PARSE_EVENTS 3000 /* take about as long as it takes to read and compile a file */
@@ -25,6 +29,7 @@
 struct search_for_fix {
     const struct design *d, *designs;
     uint32_t n_designs;
+    const struct narrowing *only; /* NULL: all harm counts */
     struct compiled *c;
     struct work_done *work; /* of the design without a fix; NULL until it is needed */
     uint32_t n_tables;
@@ -60,9 +65,11 @@ static bool apply(const struct search_for_fix *x, struct fix fix, struct found_f
         return false;
     out->scenario = scenario_parse_loosely(out->text, out->length, o->file, o->settings, o->n_settings, file_read_used,
                                            &diags);
-    return out->scenario != NULL &&
-           design_open(&out->design, o, out->scenario, (uint32_t)scenario_case_find(out->scenario, out->told.case_name),
-                       &diags);
+    if (out->scenario == NULL || !design_open(&out->design, o, out->scenario,
+                                              (uint32_t)scenario_case_find(out->scenario, out->told.case_name), &diags))
+        return false;
+    out->design.narrowing = x->only;
+    return true;
 }
 
 static uint32_t harms_of(const struct design *d, enum row end)
@@ -175,7 +182,7 @@ static struct set *choose(struct search_for_fix *x, struct found_fix *scratch)
 static uint32_t rank(const struct design *d)
 {
     enum finding_kind worst = design_worst(d);
-    return 4 * harms_of(d, ROW_SEVERAL) + (worst == CELL_HARM ? 2 : worst == CELL_UNDECIDED);
+    return RANK_OF_ROW * harms_of(d, ROW_SEVERAL) + (worst == CELL_HARM ? 2 : worst == CELL_UNDECIDED);
 }
 
 static struct work_done *work_of(const struct design *d)
@@ -215,18 +222,23 @@ struct fix_limits {
     uint32_t rank, rows_half_done;
 };
 
+static void work_out_table(struct search_for_fix *x, struct design *fixed)
+{
+    fixed->quick = true;
+    fixed->work = x->d->o->work / SHARE_FIX;
+    fixed->others = x->designs;
+    fixed->n_others = x->n_designs;
+    check_table(fixed, 1);
+    x->n_tables++;
+}
+
 /* Gives the fix its table, and keeps it if it is within the limits. */
 static bool confirm(struct search_for_fix *x, struct fix fix, struct fix_limits most, struct found_fix *scratch,
                     struct found_fix *out)
 {
     bool better = apply(x, fix, scratch) && keeps_working(x, scratch);
     if (better) {
-        scratch->design.quick = true;
-        scratch->design.work = x->d->o->work / SHARE_FIX;
-        scratch->design.others = x->designs;
-        scratch->design.n_others = x->n_designs;
-        check_table(&scratch->design, 1);
-        x->n_tables++;
+        work_out_table(x, &scratch->design);
         learn(x, &scratch->design);
         better = rank(&scratch->design) <= most.rank && rows_half_done(&scratch->design) <= most.rows_half_done &&
                  scratch->design.known == (UINT32_C(1) << ROWS) - 1 &&
@@ -298,26 +310,57 @@ static void predict(struct found_fix *out)
     compiled_free(c);
 }
 
-static void search(struct search_for_fix *x, struct found_fix *scratch, struct found_fix *out)
+static void try_sets(struct search_for_fix *x, uint32_t to_beat, struct found_fix *scratch, struct found_fix *out)
 {
-    uint32_t to_beat = rank(x->d);
-    learn(x, x->d);
     find_parts(x, scratch);
     while (x->n_tables < TABLES_MAX && to_beat > 2) {
         struct set *set = choose(x, scratch);
-        if (set == NULL || (set->left > 0 && out->text != NULL))
+        if (set == NULL || (set->left > 0 && (out->text != NULL || x->only != NULL)))
             break;
         set->done = true;
         if (confirm(x, set->fix, (struct fix_limits){to_beat - 1, ROWS}, scratch, out))
             to_beat = rank(&out->design);
         extend(x, *set);
     }
+}
+
+static void search(struct search_for_fix *x, struct found_fix *scratch, struct found_fix *out)
+{
+    learn(x, x->d);
+    try_sets(x, rank(x->d), scratch, out);
     make_atomic(x, scratch, out);
     shorten_takeover(x, scratch, out);
-    if (out->text != NULL)
-        predict(out);
     if (rows_half_done(out->text != NULL ? &out->design : x->d) > 0)
         find_store_writes(&x->c->model, out->store_writes);
+}
+
+/* The table that is shown counts all harm again. */
+static void search_partial(struct search_for_fix *x, struct found_fix *scratch, struct found_fix *out)
+{
+    const struct answer *a = x->d->answer;
+    struct narrowing stated = {0};
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++) {
+        if (r->source != SOURCE_STATED)
+            continue;
+        stated.wanted |= r->wanted;
+        if (r->state == REQUIREMENT_BROKEN && r->row < ROW_OWN_FAULTS && x->n_harms < ROWS)
+            x->harm[x->n_harms++] = *r->example;
+    }
+    if (x->n_harms == 0)
+        return;
+    x->only = &stated;
+    try_sets(x, RANK_OF_ROW, scratch, out);
+    x->only = NULL;
+    if (out->text == NULL)
+        return;
+    const struct fix fix = out->fix;
+    const bool is_proved = design_worst_single(&out->design) < CELL_UNDECIDED;
+    found_fix_free(out);
+    if (is_proved && apply(x, fix, out))
+        work_out_table(x, &out->design);
+    else
+        found_fix_free(out);
+    out->is_partial = true;
 }
 
 void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out)
@@ -327,13 +370,19 @@ void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct 
     struct search_for_fix *x = calloc(1, sizeof *x);
     struct found_fix *scratch = malloc(sizeof *scratch);
     struct compiled *c = scenario_compile(d->written, d->case_index, 0, 0, &diags);
-    *out = (struct found_fix){0};
+    if (d->answer == NULL)
+        *out = (struct found_fix){0};
     if (x != NULL && scratch != NULL && c != NULL) {
         x->d = d;
         x->designs = designs;
         x->n_designs = n;
         x->c = c;
-        search(x, scratch, out);
+        if (d->answer == NULL)
+            search(x, scratch, out);
+        else
+            search_partial(x, scratch, out);
+        if (out->text != NULL)
+            predict(out);
         work_done_free(x->work);
     }
     compiled_free(c);

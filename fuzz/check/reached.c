@@ -81,12 +81,18 @@ void reached_note(const struct compiled *c, struct search_reach *out)
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         if (own_line_was_tested(p, i))
             line_set_put(&out->tested, p->own_lines[i].line, true);
-    for (uint32_t pc = 0; pc < p->n_code; pc++)
+    for (uint32_t pc = 0; pc < p->n_code; pc++) {
         if (step_states(&p->code[pc]) != 0 && p->ran[pc])
             line_set_put(&out->tested, p->code[pc].line, true);
+        if (step_is(&p->code[pc], CHANGES_DATA) && p->ran[pc])
+            line_set_put(&out->changes, p->code[pc].line, true);
+    }
     for (uint32_t i = 0; i < p->sim->n_processes; i++)
         out->leaders |= (uint64_t)p->ran[ran_leader(p, i)] << i % 64;
-    out->deadlock |= p->ran[ran_deadlock(p)];
+    for (uint32_t i = 0; p->differences != NULL && i < n_differences(p); i++)
+        out->counts |= p->differences[i].least < p->differences[i].most &&
+                       p->differences[i].most - p->differences[i].least >= 2;
+    out->mishaps |= p->ran[ran_mishaps(p)];
     if (c->judge != NULL)
         endings_join(&out->endings, result_endings(c->judge));
 }
@@ -96,8 +102,10 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     for (uint32_t i = 0; i < LINES_MAX / 64; i++) {
         all->branches.bits[i] |= more->branches.bits[i];
         all->tested.bits[i] |= more->tested.bits[i];
+        all->changes.bits[i] |= more->changes.bits[i];
     }
     endings_join(&all->endings, &more->endings);
     all->leaders |= more->leaders;
-    all->deadlock |= more->deadlock;
+    all->counts |= more->counts;
+    all->mishaps |= more->mishaps;
 }

@@ -49,7 +49,8 @@ static enum requirement_source source_of(uint32_t rule, enum requirement_topic t
     if (rule == INV_AGREEMENT || rule == INV_ASSERTION)
         return SOURCE_STATED;
     bool assumed = rule == INV_NO_LOST_UPDATE ||
-                   (RULES_OF_RESULTS >> rule & 1 && topic != TOPIC_PROGRESS && topic != TOPIC_EFFECT_UNDER_LOCK);
+                   (RULES_OF_RESULTS >> rule & 1 &&
+                    (topic == TOPIC_RULE || topic == TOPIC_EFFECT || topic == TOPIC_DATA));
     return assumed ? SOURCE_ASSUMED : SOURCE_IMPLIED;
 }
 
@@ -140,6 +141,8 @@ static void list_results(const struct design *d, const struct uses *u, struct an
     struct subject s;
     if (u->granter.any || u->server.any)
         (void)listed(a, of_rule(INV_RIGHT_RESULT, TOPIC_PROGRESS, u->granter.any ? u->granter.name : u->server.name));
+    if (d->c->model.leadership != 0)
+        (void)listed(a, of_rule(INV_RIGHT_RESULT, TOPIC_ONE_LEADER, NULL));
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &s);
         if (s.left_out == LEFT_IN && !s.is_queue)
@@ -182,6 +185,8 @@ static struct requirement broken_by(const struct run *r, uint32_t rule)
         return of_rule(rule, TOPIC_EFFECT_UNDER_LOCK, r->c->sim.names->text[r->result.about]);
     if (r->result.kind == RESULT_STUCK)
         return of_rule(rule, TOPIC_PROGRESS, NULL);
+    if (r->result.kind == RESULT_TWO_LEADERS)
+        return of_rule(rule, TOPIC_ONE_LEADER, NULL);
     return of_rule(rule, r->result.differs.place.kind == PLACE_EFFECT ? TOPIC_EFFECT : TOPIC_DATA,
                    r->c->sim.names->text[r->result.about]);
 }

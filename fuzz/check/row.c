@@ -10,12 +10,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/explain/trial.h"
-#include "fuzz/search/search.h"
 #include "model/queries/steady.h"
-
-#define SAMPLES 2000
-#define SAMPLED_FAULTS 3
-#define STATE_BYTES (UINT64_C(400) << 20)
 
 void cell_add_line(struct check_cell *cell, const char *line)
 {
@@ -42,6 +37,8 @@ void sweep_row(struct sweeping *w, struct explore_options o)
     explore(w->sp, &o, &w->x);
     w->work -= w->x.work < w->work ? w->x.work : w->work;
     w->search->work += w->x.work;
+    if (w->x.foreign_release)
+        w->cell->search.reached.mishaps |= MISHAP_FOREIGN_RELEASE;
 }
 
 static enum open_because why_of(enum explore_end end)
@@ -54,7 +51,7 @@ static enum open_because why_of(enum explore_end end)
                                       : OPEN_BY_MEMORY;
 }
 
-static enum open_because why_not_compared(const struct space *sp)
+enum open_because why_not_compared(const struct space *sp)
 {
     const struct result_scope *scope = result_scope(sp->c.judge);
     return scope->workers > RESULT_WORKERS_MAX ? OPEN_BY_WORKERS
@@ -72,6 +69,13 @@ static bool waits_for(struct sweeping *w, enum task task, uint64_t done)
 
 static bool waits_for_details(struct sweeping *w) { return !w->d->quick && waits_for(w, TASK_DETAILS, 0); }
 
+/* Samples are wasted on a sweep that is going to finish. */
+static bool may_stay_open(const struct sweeping *w, uint64_t done)
+{
+    const uint64_t used = w->search->work + done, trial = trial_work(w->d);
+    return used >= 8 * trial || (used >= trial && done > 0 && w->x.needs > 4 * trial);
+}
+
 /* A partial search is wasted on a cell that is safe, so it waits until the sweep turns out to be long. */
 static uint64_t more_work(void *context, uint64_t done)
 {
@@ -80,9 +84,14 @@ static uint64_t more_work(void *context, uint64_t done)
     const uint64_t long_sweep = UINT64_C(8) * GLANCE_WORK;
     if (!w->glanced && done >= long_sweep && try_round_numbers(w))
         return 0;
+    if (may_stay_open(w, done) && sample_row(w))
+        return 0;
     if (done > 0)
         w->cell->harmless_runs = w->harmless_runs + w->x.harmless;
-    if (!waits_for(w, c->task, done))
+    c->needs = done > 0 ? c->work + w->x.needs : 0;
+    const bool goes_on = waits_for(w, c->task, done);
+    c->needs = 0;
+    if (!goes_on)
         return 0;
     uint64_t most = c->allowed.work - c->work;
     return w->glanced || most < long_sweep ? most : long_sweep;
@@ -106,15 +115,14 @@ static void sweep_up_to(struct sweeping *w, ns most)
     w->cell->harmless_runs = w->harmless_runs;
 }
 
-static bool is_of_clocks(enum row row) { return row == ROW_WORKER_CLOCK || row == ROW_SERVER_CLOCK; }
-
 /* Iterative deepening. Each step plays the beginnings of the shorter faults again, so it pays only for long ones. */
 static void deepen(struct sweeping *w)
 {
     struct cell_search *c = w->search;
     struct check_cell *cell = w->cell;
     ns most = cell->lengths.untried.most > 0 ? cell->lengths.untried.least : SHORT_FAULTS;
-    for (; c->task < TASK_ARRIVALS && !is_of_clocks(w->row) && most <= cell->lengths.bound / DEEPER; most *= DEEPER) {
+    for (; c->task < TASK_ARRIVALS && !row_is_of_clocks(w->row) && most <= cell->lengths.bound / DEEPER;
+         most *= DEEPER) {
         sweep_up_to(w, most);
         if (found_harm(w) || w->glimpse.found || w->x.rest == EXPLORE_STEPS || w->x.rest == EXPLORE_STOPPED)
             return;
@@ -139,10 +147,13 @@ static void search_cell(struct sweeping *w)
     c->task = c->task == TASK_LIKELY ? TASK_SWEEP : c->task;
     deepen(w);
     const struct explored swept = w->x;
+    const bool is_open = !c->ended && !found_harm(w) && swept.rest != EXPLORE_COMPLETE;
+    if (!w->glimpse.found && is_open && (w->glanced || !glance(w, 0))) {
+        w->x = swept;
+        (void)sample_row(w);
+    }
     if (w->glimpse.found)
         w->x = w->glimpse;
-    else if (!w->glanced && !c->ended && !found_harm(w) && swept.rest != EXPLORE_COMPLETE && !glance(w, 0))
-        w->x = swept;
 }
 
 /* For a search that found no harm. */
@@ -211,33 +222,6 @@ static void one_fault(struct sweeping *w, enum row row)
         w->cell->kind = empty_row_kind(&sp->c, row);
 }
 
-/* --- several faults ------------------------------------------------------------------------------------------ */
-
-static void sample(struct sweeping *w)
-{
-    struct check_cell *cell = w->cell;
-    cell->kind = w->sp->n_offers == 0 ? CELL_ABSENT : CELL_NOT_TRIED;
-    if (w->sp->at_most < 2 || w->sp->n_offers == 0)
-        return;
-    w->sp->at_most = w->sp->at_most < SAMPLED_FAULTS ? w->sp->at_most : SAMPLED_FAULTS;
-    const struct search_options o = {
-        .seed = 1, .schedules = SAMPLES, .arms = PORTFOLIO & ~(1U << ARM_SINGLE), .workers = 1, .wanted = w->harms};
-    struct search *s = search_new(w->sp, &o);
-    enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
-    while (end == ROUND_MORE && s->steps < w->d->o->work / SHARE_DETAILS)
-        end = search_round(s);
-    if (end == ROUND_FOUND)
-        take_finding(w, &s->finding.schedule, s->finding.culprit);
-    else if (end != ROUND_MORE && end != ROUND_BUDGET && end != ROUND_DONE)
-        cell_give_up(cell, end == ROUND_INTERRUPTED ? OPEN_BY_STOP : OPEN_BY_MEMORY);
-    else if (result_scope(w->sp->c.judge)->has_places && !result_scope(w->sp->c.judge)->compares)
-        cell_give_up(cell, why_not_compared(w->sp));
-    else
-        cell->kind = CELL_SAFE;
-    cell->sample.played = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
-    search_free(s);
-}
-
 static void work_out(struct sweeping *w)
 {
     if (w->row >= ROW_WRITES_LOST)
@@ -245,7 +229,7 @@ static void work_out(struct sweeping *w)
     else if (row_is_takeover(w->row))
         takeover_work_out(w->sp, w->row, w->cell);
     else if (w->row == ROW_SEVERAL)
-        sample(w);
+        sample_several_faults(w);
     else
         one_fault(w, w->row);
     for (uint32_t i = 0; i < w->sp->c.model.n_replica_sets && w->row >= ROW_PRIMARY_DIES && w->row <= ROW_PRIMARY_CUT;
@@ -285,7 +269,10 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
         sp->excusable = result_scope(sp->c.judge)->excusable & w.harms;
     sp->ends_when_steady = only_data_is_harm(&w) && steady_is_possible(plan);
     plan->ran = calloc(ran_bytes(plan), 1);
-    w.player = plan->ran == NULL ? NULL : player_new(sp, w.harms);
+    plan->differences = malloc((n_differences(plan) + 1) * sizeof *plan->differences);
+    if (plan->differences != NULL)
+        differences_clear(plan);
+    w.player = plan->ran == NULL || plan->differences == NULL ? NULL : player_new(sp, w.harms);
     if (w.player == NULL)
         cell_give_up(cell, OPEN_BY_MEMORY);
     else
@@ -294,5 +281,7 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
     explorer_leave(c->earlier);
     player_free(w.player);
     free(plan->ran);
+    free(plan->differences);
     plan->ran = NULL;
+    plan->differences = NULL;
 }

@@ -41,6 +41,7 @@ enum row {
     ROWS
 };
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */
+static inline bool row_is_of_clocks(enum row row) { return row == ROW_WORKER_CLOCK || row == ROW_SERVER_CLOCK; }
 static inline bool row_is_real_only(enum row row) { return row >= ROW_DEPLOY && row <= ROW_REBOOT; }
 static inline bool row_needs_replicas(enum row row)
 {

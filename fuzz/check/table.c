@@ -4,9 +4,12 @@
  *
  *     round 0   the run without faults, and the file's own faults
  *     round 1   the likely faults of each row
- *     round 2   sweeps with the file's timing; where faults can last 16m or more, only of the short ones
+ *     round 2   samples with several faults, and then sweeps with the file's timing; where faults can last 16m or
+ *               more, only of the short ones
  *     later     sweeps go on with four times the work and longer faults, and with other arrivals while no cell has harm
  *     last      the lengths and lines of harmful cells, and the rows that need all others
+ *
+ * A sweep that plainly cannot finish is given up early.
  *
  * What a round allows depends only on what the earlier rounds found, so the number of processes changes nothing.
  *
@@ -27,6 +30,7 @@ struct column {
     struct design *d;
     struct allowance allowed;
     uint32_t due;           /* the rows that are to go on in this round, a bit each */
+    bool is_hopeless;       /* a cell was given up early, so the design cannot be proved safe */
     struct job own[ROWS];   /* they may also serve later columns */
     struct job *asks[ROWS]; /* the job that works for this cell now; NULL: none */
 };
@@ -126,6 +130,9 @@ static bool advance(struct table *t, struct column *c, enum row row)
 static bool advance_next(struct table *t)
 {
     for (struct column *c = t->column; c < t->column + t->n; c++)
+        if (advance(t, c, ROW_SEVERAL))
+            return true;
+    for (struct column *c = t->column; c < t->column + t->n; c++)
         for (uint32_t row = 0; row < ROWS; row++)
             if (c->d->known & BIT(row) && c->asks[row] == NULL)
                 c->due &= ~BIT(row);
@@ -142,16 +149,18 @@ static bool is_searching(const struct design *d, enum row row)
 }
 
 /* A table with many unsafe designs takes about as long as one with two. */
-static uint64_t budget_of(const struct table *t, const struct design *d)
+static uint64_t budget_of(const struct table *t, const struct column *c)
 {
-    uint64_t unsafe = d->o->work / SHARE_UNSAFE * 2 / (t->n > 2 ? t->n : 2);
-    return !d->thorough && has_harm(d, SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) && unsafe < d->work ? unsafe : d->work;
+    const struct design *d = c->d;
+    const uint64_t unsafe = d->o->work / SHARE_UNSAFE * 2 / (t->n > 2 ? t->n : 2);
+    const uint64_t whole = c->is_hopeless ? d->work / SHARE_UNDECIDED : d->work;
+    return !d->thorough && has_harm(d, SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) && unsafe < whole ? unsafe : whole;
 }
 
 /* The work that each cell may have used by the end of the next round. A cell has one core, so it gets at most half. */
 static uint64_t next_limit(const struct table *t, const struct column *c)
 {
-    uint64_t first = c->d->o->work / SHARE_FIRST_ROUND, budget = budget_of(t, c->d), left = budget, open = 0;
+    uint64_t first = c->d->o->work / SHARE_FIRST_ROUND, budget = budget_of(t, c), left = budget, open = 0;
     uint64_t limit = c->allowed.work;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         uint64_t used = is_searching(c->d, row) && c->d->cell[row].search.work < limit ? limit
@@ -192,8 +201,10 @@ static void settle_needless(struct design *d)
     const struct check_cell *plain = &d->cell[ROW_NONE];
     for (uint32_t row = ROW_NONE + 1; row < ROWS; row++) {
         bool single = SINGLE_ROWS & BIT(row), open = !(d->known & BIT(row));
-        bool skipped = single ? plain->kind == CELL_HARM : row == ROW_SEVERAL && has_harm(d, SINGLE_ROWS);
-        if (open && skipped && d->cell[row].kind != CELL_HARM)
+        bool skipped = single && open && plain->kind == CELL_HARM && d->cell[row].kind != CELL_HARM;
+        if (row == ROW_SEVERAL) /* it may have been sampled already */
+            skipped = has_harm(d, SINGLE_ROWS) && d->cell[row].kind >= CELL_SAFE;
+        if (skipped)
             settle(d, row, CELL_SKIPPED, 0);
         else if (open && row != ROW_OWN_FAULTS && plain->kind == CELL_UNDECIDED && plain->why == OPEN_BY_SIZE)
             settle(d, row, CELL_UNDECIDED, OPEN_BY_SIZE);
@@ -204,11 +215,29 @@ static void settle_needless(struct design *d)
             d->known |= BIT(row);
 }
 
+/* A cell can get half of the budget at most. One that is estimated to need more than all of it cannot finish. */
+static void give_up_hopeless_cells(struct column *c)
+{
+    struct design *d = c->d;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        const struct cell_progress *search = &d->cell[row].search;
+        if (!is_searching(d, row) || search->work < trial_work(d) || search->needs <= d->work)
+            continue;
+        cut_short(d, row, OPEN_BY_WORK);
+        d->known |= BIT(row);
+        c->is_hopeless = true;
+    }
+}
+
 static bool may_begin(const struct table *t, const struct design *d, enum row row, bool searching)
 {
-    if (row == ROW_SEVERAL || row == ROW_WRITES_LOST) /* the writes that the single faults lose count too */
-        return row == ROW_SEVERAL ? !searching : (SINGLE_ROWS & ~d->known) == 0;
-    return row == ROW_NONE || row == ROW_OWN_FAULTS || t->round >= (row_is_takeover(row) ? ROUND_SWEEPS : ROUND_LIKELY);
+    if (row == ROW_WRITES_LOST) /* the writes that the single faults lose count too */
+        return (SINGLE_ROWS & ~d->known) == 0;
+    if (row == ROW_SEVERAL && d->quick) /* nobody watches, and a sweep may still make it needless */
+        return !searching;
+    if (row == ROW_SEVERAL || row_is_takeover(row))
+        return t->round >= ROUND_SWEEPS;
+    return row == ROW_NONE || row == ROW_OWN_FAULTS || t->round >= ROUND_LIKELY;
 }
 
 static enum task last_task(const struct table *t, const struct design *d)
@@ -225,6 +254,7 @@ static void plan_round(struct table *t, struct column *c)
     struct design *d = c->d;
     bool searching = false;
     settle_needless(d);
+    give_up_hopeless_cells(c);
     c->allowed.work = next_limit(t, c);
     c->allowed.last = last_task(t, d);
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {

@@ -3,7 +3,7 @@
  * timing.c - a design as its cells are searched: with an arrival, and with an end that cuts nothing short.
  *
  * Faults begin only as long as the file's own run lasts. Then the run goes on for the longest fault, and until it has
- * settled. Both changes are lines of the language, so `--only` replays them.
+ * settled. All changes are lines of the language, so `--only` replays them.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +14,7 @@
 #include "model/plan/flow.h"
 
 #define SHORTER_ENDS 4
+#define SLOWER_BY (4 * NS_PER_MS)
 #define MINUTE (60 * NS_PER_S)
 
 static void add_time_line(struct check_cell *cell, const char *before, const char *name, ns time, const char *after)
@@ -25,9 +26,23 @@ static void add_time_line(struct check_cell *cell, const char *before, const cha
     cell->n_timing = cell->n_lines;
 }
 
+static void add_slow_links(struct check_cell *cell, const struct model_plan *p, uint32_t replica)
+{
+    const struct replica_set *set = set_of_replica(p, replica);
+    const struct link_plan *usual = &p->sim->link_default;
+    char before[CELL_LINE_BYTES];
+    for (uint32_t other = set->first; other < (uint32_t)set->first + set->n; other++) {
+        if (other == replica)
+            continue;
+        (void)snprintf(before, sizeof before, "net %s - %s delay", p->sim->names->text[p->replicas[replica].name],
+                       p->sim->names->text[p->replicas[other].name]);
+        add_time_line(cell, before, "", usual->delay_max + SLOWER_BY, usual->datagram ? " datagram" : "");
+    }
+}
+
 static ns sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
 
-static enum space_problem open_space(struct timed *t, const struct design *d, rule_set signs, ns last_start)
+static enum space_problem open_space(struct timed *t, const struct design *d, rule_set signs, struct fault_times times)
 {
     static struct diags diags;
     struct cell_run x = design_with_lines(d, &t->lines, &diags);
@@ -36,7 +51,7 @@ static enum space_problem open_space(struct timed *t, const struct design *d, ru
     t->scenario = x.scenario;
     if (x.scenario == NULL)
         return diags.no_memory ? SPACE_NO_MEMORY : SPACE_PROBLEM;
-    return space_new_until(x.scenario, d->case_index, signs, last_start, &diags, &t->sp);
+    return space_new_until(x.scenario, d->case_index, signs, times, &diags, &t->sp);
 }
 
 static uint64_t rules_with(const struct model_plan *p, bool deadline)
@@ -75,11 +90,14 @@ static enum space_problem open_with(struct timed *t, const struct design *d, str
     const struct result_scope *scope = result_scope(c->judge);
     bool goes_on = c->sim.horizon != NS_NEVER || scope->loops_change;
     *t = (struct timed){.sp = written};
-    if (!goes_on && arrival->n == 0)
+    if (!goes_on && arrival_is_written(arrival))
         return SPACE_OK;
+    if (arrival->slow_replica != 0)
+        add_slow_links(&t->lines, &c->model, arrival->slow_replica - 1);
     for (uint32_t i = 0; i < arrival->n; i++)
         add_time_line(&t->lines, "start ", c->sim.names->text[c->sim.processes[arrival->start[i].process].name],
                       arrival->start[i].at, "");
+    const uint32_t n_lines = t->lines.n_lines;
     ns last_start = !goes_on ? NS_NEVER
                              : sum(c->sim.horizon != NS_NEVER ? c->sim.horizon : written->calm_end, arrival->delay);
     ns longest = written->longest > written->bounds.longest || !written->unbounded ? written->bounds.longest
@@ -93,12 +111,13 @@ static enum space_problem open_with(struct timed *t, const struct design *d, str
     enum space_problem problem = SPACE_ENDLESS;
     /* A run that fills a table reaches its limits sooner than that. */
     for (uint32_t i = 0; problem == SPACE_ENDLESS && i <= (goes_on ? SHORTER_ENDS : 0); i++) {
-        t->lines.n_lines = t->lines.n_timing = arrival->n;
+        t->lines.n_lines = t->lines.n_timing = n_lines;
         const ns end = sum(last_start, i < SHORTER_ENDS ? more >> 2 * i : 0);
         if (goes_on)
             add_time_line(&t->lines, "until", "", b.keepalive > 0 ? (end / MINUTE + 1) * MINUTE : round_up(end),
                           scope->loops_change || c->lasts_until > 0 ? " exactly" : "");
-        problem = open_space(t, d, c->signs & ~signs_judged(written->whole), last_start);
+        problem = open_space(t, d, c->signs & ~signs_judged(written->whole),
+                             (struct fault_times){last_start, c->model.flow->patience});
     }
     if (problem == SPACE_OK && goes_on) {
         const ns end = t->sp->c.sim.horizon;

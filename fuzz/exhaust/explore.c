@@ -18,6 +18,7 @@
 #define REPORT_STEPS (UINT64_C(1) << 18)
 #define HOPE_WORK (EXPLORE_WORK / 10)
 #define GLANCE_BYTES (1 << 18)
+#define COSTLY_MOMENTS 8
 #define LONG_CUTS 4 /* runs that may reach the file's event limit; later ones get as many events as a sample */
 
 void explorer_stop(struct explorer *x, enum explore_end end)
@@ -42,14 +43,24 @@ static uint64_t work_left(const struct explorer *x)
     return most > done ? most - done : 0;
 }
 
+/* Each moment that is left costs about as much as those so far. But the first few find most of the states, so
+ * after those the rest is taken to cost only a quarter as much. */
+static uint64_t work_needed(const struct explorer *x, uint64_t done)
+{
+    const uint64_t each = (done - x->pass_began) / (x->moments_done + 1);
+    return done + (x->moments_done < COSTLY_MOMENTS ? each / 4 : each) * x->moments_left;
+}
+
 static void tick(void *context)
 {
     struct explorer *x = context;
     uint64_t steps = x->w.steps, most = x->steps_most, calm = x->sp->calm_steps + 1;
     x->w.next_tick = steps + TICK_STEPS < most ? steps + TICK_STEPS : most;
     uint64_t done = sweeper_work(&x->w);
-    if (x->o->more_work != NULL && done >= x->work_most && done < x->hope_most && !explorer_is_over(x))
+    if (x->o->more_work != NULL && done >= x->work_most && done < x->hope_most && !explorer_is_over(x)) {
+        x->out->needs = work_needed(x, done);
         x->work_most = x->o->more_work(x->o->context, done);
+    }
     if (steps >= most || work_left(x) == 0)
         explorer_stop(x, EXPLORE_STEPS);
     if (interrupted())
@@ -170,6 +181,15 @@ static bool ended_too_soon(struct sim *s)
     return false;
 }
 
+static bool has_broken(struct sim *s, enum invariant rule)
+{
+    const struct violation *v;
+    for (uint32_t i = query_violations(s, &v); i-- > 0;)
+        if (v[i].invariant == rule)
+            return true;
+    return false;
+}
+
 static void tell(void *context, const struct stretch *s)
 {
     struct explorer *x = context;
@@ -203,6 +223,7 @@ static void tell(void *context, const struct stretch *s)
     if (s->end == STRETCH_UNDECIDED)
         return;
     out->schedules++;
+    out->foreign_release |= has_broken(r->sim, INV_OWNER_RELEASES);
     out->harmless += s->end <= STRETCH_PILED && !not_compared && !too_short && !s->widened;
     out->per_bound[schedule_faults(x->sp, &x->schedule)]++;
     out->whole += sim_steps(r->sim);
@@ -254,6 +275,7 @@ static void pass_over_bases(struct explorer *x, struct pass pass)
         x->schedule.n = 0;
         if (base > sp->first_base)
             (void)schedule_add(&x->schedule, 0, sp->own + base - 1, STEP_DATED);
+        x->pass_began = sweeper_work(&x->w);
         explorer_walk(x, x->bound);
         if (x->bound == 0 && has_ranges(sp) && !explorer_is_over(x))
             explorer_walk(x, 1);

@@ -105,6 +105,8 @@ struct explored {
     uint64_t piled;          /* sweeps that stopped because more retries in a backlog changed nothing */
     bool idled;              /* some run never ended, and further faults were tried in its first rounds only */
     ns latest;               /* the end of the longest run */
+    uint64_t needs;          /* while it runs: an estimate of its `work` at the end of the pass under way */
+    bool foreign_release;    /* some run broke owner-releases, whether that was wanted or not */
     uint64_t broke;          /* bits INV_x of all that broke, with go_on */
     uint64_t per_bound[EXPLORE_FAULTS_MAX + 1]; /* schedules of each bound alone */
     uint32_t n_twins;                           /* processes that are alike, group after group, with NONE16 between */

@@ -59,12 +59,14 @@ struct explorer {
     uint64_t next_report;
     uint32_t bound, passes, passes_done;
     struct pass pass;
-    uint32_t n_lasts;           /* the offers that it tries as the last fault, */
-    uint16_t lasts[OFFERS_MAX]; /* ascending */
-    uint64_t calm_events;       /* of the pass under way */
-    struct schedule schedule;   /* in the order in which they strike */
-    const struct sweep *sweep;  /* under way; NULL: none */
-    struct points *points;      /* of the event under way */
+    uint32_t n_lasts;                    /* the offers that it tries as the last fault, */
+    uint16_t lasts[OFFERS_MAX];          /* ascending */
+    uint64_t pass_began;                 /* the work that was done by then */
+    uint32_t moments_done, moments_left; /* events of the calm run at which it has tried faults, and those to come */
+    uint64_t calm_events;                /* of the pass under way */
+    struct schedule schedule;            /* in the order in which they strike */
+    const struct sweep *sweep;           /* under way; NULL: none */
+    struct points *points;               /* of the event under way */
     struct copy {
         void *run;
         size_t size;

@@ -533,7 +533,9 @@ static bool walk_block(struct explorer *x, uint32_t depth, struct points *points
     if (explorer_is_over(x) || !keep(x, depth))
         return false;
     for (; n > 0 && !explorer_is_over(x); n--) {
+        x->moments_left = n - 1;
         try_event(x, 1, depth + n, points);
+        x->moments_done++;
         x->calm_events += depth == 0;
     }
     run_back(x->w.run, x->copy[depth].run);
@@ -599,7 +601,7 @@ static void strike_base(void *context, struct sim *s)
 void explorer_walk(struct explorer *x, uint32_t faults)
 {
     x->w.run->idling = IDLE_ENDS;
-    x->calm_events = x->n_lasts = 0;
+    x->calm_events = x->n_lasts = x->moments_done = x->moments_left = 0;
     x->cuts_wait = cuts_can_wait(x);
     for (uint32_t k = 0; k < x->sp->first_order; k++)
         if (is_last(x, k))

@@ -82,6 +82,8 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
     const struct result_place place = v->differs.place;
     if (v->kind == RESULT_STUCK)
         return r->verb == V_GRANTS;
+    if (v->kind == RESULT_TWO_LEADERS)
+        return r->verb == V_TAKES_LEAD;
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT: return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index;
     case PLACE_KEY:

@@ -337,7 +337,7 @@ static void note_bounds(struct space *sp)
     sp->bounds.horizon = sp->c.sim.horizon < NS_MAX ? sp->c.sim.horizon : NS_MAX;
 }
 
-static enum space_problem fill(struct space *sp, rule_set signs)
+static enum space_problem fill(struct space *sp, rule_set signs, ns patience)
 {
     struct build b = {.sp = sp, .arena = &sp->arena, .c = sp->whole};
     enum space_problem problem;
@@ -352,7 +352,10 @@ static enum space_problem fill(struct space *sp, rule_set signs)
     keep_always(&b);
     keep_strikes(&b);
     copy_lists(&b);
-    sp->c.model.flow = flow_new(b.arena, &sp->c);
+    struct flow *flow = flow_new(b.arena, &sp->c);
+    if (flow != NULL && patience > flow->patience)
+        flow->patience = patience;
+    sp->c.model.flow = flow;
     sp->c.sim.clocks_are_local = !b.arena->failed && sp->c.model.flow->local ? 1U << CLOCK_MONOTONIC : 0;
     if (b.arena->failed || !play_calm(&b, &problem))
         return b.arena->failed ? SPACE_NO_MEMORY : problem;
@@ -382,15 +385,15 @@ static enum space_problem fill(struct space *sp, rule_set signs)
 }
 
 static enum space_problem make(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                               rule_set signs, ns last_start, struct diags *diags, struct space **out)
+                               rule_set signs, struct fault_times times, struct diags *diags, struct space **out)
 {
     struct space *sp = calloc(1, sizeof *sp);
     *out = sp;
     if (sp == NULL)
         return SPACE_NO_MEMORY;
-    sp->last_start = last_start;
+    sp->last_start = times.last_start;
     sp->whole = scenario_compile(s, case_index, without, put_back, diags);
-    enum space_problem problem = sp->whole != NULL  ? fill(sp, signs)
+    enum space_problem problem = sp->whole != NULL  ? fill(sp, signs, times.patience)
                                  : diags->no_memory ? SPACE_NO_MEMORY
                                                     : SPACE_PROBLEM;
     if (problem == SPACE_OK)
@@ -403,13 +406,13 @@ static enum space_problem make(const struct scenario *s, uint32_t case_index, ui
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
                              rule_set signs, struct diags *diags, struct space **out)
 {
-    return make(s, case_index, without, put_back, signs, NS_NEVER, diags, out);
+    return make(s, case_index, without, put_back, signs, (struct fault_times){.last_start = NS_NEVER}, diags, out);
 }
 
-enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs, ns last_start,
-                                   struct diags *diags, struct space **out)
+enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs,
+                                   struct fault_times times, struct diags *diags, struct space **out)
 {
-    return make(s, case_index, 0, 0, signs, last_start, diags, out);
+    return make(s, case_index, 0, 0, signs, times, diags, out);
 }
 
 void space_free(struct space *sp)

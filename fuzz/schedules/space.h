@@ -123,9 +123,13 @@ enum space_problem {
  * them; with one of RULES_OF_RESULTS, the space has a judge of results. On SPACE_OK *out is to be freed. */
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
                              rule_set signs, struct diags *diags, struct space **out);
-/* The same for a run that goes on after its faults: none begins later than last_start. */
-enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs, ns last_start,
-                                   struct diags *diags, struct space **out);
+struct fault_times {
+    ns last_start; /* no fault begins later, although the run goes on; NS_NEVER: any time */
+    ns patience;   /* the longest fault outlasts this too, beside all that the text of the programs shows */
+};
+/* The same, with other times for its faults. */
+enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs,
+                                   struct fault_times times, struct diags *diags, struct space **out);
 void space_free(struct space *sp);
 /* Whether the file's own faults or expectations may still act when no program can change any data. */
 static inline bool space_outlasts_data(const struct space *sp)

@@ -9,8 +9,6 @@
 #include "model/program/summary.h"
 #include "model/queries/query.h"
 
-#define GRACE_LEAST (60 * NS_PER_S) /* that an old leader has, after the faults, to hear of the new term; */
-#define GRACE_TIMERS 10             /* or so many times the file's longest timer */
 #define AHEAD_EVENTS 100000
 
 bool can_have_split_brain(const struct model_plan *p)
@@ -30,6 +28,7 @@ bool split_brain_excuse_old_leaders(struct space *sp)
     *endless = sp->c;
     endless->model.sim = &endless->sim;
     endless->model.ran = NULL;
+    endless->model.differences = NULL;
     endless->sim.horizon = NS_MAX;
     endless->sim.limits.steps = UINT64_MAX;
     sp->ahead = run_new_bare(endless);
@@ -106,14 +105,6 @@ static bool copy_run(const struct space *sp, const struct sim *from)
     return true;
 }
 
-static ns grace_of(const struct space *sp)
-{
-    const ns timer = sp->c.model.flow->longest;
-    if (timer > NS_MAX / GRACE_TIMERS)
-        return NS_MAX;
-    return GRACE_TIMERS * timer > GRACE_LEAST ? GRACE_TIMERS * timer : GRACE_LEAST;
-}
-
 /* The grace counts from the last fault, and from where the run ended: the new leader may be just elected. */
 bool old_leader_stays(const struct space *sp, const struct run *r)
 {
@@ -125,7 +116,7 @@ bool old_leader_stays(const struct space *sp, const struct run *r)
         return false;
     if (!copy_run(sp, r->sim))
         return true; /* a false alarm is better than a false "nothing found" */
-    const ns ended = sim_now(s), grace = grace_of(sp);
+    const ns ended = sim_now(s), grace = leader_grace(sp->c.model.flow);
     for (uint32_t events = 0; events < AHEAD_EVENTS; events++) {
         const ns quiet = query_faults_end(s) > ended ? query_faults_end(s) : ended;
         if (sim_now(s) > quiet && !sim_faults_outstanding(s) && (sim_now(s) - quiet > grace || fault_lasts(sp, s)))

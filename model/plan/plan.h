@@ -246,6 +246,7 @@ struct model_plan {
     uint32_t n_drawers;              /* programs of threads that have a `random` */
     uint32_t has_statement_sessions; /* 1: some `open` says `for statements` */
     uint8_t *ran;                    /* NULL, or what runs have reached: see ran_bytes() */
+    struct difference *differences;  /* NULL, or where runs note how near each counter is to its limit */
     const uint8_t *roles;            /* enum step_role, by instruction; NULL: nobody judges the results of its runs */
     uint16_t token_mode;             /* enum token_mode */
     uint16_t count_mode;             /* enum count_mode */
@@ -484,19 +485,34 @@ int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);
 const char *model_failure_text(enum model_failure f);
 
 /* `ran` has a byte for each instruction, which any run sets when it gets there. Then comes one for each line of a rule,
- * for its `after` event, one for a transaction that a deadlock has failed, and one for each process, for `lead`. */
+ * for its `after` event, one with the bits of enum mishap, and one for each process, for `lead`. */
 enum { RAN_STEP = 1, RAN_TRUE = 2, RAN_FALSE = 4 }; /* the bits of an instruction; the last two are for OP_UNLESS */
+enum mishap {
+    MISHAP_DEADLOCK = 1,       /* a database has failed a transaction to end a deadlock */
+    MISHAP_FOREIGN_RELEASE = 2 /* a release has freed a lock that somebody else held */
+};
 static inline uint32_t ran_trigger(const struct model_plan *p, uint32_t own_line) { return p->n_code + own_line; }
-static inline uint32_t ran_deadlock(const struct model_plan *p) { return p->n_code + p->n_own_lines; }
-static inline uint32_t ran_leader(const struct model_plan *p, uint32_t process)
-{
-    return ran_deadlock(p) + 1 + process;
-}
+static inline uint32_t ran_mishaps(const struct model_plan *p) { return p->n_code + p->n_own_lines; }
+static inline uint32_t ran_leader(const struct model_plan *p, uint32_t process) { return ran_mishaps(p) + 1 + process; }
 static inline void ran_note_branch(const struct model_plan *p, const struct instr *k, bool yes)
 {
     if (RARELY(p->ran != NULL))
         p->ran[k - p->code] |= yes ? RAN_TRUE : RAN_FALSE;
 }
 static inline uint32_t ran_bytes(const struct model_plan *p) { return ran_leader(p, p->sim->n_processes); }
+
+/* The least and the greatest difference between the two sides of a comparison of numbers. `differences` has one for
+ * each op of the expressions, and then one for each queue, which compares a job's attempts with their limit. */
+struct difference {
+    int64_t least, most; /* least > most: nothing was compared */
+};
+static inline uint32_t n_differences(const struct model_plan *p) { return p->n_exprs + p->n_queues; }
+static inline void difference_note(struct difference *d, int64_t a, int64_t b)
+{
+    if (a <= -UNIQUE_LEAST || a >= UNIQUE_LEAST || b <= -UNIQUE_LEAST || b >= UNIQUE_LEAST) /* these count nothing */
+        return;
+    d->least = a - b < d->least ? a - b : d->least;
+    d->most = a - b > d->most ? a - b : d->most;
+}
 
 #endif

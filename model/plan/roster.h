@@ -223,7 +223,8 @@ struct cell_plan {
 enum line_trait {
     LINE_INNER = 1,           /* its events are inner steps of a custom lock */
     LINE_SERVER_PROTOCOL = 2, /* they are steps of a server protocol */
-    LINE_POWER_OFF = 4
+    LINE_POWER_OFF = 4,
+    LINE_IF_UNCHANGED = 8 /* a write with `if unchanged` */
 };
 
 /* A statement that may take a row without having been given it: an update, or a read that locks. */

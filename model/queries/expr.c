@@ -176,6 +176,8 @@ static bool binary(const struct m *m, const struct expr_op *op, struct value a, 
         *out = (struct value){code == EX_AND ? a.v && b.v : a.v || b.v, TAG_BOOL};
         return true;
     }
+    if (RARELY(m->p->differences != NULL) && a.tag == TAG_INT && b.tag == TAG_INT)
+        difference_note(&m->p->differences[op - m->p->exprs], a.v, b.v);
     struct gauge *g = sim_head(m->s)->gauging.gauge;
     uint32_t first = g == NULL ? 0 : g->n;
     bool good = compare(m->s, code, a, b, out, failure);

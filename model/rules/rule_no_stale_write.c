@@ -7,7 +7,7 @@
  *
  * A write with a token is stale if the store has accepted a larger token of the same lock, job or row, for any key.
  * `token e.token` belongs to whatever `e` came from, also through a copy. Any other number belongs to the lock that
- * guards the store.
+ * guards the store. A compare-and-set over another holder's value is not stale, because it has read that value.
  *
  * A write without a token belongs to the lock or job that its thread got last, also after the release. It is stale if
  * a later holder has written the same key, or the same column of a row in a table without `as`. It is not stale if it
@@ -63,12 +63,21 @@ static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
     return &marks(j)[store * issuers + issuer];
 }
 
+/* An old leader gets no such excuse, because no comparison of results would notice what it writes. */
+static bool builds_on_other_write(const struct judge *j, const struct record *r)
+{
+    const struct inv_register *reg = judge_written(j, r);
+    return j->p->leadership == 0 && line_has(j->p, r->line, LINE_IF_UNCHANGED) && record_has(r, COMMITS_BASED) &&
+           r->field[COMMITS_BASED] == reg->version &&
+           (same_who(reg->who, record_writer(r)) ? reg->other_version : reg->version) > 0;
+}
+
 /* No write or delete commits on a store, whichever key, after one with a larger token of the same issuer. */
 static void check_token(struct judge *j, const struct record *r, uint32_t number)
 {
     struct inv_mark *mark = mark_of(j, r);
     uint64_t token = (uint64_t)r->field[COMMITS_TOKEN] + 1;
-    if (mark && mark->token > token) {
+    if (mark && mark->token > token && !builds_on_other_write(j, r)) {
         note_overwritten(j, judge_written(j, r));
         violated(j, INV_NO_STALE_WRITE, r, number, mark->record, judge_process(j, r->object), r->actor);
     } else if (mark && mark->token < token) {

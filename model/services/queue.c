@@ -189,6 +189,10 @@ static void expire_all(struct queue *q)
 
 static bool attempts_used_up(const struct queue *q, const struct job_state *job)
 {
+    const struct model_plan *p = q->m->p;
+    if (RARELY(p->differences != NULL) && q->plan->attempts > 0)
+        difference_note(&p->differences[p->n_exprs + (uint32_t)(q->plan - p->queues)], job->attempts,
+                        q->plan->attempts);
     return q->plan->attempts > 0 && job->attempts >= q->plan->attempts;
 }
 

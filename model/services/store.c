@@ -17,6 +17,7 @@
  */
 #include "model/world/backup.h"
 #include "model/world/call.h"
+#include "model/world/custom_grant.h"
 #include "model/world/gate_note.h"
 #include "model/world/holding.h"
 #include "model/world/service.h"
@@ -151,6 +152,8 @@ static void commit(struct store *w, uint16_t call)
     struct value v = is_delete ? value_none() : (struct value){k->arg[ARG_VALUE], k->tag};
     bool idle = k->about == NONE16 && holding_changes_nothing(w->m, k, (struct value){r->value, r->tag}, v);
     shared_count_saved(w->m, k, w->m->p->registers[k->reg].name, 0);
+    if (RARELY(w->m->p->ran != NULL))
+        hold_note_overwrite(w->m, k->client, (struct value){r->value, r->tag}, v);
     r->version++;
     r->exists = !is_delete;
     r->value = is_delete ? 0 : k->arg[ARG_VALUE];

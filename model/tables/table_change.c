@@ -6,6 +6,7 @@
 #include "model/tables/session.h"
 #include "model/tables/snapshot.h"
 #include "model/world/call.h"
+#include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 #include "model/world/shared_count.h"
 
@@ -332,6 +333,10 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
     const struct call *k = &t->m->calls[call];
     const struct statement_plan *statement = statement_of(t, k);
     struct cell_value *after = carried_row(t->m, call);
+    for (uint32_t i = 0; RARELY(t->m->p->ran != NULL) && k->kind == REQ_ERASE && i < t->plan->columns; i++) {
+        const struct cell_state *c = &t->m->cells[first_cell(t, row) + i];
+        hold_note_overwrite(t->m, k->client, (struct value){c->v, c->tag}, value_none());
+    }
     if (k->kind != REQ_UPDATE)
         table_clear_cells(t, row);
     for (uint32_t i = 0; i < statement->sets.n; i++) {
@@ -341,6 +346,8 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         bool idle = k->kind == REQ_UPDATE && holding_changes_nothing(t->m, k, (struct value){c->v, c->tag},
                                                                      column_after(after, (uint16_t)column));
         shared_count_saved(t->m, k, t->m->p->cells[cell].name, column);
+        if (RARELY(t->m->p->ran != NULL))
+            hold_note_overwrite(t->m, k->client, (struct value){c->v, c->tag}, column_after(after, (uint16_t)column));
         c->v = after[column].v;
         c->tag = after[column].tag;
         c->version++;

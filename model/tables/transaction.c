@@ -122,7 +122,7 @@ void transaction_conflict(struct m *m, uint16_t call, enum undo why)
 {
     struct transaction *x = transaction_of_waiter(m, call);
     if (why == UNDO_DEADLOCK && m->p->ran != NULL)
-        m->p->ran[ran_deadlock(m->p)] = 1;
+        m->p->ran[ran_mishaps(m->p)] |= MISHAP_DEADLOCK;
     transaction_refuse(m, call, ERR_CONFLICT);
     if (x != NULL)
         undo(m, x, why);

@@ -128,3 +128,30 @@ bool hold_runs(const struct m *m, uint16_t lock, uint16_t process)
             return true;
     return false;
 }
+
+/* Whether the value is the name of this thread's node, or a `unique` value that the thread has in a variable. */
+static bool stands_for(const struct m *m, uint16_t client, struct value v)
+{
+    const struct client_plan *c = &m->p->clients[client];
+    const uint16_t process = client_process(m, client);
+    const name_id identity = m->p->identity[process] != NONE16 ? m->p->identity[process] : process_name(m, process);
+    if (value_is_word(v))
+        return value_equal(m->p->sim->names, v, value_text(identity));
+    for (uint32_t i = c->first_var; i < c->first_var + c->vars && v.tag == TAG_INT && v.v >= UNIQUE_LEAST; i++)
+        if (m->vars[i].tag == TAG_INT && m->vars[i].v == v.v)
+            return true;
+    return false;
+}
+
+/* A custom lock does not say which data is the lock. But a release that removes the mark of the current holder has
+ * freed that holder's lock. */
+void hold_note_overwrite(const struct m *m, uint16_t client, struct value was, struct value is)
+{
+    if (!in_section(m, client) || m->sections[client].section != SECTION_RELEASE)
+        return;
+    for (uint16_t other = 0; other < m->p->n_clients; other++)
+        if (client_process(m, other) != client_process(m, client) &&
+            hold_of(m, other, m->sections[client].lock)->running && stands_for(m, other, was) &&
+            !stands_for(m, other, is))
+            m->p->ran[ran_mishaps(m->p)] |= MISHAP_FOREIGN_RELEASE;
+}

@@ -51,5 +51,7 @@ void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length); /* what
 void hold_expire(struct m *m, uint16_t client, uint16_t lock);           /* its timer has fired or was stopped */
 void hold_free(struct m *m, uint16_t client, uint16_t lock, uint32_t line);
 bool hold_runs(const struct m *m, uint16_t lock, uint16_t process);
+/* For the plan's `ran`: a request of this client is about to replace one value by another. */
+void hold_note_overwrite(const struct m *m, uint16_t client, struct value was, struct value is);
 
 #endif

@@ -284,6 +284,9 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
                             "or too long; model fewer workers, jobs or rounds"),
         [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
+        [OPEN_BY_COUNTER] =
+            ("a fault moves a counter towards its limit, and needs too long to get there; use a smaller "
+             "limit, or bound the faults with `may ... up to`"),
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
         [OPEN_BY_STATES] = "there are too many states to keep; bound the faults with `may ... up to`",
         [OPEN_BY_MEMORY] = "memory ran out",
@@ -436,10 +439,18 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
     }
     SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
     SAY(t, "no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
-    struct text unjudged = checked_unjudged_data(k);
-    SAY(t, "[?, though there can be two [?leaders|holders]].[? There is no final data to compare.]{}",
-        worst->kind == CELL_TWO_HOLDERS, k->design->has_leaders,
-        !compared && !result_scope(k->design[k->shown].judge)->has_peers && unjudged.n == 0, unjudged);
+    SAY(t, "[?, though there can be two [?leaders|holders]].{}", worst->kind == CELL_TWO_HOLDERS,
+        k->design->has_leaders, checked_unjudged_data(k));
+    SAY(t, "[? This is only about one fault at a time. For several, run `fencepost fuzz`.]",
+        result_scope(k->design[k->shown].judge)->has_peers);
+}
+
+/* The samples with several faults can find harm that needs only one. */
+static const char *cause_of(enum row row, const struct check_cell *cell)
+{
+    if (row != ROW_SEVERAL || cell->sample.is_real || cell->faults > 1)
+        return row_words[row].cause;
+    return cell->faults == 1 ? "one fault" : row_words[ROW_NONE].cause;
 }
 
 struct text checked_headline(const struct checked *k)
@@ -452,16 +463,16 @@ struct text checked_headline(const struct checked *k)
     if (design_has_error(d))
         SAY(&t, "ERROR: {}the run without faults stops with an error, so nothing was checked.", &where);
     else if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
-        SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, row_words[row].cause,
+        SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, cause_of(row, cell),
             harm_phrase(d, cell));
     else if (example.broken != NULL && example.broken->topic == TOPIC_LINE)
-        SAY(&t, "NOT SAFE: {}{} can break this requirement: {}.", &where, row_words[row].cause,
+        SAY(&t, "NOT SAFE: {}{} can break this requirement: {}.", &where, cause_of(row, cell),
             requirement_text(d, example.broken));
     else if (cell->kind == CELL_HARM)
-        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, row_words[row].cause, cell_exact_harm(d, cell),
+        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, cause_of(row, cell), cell_exact_harm(d, cell),
             harm_phrase(d, cell));
     else if (cell->kind == CELL_TWO_HOLDERS && cell_fails(k, cell))
-        SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, row_words[row].cause);
+        SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, cause_of(row, cell));
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm [?from faults of up to {}|was found], but {}.", &where, harmless_up_to(d) > 0,
             length_text(harmless_up_to(d)), cell_why(k, cell));
@@ -470,9 +481,13 @@ struct text checked_headline(const struct checked *k)
     else if (design_worst(d) == CELL_UNDECIDED && !cell_fails(k, cell))
         SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, requirements_open(d));
     else if (cell->kind == CELL_HALF_DONE)
-        SAY(&t, "HALF DONE: {}{} can leave work half done, and nobody finishes it.", &where, row_words[row].cause);
+        SAY(&t, "HALF DONE: {}{} can leave work half done, and nobody finishes it.", &where, cause_of(row, cell));
     else
         add_safe_line(&t, k, cell);
+    if (d->answer != NULL && d->answer->reached.mishaps & MISHAP_FOREIGN_RELEASE &&
+        (cell->kind != CELL_HARM || strcmp(cell->rule, "owner-releases") != 0))
+        SAY(&t, " A worker can [?also |]release the lock that another holds.", cell->kind == CELL_HARM);
+    SAY(&t, "[ {}]", repeat_without_faults(d));
     if (design_worst(d) < CELL_UNDECIDED)
         checked_takeover_remarks(&t, k);
     text_free(&where);
@@ -525,7 +540,12 @@ struct text fix_outcome(const struct checked *k)
     const struct design *d = &k->fix.design, *was = &k->design[k->shown];
     const struct check_cell *several = &d->cell[ROW_SEVERAL];
     struct text harm = rows_of(d, CELL_HARM), open = rows_of(d, CELL_UNDECIDED), t = {0};
-    if (harm.n > 0)
+    if (harm.n > 0 && k->fix.is_partial)
+        SAY(&t,
+            "It is a partial fix: no single fault breaks a requirement that the file states. But these can still {}, "
+            "or do other harm: {}.",
+            harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
+    else if (harm.n > 0)
         SAY(&t, "It is the best of the known edits, but not enough. These can still {}, or do other harm: {}.",
             harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else

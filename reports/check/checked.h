@@ -143,18 +143,26 @@ struct text checked_real_cut(const struct checked *k); /* `real_cut_note`, if it
 /* checked_requirements.c */
 extern const char *const requirement_state_name[], *const requirement_source_name[];
 struct text requirement_text(const struct design *d, const struct requirement *r); /* a sentence, without a full stop */
-struct text requirement_faults(const struct requirement *r);                       /* that break it; else empty */
-struct text requirements_open(const struct design *d); /* why they leave it undecided, as words to follow "but" */
+/* Whether another requirement of the design says the same, and comes first. Lists for people leave it out. */
+bool requirement_is_redundant(const struct design *d, const struct requirement *r);
+struct text requirement_faults(const struct requirement *r); /* that break it; else empty */
+struct text requirements_open(const struct design *d);       /* why they leave it undecided, as words to follow "but" */
 
 /* checked_doubts.c */
 struct text doubt_text(const struct design *d, enum doubt doubt); /* as words to follow "if" */
 struct text doubts_text(const struct design *d);
+/* Of an unsafe design: a sentence on a side effect that other start times repeat without any fault; else empty. */
+struct text repeat_without_faults(const struct design *d);
 void doubts_advice(struct text *t, const struct checked *k, line_fn each); /* the lines that forbid or confirm them */
+
+/* checked_unjudged.c: DOUBT_UNJUDGED. */
+struct text unjudged_text(const struct design *d);
+void unjudged_advice(struct text *t, const struct checked *k, line_fn each);
 
 /* checked_scope.c */
 struct text checked_gap(const struct design *d);        /* as words to follow "but" */
 struct text checked_locked_out(const struct design *d); /* see design_locks_out(); else empty */
-/* Sentences for the first line, each with a space before it: what is ignored, or only a failure or takeover changes. */
+/* Sentences for the first line, each with a space before it: what is ignored, or only a takeover changes. */
 struct text checked_unjudged_data(const struct checked *k);
 struct scope_notes {
     struct text not_compared, not_judged, not_tried, locked_out, one_timing;

@@ -60,7 +60,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         text_key_bool(t, "some_kinds_only", true);
     if (cell->lengths.bound > 0)
         JSON_FIELDS(t, "bound_ns", cell->lengths.bound);
-    if (row == ROW_SEVERAL)
+    if (row == ROW_SEVERAL || cell->kind == CELL_UNDECIDED)
         JSON_FIELDS(t, "samples", cell->sample.played);
     if (cell->kind == CELL_TAKEOVER && row == ROW_WRITES_LOST) {
         JSON_FIELDS(t, "lost", cell->writes.lost, "acknowledged", cell->writes.acknowledged);

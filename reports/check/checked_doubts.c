@@ -70,6 +70,8 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return repeats_text(d);
     if (doubt == DOUBT_ENDING)
         return endings_text(d);
+    if (doubt == DOUBT_UNJUDGED)
+        return unjudged_text(d);
     return PHRASE("a transaction may fail in a deadlock, and not be tried again");
 }
 
@@ -80,6 +82,37 @@ struct text doubts_text(const struct design *d)
         if (design_doubts(d) >> i & 1)
             SAY(&t, "[?, and if ]{}", t.n > 0, doubt_text(d, i));
     return t;
+}
+
+static int64_t calm_count(const struct design *d, const struct subject *effect)
+{
+    return result_effects(result_without_faults(d->judge), effect->owner);
+}
+
+/* How often a side effect happens if the workers start one after another, where that is more often than with the file's
+ * start times. 0: there is no such side effect. */
+static int64_t repeats_by_timing(const struct design *d, struct subject *effect)
+{
+    if (d->answer == NULL || design_worst(d) != CELL_HARM || d->c->confirmed >> DOUBT_REPEATS & 1 ||
+        d->c->ignored_rules >> INV_EFFECT_ONCE & 1 || result_reference(d->judge, 0) == NULL)
+        return 0;
+    for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
+        result_subject(d->judge, i, effect);
+        const int64_t in_turn = result_effects(result_reference(d->judge, 0), effect->owner);
+        if (effect->is_effect && !effect->stated && calm_count(d, effect) > 0 && in_turn > calm_count(d, effect))
+            return in_turn;
+    }
+    return 0;
+}
+
+struct text repeat_without_faults(const struct design *d)
+{
+    struct subject effect;
+    const int64_t times = repeats_by_timing(d, &effect);
+    if (times == 0)
+        return (struct text){0};
+    return PHRASE("Even without a fault, {:quoted} happens {} times if the workers start one after another.",
+                  d->c->sim.names->text[effect.owner], times);
 }
 
 static struct text line_against_repeats(const struct design *d)
@@ -111,16 +144,23 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
 
 void doubts_advice(struct text *t, const struct checked *k, line_fn each)
 {
-    static const char *const is_right[DOUBTS] = {[DOUBT_REPEATS] = "each start is a request of its own",
-                                                 [DOUBT_ENDING] = "it is proper",
-                                                 [DOUBT_DEADLOCK] = "it may fail",
-                                                 [DOUBT_ORDER] = "any order is fine"};
+    static const char *const is_right[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "each start is a request of its own",
+                                                       [DOUBT_ENDING] = "it is proper",
+                                                       [DOUBT_DEADLOCK] = "it may fail",
+                                                       [DOUBT_ORDER] = "any order is fine"};
     const struct design *d = &k->design[k->shown];
+    struct subject repeated;
+    if (repeats_by_timing(d, &repeated) > 0)
+        each(t, k,
+             PHRASE("If all starts serve one request, add the line `always: expect effect {:quoted} at most [?once|{} "
+                    "times]`.",
+                    d->c->sim.names->text[repeated.owner], calm_count(d, &repeated) == 1, calm_count(d, &repeated)));
     if (design_worst(d) >= CELL_HALF_DONE) {
         each(t, k, PHRASE("[No other harm was found, if {}.]", doubts_text(d)));
         return;
     }
-    for (uint32_t i = 0; i < DOUBTS; i++) {
+    unjudged_advice(t, k, each);
+    for (uint32_t i = 0; i < NAMED_DOUBTS; i++) {
         if (!(design_doubts(d) >> i & 1))
             continue;
         each(t, k, how_to_forbid(d, i));

@@ -183,11 +183,12 @@ void checked_requirements_html(struct text *t, const struct design *d)
         return;
     text_add(t, "<ul class=\"requirements\" aria-label=\"Requirements\">\n");
     for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++)
-        SAY(t,
-            "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>[?assumed: ]{:html}[, by "
-            "<code>{:html}</code>]</span></li>\n",
-            r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_name[r->state],
-            r->source == SOURCE_ASSUMED, requirement_text(d, r), requirement_faults(r));
+        if (!requirement_is_redundant(d, r))
+            SAY(t,
+                "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>[?assumed: ]{:html}[, by "
+                "<code>{:html}</code>]</span></li>\n",
+                r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_name[r->state],
+                r->source == SOURCE_ASSUMED, requirement_text(d, r), requirement_faults(r));
     SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
 }
 

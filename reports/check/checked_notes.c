@@ -46,10 +46,18 @@ static void add_simplified(void *context, const char *protocol, const char *text
 static struct text harmless_runs(const struct design *d)
 {
     struct text t = {0};
-    for (uint32_t row = 0; row < ROW_OWN_FAULTS && design_worst(d) == CELL_UNDECIDED; row++)
-        if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].why <= OPEN_BY_WORK && d->cell[row].harmless_runs > 0)
-            SAY(&t, "[?; ]{}, {:grouped}", t.n > 0, rows_text(UINT32_C(1) << row), d->cell[row].harmless_runs);
-    return PHRASE("[Runs that did no harm: {}.]", t);
+    uint64_t sampled = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS && design_worst(d) == CELL_UNDECIDED; row++) {
+        const struct check_cell *cell = &d->cell[row];
+        if (cell->kind != CELL_UNDECIDED ||
+            (cell->sample.played == 0 && (cell->why > OPEN_BY_WORK || cell->harmless_runs == 0)))
+            continue;
+        SAY(&t, "[?; ]{}, {:grouped}", t.n > 0, rows_text(UINT32_C(1) << row),
+            cell->harmless_runs + cell->sample.played);
+        sampled += cell->sample.played;
+    }
+    return PHRASE("[Runs that did no harm: {}.][? Of these, {:grouped} were sampled over all moments and lengths.]", t,
+                  sampled > 0, sampled);
 }
 
 /* whys: a bit for each reason that has been given already. */

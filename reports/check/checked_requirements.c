@@ -52,21 +52,89 @@ static struct text bound_text(const struct compiled *c, name_id effect, struct t
                   times.most == NONE32, times.least < times.most, count == 1, count);
 }
 
+/* Of a line that only says how often one side effect happens. NONE16: it is another line. */
+static name_id effect_of_line(const struct compiled *c, uint32_t line, struct times *times)
+{
+    const struct model_plan *p = &c->model;
+    for (const struct expectation *e = c->expectations; e < c->expectations + c->n_expectations; e++)
+        if (e->line == line && e->what == EXPECT_EFFECT) {
+            *times = e->times;
+            return e->text;
+        }
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+        const struct expr_op *op = &p->exprs[p->own_lines[i].expr];
+        if (p->own_lines[i].line == line && op->code == EX_FACT && op[1].code == EX_END &&
+            p->facts[op->arg].kind == FACT_EFFECTS) {
+            *times = p->facts[op->arg].times;
+            return (name_id)p->facts[op->arg].pattern.value[0];
+        }
+    }
+    return NONE16;
+}
+
 static struct text line_text(const struct compiled *c, uint32_t line)
 {
     const struct model_plan *p = &c->model;
-    for (uint32_t i = 0; i < c->n_expectations; i++) {
-        const struct expectation *e = &c->expectations[i];
-        if (e->line == line)
-            return e->what == EXPECT_EFFECT ? bound_text(c, e->text, e->times) : PHRASE("always, {:shown}", e->written);
-    }
+    struct times times;
+    const name_id effect = effect_of_line(c, line, &times);
+    if (effect != NONE16)
+        return bound_text(c, effect, times);
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        if (c->expectations[i].line == line)
+            return PHRASE("always, {:shown}", c->expectations[i].written);
     const struct own_line *l = p->own_lines;
     while (l + 1 < p->own_lines + p->n_own_lines && l->line != line)
         l++;
-    const struct expr_op *op = &p->exprs[l->expr];
-    if (op->code == EX_FACT && op[1].code == EX_END && p->facts[op->arg].kind == FACT_EFFECTS)
-        return bound_text(c, (name_id)p->facts[op->arg].pattern.value[0], p->facts[op->arg].times);
     return PHRASE("at the end, {:shown}", l->text);
+}
+
+/* What the lines in this state say together of how often a side effect happens. */
+static struct times stated_times(const struct design *d, const char *name, enum requirement_state state)
+{
+    struct times all = {0, NONE32}, times;
+    for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++) {
+        const name_id effect = r->topic == TOPIC_LINE && r->state == state ? effect_of_line(d->c, r->line, &times)
+                                                                           : NONE16;
+        if (effect == NONE16 || strcmp(d->c->sim.names->text[effect], name) != 0)
+            continue;
+        all.least = times.least > all.least ? times.least : all.least;
+        all.most = times.most < all.most ? times.most : all.most;
+    }
+    return all;
+}
+
+static bool is_once_by_key(const struct requirement *r)
+{
+    return r->topic == TOPIC_RULE && r->wanted == RULE_BIT(INV_EFFECT_ONCE);
+}
+
+static bool is_about_an_effect(const struct requirement *r)
+{
+    return r->sentence == NULL && r->name != NULL && (is_once_by_key(r) || r->topic == TOPIC_EFFECT);
+}
+
+/* Whether both effect-once and the comparison watch this side effect, and have come to the same. */
+static bool is_judged_twice(const struct design *d, const struct requirement *r)
+{
+    for (const struct requirement *other = d->answer->requirements.row; other < LIST_END(&d->answer->requirements);
+         other++)
+        if (other != r && is_about_an_effect(other) && other->state == r->state && strcmp(other->name, r->name) == 0)
+            return true;
+    return false;
+}
+
+/* Of the two, the comparison says more where they hold, and effect-once says how they break. */
+bool requirement_is_redundant(const struct design *d, const struct requirement *r)
+{
+    if (!is_about_an_effect(r))
+        return false;
+    const struct times stated = stated_times(d, r->name, r->state);
+    const bool is_broken = r->state == REQUIREMENT_BROKEN;
+    if (is_once_by_key(r))
+        return stated.most != NONE32 || (!is_broken && is_judged_twice(d, r));
+    if (is_broken)
+        return stated.least > 0 || stated.most != NONE32 || is_judged_twice(d, r);
+    return stated.least == stated.most;
 }
 
 /* "110 or 120": what the runs without faults give, in all orders of the workers. */
@@ -101,9 +169,12 @@ static struct text result_text(const struct design *d, const struct requirement 
             strcmp(d->c->sim.names->text[subject.owner], r->name) != 0 || place.kind == PLACE_ROW ||
             place.kind >= PLACE_COUNT)
             continue;
-        if (subject.is_effect)
-            return PHRASE("{:quoted} happens [?at least ]{}, as without faults", r->name,
-                          d->c->ignored_rules >> INV_EFFECT_ONCE & 1, values_text(d, place));
+        if (subject.is_effect) { /* a line of the file may have the upper bound already */
+            const bool only_least = d->c->ignored_rules >> INV_EFFECT_ONCE & 1 ||
+                                    stated_times(d, r->name, r->state).most == result_effects(calm, place.index);
+            return PHRASE("{:quoted} happens [?at least ]{}, as without faults", r->name, only_least,
+                          values_text(d, place));
+        }
         SAY(&t, "[?{} ends [?with|as] {}|and so on], ", n++ < PLACES_SHOWN, result_place_text(&d->c->model, place),
             place.kind == PLACE_ROWS, values_text(d, place));
     }
@@ -125,6 +196,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
                           (design_worst(d) == CELL_HALF_DONE || d->answer->reached.endings.n > 0));
     case TOPIC_EFFECT_UNDER_LOCK: return PHRASE("only the current holder of the lock does {:quoted}", r->name);
     case TOPIC_PROGRESS: return PHRASE("after the faults, nobody waits[ for {:shown}] for ever", r->name);
+    case TOPIC_ONE_LEADER: return PHRASE("after the faults, only one leader goes on working");
     case TOPIC_NO_ERROR: return PHRASE("no program stops with an error");
     case TOPIC_RULE: break;
     }

@@ -98,8 +98,8 @@ struct text checked_unjudged_data(const struct checked *k)
         add_design(&left, d);
     SAY(&rest, "[? But an `always` line holds only up to `until`: later it breaks, even without faults.]",
         k->design[k->shown].cell[ROW_NONE].design.breaks_after_until);
-    SAY(&rest, "[? Some data or side effects were not compared.][ But a takeover changes {}, which is not judged.]",
-        left.n[LEFT_IGNORED] + left.n[LEFT_AFTER_FAILURE] > 0, &left.list[AFTER_TAKEOVER]);
+    SAY(&rest, "[ The file ignores {}.][ But a takeover changes {}, which is not judged.]", &left.list[LEFT_IGNORED],
+        &left.list[AFTER_TAKEOVER]);
     for (uint32_t i = 0; i < LISTS; i++)
         text_free(&left.list[i]);
     return rest;

@@ -234,4 +234,6 @@ void checked_work_out(struct checked *k, bool with_fix)
         k->sought_fix = false;
         k->shown = worst_design(k);
     }
+    if (k->sought_fix && k->fix.text == NULL && k->design[k->shown].answer != NULL)
+        check_fix(k->design, k->n, k->shown, &k->fix);
 }

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "model/program/summary.h"
 #include "reports/text/markdown.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -198,7 +199,7 @@ static void add_requirements(struct text *t, const struct checked *k, const stru
         bool matter_less = brevity >= BRIEF_NOTES && order[i] == REQUIREMENT_UNDECIDED && design_worst(d) == CELL_HARM;
         uint32_t more = 0;
         for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++) {
-            if (r->state != order[i])
+            if (r->state != order[i] || requirement_is_redundant(d, r))
                 continue;
             if ((matter_less && r->source != SOURCE_STATED) || (brevity >= BRIEF_REQUIREMENTS && shown++ >= FEW_LINES))
                 more++;
@@ -214,6 +215,31 @@ static void add_requirements(struct text *t, const struct checked *k, const stru
     text_char(t, '\n');
 }
 
+/* The model grants these to every store, but the user's may lack them. A safeguard says itself what it needs. */
+static struct text fix_needs(const struct checked *k)
+{
+    const struct compiled *c = k->design[k->shown].c;
+    const uint32_t edits = k->fix.fix.edits;
+    const bool is_script = strstr(k->fix.text, "] script ") != NULL;
+    struct text t = {0};
+    SAY(&t, "[? The database must lock the rows that it reads, as SELECT FOR UPDATE does.]",
+        edits >> EDIT_FOR_UPDATE & 1);
+    SAY(&t,
+        "[? The server must [?run a script as one step, as Redis does with Lua|have transactions that span these "
+        "rows].]",
+        edits >> EDIT_TRANSACTION & 1, is_script);
+    SAY(&t, "[? The store must have a conditional write (compare-and-set).]", edits >> EDIT_UNCHANGED & 1);
+    SAY(&t,
+        "[? It must also notice the delete of a key that is missing, which WATCH in Redis does not: keep a version "
+        "that outlives the key.]",
+        edits >> EDIT_UNCHANGED & 1 && c != NULL && plan_has_op(&c->model, OP_DELETE));
+    SAY(&t, "[? Every attempt must send the same key, so take it from the request, such as an order's number.]",
+        edits >> EDIT_KEY & 1);
+    struct text needs = PHRASE("{}", t.n > 0 ? text_c(&t) + 1 : "");
+    text_done(&needs, &t);
+    return needs;
+}
+
 void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
 {
     const struct fix_told *told = &k->fix.told;
@@ -224,6 +250,7 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
         if (told->gates >> gate & 1)
             each(t, k, PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
     each(t, k, fix_outcome(k));
+    each(t, k, fix_needs(k));
     if (told->gates >> GATE_STORE_TOKEN & 1)
         each(t, k, checked_locked_out(&k->fix.design));
     if (k->fix.fix.edits >> EDIT_UNCHANGED & 1 && k->has_lock)

@@ -22,4 +22,9 @@ if python3 -B "$tree/reports/check/random_requirements.py" "$fencepost" 1 $desig
 prints_nothing
 name="some requirements held, and some broke"
 if awk '$2 < 5 || $4 < 20 { exit 1 }' err; then good; else bad "too few"; fi
+name="a write or side effect that goes missing under a fault is noticed, or was named as unjudged"
+if python3 -B "$tree/reports/check/random_unjudged.py" "$fencepost" 1 $((2 * designs)) >out 2>err; then good; else bad "it stopped"; fi
+prints_nothing
+name="some were noticed, and some named"
+if awk '$2 < 10 || $4 < 10 { exit 1 }' err; then good; else bad "too few"; fi
 conclude

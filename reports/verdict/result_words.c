@@ -112,6 +112,9 @@ struct text result_sentence(const struct run *r)
                           v->asker);
         return PHRASE("the faults are over and {:name} still asks, but nobody gets {:name} again", p->sim, v->asker,
                       v->about);
+    case RESULT_TWO_LEADERS:
+        return PHRASE("{:name} and {:name} both still lead and work, long after the faults", p->sim, v->leaders[0],
+                      v->leaders[1]);
     default: return (struct text){0};
     }
 }

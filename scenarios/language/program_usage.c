@@ -18,6 +18,8 @@ static void find_lines(const struct model_plan *p, struct arena *arena, struct p
             lines[k->line] |= LINE_INNER;
         if (k->op == OP_POWER_OFF)
             lines[k->line] |= LINE_POWER_OFF;
+        if (step_writes_register(k) && k->flags & WRITE_IF_UNCHANGED)
+            lines[k->line] |= LINE_IF_UNCHANGED;
     }
     for (uint32_t i = 0; i < p->n_clients; i++)
         if (p->clients[i].background && p->clients[i].keeps_for == NONE16)

@@ -99,12 +99,14 @@ struct value_name {
 /* What `check` accepts only with "SAFE, if". The line `ignore rule NAME` confirms that it may happen. */
 enum doubt {
     DOUBT_REPEATS,  /* a side effect or an increment happens once for each start of a program */
-    DOUBT_ENDING,   /* a failure handler leads to an ending that no run without faults has */
+    DOUBT_ENDING,   /* the requirements of the file accept an ending that no run without faults has */
     DOUBT_DEADLOCK, /* a database ends a deadlock by failing a transaction, and nobody tries it again */
     DOUBT_ORDER,    /* the result depends on which of two different requests comes last */
-    DOUBTS
+    DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
+    DOUBTS,
+    NAMED_DOUBTS = DOUBT_UNJUDGED
 };
-extern const char *const doubt_rule_name[DOUBTS];
+extern const char *const doubt_rule_name[NAMED_DOUBTS];
 
 struct compiled {
     struct sim_plan sim;

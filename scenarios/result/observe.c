@@ -30,6 +30,7 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
     o->c.model.roles = o->roles = j->subjects.roles;
     o->asks = j->asks_of_step;
     o->c.model.ran = NULL;
+    o->c.model.differences = NULL;
     o->c.judge = NULL;
     o->c.signs = plain ? 0 : o->c.signs & ~RULES_OF_RESULTS;
     o->c.n_expectations = o->c.n_asks = o->c.n_choices = 0;
@@ -85,7 +86,11 @@ static void look(struct observer *o)
         if (before == NONE32 || o->step[i] == before)
             continue;
         uint32_t behind = (uint32_t)(step_parts_end(&o->c.model, &o->c.model.code[before]) - o->c.model.code);
-        o->served |= o->step[i] == behind ? served_by(o, i, before) : 0;
+        if (o->step[i] == behind) {
+            o->served |= served_by(o, i, before);
+            o->done_by = i;
+            o->done = before;
+        }
         if (!(o->roles[before] & (STEP_CHANGES | STEP_ENDS_ROUND)))
             continue;
         o->client = i;
@@ -97,7 +102,7 @@ static void look(struct observer *o)
 bool observer_step(struct observer *o, ns until)
 {
     struct run *r = o->r;
-    o->client = NONE16;
+    o->client = o->done_by = NONE16;
     if (until < sim_now(r->sim))
         return false;
     r->lasts_until = until;

@@ -24,6 +24,11 @@ static uint16_t node_of_service(const struct model_plan *p, uint16_t service)
     return NONE16;
 }
 
+bool table_is_at_node(const struct model_plan *p, uint32_t table)
+{
+    return node_of_service(p, p->tables[table].service) != NONE16;
+}
+
 static bool talks_to_worker(const struct model_plan *p, const struct client_plan *c, const struct instr *k)
 {
     if (step_sends_or_leads(k))
@@ -52,7 +57,7 @@ static bool has_peers(const struct subjects *x)
     return talks;
 }
 
-static bool adds(const struct model_plan *p, uint32_t expr)
+bool expr_adds(const struct model_plan *p, uint32_t expr)
 {
     for (; expr != NONE32 && p->exprs[expr].code != EX_END; expr++)
         if (p->exprs[expr].code == EX_ADD || p->exprs[expr].code == EX_SUB)
@@ -61,7 +66,7 @@ static bool adds(const struct model_plan *p, uint32_t expr)
 }
 
 /* effect-once watches a side effect whose key is the same in every attempt. */
-static bool has_stable_key(const struct subjects *x, const struct instr *k)
+bool effect_has_stable_key(const struct subjects *x, const struct instr *k)
 {
     return step_is_keyed_effect(k) && x->p->exprs[k->expr].code != EX_ME &&
            !(x->traits[subject_of_effect(x, k->text)] & TRAIT_KEYS_VARY);
@@ -82,7 +87,7 @@ static bool is_step_of_leader(const struct model_plan *p, uint32_t pc)
 }
 
 /* A computed key can be any key of its store, but `[me]` only the name of a node that has this step. */
-static bool can_write(const struct model_plan *p, uint32_t pc, uint32_t subject)
+bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject)
 {
     const struct instr *k = &p->code[pc];
     const struct names *names = p->sim->names;
@@ -113,14 +118,15 @@ void leave_out_for_peers(struct result_judge *j)
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         const struct instr *k = &p->code[pc];
         uint32_t cursor = 0, value, subject;
-        if (!x->of_user[pc] || (k->table != NONE16 && node_of_service(p, p->tables[k->table].service) != NONE16))
+        if (!x->of_user[pc] || (k->table != NONE16 && table_is_at_node(p, k->table)))
             continue;
         while ((subject = step_target(x, k, &cursor, &value)) != NONE32) {
-            if (!can_write(p, pc, subject))
+            if (!step_can_write(p, pc, subject))
                 continue;
             bool stated = x->traits[k->table != NONE16 ? x->tables + k->table : subject] & TRAIT_STATED;
-            is_counter[subject] |= adds(p, value);
-            if (!stated && !has_stable_key(x, k) && !is_step_of_leader(p, pc) && x->left_out[subject] != LEFT_IGNORED)
+            is_counter[subject] |= expr_adds(p, value);
+            if (!stated && !effect_has_stable_key(x, k) && !is_step_of_leader(p, pc) &&
+                x->left_out[subject] != LEFT_IGNORED)
                 x->traits[subject] |= TRAIT_UNWATCHED;
         }
     }

@@ -190,6 +190,27 @@ struct value result_of_one_start(struct result_judge *j, struct result_place pla
     return result_value(&j->calm, place);
 }
 
+bool result_first_change(struct result_judge *j, uint32_t subject, struct result_pair *out)
+{
+    struct subjects *x = &j->subjects;
+    struct observer *o = &j->plain;
+    const uint8_t left_out = x->left_out[subject];
+    bool found = false;
+    x->left_out[subject] = LEFT_IN;
+    start_workers(j, NONE32);
+    result_read(x, o->r->sim, &j->scratch[0]);
+    const uint64_t end = o->events + QUIET_EVENTS;
+    for (ns until = observer_later(o, j->scope.settle); o->events < end && observer_step(o, until);)
+        continue;
+    result_read(x, o->r->sim, &j->scratch[1]);
+    for (uint32_t i = 0, k = 0; !found && result_next_pair(&j->scratch[1], &j->scratch[0], &i, &k, out);)
+        found = result_pair_differs(out) && subject_of_place(x, out->place) == subject;
+    if (found && out->place.kind == PLACE_EFFECT)
+        out->a.v = result_effects(&j->scratch[1], out->place.index);
+    x->left_out[subject] = left_out;
+    return found;
+}
+
 static bool some_result_has(const struct references *all, struct result_pair pair)
 {
     for (uint32_t i = 0; i < all->n_whole; i++) {

@@ -61,12 +61,13 @@ enum result_kind {
     RESULT_UNJUDGED,     /* nobody asked, or the run came to no end of its own */
     RESULT_NOT_COMPARED, /* there are too many starts or orders, or a run without faults does not settle */
     RESULT_RIGHT,
-    RESULT_OTHER_ENDING, /* a failure handler has led to it, and the requirements of the file judge it */
+    RESULT_OTHER_ENDING, /* no run without faults has it, but the requirements of the file judge it */
     RESULT_UNFINISHED,   /* a fault lasts, a job is open, a service is down, or the result is still changing */
     RESULT_HALF_DONE,
     RESULT_WRONG,
     RESULT_LATE_EFFECT, /* two workers had a side effect without a key under one lock, one of them after its lease */
-    RESULT_STUCK        /* the faults are over and a worker still asks, but nobody gets the lock, job or primary */
+    RESULT_STUCK,       /* the faults are over and a worker still asks, but nobody gets the lock, job or primary */
+    RESULT_TWO_LEADERS  /* the faults are long over, and two leaders both go on working */
 };
 
 #define DEADLOCK_TOLD_MAX 8
@@ -82,6 +83,7 @@ struct result_verdict {
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */
+    name_id leaders[2];         /* RESULT_TWO_LEADERS */
     struct result_pair differs; /* a is this run's value, and b that of `nearest` */
     struct result_pair beside;  /* if each value is possible: one that does not go with it. Else a equals b */
     bool each_is_possible;      /* every value can occur without faults, but not all together */
@@ -187,5 +189,19 @@ struct value result_value(const struct result *r, struct result_place place);
 int64_t result_effects(const struct result *r, name_id effect); /* how often it happened, with any key */
 void result_try_restarts(struct result_judge *j);
 void result_try_takeovers(struct result_judge *j);
+
+/* A write or side effect that the comparison does not judge in full. */
+struct uncompared {
+    uint32_t subject;
+    bool may_be_missing; /* the comparison would not notice if it never happened */
+    bool may_repeat;     /* neither the comparison nor a rule would notice if it happened too often */
+};
+/* For the step of the user's at this instruction. False: it changes nothing, or all of that is compared or ignored. */
+bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out);
+/* The first place of this subject that the run without faults changes; a is its value then, and b that at the start.
+ * False: that run changes none. */
+bool result_first_change(struct result_judge *j, uint32_t subject, struct result_pair *out);
+/* How long an old leader may take to hear of a new one, once the faults are over. */
+ns leader_grace(const struct flow *flow);
 
 #endif

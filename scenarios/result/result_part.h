@@ -4,8 +4,10 @@
  *
  *     subjects.c, taint.c, roles.c   what the programs say: which places count, and which steps change them
  *     stated.c, peers.c              where comparing stops: the requirements of the file, and nodes that talk
+ *     uncompared.c                   the writes and side effects that no comparison judges
  *     values.c                       reads a result from a world, and compares two
  *     observe.c, probe.c             plays runs of its own, to see what never stops changing and what is stuck
+ *     deadlock.c, two_leaders.c      the same for workers that wait for each other, and for two that both lead
  *     serial.c                       the results of the workers, one after another
  *     judge.c, verdict.c             the judge of a case, and its verdict on a run
  *
@@ -28,7 +30,8 @@ enum subject_trait {
     TRAIT_TAKEOVER = 8,
     TRAIT_STATED = 16,
     TRAIT_BOUNDED = 32,
-    TRAIT_UNWATCHED = 64
+    TRAIT_UNWATCHED = 64,
+    TRAIT_MARKED = 128 /* for whoever marks it: see stated.c */
 };
 
 struct subjects {
@@ -64,10 +67,17 @@ void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint
 /* --- stated.c, peers.c --- */
 
 void find_stated(struct result_judge *j);
+/* Marks what is read in the middle of a run, by any line but `at end`. Returns whether there is such a line. */
+bool mark_always_read(struct result_judge *j);
 void find_bounded(struct result_judge *j, struct sim *restarted);
 /* Whether the requirements of the file judge j->got in place of the comparison. If so, it joins j->endings. */
-bool take_other_ending(struct result_judge *j, const struct result *nearest);
+bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler);
+bool effect_has_upper_bound(const struct result_judge *j, name_id effect); /* in a requirement of the file */
 void leave_out_for_peers(struct result_judge *j);
+bool table_is_at_node(const struct model_plan *p, uint32_t table);
+bool expr_adds(const struct model_plan *p, uint32_t expr);
+bool effect_has_stable_key(const struct subjects *x, const struct instr *k);
+bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); /* one of its step_target() */
 
 /* --- values.c --- */
 
@@ -92,6 +102,8 @@ struct observer {
     uint16_t client; /* that has left a change or the end of a round; NONE16: none has */
     uint32_t pc;     /* that step */
     bool succeeded;
+    uint16_t done_by; /* the client that has finished any step with success; NONE16: none has */
+    uint32_t done;    /* that step */
 };
 
 /* plain: without the case's faults and rules, and the workers wait for sim_start(). False: no memory. */
@@ -173,6 +185,12 @@ bool deadlock_is_suspected(struct result_judge *j, struct sim *s);
 /* o: a copy of the run that is suspected. If it finds one, it fills the verdict. */
 enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct result_verdict *v);
 ns time_to_recover(const struct result_judge *j, struct sim *s); /* probe.c */
+
+/* --- two_leaders.c --- */
+
+bool two_lead_after_faults(const struct result_judge *j, struct sim *s);
+/* o: a copy of such a run. If both go on working, it fills the verdict. */
+bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v);
 
 /* --- all of it --- */
 

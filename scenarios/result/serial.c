@@ -12,8 +12,11 @@
  *  4. A start that has stopped ends after one of its changes. That run is not whole.
  *  5. While a start holds a lock, another is refused by its first step, `acquire try`, and does the rest later.
  *
- * Such a run is dropped as soon as some step has been done more often, and has changed the result more often, than in
- * any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
+ * A planned switchover makes some writes fail even without faults, and under a fault they may succeed. So if a write
+ * fails, the search is done once more, without the nodes that only promote and demote replicas.
+ *
+ * A run of SERIAL_ALL is dropped as soon as some step has been done more often, and has changed the result more often,
+ * than in any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
  */
 #include <stdlib.h>
 
@@ -51,6 +54,7 @@ struct serial {
     struct references *out;
     enum serial_depth depth;
     uint64_t events_most;
+    bool change_failed;
     uint32_t n_seen;
     uint64_t seen[SEEN_SLOTS];
 };
@@ -408,6 +412,7 @@ static bool after_change(struct serial *x, struct node *n, uint32_t i)
 {
     uint32_t pc = x->o->pc, kind = x->j->step_kind[pc];
     bool changed = result_changed(x, n), done = changed || x->o->succeeded;
+    x->change_failed |= !done;
     if (!done && some_primary_is_missing(x->j, x->o->r->sim))
         x->j->scope.meets_outage = x->out->incomplete[SERIAL_ALL] = true;
     if (done && n->counts.done[kind] < UINT16_MAX)
@@ -515,10 +520,40 @@ static bool others_make_changes(const struct result_judge *j)
     return false;
 }
 
+/* Returns whether there are any. */
+static bool switch_operators_off(struct serial *x)
+{
+    const struct model_plan *p = &x->j->c->model;
+    bool any = false;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const uint16_t process = process_of_client(p, i);
+        bool operates = false;
+        if (p->clients[i].keeps_for != NONE16 || p->clients[i].background || x->j->is_worker[process])
+            continue;
+        for (uint32_t pc = p->clients[i].code; pc < program_end(p, i); pc++)
+            operates |= step_is(&p->code[pc], CHANGES_ROLE);
+        if (operates)
+            sim_switch_off(x->o->r->sim, process, NS_NEVER, 0);
+        any |= operates;
+    }
+    observer_moved(x->o);
+    return any;
+}
+
+static void play_from_start(struct serial *x)
+{
+    struct node n = {.offered = true};
+    result_read(&x->j->subjects, x->o->r->sim, &x->j->scratch[0]);
+    n.hash = x->j->scratch[0].hash;
+    if (others_make_changes(x->j))
+        play(x, n);
+    else
+        choose(x, n, true, NONE32);
+}
+
 static void search(struct result_judge *j, struct references *out, enum serial_depth depth)
 {
     struct serial *x = calloc(1, sizeof *x);
-    struct node n = {.offered = true};
     j->arena.failed |= x == NULL;
     if (x == NULL)
         return;
@@ -528,12 +563,14 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
     x->depth = out->depth = depth;
     x->events_most = j->plain.events + SERIAL_EVENTS;
     observer_reset(x->o);
-    result_read(&j->subjects, x->o->r->sim, &j->scratch[0]);
-    n.hash = j->scratch[0].hash;
-    if (others_make_changes(j))
-        play(x, n);
-    else
-        choose(x, n, true, NONE32);
+    play_from_start(x);
+    if (x->change_failed && j->c->model.n_replicas > 0) {
+        observer_reset(x->o);
+        memset(x->seen, 0, sizeof x->seen);
+        x->n_seen = 0;
+        if (switch_operators_off(x))
+            play_from_start(x);
+    }
     out->n_whole = depth == SERIAL_WHOLE ? out->list.n : out->n_whole;
     out->incomplete[depth] |= out->list.n == 0 || out->incomplete[SERIAL_WHOLE];
     free(x);

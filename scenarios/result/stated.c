@@ -62,6 +62,13 @@ static void mark_read(struct subjects *x, uint32_t expr, uint8_t trait)
     }
 }
 
+static void mark_line(struct subjects *x, const struct own_line *l, uint8_t trait)
+{
+    mark_read(x, l->expr, trait);
+    if (l->when == OWN_AFTER)
+        mark_event(x, &l->after, trait);
+}
+
 void find_stated(struct result_judge *j)
 {
     struct subjects *x = &j->subjects;
@@ -72,11 +79,25 @@ void find_stated(struct result_judge *j)
         else if (e->when == EXPECT_ALWAYS)
             mark_read(x, e->expr, TRAIT_STATED);
     }
-    for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
-        mark_read(x, x->p->own_lines[i].expr, TRAIT_STATED);
-        if (x->p->own_lines[i].when == OWN_AFTER)
-            mark_event(x, &x->p->own_lines[i].after, TRAIT_STATED);
-    }
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++)
+        mark_line(x, &x->p->own_lines[i], TRAIT_STATED);
+}
+
+bool mark_always_read(struct result_judge *j)
+{
+    struct subjects *x = &j->subjects;
+    bool any = false;
+    for (const struct expectation *e = j->c->expectations; e < j->c->expectations + j->c->n_expectations; e++)
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR) {
+            mark_read(x, e->expr, TRAIT_MARKED);
+            any = true;
+        }
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++)
+        if (x->p->own_lines[i].when != OWN_END) {
+            mark_read(x, x->p->own_lines[i].expr, TRAIT_MARKED);
+            any = true;
+        }
+    return any;
 }
 
 static bool reads_an_event(const struct model_plan *p, const struct own_line *l)
@@ -103,6 +124,57 @@ void find_bounded(struct result_judge *j, struct sim *restarted)
         if ((l->when == OWN_ALWAYS || l->when == OWN_END) && !reads_an_event(x->p, l) && !own_line_holds(restarted, l))
             mark_read(x, l->expr, TRAIT_BOUNDED);
     }
+}
+
+/* --- upper bounds ----------------------------------------------------------------------------------------------- */
+
+/* What one more occurrence of a side effect can do to a condition. */
+enum { MAKES_TRUE = 1, MAKES_FALSE = 2 };
+
+static uint8_t influence_of_fact(const struct fact *f, name_id effect)
+{
+    if (f->kind == FACT_NO_LEADER || f->pattern.verb != V_EFFECTS ||
+        (f->pattern.n_fields > 0 && f->pattern.value[0] != effect))
+        return 0;
+    if (f->kind == FACT_EVENT)
+        return MAKES_TRUE;
+    return (f->times.least > 0 ? MAKES_TRUE : 0) | (f->times.most != NONE32 ? MAKES_FALSE : 0);
+}
+
+static uint8_t influence_on(const struct model_plan *p, uint32_t expr, name_id effect)
+{
+    uint8_t stack[EXPR_STACK + 1] = {0};
+    uint32_t n = 0;
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++) {
+        if (op->code == EX_SCAN) /* a scan has no facts */
+            op += op->imm;
+        if (is_operand(op) || op->code == EX_SCAN_END) {
+            stack[n++] = op->code == EX_FACT ? influence_of_fact(&p->facts[op->arg], effect) : 0;
+        } else if (op->code == EX_NOT) {
+            ASSERT(n > 0);
+            stack[n - 1] = (stack[n - 1] & MAKES_TRUE ? MAKES_FALSE : 0) |
+                           (stack[n - 1] & MAKES_FALSE ? MAKES_TRUE : 0);
+        } else if (!is_unary(op)) {
+            ASSERT(n > 1);
+            n--;
+            stack[n - 1] |= stack[n];
+            if (op->code != EX_AND && op->code != EX_OR && stack[n - 1] != 0)
+                stack[n - 1] = MAKES_TRUE | MAKES_FALSE;
+        }
+    }
+    return stack[0];
+}
+
+bool effect_has_upper_bound(const struct result_judge *j, name_id effect)
+{
+    const struct model_plan *p = &j->c->model;
+    for (const struct expectation *e = j->c->expectations; e < j->c->expectations + j->c->n_expectations; e++)
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EFFECT && e->text == effect && e->times.most != NONE32)
+            return true;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        if (influence_on(p, p->own_lines[i].expr, effect) & MAKES_FALSE)
+            return true;
+    return false;
 }
 
 /* --- other endings -------------------------------------------------------------------------------------------- */
@@ -141,19 +213,67 @@ static struct other_ending ending_of(const struct result_judge *j)
 }
 
 /* A cancelled order is never shipped. So a place that is as it was at the start needs no requirement. */
-bool take_other_ending(struct result_judge *j, const struct result *nearest)
+static bool all_changes_are_stated(const struct result_judge *j, const struct result *nearest)
 {
     struct result_pair pair;
-    bool judged = false;
+    bool any = false;
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, nearest, &i, &k, &pair);) {
         if (!result_pair_differs(&pair))
             continue;
         pair.b = result_at_start(j, pair.place);
         if (j->subjects.traits[subject_of_place(&j->subjects, pair.place)] & TRAIT_STATED)
-            judged = true;
+            any = true;
         else if (result_pair_differs(&pair))
             return false;
     }
+    return any;
+}
+
+static bool is_marked(const struct result_judge *j, struct result_place place)
+{
+    return (j->subjects.traits[subject_of_place(&j->subjects, place)] & TRAIT_MARKED) != 0;
+}
+
+/* Whether the marked places are all that the run has left undone, all its side effects, and one change at least. */
+static bool marks_cover_ending(const struct result_judge *j, const struct result *nearest)
+{
+    struct result_pair pair;
+    bool any_done = false;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, nearest, &i, &k, &pair);) {
+        const bool differs = result_pair_differs(&pair);
+        pair.b = result_at_start(j, pair.place);
+        const bool is_done = result_pair_differs(&pair);
+        if (differs && (is_done || pair.place.kind == PLACE_EFFECT || pair.place.kind == PLACE_JOB))
+            return false;
+        if ((differs || pair.place.kind == PLACE_EFFECT) && !is_marked(j, pair.place))
+            return false;
+        any_done |= is_done && is_marked(j, pair.place);
+    }
+    return any_done;
+}
+
+/* Without a failure handler, only writes may be missing, and one line must relate them to what was done. The line
+ * `balance >= 0` does not allow a receipt for a deposit that was never made. */
+static bool one_line_covers_ending(struct result_judge *j, const struct result *nearest)
+{
+    struct subjects *x = &j->subjects;
+    bool covers = false;
+    for (uint32_t i = 0; i < x->p->n_own_lines + j->c->n_expectations && !covers; i++) {
+        const struct expectation *e = i < x->p->n_own_lines ? NULL : &j->c->expectations[i - x->p->n_own_lines];
+        if (e == NULL)
+            mark_line(x, &x->p->own_lines[i], TRAIT_MARKED);
+        else if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR)
+            mark_read(x, e->expr, TRAIT_MARKED);
+        covers = marks_cover_ending(j, nearest);
+        for (uint32_t subject = 0; subject < x->n; subject++)
+            x->traits[subject] &= (uint8_t)~TRAIT_MARKED;
+    }
+    return covers;
+}
+
+bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler)
+{
+    const bool judged = by_handler ? all_changes_are_stated(j, nearest) : one_line_covers_ending(j, nearest);
     if (judged) {
         const struct other_ending ending = ending_of(j);
         add_ending(&j->endings, &ending);

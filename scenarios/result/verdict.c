@@ -10,10 +10,10 @@
  *  6. A fault lasts, or a job is open: unfinished.
  *  7. Else it is half done, unless the run without faults ends so too.
  *
- * If a failure handler has led to 5 or 7, the requirements of the file may judge that ending instead (stated.c).
+ * The requirements of the file may judge the ending of 5 or 7 instead (stated.c).
  *
  * Whatever the data says, a run is stuck if the faults are over and a worker asks in vain for ever, or if
- * workers are deadlocked.
+ * workers are deadlocked. Two leaders that both go on working long after the faults are wrong too (two_leaders.c).
  *
  * no-stale-write, no-lost-update, owner-completes, final-stays-final and token-order are *excused* if the workers give
  * only one result in every order, and the run has it. While a fault lasts or work is half done, only the overwritten
@@ -305,7 +305,9 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     enum result_kind kind = judge_other(j, s, cast, fault_lasts, v);
     v->by_handler = cast->compensated && !too_often &&
                     (kind == RESULT_WRONG || (kind == RESULT_HALF_DONE && !cast->down_for_good));
-    return v->by_handler && take_other_ending(j, v->nearest) ? RESULT_OTHER_ENDING : kind;
+    if ((v->by_handler || (kind == RESULT_WRONG && !too_often)) && take_other_ending(j, v->nearest, v->by_handler))
+        return RESULT_OTHER_ENDING;
+    return kind;
 }
 
 /* Of those that can be excused. */
@@ -426,6 +428,9 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
                                                                            : DEADLOCK_NONE;
     if (deadlock == DEADLOCK_FOUND || find_stuck(j, s, v))
         v->kind = RESULT_STUCK;
+    else if (v->kind <= RESULT_HALF_DONE && two_lead_after_faults(j, s) && copy_run(j, s) &&
+             two_leaders_probe(j, &j->later, v))
+        v->kind = RESULT_TWO_LEADERS;
     else if (deadlock == DEADLOCK_UNDECIDED && v->kind <= RESULT_HALF_DONE)
         v->kind = RESULT_NOT_COMPARED;
     else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && !ignores(j, INV_EFFECT_ONCE) &&

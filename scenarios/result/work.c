@@ -11,6 +11,7 @@
 /* The runs, a bit each. Bit i is worker i alone. */
 #define IN_TURN (1U << RESULT_WORKERS_MAX)
 #define AS_WRITTEN (2U << RESULT_WORKERS_MAX)
+#define MIDWAY (4U << RESULT_WORKERS_MAX) /* any moment of a worker alone; only for what an `always` line reads */
 
 struct work_change {
     uint64_t subject;
@@ -89,7 +90,8 @@ static void add_result(struct work_done *w, const struct result_judge *j, const 
     const struct subjects *x = &j->subjects;
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(end, &j->at_start, &i, &k, &pair);) {
-        if (!result_pair_differs(&pair))
+        const bool is_watched = x->traits[subject_of_place(x, pair.place)] & TRAIT_MARKED;
+        if (!result_pair_differs(&pair) || (run == MIDWAY && (!is_watched || pair.place.kind == PLACE_EFFECT)))
             continue;
         if (pair.place.kind == PLACE_EFFECT)
             pair = effect_total(end, pair.place.index);
@@ -114,6 +116,20 @@ static void add_runs(struct work_done *w, struct result_judge *j, const struct s
         add_result(w, j, &r->list.row[i].result, run);
 }
 
+static void add_values_midway(struct work_done *w, struct result_judge *j, uint16_t process)
+{
+    struct observer *o = &j->plain;
+    const uint64_t end = o->events + QUIET_EVENTS;
+    observer_reset(o);
+    sim_start(o->r->sim, process);
+    for (ns until = observer_later(o, j->scope.settle); o->events < end && observer_step(o, until);) {
+        if (o->client == NONE16 || !(o->roles[o->pc] & STEP_CHANGES))
+            continue;
+        result_read(&j->subjects, o->r->sim, &j->scratch[0]);
+        add_result(w, j, &j->scratch[0], MIDWAY);
+    }
+}
+
 static void find_work(struct work_done *w, struct result_judge *j)
 {
     const struct subjects *x = &j->subjects;
@@ -136,6 +152,8 @@ static void find_work(struct work_done *w, struct result_judge *j)
         add_runs(w, j, &(struct start_set){.n = 1, .start = {{.worker = all.n}}}, 1U << all.n);
     }
     add_runs(w, j, &all, IN_TURN);
+    for (uint32_t i = 0; i < all.n && mark_always_read(j); i++)
+        add_values_midway(w, j, j->worker[i]);
 }
 
 struct work_done *work_done_new(const struct compiled *c)
@@ -163,7 +181,7 @@ void work_done_free(struct work_done *w)
  * wins: a change that each worker makes alone, or one that never ends. */
 static uint32_t runs_to_keep(const struct work_done *w, const struct work_change *change, enum work_match match)
 {
-    uint32_t runs = match == WORK_ALONE ? w->alone : w->alone | IN_TURN;
+    uint32_t runs = match == WORK_ALONE ? w->alone : w->alone | IN_TURN | MIDWAY;
     bool is_by_each = (change->runs & w->alone) == w->alone;
     if (!change->is_amount && (is_by_each || change->is_endless))
         runs |= AS_WRITTEN;

@@ -4,6 +4,9 @@
  *
  * The judge compares a case only with itself, so a program that always fails before its last write looks right to it.
  * A fix must therefore also make the changes that the old design made.
+ *
+ * It must not hide them from a requirement either. With a transaction around "running" and "done", no line sees two
+ * rows that are "running", but both jobs still run at once. So an `always` line must still see each value.
  */
 #ifndef FENCEPOST_SCENARIOS_WORK_H
 #define FENCEPOST_SCENARIOS_WORK_H

@@ -502,7 +502,7 @@ static bool readings_are_local(const struct sorter *x, uint32_t n_captures)
     return local;
 }
 
-const struct flow *flow_new(struct arena *arena, const struct compiled *c)
+struct flow *flow_new(struct arena *arena, const struct compiled *c)
 {
     const struct model_plan *p = &c->model;
     uint32_t n_captures = 0;

@@ -9,7 +9,7 @@
 #include "sim/types/arena.h"
 
 /* It lives in the arena. NULL: no memory. */
-const struct flow *flow_new(struct arena *arena, const struct compiled *c);
+struct flow *flow_new(struct arena *arena, const struct compiled *c);
 
 /* live.c: fills in which variables may still be read. */
 void flow_find_live(struct arena *arena, const struct model_plan *p, struct flow *flow);

@@ -177,7 +177,8 @@ static void edit_fence(struct fixing *f, uint32_t i)
     fix_tell(f, i, "fence", store, ", before the read: show the store your token");
 }
 
-/* What all attempts at step i have in common: their job, the row that they took, or else the worker that retries. */
+/* What all attempts at step i have in common: their job, the row that they took, the worker that retries, or else the
+ * one request that all workers serve. */
 static const char *stable_key(const struct fixing *f, uint32_t i)
 {
     uint32_t claim = step_before(f, i, "claim");
@@ -186,7 +187,9 @@ static const char *stable_key(const struct fixing *f, uint32_t i)
     for (uint32_t read = step_before(f, i, "read"); read != NONE32; read = step_before(f, read, "read"))
         if (token_is(step_at(f, read) + 1, "first"))
             return named_by(f, read);
-    return block_around(f, i, "retry") != NONE32 && block_around(f, i, "repeat") == NONE32 ? "me" : NULL;
+    if (block_around(f, i, "repeat") != NONE32 || block_around(f, i, "for") != NONE32)
+        return NULL;
+    return block_around(f, i, "retry") != NONE32 ? "me" : "\"request-1\"";
 }
 
 static void edit_key(struct fixing *f, uint32_t i)

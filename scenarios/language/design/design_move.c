@@ -243,6 +243,7 @@ static void copy_after_commit(struct fixing *f, const struct span *span, uint32_
     }
 }
 
+/* A server that keeps its tables in memory, as Redis does, has scripts and no rollback. */
 void edit_transaction(struct fixing *f, uint32_t i)
 {
     const struct model_plan *p = &f->c->model;
@@ -254,7 +255,8 @@ void edit_transaction(struct fixing *f, uint32_t i)
         return;
     char begin[96], where[64];
     uint32_t last = last_branch(f, span.last), indent = line_at(f, i)->indent;
-    (void)snprintf(begin, sizeof begin, "transaction %.80s:", p->sim->names->text[p->servers[table->server].name]);
+    (void)snprintf(begin, sizeof begin, "%s %.80s:", table->in_memory ? "script" : "transaction",
+                   p->sim->names->text[p->servers[table->server].name]);
     (void)snprintf(where, sizeof where, "around this write and those up to line %u",
                    (unsigned)line_at(f, span.last_write)->number);
     fix_tell(f, i, begin, where, "");

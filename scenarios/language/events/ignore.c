@@ -121,18 +121,18 @@ static const char *take_ignored_effect(struct compile *c)
     return text;
 }
 
-const char *const doubt_rule_name[DOUBTS] = {[DOUBT_REPEATS] = "one-request",
-                                             [DOUBT_ENDING] = "same-ending",
-                                             [DOUBT_DEADLOCK] = "no-deadlock",
-                                             [DOUBT_ORDER] = "in-order"};
+const char *const doubt_rule_name[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "one-request",
+                                                   [DOUBT_ENDING] = "same-ending",
+                                                   [DOUBT_DEADLOCK] = "no-deadlock",
+                                                   [DOUBT_ORDER] = "in-order"};
 
 static void take_ignored_rule(struct compile *c)
 {
-    enum { NAMES = (int)INVARIANTS + DOUBTS };
+    enum { NAMES = (int)INVARIANTS + NAMED_DOUBTS };
     const char *names[NAMES];
     const struct token *at = ++c->t;
     uint32_t rule = find_rule(c->s, at), doubt = 0;
-    while (doubt < DOUBTS && !token_is(at, doubt_rule_name[doubt]))
+    while (doubt < NAMED_DOUBTS && !token_is(at, doubt_rule_name[doubt]))
         doubt++;
     for (uint32_t i = 0; i < NAMES; i++)
         names[i] = i < INVARIANTS ? invariant_table[i].name : doubt_rule_name[i - INVARIANTS];
@@ -142,7 +142,7 @@ static void take_ignored_rule(struct compile *c)
         c->out->ignored_rules |= RULE_BIT(rule);
     else if (rule != NONE32)
         complain(c, at, "only a built-in rule can be ignored; remove the lines of '%.60s' instead", at->text);
-    else if (doubt < DOUBTS)
+    else if (doubt < NAMED_DOUBTS)
         c->out->confirmed |= UINT32_C(1) << doubt;
     else
         complain_unknown(c, at, "rule", names, NAMES);

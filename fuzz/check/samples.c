@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * samples.c - the random runs of `check`: several faults together, and single faults of a row whose sweep is long.
+ *
+ * A sweep works through the first moments of a run before it comes to the later ones. So one that stops half way has
+ * seen little of the whole, and samples spread over all of it. They can show harm, but never its absence.
+ */
+#include "fuzz/check/check_part.h"
+#include "fuzz/search/search.h"
+
+#define SAMPLES 2000
+#define SAMPLED_FAULTS 3
+#define DRAWS_MAX (UINT64_C(64) * SAMPLES) /* of a fault and a point; most faults strike only at some points */
+
+/* --- several faults ---------------------------------------------------------------------------------------------- */
+
+static void drop_needless_faults(struct sweeping *w, struct schedule *s, struct culprit *culprit)
+{
+    w->player->wanted = culprit_bit(*culprit);
+    for (uint32_t i = s->n; i-- > 0;) {
+        struct schedule fewer = *s;
+        schedule_remove(&fewer, i);
+        if (player_play(w->player, &fewer) && w->player->found) {
+            *s = fewer;
+            *culprit = w->player->culprit;
+        }
+    }
+}
+
+void sample_several_faults(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    cell->kind = w->sp->n_offers == 0 ? CELL_ABSENT : CELL_NOT_TRIED;
+    if (w->sp->at_most < 2 || w->sp->n_offers == 0)
+        return;
+    w->sp->at_most = w->sp->at_most < SAMPLED_FAULTS ? w->sp->at_most : SAMPLED_FAULTS;
+    const struct search_options o = {.seed = 1,
+                                     .schedules = SAMPLES,
+                                     .arms = PORTFOLIO & ~(1U << ARM_SINGLE),
+                                     .workers = 1,
+                                     .wanted = w->harms,
+                                     .narrow = true};
+    struct search *s = search_new(w->sp, &o);
+    enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
+    while (end == ROUND_MORE && s->steps < w->d->o->work / SHARE_DETAILS)
+        end = search_round(s);
+    if (end == ROUND_FOUND) {
+        drop_needless_faults(w, &s->finding.schedule, &s->finding.culprit);
+        take_finding(w, &s->finding.schedule, s->finding.culprit);
+    } else if (end != ROUND_MORE && end != ROUND_BUDGET && end != ROUND_DONE) {
+        cell_give_up(cell, end == ROUND_INTERRUPTED ? OPEN_BY_STOP : OPEN_BY_MEMORY);
+    } else if (result_scope(w->sp->c.judge)->has_places && !result_scope(w->sp->c.judge)->compares) {
+        cell_give_up(cell, why_not_compared(w->sp));
+    } else {
+        cell->kind = CELL_SAFE;
+    }
+    cell->sample.played = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
+    search_free(s);
+}
+
+/* --- one row ----------------------------------------------------------------------------------------------------- */
+
+struct row_sampler {
+    const struct sweeping *w;
+    struct player *calm; /* it keeps the points of the run without faults */
+    uint32_t n_points, n_offers;
+    uint16_t offer[OFFERS_MAX];
+    uint64_t state;
+};
+
+static uint64_t draw_below(struct row_sampler *x, uint64_t n)
+{
+    x->state = hash_step(x->state, n);
+    return hash_mix(x->state) % n;
+}
+
+/* Half of the lengths are spread evenly, and half over the orders of magnitude. */
+static ns draw_length(struct row_sampler *x, ns most)
+{
+    const struct lengths untried = x->w->cell->lengths.untried;
+    if (untried.most > 0 && untried.least < most)
+        most = untried.least;
+    const uint64_t halvings = draw_below(x, 2) == 0 ? 0 : draw_below(x, 12);
+    const ns length = (ns)draw_below(x, (uint64_t)(most >> halvings) + 1) / NS_PER_MS * NS_PER_MS;
+    return length > 0 ? length : most;
+}
+
+/* False: the fault that was drawn cannot strike at the point that was drawn. */
+static bool draw_fault(struct row_sampler *x, struct step *out)
+{
+    const struct space *sp = x->w->sp;
+    const uint32_t offer = x->offer[draw_below(x, x->n_offers)];
+    const struct choice_point *point = &x->calm->points[draw_below(x, x->n_points)].p;
+    *out = (struct step){point->address, sp->own + offer, 0, 0};
+    if (sp->offers[offer].swept && sp->offers[offer].most > 0)
+        out->size = draw_length(x, sp->offers[offer].most);
+    return space_offers(sp, point, offer);
+}
+
+static void play_samples(struct row_sampler *x, struct sweeping *w)
+{
+    struct player *p = w->player;
+    const uint64_t most_work = p->steps_played + w->d->o->work / SHARE_SAMPLES;
+    p->wanted = w->harms;
+    for (uint64_t i = 0; i < DRAWS_MAX && w->cell->sample.played < SAMPLES && p->steps_played < most_work; i++) {
+        struct schedule s = {.n = 1};
+        if (!draw_fault(x, &s.row[0]))
+            continue;
+        if (!player_play(p, &s))
+            return;
+        if (p->found) {
+            w->glimpse = (struct explored){.found = true, .schedule = p->made, .culprit = p->culprit};
+            return;
+        }
+        w->cell->sample.played += p->whole && p->run->result.kind != RESULT_NOT_COMPARED;
+    }
+}
+
+bool sample_row(struct sweeping *w)
+{
+    const struct space *sp = w->sp;
+    if (w->search->has_samples || w->d->quick || w->row == ROW_NONE)
+        return false;
+    w->search->has_samples = true;
+    struct row_sampler x = {.w = w, .calm = player_new(w->sp, 0), .state = w->row};
+    for (uint32_t k = 0; k < sp->first_order; k++)
+        if (w->offers[k / 64] >> k % 64 & 1 && sp->offers[k].last && row_of(sp, k) == w->row)
+            x.offer[x.n_offers++] = (uint16_t)k;
+    if (x.calm != NULL) {
+        x.calm->note_points = true;
+        (void)player_play(x.calm, NULL);
+        while (x.n_points < x.calm->n_points && x.calm->points[x.n_points].at <= sp->last_start)
+            x.n_points++;
+    }
+    if (x.n_points > 0 && x.n_offers > 0)
+        play_samples(&x, w);
+    player_free(x.calm);
+    return w->glimpse.found;
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_unjudged.c - the writes and side effects that nothing judges, the line that judges each, and the line that
+ * waives it.
+ */
+#include "reports/check/checked.h"
+#include "reports/text/template.h"
+#include "reports/verdict/result_words.h"
+
+#define ADVISED_MAX 3
+
+struct text unjudged_text(const struct design *d)
+{
+    const struct answer *a = d->answer;
+    struct text t = {0};
+    struct subject s;
+    for (uint32_t i = 0; i < a->unjudged.n; i++) {
+        const struct uncompared *u = &a->unjudged.row[i];
+        result_subject(d->judge, u->subject, &s);
+        SAY(&t, "[?it does not matter |[?, or |, ]]", i == 0, i + 1 == a->unjudged.n);
+        SAY(&t, "[?whether][? and ][?how often] ", u->may_be_missing, u->may_be_missing && u->may_repeat,
+            u->may_repeat);
+        if (s.is_effect)
+            SAY(&t, "{:quoted} happens", d->c->sim.names->text[s.owner]);
+        else
+            SAY(&t, "{:shown} is written", (const char *)s.text);
+        SAY(&t, "[? at all]", !u->may_repeat);
+    }
+    return t;
+}
+
+/* The condition that a place has changed. x.b is its value at the start. */
+static struct text has_changed(const struct model_plan *p, struct result_pair x)
+{
+    if (x.place.kind == PLACE_EFFECT)
+        return PHRASE("effect {:quoted} at least once", p->sim->names->text[x.place.index]);
+    if (x.place.kind == PLACE_ROWS || x.place.kind == PLACE_COUNT)
+        return PHRASE("(count {}) != {}", result_place_text(p, x.place), x.b.v);
+    if (x.place.kind == PLACE_KEY || x.place.kind == PLACE_CELL)
+        return PHRASE("{} != [?none|{}]", result_place_text(p, x.place), x.b.tag == TAG_NONE,
+                      result_value_text(p, x.place, x.b));
+    return (struct text){0};
+}
+
+/* The condition that the usual work was done, by the first place that a run without faults changes. */
+static struct text work_was_done(const struct design *d)
+{
+    struct text t = {0};
+    struct subject s;
+    struct result_pair x;
+    for (uint32_t i = 0; i < result_subjects(d->judge) && t.n == 0; i++) {
+        result_subject(d->judge, i, &s);
+        if ((s.left_out == LEFT_IN || s.left_out == LEFT_PEERS) && result_first_change(d->judge, i, &x))
+            t = has_changed(&d->c->model, x);
+    }
+    return t;
+}
+
+/* What only a fault leads to should happen exactly if the usual work was not done. That is a guess, so it is offered as
+ * an example. */
+static struct text advice_for_fault(const struct design *d, const struct uncompared *u, const struct subject *s)
+{
+    const struct model_plan *p = &d->c->model;
+    struct text happened = {0};
+    if (s->is_effect || u->subject < p->n_registers) {
+        const struct result_place place = {.kind = s->is_effect ? PLACE_EFFECT : PLACE_KEY,
+                                           .index = s->is_effect ? s->owner : (uint16_t)u->subject};
+        happened = has_changed(p, (struct result_pair){.place = place, .b = {0, TAG_NONE}});
+    } else {
+        happened = PHRASE("(count {:name}) > 0", p->sim, s->owner);
+    }
+    return PHRASE(
+        "Only a fault leads to {:shown}. To judge it, add a line that says when it must happen and when not[, "
+        "such as `at end: expect ({}) != ({})`].",
+        (const char *)s->text, happened, work_was_done(d));
+}
+
+static struct text how_to_judge(const struct design *d, const struct uncompared *u, const struct subject *s)
+{
+    const struct model_plan *p = &d->c->model;
+    struct result_pair x;
+    if (!result_first_change(d->judge, u->subject, &x))
+        return advice_for_fault(d, u, s);
+    struct text line = {0};
+    if (!u->may_repeat)
+        line = PHRASE("[at end: expect {}]", has_changed(p, x));
+    else if (s->left_out != LEFT_UNSETTLED && s->is_effect)
+        line = PHRASE("at end: expect effect {:quoted} [?once|{} times]", p->sim->names->text[s->owner], x.a.v == 1,
+                      x.a.v);
+    else if (s->left_out != LEFT_UNSETTLED && x.place.kind == PLACE_ROWS)
+        line = PHRASE("at end: expect (count {}) = {}", result_place_text(p, x.place), x.a.v);
+    return PHRASE("To judge {:shown}, add [the line `{}`|a line or a `rule` that limits it].", (const char *)s->text,
+                  line);
+}
+
+void unjudged_advice(struct text *t, const struct checked *k, line_fn each)
+{
+    const struct design *d = &k->design[k->shown];
+    struct subject s;
+    for (uint32_t i = 0; d->answer != NULL && i < d->answer->unjudged.n && i < ADVISED_MAX; i++) {
+        const struct uncompared *u = &d->answer->unjudged.row[i];
+        result_subject(d->judge, u->subject, &s);
+        each(t, k, how_to_judge(d, u, &s));
+        each(t, k,
+             PHRASE("If it does not matter, confirm that with the line `ignore {:shown}`.", (const char *)s.text));
+    }
+}

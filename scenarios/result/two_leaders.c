@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * two_leaders.c - two nodes that both lead, and both go on working, long after the faults are over.
+ *
+ * Even a correct election has two leaders for a while. But each may write to a disk of its own, and then no rule about
+ * data ever breaks. So a run that ends with two leaders is played on: for one grace period, in which the old leader can
+ * hear of the new one, and then for a second, in which at most one of them may work.
+ */
+#include "model/program/summary.h"
+#include "scenarios/result/result_part.h"
+
+#define GRACE_LEAST (60 * NS_PER_S)
+#define GRACE_TIMERS 10
+
+ns leader_grace(const struct flow *flow)
+{
+    if (flow->longest > NS_MAX / GRACE_TIMERS)
+        return NS_MAX;
+    return GRACE_TIMERS * flow->longest > GRACE_LEAST ? GRACE_TIMERS * flow->longest : GRACE_LEAST;
+}
+
+static uint16_t process_of_client(const struct model_plan *p, uint32_t client)
+{
+    return p->sim->threads[p->clients[client].thread].process;
+}
+
+static bool leads(const struct model_plan *p, struct sim *s, uint16_t process)
+{
+    return query_believes(s, (uint16_t)(p->leadership - 1), process);
+}
+
+static bool still_runs(const struct model_plan *p, struct sim *s, uint16_t process)
+{
+    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++)
+        if (process_of_client(p, client) == process && query_step(s, client) != NONE32)
+            return true;
+    return false;
+}
+
+static bool two_lead(const struct model_plan *p, struct sim *s)
+{
+    uint32_t leaders = 0;
+    for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++)
+        leaders += leads(p, s, process) && still_runs(p, s, process);
+    return leaders > 1;
+}
+
+bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
+{
+    const struct model_plan *p = &j->c->model;
+    return p->leadership != 0 && two_lead(p, s) && !faults_last(j, s, false) && !sim_faults_outstanding(s);
+}
+
+/* The properties of the steps that are a leader's work. Where a store refuses the old leader's writes, that leader may
+ * still compute and send, and does no harm by it. */
+static uint32_t work_of_leaders(const struct model_plan *p)
+{
+    if (plan_does(p, CHANGES_DATA))
+        return CHANGES_DATA;
+    return plan_does(p, ACTS_AS_HOLDER) ? ACTS_AS_HOLDER : AFFECTS_PEERS;
+}
+
+bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
+{
+    const struct model_plan *p = &j->c->model;
+    const uint32_t work = work_of_leaders(p);
+    const uint64_t middle = o->events + QUIET_EVENTS, end = middle + QUIET_EVENTS;
+    struct sim *s = o->r->sim;
+    uint16_t first = NONE16;
+    for (ns until = observer_later(o, leader_grace(j->flow)); o->events < middle && observer_step(o, until);)
+        if (!two_lead(p, s))
+            return false;
+    for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);) {
+        if (o->done_by == NONE16 || !step_is(&p->code[o->done], work))
+            continue;
+        const uint16_t process = process_of_client(p, o->done_by);
+        if (!leads(p, s, process) || process == first)
+            continue;
+        if (first != NONE16 && leads(p, s, first)) {
+            *v = (struct result_verdict){.about = p->locks[p->leadership - 1].name, .asker = NONE16, .got = &j->got};
+            v->leaders[0] = p->sim->processes[first < process ? first : process].name;
+            v->leaders[1] = p->sim->processes[first < process ? process : first].name;
+            return true;
+        }
+        first = process;
+    }
+    return false;
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * uncompared.c - the writes and side effects that the comparison of results does not judge in full.
+ *
+ * A step can go wrong in two ways: it never happens, or it happens too often. The comparison sees both if a place
+ * that the step changes is part of the result. For any other step, only a rule or a requirement of the file can.
+ */
+#include "scenarios/result/result_part.h"
+
+/* A time or token that a program reads back, or the state of a peer, matters only by what the programs do with it. */
+static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    if (subject < x->columns || subject >= x->queues)
+        return false;
+    if (subject >= x->tables)
+        return x->p->tables[subject - x->tables].kind != TABLE_PLAIN;
+    const uint32_t column = subject - x->columns;
+    const bool is_of_peer = j->scope.has_peers && table_is_at_node(x->p, x->p->columns[column].table);
+    return (x->left_out[subject] == LEFT_VARIES || is_of_peer) && j->flow->columns[column] & SORT_READ;
+}
+
+static bool needs_no_judge(const struct result_judge *j, uint32_t subject)
+{
+    const enum left_out why = (enum left_out)j->subjects.left_out[subject];
+    const bool is_queue = subject >= j->subjects.queues && subject < j->subjects.effects;
+    return why == LEFT_UNWRITTEN || why == LEFT_LEASE || why == LEFT_IGNORED || is_queue ||
+           is_state_of_protocol(j, subject);
+}
+
+/* Writing the same value again changes nothing. */
+static bool adds_up(const struct subjects *x, const struct instr *k, uint32_t subject, uint32_t value)
+{
+    if (subject >= x->tables && subject < x->queues)
+        return k->op == OP_INSERT && x->traits[subject] & TRAIT_KEYS_VARY;
+    return expr_adds(x->p, value) && x->left_out[subject] != LEFT_VARIES;
+}
+
+static bool effect_may_repeat(const struct result_judge *j, const struct instr *k, uint32_t subject)
+{
+    const enum left_out why = (enum left_out)j->subjects.left_out[subject];
+    if (effect_has_upper_bound(j, k->text))
+        return false;
+    if (why == LEFT_AFTER_FAILURE) /* even once can be too often, as a refund of an order that stands */
+        return true;
+    if (j->c->ignored_rules >> INV_EFFECT_ONCE & 1 || effect_has_stable_key(&j->subjects, k))
+        return false;
+    return why != LEFT_UNSETTLED || j->c->model.leadership == 0; /* single-primary judges a leader's endless loop */
+}
+
+static bool may_repeat(const struct result_judge *j, const struct instr *k, uint32_t subject, uint32_t value)
+{
+    const struct subjects *x = &j->subjects;
+    if (x->left_out[subject] == LEFT_IN)
+        return false;
+    if (subject >= x->effects)
+        return effect_may_repeat(j, k, subject);
+    return !(x->traits[subject] & TRAIT_STATED) &&
+           (x->left_out[subject] == LEFT_AFTER_FAILURE || adds_up(x, k, subject, value));
+}
+
+bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out)
+{
+    const struct subjects *x = &j->subjects;
+    const struct instr *k = &x->p->code[pc];
+    uint32_t cursor = 0, value, subject;
+    *out = (struct uncompared){.subject = NONE32};
+    while (x->of_user[pc] && (subject = step_target(x, k, &cursor, &value)) != NONE32) {
+        if (!step_can_write(x->p, pc, subject))
+            continue;
+        if (x->left_out[subject] == LEFT_IN && !j->scope.has_peers)
+            return false;
+        if (out->subject == NONE32 && !needs_no_judge(j, subject))
+            *out = (struct uncompared){subject, true, may_repeat(j, k, subject, value)};
+    }
+    return out->subject != NONE32 && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
+}
