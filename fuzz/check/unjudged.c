@@ -5,10 +5,10 @@
  * A requirement can mention a place and still hold whatever happens to it, as "at most once" does for a mail that is
  * never sent. So this is mutation testing: the steps that change the place are taken out of the programs, and a
  * requirement of the file must then break, with at most one fault.
+ *
+ * "At least once" also holds if only the first of two mails is sent. So each single execution is taken out of the run
+ * without faults too. Then a requirement must break, unless the place ends the same without it.
  */
-#include <stdlib.h>
-#include <string.h>
-
 #include "fuzz/check/check_part.h"
 
 static uint64_t stated_rules(const struct answer *a)
@@ -20,42 +20,73 @@ static uint64_t stated_rules(const struct answer *a)
     return rules;
 }
 
-static bool absence_is_noticed(const struct design *d, struct space *sp, uint32_t subject, uint64_t wanted)
+#define EXECUTIONS_TRIED 32 /* the first so many */
+
+static bool absence_is_noticed(struct space *sp, uint64_t wanted)
 {
-    struct model_plan *p = &sp->c.model;
-    const struct instr *written = p->code;
-    struct instr *mutant = malloc(p->n_code * sizeof *mutant);
     uint64_t frozen[OFFERS_MAX / 64] = {0};
-    struct explored found = {0};
-    struct uncompared step;
-    if (mutant == NULL)
-        return false;
-    ASSERT(p->n_code == d->c->model.n_code);
-    memcpy(mutant, written, p->n_code * sizeof *mutant);
-    for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (result_uncompared(d->judge, pc, &step) && step.subject == subject)
-            mutant[pc] = step_skipped(&written[pc], pc);
+    struct explored found;
     for (uint32_t k = 0; k < sp->n_frozen; k++)
         frozen[k / 64] |= UINT64_C(1) << k % 64;
-    p->code = mutant;
+    sp->c.model.omission->nth = 0;
     explore(sp,
             &(struct explore_options){
                 .faults = 1, .wanted = wanted, .memory = STATE_BYTES, .work = GLANCE_WORK, .offers = frozen},
             &found);
-    p->code = written;
-    free(mutant);
     return found.found;
 }
 
-static void mutate(const struct design *d, struct answer *a, struct space *written)
+static bool play_without(struct player *p, uint32_t nth)
 {
-    struct timed t;
-    if (timed_open(&t, d, written, &(struct arrival){0}) == SPACE_OK) {
-        t.sp->c.skips_history = true;
-        for (struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged); u++)
-            u->may_be_missing = !absence_is_noticed(d, t.sp, u->subject, stated_rules(a) & ~t.lines.unjudged);
+    struct omission *omission = p->sp->c.model.omission;
+    omission->nth = nth;
+    omission->seen = 0;
+    return player_play(p, NULL);
+}
+
+static bool each_absence_is_noticed(struct space *sp, uint32_t subject, uint64_t wanted)
+{
+    struct player *p = player_new(sp, wanted);
+    bool noticed = p != NULL && play_without(p, NONE32);
+    const uint32_t executions = sp->c.model.omission->seen;
+    const uint64_t whole = noticed ? result_subject_hash(sp->c.judge, p->run->sim, subject) : 0;
+    for (uint32_t nth = 1; noticed && executions > 1 && nth <= executions && nth <= EXECUTIONS_TRIED; nth++)
+        noticed = play_without(p, nth) && (p->found || result_subject_hash(sp->c.judge, p->run->sim, subject) == whole);
+    player_free(p);
+    return noticed;
+}
+
+static void mutate(const struct design *d, struct answer *a, struct space *sp, uint64_t wanted)
+{
+    struct model_plan *p = &sp->c.model;
+    uint8_t *steps = arena_alloc(&a->arena, p->n_code + 1);
+    struct omission omission = {.steps = steps};
+    struct uncompared step;
+    ASSERT(p->n_code == d->c->model.n_code);
+    p->ran = arena_alloc(&a->arena, ran_bytes(p));
+    p->omission = &omission;
+    sp->c.skips_history = true;
+    for (struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged) && !a->arena.failed; u++) {
+        for (uint32_t pc = 0; pc < p->n_code; pc++)
+            steps[pc] = result_uncompared(d->judge, pc, &step) && step.subject == u->subject;
+        u->may_be_missing = !absence_is_noticed(sp, wanted);
+        u->one_may_be_missing = u->may_be_missing || !each_absence_is_noticed(sp, u->subject, wanted);
     }
+    p->ran = NULL;
+    p->omission = NULL;
+}
+
+static void try_mutants(const struct design *d, struct answer *a)
+{
+    static struct diags diags;
+    struct space *written = NULL;
+    struct timed t;
+    if (space_new(d->bare, d->case_index, 0, 0, RULES_OF_RESULTS, &diags, &written) != SPACE_OK)
+        return;
+    if (timed_open(&t, d, written, &(struct arrival){0}) == SPACE_OK)
+        mutate(d, a, t.sp, stated_rules(a) & ~t.lines.unjudged);
     timed_close(&t, written);
+    space_free(written);
 }
 
 /* A step that no run came to cannot go wrong. The answer lists its handler or branch as one that never ran. */
@@ -79,16 +110,12 @@ static void list_uncompared(const struct design *d, struct answer *a)
 
 void find_unjudged_changes(const struct design *d, struct answer *a)
 {
-    static struct diags diags;
-    struct space *written = NULL;
     list_uncompared(d, a);
-    if (a->unjudged.n > 0 && stated_rules(a) != 0 &&
-        space_new(d->bare, d->case_index, 0, 0, RULES_OF_RESULTS, &diags, &written) == SPACE_OK)
-        mutate(d, a, written);
-    space_free(written);
+    if (a->unjudged.n > 0 && stated_rules(a) != 0)
+        try_mutants(d, a);
     uint32_t n = 0;
     for (uint32_t i = 0; i < a->unjudged.n; i++)
-        if (a->unjudged.row[i].may_be_missing || a->unjudged.row[i].may_repeat)
+        if (a->unjudged.row[i].one_may_be_missing || a->unjudged.row[i].may_repeat)
             a->unjudged.row[n++] = a->unjudged.row[i];
     a->unjudged.n = n;
 }

@@ -512,8 +512,13 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     const struct instr *k = client_instr(m, client);
     if (generation != c->generation)
         return;
-    if (RARELY(m->p->ran != NULL))
+    if (RARELY(m->p->ran != NULL)) {
         m->p->ran[c->pc] |= RAN_STEP;
+        if (c->stage == STAGE_FRESH && step_is_omitted(m->p, c->pc)) {
+            client_next(m, client);
+            return;
+        }
+    }
     if (RARELY(m->p->roles != NULL) && m->p->roles[c->pc] & STEP_ENDS_ROUND)
         notes_round_ends(m, client);
     if (RARELY(c->told != 0) && !step_is(k, IS_SILENT))

@@ -229,6 +229,13 @@ struct handler {
     uint32_t code;  /* its first instruction. A step's own handler ends by OP_JUMP, a program's by OP_RESUME */
 };
 
+/* For mutation testing: steps that a run leaves out, as if they had succeeded. It needs the plan's `ran`. */
+struct omission {
+    const uint8_t *steps; /* by instruction */
+    uint32_t nth;         /* only this one of their executions, from 1; 0: all */
+    uint32_t seen; /* executions so far. It is no part of the world, so `nth` is only for runs without snapshots */
+};
+
 struct model_plan {
     union { /* first: see ROSTER() */
         struct roster roster;
@@ -246,6 +253,7 @@ struct model_plan {
     uint32_t n_drawers;              /* programs of threads that have a `random` */
     uint32_t has_statement_sessions; /* 1: some `open` says `for statements` */
     uint8_t *ran;                    /* NULL, or what runs have reached: see ran_bytes() */
+    struct omission *omission;       /* or NULL */
     struct difference *differences;  /* NULL, or where runs note how near each counter is to its limit */
     const uint8_t *roles;            /* enum step_role, by instruction; NULL: nobody judges the results of its runs */
     uint16_t token_mode;             /* enum token_mode */
@@ -498,6 +506,11 @@ static inline void ran_note_branch(const struct model_plan *p, const struct inst
 {
     if (RARELY(p->ran != NULL))
         p->ran[k - p->code] |= yes ? RAN_TRUE : RAN_FALSE;
+}
+static inline bool step_is_omitted(const struct model_plan *p, uint32_t pc)
+{
+    struct omission *o = p->omission;
+    return o != NULL && o->steps[pc] && (++o->seen == o->nth || o->nth == 0);
 }
 static inline uint32_t ran_bytes(const struct model_plan *p) { return ran_leader(p, p->sim->n_processes); }
 

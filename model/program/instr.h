@@ -128,15 +128,6 @@ static inline bool step_is_keyed_effect(const struct instr *k)
     return step_is(k, HAS_SIDE_EFFECT) && k->expr != NONE32;
 }
 
-/* In place of the step at this instruction: one that does nothing, and goes on as if it had succeeded. */
-static inline struct instr step_skipped(const struct instr *k, uint32_t pc)
-{
-    struct instr skip = *k;
-    skip.op = OP_JUMP;
-    skip.jump_mode = JUMP_PLAIN;
-    skip.jump = pc + 1;
-    return skip;
-}
 /* False for the OP_END behind a program, which stands for no line of the file. */
 static inline bool step_has_line(const struct instr *k) { return k->op != OP_END; }
 

@@ -204,11 +204,33 @@ static bool was_last_of_its_kind(const struct m *m, uint16_t client)
     return true;
 }
 
+static bool sends_alike(const struct model_plan *p, uint16_t one, uint16_t other)
+{
+    const struct instr *one_end = &p->code[program_end(p, one)], *other_end = &p->code[program_end(p, other)];
+    for (const struct instr *a = &p->code[p->clients[one].code]; a < one_end; a++)
+        for (const struct instr *b = &p->code[p->clients[other].code]; a->op == OP_SEND && b < other_end; b++)
+            if (b->op == OP_SEND && a->text == b->text)
+                return true;
+    return false;
+}
+
+/* A program that changes nothing itself can still be the only one that asks others to. */
+static bool was_last_sender(const struct m *m, uint16_t client)
+{
+    if (m->p->clients[client].keeps_for != NONE16 || !is_dead(m, client) || is_working_program(m, client) ||
+        !sends_alike(m->p, client, client))
+        return false;
+    for (uint16_t i = 0; i < m->p->n_clients; i++)
+        if (m->p->clients[i].keeps_for == NONE16 && !is_dead(m, i) && sends_alike(m->p, client, i))
+            return false;
+    return true;
+}
+
 bool query_service_is_gone(struct sim *s, const uint8_t *is_service)
 {
     const struct m *m = m_of(s);
     for (uint16_t i = 0; i < m->p->n_clients; i++)
-        if (is_service[client_process(m, i)] && was_last_of_its_kind(m, i))
+        if (is_service[client_process(m, i)] && (was_last_of_its_kind(m, i) || was_last_sender(m, i)))
             return true;
     return false;
 }

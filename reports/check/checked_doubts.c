@@ -45,16 +45,20 @@ static struct text endings_text(const struct design *d)
 {
     const struct endings *all = &d->answer->reached.endings;
     const struct model_plan *p = &d->c->model;
-    struct text t = {0};
+    struct text t = PHRASE("a run may end");
     for (uint32_t i = 0; i < all->n; i++) {
+        SAY(&t, "[?, or] with", i > 0);
         for (uint32_t k = 0; k < all->ending[i].n; k++) {
             const struct result_entry *e = &all->ending[i].entry[k];
-            SAY(&t, "[? with |[?, and so is ]]{} {}", k > 0, i > 0, result_place_text(p, e->place),
-                result_value_text(p, e->place, e->value));
+            SAY(&t, "[?[? and|,]] ", k > 0, k + 1 == all->ending[i].n);
+            if (e->place.kind == PLACE_EFFECT)
+                SAY(&t, "{:quoted} done {}", p->sim->names->text[e->place.index],
+                    result_value_text(p, e->place, e->value));
+            else
+                SAY(&t, "{} = {}", result_place_text(p, e->place), result_value_text(p, e->place, e->value));
         }
-        SAY(&t, "[? is a proper ending]", i == 0);
     }
-    SAY(&t, "[?, and so are further ones]", all->more);
+    SAY(&t, "[?, or in further ways]", all->more);
     return t;
 }
 

@@ -81,7 +81,7 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
         "[?two holders: two have the same lock or job, or a service breaks its promise. The final data is right.]",
         two && !k->design->has_leaders);
     SAY(&note[NOTE_TWO_HOLDERS],
-        "[?two leaders: an old leader has not heard of the new one yet. That alone is no harm.]",
+        "[?two leaders: an old leader has not heard of the new one. That is no harm, unless both go on working.]",
         two && k->design->has_leaders);
     SAY(&note[NOTE_HALF_DONE],
         "[?half done: a worker stops between two changes, and nobody finishes its work.[? `--strict=half-done` fails "

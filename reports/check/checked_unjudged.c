@@ -3,6 +3,8 @@
  * checked_unjudged.c - the writes and side effects that nothing judges, the line that judges each, and the line that
  * waives it.
  */
+#include <string.h>
+
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
@@ -18,13 +20,14 @@ struct text unjudged_text(const struct design *d)
         const struct uncompared *u = &a->unjudged.row[i];
         result_subject(d->judge, u->subject, &s);
         SAY(&t, "[?it does not matter |[?, or |, ]]", i == 0, i + 1 == a->unjudged.n);
-        SAY(&t, "[?whether][? and ][?how often] ", u->may_be_missing, u->may_be_missing && u->may_repeat,
+        SAY(&t, "[?whether][? and ][?how often] ", u->one_may_be_missing, u->one_may_be_missing && u->may_repeat,
             u->may_repeat);
         if (s.is_effect)
             SAY(&t, "{:quoted} happens", d->c->sim.names->text[s.owner]);
         else
             SAY(&t, "{:shown} is written", (const char *)s.text);
-        SAY(&t, "[? at all]", !u->may_repeat);
+        if (!u->may_repeat)
+            SAY(&t, "[? at all| every time]", u->may_be_missing);
     }
     return t;
 }
@@ -47,11 +50,13 @@ static struct text work_was_done(const struct design *d)
 {
     struct text t = {0};
     struct subject s;
-    struct result_pair x;
     for (uint32_t i = 0; i < result_subjects(d->judge) && t.n == 0; i++) {
         result_subject(d->judge, i, &s);
-        if ((s.left_out == LEFT_IN || s.left_out == LEFT_PEERS) && result_first_change(d->judge, i, &x))
-            t = has_changed(&d->c->model, x);
+        if (s.left_out != LEFT_IN && s.left_out != LEFT_PEERS)
+            continue;
+        const struct subject_change change = result_change_of(d->judge, i);
+        if (change.n > 0)
+            t = has_changed(&d->c->model, change.first);
     }
     return t;
 }
@@ -75,22 +80,34 @@ static struct text advice_for_fault(const struct design *d, const struct uncompa
         (const char *)s->text, happened, work_was_done(d));
 }
 
+/* What is true at the end of the run without faults, and false if one change is missing. Empty: no such line is known. */
+static struct text judging_condition(const struct model_plan *p, const struct uncompared *u, const struct subject *s,
+                                     struct subject_change change)
+{
+    const struct result_pair x = change.first;
+    if (s->left_out == LEFT_UNSETTLED)
+        return (struct text){0};
+    if (s->is_effect)
+        return PHRASE("effect {:quoted} [?|at least ][?once|{} times]", p->sim->names->text[s->owner], u->may_repeat,
+                      change.n == 1, change.n);
+    if (x.place.kind == PLACE_ROWS)
+        return PHRASE("(count {}) = {}", result_place_text(p, x.place), x.a.v);
+    if (u->may_repeat || (!u->may_be_missing && change.n == 1))
+        return (struct text){0};
+    if (x.place.kind == PLACE_CELL && change.n > 1)
+        return PHRASE("(count {:name} where {} != [?none|{}]) >= {}", p->sim, s->owner, strrchr(s->text, '.') + 1,
+                      x.b.tag == TAG_NONE, result_value_text(p, x.place, x.b), change.n);
+    return has_changed(p, x);
+}
+
 static struct text how_to_judge(const struct design *d, const struct uncompared *u, const struct subject *s)
 {
-    const struct model_plan *p = &d->c->model;
-    struct result_pair x;
-    if (!result_first_change(d->judge, u->subject, &x))
+    const struct subject_change change = result_change_of(d->judge, u->subject);
+    if (change.n == 0)
         return advice_for_fault(d, u, s);
-    struct text line = {0};
-    if (!u->may_repeat)
-        line = PHRASE("[at end: expect {}]", has_changed(p, x));
-    else if (s->left_out != LEFT_UNSETTLED && s->is_effect)
-        line = PHRASE("at end: expect effect {:quoted} [?once|{} times]", p->sim->names->text[s->owner], x.a.v == 1,
-                      x.a.v);
-    else if (s->left_out != LEFT_UNSETTLED && x.place.kind == PLACE_ROWS)
-        line = PHRASE("at end: expect (count {}) = {}", result_place_text(p, x.place), x.a.v);
-    return PHRASE("To judge {:shown}, add [the line `{}`|a line or a `rule` that limits it].", (const char *)s->text,
-                  line);
+    return PHRASE("To judge {:shown}, add [the line `at end: expect {}`|a `rule` that relates it to another step, as "
+                  "in `after EVENT within 1m: expect ...`].",
+                  (const char *)s->text, judging_condition(&d->c->model, u, s, change));
 }
 
 void unjudged_advice(struct text *t, const struct checked *k, line_fn each)

@@ -41,6 +41,28 @@ like uncompared-refund '' 'at end: expect orders/1.state = "paid" or effect "ref
 answers "a lower bound says nothing of a refund too many" 0
 says 'SAFE, if it does not matter how often "refund" happens'
 
+two_orders() {
+    design 'case today with effect-key' 'node client restart after 1s' 'node shop restart after 1s' 'until 40s' 'client:' \
+        '  for id in 1..2:' '    repeat:' '      send shop "order" id id' "$1" 'shop:' '  repeat:' '    receive "order" as m' \
+        '    effect "ship" key m.id' '    send client "ack" id m.id' 'at end: expect effect "ship" at least once' 'may drop' \
+        'may crash client'
+}
+two_orders '      break'
+{ sed '/may/d; /"ack"/d' design.fence && echo 'may duplicate'; } >repeated.fence
+check "at least once does not judge a second order" 0 check repeated.fence
+says 'SAFE, if it does not matter whether "ship" happens every time'
+says 'expect effect "ship" at least 2 times'
+two_orders "$(printf '%s\n' '      receive "ack" within 5s as a' '      on timeout: continue' '      if a.id = id: break')"
+echo 'at end: expect effect "ship" 2 times' >>design.fence
+answers "the death for good of the only sender is excused, as that of any last service" 0 --strict=safe
+design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  update runs/a set done now' \
+    '  update runs/b set done now' 'at end: expect runs/a.done != none' 'may drop'
+sed 's/may drop/may duplicate/' design.fence >repeated.fence
+check "a line about one row does not judge its whole column" 0 check repeated.fence
+says 'whether runs.done is written every time'
+follow 'at end'
+answers "the advised line judges both rows" 1
+
 # --- counters
 
 relay() { # DECLARATION CONDITION COUNT LINE...
@@ -83,6 +105,11 @@ answers "two leaders without data do harm too" 1
 says 'two leaders that both go on working'
 check "explain tells of them" 0 explain design.fence --only 'at 1s: cut main - spare for 15s'
 says 'main and spare both still lead'
+
+design 'node main spare client' 'until 30s' 'main:' '  lead term 1' '  repeat every 5s: send spare "beat"' 'spare:' \
+    '  repeat:' '    receive "beat" within 12s' '    on timeout: break' '  lead term 2' '  repeat:' '    receive "ask"' \
+    '    send client "ok"' 'client:' '  send spare "ask"' '  receive "ok"' 'may cut'
+answers "a leader that waits for messages is at work" 1
 
 # --- the first line, and the list
 

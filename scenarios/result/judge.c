@@ -206,6 +206,7 @@ static void prepare(struct result_judge *j)
     struct arena *arena = &j->arena;
     j->subjects.flow = j->flow = c->model.flow != NULL ? c->model.flow : flow_new(arena, c);
     j->is_worker = arena_alloc(arena, c->sim.n_processes + 1);
+    j->worked = arena_alloc(arena, c->sim.n_processes + 1);
     j->asks_of_step = arena_alloc(arena, (c->model.n_code + 1) * sizeof *j->asks_of_step);
     j->step_kind = arena_alloc(arena, c->model.n_code + 1);
     if (arena->failed)

@@ -30,6 +30,7 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
     o->c.model.roles = o->roles = j->subjects.roles;
     o->asks = j->asks_of_step;
     o->c.model.ran = NULL;
+    o->c.model.omission = NULL;
     o->c.model.differences = NULL;
     o->c.judge = NULL;
     o->c.signs = plain ? 0 : o->c.signs & ~RULES_OF_RESULTS;

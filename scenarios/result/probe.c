@@ -190,25 +190,48 @@ struct value result_of_one_start(struct result_judge *j, struct result_place pla
     return result_value(&j->calm, place);
 }
 
-bool result_first_change(struct result_judge *j, uint32_t subject, struct result_pair *out)
+/* The result with this subject alone, whether or not it is left out. */
+static void read_subject(struct subjects *x, struct sim *s, uint32_t subject, struct result *out)
 {
-    struct subjects *x = &j->subjects;
-    struct observer *o = &j->plain;
     const uint8_t left_out = x->left_out[subject];
-    bool found = false;
+    uint32_t n = 0;
     x->left_out[subject] = LEFT_IN;
+    result_read(x, s, out);
+    x->left_out[subject] = left_out;
+    for (uint32_t i = 0; i < out->n; i++)
+        if (subject_of_place(x, out->entry[i].place) == subject)
+            out->entry[n++] = out->entry[i];
+    out->n = n;
+}
+
+uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t subject)
+{
+    uint64_t h = 0;
+    read_subject(&j->subjects, s, subject, &j->scratch[0]);
+    for (const struct result_entry *e = j->scratch[0].entry; e < j->scratch[0].entry + j->scratch[0].n; e++)
+        h = hash_step(hash_step(hash_step(h, (uint64_t)e->place.key), e->value.tag), (uint64_t)e->value.v);
+    return h;
+}
+
+struct subject_change result_change_of(struct result_judge *j, uint32_t subject)
+{
+    struct observer *o = &j->plain;
+    struct subject_change change = {.n = 0};
+    struct result_pair pair;
     start_workers(j, NONE32);
-    result_read(x, o->r->sim, &j->scratch[0]);
+    read_subject(&j->subjects, o->r->sim, subject, &j->scratch[0]);
     const uint64_t end = o->events + QUIET_EVENTS;
     for (ns until = observer_later(o, j->scope.settle); o->events < end && observer_step(o, until);)
         continue;
-    result_read(x, o->r->sim, &j->scratch[1]);
-    for (uint32_t i = 0, k = 0; !found && result_next_pair(&j->scratch[1], &j->scratch[0], &i, &k, out);)
-        found = result_pair_differs(out) && subject_of_place(x, out->place) == subject;
-    if (found && out->place.kind == PLACE_EFFECT)
-        out->a.v = result_effects(&j->scratch[1], out->place.index);
-    x->left_out[subject] = left_out;
-    return found;
+    read_subject(&j->subjects, o->r->sim, subject, &j->scratch[1]);
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->scratch[1], &j->scratch[0], &i, &k, &pair);) {
+        if (!result_pair_differs(&pair))
+            continue;
+        if (change.n == 0)
+            change.first = pair;
+        change.n += pair.place.kind == PLACE_EFFECT ? pair.a.v : 1;
+    }
+    return change;
 }
 
 static bool some_result_has(const struct references *all, struct result_pair pair)

@@ -193,14 +193,20 @@ void result_try_takeovers(struct result_judge *j);
 /* A write or side effect that the comparison does not judge in full. */
 struct uncompared {
     uint32_t subject;
-    bool may_be_missing; /* the comparison would not notice if it never happened */
-    bool may_repeat;     /* neither the comparison nor a rule would notice if it happened too often */
+    bool may_be_missing;     /* the comparison would not notice if it never happened, */
+    bool one_may_be_missing; /* or if only one of several did not */
+    bool may_repeat;         /* neither the comparison nor a rule would notice if it happened too often */
 };
 /* For the step of the user's at this instruction. False: it changes nothing, or all of that is compared or ignored. */
 bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out);
-/* The first place of this subject that the run without faults changes; a is its value then, and b that at the start.
- * False: that run changes none. */
-bool result_first_change(struct result_judge *j, uint32_t subject, struct result_pair *out);
+/* What the run without faults does to one subject. */
+struct subject_change {
+    struct result_pair first; /* a is its value at the end, and b that at the start */
+    int64_t n;                /* the places that changed, or how often the side effect happened; 0: none */
+};
+struct subject_change result_change_of(struct result_judge *j, uint32_t subject);
+/* A hash of what this subject is in a run of the case. */
+uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t subject);
 /* How long an old leader may take to hear of a new one, once the faults are over. */
 ns leader_grace(const struct flow *flow);
 

@@ -202,6 +202,7 @@ struct result_judge {
     const struct flow *flow;
     uint16_t worker[RESULT_WORKERS_MAX]; /* processes */
     uint8_t *is_worker;                  /* by process */
+    uint8_t *worked;                     /* by process; for two_leaders.c */
     uint8_t pinged;                      /* a bit a worker */
     uint8_t *step_kind;                  /* by instruction: steps that write the same count together */
     uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */

@@ -60,29 +60,47 @@ static uint32_t work_of_leaders(const struct model_plan *p)
     return plan_does(p, ACTS_AS_HOLDER) ? ACTS_AS_HOLDER : AFFECTS_PEERS;
 }
 
+/* A leader that waits for requests works as soon as one comes, unless the store is going to refuse its writes. */
+static bool awaits_work(const struct model_plan *p, const struct observer *o, uint16_t process)
+{
+    if (work_of_leaders(p) == CHANGES_DATA && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
+        return false;
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        const uint32_t pc = o->step[client];
+        if (pc != NONE32 && process_of_client(p, client) == process && p->code[pc].op == OP_RECEIVE &&
+            !p->code[pc].has_limit)
+            return true;
+    }
+    return false;
+}
+
+static uint16_t next_at_work(const struct model_plan *p, const struct observer *o, const uint8_t *worked, uint16_t from)
+{
+    for (uint16_t process = from; process < (uint16_t)p->sim->n_processes; process++)
+        if (leads(p, o->r->sim, process) && (worked[process] || awaits_work(p, o, process)))
+            return process;
+    return NONE16;
+}
+
 bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
 {
     const struct model_plan *p = &j->c->model;
     const uint32_t work = work_of_leaders(p);
     const uint64_t middle = o->events + QUIET_EVENTS, end = middle + QUIET_EVENTS;
-    struct sim *s = o->r->sim;
-    uint16_t first = NONE16;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < middle && observer_step(o, until);)
-        if (!two_lead(p, s))
+        if (!two_lead(p, o->r->sim))
             return false;
-    for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);) {
-        if (o->done_by == NONE16 || !step_is(&p->code[o->done], work))
-            continue;
-        const uint16_t process = process_of_client(p, o->done_by);
-        if (!leads(p, s, process) || process == first)
-            continue;
-        if (first != NONE16 && leads(p, s, first)) {
-            *v = (struct result_verdict){.about = p->locks[p->leadership - 1].name, .asker = NONE16, .got = &j->got};
-            v->leaders[0] = p->sim->processes[first < process ? first : process].name;
-            v->leaders[1] = p->sim->processes[first < process ? process : first].name;
-            return true;
-        }
-        first = process;
-    }
-    return false;
+    memset(j->worked, 0, p->sim->n_processes);
+    for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);)
+        if (o->done_by != NONE16 && step_is(&p->code[o->done], work))
+            j->worked[process_of_client(p, o->done_by)] = 1;
+    const uint16_t first = next_at_work(p, o, j->worked, 0);
+    const uint16_t second = first == NONE16 ? NONE16 : next_at_work(p, o, j->worked, (uint16_t)(first + 1));
+    if (second == NONE16)
+        return false;
+    *v = (struct result_verdict){.about = p->locks[p->leadership - 1].name,
+                                 .asker = NONE16,
+                                 .leaders = {p->sim->processes[first].name, p->sim->processes[second].name},
+                                 .got = &j->got};
+    return true;
 }

@@ -17,7 +17,8 @@ static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
         return x->p->tables[subject - x->tables].kind != TABLE_PLAIN;
     const uint32_t column = subject - x->columns;
     const bool is_of_peer = j->scope.has_peers && table_is_at_node(x->p, x->p->columns[column].table);
-    return (x->left_out[subject] == LEFT_VARIES || is_of_peer) && j->flow->columns[column] & SORT_READ;
+    const bool is_read_back = j->flow->columns[column] & SORT_READ && !(x->traits[subject] & TRAIT_STATED);
+    return (x->left_out[subject] == LEFT_VARIES || is_of_peer) && is_read_back;
 }
 
 static bool needs_no_judge(const struct result_judge *j, uint32_t subject)
@@ -71,7 +72,7 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
         if (x->left_out[subject] == LEFT_IN && !j->scope.has_peers)
             return false;
         if (out->subject == NONE32 && !needs_no_judge(j, subject))
-            *out = (struct uncompared){subject, true, may_repeat(j, k, subject, value)};
+            *out = (struct uncompared){subject, true, true, may_repeat(j, k, subject, value)};
     }
     return out->subject != NONE32 && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
 }

@@ -123,7 +123,8 @@
     X("keep", WORDS_STEPS, 1, step_lock, "keep LOCK | JOB | SESSION",                                                  \
       "renews the lease in the background, on the thread NODE.keeper", "keep leader")                                  \
     X("check", WORDS_STEPS, 1, step_lock, "check LOCK | JOB",                                                          \
-      "checks on the client's own clock that the lease is still valid", "check leader")                                \
+      "checks on the client's own clock that the lease is still valid; only in a case with lease-check",               \
+      "check leader")                                                                                                  \
     X("read", WORDS_STEPS, 1, step_read, "read STORE[/KEY] | TABLE/KEY [as NAME]",                                     \
       "reads a value or a row; the columns of a row are then NAME.COLUMN", "read ledger/x as y")                       \
     X("write", WORDS_STEPS, 1, step_write, "write STORE[/KEY] EXPR [if unchanged] [token EXPR] [for LOCK | JOB]",      \
