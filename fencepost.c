@@ -109,10 +109,11 @@ static const struct command commands[] = {
      "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
      "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
      command_fuzz, ON_FUZZ, 1},
-    {"coverage", "FILE...", "show which lines only a fault reaches", "fencepost coverage -o coverage mine.fence",
+    {"coverage", "FILE...", "show what your tests never tried", "fencepost coverage -o coverage mine.fence",
      "fencepost coverage -o coverage scenarios/lessons",
-     "For one file, it shows which lines run without faults, only under a fault, or never, and which requirements "
-     "break. With -o it writes that as a page, and an lcov tracefile for each design. Several files get a row each.",
+     "For one file, it shows the ways in which each line can end, which of them the file's own faults and `test` lines "
+     "reach, and which requirements break. With -o it writes that as a page, and as lcov tracefiles. Several files get "
+     "a row each.",
      NATIVE(command_coverage), ON_COVERAGE, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
      "fencepost report -o pages scenarios/seeds", NULL,
@@ -654,7 +655,7 @@ static const struct option_word options_table[] = {
      .traits = REAL_ONLY},
     {"--quiet", 'q', NULL, "print only unexpected results and the summary", ON_RUN, FLAG(quiet), .traits = REAL_TOO},
     {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards",
-     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST, FLAG(verbose), .traits = REAL_TOO | MERGE_TOO},
+     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_COVERAGE, FLAG(verbose), .traits = REAL_TOO | MERGE_TOO},
     {"--help", 'h', NULL, "show the command's options and an example", ON_ALL, FLAG(help), .traits = REAL_TOO},
 };
 #define OPTIONS (sizeof options_table / sizeof *options_table)

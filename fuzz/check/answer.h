@@ -66,6 +66,7 @@ const struct requirement *answer_first(const struct answer *a, enum requirement_
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);
 /* Notes that these faults break it. Returns whether it was not known to be broken. */
 bool requirement_break(struct requirement *r, enum row row, const struct check_cell *example);
+bool requirements_are_same(const struct requirement *a, const struct requirement *b);
 void answer_free(struct answer *a);
 
 #endif

@@ -114,6 +114,17 @@ bool design_locks_out(const struct design *d, struct locked_out *out);
 /* Returns the index of the violation that wrote the old value; NONE32: there is none. `out` is to be freed. */
 uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out, ns *repaired);
 
+/* The runs with faults that one case of a design has: its own, if it has faults, and then each `test`. */
+struct design_tests {
+    struct fault_lines lines; /* its arena owns all, and is to be freed */
+    uint32_t n;
+    struct design_test {
+        const struct fault_line *first; /* the others follow it */
+        struct check_cell faults;
+    } * run;
+};
+struct design_tests design_tests(const struct design *d, uint32_t case_index);
+
 /* Fills the cells of these designs. */
 void check_table(struct design *designs, uint32_t n);
 

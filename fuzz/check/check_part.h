@@ -189,7 +189,6 @@ struct line_set branches_never_run(const struct model_plan *p, const struct sear
 bool list_requirements(const struct design *d, struct answer *a);
 /* Marks those that the run of this cell breaks. The cell has to outlive the answer. Returns whether any is new. */
 bool mark_broken(struct answer *a, const struct design *d, enum row row, const struct check_cell *cell);
-bool requirements_are_same(const struct requirement *a, const struct requirement *b);
 /* unjudged.c: fills a->unjudged, for a design without harm. */
 void find_unjudged_changes(const struct design *d, struct answer *a);
 /* lines.c */

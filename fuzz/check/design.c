@@ -294,6 +294,28 @@ bool design_locks_out(const struct design *d, struct locked_out *out)
     return found;
 }
 
+struct design_tests design_tests(const struct design *d, uint32_t case_index)
+{
+    struct design_tests tests = {.lines = design_fault_lines(d->written, case_index)};
+    struct fault_line *all = tests.lines.list.row;
+    const uint32_t n = tests.lines.list.n;
+    tests.run = arena_alloc(&tests.lines.arena, (n + 1) * sizeof *tests.run);
+    if (tests.lines.arena.failed)
+        return tests;
+    for (uint32_t i = 1; i < n; i++) /* the case's own faults come first, also those below a test */
+        for (uint32_t k = i; k > 0 && all[k].test < all[k - 1].test; k--) {
+            const struct fault_line moved = all[k];
+            all[k] = all[k - 1];
+            all[k - 1] = moved;
+        }
+    for (uint32_t i = 0; i < n; i++) {
+        if (i == 0 || all[i].test != all[i - 1].test)
+            tests.run[tests.n++].first = &all[i];
+        cell_add_line(&tests.run[tests.n - 1].faults, all[i].text);
+    }
+    return tests;
+}
+
 void cell_run_free(struct cell_run *r)
 {
     run_free(r->r);

@@ -14,7 +14,7 @@
 #include "fuzz/schedules/sample.h"
 #include "model/program/graph.h"
 
-#define STATE_BYTES (UINT64_C(100) << 20)
+#define COVERAGE_BYTES (UINT64_C(100) << 20)
 #define SHORT_WORK (GLANCE_WORK / 8)
 #define SAMPLES 500
 #define REPLAYS_MAX 200 /* of one search; each costs a whole run, which its budget does not count */
@@ -225,7 +225,7 @@ static bool sweep(struct coverage_search *s, uint64_t work)
             frozen[k / 64] |= UINT64_C(1) << k % 64;
     }
     struct explore_options o = {.faults = s->row != ROW_NONE,
-                                .memory = STATE_BYTES,
+                                .memory = COVERAGE_BYTES,
                                 .work = work / 4 + 1,
                                 .no_twins = true,
                                 .offers = frozen,
@@ -361,9 +361,17 @@ static void replay_known_runs(struct coverage_search *s)
 {
     const struct design *d = s->d;
     s->wanted = s->out->all;
-    for (uint32_t i = 0; i < scenario_cases(d->written); i++)
-        if (d->cases >> i & 1)
-            try_faults(s, ROW_OWN_FAULTS, &(struct check_cell){.own_faults = true, .own_case = i});
+    for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
+        if (!(d->cases >> i & 1))
+            continue;
+        struct design_tests tests = design_tests(d, i);
+        try_faults(s, ROW_OWN_FAULTS, &(struct check_cell){.own_faults = true, .own_case = i});
+        for (const struct design_test *test = tests.run; test < tests.run + tests.n; test++)
+            if (test->first->test != 0)
+                try_faults(s, ROW_OWN_FAULTS, &test->faults);
+        s->no_memory |= tests.lines.arena.failed;
+        arena_free(&tests.lines.arena);
+    }
     for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS; row++) {
         s->wanted = s->out->all;
         if (d->cell[row].faults > 0 && d->cell[row].n_lines > d->cell[row].n_timing && goes_on(s))

@@ -89,7 +89,7 @@ bool requirement_grid_work_out(const struct design *d, bool is_shown, struct req
         return false;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         if (r->state != REQUIREMENT_IGNORED)
-            out->requirement[out->n++] = (struct graded_requirement){*r, 0,
+            out->requirement[out->n++] = (struct graded_requirement){*r, 0, 0,
                                                                      r->state == REQUIREMENT_BROKEN ? BIT(r->row) : 0};
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (d->cell[row].kind >= CELL_SAFE)

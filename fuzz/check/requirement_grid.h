@@ -9,6 +9,7 @@
 
 struct graded_requirement {
     struct requirement r;
+    uint32_t label;         /* its number on a page, which the caller gives it */
     uint32_t holds, broken; /* a bit for each row. A row in neither is undecided */
 };
 

@@ -89,6 +89,7 @@ static const struct harm_words {
     {"agreement", "DISAGREE", "two decisions differ", "lead to two different decisions"},
     {"assertion", "BROKEN", "false `expect` step", "make an `expect` step false"},
     {"owner-releases", "BROKEN", "wrong release", "let an old holder release another's lock"},
+    {"owner-extends", "BROKEN", "wrong renewal", "let an old holder renew a lease that another holds"},
     {"right-result", "WRONG", "wrong result", "lead to a wrong result"},
     {"whole-work", "HALF DONE", "half-done work", "leave work half done"},
     {"always", "BROKEN", "false `always` line", "make an `always` line false"},
@@ -123,7 +124,7 @@ static const struct harm_words *words_of(const struct design *d, const struct ch
     return w;
 }
 
-static struct text harm_phrase(const struct design *d, const struct check_cell *cell)
+struct text cell_harm_phrase(const struct design *d, const struct check_cell *cell)
 {
     return PHRASE("[{}|break the rule {:shown}]", words_of(d, cell)->does, cell->rule);
 }
@@ -384,7 +385,7 @@ struct text checked_harms(const struct checked *k)
         if (!is_first_of_its_rule(k, i))
             continue;
         SAY(&t, "[? ][?It can also|{}: it can] {}.", t.n > 0, strcmp(last, words_of(d, cell)->word) == 0,
-            words_of(d, cell)->word, harm_phrase(d, cell));
+            words_of(d, cell)->word, cell_harm_phrase(d, cell));
         last = words_of(d, cell)->word;
     }
     return t;
@@ -464,13 +465,13 @@ struct text checked_headline(const struct checked *k)
         SAY(&t, "ERROR: {}the run without faults stops with an error, so nothing was checked.", &where);
     else if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
         SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, cause_of(row, cell),
-            harm_phrase(d, cell));
+            cell_harm_phrase(d, cell));
     else if (example.broken != NULL && example.broken->topic == TOPIC_LINE)
         SAY(&t, "NOT SAFE: {}{} can break this requirement: {}.", &where, cause_of(row, cell),
             requirement_text(d, example.broken));
     else if (cell->kind == CELL_HARM)
         SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, cause_of(row, cell), cell_exact_harm(d, cell),
-            harm_phrase(d, cell));
+            cell_harm_phrase(d, cell));
     else if (cell->kind == CELL_TWO_HOLDERS && cell_fails(k, cell))
         SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, cause_of(row, cell));
     else if (cell->kind == CELL_UNDECIDED)
@@ -544,10 +545,10 @@ struct text fix_outcome(const struct checked *k)
         SAY(&t,
             "It is a partial fix: no single fault breaks a requirement that the file states. But these can still {}, "
             "or do other harm: {}.",
-            harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
+            cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (harm.n > 0)
         SAY(&t, "It is the best of the known edits, but not enough. These can still {}, or do other harm: {}.",
-            harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
+            cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.", leaves_out(d),
             open.n > 0 || design_gap(d) != GAP_NONE);
@@ -556,7 +557,7 @@ struct text fix_outcome(const struct checked *k)
     if (several->kind == CELL_SAFE)
         SAY(&t, " No harm was found in {:grouped} samples with 2 or 3 faults.", several->sample.played);
     else if (several->kind == CELL_HARM)
-        SAY(&t, " But {#fault|faults} together can still {}.", several->faults, harm_phrase(d, several));
+        SAY(&t, " But {#fault|faults} together can still {}.", several->faults, cell_harm_phrase(d, several));
     if (d->cell[ROW_AFTER_CUT].takeover.took > 0 &&
         d->cell[ROW_AFTER_CUT].takeover.took < was->cell[ROW_AFTER_CUT].takeover.took / 2)
         SAY(&t, " A takeover after a cut takes {}.", cell_text(d, ROW_AFTER_CUT));

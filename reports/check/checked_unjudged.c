@@ -80,7 +80,7 @@ static struct text advice_for_fault(const struct design *d, const struct uncompa
         (const char *)s->text, happened, work_was_done(d));
 }
 
-/* What is true at the end of the run without faults, and false if one change is missing. Empty: no such line is known. */
+/* What the run without faults makes true, and one missing change makes false. Empty: no such condition is known. */
 static struct text judging_condition(const struct model_plan *p, const struct uncompared *u, const struct subject *s,
                                      struct subject_change change)
 {

@@ -183,10 +183,14 @@ static int report_designs(const struct covered *c, struct checked *k)
         protocol_json(&t, c);
     } else {
         design_report_text(&t, r);
-        SAY(&t, "[\nThe report: {:shown}/index.html. For lcov: {:shown}/index.lcov/\n]", c->folder, c->folder);
+        SAY(&t, "[\nThe report: {:shown}/index.html. For lcov: {:shown}/index.tests/\n]", c->folder, c->folder);
     }
     if (status == STATUS_GOOD)
         status = front_put(&t);
+    text_free(&t);
+    t = idle_faults_text(k, &r->design[k->shown], true);
+    if (t.n > 0)
+        status = front_worse(status, front_worse(STATUS_WRONG, front_put_complaint(&t)));
     text_free(&t);
     design_report_free(r);
     return status;

@@ -14,7 +14,8 @@
 
 out=${OUT:-$BUILD/coverage}
 work=${out%/}.work
-rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/index.lines" "$out/lcov-designs" "$work"
+rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/index.tests" \
+    "$out/index.lines" "$out/lcov-designs" "$work"
 mkdir -p "$out" "$work/notes" || exit 1
 work=$(cd "$work" && pwd -P)
 
@@ -47,26 +48,28 @@ or_note() {
 END
 }
 
-# prolog HEADLINE: the top of a page. A green 100 % would otherwise look like a verdict.
+# prolog HEADLINE REST: the top of a page. A green 100 % would otherwise look like a verdict.
 prolog() {
     echo '<html lang="en"><head><meta charset="utf-8"><title>@pagetitle@</title>'
     echo '<link rel="stylesheet" href="@basedir@gcov.css"></head><body><p style="font: 22px/1.4 sans-serif">'
-    printf 'This page counts what ran. Even 100 %% does not mean that the design is safe.<br><b>%s</b></p>\n' "$1"
+    printf '<b>%s</b></p>\n<p style="font: 16px/1.4 sans-serif; white-space: pre-line">' "$1"
+    printf 'A branch is an outcome of its line. Red is what only other faults reach. Even 100 %% does not mean safe.\n%s</p>\n' "$2"
 }
 
 # Each design gets its own pages, because genhtml would add up the designs of one file. The fixes of lessons get none.
 pages_by_design() {
     mkdir -p "$out/lcov-designs"
-    (cd "$out" && find . -path './*.lcov/*.info' ! -path './answers/*') | LC_ALL=C sort | {
+    (cd "$out" && find . -path './*.tests/*.info' ! -path './answers/*') | LC_ALL=C sort | {
         echo '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
         echo '<title>lcov</title><body style="font: 16px/1.6 sans-serif"><h1>Each design, as lcov shows it</h1><ol>'
         n=0
         while IFS= read -r info; do
             n=$((n + 1))
-            name=$(printf '%s\n' "$info" | sed 's|^\./designs/||; s|^\./index\.lcov/[0-9]*-||; s|\.lcov/[0-9]*-|, |; s|\.info$||' |
+            name=$(printf '%s\n' "$info" | sed 's|^\./designs/||; s|^\./index\.tests/[0-9]*-||; s|\.tests/[0-9]*-|, |; s|\.info$||' |
                 tr '<>&' ___)
-            headline=$(sed 's/&/\&amp;/g; s/</\&lt;/g; s/@/\&#64;/g' "$out/${info%.info}.txt")
-            prolog "$headline" >"$work/prolog"
+            sed 's/&/\&amp;/g; s/</\&lt;/g; s/@/\&#64;/g' "$out/${info%.info}.txt" >"$work/words"
+            headline=$(head -n 1 "$work/words")
+            prolog "$headline" "$(sed 1d "$work/words")" >"$work/prolog"
             lcov_pages --html-prolog "$work/prolog" -t "$name" -o "$out/lcov-designs/$n" "$out/$info" || exit 1
             printf '<li><a href="%s/index.html">%s</a>: %s\n' $n "$name" "$headline"
         done

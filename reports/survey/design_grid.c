@@ -30,7 +30,7 @@ static void add_table(struct text *t, const struct covered_design *c, uint32_t f
     text_add(t, "<table>\n");
     html_thead_begin(t, "Fault");
     for (uint32_t i = first; i < end; i++)
-        html_column(t, PHRASE("R{}", i + 1));
+        html_column(t, PHRASE("R{}", g->requirement[i].label));
     html_thead_end(t);
     text_add(t, "\n<tbody>\n");
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
@@ -64,7 +64,7 @@ void design_grid_html(struct text *t, const struct covered_design *c, const char
     for (uint32_t i = 0; i < c->grid.n; i++) {
         const struct graded_requirement *one = &c->grid.requirement[i];
         SAY(t, "<li class=\"[?harm|[?safe|open]]\"><b>R{} {}</b> <span>{:html}[? <small>assumed</small>]</span></li>\n",
-            one->broken != 0, one->r.state == REQUIREMENT_HOLDS, i + 1, state_of(&c->grid, one),
+            one->broken != 0, one->r.state == REQUIREMENT_HOLDS, one->label, state_of(&c->grid, one),
             requirement_text(c->d, &one->r), one->r.source == SOURCE_ASSUMED);
     }
     SAY(t, "[<li class=\"open\"><b>accepted</b> <span>{:html}</span></li>\n]</ul>\n<div>\n", doubts_text(c->d));

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * design_lcov.c - tracefiles for lcov: of what ran in a design, and of where a fault does harm to it.
+ * design_lcov.c - tracefiles for lcov: of what ran in a design, what its tests reach, and where a fault does harm.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -60,6 +60,46 @@ void design_tracefile(struct text *t, const struct checked *k, const struct line
     }
 }
 
+/* --- what the tests reach ---------------------------------------------------------------------------------------- */
+
+static uint32_t tests_reaching(const struct line_coverage *c, enum probe probe, uint32_t line)
+{
+    return (line_coverage_reach(c, probe, line) == REACH_WITHOUT_FAULTS) +
+           runs_reaching(c, ROW_OWN_FAULTS, probe, line);
+}
+
+/* What no run reaches is left out, so that the tests can come to 100 %. Block 0 of a line has the two ways of its `if`,
+ * and block 1 its outcomes. */
+void design_tests_tracefile(struct text *t, const struct checked *k, const struct covered_design *c)
+{
+    char place[PLACE_BYTES];
+    const struct covered_outcome *one = c->outcomes.list.row;
+    uint32_t lines = 0, lines_hit = 0, branches = c->outcomes.list.n, branches_hit = c->outcomes.tested;
+    if (!can_be_named(k->l->file.path))
+        return;
+    SAY(t, "TN:your_tests\nSF:{}\n", file_on_disk(k->l->file.path, place));
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
+        for (uint32_t probe = 0; probe < PROBES; probe++) {
+            const uint32_t tests = tests_reaching(&c->lines, probe, line);
+            if (probe_run(&c->lines, probe, line) == NULL ||
+                (probe != PROBE_LINE && !branch_is_notable(&c->lines, probe, line)))
+                continue;
+            if (probe == PROBE_LINE) {
+                SAY(t, "DA:{},{}\n", line, tests);
+                lines++;
+                lines_hit += tests > 0;
+            } else {
+                SAY(t, "BRDA:{},0,{},{}\n", line, probe - PROBE_TRUE, tests);
+                branches++;
+                branches_hit += tests > 0;
+            }
+        }
+        for (uint32_t n = 0; one < LIST_END(&c->outcomes.list) && one->at.line == line; one++)
+            SAY(t, "BRDA:{},1,{},{}\n", line, n++, one->tests);
+    }
+    SAY(t, "BRF:{}\nBRH:{}\nLF:{}\nLH:{}\nend_of_record\n", branches, branches_hit, lines, lines_hit);
+}
+
 /* --- where a fault does harm ------------------------------------------------------------------------------------- */
 
 /* If the run without faults was not searched, no line is known to have been left out. */
@@ -96,9 +136,12 @@ void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i)
     char place[PLACE_BYTES];
     if (!can_be_named(k->l->file.path) || !has_run(&k->design[i]))
         return;
-    struct line_facts *facts = line_facts_new(t, &k->design[i]);
-    if (facts == NULL)
+    struct line_facts *facts = malloc(LINES_MAX * sizeof *facts);
+    if (facts == NULL || !design_lines(&k->design[i], facts)) {
+        t->failed = true;
+        free(facts);
         return;
+    }
     struct text name = PHRASE("{}", &k->name[i]);
     uint32_t found = 0, hit = 0;
     text_add(t, "TN:");

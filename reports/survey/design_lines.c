@@ -1,46 +1,24 @@
 /* SPDX-License-Identifier: MIT
  *
- * design_lines.c - the programs of a design as HTML: what it takes to run each line, and where a fault does harm.
+ * design_lines.c - the programs of a design as HTML: what it takes to run each line, and the outcomes of each.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "reports/survey/design_report.h"
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 
-static const struct {
-    const char *class, *words;
-} reach_looks[REACHES] = {[REACH_WITHOUT_FAULTS] = {"plain", "without faults"},
-                          [REACH_BY_FAULT] = {"faulty", "only under a fault"},
-                          [REACH_NEVER] = {"never", "never"},
-                          [REACH_UNKNOWN] = {"unknown", "not reached"}};
+static const char *const reach_class[REACHES] = {[REACH_WITHOUT_FAULTS] = "plain",
+                                                 [REACH_BY_FAULT] = "faulty",
+                                                 [REACH_NEVER] = "never",
+                                                 [REACH_UNKNOWN] = "unknown"};
 
 struct listing {
     const struct checked *k;
+    const struct covered_design *c;
     const struct line_coverage *lines;
     const struct text *pictures;
-    struct line_facts *facts;
 };
-
-struct line_facts *line_facts_new(struct text *t, const struct design *d)
-{
-    struct line_facts *facts = malloc(LINES_MAX * sizeof *facts);
-    if (facts != NULL && design_lines(d, facts))
-        return facts;
-    t->failed = true;
-    free(facts);
-    return NULL;
-}
-
-static struct text nouns_of(uint32_t rows)
-{
-    struct text t = {0};
-    for (uint32_t row = 0; row < ROWS; row++)
-        if (rows >> row & 1)
-            SAY(&t, "[?[?, | or ]]{}", t.n > 0, rows >> row > 1, row_words[row].noun);
-    return t;
-}
 
 static size_t indent_of(struct text *code) { return strspn(text_c(code), " \t"); }
 
@@ -69,6 +47,28 @@ static void add_runs(struct text *t, const struct listing *l, enum probe probe, 
         &l->pictures[first - l->lines->run], others);
 }
 
+static bool goes_wrong(const struct listing *l, uint32_t line)
+{
+    for (const struct covered_outcome *one = l->c->outcomes.list.row; one < LIST_END(&l->c->outcomes.list); one++)
+        if (one->at.line == line && one->does_harm)
+            return true;
+    return false;
+}
+
+static void add_outcome(struct text *t, const struct listing *l, const struct covered_outcome *one)
+{
+    const struct text *picture = &l->pictures[l->lines->n_runs + (uint32_t)(one - l->c->outcomes.list.row)];
+    const bool opens = one->faults.n_lines > 0 || picture->n > 0;
+    SAY(t, "<[?details|div] class=\"outcome [?tested|untested][? harm]\" data-outcome=\"{}\"><[?summary|div]>", opens,
+        one->tests > 0, one->does_harm, one->at.line, opens);
+    SAY(t, "<b>[?&#10003; tested|not tested]</b> <span>{:html}[. <strong>&#10007; That can {:html}.</strong>]</span>",
+        one->tests > 0, outcome_text(l->c, one), outcome_harm(l->c, one));
+    SAY(t, "</[?summary|div]>", opens);
+    if (opens)
+        SAY(t, "<div class=\"run\">[<pre>{:html}</pre>]{}</div>", outcome_test(one), picture);
+    SAY(t, "</[?details|div]>\n", opens);
+}
+
 /* A branch gets a row of its own, below its line. */
 static void add_probe(struct text *t, const struct listing *l, enum probe probe, uint32_t line)
 {
@@ -76,20 +76,19 @@ static void add_probe(struct text *t, const struct listing *l, enum probe probe,
     const struct reaching_run *run = probe_run(l->lines, probe, line);
     const bool opens = run != NULL && l->pictures[run - l->lines->run].n > 0;
     const bool tested = line_coverage_run(l->lines, ROW_OWN_FAULTS, probe, line) != NULL;
-    const uint32_t harmful = probe == PROBE_LINE && run != NULL ? l->facts[line].harmful : 0;
-    SAY(t, "<[?details|div] class=\"{}\" data-[?line|branch]=\"{}\"><[?summary|div] class=\"row\">", opens,
-        reach_looks[reach].class, probe == PROBE_LINE, line, opens);
+    SAY(t, "<[?details|div] class=\"{}\" data-[?line|branch]=\"{}\"><[?summary|div] class=\"row[? wrong|[? tested]]\">",
+        opens, reach_class[reach], probe == PROBE_LINE, line, opens, probe == PROBE_LINE && goes_wrong(l, line),
+        tested && reach == REACH_BY_FAULT);
     if (probe == PROBE_LINE)
         add_code(t, l, line);
     else
         text_add(t, "<span></span><span></span>");
-    SAY(t, "<span><span class=\"state\">[?its condition is ]{:html}</span>", probe != PROBE_LINE,
-        probe_words(l->lines, probe, line));
+    text_add(t, "<span>");
+    if (reach != REACH_WITHOUT_FAULTS || opens)
+        SAY(t, "<span class=\"state\">[?its condition is ]{:html}</span>", probe != PROBE_LINE,
+            probe_words(l->lines, probe, line));
     if (reach == REACH_BY_FAULT)
-        SAY(t, " <span class=\"tag[? tested\">&#10003; tested|\">not tested] by the file</span>", tested);
-    if (harmful != 0)
-        SAY(t, " <span class=\"tag harm\" title=\"{}\">&#10007; {} here does harm</span>", nouns_of(harmful),
-            row_words[lowest_bit(harmful)].noun);
+        SAY(t, " <span class=\"tag[? tested\">&#10003; tested|\">not tested]</span>", tested);
     SAY(t, "</span></[?summary|div]>", opens);
     if (opens)
         add_runs(t, l, probe, line);
@@ -125,33 +124,39 @@ static struct line_set lines_to_show(const struct listing *l)
 void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,
                        const struct text *pictures)
 {
-    const struct listing l = {k, &c->lines, pictures, line_facts_new(t, c->d)};
+    const struct listing l = {k, c, &c->lines, pictures};
     const struct line_set shown = lines_to_show(&l);
     size_t n = 0;
     text_add(t, "<div class=\"shares\">");
-    for (uint32_t reach = 0; reach < REACHES; reach++)
-        if (c->count[reach] > 0)
-            SAY(t, "<span class=\"{}\" style=\"flex:{}\"><b>{#line|lines}</b> {}</span>", reach_looks[reach].class,
-                c->count[reach], c->count[reach], reach_looks[reach].words);
+    const uint32_t tested = c->outcomes.tested, untested = c->outcomes.list.n - tested;
+    SAY(t, "[?<span class=\"plain\" style=\"flex:{}\"><b>{#outcome|outcomes}</b> tested</span>]", tested > 0, tested,
+        tested);
+    SAY(t, "[?<span class=\"faulty\" style=\"flex:{}\"><b>{#outcome|outcomes}</b> not tested</span>]", untested > 0,
+        untested, untested);
     text_add(t, "</div>\n<div class=\"program\">\n");
-    for (uint32_t line = 1; l.facts != NULL && line < LINES_MAX; line++) {
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
         if (line_set_has(&c->lines.all.at[PROBE_LINE], line)) {
             for (uint32_t probe = 0; probe < PROBES; probe++)
                 if (probe == PROBE_LINE || branch_is_notable(&c->lines, probe, line))
                     add_probe(t, &l, probe, line);
+            for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
+                if (one->at.line == line)
+                    add_outcome(t, &l, one);
         } else if (line_set_has(&shown, line)) {
             text_add(t, "<div class=\"row\">");
             add_code(t, &l, line);
             text_add(t, "<span></span></div>\n");
         }
     }
-    SAY(t, "</div>\n[<p class=\"answer\">{:html}</p>\n]<ul class=\"notes\">\n", design_exercise(c));
+    SAY(t, "</div>\n<p class=\"answer\">{:html}[ {:html}]</p>\n<ul class=\"notes\">\n", design_lines_summary(c),
+        design_exercise(c));
     SAY(t,
-        "[?<li>Click a yellow line to see the fault that reaches it. To test it, write such a fault into a case of "
-        "the file.</li>\n]",
-        c->count[REACH_BY_FAULT] > 0);
+        "[?<li>Click an outcome or a yellow line to see a fault that leads to it. To test it, add that "
+        "<code>test</code> line to the file.</li>\n]",
+        untested + c->count[REACH_BY_FAULT] > 0);
+    checked_items_html(t, k, idle_faults_text(k, c, true));
+    checked_items_html(t, k, idle_faults_text(k, c, false));
     checked_items_html(t, k, design_limits(c));
     SAY(t, "[?<li>Only the first {} lines are shown and counted.</li>\n]</ul>\n",
         problem_source_line(k->l->file.source, k->l->file.n, LINES_MAX, &n) != NULL, LINES_MAX - 1);
-    free(l.facts);
 }

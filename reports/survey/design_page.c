@@ -24,7 +24,7 @@ struct design_page {
     const struct text *footer;
     struct text folder, back; /* of its runs, below the output; the link from there to the page */
     struct table_links links;
-    struct text picture[DESIGNS_MAX], program[DESIGNS_MAX];
+    struct text picture[DESIGNS_MAX + 1], program[DESIGNS_MAX]; /* the last picture is that of the smallest fix */
 };
 
 void survey_begin_page(struct text *t, const char *title)
@@ -141,10 +141,9 @@ static struct options options_of(const struct checked *k, const struct design *d
 }
 
 /* Writes the run of these faults. With a heading, it draws it into `picture` too. It frees both texts. */
-static int write_run(struct design_page *p, uint32_t i, const struct check_cell *faults, struct text name,
-                     struct text heading, struct text *picture)
+static int write_run(struct design_page *p, const struct design *d, const struct check_cell *faults, struct text name,
+                     struct text heading, struct text *picture, int width)
 {
-    const struct design *d = &p->k->design[i];
     const struct options o = options_of(p->k, d, faults);
     struct loaded l = *p->k->l;
     struct judged judged = {0};
@@ -162,8 +161,7 @@ static int write_run(struct design_page *p, uint32_t i, const struct check_cell 
     if (status == STATUS_GOOD)
         status = front_write(o.output, text_c(&path), &t);
     if (status == STATUS_GOOD && heading.n > 0)
-        draw(picture, PHRASE("{}", &heading), faults, &x, &l.file, text_c(&link),
-             picture == &p->picture[i] ? PICTURE_WIDTH : SVG_WIDE);
+        draw(picture, PHRASE("{}", &heading), faults, &x, &l.file, text_c(&link), width);
     text_free(&t);
     text_free(&path);
     text_free(&link);
@@ -178,10 +176,44 @@ static bool has_run(const struct design *d, enum row row, const struct check_cel
            d->cell[row].kind != CELL_UNDECIDED;
 }
 
+/* The faults of the file's story, as lines that other designs can get too. No lines: they do no harm. */
+static struct check_cell story_faults(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    struct check_cell faults = {0};
+    if (d->cell[ROW_OWN_FAULTS].kind != CELL_HARM)
+        return faults;
+    struct design_tests tests = design_tests(d, d->cell[ROW_OWN_FAULTS].own_case);
+    if (tests.n > 0 && tests.run[0].first->test == 0)
+        faults = tests.run[0].faults;
+    arena_free(&tests.lines.arena);
+    return faults;
+}
+
+/* The design that is shown gets the file's own story, and its cure gets the same faults. NO_RUN: they do not fit it. */
+static int write_story(struct design_page *p, const struct design *d, uint32_t i)
+{
+    const struct checked *k = p->k;
+    const struct design *shown = &k->design[k->shown];
+    struct check_cell faults = story_faults(k);
+    const bool is_own = faults.n_lines > 0, is_cure = p->report->cure != NULL && d == p->report->cure->d;
+    if (!is_own && is_cure)
+        faults = pictured_fault(k, shown, checked_example(k).row);
+    if (is_cure ? outcome_of(d, &faults) == CELL_ABSENT : d != shown || !is_own)
+        return NO_RUN;
+    struct text heading = PHRASE("[?The smallest fix|The design '{}'] with [?the same|the file's own] [?fault|faults]",
+                                 i == DESIGNS_MAX, &k->name[i < k->n ? i : k->shown], is_cure,
+                                 faults.n_lines - faults.n_timing == 1);
+    return write_run(p, d, &faults, PHRASE("{}-pictured.html", i + 1), heading, &p->picture[i], PICTURE_WIDTH);
+}
+
 static int write_picture(struct design_page *p, uint32_t i)
 {
     const struct checked *k = p->k;
     const struct design *d = &k->design[i];
+    const int status = write_story(p, d, i);
+    if (status != NO_RUN)
+        return status;
     const enum row row = pictured_row(k, d);
     struct check_cell faults;
     const struct design *other = borrow(k, d, row, false, &faults);
@@ -193,8 +225,9 @@ static int write_picture(struct design_page *p, uint32_t i)
                                  row_title(row));
     if (other != NULL && row != ROW_NONE)
         SAY(&heading, ": the fault that breaks '{}'", &k->name[other - k->design]);
-    return front_worse(write_run(p, i, &faults, PHRASE("{}-pictured.html", i + 1), heading, &p->picture[i]),
-                       STATUS_GOOD);
+    return front_worse(
+        write_run(p, d, &faults, PHRASE("{}-pictured.html", i + 1), heading, &p->picture[i], PICTURE_WIDTH),
+        STATUS_GOOD);
 }
 
 static int write_cell(struct design_page *p, uint32_t i, enum row row)
@@ -205,7 +238,7 @@ static int write_cell(struct design_page *p, uint32_t i, enum row row)
         faults = row == ROW_OWN_FAULTS ? d->cell[row] : shown_fault(&d->cell[row]);
     if (!has_run(d, row, &faults))
         return STATUS_GOOD;
-    int status = write_run(p, i, &faults, cell_run_name(i, row), PHRASE(""), NULL);
+    int status = write_run(p, d, &faults, cell_run_name(i, row), PHRASE(""), NULL, 0);
     p->links.rows[i] |= (uint32_t)(status == STATUS_GOOD) << row;
     return front_worse(status, STATUS_GOOD);
 }
@@ -219,20 +252,26 @@ static bool is_pictured(const struct line_coverage *c, const struct reaching_run
     return false;
 }
 
-/* Writes the runs behind the lines of a design, and makes its listing. */
+/* Writes the runs behind the lines of a design and behind its harmful outcomes, and makes its listing. */
 static int write_program(struct design_page *p, uint32_t i)
 {
-    const struct line_coverage *c = &p->report->design[i].lines;
-    struct text *pictures = calloc(c->n_runs + 1, sizeof *pictures);
+    const struct covered_design *covered = &p->report->design[i];
+    const struct line_coverage *c = &covered->lines;
+    const uint32_t n_pictures = c->n_runs + covered->outcomes.list.n;
+    struct text *pictures = calloc(n_pictures + 1, sizeof *pictures);
     int status = STATUS_GOOD;
     if (pictures == NULL)
         return front_no_memory();
-    for (uint32_t n = 0; n < c->n_runs && status <= STATUS_GOOD; n++)
-        if (is_pictured(c, &c->run[n]))
-            status = write_run(p, i, &c->run[n].faults, PHRASE("{}-reach-{}.html", i + 1, n + 1),
-                               PHRASE("A run that reaches it: {}", row_title(c->run[n].row)), &pictures[n]);
-    design_lines_html(&p->program[i], p->k, &p->report->design[i], pictures);
-    for (uint32_t n = 0; n < c->n_runs; n++)
+    for (uint32_t n = 0; n < n_pictures && status <= STATUS_GOOD; n++) {
+        const struct covered_outcome *one = n < c->n_runs ? NULL : &covered->outcomes.list.row[n - c->n_runs];
+        if (one != NULL ? one->does_harm : is_pictured(c, &c->run[n]))
+            status = write_run(p, covered->d, one != NULL ? &one->faults : &c->run[n].faults,
+                               PHRASE("{}-reach-{}.html", i + 1, n + 1),
+                               PHRASE("A run that reaches it: {}", row_title(one != NULL ? one->row : c->run[n].row)),
+                               &pictures[n], SVG_WIDE);
+    }
+    design_lines_html(&p->program[i], p->k, covered, pictures);
+    for (uint32_t n = 0; n < n_pictures; n++)
         text_free(&pictures[n]);
     free(pictures);
     return front_worse(status, STATUS_GOOD);
@@ -258,16 +297,37 @@ static int write_for_lcov(const struct checked *k, uint32_t i, const char *page,
     return status;
 }
 
+/* It frees both texts. */
+static int write_with_words(const struct checked *k, uint32_t i, const char *page, const char *kind, struct text *info,
+                            struct text words)
+{
+    const bool has_lines = info->n > 0;
+    int status = write_for_lcov(k, i, page, kind, ".info", info);
+    if (status == STATUS_GOOD && has_lines)
+        return write_for_lcov(k, i, page, kind, ".txt", &words);
+    text_free(&words);
+    return status;
+}
+
+/* lcov numbers the branches of a line, and has no place for their names. */
+static struct text untested_outcomes(const struct covered_design *c)
+{
+    struct text t = PHRASE("{}\n", design_headline(c));
+    for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
+        SAY(&t, "[?Not tested: line {} {}.\n]", one->tests == 0, one->at.line, outcome_text(c, one));
+    return t;
+}
+
 static int write_tracefiles(const struct design_page *p, uint32_t i, const char *page)
 {
-    struct text ran = {0}, harm = {0};
-    design_tracefile(&ran, p->k, &p->report->design[i].lines);
-    const bool has_lines = ran.n > 0;
-    int status = write_for_lcov(p->k, i, page, "lcov", ".info", &ran);
-    if (status == STATUS_GOOD && has_lines) {
-        struct text headline = PHRASE("{}\n", design_headline(&p->report->design[i]));
-        status = write_for_lcov(p->k, i, page, "lcov", ".txt", &headline);
-    }
+    const struct covered_design *c = &p->report->design[i];
+    struct text ran = {0}, tested = {0}, harm = {0};
+    design_tracefile(&ran, p->k, &c->lines);
+    int status = write_with_words(p->k, i, page, "lcov", &ran, PHRASE("{}\n", design_lines_summary(c)));
+    if (status != STATUS_GOOD)
+        return status;
+    design_tests_tracefile(&tested, p->k, c);
+    status = write_with_words(p->k, i, page, "tests", &tested, untested_outcomes(c));
     if (status != STATUS_GOOD)
         return status;
     design_harm_tracefile(&harm, p->k, i);
@@ -349,28 +409,37 @@ static void put_dropped_requirements(struct text *t, const struct covered_design
     }
 }
 
-static void put_requirements(struct text *t, const struct design_page *p)
+static void put_story(struct text *t, const struct design_page *p)
 {
     const struct design_report *r = p->report;
     const uint32_t shown = p->k->shown;
     const bool file_has_cure = r->cure != NULL && r->cure != &r->fix;
-    const uint32_t cure = file_has_cure ? (uint32_t)(r->cure - r->design) : shown;
-    SAY(t, "<h2>Which fault breaks which requirement?</h2>\n[<p class=\"answer\"><b>{:html}</b></p>\n]",
-        design_cure(r));
+    const uint32_t cure = file_has_cure ? (uint32_t)(r->cure - r->design) : DESIGNS_MAX;
+    SAY(t, "<h2>[?What goes wrong[?, and what cures it]?|A run under a fault]</h2>\n",
+        design_worst(r->design[shown].d) == CELL_HARM, r->cure != NULL);
+    SAY(t, "[<p class=\"answer\"><b>{:html}</b></p>\n]", design_cure(r));
     if (file_has_cure) {
         put_safeguards(t, p->k, cure, p->k->with[shown]);
         put_added_lines(t, r);
     }
     if (r->cure != NULL)
         put_dropped_requirements(t, &r->design[shown], r->cure);
-    text_add(t, "<div class=\"cards\">\n");
-    design_grid_html(t, &r->design[shown], "The design");
-    if (r->cure != NULL)
+    SAY(t, "<div class=\"cards\">\n{}{}</div>\n", &p->picture[shown], &p->picture[cure]);
+}
+
+static void put_requirements(struct text *t, const struct design_page *p)
+{
+    const struct design_report *r = p->report;
+    SAY(t,
+        "<h2>Which fault breaks which requirement?</h2>\n[?<p class=\"answer\">{:html}</p>\n]<div class=\"cards\">\n",
+        !p->table_first, checked_headline(p->k));
+    design_grid_html(t, &r->design[p->k->shown], "The design");
+    if (r->cure == &r->fix)
+        design_grid_html(t, r->cure, "The smallest fix for");
+    else if (r->cure != NULL)
         design_grid_html(t, r->cure,
-                         !file_has_cure                              ? "The smallest fix for"
-                         : design_worst(r->cure->d) < CELL_HALF_DONE ? "Its cure,"
-                                                                     : "The best other design,");
-    SAY(t, "{}[?{}]</div>\n", &p->picture[shown], file_has_cure, &p->picture[cure]);
+                         design_worst(r->cure->d) < CELL_HALF_DONE ? "Its cure," : "The best other design,");
+    text_add(t, "</div>\n");
     if (p->k->fix.text != NULL)
         put_fix(t, p->k);
 }
@@ -379,8 +448,11 @@ static void put_coverage(struct text *t, const struct design_page *p)
 {
     const struct checked *k = p->k;
     const struct covered_design *c = &p->report->design[k->shown];
-    SAY(t, "<section id=\"design-{}\">\n<p class=\"headline\">{:html}</p>\n", k->shown + 1, design_headline(c));
-    SAY(t, "[?<p class=\"answer\">{:html}</p>\n]{}", !p->table_first, checked_headline(k), &p->program[k->shown]);
+    SAY(t, "<section id=\"design-{}\">\n[<p class=\"headline\">{:html}</p>\n]", k->shown + 1,
+        design_own_harm(p->report));
+    SAY(t, "<p class=\"[?answer|headline]\">{:html}</p>\n{}", c->d->cell[ROW_OWN_FAULTS].kind == CELL_HARM,
+        design_headline(c), &p->program[k->shown]);
+    put_story(t, p);
     put_requirements(t, p);
     SAY(t, "</section>\n[?<h2>The other designs of this file</h2>\n]", k->n > 1);
     for (uint32_t i = 0; i < k->n; i++) {
@@ -408,7 +480,7 @@ static void put_page(struct text *t, const struct design_page *p, const char *ba
         back, export_path(k->l->file.path), title);
     if (p->table_first) {
         put_table(t, p);
-        SAY(t, "<h2>Which lines of '{:html}' run?</h2>\n", &k->name[k->shown]);
+        SAY(t, "<h2>What do the tests of '{:html}' reach?</h2>\n", &k->name[k->shown]);
         put_coverage(t, p);
     } else {
         put_coverage(t, p);
@@ -441,6 +513,8 @@ static int write_page(struct design_page p, const char *name, const char *back, 
         if (status == STATUS_GOOD)
             status = write_tracefiles(&p, i, name);
     }
+    if (status == STATUS_GOOD && p.report->fixed != NULL)
+        status = front_worse(write_story(&p, p.report->fixed, DESIGNS_MAX), STATUS_GOOD);
     put_page(&t, &p, back);
     if (status == STATUS_GOOD)
         status = front_write(k->o->output, name, &t);
@@ -450,6 +524,7 @@ static int write_page(struct design_page p, const char *name, const char *back, 
         text_free(&p.picture[i]);
         text_free(&p.program[i]);
     }
+    text_free(&p.picture[DESIGNS_MAX]);
     text_free(&p.folder);
     text_free(&p.back);
     text_free(&t);

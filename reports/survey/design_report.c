@@ -11,9 +11,58 @@
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 
+static bool grade_requirements(struct covered_design *c, bool is_shown)
+{
+    struct requirement_grid *g = &c->grid;
+    uint32_t n = 0;
+    if (!requirement_grid_work_out(c->d, is_shown, g))
+        return false;
+    for (uint32_t i = 0; i < g->n; i++) {
+        g->requirement[i].label = n + 1;
+        if (!requirement_is_redundant(c->d, &g->requirement[i].r))
+            g->requirement[n++] = g->requirement[i];
+    }
+    g->n = n;
+    return true;
+}
+
+/* A fix adds lines to the file, so a line of the design has another number in it. */
+static bool says_the_same(const struct design *a, const struct requirement *x, const struct design *b,
+                          const struct requirement *y)
+{
+    if (x->topic != TOPIC_LINE || y->topic != TOPIC_LINE || a->written == b->written)
+        return requirements_are_same(x, y);
+    struct text one = requirement_text(a, x), other = requirement_text(b, y);
+    const char *number = strrchr(text_c(&one), '(');
+    const bool same = number != NULL && strncmp(one.bytes, text_c(&other), (size_t)(number - one.bytes) + 1) == 0;
+    text_free(&one);
+    text_free(&other);
+    return same;
+}
+
+static int by_label(const void *a, const void *b)
+{
+    return (int)((const struct graded_requirement *)a)->label - (int)((const struct graded_requirement *)b)->label;
+}
+
+/* A requirement has the same label in every design of a page. */
+static void label_like(struct covered_design *c, const struct covered_design *shown)
+{
+    uint32_t next = shown->grid.n + 1;
+    for (struct graded_requirement *one = c->grid.requirement; one < c->grid.requirement + c->grid.n; one++) {
+        uint32_t same = 0;
+        while (same < shown->grid.n && !says_the_same(c->d, &one->r, shown->d, &shown->grid.requirement[same].r))
+            same++;
+        one->label = same < shown->grid.n ? same + 1 : next++;
+    }
+    if (c->grid.n > 0)
+        qsort(c->grid.requirement, c->grid.n, sizeof *c->grid.requirement, by_label);
+}
+
 static bool cover_design(struct covered_design *c, bool is_shown)
 {
-    if (!line_coverage_work_out(c->d, &c->lines) || !requirement_grid_work_out(c->d, is_shown, &c->grid))
+    if (!line_coverage_work_out(c->d, &c->lines) || !outcome_coverage_work_out(c->d, &c->lines, &c->outcomes) ||
+        !grade_requirements(c, is_shown))
         return false;
     for (uint32_t line = 1; line < LINES_MAX; line++)
         if (line_set_has(&c->lines.all.at[PROBE_LINE], line))
@@ -45,7 +94,7 @@ static bool find_cure(struct design_report *r)
     r->fixed->answer = NULL;
     r->fix = (struct covered_design){.d = r->fixed, .name = &k->name[k->shown]};
     r->cure = &r->fix;
-    return check_requirements(r->fixed, false) && requirement_grid_work_out(r->fixed, false, &r->fix.grid);
+    return check_requirements(r->fixed, false) && grade_requirements(&r->fix, false);
 }
 
 struct design_report *design_report_new(const struct checked *k)
@@ -61,6 +110,9 @@ struct design_report *design_report_new(const struct checked *k)
         good = cover_design(&r->design[i], i == k->shown);
     }
     good = good && find_cure(r);
+    for (uint32_t i = 0; i <= k->n && good; i++)
+        if (i != k->shown)
+            label_like(i < k->n ? &r->design[i] : &r->fix, &r->design[k->shown]);
     looking_progress_end();
     if (good)
         return r;
@@ -74,6 +126,7 @@ void design_report_free(struct design_report *r)
         return;
     for (uint32_t i = 0; i < DESIGNS_MAX; i++) {
         free(r->design[i].lines.run);
+        arena_free(&r->design[i].outcomes.arena);
         free(r->design[i].grid.requirement);
     }
     if (r->fixed != NULL) {
@@ -114,7 +167,7 @@ static struct text verdict_of(const struct covered_design *c)
     return t;
 }
 
-struct text design_headline(const struct covered_design *c)
+struct text design_lines_summary(const struct covered_design *c)
 {
     const uint32_t plain = c->count[REACH_WITHOUT_FAULTS], faulty = c->count[REACH_BY_FAULT];
     const uint32_t never = c->count[REACH_NEVER], unknown = c->count[REACH_UNKNOWN];
@@ -134,41 +187,44 @@ static bool needs_fault(const struct line_coverage *c, enum probe probe, uint32_
 
 struct text design_exercise(const struct covered_design *c)
 {
-    struct text lines = {0}, branches = {0}, t = {0};
-    uint32_t all[PROBES] = {0}, tested[PROBES] = {0};
+    struct text lines = {0}, branches = {0};
+    uint32_t n_lines = 0, n_branches = 0;
     for (uint32_t line = 1; line < LINES_MAX; line++)
         for (uint32_t probe = 0; probe < PROBES; probe++) {
-            if (!needs_fault(&c->lines, probe, line))
+            if (!needs_fault(&c->lines, probe, line) ||
+                line_coverage_run(&c->lines, ROW_OWN_FAULTS, probe, line) != NULL)
                 continue;
-            all[probe]++;
-            if (line_coverage_run(&c->lines, ROW_OWN_FAULTS, probe, line) != NULL)
-                tested[probe]++;
-            else if (probe == PROBE_LINE)
-                SAY(&lines, "[?, ]{}", lines.n > 0, line);
+            if (probe == PROBE_LINE)
+                SAY(&lines, "[?, ]{}", n_lines++ > 0, line);
             else
-                SAY(&branches, "[?, ]{}", branches.n > 0, line);
+                SAY(&branches, "[?, ]{}", n_branches++ > 0, line);
         }
-    const uint32_t n_lines = all[PROBE_LINE], n_branches = all[PROBE_TRUE] + all[PROBE_FALSE];
-    const uint32_t tested_branches = tested[PROBE_TRUE] + tested[PROBE_FALSE];
     if (n_lines + n_branches == 0)
-        return t;
-    SAY(&t,
-        "The file's own faults reach [?{} of {#line|lines}][? and ][?{} of {#branch|branches}] that [?needs|need] a "
-        "fault. ",
-        n_lines > 0, tested[PROBE_LINE], n_lines, n_lines > 0 && n_branches > 0, n_branches > 0, tested_branches,
-        n_branches, n_lines + n_branches == 1);
-    SAY(&t, "[?None is left|Still to test: [[?line|lines] {}][?, and ][the other branch of [?line|lines] {}]].",
-        lines.n + branches.n == 0, n_lines - tested[PROBE_LINE] == 1, lines, lines.n > 0 && branches.n > 0,
-        n_branches - tested_branches == 1, branches);
-    return t;
+        return PHRASE("[?Nothing is left to test.]", c->outcomes.tested == c->outcomes.list.n);
+    return PHRASE("No test runs [[?line|lines] {}][?, or ][the other branch of [?line|lines] {}].", n_lines == 1, lines,
+                  n_lines > 0 && n_branches > 0, n_branches == 1, branches);
+}
+
+struct text design_own_harm(const struct design_report *r)
+{
+    const struct design *d = &r->k->design[r->k->shown];
+    const struct check_cell *own = &d->cell[ROW_OWN_FAULTS];
+    if (own->kind != CELL_HARM)
+        return (struct text){0};
+    return PHRASE("The file's own faults [{}|{}].", cell_exact_harm(d, own), cell_harm_phrase(d, own));
 }
 
 struct text design_cure(const struct design_report *r)
 {
-    if (r->cure == NULL)
+    const struct design *d = &r->k->design[r->k->shown];
+    if (r->cure != NULL)
+        return PHRASE("[?With the smallest fix|In the design '{:shown}'], {}.", r->cure == &r->fix, r->cure->name,
+                      verdict_of(r->cure));
+    if (design_worst(d) != CELL_HARM && design_worst(d) != CELL_HALF_DONE)
         return PHRASE("");
-    return PHRASE("[?With the smallest fix|In the design '{:shown}'], {}.", r->cure == &r->fix, r->cure->name,
-                  verdict_of(r->cure));
+    if (lesson_case(d->written) >= 0)
+        return PHRASE("No cure is shown, because finding it is the exercise.");
+    return PHRASE("No cure is known: the file has no better design[?, and `check` found no fix].", r->k->sought_fix);
 }
 
 struct text design_limits(const struct covered_design *c)
@@ -271,14 +327,16 @@ void design_report_text(struct text *t, const struct design_report *r)
     const struct covered_design *c = &r->design[r->k->shown];
     struct text lines = {0};
     text_style(t, STYLE_BOLD);
-    SAY(t, "[?{:shown}: ]{}", r->k->n > 1, c->name, design_headline(c));
+    SAY(t, "[?{:shown}: ][{}\n]{}", r->k->n > 1, c->name, design_own_harm(r), design_headline(c));
     text_style(t, STYLE_PLAIN);
     for (uint32_t line = 1; line < LINES_MAX; line++)
         for (uint32_t probe = 0; probe < PROBES && line_set_has(&c->lines.all.at[probe], line); probe++)
             if (probe == PROBE_LINE ? line_coverage_reach(&c->lines, probe, line) != REACH_WITHOUT_FAULTS
                                     : branch_is_notable(&c->lines, probe, line))
                 add_probe(&lines, r->k, &c->lines, probe, line);
-    SAY(t, "\n\n[{}\n]{}[{}\n]", lines, design_limits(c), design_exercise(c));
+    text_add(t, "\n\n");
+    design_outcomes_text(t, r->k, c);
+    SAY(t, "[{}\n]\n{}\n{}{}", design_exercise(c), design_lines_summary(c), lines, design_limits(c));
     add_broken(t, c);
     SAY(t, "[{}\n][The searches ended early, because {}.\n]", design_cure(r), r->k->stopped);
 }

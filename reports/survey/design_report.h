@@ -4,13 +4,14 @@
  *
  *     PAGE.html                the report
  *     PAGE.runs/               the runs that it links to
- *     PAGE.lcov/N-NAME.info    the tracefile of its Nth design
- *     PAGE.lcov/N-NAME.txt     its headline, which a tracefile has no place for
+ *     PAGE.tests/N-NAME.info   the tracefile of what the tests of its Nth design reach; a branch is an outcome
+ *     PAGE.lcov/N-NAME.info    the tracefile of what each kind of fault reaches
+ *     ... /N-NAME.txt          the words for either, which a tracefile has no place for
  */
 #ifndef FENCEPOST_REPORTS_DESIGN_REPORT_H
 #define FENCEPOST_REPORTS_DESIGN_REPORT_H
 
-#include "fuzz/check/line_coverage.h"
+#include "fuzz/check/outcome_coverage.h"
 #include "fuzz/check/requirement_grid.h"
 #include "reports/survey/survey.h"
 
@@ -18,6 +19,7 @@ struct covered_design {
     const struct design *d;
     const struct text *name;
     struct line_coverage lines;
+    struct outcome_coverage outcomes;
     struct requirement_grid grid;
     uint32_t count[REACHES]; /* of its lines */
 };
@@ -34,10 +36,11 @@ struct design_report {
 struct design_report *design_report_new(const struct checked *k);
 void design_report_free(struct design_report *r);
 void design_report_text(struct text *t, const struct design_report *r);
-struct text design_headline(const struct covered_design *c);
-struct text design_exercise(const struct covered_design *c); /* what the file's own faults reach; may be empty */
-struct text design_cure(const struct design_report *r);      /* may be empty */
-struct text design_limits(const struct covered_design *c);   /* what "never" and "not reached" mean; may be empty */
+struct text design_lines_summary(const struct covered_design *c); /* the lines that run, and the requirements */
+struct text design_exercise(const struct covered_design *c);      /* the lines that are left to test; may be empty */
+struct text design_own_harm(const struct design_report *r);       /* what the file's own faults do; may be empty */
+struct text design_cure(const struct design_report *r);           /* may be empty */
+struct text design_limits(const struct covered_design *c); /* what "never" and "not reached" mean; may be empty */
 /* The run to show for it: the shortest to write, and then the most ordinary. NULL: it was not reached. */
 const struct reaching_run *probe_run(const struct line_coverage *c, enum probe probe, uint32_t line);
 struct text probe_words(const struct line_coverage *c, enum probe probe, uint32_t line);
@@ -46,19 +49,28 @@ bool branch_is_notable(const struct line_coverage *c, enum probe probe, uint32_t
 struct text source_code(const struct checked *k, uint32_t line); /* without its comment */
 static inline const char *row_title(enum row row) { return row == ROW_NONE ? "no fault" : row_words[row].title; }
 
+/* design_outcomes.c */
+struct text design_headline(const struct covered_design *c);
+struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one); /* after "line 7" */
+struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one); /* after "can"; or empty */
+struct text outcome_test(const struct covered_outcome *one);                                 /* its `test` lines */
+/* A line for each fault that tests nothing, or else for each `test` line that does not read. */
+struct text idle_faults_text(const struct checked *k, const struct covered_design *c, bool errors);
+void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c);
+
 /* design_page.c. As design_page_write(), but the page begins with the coverage. footer: HTML; NULL: none. */
 int design_report_write(const struct design_report *r, const char *name, const struct text *footer);
 /* The same for one of many files. back: a link to their table. It says which cells have a run. */
 int design_report_write_row(const struct design_report *r, const char *name, const char *back, uint32_t *linked);
 
-/* design_lines.c. pictures: the HTML of each run of c->lines that probe_run() can give. */
+/* design_lines.c. pictures: the HTML of each run of c->lines that probe_run() can give, and then of each outcome. */
 void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,
                        const struct text *pictures);
-struct line_facts *line_facts_new(struct text *t, const struct design *d); /* NULL: no memory, and t says so */
 /* design_grid.c */
 void design_grid_html(struct text *t, const struct covered_design *c, const char *role);
 /* design_lcov.c. They add nothing if no tracefile can name the file. */
 void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c);
+void design_tests_tracefile(struct text *t, const struct checked *k, const struct covered_design *c);
 void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i);
 
 #endif

@@ -40,8 +40,10 @@ counts() { sed -n "/^TN:$2\$/,/^end_of_record/p" "one/index.lcov/$1.info" | grep
 
 check "one file gets its report" 0 coverage deposit.fence -o one -j 1
 headline='Without faults, 7 of 12 lines run. Faults reach 2 more. 3 lines never run, and 2 of 5 requirements break.'
-says "today: $headline"
-says 'Still to test: lines 12, 13.'
+says "today: The file's own faults "
+says 'Your tests reach '
+says "$headline"
+says 'No test runs lines 12, 13.'
 says "In the design 'compared', "
 says 'never true'
 holds one/index.html "$headline"
@@ -88,8 +90,8 @@ else
 fi
 
 { cat deposit.fence && printf 'case mine\n[mine] before a reads db: cut a - db for 2s\n'; } >more.fence
-check "a student's further case leaves nothing to test" 0 coverage more.fence -j 1
-says '2 of 2 lines that need a fault. None is left.'
+check "a student's further case leaves no line to test" 0 coverage more.fence -j 1
+says_not 'No test runs'
 sed '/^may /d; s/^node a b/node a b c d/; s/^a, b:/a, b, c, d:/' deposit.fence >large.fence
 check "a search that did not finish never says never" 0 coverage large.fence --case today --work 1% -o short -j 1
 says '3 lines were not reached'
@@ -135,7 +137,7 @@ may pause a b up to 6s
 END
 check "a branch that needs a fault is part of the exercise" 0 coverage branch.fence -o branch -j 1
 says 'true when a worker pauses'
-says '0 of 1 branch that needs a fault. Still to test: the other branch of line 12.'
+says 'No test runs the other branch of line 12.'
 name='the cure names the declaration that it changes, and no prediction'
 is "$(grep -o 'With line [0-9]*' branch/index.html)" 'With line 5'
 
@@ -154,4 +156,13 @@ check "a cure that promises less says so" 0 coverage "$tree/scenarios/start/hear
 holds terms/index.html 'It no longer promises that two leaders never act at once'
 check "the terminal counts the requirements that stay open" 0 coverage "$tree/scenarios/start/failover.fence" --case today
 says 'Neither broken nor shown to hold: 3 requirements.'
+says 'No cure is known'
+
+check "a report pictures the file's own story, and the cure under the same fault" 0 coverage \
+    "$tree/scenarios/start/failover.fence" -o story
+holds story/index.html "own faults lose a write that was acknowledged"
+sed -n '/<h2>What goes wrong/,/<h2>Which fault/p' story/index.html >story.html
+is "$(grep -c '^<p><code>after app effects: crash db.1' story.html)" 2
+name='a requirement has the same label in both columns'
+is "$(sed -n '/<h2>Which fault/,/<\/section>/s/.*<b>\(R[0-9]*\) .*has acknowledged is lost.*/\1/p' story/index.html | uniq -c | xargs)" '2 R2'
 conclude

@@ -230,6 +230,17 @@ static void top_always(struct compile *c)
 }
 
 static void top_may(struct compile *c) { compile_may(c); }
+
+/* Its faults may name what only some cases have, so they are read when they are played. */
+static void top_test(struct compile *c)
+{
+    c->t++;
+    if (c->t->kind != T_WORD || !word_among(c->t->text, "at before after start"))
+        complain_expected(c, "'at', 'before', 'after' or 'start', as in test at 1s: pause w1 for 40s");
+    while (c->t->kind != T_END)
+        c->t++;
+}
+
 static void top_ask(struct compile *c) { compile_ask(c); }
 
 /* --- all lines ---------------------------------------------------------------------------------------------------- */

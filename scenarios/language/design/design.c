@@ -192,6 +192,35 @@ char *design_with_faults(const struct scenario *s, const char *case_name, const 
     return rewrite_end(&w, length);
 }
 
+static void add_fault_line(struct fault_lines *all, const struct scenario *s, const struct line *line,
+                           const struct token *first, uint32_t test)
+{
+    const char *text = tokens_text(&all->arena, first, line_token(s, line, line->n));
+    *LIST_ADD(&all->arena, &all->list) = (struct fault_line){line->number, first->column, test, text};
+}
+
+struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index)
+{
+    const struct scenario *written = unexpanded(s);
+    const struct line *row = written->src.lines.row;
+    const struct gates_off off = s->cases.row[case_index].off;
+    struct fault_lines all = {0};
+    for (uint32_t i = 0; i < written->src.lines.n; i = next_user_line(written, i)) {
+        if (!is_statement(written, &row[i]) || !line_kept(written, &row[i], case_index, off))
+            continue;
+        const struct token *first = line_start(written, &row[i]);
+        if (strikes(written, &row[i]))
+            add_fault_line(&all, written, &row[i], first, 0);
+        if (!token_is(first, "test"))
+            continue;
+        add_fault_line(&all, written, &row[i], first + 1, row[i].number);
+        for (uint32_t k = i + 1; k < row[i].end; k++)
+            if (row[k].n > 0)
+                add_fault_line(&all, written, &row[k], line_start(written, &row[k]), row[i].number);
+    }
+    return all;
+}
+
 /* --- what there is to harm --------------------------------------------------------------------------------- */
 
 bool design_has_replicas(const struct scenario *s) { return source_has_replicas(&s->src); }

@@ -8,12 +8,26 @@
 #define FENCEPOST_LANGUAGE_DESIGN_H
 
 #include "scenarios/language/scenario.h"
+#include "sim/types/arena.h"
 
 /* The file's faults become comments, and so do the expectations that describe their runs. Lines keep their numbers.
  * `lines` are added at the end, for this case alone; case_name NULL: for all. An `until` among them replaces the
  * file's. Read it with scenario_parse_loosely(). */
 char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
                          size_t *length);
+
+/* A line with a fault, as `--only` takes it. */
+struct fault_line {
+    uint32_t line, column;
+    uint32_t test; /* the line of the `test` that it is part of; 0: it strikes in the case's own run */
+    const char *text;
+};
+struct fault_lines {
+    struct arena arena; /* to be freed */
+    LIST(struct fault_line) list;
+};
+/* Those that this case has, in the order of the file. */
+struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index);
 
 /* Whether the user's own lines write, cause a side effect, or state a rule. */
 bool design_has_data(const struct scenario *s);

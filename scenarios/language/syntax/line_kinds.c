@@ -30,7 +30,7 @@ bool line_is_block(const struct scenario *s, const struct line *line)
 static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
 {
     if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "start") && !token_is(word, "ignore") &&
-        !is_gate_word(word))
+        !token_is(word, "test") && !is_gate_word(word))
         return false;
     bool declares = false;
     for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++) {

@@ -145,11 +145,12 @@ char *scenario_print(const struct scenario *s, size_t *length)
 
 /* --- what a file means ---------------------------------------------------------------------------- */
 
-/* The title with the lines below it, and questions for a class. */
+/* The title with the lines below it, and the questions and tests of a class. */
 static bool is_for_readers(const struct scenario *s, const struct line *line)
 {
     const struct token *word = line_start(s, line);
-    return line->depth == 0 && (token_is(word, "scenario") || token_is(word, "ask")) && !line_is_program(s, line);
+    return line->depth == 0 && (token_is(word, "scenario") || token_is(word, "ask") || token_is(word, "test")) &&
+           !line_is_program(s, line);
 }
 
 static uint64_t hash_lines(const struct scenario *s, uint64_t h)

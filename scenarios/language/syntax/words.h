@@ -84,6 +84,9 @@
     X("ask", WORDS_EXPECTATIONS, 1, top_ask, "ask at TIME \"QUESTION\", below it \"CHOICE\" if EXPR ...",              \
       "asks students a question; the answer is the choice that is true at the end",                                    \
       "ask at 5s \"What will it say at the end?\"\n  \"one\" if ledger = 1\n  \"another\" if not ledger = 1")          \
+    X("test", WORDS_FAULTS, 1, top_test, "test at TIME: FAULT | before ... | after ..., below it more faults",         \
+      "is a run of its own with these faults in place of the file's; only `coverage` plays it",                        \
+      "test before w1 writes ledger: pause w1 for 12s")                                                                \
     X("protocol", WORDS_DECLARATIONS, 1, top_protocol, "protocol NAME [\"TITLE\"], below it parameters and actions",   \
       "defines a kind of lock, queue or server; `fencepost list protocols` shows those of the library",                \
       "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
