@@ -128,6 +128,7 @@ static void take_worse(struct check_cell *cell, struct check_cell other)
     if (cell->kind != CELL_ABSENT)
         other.lengths.harmless_up_to = cell->lengths.harmless_up_to;
     cell->sample.played = other.sample.played += cell->sample.played;
+    other.search.has_open_links = cell->search.has_open_links;
     other.design.compared = cell->design.compared;
     other.design.has_permits = cell->design.has_permits;
     if (other.kind > cell->kind)
@@ -190,16 +191,29 @@ static bool is_harmless_so_far(const struct cell_search *c)
     return !c->ended && c->cell.kind >= CELL_SAFE && c->cell.kind < CELL_UNDECIDED;
 }
 
-/* The links between replicas matter in a failover. What other timings have shown says nothing about these. */
+/* The links between replicas matter in a failover. What other timings have shown says nothing about these, so each
+ * would cost as much as the whole proof. It gets a fixed amount of work instead, which the budget does not count. */
 static void search_slow_replicas(struct cell_search *c, struct space *written)
 {
     struct arrival slow[ARRIVALS_MAX];
-    const uint32_t n = c->row == ROW_NONE || row_needs_replicas(c->row) ? find_slow_replicas(&written->c.model, slow)
-                                                                        : 0;
+    if (c->row != ROW_NONE && !row_needs_replicas(c->row))
+        return;
+    const uint32_t n = find_slow_replicas(&written->c.model, slow);
     for (uint32_t i = 0; i < n && is_harmless_so_far(c); i++) {
+        const struct check_cell before = c->cell;
+        const uint64_t work = c->work;
         explorer_free(c->earlier);
         c->earlier = NULL;
+        c->fixed_work = c->d->work / SHARE_DETAILS;
         search_with(c, written, &slow[i]);
+        c->fixed_work = 0;
+        c->work = work;
+        if (c->cell.kind == CELL_UNDECIDED && c->cell.why == OPEN_BY_WORK) {
+            const uint32_t asked = c->cell.search.asked;
+            c->cell = before;
+            c->cell.search.asked = asked;
+            c->cell.search.has_open_links = true;
+        }
     }
 }
 

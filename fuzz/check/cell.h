@@ -107,10 +107,11 @@ struct old_value {
 
 /* How far the search of a cell has come. */
 struct cell_progress {
-    enum task next; /* that it waits for. Until then the cell says what is known so far */
-    uint64_t work;  /* that it has used */
-    uint64_t needs; /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
-    uint32_t asked; /* the gates that it depended on */
+    enum task next;      /* that it waits for. Until then the cell says what is known so far */
+    uint64_t work;       /* that it has used */
+    uint64_t needs;      /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
+    uint32_t asked;      /* the gates that it depended on */
+    bool has_open_links; /* the search with a slow replica did not finish */
     struct search_reach reached;
 };
 

@@ -122,6 +122,7 @@ struct cell_search {
     bool ended;
     enum task task;
     uint64_t work, needs; /* as in struct cell_progress */
+    uint64_t fixed_work;  /* of the sweep under way, whatever is allowed; 0: the allowance counts */
     bool has_samples;
     struct check_cell cell;   /* the worst of the timings that are done */
     struct explorer *earlier; /* see explore_options */

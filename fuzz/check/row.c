@@ -82,6 +82,8 @@ static uint64_t more_work(void *context, uint64_t done)
     struct sweeping *w = context;
     struct cell_search *c = w->search;
     const uint64_t long_sweep = UINT64_C(8) * GLANCE_WORK;
+    if (c->fixed_work > 0)
+        return done < c->fixed_work ? c->fixed_work : 0;
     if (!w->glanced && done >= long_sweep && try_round_numbers(w))
         return 0;
     if (may_stay_open(w, done) && sample_row(w))

@@ -119,7 +119,7 @@ static void play_samples(struct row_sampler *x, struct sweeping *w)
 bool sample_row(struct sweeping *w)
 {
     const struct space *sp = w->sp;
-    if (w->search->has_samples || w->d->quick || w->row == ROW_NONE)
+    if (w->search->has_samples || w->search->fixed_work > 0 || w->d->quick || w->row == ROW_NONE)
         return false;
     w->search->has_samples = true;
     struct row_sampler x = {.w = w, .calm = player_new(w->sp, 0), .state = w->row};

@@ -233,7 +233,7 @@ static bool may_begin(const struct table *t, const struct design *d, enum row ro
 {
     if (row == ROW_WRITES_LOST) /* the writes that the single faults lose count too */
         return (SINGLE_ROWS & ~d->known) == 0;
-    if (row == ROW_SEVERAL && d->quick) /* nobody watches, and a sweep may still make it needless */
+    if (row == ROW_SEVERAL && (d->quick || has_harm(d, BIT(ROW_OWN_FAULTS)))) /* nobody waits for its finding */
         return !searching;
     if (row == ROW_SEVERAL || row_is_takeover(row))
         return t->round >= ROUND_SWEEPS;

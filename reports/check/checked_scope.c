@@ -132,6 +132,14 @@ static struct lengths untried_lengths(const struct checked *k)
     return (struct lengths){0};
 }
 
+static bool has_open_links(const struct checked *k)
+{
+    for (uint32_t i = 0; i < k->n * ROWS; i++)
+        if (k->design[i / ROWS].cell[i % ROWS].search.has_open_links && design_worst(&k->design[i / ROWS]) != CELL_HARM)
+            return true;
+    return false;
+}
+
 /* A design with harm has no gap, because nobody looks for one. */
 static struct text dropped_without_faults(const struct design *d)
 {
@@ -193,6 +201,10 @@ struct scope_notes checked_scope_notes(const struct checked *k)
             "[? Also not|Not] tried: faults of {} to {}, which end long before the keepalive, and a cut that holds "
             "messages for over {}.",
             notes.not_tried.n > 0, length_text(untried.least), length_text(untried.most), length_text(untried.least));
+    SAY(&notes.not_tried,
+        "[?[? ]Unequal links between the replicas were tried only in part. Add a line such as `net db.1 - db.2 delay "
+        "5ms` to search one in full.]",
+        has_open_links(k), notes.not_tried.n > 0);
     SAY(&notes.not_tried, "[?[? ]The switch of `power-off` was taken never to fail.]", left.switches_off,
         notes.not_tried.n > 0);
     SAY(&notes.not_tried,
