@@ -147,6 +147,9 @@ SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-self
     shortcuts dist deb
 $(SCRIPTED):
 	@$(SCRIPT) $(or $(wildcard $(addsuffix /$(subst -,_,$@).sh,*/scripts sim/bench)),.ci/$(subst -,_,$@).sh)
+report: report-time # before the program, which may have to be built
+report-time:
+	@echo 'This takes about a minute on two cores, and three minutes the first time. FULL=yes takes far longer.' >&2
 $(WITH_PROGRAM): $(BUILD)/fencepost
 test bless reference fuzz-selftest: $(BUILD)/tests
 shortcuts: $(BUILD)/all.a
@@ -162,4 +165,4 @@ replay:
 $(BUILD)/flags $(filter $(SCRIPTED) replay,$(GOALS)): | $(filter deps deps-ci,$(MAKECMDGOALS))
 deps-ci: | $(filter deps,$(MAKECMDGOALS))
 
-.PHONY: all drivers force clean distclean install uninstall installcheck replay $(SCRIPTED)
+.PHONY: all drivers force clean distclean install uninstall installcheck replay report-time $(SCRIPTED)

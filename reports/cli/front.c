@@ -5,6 +5,7 @@
 #include "reports/cli/front.h"
 
 #include "reports/cli/json_errors.h"
+#include "reports/cli/looking.h"
 #include "reports/export/export.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
@@ -75,6 +76,7 @@ void front_complain(const char *format, ...)
     static char said[16384]; /* a path has 4096 bytes; a longer word is cut */
     va_list args;
     va_start(args, format);
+    looking_progress_end();
     (void)fflush(stdout);
     int n = vsnprintf(said, sizeof said, format, args);
     bool cut = n >= (int)sizeof said;
@@ -97,6 +99,8 @@ int front_put(struct text *t)
 {
     if (t->failed)
         return front_no_memory();
+    if (t->n > 0)
+        looking_progress_end();
     errno = 0;
     bool good = t->n == 0 || fwrite(t->bytes, 1, t->n, stdout) == t->n;
     good = fflush(stdout) == 0 && good;
@@ -114,8 +118,10 @@ int front_put_complaint(struct text *t)
     (void)fflush(stdout);
     if (t->failed)
         return front_no_memory();
-    if (t->n > 0)
+    if (t->n > 0) {
+        looking_progress_end();
         (void)fwrite(t->bytes, 1, t->n, stderr);
+    }
     text_clear(t);
     return STATUS_GOOD;
 }

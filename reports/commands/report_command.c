@@ -5,7 +5,7 @@
  * A file that is wrong has no page, and the others are written. A case that is not as expected is on its page, which
  * is written all the same. Each file is written whole or not at all; the first that cannot be written ends it.
  */
-#include "reports/cli/front.h"
+#include "reports/cli/looking.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/site/index.h"
 #include "reports/site/lesson_report.h"
@@ -200,8 +200,12 @@ static int report_operand(struct report *p, const char *operand)
     struct files files = {0};
     enum file_problem problem = files_add(&files, operand);
     int status = problem == FILE_OK ? STATUS_GOOD : front_complain_file(operand, problem, files.error);
-    for (size_t i = 0; problem == FILE_OK && i < files.n && status < STATUS_BROKEN; i++)
+    for (size_t i = 0; problem == FILE_OK && i < files.n && status < STATUS_BROKEN; i++) {
+        looking_progress_end(); /* else this line might be left out, for coming too soon */
+        looking_progress("writing the pages of file %zu of %zu in %s", i + 1, files.n, operand);
         status = front_worse(status, report_file(p, operand, files.path[i]));
+    }
+    looking_progress_end();
     files_free(&files);
     return status;
 }

@@ -4,6 +4,8 @@
  */
 #include "reports/coverage/coverage.h"
 
+#include "reports/cli/looking.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -104,10 +106,13 @@ int covered_play(struct covered *c, const struct options *o)
             status = STATUS_WRONG;
         else if (problem != FILE_OK)
             status = front_worse(status, front_complain_file(o->operand[k], problem, files.error));
-        for (size_t i = 0; problem == FILE_OK && i < files.n && status < fatal; i++)
+        for (size_t i = 0; problem == FILE_OK && i < files.n && status < fatal; i++) {
+            looking_progress("playing file %zu of %zu in %s", i + 1, files.n, o->operand[k]);
             status = front_worse(status, play_file(c, o->operand[k], files.path[i], o));
+        }
         files_free(&files);
     }
+    looking_progress_end();
     return status;
 }
 

@@ -85,6 +85,7 @@ if [ -n "${SCENARIO:-}" ]; then
     # A folder has its reports although one of its files is wrong.
     [ $status -eq 0 ] || [ -d "$out/designs" ] || exit $status
     if [ -n "$lcov" ]; then
+        echo "working on lcov's pages" >&2
         lcov_for_the_designs || exit 1
         echo "lcov's pages: $out/lcov-designs/index.html"
     fi
