@@ -251,6 +251,11 @@ struct text cell_text(const struct design *d, enum row row)
     return harm_text(PHRASE("{}", words_of(d, cell)->word), cell);
 }
 
+struct text cell_harm_words(const struct design *d, const struct check_cell *cell)
+{
+    return PHRASE("[{}|breaks {:shown}]", words_of(d, cell)->harm, (const char *)cell->rule);
+}
+
 struct text cell_words(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
@@ -263,8 +268,7 @@ struct text cell_words(const struct design *d, enum row row)
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("survives{}", only_text(cell));
     case CELL_TWO_HOLDERS: return PHRASE("two [?leaders|holders], data safe{}", d->has_leaders, only_text(cell));
-    case CELL_HARM:
-        return harm_text(PHRASE("[{}|breaks {:shown}]", words_of(d, cell)->harm, (const char *)cell->rule), cell);
+    case CELL_HARM: return harm_text(cell_harm_words(d, cell), cell);
     default: return cell_text(d, row);
     }
 }

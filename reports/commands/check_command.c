@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "reports/cli/looking.h"
+#include "reports/commands/grade_command.h"
 #include "reports/survey/survey.h"
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
@@ -166,7 +167,7 @@ static int check_one(const struct options *o)
 
 static int check_many(const struct options *o)
 {
-    struct survey s = {.o = o};
+    struct survey s = {.o = o, .grade = grade_if_lesson};
     int status = STATUS_GOOD, written = STATUS_GOOD;
     for (uint32_t i = 0; i < o->n_operands && status != STATUS_BROKEN; i++)
         status = front_worse(status, survey_add(&s, o->operand[i]));

@@ -6,6 +6,7 @@
  * anything is written: half a set would be told as a whole one. But a table of all files gives it a row that says so.
  */
 #include "reports/cli/looking.h"
+#include "reports/commands/grade_command.h"
 #include "reports/coverage/coverage.h"
 #include "reports/coverage/covered_lines.h"
 #include "reports/survey/design_report.h"
@@ -119,7 +120,7 @@ static int put_survey(const struct covered *c, const struct survey *s, const str
         text_add(&t, "`--counts` shows which conditions of the safeguards these files test.\n");
         SAY(&t, "[\nThe report: {:shown}/index.html\n]", c->folder);
     } else {
-        SAY(&t, "[?The table of faults is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
+        SAY(&t, "[?The overview is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
             !o->counts && c->n_files > 1, SURVEY_FILES_MAX);
         put_summaries(&t, c);
     }
@@ -223,7 +224,7 @@ static int cover_file(const struct covered *c, const struct options *o)
 
 /* --- all of it -------------------------------------------------------------------------------------------- */
 
-/* The files for the table of faults. s stays empty if none is wanted. */
+/* The files for the overview. s stays empty if none is wanted. */
 static int choose_designs(struct survey *s, const struct options *o)
 {
     int status = STATUS_GOOD;
@@ -265,7 +266,7 @@ int command_coverage(const struct options *o)
     }
     struct options quiet = *o; /* the counts have their own JSON */
     quiet.format = FORMAT_TEXT;
-    struct survey s = {.o = &quiet, .ends_only = true};
+    struct survey s = {.o = &quiet, .ends_only = true, .grade = grade_if_lesson};
     memcpy(c.link, o->link, sizeof c.link);
     int status = o->code != NULL ? covered_lines_load(&c.code, o->code) : STATUS_GOOD;
     if (status == STATUS_GOOD)

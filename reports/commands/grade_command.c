@@ -12,6 +12,8 @@
  *       01-a-lock-that-stops-nobody   fixed
  *       02-seventy-nine-seconds       not fixed: no-lost-update: rs-b wrote wal at 90.002s ...
  */
+#include "reports/commands/grade_command.h"
+
 #include "reports/cli/json_errors.h"
 #include "reports/cli/looking.h"
 #include "reports/embedded.h"
@@ -163,16 +165,22 @@ static void add_again(struct row *row, const char *path)
     SAY(&row->g.why, "{:shown} and {:shown}", row->path, path);
 }
 
+static int upgrade(struct loaded *l)
+{
+    struct text_edits edits = {0};
+    int status = scenario_upgrade(l->scenario, &edits) ? front_upgrade(l, &edits) : front_no_memory();
+    text_edits_free(&edits);
+    return status;
+}
+
 static int grade_file(const struct course *course, struct sheet *sheet, const char *path)
 {
     struct loaded l;
     int status = front_load(&l, path, course->o);
     bool loaded = status == STATUS_GOOD;
     bool upgraded = loaded && scenario_language(l.scenario) == 1;
-    struct text_edits edits = {0};
     if (upgraded)
-        status = scenario_upgrade(l.scenario, &edits) ? front_upgrade(&l, &edits) : front_no_memory();
-    text_edits_free(&edits);
+        status = upgrade(&l);
     bool reads = status == STATUS_GOOD;
     uint32_t i = lesson_of(course, path, reads ? l.scenario : NULL);
     if (status == STATUS_BROKEN) {
@@ -475,4 +483,37 @@ int command_grade(const struct options *o)
     text_free(&course.out);
     free_lessons(&course);
     return status;
+}
+
+/* --- for the overview of many files -------------------------------------------------------------- */
+
+/* It grades a copy, because --set must not reach the grade, and an upgrade must not reach the check. */
+static int grade_copy(const struct course *course, uint32_t i, const struct loaded *read, struct graded *g)
+{
+    static struct diags diags;
+    struct loaded l = {.file = read->file, .bytes = text_copied(read->bytes, read->file.n)};
+    if (l.bytes == NULL)
+        return front_no_memory();
+    l.file.source = l.bytes;
+    l.file.scenario = l.scenario = scenario_parse_using(l.bytes, l.file.n, l.file.path, NULL, 0, file_read_used,
+                                                        &diags);
+    int status = l.scenario == NULL ? front_complain_diags(&l, l.file.path, &diags) : STATUS_GOOD;
+    const bool upgraded = status == STATUS_GOOD && scenario_language(l.scenario) == 1;
+    if (upgraded)
+        status = upgrade(&l);
+    g->grade = GRADE_WRONG;
+    if (status == STATUS_GOOD)
+        status = grade_lesson(g, made_from(course, i, l.scenario, upgraded), &l);
+    front_unload(&l);
+    return status == STATUS_BROKEN ? status : STATUS_GOOD;
+}
+
+int grade_if_lesson(const char *path, const struct loaded *l, const char **lesson, struct graded *g)
+{
+    static struct course course; /* read once, for all files */
+    if (course.given == NULL && read_lessons(&course) != STATUS_GOOD)
+        return STATUS_BROKEN;
+    const uint32_t i = lesson_of(&course, path, l == NULL ? NULL : l->scenario);
+    *lesson = i == NONE32 ? NULL : lessons[i].name;
+    return i == NONE32 || l == NULL ? STATUS_GOOD : grade_copy(&course, i, l, g);
 }

@@ -152,10 +152,10 @@ fi
 mkdir lots
 for n in $(seq 51); do cp lib/f1-paused-leader.fence "lots/$n.fence"; done
 check "many files get no table" 0 coverage lots
-says 'The table of faults is for up to 50 files.'
+says 'The overview is for up to 50 files.'
 says 'conditions of safeguards tested one by one, in '
 check "unless its files are named" 0 coverage lots --designs lots/1.fence
-says ' of 1 file '
+says '1 file'
 check "help" 0 coverage --help
 says 'fencepost coverage FILE...'
 says 'fencepost coverage -o coverage scenarios'

@@ -1,6 +1,6 @@
 #!/bin/sh
 # make report: writes the site to build/site. Its pages link only to each other, so they work from a folder or from any
-# address. SCENARIOS: files or folders. DESIGNS: those for the table of faults; by default the lessons, and with FULL=yes
+# address. SCENARIOS: files or folders. DESIGNS: those for the overview; by default the lessons, and with FULL=yes
 # the real systems, which take many minutes. OUT: another folder to write to. PLAYGROUND=no leaves the playground out.
 # shellcheck disable=SC2086 # SCENARIOS is a list of paths
 set -eu
@@ -26,17 +26,17 @@ fi
 the_playground() { nice -n 3 sh reports/scripts/playground.sh >/dev/null && cp "$BUILD/playground.html" "$out"; }
 
 the_runs_and_lessons() {
-    set -- --see 'coverage/index.html=Which faults does each lock survive?'
+    set -- --see 'coverage/index.html=Which designs are safe?'
     [ "$SCENARIOS" != scenarios ] || set -- "$@" --words scenarios/lessons/model-and-real.md
     [ -z "$playground" ] || set -- "$@" --see 'playground.html=Break a lock in the playground'
     "$BUILD/fencepost" report -o "$out" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
 }
 
 # The tracefiles are for the files on this machine, and a site may be published.
-the_table_of_faults() {
+the_overview() {
     nice -n 3 "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
         find "$out/coverage" \( -name '*.info' -o -name '*.lcov' -o -name '*.lines' \) -prune -exec rm -r {} +
 }
 
-at_once the_runs_and_lessons the_table_of_faults $playground
+at_once the_runs_and_lessons the_overview $playground
 echo "$out/index.html"

@@ -5,6 +5,7 @@ import contextlib
 import json
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -32,6 +33,11 @@ def write_pages(out):
     run("report", "--case", "happened", "scenarios/lessons/05-a-vote-cast-twice.fence", "-o", out / "vote")
     run("coverage", *ROOT.glob("scenarios/lessons/0[3479]-*.fence"), *ROOT.glob("scenarios/lessons/1[01]-*.fence"),
         "--work", "10%", "-o", out / "course")
+    for student, lessons in (("ann", "*"), ("bob", "0[69]-*"), ("a-student-with-a-long-name", "*")):
+        (out / "handed-in" / student).mkdir(parents=True)
+        for lesson in ROOT.glob(f"scenarios/lessons/{lessons}.fence"):
+            shutil.copy(lesson, out / "handed-in" / student)
+    run("check", out / "handed-in", "--time", "1ms", "-o", out / "class")
     run("coverage", BALANCE, "-o", out / "design")
     run("coverage", "scenarios/start/idempotency-key.fence", "-o", out / "keys")
     return json.loads(run("check", BALANCE, "--json", "-o", out / "one"))
@@ -71,10 +77,23 @@ def test_a_green_cell_opens_a_run_that_holds(tab, out, answer):
     assert "no-lost-update:" not in verdicts and "crashes" in seen
 
 
-def test_a_red_cell_of_many_files_opens_its_run(tab, out, answer):
-    visit(tab, out / "many/index.html")
-    tab.events.clear()
-    assert "violates" in click_through(tab, "td.harm a")[0]
+def test_a_cell_of_the_overview_opens_the_details_of_its_file(tab, out, answer):
+    for width in (1280, 390):
+        tab.resize(width, 720)
+        visit(tab, out / "many/index.html")
+        assert "takeover after" not in tab.js("document.body.innerText")
+        tab.click(".overview td.harm button")
+        details = tab.js("document.querySelector(':popover-open').innerText")
+        assert "NOT SAFE" in details and "takeover after" in details
+        assert tab.js(FLAWS) == []
+        report = tab.js("document.querySelector(':popover-open a').getAttribute('href')")
+        assert (out / "many" / report).exists()
+
+
+def test_all_lessons_of_a_student_are_in_one_line_on_a_projector(tab, out, answer):
+    visit(tab, out / "class/index.html")
+    tops = tab.js("[...document.querySelector('.overview tbody tr').cells].map(each => each.offsetTop)")
+    assert len(tops) == 1 + len(list(ROOT.glob("scenarios/lessons/*.fence"))) and len(set(tops)) == 1
 
 
 def test_the_table_and_its_answer_fit_a_projector(tab, out, answer):
@@ -84,7 +103,7 @@ def test_the_table_and_its_answer_fit_a_projector(tab, out, answer):
 
 def pages(out):
     return [out / "one/index.html", out / "many/index.html", out / "many/designs/shedlock.html",
-            out / "design/index.html", out / "course/answers/index.html",
+            out / "class/index.html", out / "design/index.html", out / "course/answers/index.html",
             *(out / f"lesson/04-blind-to-sleep-{part}.html" for part in ("lesson", "worksheet", "answers"))]
 
 
@@ -116,7 +135,7 @@ def test_no_page_has_a_broken_word_a_clipped_column_a_hidden_timeline_or_overlap
 
 def test_each_flaw_of_a_layout_is_noticed(tab, out, answer):
     for page, selector, style, flaw in (
-            ("course/index.html", ".file a", "display: block; width: 30px", "broken word"),
+            ("course/index.html", ".overview th a", "display: block; width: 30px", "broken word"),
             ("course/index.html", "main table", "min-width: 1500px", "clipped column"),
             ("design/index.html", "svg text", "font-size: 30px", "overlapping labels"),
             (VOTE, "figure svg", "display: none", "hidden timeline")):
@@ -136,24 +155,16 @@ def test_the_projector_shows_the_crash_of_the_voter(tab, out, answer):
 
 
 def test_each_number_of_a_headline_is_what_its_table_shows(tab, out, answer):
-    for page in ("course", "many"):
+    for page in ("course", "many", "class"):
         visit(tab, out / page / "index.html")
-        headline = tab.text(".answer")
-        files = tab.js("""[...document.querySelectorAll('tbody')].map(file => [...file.querySelectorAll('.design')].map(
-          row => [row.querySelector('th b').textContent, ...[...row.querySelectorAll('td.harm')].map(
-            cell => cell.dataset.fault)]))""")
-        first, last = [rows[0] for rows in files if rows], [rows[-1][0] for rows in files if rows]
-        worst = re.search(r"breaks most: ([^;(]*\w)", headline)[1]
-        shown = {"of": sum("breaks" in row for row in first), "(lessons|files) break": len(first),
-                 "without any": sum("no fault" in row for row in first),
-                 r"files?( each)?\)": sum(worst in row for row in first),
-                 "survive": last.count("survives"), "shows? no harm": last.count("no harm seen"),
-                 "still": last.count("breaks"), "can leave": last.count("half done"),
-                 "(is|are) undecided": last.count("undecided"), "files? could not": files.count([])}
-        for words, count in shown.items():
-            said = re.search(rf"(\d+) {words}", headline)
-            assert (int(said[1]) if said else 0) == count, (words, count, headline)
-        assert tab.js("[...document.querySelectorAll('td')].every(cell => /\\w/.test(cell.textContent))")
+        rows = tab.js("""[...document.querySelectorAll('.overview tbody tr')].map(row => [...row.querySelectorAll(
+          'td b, td > span')].map(cell => cell.textContent.replace('has errors', 'with errors')))""")
+        parts = tab.text(".answer").split("After the fix")
+        columns = [sum(rows, [])] if page == "class" else [[row[0] for row in rows], sum((row[1:] for row in rows), [])]
+        assert len(parts) == len(columns)
+        for part, cells in zip(parts, columns, strict=True):
+            said = {words: int(n) for n, words in re.findall(r"(\d+) ([a-z ]+)", part.split(":")[1])}
+            assert said == {words: cells.count(words) for words in cells}, part
 
 
 def axe_finds(tab):

@@ -6,28 +6,35 @@
 . sim/tests/outside.sh
 
 mkdir -p class/ann class/broken class/empty class/none class/slow
-cp "$tree"/scenarios/lessons/09-*.fence class/ann/lock.fence
+sed 's/^scenario .*/scenario "A lock"/' "$tree"/scenarios/lessons/09-*.fence >class/ann/lock.fence
 printf 'fencepost 2\nlok l\n' >class/broken/lock.fence
 : >class/empty/lock.fence
 cp "$tree/sim/bench/designs/majority-leader.fence" class/slow/lock.fence
 # row_says STUDENT WORDS
 row_says() {
-    sed -n "/<tr class=\"file\">.*>$1[ <]/,/<\/tbody>/p" pages/index.html >row
+    grep "^<tr><th scope=\"row\">$1</th>" pages/index.html >row
+    holds row "$2"
+}
+# details_say STUDENT WORDS
+details_say() {
+    sed -n "/^<h2>$1\//,/^<\/div>/p" pages/index.html >row
     holds row "$2"
 }
 
 check "a broken, an empty, a missing and a slow file each have a row" 2 coverage --work 2% -o pages class/*
-says '1 of 2 files breaks.'
-says '1 is undecided. 3 files could not be checked.'
-row_says ann 'Without faults, '
-row_says broken 'lock.fence:2:1'
-row_says empty 'not checked'
-row_says none 'not checked'
-row_says slow 'The search did not finish: there are too many runs'
+says '5 students, 1 task: 1 undecided, 1 not safe, '
+row_says ann '>not safe<'
+details_say ann 'Without faults, '
+row_says broken '>has errors<'
+details_say broken 'lock.fence:2:1'
+row_says empty '>has errors<'
+row_says none '>not submitted<'
+row_says slow '>undecided<'
+details_say slow 'there are too many runs'
 holds_not row 'never run'
 if [ "$(grep -c 'broken/lock.fence:2:1' err)" = 1 ]; then good; else bad 'does not tell the error once'; fi
 check "the page comes although no file can be read" 2 coverage -o nothing class/broken class/empty
-holds nothing/index.html '2 files could not be checked.'
+holds nothing/index.html '2 students, 1 task: 2 with errors.'
 
 check "the picture has the fault of the headline, and not the first of the table" 0 \
     coverage -o keys "$tree/scenarios/start/idempotency-key.fence"
@@ -66,6 +73,10 @@ if command -v genhtml >/dev/null; then
 else
     skip 'there is no genhtml'
 fi
+
+name='make report says first how long it takes'
+(cd "$tree" && MAKEFLAGS='' make -n report BUILD="$here/unbuilt") 2>err | grep -v '^make' | head -n 1 >out
+says 'minutes'
 
 name='parts that run at once fail if one of them does'
 # shellcheck source=reports/scripts/at_once.sh

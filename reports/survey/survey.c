@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * survey.c - checks many files, one after the other, and keeps a row or two of each.
+ * survey.c - checks many files, one after the other, and keeps what the overview needs of each.
  */
 #include "reports/survey/survey.h"
 
@@ -13,6 +13,7 @@
 #include "reports/site/lesson_key.h"
 #include "reports/site/report.h"
 #include "reports/survey/design_report.h"
+#include "reports/survey/survey_part.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 #include "sim/types/arena.h"
@@ -26,7 +27,7 @@ static struct survey_file *add_file(struct survey *s, const char *root, const ch
     char *copy = page == NULL || !LIST_ROOM(s->file, s->n, s->capacity) ? NULL : text_copied(path, strlen(path));
     if (copy == NULL)
         return NULL;
-    s->file[s->n] = (struct survey_file){.path = copy, .page = page, .group = ""};
+    s->file[s->n] = (struct survey_file){.path = copy, .page = page};
     return &s->file[s->n++];
 }
 
@@ -37,8 +38,10 @@ int survey_add(struct survey *s, const char *operand)
     enum file_problem problem = files_add(&files, operand);
     int status = problem == FILE_OK ? STATUS_GOOD : front_complain_file(operand, problem, files.error);
     struct survey_file *missing = status == STATUS_WRONG ? add_file(s, operand, operand) : NULL;
-    if (missing != NULL)
+    if (missing != NULL) {
+        missing->missing = true;
         missing->why = PHRASE("{}\n", file_problem_text(problem, files.error));
+    }
     for (size_t i = 0; i < files.n && status == STATUS_GOOD; i++)
         status = add_file(s, operand, files.path[i]) == NULL ? front_no_memory() : STATUS_GOOD;
     files_free(&files);
@@ -58,17 +61,15 @@ void survey_free(struct survey *s)
     for (uint32_t i = 0; i < s->n; i++) {
         struct survey_file *f = &s->file[i];
         free(f->path);
+        free(f->student);
+        text_free(&f->graded.why);
         text_free(&f->label);
         text_free(&f->title);
         text_free(&f->why);
         text_free(&f->fix);
         text_free(&f->lines);
-        for (struct survey_design *d = f->design; d < f->design + f->n; d++) {
-            text_free(&d->name);
-            text_free(&d->why_open);
-            for (uint32_t row = 0; row < ROWS; row++)
-                text_free(&d->words[row]);
-        }
+        for (uint32_t k = 0; k < f->n; k++)
+            survey_design_free(&f->design[k]);
     }
     free(s->file);
     test_points_free(&s->points);
@@ -76,7 +77,7 @@ void survey_free(struct survey *s)
     text_free(&s->info);
 }
 
-/* --- the names of the rows ------------------------------------------------------------------------------------ */
+/* --- the names of the files ----------------------------------------------------------------------------------- */
 
 static const char *file_name(const char *path)
 {
@@ -100,107 +101,52 @@ static int by_file_name(const void *left, const void *right)
     return order != 0 ? order : strcmp(a->path, b->path);
 }
 
-static int by_group(const void *left, const void *right)
+static int by_path(const void *left, const void *right)
 {
     const struct survey_file *a = left, *b = right;
-    int order = strcmp(a->group, b->group);
-    return order != 0 ? order : strcmp(a->path, b->path);
+    return strcmp(a->path, b->path);
 }
 
-/* ada/lock.fence and bob/lock.fence are the rows ada and bob. If several file names recur, each gets a table. */
-static void name_rows(struct survey *s)
+/* False: no memory. */
+static bool name_file(struct survey_file *f, size_t skip)
 {
-    size_t skip = common_folder(s);
-    uint32_t groups = 0;
+    const char *name = file_name(f->path), *rest = f->path + skip, *dot = strrchr(name, '.');
+    const bool is_folder = f->missing && (dot == NULL || strcmp(dot, ".fence") != 0);
+    const char *end = name + strlen(name);
+    size_t n = (size_t)((is_folder ? end : name) - rest);
+    while (n > 0 && rest[n - 1] == '/')
+        n--;
+    if (!is_folder && dot != NULL && dot > name)
+        end = dot;
+    text_bytes(&f->label, rest, (size_t)(end - rest));
+    f->task = is_folder ? NULL : name;
+    f->student = text_copied(rest, n);
+    return f->student != NULL;
+}
+
+static bool name_files(struct survey *s)
+{
+    const size_t skip = common_folder(s);
     qsort(s->file, s->n, sizeof *s->file, by_file_name);
-    for (struct survey_file *f = s->file; f < s->file + s->n; f++) {
-        const char *name = file_name(f->path), *rest = f->path + skip, *dot = strrchr(name, '.');
-        bool follows = f > s->file && strcmp(name, file_name(f[-1].path)) == 0;
-        bool recurs = follows || (f + 1 < s->file + s->n && strcmp(name, file_name(f[1].path)) == 0);
-        groups += recurs && !follows;
-        f->recurs = recurs;
-        f->group = recurs ? name : "";
-        const char *end = recurs && name > rest + 1 && strncmp(rest, "./", (size_t)(name - rest)) != 0 ? name - 1
-                          : dot != NULL && dot > name                                                  ? dot
-                                                      : name + strlen(name);
-        text_bytes(&f->label, rest, (size_t)(end - rest));
-    }
-    for (uint32_t i = 0; groups < 2 && i < s->n; i++)
-        s->file[i].group = "";
-    qsort(s->file, s->n, sizeof *s->file, by_group);
+    for (struct survey_file *f = s->file + 1; f < s->file + s->n; f++)
+        if (strcmp(file_name(f->path), file_name(f[-1].path)) == 0)
+            f->recurs = f[-1].recurs = true;
+    qsort(s->file, s->n, sizeof *s->file, by_path);
+    for (uint32_t i = 0; i < s->n; i++)
+        if (!name_file(&s->file[i], skip))
+            return false;
+    return true;
 }
 
 /* --- one file ------------------------------------------------------------------------------------------------- */
 
-/* How bad a design is: by its worst cell, and then by the kinds of fault that break it. */
-static uint32_t badness(const struct design *d)
+static void show_file(const struct survey *s, const char *doing)
 {
-    uint32_t n = (uint32_t)design_worst(d) * ROWS;
-    for (uint32_t row = 0; row <= ROW_OWN_FAULTS; row++)
-        n += cell_shown_as(d, row) == CELL_HARM;
-    return n;
+    looking_progress("%s file %" PRIu32 " of %" PRIu32 ", after %" PRId64 "s", doing, s->done + 1, s->n,
+                     (looking_now() - s->begun) / NS_PER_S);
 }
 
-/* A column is too narrow for the name of a rule. */
-static struct text short_words(const struct design *d, enum row row)
-{
-    struct text words = d->cell[row].kind == CELL_HARM ? cell_words(d, row) : cell_text(d, row);
-    if (strncmp(text_c(&words), "breaks ", strlen("breaks ")) != 0)
-        return words;
-    text_free(&words);
-    return PHRASE("breaks a rule");
-}
-
-static struct text why_undecided(const struct checked *k, const struct design *d)
-{
-    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
-        if (d->cell[row].kind == CELL_UNDECIDED)
-            return PHRASE("The search did not finish: {}.", cell_why(k, &d->cell[row]));
-    return PHRASE("[No harm was found, but {}.]", design_gap(d) != GAP_NONE ? checked_gap(d) : requirements_open(d));
-}
-
-static void keep_design(struct survey_file *f, const struct checked *k, uint32_t i, uint32_t linked)
-{
-    const struct design *d = &k->design[i];
-    struct survey_design *kept = &f->design[f->n++];
-    *kept = (struct survey_design){.index = i, .linked = linked, .takeover_row = ROW_AFTER_CRASH};
-    kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
-    kept->worst = design_worst(d);
-    kept->doubtful = kept->worst < CELL_HALF_DONE && design_doubts(d) != 0;
-    if (kept->worst == CELL_UNDECIDED)
-        kept->why_open = why_undecided(k, d);
-    kept->bounded = d->cell[ROW_NONE].said;
-    for (uint32_t row = 0; row < ROWS; row++) {
-        kept->kind[row] = d->cell[row].kind;
-        kept->narrow |= (uint32_t)cell_is_narrow(&d->cell[row]) << row;
-        kept->shortest_cuts |= (uint32_t)cell_has_shortest_cut(d, row) << row;
-        if (design_worst(d) > d->cell[design_worst_row(d)].kind && d->cell[row].kind == CELL_SAFE)
-            kept->kind[row] = CELL_UNDECIDED;
-        kept->words[row] = kept->kind[row] == CELL_UNDECIDED ? PHRASE("undecided") : short_words(d, row);
-        if (row <= ROW_AFTER_HANG && d->cell[row].takeover.took > d->cell[kept->takeover_row].takeover.took)
-            kept->takeover_row = row;
-    }
-}
-
-/* Of two alike, the first is the worst and the last is the best, as in a file that ends with its cure. */
-static void keep_rows(struct survey_file *f, const struct checked *k, const uint32_t *linked)
-{
-    uint32_t worst = 0, best = 0;
-    for (uint32_t i = 1; i < k->n; i++) {
-        bool worse = design_worst(&k->design[i]) > design_worst(&k->design[worst]);
-        worst = worse ? i : worst;
-        best = badness(&k->design[i]) <= badness(&k->design[best]) ? i : best;
-    }
-    keep_design(f, k, worst, linked[worst]);
-    if (badness(&k->design[best]) < badness(&k->design[worst]))
-        keep_design(f, k, best, linked[best]);
-}
-
-static void show_progress(struct checked *k)
-{
-    const struct survey *s = k->context;
-    looking_progress("checking file %" PRIu32 " of %" PRIu32, s->done + 1, s->n);
-}
+static void show_progress(struct checked *k) { show_file(k->context, "checking"); }
 
 static uint64_t cases_of(const struct survey *s, const struct scenario *file)
 {
@@ -209,12 +155,13 @@ static uint64_t cases_of(const struct survey *s, const struct scenario *file)
     return s->ends_only ? 1 | UINT64_C(1) << (scenario_cases(file) - 1) : ALL_CASES;
 }
 
-static int write_page(struct survey *s, struct survey_file *f, const struct checked *k, uint32_t *linked)
+static int write_page(struct survey *s, struct survey_file *f, const struct checked *k)
 {
     struct text name = PHRASE("[?answers/]designs/{}", f->fix.n > 0, f->page), back = {0};
     report_link(&back, text_c(&name), f->fix.n > 0 ? "answers/index.html" : "index.html");
     struct design_report *r = name.failed || back.failed ? NULL : design_report_new(k);
-    int status = r == NULL ? front_no_memory() : design_report_write_row(r, text_c(&name), text_c(&back), linked);
+    show_file(s, "writing the pages of");
+    int status = r == NULL ? front_no_memory() : design_report_write_row(r, text_c(&name), text_c(&back), NULL);
     if (r != NULL && f->fix.n == 0)
         f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, &k->name[k->shown], design_headline(&r->design[k->shown]),
                           design_exercise(&r->design[k->shown]));
@@ -230,7 +177,6 @@ static int write_page(struct survey *s, struct survey_file *f, const struct chec
 static int check_loaded(struct survey *s, struct survey_file *f, const struct loaded *l, uint64_t cases,
                         struct text *json)
 {
-    uint32_t linked[DESIGNS_MAX] = {0};
     struct checked *k = checked_new(l, s->o);
     if (k == NULL)
         return front_no_memory();
@@ -242,10 +188,8 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     int status = checked_choose(k, cases);
     if (status == STATUS_GOOD) {
         checked_work_out(k, false);
-        looking_progress_end();
-        status = s->o->output != NULL ? write_page(s, f, k, linked) : STATUS_GOOD;
-        keep_rows(f, k, linked);
-        s->has_lock |= k->has_lock;
+        status = s->o->output != NULL ? write_page(s, f, k) : STATUS_GOOD;
+        survey_keep_designs(f, k);
         s->stopped = k->stopped;
         if (s->o->format == FORMAT_JSON)
             checked_json(json, k);
@@ -258,7 +202,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     return status;
 }
 
-/* Adds the row of a lesson with its fix. A student's folder may have a copy of the key, which is not their work. */
+/* Adds the design of a lesson with its fix. A student's folder may have a copy of the key, which is not their work. */
 static int check_key(struct survey *s, struct survey_file *f, const struct loaded *l, struct text *json)
 {
     if (!s->ends_only || f->n != 1 || f->recurs || scenario_to_mend(l->scenario) < 0)
@@ -269,9 +213,20 @@ static int check_key(struct survey *s, struct survey_file *f, const struct loade
         f->fix = PHRASE("{}", &m.line);
         status = check_loaded(s, f, &m.l, cases_of(s, l->scenario), json);
     }
-    for (uint32_t i = 0; f->n == 2 && i < f->n; i++)
-        SAY(&f->design[i].name, "[?before|after] the fix", i == 0);
     mended_free(&m);
+    return status;
+}
+
+/* Without l, it only finds out which lesson the file is. */
+static int grade_file(const struct survey *s, struct survey_file *f, const struct loaded *l)
+{
+    const char *lesson = NULL;
+    int status = s->grade(f->path, l, &lesson, &f->graded);
+    if (lesson != NULL) {
+        f->task = lesson;
+        f->is_lesson = true;
+        f->is_graded = l != NULL;
+    }
     return status;
 }
 
@@ -300,14 +255,16 @@ int survey_work_out(struct survey *s)
     int status = STATUS_GOOD;
     s->begun = looking_now();
     s->points.format = FORMAT_JUNIT;
-    if (s->n > 0)
-        name_rows(s);
+    if (s->n > 0 && !name_files(s))
+        return front_no_memory();
     for (; s->done < s->n && status != STATUS_BROKEN; s->done++) {
         struct survey_file *f = &s->file[s->done];
         struct text json = {0};
         struct loaded l;
         int its = f->why.n > 0 ? STATUS_WRONG : front_load_kept(&l, f->path, s->o, &f->why);
         f->refused = its != STATUS_GOOD;
+        show_file(s, "checking");
+        status = worse(status, grade_file(s, f, f->refused || looking_stopped() ? NULL : &l));
         if (its == STATUS_GOOD) {
             f->title = PHRASE("{}", scenario_title(l.scenario));
             its = check_loaded(s, f, &l, cases_of(s, l.scenario), &json);
@@ -323,5 +280,6 @@ int survey_work_out(struct survey *s)
         status = worse(status, front_write(s->o->output, TRACEFILE_NAME, &s->info));
     if (status != STATUS_BROKEN && s->o->output != NULL)
         status = worse(status, survey_write_answers(s));
+    looking_progress_end();
     return status;
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * survey.h - the table of `check` for teaching: the page of one file, and one table for many files.
+ * survey.h - the table of `check` for teaching: the page of one file, and one overview of many files.
  *
- *     DIR/index.html           the file's page, or the table of all files
+ *     DIR/index.html           the file's page, or the overview of all files
  *     DIR/lines.info           what is known of their lines, as an lcov tracefile
  *     DIR/designs/NAME.html    of many files: the page of each
- *     DIR/answers/             for the teacher: the table with the fixes of the lessons, and the page of each fix
+ *     DIR/answers/             for the teacher: the overview with the fixes of the lessons, and the page of each fix
  *     PAGE.runs/               beside each such page: the runs of its cells
  *     PAGE.lines/N-NAME.info   the part of lines.info for its Nth design, because lcov 2.5 would add up the designs
  */
@@ -13,6 +13,7 @@
 #define FENCEPOST_REPORTS_SURVEY_H
 
 #include "reports/check/checked.h"
+#include "reports/site/grade.h"
 #include "reports/text/folder.h"
 
 #define TRACEFILE_NAME "lines.info"
@@ -30,41 +31,58 @@ void covered_test(struct text *t, const char *path);
 
 /* --- many files ---------------------------------------------------------------------------------------------- */
 
+/* What a cell of the overview says. The first four are the answers of `check`. */
+enum survey_standing {
+    STANDING_SAFE,
+    STANDING_HALF_DONE,
+    STANDING_UNDECIDED, /* also "SAFE, if", because a cell has no room for the assumption */
+    STANDING_NOT_SAFE,
+    STANDING_NOT_FIXED, /* `check` finds no harm, but the grader fails it */
+    STANDING_TWICE,
+    STANDING_ERRORS,
+    STANDING_NOT_CHECKED,
+    STANDING_MISSING,
+    STANDINGS
+};
+
 struct survey_design {
     struct text name;
-    struct text words[ROWS]; /* of each cell */
-    struct text why_open;    /* a sentence, if the design is undecided */
-    uint32_t index;          /* in its file's table */
-    uint32_t linked, narrow; /* a bit for each cell that has a run; for each that tried only some kinds */
-    uint32_t shortest_cuts;  /* a bit for each cell that needs `real_cut_note` */
-    enum finding_kind worst;
-    bool doubtful;         /* its answer is "SAFE, if" */
-    bool bounded;          /* by `may` lines */
-    enum row takeover_row; /* the longest */
+    enum survey_standing standing;
+    struct text note;        /* a few words: what goes wrong, or what limits the answer */
+    struct text headline;    /* of `check` */
+    struct text words[ROWS]; /* of each cell; empty: it has no result */
+    struct text footnotes;   /* to those words, a line each */
     enum finding_kind kind[ROWS];
+    bool bounded; /* by `may` lines */
 };
 
 struct survey_file {
     char *path;
-    const char *page;  /* below designs/ */
-    const char *group; /* the file name that it shares with others, as students' files do; "": none */
+    const char *page; /* below designs/ */
+    char *student;    /* its folder, without the part that all files share; "": it lies in that part */
+    const char *task; /* the name of its lesson, or else its file name; NULL: it is a folder without files */
     struct text label, title;
-    struct text why; /* it has no table */
+    struct text why; /* it was not checked */
     uint32_t n;      /* its worst design, and its best if that is better */
     struct survey_design design[2];
     struct text lines; /* the headline of its report; only with --output */
-    bool refused;      /* it is missing, or has errors */
-    bool recurs;       /* other folders have a file of this name */
-    struct text fix;   /* the line from a lesson's key. If there is one, the designs are those before and after it */
+    bool missing;
+    bool refused;   /* it is missing, or has errors */
+    bool recurs;    /* other folders have a file of this name */
+    bool is_lesson; /* one that the grader knows */
+    bool is_graded;
+    struct graded graded;
+    struct text fix; /* the line from a lesson's key. If there is one, the designs are those before and after it */
 };
 
 struct survey {
     const struct options *o;
-    bool ends_only;            /* of each file it checks only the first case and the last, or a lesson and its key */
+    bool ends_only; /* of each file it checks only the first case and the last, or a lesson and its key */
+    /* grade_if_lesson(), which belongs to a command */
+    int (*grade)(const char *path, const struct loaded *l, const char **lesson, struct graded *g);
     struct test_points points; /* for JUnit */
     struct survey_file *file;
     uint32_t n, capacity, done;
-    bool has_lock;
     ns begun;
     const char *stopped;
     struct folder_names names;
@@ -78,7 +96,7 @@ int survey_work_out(struct survey *s);
 bool survey_has_refused(const struct survey *s, const char *path); /* it could not be read; s may be NULL */
 void survey_free(struct survey *s);
 
-/* survey_table.c */
+/* survey_text.c */
 void survey_text(struct text *t, const struct survey *s); /* also as Markdown */
 
 /* survey_page.c */

@@ -1,41 +1,66 @@
 /* SPDX-License-Identifier: MIT
  *
- * survey_part.h - what the table of many files has in common as text and as a page.
+ * survey_part.h - what the overview of many files has in common as text and as a page.
+ *
+ * The overview of a class has a row for each student and a column for each lesson. Other files get a row each, with a
+ * column before their fix and one after it.
  */
 #ifndef FENCEPOST_REPORTS_SURVEY_PART_H
 #define FENCEPOST_REPORTS_SURVEY_PART_H
 
 #include "reports/survey/survey.h"
 
-/* The files of one table. */
-struct group {
-    const struct survey_file *first, *end;
-    uint32_t columns; /* a bit for each row of `check` that some file has */
-    bool has_takeover;
-    size_t label_width;
+#define OVERVIEW_COLUMNS_MAX 40
+
+struct overview_cell {
+    const struct survey_file *file;     /* NULL: nothing was handed in */
+    const struct survey_design *design; /* NULL: it was not checked */
+    enum survey_standing standing;
+    const struct survey_file *again; /* a second file of the student for this lesson; else NULL */
+    uint32_t untried;                /* a bit for each kind of fault that it leaves out, and that breaks a classmate */
 };
 
-/* The verdict of a whole row. The headline counts these. */
-enum standing {
-    STANDING_SURVIVES,
-    STANDING_FEWER_FAULTS,
-    STANDING_HALF_DONE,
-    STANDING_UNDECIDED,
-    STANDING_BREAKS,
-    STANDINGS
+struct overview_row {
+    const struct survey_file *file; /* it names the row */
+    uint32_t n;                     /* of its cells. A file without a fix has only one */
+    struct overview_cell cell[OVERVIEW_COLUMNS_MAX];
 };
 
-/* As cell_is_moot(). */
-static inline bool is_moot(const struct survey_design *d, enum row row)
-{
-    return row > ROW_NONE && row < ROW_OWN_FAULTS && d->kind[ROW_NONE] == CELL_HARM;
-}
+struct overview_table {
+    bool is_class;
+    uint32_t n_columns;
+    const struct survey_file *task[OVERVIEW_COLUMNS_MAX]; /* of a class: a file of each column */
+    struct overview_row *row;
+    uint32_t n_rows, capacity;
+};
 
-/* survey_table.c */
-struct group group_at(const struct survey *s, const struct survey_file *first);
-uint32_t group_breaks(const struct group *g, enum row row); /* the files whose first row shows harm in this column */
-struct text group_summary(const struct group *g);
-enum standing standing_of(const struct group *g, const struct survey_design *d);
-struct text why_not_checked(const struct survey_file *f); /* on one line */
+/* Either table may have no rows. */
+struct overview {
+    struct overview_table students, files;
+};
+
+extern const struct standing_look {
+    const char *words, *counted; /* in a cell; behind a number, if that differs */
+    const char *meaning;         /* NULL: the words say it all */
+    enum finding_kind drawn_as;  /* for `cell_looks` */
+} standing_looks[STANDINGS];
+
+/* survey_design.c. Adds the worst design of k to f, and the best if that is better. */
+void survey_keep_designs(struct survey_file *f, struct checked *k);
+void survey_design_free(struct survey_design *d);
+
+/* survey_overview.c. The caller frees each text. */
+bool overview_make(struct overview *v, const struct survey *s); /* false: no memory. To be freed in any case */
+void overview_free(struct overview *v);
+struct text overview_summary(const struct overview_table *table);
+struct text overview_head(const struct overview_table *table, uint32_t column);
+struct text overview_words(const struct overview_cell *cell);
+struct text overview_note(const struct overview_cell *cell);
+struct text overview_remarks(const struct overview_table *table); /* of a class: a line for each irregular file */
+struct text overview_legend(const struct overview *v, const struct survey *s); /* a line for each word that it uses */
+
+/* The details of a file. */
+struct text survey_file_facts(const struct survey_file *f);                                  /* a line each */
+struct text survey_design_title(const struct survey_file *f, const struct survey_design *d); /* may be empty */
 
 #endif

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# survey_test.sh: `check -o` shows the table, its runs and its lines. Many files get a row each, whatever they hold.
+# survey_test.sh: `check -o` shows the table, its runs and its lines. Many files get one overview, whatever they hold.
 # Slow: it checks whole folders.
 . sim/tests/outside.sh
 
@@ -124,17 +124,24 @@ sed 's/acquire l/aquire l/' deposit.fence >'class/<i>dee/lock.fence'
 : >class/eve/lock.fence
 printf 'fencepost 2\ncase idle\nnode a\na:\n  wait 1s\n' >class/fay/lock.fence
 check "a class gets one table, and a broken file is a row" 2 check class -o all
-says '2 of 3 files break. The fault that breaks most: a worker pauses (2 files). 1 survives every fault that was tried.'
-says '3 files could not be checked.'
-says_not 'A dash'
-row_is 'ada* BREAKS safe 30s'
-row_is 'bob* BREAKS safe 30s'
-row_is 'cy* (if) two** safe 30s'
-says 'there is nothing to check'
+says '6 students, 1 task: 1 undecided, 2 not safe, '
+row_is 'student lock.fence'
+row_is 'ada not safe'
+row_is 'bob not safe'
+row_is '<i>dee has errors'
+row_is 'fay not checked'
+says 'fay: class/fay/lock.fence: there is nothing to check'
+says_not 'from 28s'
 complains "did you mean 'acquire'"
+name='what is safe only under an assumption does not look safe'
+row_is 'cy undecided'
+holds all/index.html 'SAFE, if '
+holds_not all/index.html '<td class="safe" data-column'
+name='the page of a class leads to the details'
 holds all/index.html '&lt;i&gt;dee'
 holds_not all/index.html '<i>dee'
-holds all/index.html 'href="designs/ada/lock.runs/1-worker-pauses.html"'
+holds all/index.html 'href="designs/ada/lock.html"'
+holds all/index.html 'lost update from 28s'
 is_there all/designs/ada/lock.runs/1-worker-pauses.html
 holds all/designs/ada/lock.html 'href="../../index.html"'
 holds all/lines.info 'class/cy/lock.fence'
@@ -143,34 +150,54 @@ if [ "$(grep -c '^{"file":' out)" = 6 ] && [ "$(grep -c '"error":' out)" = 3 ]; 
 check "JUnit is one document" 2 check class --format junit
 if [ "$(grep -c '<testsuites' out)" = 1 ] && [ "$(grep -c '<testsuite ' out)" = 6 ]; then good; else bad 'has other suites'; fi
 check "names stay text in Markdown" 2 check class --format markdown
-says "| \`<i>dee\` |"
+says "| \`<i>dee\` | has errors |"
+says '|---|---|'
+check "--verbose adds what each kind of fault does" 0 check class/ada class/cy --verbose
+row_is 'ada not safe'
+says 'NOT SAFE: one pause of a worker can lose an update.'
+says 'a worker pauses: lost update from 28s'
+says 'a worker pauses: two holders (pause only)'
 check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
-row_is 'deposit, today* BREAKS safe 30s'
-row_is ' compared* (if) two** safe 30s'
+row_is 'file before the fix after the fix why, before the fix'
+row_is 'deposit not safe undecided lost update when a worker pauses'
+row_is 'class/cy/lock undecided - it depends on an assumption'
+check "what --strict fails is not safe" 1 check class/cy class/cy/../cy --strict
+says 'not safe  two holders when a worker pauses'
 sed 's/^case today violates no-lost-update/case today/' deposit.fence >unsafe.fence
 check "one unsafe file fails them all" 1 check class/cy unsafe.fence
 check "a file that lacks the case is a row" 2 check class/ada class/cy --case compared
 says "it has no case 'compared'"
 check "what --time cuts off is undecided" 4 check class/cy class/cy/../cy --time 1ms
-says_not '2 survive'
+says '2 files: 2 undecided.'
 says 'because --time ran out'
 check "--fix is for one file" 2 check class --fix x.fence
 is_not_there x.fence
 
 check "a student who handed in nothing has a row" 2 check class/ada class/nobody
-says 'not checked: no such file'
+row_is 'nobody not checked no such file or folder'
 mkdir fewer
 cp class/cy/lock.fence fewer/all.fence
 grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fence
-check "a file that leaves out faults is no survivor" 0 check fewer
-says '1 survives every fault that was tried. 1 shows no harm, but left out some faults.'
+echo 'ignore rule one-request' >>fewer/crashes.fence # confirms its assumption
+check "the first line says that a file left out faults" 0 check fewer
+says '2 files: 1 safe, 1 undecided. Only the faults that a file allows were tried.'
+row_is 'crashes safe under the faults that it allows'
+mkdir class/gus
+cp fewer/crashes.fence class/gus/lock.fence
+cp fewer/crashes.fence class/gus/notes.fence
+check "to leave out the fault that breaks a classmate is no solution" 0 check class/ada class/gus
+row_is 'gus undecided'
+says 'gus: lock.fence does not try what breaks other solutions: a worker pauses'
+name='a file that no classmate has is listed apart'
+row_is 'student lock.fence'
+row_is 'gus/notes safe under the faults that it allows'
 check "a row that is tried in part says so" 0 check fewer/all.fence
 says 'two holders (pause only)'
 printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >fewer/blind.fence
 check "without a lock, job, rule or result, nothing is called safe" 4 check fewer/blind.fence
 says 'UNDECIDED: no harm was found, but '
 check "nor among many" 4 check fewer
-says '1 is undecided.'
+row_is 'blind undecided the runs prove too little'
 printf 'fencepost 2\nstore db = 0\nnode w1..w200\nw1..w200:\n  read db as n\n  write db n + 1\n' >crowd.fence
 check "a design that is too large to search is judged without faults" 1 check crowd.fence
 says 'NOT SAFE: a run with no fault at all can lose an update.'
@@ -186,21 +213,44 @@ sed "s|\[yours\] *update .*|$(cat "$tree"/scenarios/lessons/06-*.key)|" two/ada/
 cp fixed two/bob/06-*.fence
 sed "s/^case yours .*/$(cat "$tree"/scenarios/lessons/04-*.key)/" two/ada/04-*.fence >fixed
 cp fixed two/bob/04-*.fence
-check "each lesson of a class gets a table, of the case to mend" 0 check two
-says '04-blind-to-sleep.fence: 1 of 2 files breaks. 1 survives'
+check "a class has a column for each lesson, of the case to mend" 0 check two
+row_is 'student lesson 4 lesson 6'
+row_is 'ada not safe not safe'
+row_is 'bob safe safe'
 says_not happened
-says '06-release-is-a-write.fence: 1 of 2 files breaks, 1 without any fault. 1 survives'
+mkdir two/cy two/dee two/eve
+sed 's/work 9.4s/work 9.3s/' two/bob/06-*.fence >two/cy/renamed.fence
+cp two/bob/06-*.fence two/dee
+cp two/bob/06-*.fence two/dee/again.fence
+check "the grader fails a change to another line" 1 run --grade two/cy/renamed.fence
+check "although check finds it safe" 0 check two/cy/renamed.fence --case yours
+says 'SAFE: '
+check "what the grader fails does not look solved" 2 check two/cy two/dee two/eve -o graded
+row_is 'student lesson 6'
+row_is 'cy not fixed'
+row_is 'dee submitted twice'
+row_is 'eve not submitted'
+holds graded/index.html 'The grader says: wrong line changed'
+holds_not graded/index.html '<td class="safe" data-column'
+check "nor among files that are no class, whose status stays that of check" 0 check two/cy
+row_is 'renamed not fixed the grader says: wrong line changed'
+check "a solution whose search was cut off is fixed, but not called safe" 4 check two/bob --time 1ms
+says 'fixed, undecided'
+rm -r two/cy two/dee two/eve
+
+mkdir -p wide/ada wide/bob
+for n in 1 2 3 4 5 6 7 8 9; do for student in ada bob; do : >"wide/$student/exercise-$n.fence"; done; done
+check "many columns are split, so that no row wraps" 2 check wide
+if [ "$(grep -c '^student ' out)" = 2 ] && ! grep -qE '^(student|ada|bob) .{118}' out; then good; else bad 'wraps'; fi
+says 'exercise-9.fence'
 
 mkdir course
 cp "$tree"/scenarios/lessons/0[46]-* course
-check "a lesson has a row before its fix, and one after it" 0 coverage course -o taught
-says '2 of 2 lessons break before the fix, 1 without any fault. After the fix, 2 show no harm'
+check "a lesson has a cell before its fix, and one after it" 0 coverage course -o taught
+says '2 files: 2 not safe. After the fix: 2 safe.'
 says 'The report: taught/index.html'
-row_is ' BREAKS without faults'
-says 'not tried  worker pauses, late message, lost message, '
-says_not 'An empty cell'
+row_is '06-release-is-a-write not safe safe two holders without any fault'
 holds taught/index.html '>To release is to write</a>'
-holds taught/index.html 'not tried, as it breaks without any fault'
 holds_not taught/index.html 'primary'
 name='only the pages for the teacher have the fix'
 fix='set owner none where owner = me'
@@ -210,15 +260,38 @@ if grep -rlF -e "$fix" -e answers/ taught | grep -v '^taught/answers/'; then bad
 if grep -rlE 'only if it is still yours|would have stopped|Prevented by' taught/designs; then bad 'these hint at it'; else good; fi
 cp course/06-*.key two/ada
 check "a key in a student's folder is not their solution" 0 coverage two/*/06-*.fence
-says_not 'after the fix'
+row_is 'ada not safe'
+says_not 'fter the fix'
 
 check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
-row_is 'unsafe, today* BREAKS safe 30s'
+row_is 'unsafe not safe undecided lost update when a worker pauses'
 says_not 'what the safeguards decided'
-holds cov/index.html '<h1>Which faults does each lock survive?</h1>'
+holds cov/index.html '<h1>Which designs are safe?</h1>'
 holds cov/index.html 'href="protocol.html"'
 check "its counts are one option away, without their empty rows" 0 coverage deposit.fence --counts
 says 'what the safeguards decided'
 says 'No case came to these safeguards: '
 if grep -qE '^ +0 ' out; then bad 'has an empty row'; else good; fi
+
+# on_terminal WORDS: what the command writes to standard error, if that is a terminal.
+on_terminal() { TERM=xterm script -qec "stty cols 100; '$fencepost' $1 >/dev/null" /dev/null </dev/null >out 2>&1; }
+name='each long command shows its progress on a terminal'
+if script -qec true /dev/null </dev/null >/dev/null 2>&1; then
+    on_terminal 'check class/ada class/fay'
+    says 'checking file 1 of 2, after '
+    name='a complaint does not begin in the line of progress'
+    says "$(printf '\r\033[K')fencepost: class/fay/lock.fence"
+    name='each long command shows its progress on a terminal'
+    on_terminal 'coverage class/ada/lock.fence'
+    says 'trying faults, after '
+    on_terminal 'coverage fewer/all.fence class/ada'
+    says 'checking file 1 of 2, after '
+    says 'playing file 1 of 1 in '
+    on_terminal 'report -o shown class/ada class/cy'
+    says 'writing the pages of file 1 of 1 in class/cy'
+else
+    skip 'there is no script command to make a terminal'
+fi
+check "and nowhere else" 0 report -o shown class/ada class/cy
+silent
 conclude

@@ -11,7 +11,7 @@ make dist             a source archive: $BUILD/fencepost-VERSION.tar.gz
 make deb              a Debian package: $BUILD/fencepost_VERSION_ARCH.deb
 make golden, bless    compare with the golden digests and traces; rewrite them
 make reference        write scenarios/manual/reference.md, from the table of words
-make report           lessons, the library, the table of faults and the playground: build/site/index.html
+make report           lessons, the library, which designs are safe, and the playground: build/site/index.html
 make pages            the library alone, as pages; pages-test opens each in a headless chromium
 make playground       all of Fencepost in one page: $BUILD/playground.html; playground-test tests it in chromium
 make tidy             directions of includes, banned calls, padding, layout, GNU-only forms in scripts

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * survey_design.c - what the overview keeps of a file's designs, once `check` has worked them out.
+ */
+#include "reports/survey/survey_part.h"
+#include "reports/text/template.h"
+
+/* The same cases as checked_headline(). */
+static enum survey_standing standing_of(const struct checked *k, const struct design *d,
+                                        const struct check_cell *example)
+{
+    if (design_has_error(d))
+        return STANDING_ERRORS;
+    if (cell_fails(k, example))
+        return example->kind == CELL_HALF_DONE ? STANDING_HALF_DONE : STANDING_NOT_SAFE;
+    switch (design_worst(d)) {
+    case CELL_HARM: return STANDING_NOT_SAFE;
+    case CELL_UNDECIDED: return STANDING_UNDECIDED;
+    case CELL_HALF_DONE: return STANDING_HALF_DONE;
+    default: return design_doubts(d) != 0 ? STANDING_UNDECIDED : STANDING_SAFE;
+    }
+}
+
+static struct text cause_of(enum row row)
+{
+    if (row == ROW_NONE)
+        return PHRASE("without any fault");
+    if (row < ROW_OWN_FAULTS)
+        return PHRASE("when {}", row_words[row].title);
+    return PHRASE("under {}", row_words[row].cause);
+}
+
+static struct text note_of(const struct design *d, enum survey_standing standing, const struct headline_example *x)
+{
+    switch (standing) {
+    case STANDING_ERRORS: return PHRASE("the run without faults stops with an error");
+    case STANDING_HALF_DONE: return cause_of(x->row);
+    case STANDING_NOT_SAFE:
+        if (x->cell.kind == CELL_TWO_HOLDERS)
+            return PHRASE("two [?leaders|holders] {}", d->has_leaders, cause_of(x->row));
+        return PHRASE("{} {}", cell_harm_words(d, &x->cell), cause_of(x->row));
+    case STANDING_UNDECIDED:
+        if (x->cell.kind == CELL_UNDECIDED)
+            return PHRASE("the search did not finish");
+        if (design_worst(d) == CELL_UNDECIDED)
+            return PHRASE("the runs prove too little");
+        return PHRASE("it depends on an assumption");
+    default: return PHRASE("[?under the faults that it allows]", d->cell[ROW_NONE].said);
+    }
+}
+
+static void keep_cells(struct survey_design *kept, const struct design *d)
+{
+    const bool proves_too_little = design_worst(d) > d->cell[design_worst_row(d)].kind;
+    bool partial = false, cut = false;
+    for (uint32_t row = 0; row < ROWS; row++) {
+        const struct check_cell *cell = &d->cell[row];
+        kept->kind[row] = cell_is_moot(d, row) ? CELL_SKIPPED : cell->kind;
+        if (proves_too_little && cell->kind == CELL_SAFE) {
+            kept->kind[row] = CELL_UNDECIDED;
+            kept->words[row] = PHRASE("undecided");
+        } else if (kept->kind[row] >= CELL_NOT_TRIED) {
+            kept->words[row] = cell->kind == CELL_HARM ? cell_words(d, row) : cell_text(d, row);
+            partial |= cell_is_partial(cell);
+            cut |= cell_has_shortest_cut(d, row);
+        }
+    }
+    kept->footnotes = PHRASE("[?* Other lengths may do harm too.\n][?{}\n]", partial, cut, (const char *)real_cut_note);
+}
+
+/* The words of `check` are about the design that it shows, so this one is shown meanwhile. */
+static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
+{
+    const struct design *d = &k->design[i];
+    const uint32_t shown = k->shown;
+    struct survey_design *kept = &f->design[f->n++];
+    k->shown = i;
+    const struct headline_example example = checked_example(k);
+    *kept = (struct survey_design){.standing = standing_of(k, d, &example.cell), .bounded = d->cell[ROW_NONE].said};
+    kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
+    kept->note = note_of(d, kept->standing, &example);
+    kept->headline = checked_headline(k);
+    keep_cells(kept, d);
+    k->shown = shown;
+}
+
+/* What --strict fails is worse than the same without it, and "SAFE, if" is worse than SAFE with two holders. */
+static uint32_t severity(const struct checked *k, const struct design *d)
+{
+    const enum finding_kind worst = design_worst(d);
+    if (worst < CELL_HALF_DONE && cell_fails(k, &d->cell[design_worst_row(d)]))
+        return 2 * CELL_HARM;
+    if (worst < CELL_HALF_DONE)
+        return design_doubts(d) != 0;
+    return 2 * worst;
+}
+
+/* Of two unsafe designs, the one that fewer kinds of fault break is better. */
+static uint32_t badness(const struct checked *k, const struct design *d)
+{
+    uint32_t n = severity(k, d) * ROWS;
+    for (uint32_t row = 0; row <= ROW_OWN_FAULTS; row++)
+        n += cell_shown_as(d, row) == CELL_HARM;
+    return n;
+}
+
+/* Of two alike, the first is the worst and the last is the best, as in a file that ends with its cure. */
+void survey_keep_designs(struct survey_file *f, struct checked *k)
+{
+    uint32_t worst = 0, best = 0;
+    for (uint32_t i = 1; i < k->n; i++) {
+        if (severity(k, &k->design[i]) > severity(k, &k->design[worst]))
+            worst = i;
+        if (badness(k, &k->design[i]) <= badness(k, &k->design[best]))
+            best = i;
+    }
+    keep_design(f, k, worst);
+    if (badness(k, &k->design[best]) < badness(k, &k->design[worst]))
+        keep_design(f, k, best);
+}
+
+void survey_design_free(struct survey_design *d)
+{
+    text_free(&d->name);
+    text_free(&d->note);
+    text_free(&d->headline);
+    text_free(&d->footnotes);
+    for (uint32_t row = 0; row < ROWS; row++)
+        text_free(&d->words[row]);
+}
