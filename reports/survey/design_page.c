@@ -493,7 +493,7 @@ static void put_page(struct text *t, const struct design_page *p, const char *ba
     survey_end_page(t);
 }
 
-static int write_page(struct design_page p, const char *name, const char *back, uint32_t *linked)
+static int write_page(struct design_page p, const char *name, const char *back)
 {
     const struct checked *k = p.k;
     struct text t = {0};
@@ -518,8 +518,6 @@ static int write_page(struct design_page p, const char *name, const char *back, 
     put_page(&t, &p, back);
     if (status == STATUS_GOOD)
         status = front_write(k->o->output, name, &t);
-    if (linked != NULL)
-        memcpy(linked, p.links.rows, sizeof p.links.rows);
     for (uint32_t i = 0; i < k->n; i++) {
         text_free(&p.picture[i]);
         text_free(&p.program[i]);
@@ -533,13 +531,13 @@ static int write_page(struct design_page p, const char *name, const char *back, 
 
 int design_report_write(const struct design_report *r, const char *name, const struct text *footer)
 {
-    return write_page((struct design_page){.k = r->k, .report = r, .footer = footer}, name, NULL, NULL);
+    return write_page((struct design_page){.k = r->k, .report = r, .footer = footer}, name, NULL);
 }
 
 /* Whoever comes from the table of many files has seen the answer of `check` already. */
-int design_report_write_row(const struct design_report *r, const char *name, const char *back, uint32_t *linked)
+int design_report_write_row(const struct design_report *r, const char *name, const char *back)
 {
-    return write_page((struct design_page){.k = r->k, .report = r}, name, back, linked);
+    return write_page((struct design_page){.k = r->k, .report = r}, name, back);
 }
 
 int design_page_write(const struct checked *k, const char *name)
@@ -547,7 +545,7 @@ int design_page_write(const struct checked *k, const char *name)
     struct design_report *r = design_report_new(k);
     if (r == NULL)
         return front_no_memory();
-    int status = write_page((struct design_page){.k = k, .report = r, .table_first = true}, name, NULL, NULL);
+    int status = write_page((struct design_page){.k = k, .report = r, .table_first = true}, name, NULL);
     design_report_free(r);
     return status;
 }

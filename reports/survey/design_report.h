@@ -60,8 +60,8 @@ void design_outcomes_text(struct text *t, const struct checked *k, const struct 
 
 /* design_page.c. As design_page_write(), but the page begins with the coverage. footer: HTML; NULL: none. */
 int design_report_write(const struct design_report *r, const char *name, const struct text *footer);
-/* The same for one of many files. back: a link to their table. It says which cells have a run. */
-int design_report_write_row(const struct design_report *r, const char *name, const char *back, uint32_t *linked);
+/* The same for one of many files. back: a link to their table. */
+int design_report_write_row(const struct design_report *r, const char *name, const char *back);
 
 /* design_lines.c. pictures: the HTML of each run of c->lines that probe_run() can give, and then of each outcome. */
 void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,

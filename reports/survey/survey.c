@@ -161,7 +161,7 @@ static int write_page(struct survey *s, struct survey_file *f, const struct chec
     report_link(&back, text_c(&name), f->fix.n > 0 ? "answers/index.html" : "index.html");
     struct design_report *r = name.failed || back.failed ? NULL : design_report_new(k);
     show_file(s, "writing the pages of");
-    int status = r == NULL ? front_no_memory() : design_report_write_row(r, text_c(&name), text_c(&back), NULL);
+    int status = r == NULL ? front_no_memory() : design_report_write_row(r, text_c(&name), text_c(&back));
     if (r != NULL && f->fix.n == 0)
         f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, &k->name[k->shown], design_headline(&r->design[k->shown]),
                           design_exercise(&r->design[k->shown]));
