@@ -4,9 +4,8 @@
  *
  * They say "although" and "after", and claim only what the run, or the re-run with a safeguard, shows.
  */
-#include <string.h>
-
 #include "reports/explain/explain_part.h"
+#include "reports/page/knowledge.h"
 #include "reports/page/page.h"
 #include "reports/text/json.h"
 #include "reports/text/line.h"
@@ -71,16 +70,9 @@ static struct text timeout_words(struct telling *k)
                   receive->line);
 }
 
-/* The plan has no names of variables, but an assignment begins with `let NAME`. */
 static struct text variable_words(struct telling *k, const struct instr *assignment)
 {
-    const char *text = compiled_step_text(k->x->c, assignment, &k->arena);
-    const char *name = text == NULL ? NULL : strstr(text, "my.");
-    struct text t = {0};
-    if (name == NULL)
-        return PHRASE("a variable");
-    text_bytes(&t, name, strcspn(name, " [="));
-    return t;
+    return PHRASE("[{}|a variable]", assigned_name(k->x->c, assignment, &k->arena));
 }
 
 static void add_loss(struct telling *k, struct text *t, const struct decisive *d)
@@ -93,8 +85,11 @@ static void add_loss(struct telling *k, struct text *t, const struct decisive *d
         SAY(t, "a change of {}", variable_words(k, step->k));
     else
         SAY(t, "{} = {}", s->p->sim, variable_words(k, step->k), value);
-    SAY(t, ", which line {} had set[?, together with its disk| and no `save` had kept]", step->k->line,
-        slice_crash_takes_disk(s, record_at(k, d->crash)));
+    SAY(t, ", which line {} had set", step->k->line);
+    if (slice_crash_takes_disk(s, record_at(k, d->crash)))
+        text_add(t, ", together with its disk");
+    else if (!page_hides_fix(k->x->scenario))
+        text_add(t, " and no `save` had kept");
 }
 
 static void add_stale(struct telling *k, struct text *t, const struct decisive *d)

@@ -7,7 +7,7 @@
 
 #include "fuzz/check/check.h"
 #include "reports/embedded.h"
-#include "reports/page/timeline_svg.h"
+#include "reports/page/knowledge.h"
 #include "reports/text/html.h"
 #include "reports/text/html_table.h"
 #include "reports/text/json.h"
@@ -70,20 +70,21 @@ static void decided(struct text *t, const struct page *p, uint32_t case_index)
 }
 
 /* A page of very many cases has room only for the picture of the one that it opens on. */
-static void add_overview(struct page *p, const struct run *r)
+static void add_overview(struct page *p, const struct run *r, struct knowledge *k)
 {
     bool fails = outcome_verdict(r) != VERDICT_HOLDS, opens = p->added == 0 || (fails && !p->fails);
     p->fails = p->fails || fails;
     if (!opens && scenario_cases(p->file->scenario) > OVERVIEWS)
         return;
     SAY(&p->sections, "<figure class=\"overview\" data-case=\"{}\">\n", p->added);
-    timeline_svg_pair(&p->sections, r, p->added == 0);
+    timeline_svg_knowing(&p->sections, r, k, p->added == 0);
     SAY(&p->sections, "<figcaption>Case {:html}</figcaption>\n</figure>\n", r->c->name);
 }
 
 void page_case(struct page *p, const struct run *r, uint32_t case_index)
 {
     struct timeline line;
+    struct knowledge known = {0};
     struct window w;
     struct text words = {0};
     struct outcome_file file = *p->file;
@@ -91,19 +92,22 @@ void page_case(struct page *p, const struct run *r, uint32_t case_index)
     timeline_story(&line, r, p->data_only ? ROUNDS_TO_PLAY_WITH : ROUNDS_LEAST);
     window_make(&w, r, line.failed ? NULL : line.folded, p->most);
     decided(&words, p, case_index);
-    if (line.failed || w.failed) {
+    if (!line.failed)
+        knowledge_make(&known, &line);
+    if (line.failed || w.failed || known.arena.failed) {
         p->failed = true;
     } else {
-        page_data_case(&p->data, &file, &line, &w, text_c(&words));
+        page_data_case(&p->data, &file, &line, &known, &w, text_c(&words));
         if (!p->data_only) {
             page_static_summary(&p->summary, r, p->added);
             page_static_section(&p->sections, &file, &line, &w, p->added);
-            add_overview(p, r);
+            add_overview(p, r, &known);
         }
     }
     p->added++;
     text_done(&p->data, &words);
     window_free(&w);
+    knowledge_free(&known);
     timeline_free(&line);
 }
 

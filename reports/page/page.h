@@ -59,8 +59,9 @@ void page_json(struct text *out, const struct outcome_file *file, const struct r
 /* --- its parts, for page.c and tests --------------------------------------------------------------- */
 
 /* page_data.c: one element of "cases". decided: what the file's `decided-by` shows about it, "": nothing. */
-void page_data_case(struct text *t, const struct outcome_file *f, const struct timeline *line, const struct window *w,
-                    const char *decided);
+struct knowledge;
+void page_data_case(struct text *t, const struct outcome_file *f, const struct timeline *line,
+                    const struct knowledge *known, const struct window *w, const char *decided);
 /* page_static.c: the row of the table of verdicts, and the section with the events. */
 void page_static_summary(struct text *t, const struct run *r, uint32_t number);
 void page_static_section(struct text *t, const struct outcome_file *f, const struct timeline *line,

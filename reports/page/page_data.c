@@ -18,9 +18,11 @@
  * English. A bar of the kind "rounds" stands for "count" rounds whose events are folded.
  * One of the kind "disk" has its "last" write, and all "counted". A lost write has two marks, "told" and "gone", with
  * "brief" words and "relied" (a client heard of it) in place of an event. A partition of nodes has the "sides" of
- * all lanes, from 1.
+ * all lanes, from 1. A bar of the kind "knows", "forgot" or "clock" is a stretch of the variable or clock that it is
+ * "of", with the "value" alone in ever fewer words. "decisive" and "reason" are the event that `explain` names, and why.
  */
 #include "model/plan/inner.h"
+#include "reports/page/knowledge.h"
 #include "reports/page/page.h"
 #include "reports/text/json.h"
 #include "reports/verdict/description.h"
@@ -34,6 +36,7 @@
 struct data {
     struct text *t;
     const struct timeline *line;
+    const struct knowledge *known;
     const struct window *w;
     const struct run *r;
     const struct sim_plan *sim;
@@ -295,6 +298,30 @@ static void rounds(const struct data *d, const struct folded_rounds *s)
     text_char(d->t, '}');
 }
 
+static void known_bar(const struct data *d, const struct known_row *row, const struct known *v)
+{
+    const struct record *records = d->line->h.records;
+    const char *kind = row->is_clock ? "clock" : "knows";
+    if (v->lost == NULL && (*v->words == '\0' || (v->from == v->to && v->to < d->r->end_ns)))
+        return;
+    if (!window_is_whole(d->w) && (v->to < records[d->w->first].at || v->from > records[d->w->last].at))
+        return;
+    JSON_BEGIN(d->t, "lane", row->lane, "kind", v->lost != NULL ? "forgot" : kind, "of", row->name, "who", row->lane);
+    JSON_FIELDS(d->t, "token", "", "from", v->from, "to", v->to, "a", -1, "b", -1);
+    if (v->lost != NULL)
+        JSON_FIELDS(d->t, "text", PHRASE("the crash lost {} = {}[, now {}]", row->name, v->lost, v->words));
+    else
+        JSON_FIELDS(d->t, "text",
+                    PHRASE("{}[?:| =] {}[ replaces {}]", row->name, row->is_clock, v->words, v->replaced));
+    open(d, "value");
+    if (v->lost != NULL)
+        JSON_ITEMS(d->t, PHRASE("lost {}", v->lost), "lost");
+    else
+        JSON_ITEMS(d->t, v->words, v->brief);
+    close(d);
+    text_char(d->t, '}');
+}
+
 static void mark(const struct data *d, const struct mark *m)
 {
     static const char *const kind[] = {"jump", "drift", "slew"};
@@ -342,6 +369,9 @@ static void what_happened(const struct data *d)
         bar(d, &d->line->bars[i]);
     for (uint32_t i = 0; i < d->line->n_rounds; i++)
         rounds(d, &d->line->rounds[i]);
+    for (const struct known_row *row = d->known->rows.row; row < LIST_END(&d->known->rows); row++)
+        for (uint32_t i = 0; i < row->values.n; i++)
+            known_bar(d, row, &row->values.row[i]);
     close(d);
     open(d, "marks");
     for (uint32_t i = 0; i < d->line->n_marks; i++)
@@ -351,17 +381,19 @@ static void what_happened(const struct data *d)
     close(d);
 }
 
-void page_data_case(struct text *t, const struct outcome_file *f, const struct timeline *line, const struct window *w,
-                    const char *decided)
+void page_data_case(struct text *t, const struct outcome_file *f, const struct timeline *line,
+                    const struct knowledge *known, const struct window *w, const char *decided)
 {
     const struct run *r = line->h.run;
-    const struct data d = {t, line, w, r, &r->c->sim, &r->c->model};
+    const struct data d = {t, line, known, w, r, &r->c->sim, &r->c->model};
     text_comma(t);
     text_char(t, '{');
     verdict(&d, f, decided);
     window(&d);
     if (page_has_watchers(line))
         JSON_FIELDS(t, "watchers", PAGE_WATCHERS);
+    if (window_index(w, known->decisive) >= 0)
+        JSON_FIELDS(t, "decisive", window_index(w, known->decisive), "reason", known->reason);
     machines_and_lanes(&d);
     what_happened(&d);
     text_char(t, '}');

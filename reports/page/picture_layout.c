@@ -13,6 +13,7 @@
 
 #include <stdlib.h>
 
+enum { HUES = 4, KNOWN_GAP = 10 };
 enum { ROWS = 12, VALUE_ROWS = 4, LANE_GAP = 20, NARROW_GAP = 34, KEYS = 12, LOSSES = 2, FAILURE_WORDS = 190 };
 /* The least room for the step to the next instant, in pixels. */
 enum { SHORT_STEP = 3, LONG_STEP = 22 };
@@ -54,6 +55,17 @@ const char *picture_lane_name(const struct picture *p, uint32_t lane)
     return line_name(h->plan->sim, alone ? h->plan->sim->machines[h->lanes[lane].machine].name : h->lanes[lane].name);
 }
 
+const char *picture_hue(const struct picture *p, uint16_t lane)
+{
+    static const char *const hues[HUES] = {"h0", "h1", "h2", "h3"};
+    uint32_t before = 0;
+    if (!is_kind(p, lane, LANE_CLIENT))
+        return "soft";
+    for (uint32_t i = 0; i < lane; i++)
+        before += is_kind(p, i, LANE_CLIENT);
+    return hues[before % HUES];
+}
+
 /* --- what is drawn ----------------------------------------------------------------------------------------- */
 
 static bool has_bar(const struct picture *p, const struct span *b)
@@ -75,6 +87,21 @@ bool picture_brings_failure(const struct picture *p, const struct flight *f)
             return true;
     }
     return false;
+}
+
+bool picture_fails_at(const struct picture *p, ns at, uint16_t lane)
+{
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins) && pin->kind == PIN_FAILURE; pin++)
+        if (pin->at == at && pin->lane == lane)
+            return true;
+    return false;
+}
+
+bool picture_is_minor(const struct picture *p, const struct flight *f)
+{
+    const uint8_t *part = p->knowledge->part;
+    return part != NULL && flight_is_of_nodes(&p->line, f) && f->fault == 0 && part[f->a] < PART_TOLD &&
+           (f->fate == FATE_ARRIVES || part[f->b] < PART_TOLD);
 }
 
 static bool finds_nothing(const struct model_plan *plan, const struct record *r)
@@ -99,7 +126,9 @@ static bool matters_to_replica(const struct history *h, const struct flight *f)
 bool picture_has_arrow(const struct picture *p, const struct flight *f)
 {
     const struct history *h = &p->line.h;
-    if (f->from == f->to || is_hidden(p, f->from) || is_hidden(p, f->to))
+    if (f->from == f->to || is_hidden(p, f->from) || is_hidden(p, f->to) || f->at > p->until)
+        return false;
+    if (p->right < SVG_NARROW && f->fate == FATE_ARRIVES && picture_is_minor(p, f) && !picture_brings_failure(p, f))
         return false;
     if (f->fate != FATE_ARRIVES || f->fault != 0 || picture_brings_failure(p, f) || flight_is_of_nodes(&p->line, f))
         return true;
@@ -137,7 +166,7 @@ static bool is_noted(const struct picture *p, const struct record *r, uint16_t l
     if (r->verb == V_REFUSES)
         return (picture_is_storage(p, lane) || is_kind(p, lane, LANE_QUEUE)) && !line_is_detail(plan, r) &&
                !finds_nothing(plan, r);
-    return r->verb == V_EFFECTS || r->verb == V_REPEATS || r->verb == V_DECIDES;
+    return r->verb == V_EFFECTS || r->verb == V_REPEATS || (r->verb == V_DECIDES && plan->n_sends == 0);
 }
 
 static void pin_failure(struct picture *p, const struct violation *v, ns at)
@@ -146,10 +175,7 @@ static void pin_failure(struct picture *p, const struct violation *v, ns at)
     uint16_t lane = v == NULL || v->record == 0 ? NONE16 : history_lane(h, history_record(h, v->record));
     for (uint16_t i = (uint16_t)h->n_lanes; lane == NONE16 && i-- > 0;)
         lane = is_hidden(p, i) ? NONE16 : i;
-    for (uint32_t i = 0; i < p->pins.n; i++)
-        if (p->pins.row[i].at == at && p->pins.row[i].lane == lane)
-            return;
-    if (lane != NONE16)
+    if (lane != NONE16 && !picture_fails_at(p, at, lane))
         *LIST_ADD(&h->arena, &p->pins) = (struct pin){at, NULL, v, lane, PIN_FAILURE, NULL};
 }
 
@@ -202,6 +228,22 @@ static void find_pins(struct picture *p)
                  (fault || (!is_hidden(p, lane) && !p->line.folded[r - h->records] && is_noted(p, r, lane))))
             *LIST_ADD(&h->arena, &p->pins) = (struct pin){r->at, r, NULL, lane, fault ? PIN_FAULT : PIN_NOTE, NULL};
     }
+}
+
+/* Nodes go on talking after a failure, and that explains nothing. What they then do to a service may be the harm. */
+static ns end_of_story(const struct picture *p)
+{
+    const struct timeline *t = &p->line;
+    ns end = 0;
+    if (p->knowledge->part == NULL)
+        return NS_NEVER;
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
+        if (pin->kind == PIN_FAILURE && pin->at > end)
+            end = pin->at;
+    for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
+        if (f->at > end && !flight_is_of_nodes(t, f))
+            return NS_NEVER;
+    return end > 0 && end < t->h.run->end_ns ? end : NS_NEVER;
 }
 
 /* --- time -------------------------------------------------------------------------------------------------- */
@@ -296,12 +338,17 @@ static void find_moments(struct moments *m)
         add_moment(m, picture_lands(p, f), f->fault != 0 || (f->fate != FATE_ARRIVES && !lost));
         lost = lost || f->fate != FATE_ARRIVES;
     }
+    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
+        add_moment(m, c->at, c->record == p->knowledge->decisive);
+    for (const struct known_row *row = p->knowledge->rows.row; row < LIST_END(&p->knowledge->rows); row++)
+        for (const struct known *v = row->values.row; v < LIST_END(&row->values); v++)
+            add_moment(m, v->from, false);
     add_moment(m, 0, false);
     if (t->h.arena.failed)
         return;
     qsort(m->all.row, m->all.n, sizeof *m->all.row, moment_order);
     uint32_t n = 1;
-    for (uint32_t i = 1; i < m->all.n; i++)
+    for (uint32_t i = 1; i < m->all.n && m->all.row[i].at <= p->until; i++)
         if (m->all.row[i].at != m->all.row[n - 1].at)
             m->all.row[n++] = m->all.row[i];
     m->all.n = n;
@@ -340,13 +387,13 @@ static void choose_moments(struct moments *m, int room)
         }
 }
 
-/* A message takes a millisecond and a lease half a minute. Both must be visible. Messages of nodes get more room. */
-static int weight(const struct picture *p, ns gap)
+/* A message takes a millisecond and a lease half a minute. Both must be visible. */
+static int weight(ns gap)
 {
     int bits = 0;
     for (ns ms = gap / (NS_PER_S / 1000); ms > 0 && bits < 17; ms /= 2)
         bits++;
-    return (p->line.h.plan->n_sends > 0 ? 400 : 60) + bits * bits * bits;
+    return 60 + bits * bits * bits;
 }
 
 static void lay_time(struct picture *p)
@@ -365,17 +412,20 @@ static void lay_time(struct picture *p)
         if (!one->kept)
             continue;
         if (i > 0)
-            total += stripe ? 0 : weight(p, one->at - one[-1].at) * (one[-1].wordy ? 2 : 1);
+            total += stripe ? 0 : weight(one->at - one[-1].at) * (one[-1].wordy ? 2 : 1);
         room -= stripe ? STRIPE + 8 : 0;
         p->instant[p->n_instants++] = (struct instant){one->at, total, one->key, stripe};
     }
+    p->instant[p->n_instants] = (struct instant){p->until == NS_NEVER ? p->line.h.run->end_ns : p->until, p->right,
+                                                 false, !m.all.row[m.all.n - 1].kept};
+    if (p->line.h.plan->n_sends > 0)
+        total = picture_spread(p, room);
     int x = p->left;
     for (struct instant *one = p->instant; one < p->instant + p->n_instants; one++) {
         x += one->after_stripe ? STRIPE + 8 : 0;
         one->x = x + (int)((int64_t)one->x * most(room, 0) / most(1, total));
         p->partial = p->partial || one->after_stripe;
     }
-    p->instant[p->n_instants] = (struct instant){p->line.h.run->end_ns, p->right, false, !m.all.row[m.all.n - 1].kept};
     p->partial = p->partial || p->instant[p->n_instants].after_stripe;
 }
 
@@ -403,7 +453,7 @@ bool picture_shows(const struct picture *p, ns from, ns to)
     for (const struct instant *one = p->instant + 1; one <= p->instant + p->n_instants; one++)
         if (one->after_stripe && from > one[-1].at && (to < one->at || one == p->instant + p->n_instants))
             return false;
-    return true;
+    return from <= p->until;
 }
 
 /* --- lanes ------------------------------------------------------------------------------------------------- */
@@ -440,7 +490,9 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
     for (uint32_t i = 0; i < 2 * p->line.n_bars; i++) {
         uint32_t k = i % p->line.n_bars;
         const struct span *b = &p->line.bars[k];
-        bool later = b->kind >= SPAN_WORKS && !picture_is_server(p, lane); /* work and faults go below the leases */
+        /* Work and faults go below the leases. A crash ends a node's lead, so those two share a row. */
+        bool later = b->kind >= SPAN_WORKS && !picture_is_server(p, lane) &&
+                     !(b->kind == SPAN_DOWN && p->line.h.plan->n_sends > 0);
         if (b->lane != lane || later != (i != k) || !has_bar(p, b) || !picture_shows(p, b->from, b->to))
             continue;
         int x = picture_x(p, b->from), end = picture_end(p, b, b->to), row = row_for(&rows, b, x);
@@ -457,6 +509,25 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
     return rows.n;
 }
 
+/* Puts the lane's variables and clocks below y. Returns where they end. */
+static int lay_known(struct picture *p, uint32_t lane, int y)
+{
+    for (uint32_t i = 0; i < p->knowledge->rows.n; i++)
+        if (p->knowledge->rows.row[i].lane == lane) {
+            p->row_y[i] = y;
+            y += KNOWN;
+        }
+    return y;
+}
+
+static bool has_failure(const struct picture *p, uint32_t lane)
+{
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
+        if (pin->kind == PIN_FAILURE && pin->lane == lane)
+            return true;
+    return false;
+}
+
 /* Returns where the next lane begins. */
 static int lay_lane(struct picture *p, uint32_t lane, int y)
 {
@@ -466,13 +537,17 @@ static int lay_lane(struct picture *p, uint32_t lane, int y)
         return y;
     if (network || picture_is_server(p, lane)) {
         p->lane_y[lane] = y + BAR / 2;
-        return y + most(1, rows) * ROW +
+        return lay_known(p, lane, y + most(1, rows) * ROW) +
                (picture_is_server(p, lane) && picture_is_server(p, lane + 1) ? 0 : LANE_GAP / 2);
     }
-    bool has_messages = p->line.h.plan->n_sends > 0 && is_kind(p, lane, LANE_CLIENT);
-    p->lane_y[lane] = below ? y + 21 : y + most(10, rows * ROW);
-    return below ? y + 32 + rows * ROW + LANE_GAP / 2
-                 : p->lane_y[lane] + (p->right < SVG_NARROW || has_messages ? NARROW_GAP : LANE_GAP);
+    if (below) {
+        p->lane_y[lane] = y + 21;
+        return lay_known(p, lane, y + 32 + rows * ROW) + LANE_GAP / 2;
+    }
+    y = p->lane_y[lane] = y + most(10, rows * ROW);
+    if (p->line.h.plan->n_sends > 0 && is_kind(p, lane, LANE_CLIENT)) /* a line of captions, and one for a failure */
+        return lay_known(p, lane, y + (has_failure(p, lane) ? 2 : 1) * CAPTION + 7) + LANE_GAP * 2 / 3;
+    return lay_known(p, lane, y + KNOWN_GAP) - KNOWN_GAP + (p->right < SVG_NARROW ? NARROW_GAP : LANE_GAP);
 }
 
 /* Whether a lock or job is still out when the run ends. */
@@ -494,7 +569,8 @@ static void lay_lanes(struct picture *p)
             if (!is_hidden(p, i) && above == (pass == 0))
                 y = lay_lane(p, i, y);
         }
-    p->height = y + MARGIN + 6;
+    p->bottom = y;
+    p->height = y + picture_put_reason(p, 0) * CAPTION + MARGIN + 6;
 }
 
 void picture_lay(struct picture *p, int width)
@@ -503,6 +579,9 @@ void picture_lay(struct picture *p, int width)
     timeline_join_logs(&p->line, true);
     p->lane_y = arena_alloc(&h->arena, (h->n_lanes + 1) * sizeof *p->lane_y);
     p->bar_y = arena_alloc(&h->arena, (p->line.n_bars + 1) * sizeof *p->bar_y);
+    p->row_y = arena_alloc(&h->arena, (p->knowledge->rows.n + 1) * sizeof *p->row_y);
+    for (const struct known_row *row = p->knowledge->rows.row; row < LIST_END(&p->knowledge->rows); row++)
+        p->left = most(p->left, MARGIN + ROW_INDENT + 6 + picture_width(row->name, ""));
     bool network = p->line.n_bars > 0 && p->line.bars[p->line.n_bars - 1].lane == NONE16;
     for (uint32_t i = 0; i < h->n_lanes + network; i++)
         if (!is_hidden(p, i))
@@ -510,6 +589,8 @@ void picture_lay(struct picture *p, int width)
     p->right = most(width - MARGIN, 2 * p->left);
     p->waits_at_end = waits_at_end(p);
     find_pins(p);
+    p->until = end_of_story(p);
+    picture_find_captions(p);
     end_mistakes(p);
     lay_time(p);
     if (!h->arena.failed)

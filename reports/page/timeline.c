@@ -144,7 +144,7 @@ uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t 
     return 0;
 }
 
-bool record_is_fault(const struct record *r) { return fault_of_verb(r->verb) != NULL; }
+bool record_begins_fault(const struct record *r) { return fault_of_verb(r->verb) != NULL; }
 
 static bool goes_wrong_at(const struct timeline *t, uint32_t lane)
 {
@@ -155,7 +155,7 @@ static bool goes_wrong_at(const struct timeline *t, uint32_t lane)
             return true;
     }
     for (uint32_t i = 0; i < h->n_records; i++)
-        if (history_lane(h, &h->records[i]) == lane && record_is_fault(&h->records[i]))
+        if (history_lane(h, &h->records[i]) == lane && record_begins_fault(&h->records[i]))
             return true;
     for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
         if ((f->fate != FATE_ARRIVES || f->fault != 0) && (f->from == lane || f->to == lane))

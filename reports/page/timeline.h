@@ -121,7 +121,7 @@ struct text timeline_leaders(const struct timeline *t, const struct span *b);
 /* The side of a partition that a lane is on, from 1. 0: none, or the bar is no partition of nodes that lead or send. */
 uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t lane);
 /* A fault begins. A message that is lost is only the result of one. */
-bool record_is_fault(const struct record *r);
+bool record_begins_fault(const struct record *r);
 
 /* timeline_protocol.c */
 /* Whether only the steps of a protocol use the table of this lane. */

@@ -50,7 +50,7 @@ static bool is_passing(const struct timeline *t, const struct span *b)
 
 static bool changes_conditions(const struct record *r)
 {
-    return record_is_fault(r) || r->verb == V_RESUMES || r->verb == V_RESTARTS || r->verb == V_HEALS ||
+    return record_begins_fault(r) || r->verb == V_RESUMES || r->verb == V_RESTARTS || r->verb == V_HEALS ||
            r->verb == V_RECOVERS;
 }
 

@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { HUES = 4, LOST_NAMED = 2, PINS_NAMED = 3 };
+enum { LOST_NAMED = 2, PINS_NAMED = 3 };
 
 /* viewer.css gives the same classes the colours of the page's theme. */
 const char timeline_styles[] =
@@ -30,7 +30,8 @@ const char timeline_styles[] =
     ".timeline .dashed{fill:none;stroke-dasharray:4 3}.timeline .faint{fill:none;stroke-opacity:.4}\n"
     ".timeline .primary{fill-opacity:.4;stroke-width:2.4}.timeline .primary.alarm{fill-opacity:.25;stroke-dasharray:7 "
     "3}\n"
-    ".timeline .solid{fill:currentColor}\n"
+    ".timeline .solid{fill:currentColor}.timeline .minor{stroke-width:1;opacity:.55}.timeline .star{stroke-width:1}\n"
+    ".timeline .known{fill:currentColor;fill-opacity:.07;stroke:currentColor;stroke-opacity:.6}\n"
     ".timeline .soft{color:#56616c}.timeline .alarm{color:#b3134f;font-weight:700}\n"
     ".timeline .fault{color:#6d3d9c;font-weight:700}\n"
     ".timeline .h0{color:#1f6fb2}.timeline .h1{color:#b06a00}.timeline .h2{color:#0b7d74}.timeline .h3{color:#6a7300}\n"
@@ -39,17 +40,6 @@ const char timeline_styles[] =
     ".timeline .soft{color:#a9b3bd}.timeline .alarm{color:#ff7fa9}.timeline .fault{color:#d0b0f0}\n"
     ".timeline .h0{color:#6cb4f0}.timeline .h1{color:#f0b04e}.timeline .h2{color:#4fc7bb}.timeline .h3{color:#bdc84a}\n"
     "}\n</style>\n";
-
-static const char *hue(const struct picture *p, uint16_t lane)
-{
-    static const char *const hues[HUES] = {"h0", "h1", "h2", "h3"};
-    uint32_t before = 0;
-    if (lane == NONE16 || p->line.h.lanes[lane].kind != LANE_CLIENT)
-        return "soft";
-    for (uint32_t i = 0; i < lane; i++)
-        before += p->line.h.lanes[i].kind == LANE_CLIENT;
-    return hues[before % HUES];
-}
 
 static void shape(const struct picture *p, const char *tag, const char *kind, const char *colour)
 {
@@ -119,7 +109,7 @@ static void put_lanes(struct picture *p)
 static void put_stripes(struct picture *p)
 {
     for (const struct instant *one = p->instant + 1; one <= p->instant + p->n_instants; one++) {
-        int x = (one[-1].x + one->x - STRIPE) / 2, height = p->height - AXIS - MARGIN - 14;
+        int x = (one[-1].x + one->x - STRIPE) / 2, height = p->bottom - AXIS - 8;
         if (!one->after_stripe)
             continue;
         picture_put(p->t, "<rect class=\"ground\" x=\"%\" y=\"%\" width=\"%\" height=\"%\"/>\n",
@@ -174,7 +164,7 @@ static void put_part(struct picture *p, const struct span *b, struct box at, boo
     const char *colour = bar_is_fault(b)                                    ? fault_colour(p, b)
                          : b->kind == SPAN_RIVAL || b->kind == SPAN_LEADERS ? "alarm"
                          : b->kind >= SPAN_WORKS                            ? "soft"
-                                                                            : hue(p, b->who);
+                                                                            : picture_hue(p, b->who);
     shape(p, "rect",
           wrong || b->lapsed ? "bar dashed"
           : faint            ? "bar faint"
@@ -185,8 +175,6 @@ static void put_part(struct picture *p, const struct span *b, struct box at, boo
                 (int[]){at.left, at.top, at.right - at.left, BAR});
     picture_take(p, at);
 }
-
-enum { WORDINGS = 3 };
 
 /* What a fault's bar says, in fewer words each time. */
 static struct text fault_words(const struct picture *p, const struct span *b, int brevity)
@@ -353,7 +341,10 @@ static void put_arrow(struct picture *p, const struct flight *f)
     int dx = a.right - a.left, dy = a.bottom - a.top;
     int length = most(1, most(abs(dx), abs(dy)) + least(abs(dx), abs(dy)) / 3);
     int back_x = 8 * dx / length, back_y = 8 * dy / length;
-    shape(p, "path", "", picture_brings_failure(p, f) ? "alarm" : lost || f->fault != 0 ? "fault" : hue(p, f->from));
+    const char *colour = lost || f->fault != 0 ? "fault" : picture_hue(p, f->from);
+    if (picture_brings_failure(p, f) || (f->a != 0 && f->a == p->knowledge->decisive))
+        colour = "alarm";
+    shape(p, "path", picture_is_minor(p, f) ? "minor" : "", colour);
     picture_put(p->t, " d=\"M% %L% %", (int[]){a.left, a.top, a.right, a.bottom});
     if (lost)
         text_add(p->t, "m-4 -4l8 8m0 -8l-8 8\"/>\n");
@@ -380,21 +371,6 @@ static struct text arrow_word(const struct picture *p, const struct flight *f)
     return timeline_word(&p->line, f);
 }
 
-/* The arrows of nodes cross each other, so there may be room only on the arrow itself. */
-static bool name_on_arrow(struct picture *p, struct box a, const char *kind, const char *words)
-{
-    static const int eighths[] = {4, 3, 5, 2, 6};
-    int width = picture_width(words, kind);
-    for (size_t i = 0; i < sizeof eighths / sizeof *eighths; i++) {
-        struct box at = point_on(a, eighths[i]);
-        int x = (at.left + at.right - width) / 2;
-        if (x >= p->left && x + width <= p->right &&
-            picture_label(p, (struct box){x, 0, x + width, at.top + 4, BY_WORDS | BY_BAR}, kind, words))
-            return true;
-    }
-    return false;
-}
-
 /* Near its head if there is room, else further back. */
 static void name_arrow(struct picture *p, const struct flight *f, bool must)
 {
@@ -402,7 +378,10 @@ static void name_arrow(struct picture *p, const struct flight *f, bool must)
     bool lost = f->fate != FATE_ARRIVES, done = false;
     bool held = f->fault != 0 && history_record(&p->line.h, f->fault)->verb == V_HOLDS;
     const char *kind = lost ? "fault halo" : "halo";
-    struct text words = PHRASE("{}[? ({})]", arrow_word(p, f), lost || held, fate_name[held ? FATE_HELD : f->fate]);
+    const char *fate = lost || held ? fate_name[held ? FATE_HELD : f->fate] : "";
+    /* The message of a node has a caption already. */
+    struct text words = flight_is_of_nodes(&p->line, f) ? PHRASE("{}", fate)
+                                                        : PHRASE("{}[ ({})]", arrow_word(p, f), fate);
     int width = picture_width(text_c(&words), kind), steps = most(1, abs(a.bottom - a.top) / 4);
     for (int i = 2 * steps; i > 1 && !done; i--) {
         int x = a.left + (a.right - a.left) * (i / 2) / steps, y = a.top + (a.bottom - a.top) * (i / 2) / steps - 4;
@@ -410,8 +389,6 @@ static void name_arrow(struct picture *p, const struct flight *f, bool must)
         done = x >= p->left && x + width <= p->right && y > least(a.top, a.bottom) + 6 &&
                picture_label(p, (struct box){x, y, x + width, y, BY_ANY}, kind, text_c(&words));
     }
-    if (!done && !lost && flight_is_of_nodes(&p->line, f) && (p->right > SVG_NARROW || picture_brings_failure(p, f)))
-        done = name_on_arrow(p, a, kind, line_name(p->line.h.plan->sim, f->what));
     if (!done && must)
         (void)picture_beside(p, point_on(a, 8), kind, text_c(&words), true);
     text_done(p->t, &words);
@@ -435,7 +412,7 @@ static void put_rounds(struct picture *p, bool words)
             continue;
         below.right = least(below.right, p->right + MARGIN / 2);
         if (!words) {
-            shape(p, "path", "rounds", hue(p, s->lane));
+            shape(p, "path", "rounds", picture_hue(p, s->lane));
             picture_put(p->t, " d=\"M% %H%\"/>\n", (int[]){x0, y, most(x1, x0 + 1)});
         } else if (!along(p, below, "soft halo", PHRASE("{} {:grouped} times", page_rounds(s), s->count))) {
             struct box dots = {x0, y - 3, x1, y + 3, BY_WORDS};
@@ -483,7 +460,7 @@ static struct text pin_words(const struct picture *p, const struct pin *pin, boo
     case V_REPEATS: return PHRASE("repeat ignored");
     default: break;
     }
-    if (record_is_fault(r))
+    if (record_begins_fault(r))
         return PHRASE("{}", sim->verbs[r->verb].name);
     return PHRASE("{value}", sim, r);
 }
@@ -499,14 +476,6 @@ static bool has_pin(const struct picture *p, const struct pin *pin)
     return p->lane_y[pin->lane] != 0 && picture_shows(p, pin->at, pin->at);
 }
 
-static bool fails_at(const struct picture *p, const struct pin *note)
-{
-    for (const struct pin *pin = p->pins.row; pin->kind == PIN_FAILURE; pin++)
-        if (pin->at == note->at && pin->lane == note->lane)
-            return true;
-    return false;
-}
-
 static bool is_alarm(const struct pin *pin)
 {
     return pin->kind == PIN_FAILURE || (pin->loss != NULL && pin->loss->write->acknowledged != 0);
@@ -520,13 +489,24 @@ static void put_pin(struct picture *p, const struct pin *pin)
         picture_put(p->t, "<path class=\"alarm\" d=\"M% %l6 6m0 -6l-6 6\"/>\n", (int[]){x - 3, y - 3});
     } else if (pin->kind == PIN_FAULT) {
         picture_put(p->t, "<path class=\"fault\" d=\"M% %l-6 8h7l-6 8\"/>\n", (int[]){x + 3, y - 8});
-    } else if (pin->loss != NULL && !fails_at(p, pin)) {
+    } else if (pin->loss != NULL && !picture_fails_at(p, pin->at, pin->lane)) {
         shape(p, "path", pin->kind == PIN_TOLD ? "solid" : "", is_alarm(pin) ? "alarm" : "fault");
         picture_put(p->t, " d=\"M% %l6 6l-6 6l-6 -6z\"/>\n", (int[]){x, y - 6});
-    } else if (!fails_at(p, pin)) {
+    } else if (!picture_fails_at(p, pin->at, pin->lane)) {
         picture_put(p->t, "<circle cx=\"%\" cy=\"%\" r=\"3\"/>\n", (int[]){x, y});
     }
     picture_take(p, pin_box(p, pin));
+}
+
+/* The lane of a node has a line for the name of its failure, below the captions. */
+static bool name_below_caption(struct picture *p, const struct pin *pin, const char *look)
+{
+    if (pin->kind != PIN_FAILURE || p->line.h.plan->n_sends == 0 || p->line.h.lanes[pin->lane].kind != LANE_CLIENT)
+        return false;
+    struct text words = pin_words(p, pin, true);
+    int width = picture_width(text_c(&words), look), y = p->lane_y[pin->lane] + 2 * CAPTION;
+    int x = most(p->left, least(picture_x(p, pin->at) - 3, p->right + MARGIN / 2 - width));
+    return along(p, (struct box){x, y, p->right + MARGIN / 2, y, BY_WORDS}, look, words);
 }
 
 static void name_pins(struct picture *p, enum pin_kind kind)
@@ -539,7 +519,7 @@ static void name_pins(struct picture *p, enum pin_kind kind)
         const char *look = kind == PIN_NOTE ? "halo" : is_alarm(pin) ? "alarm halo" : "fault halo";
         struct box at = pin_box(p, pin);
         at.by = picture_is_server(p, pin->lane) ? BY_BAR : at.by; /* the next row is another server's */
-        bool done = beside(p, at, look, pin_words(p, pin, true), false) ||
+        bool done = name_below_caption(p, pin, look) || beside(p, at, look, pin_words(p, pin, true), false) ||
                     beside(p, at, look, pin_words(p, pin, false), must);
         if (done && kind == PIN_NOTE) /* without its words it would say nothing */
             put_pin(p, pin);
@@ -554,20 +534,35 @@ static void put_shapes(struct picture *p)
     put_axis(p);
     put_sides(p, false);
     each_part(p, put_part);
+    picture_put_rows(p);
     put_rounds(p, false);
     put_stripes(p);
     for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if (has_arrow(p, f))
             put_arrow(p, f);
+    picture_put_steps(p);
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
         if (pin->kind != PIN_NOTE && has_pin(p, pin))
             put_pin(p, pin);
 }
 
+static const char *omission(const struct picture *p)
+{
+    if (p->partial)
+        return "This is a part of the run.";
+    for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
+        if (f->at <= p->until && f->from != f->to && picture_is_minor(p, f) && !picture_has_arrow(p, f))
+            return "Some messages are left out.";
+    return p->until != NS_NEVER ? "This ends at the failure." : "";
+}
+
 static void put_words(struct picture *p)
 {
-    picture_text(p, MARGIN, p->height - 8, "soft",
-                 p->partial ? "This is a part of the run. Time is not to scale." : "Time is not to scale.");
+    struct text note = PHRASE("[{} ]Time is not to scale.", omission(p));
+    picture_text(p, MARGIN, p->height - 8, "soft", text_c(&note));
+    text_done(p->t, &note);
+    (void)picture_put_reason(p, p->bottom + 10);
+    picture_put_captions(p, PART_TOLD, PART_EVIDENCE + 1);
     name_pins(p, PIN_FAILURE);
     name_pins(p, PIN_GONE);
     name_pins(p, PIN_TOLD);
@@ -578,6 +573,7 @@ static void put_words(struct picture *p)
     each_part(p, name_part);
     name_arrows(p, false);
     name_pins(p, PIN_NOTE);
+    picture_put_captions(p, PART_NONE, PART_IN_SLICE);
     put_rounds(p, true);
 }
 
@@ -613,7 +609,7 @@ void timeline_caption(struct text *t, const struct run *r)
     text_done(t, &words);
 }
 
-static void draw(struct text *t, const struct run *r, int width, bool with_styles)
+static void draw(struct text *t, const struct run *r, struct knowledge *k, int width, bool with_styles)
 {
     struct picture *p = calloc(1, sizeof *p);
     if (p == NULL) {
@@ -622,21 +618,35 @@ static void draw(struct text *t, const struct run *r, int width, bool with_style
     }
     p->t = t;
     timeline_story(&p->line, r, ROUNDS_LEAST);
+    p->knowledge = k;
+    if (!p->line.failed && !k->made)
+        knowledge_make(k, &p->line);
     if (!p->line.failed)
         picture_lay(p, width);
-    if (p->line.failed || p->line.h.arena.failed)
-        t->failed = true;
-    else
+    if (!p->line.failed && !p->line.h.arena.failed)
         put_picture(p, with_styles);
+    t->failed |= p->line.failed || p->line.h.arena.failed || k->arena.failed;
     text_done(t, &p->words);
     timeline_free(&p->line);
     free(p);
 }
 
-void timeline_svg(struct text *t, const struct run *r, int width) { draw(t, r, width, true); }
+void timeline_svg(struct text *t, const struct run *r, int width)
+{
+    struct knowledge k = {0};
+    draw(t, r, &k, width, true);
+    knowledge_free(&k);
+}
+
+void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge *k, bool with_styles)
+{
+    draw(t, r, k, SVG_WIDE, with_styles);
+    draw(t, r, k, SVG_NARROW, false);
+}
 
 void timeline_svg_pair(struct text *t, const struct run *r, bool with_styles)
 {
-    draw(t, r, SVG_WIDE, with_styles);
-    draw(t, r, SVG_NARROW, false);
+    struct knowledge k = {0};
+    timeline_svg_knowing(t, r, &k, with_styles);
+    knowledge_free(&k);
 }

@@ -90,7 +90,7 @@ static void choose(struct window *w, const struct run *r, const struct record *r
             (void)show(w, r->violation[i].other, &rest);
     }
     for (uint32_t i = 0; i < w->total; i++)
-        if (record_is_fault(&records[i]))
+        if (record_begins_fault(&records[i]))
             (void)show(w, i + 1, &rest);
     fill(w, stretch + causes + others + rest);
 }

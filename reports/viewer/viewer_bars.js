@@ -58,9 +58,10 @@ function drawBarText(p, row, bar, a0, a1, at) {
   if (bar.kind === "leads" && bar.token) texts[3] = "term " + bar.token;
   if (bar.kind === "leaders") texts[3] = "overlap";
   if (bar.kind === "value") texts.unshift(...valueTexts(p, bar));
+  if (bar.value) texts.splice(0, 4, bar.text, ...bar.value);
   if (bar.kind === "disk") texts.splice(0, 4, brief, brief.replace(/, position .*/, ""), bar.last, bar.counted);
   if (ROLES.has(bar.kind)) texts.splice(0, 4, brief.replace(/^is (a )?/, ""), ROLE_WORDS[bar.kind]);
-  texts.some(text => labelAlong(p, a0 + 6, a1 - 4, row.at + row.size / 2, text, size, at));
+  texts.some(text => labelAlong(p, a0 + (bar.value ? 4 : 6), a1 - (bar.value ? 1 : 4), row.at + row.size / 2, text, size, at));
 }
 
 function drawHeldBar(p, row, bar) {
@@ -69,7 +70,7 @@ function drawHeldBar(p, row, bar) {
   const hue = plain ? "free" : hueOf(p, bar.who), over = bar.lapsed ? " false" : "";
   const r = box(p, p.svg, a0, a1, row.at, row.at + row.size, { class: "bar " + hue + over + " " + bar.kind, rx: row.thin ? 1.5 : 4 });
   if (bar.lapsed) r.style.fill = hatchOf(p, "false", bar.who);
-  drawBarText(p, row, bar, a0, a1, { class: "in-bar " + hue + (bar.lapsed ? " halo" : "") + (ROLES.has(bar.kind) || bar.kind === "leaders" ? " " + bar.kind : "") });
+  drawBarText(p, row, bar, a0, a1, { class: "in-bar " + hue + (bar.lapsed ? " halo" : "") + (ROLES.has(bar.kind) || bar.kind === "leaders" || bar.value ? " " + bar.kind : "") });
 }
 
 /* What is left of [from, to] outside these stretches, which ascend. */

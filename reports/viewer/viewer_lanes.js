@@ -17,6 +17,8 @@ const ON_LINE = new Set(["paused", "suspended", "down", "slow", "waits", "works"
 const STOPS = new Set(["paused", "suspended", "down", "slow"]);
 /* A replica has one row for its role and one for its log. */
 const ROLES = new Set(["primary", "rival", "standby"]);
+/* Each variable and each wrong clock has a row of its own. */
+const KNOWN = new Set(["knows", "forgot", "clock"]);
 const IN_HAND = new Set(["has", "believes", "acts"]);
 
 function lockOfVoter(lane) {
@@ -100,10 +102,14 @@ function thinRows(run, lane) {
 }
 
 function fillLane(run, lane) {
-  const bars = run.bars.filter(b => lane.members.includes(b.lane));
+  const all = run.bars.filter(b => lane.members.includes(b.lane));
+  const bars = all.filter(b => !KNOWN.has(b.kind)), known = all.filter(b => KNOWN.has(b.kind));
   const folded = lane.kind === "voters";
   const sorts = [b => ROLES.has(b.kind), b => b.kind === "disk", b => !ON_LINE.has(b.kind) && !ROLES.has(b.kind) && b.kind !== "disk"];
   lane.rows = folded ? thinRows(run, lane) : sorts.flatMap(is => packed(groupsOf(bars.filter(is))));
+  const knownRow = of => ({ of, named: true, groups: groupsOf(known.filter(b => b.of === of)) });
+  if (!folded) lane.rows.unshift(...resourcesOf(known).map(knownRow));
+  lane.wrongClock = known.some(b => b.kind === "clock");
   lane.onLine = folded ? [] : bars.filter(b => ON_LINE.has(b.kind));
   lane.below = lane.kind === "store" || lane.kind === "table" || lane.kind === "replica";
 }

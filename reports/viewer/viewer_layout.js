@@ -61,17 +61,21 @@ function layAcross(pic, top, clocks) {
 /* Time downwards: lanes beside one another, as wide as there is room for. */
 function layDown(pic, width) {
   const first = TIME_COLUMN + pic.net.length * 14;
-  const each = Math.max(44, (width - first - 4) / pic.lanes.length);
+  /* A variable says nothing without its text, so its lane is wide enough for that. */
+  const least = pic.lanes.map(lane => (lane.rows.some(row => row.named) ? 34 + 14 * lane.rows.length : 44));
+  const spare = Math.max(0, least.reduce((left, w) => left - w, width - first - 4) / least.length);
+  let c = first;
   pic.lanes.forEach((lane, k) => {
-    lane.from = first + k * each;
-    lane.to = lane.from + each;
+    const each = least[k] + spare;
+    lane.from = c;
+    lane.to = c += each;
     const size = Math.min(17, (each - 34) / Math.max(1, lane.rows.length) - 3);
     lane.rows.forEach((row, i) => Object.assign(row, { at: lane.from + 5 + i * (size + 3), size: Math.max(2, size) }));
     lane.line = lane.from + 5 + lane.rows.length * (size + 3) + 14;
     lane.rulers = 0;
   });
   pic.net.forEach((row, i) => Object.assign(row, { at: TIME_COLUMN + 2 + i * 14 }));
-  return first + pic.lanes.length * each + 4;
+  return c + 4;
 }
 
 /* --- strokes ----------------------------------------------------------------------------------- */

@@ -88,7 +88,7 @@ function seenOf(run) {
   const t = limit(), cut = b => (b.to <= t ? b : Object.assign({}, b, { to: t, b: -1, count: 0,
     truth: b.truth && b.truth.filter(s => s[0] <= t).map(s => [s[0], Math.min(t, s[1])]) }));
   const underWay = m => (m.at <= t ? m : Object.assign({}, m, { at: t, b: -1, fate: "under way" }));
-  return Object.assign({}, run, { end: t, said: [], overview: undefined, events: run.events.filter(e => e[0] <= t),
+  return Object.assign({}, run, { end: t, said: [], decisive: undefined, overview: undefined, events: run.events.filter(e => e[0] <= t),
     bars: run.bars.filter(b => b.from <= t).map(cut), marks: run.marks.filter(m => m.at <= t),
     omitted: run.omitted.filter(([from]) => from < t).map(([from, to]) => [from, Math.min(t, to)]),
     messages: run.messages.filter(m => m.sent <= t).map(underWay) });
@@ -110,6 +110,8 @@ function nameLane(parent, pic, lane, panelTop) {
   named(head, lane.name, { class: "lname" });
   made(head, "span", { class: "lrole", dir: "auto" }, lane.about);
   if (lane.lock) foldButton(head, lane);
+  for (const row of lane.rows)
+    if (row.named) made(div, "span", { class: "rname" }, row.of).style.top = row.at - lane.from + 3 + "px";
   if (!lane.rulers) return;
   for (const [text, c] of [["monotonic", 2], ["wall", 17]])
     made(div, "span", { class: "rname" }, text).style.top = lane.rulers - lane.from + c - 3 + "px";

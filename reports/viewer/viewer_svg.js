@@ -110,6 +110,11 @@ function dotPath(shape, x, y, r) {
   return `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
 }
 
+/** @param {number} x @param {number} y */
+function starPath(x, y) {
+  return `M${x} ${y - 9}l2 6h7l-5 4l2 7l-6 -4l-6 4l2 -7l-5 -4h7z`;
+}
+
 function crossPath(x, y, r) {
   return `M${x - r} ${y - r}l${2 * r} ${2 * r}M${x + r} ${y - r}l${-2 * r} ${2 * r}`;
 }

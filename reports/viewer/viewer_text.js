@@ -202,10 +202,8 @@ function fillCard(e, pic, lane, t) {
   made(h, "span", { class: "swatch " + (lane.hue < 0 ? "service" : "h" + lane.hue % HUES), "aria-hidden": "true" });
   named(h, lane.name);
   const dl = made(card, "dl", {});
-  if (lane.machine >= 0) {
-    row(dl, "state", stateOf(bars));
-    fillClocks(dl, pic.run.machines[lane.machine], t);
-  }
+  if (lane.machine >= 0) row(dl, "state", stateOf(bars));
+  if (lane.machine >= 0 && (lane.wrongClock || look.clocks)) fillClocks(dl, pic.run.machines[lane.machine], t);
   for (const b of bars) {
     if (UNSAID.has(b.kind)) continue;
     const doubt = doubtOf(b, bars, t), p = made(card, "p", doubt ? { class: "doubt" } : {});
@@ -349,6 +347,7 @@ const LEGEND = [
   ["break", "quiet time, shortened", (r, scale) => breaksOf(scale).length > 0, ["path", { class: "break", d: "M13 0l4 4l-4 4l4 4" }]],
   ["gap", "events left out", r => r.omitted.length > 0, ["rect", { class: "omitted", x: 1, y: 1, width: 28, height: 12 }]],
   ["sign", "warning", r => r.said.some(s => s.role === "warning" && s.event >= 0), ["path", { class: "sign", d: "M15 2l6 10h-12z" }]],
+  ["star", "the decisive step", r => r.decisive >= 0, ["path", { class: "star", d: starPath(15, 8) }]],
   ["bad", "failure", r => r.said.some(s => s.role !== "warning" && s.event >= 0),
     ["path", { class: "cross-bad", d: dotPath(0, 15, 7, 6) + crossPath(15, 7, 3) }]],
 ];
@@ -360,7 +359,7 @@ function fillLegend(e, runs, scale) {
   hatches(shared, "legend-");
   for (const [name, text, has, [tag, at]] of LEGEND) {
     if (!runs.some(r => has(r, scale))) continue;
-    const item = made(e, "span", name === "bad" || name === "sign" ? { class: "spoils" } : {});
+    const item = made(e, "span", ["bad", "sign", "star"].includes(name) ? { class: "spoils" } : {});
     const kind = "service " + (name === "message" ? "message" : name === "lost" ? "message lost" : name);
     const g = drawn(drawn(item, "svg", { viewBox: "0 0 30 14", "aria-hidden": "true" }), "g", { class: kind });
     drawn(g, tag, at);

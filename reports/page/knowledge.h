@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * knowledge.h - what each node of a run knows, and the step at which the run went wrong. It has no layout.
+ *
+ *     n3   term         | 1 ------------------------------
+ *          voted        | n1 ---| lost n1 -----| n2 ------
+ *                               crash          the decisive step
+ *
+ * A node has a row for each `my.` variable that changes. In a run that fails it also has one for each other variable
+ * that it keeps from one message to the next, if `explain` tells an assignment to it. Names play no part in the choice.
+ * A machine has a row for a clock only if that clock is wrong at some time.
+ *
+ * The trace has no variables, so the run is played again (steps.h). A run that cannot be repeated has only clocks.
+ */
+#ifndef FENCEPOST_REPORTS_KNOWLEDGE_H
+#define FENCEPOST_REPORTS_KNOWLEDGE_H
+
+#include "reports/page/timeline.h"
+
+/* What a variable holds, or how a clock is wrong, for a stretch of time. */
+struct known {
+    ns from, to;
+    const char *words, *brief; /* "": no value, or the clock is right */
+    const char *lost;          /* a crash begins this stretch, and took this value; NULL: none does */
+    const char *replaced;      /* the entries whose indexes now have other values; "" or NULL: none */
+    bool decisive;             /* that loss led to the decisive step */
+};
+
+struct known_row {
+    const char *name;
+    LIST(struct known) values; /* in the order of time, without gaps */
+    uint16_t lane;
+    bool is_clock;
+};
+
+struct knowledge {
+    struct arena arena;
+    LIST(struct known_row) rows;
+    uint8_t *part;      /* [record]: enum record_part; NULL: no failure is explained */
+    uint32_t decisive;  /* the record that `explain` names; 0: it names none */
+    const char *reason; /* that step and its circumstances, which never name a fix */
+    bool made;
+};
+
+/* A record's part in a failure. */
+enum record_part { PART_NONE, PART_IN_SLICE, PART_TOLD, PART_EVIDENCE };
+
+/* Ask k->arena whether memory ran out. knowledge_free() in any case. */
+void knowledge_make(struct knowledge *k, const struct timeline *t);
+static inline void knowledge_free(struct knowledge *k) { arena_free(&k->arena); }
+/* The variable that a `let` sets, as the file writes it: `my.voted`. "": the step is no `let` of the file. */
+const char *assigned_name(const struct compiled *c, const struct instr *k, struct arena *arena);
+
+/* timeline_svg_pair() for a caller who may have made the knowledge already. */
+void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge *k, bool with_styles);
+
+/* --- the parts of knowledge_make() ----------------------------------------------------------------------- */
+
+/* Ends the row's last stretch and begins this one, unless it says the same. */
+void known_add(struct arena *arena, struct known_row *row, struct known value);
+void knowledge_clocks(struct knowledge *k, const struct timeline *t);
+
+struct explanation;
+struct steps;
+/* x: NULL, or the explanation whose steps these are. */
+void knowledge_variables(struct knowledge *k, const struct timeline *t, const struct steps *s,
+                         const struct explanation *x);
+
+#endif

@@ -1,0 +1,287 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * knowledge_variables.c - the rows of variables: it follows the assignments, saves and crashes of each node.
+ */
+#include "reports/page/knowledge.h"
+
+#include "fuzz/explain/explain.h"
+#include "reports/text/template.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { MY_ROWS = 4, OTHER_ROWS = 3 }; /* a lane takes a further row of each kind only while it has fewer */
+enum { CHANGES_MAX = 200 };           /* nobody could read more in one row */
+
+/* One variable of one node. Steps count from 1, and 0 is none. */
+struct track {
+    struct known_row row;
+    struct var_span variable;
+    uint16_t client;           /* that has set it first */
+    uint32_t start, now, disk; /* the assignments that gave it its value at time 0, in memory, and on disk */
+    uint32_t earlier;          /* `now`, as it was before the instant of the latest assignment */
+    bool changes, told, shown;
+};
+
+struct tracker {
+    struct knowledge *k;
+    const struct timeline *t;
+    const struct steps *s;
+    const struct explanation *x;
+    const char **names; /* [instruction]; NULL: not yet asked */
+    LIST(const char *) told;
+    LIST(struct track) tracks;
+};
+
+const char *assigned_name(const struct compiled *c, const struct instr *k, struct arena *arena)
+{
+    const char *text = compiled_step_text(c, k, arena);
+    if (text == NULL || strncmp(text, "let ", strlen("let ")) != 0)
+        return "";
+    text += strlen("let ");
+    return arena_text(arena, text, strcspn(text, " [="));
+}
+
+/* "": the step has assigned nothing that a row could show. */
+static const char *name_of(struct tracker *w, const struct executed *step)
+{
+    const struct instr *k = step->k;
+    if (step->values == NONE32 || k->origin != 0 || !(k->op == OP_LET || step_sets(w->s->p, k).shared))
+        return "";
+    const char **name = &w->names[k - w->s->p->code];
+    if (*name == NULL)
+        *name = assigned_name(w->t->h.run->c, k, &w->k->arena);
+    return *name;
+}
+
+/* --- which variables --------------------------------------------------------------------------------------- */
+
+/* Whether the thread reads the value of this assignment after a later `receive`. */
+static bool is_kept(const struct steps *s, uint32_t assignment)
+{
+    const struct executed *first = step_at(s, assignment);
+    const struct var_span v = step_sets(s->p, first->k);
+    bool received = false;
+    for (uint32_t i = assignment + 1; i <= s->list.n; i++) {
+        const struct executed *step = step_at(s, i);
+        if (step->client != first->client)
+            continue;
+        if (received && step_reads_variable(s, i, v))
+            return true;
+        if (step->before == 0 || span_has(step_sets(s->p, step->k), (struct var_ref){v.first, false}))
+            return false;
+        received |= step->k->op == OP_RECEIVE;
+    }
+    return false;
+}
+
+static void find_told(struct tracker *w)
+{
+    for (uint32_t i = 0; w->x != NULL && i < w->x->n_links; i++) {
+        const struct chain_link *link = &w->x->link[i];
+        if (link->record != 0 || *name_of(w, step_at(w->s, link->step)) == '\0')
+            continue;
+        const struct executed *step = step_at(w->s, link->step);
+        if (step->k->op != OP_LET || is_kept(w->s, link->step))
+            *LIST_ADD(&w->k->arena, &w->told) = name_of(w, step);
+    }
+}
+
+static bool is_told(const struct tracker *w, const char *name)
+{
+    for (uint32_t i = 0; i < w->told.n; i++)
+        if (strcmp(w->told.row[i], name) == 0)
+            return true;
+    return false;
+}
+
+static uint16_t lane_of(const struct tracker *w, uint16_t client)
+{
+    return history_name(&w->t->h, node_of_client(w->s->p, client))->lane;
+}
+
+/* NULL: the step's variable has no row. */
+static struct track *track_of(struct tracker *w, const struct executed *step)
+{
+    const char *name = name_of(w, step);
+    const struct var_span v = step_sets(w->s->p, step->k);
+    if (*name == '\0' || !(v.shared || is_told(w, name)))
+        return NULL;
+    const uint16_t lane = lane_of(w, step->client);
+    for (struct track *one = w->tracks.row; one < LIST_END(&w->tracks); one++)
+        if (one->row.lane == lane && one->variable.shared == v.shared && one->variable.first == v.first &&
+            (v.shared || one->client == step->client))
+            return one;
+    struct track *added = LIST_ADD(&w->k->arena, &w->tracks);
+    *added = (struct track){.variable = v, .client = step->client, .told = is_told(w, name)};
+    added->row = (struct known_row){.name = name + (strncmp(name, "my.", 3) == 0 ? 3 : 0), .lane = lane};
+    return added;
+}
+
+/* --- their values ------------------------------------------------------------------------------------------ */
+
+static bool is_same(struct value a, struct value b) { return a.tag == b.tag && a.v == b.v; }
+
+/* The i-th entry after an assignment. False: there are no more. */
+static bool entry_of(const struct steps *s, uint32_t assignment, uint32_t i, struct value *index, struct value *value)
+{
+    return assignment != 0 && i < s->p->entries && step_value(s, step_at(s, assignment), i, value) &&
+           value->tag != TAG_NONE && step_value(s, step_at(s, assignment), s->p->entries + i, index);
+}
+
+static struct value entry_at(const struct steps *s, uint32_t assignment, struct value index)
+{
+    struct value at, held;
+    for (uint32_t i = 0; entry_of(s, assignment, i, &at, &held); i++)
+        if (is_same(at, index))
+            return held;
+    return (struct value){.tag = TAG_NONE};
+}
+
+/* An entry that is as it was at time 0 is left out, such as the one before the first of a log. */
+static const char *value_words(struct tracker *w, const struct track *one, uint32_t assignment, bool brief)
+{
+    const struct steps *s = w->s;
+    struct text t = {0};
+    struct value index, value;
+    if (assignment == 0)
+        return "";
+    if (!step_sets_entries(step_at(s, assignment)->k)) {
+        if (step_value(s, step_at(s, assignment), 0, &value))
+            SAY(&t, "[{}]", s->p->sim, value);
+        return text_to_arena(&t, &w->k->arena);
+    }
+    for (uint32_t i = 0; entry_of(s, assignment, i, &index, &value); i++) {
+        if (is_same(entry_at(s, one->start, index), value))
+            continue;
+        if (brief)
+            SAY(&t, "[?,]{}", s->p->sim, t.n > 0, value);
+        else
+            SAY(&t, "[? ]\\[{}\\]={}", s->p->sim, t.n > 0, index, value);
+    }
+    return text_to_arena(&t, &w->k->arena);
+}
+
+static const char *replaced_words(struct tracker *w, const struct track *one)
+{
+    struct text t = {0};
+    struct value index, was;
+    for (uint32_t i = 0; one->earlier != one->start && entry_of(w->s, one->earlier, i, &index, &was); i++) {
+        const struct value now = entry_at(w->s, one->now, index);
+        if (now.tag != TAG_NONE && !is_same(now, was))
+            SAY(&t, "[? ]\\[{}\\]={}", w->s->p->sim, t.n > 0, index, was);
+    }
+    return text_to_arena(&t, &w->k->arena);
+}
+
+static struct known value_now(struct tracker *w, const struct track *one, ns at)
+{
+    return (struct known){.from = at,
+                          .to = w->t->h.run->end_ns,
+                          .words = value_words(w, one, one->now, false),
+                          .brief = value_words(w, one, one->now, true)};
+}
+
+static void assign(struct tracker *w, uint32_t number)
+{
+    const struct executed *step = step_at(w->s, number);
+    struct track *one = track_of(w, step);
+    if (one == NULL || one->row.values.n > CHANGES_MAX)
+        return;
+    if (one->now == 0 || step_at(w->s, one->now)->ended < step->ended)
+        one->earlier = one->now;
+    one->now = number;
+    if (step->ended == 0 && one->start == 0)
+        one->start = number;
+    struct known value = value_now(w, one, step->ended);
+    if (step_sets_entries(step->k))
+        value.replaced = replaced_words(w, one);
+    one->changes = one->changes || strcmp(value.words, value_words(w, one, one->start, false)) != 0;
+    known_add(&w->k->arena, &one->row, value);
+}
+
+static void save(struct tracker *w, uint32_t number)
+{
+    const uint16_t lane = lane_of(w, step_at(w->s, number)->client);
+    for (struct track *one = w->tracks.row; one < LIST_END(&w->tracks); one++)
+        if (one->row.lane == lane && one->variable.shared && slice_step_saves(w->s, number, one->variable.first))
+            one->disk = one->now;
+}
+
+static void crash(struct tracker *w, uint32_t record)
+{
+    const struct record *r = step_record(w->s, record);
+    for (struct track *one = w->tracks.row; one < LIST_END(&w->tracks); one++) {
+        const uint32_t held = one->now;
+        if (node_of_client(w->s->p, one->client) != r->actor)
+            continue;
+        if (slice_crash_takes_disk(w->s, r))
+            one->disk = 0;
+        one->now = one->disk;
+        struct known value = value_now(w, one, r->at);
+        const char *was = value_words(w, one, held, false);
+        if (*was != '\0' && strcmp(was, value.words) != 0)
+            value.lost = was;
+        value.decisive = w->x != NULL && w->x->decisive.kind == DECISIVE_LOST && w->x->decisive.crash == record &&
+                         w->x->decisive.assignment == held;
+        known_add(&w->k->arena, &one->row, value);
+    }
+}
+
+static void follow(struct tracker *w)
+{
+    const struct steps *s = w->s;
+    for (uint32_t record = 1, step = 1; record <= s->n_records + 1; record++) {
+        for (; step <= s->list.n && step_at(s, step)->first < record; step++) {
+            if (step_at(s, step)->k->op == OP_SAVE)
+                save(w, step);
+            else
+                assign(w, step);
+        }
+        if (record <= s->n_records && step_record(s, record)->verb == V_CRASHES)
+            crash(w, record);
+    }
+}
+
+/* --- the rows ---------------------------------------------------------------------------------------------- */
+
+static int track_order(const void *left, const void *right)
+{
+    const struct track *a = left, *b = right;
+    if (a->variable.shared != b->variable.shared)
+        return b->variable.shared - a->variable.shared;
+    if (a->variable.first != b->variable.first)
+        return a->variable.first < b->variable.first ? -1 : 1;
+    return a->client - b->client;
+}
+
+static void choose(struct tracker *w, uint8_t *rows, bool shared, bool told)
+{
+    for (struct track *one = w->tracks.row; one < LIST_END(&w->tracks); one++) {
+        if (one->variable.shared != shared || one->told != told || one->row.lane == NONE16 || !one->changes ||
+            one->row.values.n > CHANGES_MAX || rows[one->row.lane] >= (shared ? MY_ROWS : OTHER_ROWS))
+            continue;
+        one->shown = true;
+        rows[one->row.lane]++;
+    }
+}
+
+void knowledge_variables(struct knowledge *k, const struct timeline *t, const struct steps *s,
+                         const struct explanation *x)
+{
+    struct tracker w = {.k = k, .t = t, .s = s, .x = x};
+    uint8_t *rows = arena_alloc(&k->arena, t->h.n_lanes + 1);
+    w.names = (const char **)arena_alloc(&k->arena, (s->p->n_code + 1) * sizeof *w.names);
+    if (k->arena.failed)
+        return;
+    find_told(&w);
+    follow(&w);
+    if (w.tracks.n > 0)
+        qsort(w.tracks.row, w.tracks.n, sizeof *w.tracks.row, track_order);
+    choose(&w, rows, true, true);
+    choose(&w, rows, true, false);
+    choose(&w, rows, false, true);
+    for (const struct track *one = w.tracks.row; one < LIST_END(&w.tracks); one++)
+        if (one->shown)
+            *LIST_ADD(&k->arena, &k->rows) = one->row;
+}
