@@ -14,16 +14,20 @@
 
 void known_add(struct arena *arena, struct known_row *row, struct known value)
 {
-    struct known *last = row->values.n == 0 ? NULL : &row->values.row[row->values.n - 1];
-    if (value.lost == NULL && strcmp(last == NULL ? "" : last->words, value.words) == 0)
+    if (row->values.n == 0) {
+        if (*value.words != '\0' || value.lost != NULL)
+            *LIST_ADD(arena, &row->values) = value;
+        return;
+    }
+    struct known *last = &row->values.row[row->values.n - 1];
+    if (value.lost == NULL && strcmp(last->words, value.words) == 0)
         return;
     /* A value that lasts no time matters only if a crash loses it. */
-    if (last != NULL && last->from == value.from && last->lost == NULL && value.lost == NULL) {
+    if (last->from == value.from && last->lost == NULL && value.lost == NULL) {
         *last = value;
         return;
     }
-    if (last != NULL)
-        last->to = value.from;
+    last->to = value.from;
     *LIST_ADD(arena, &row->values) = value;
 }
 

@@ -8,7 +8,8 @@ library=$tree/scenarios
 
 check "pages are written" 0 report -o pages "$library/systems/redlock.fence" "$library/systems/etcd.fence" \
     "$library/systems/sqs.fence" "$library/faults/dead-connection.fence" "$library"/lessons/01-*.fence \
-    "$library/faults/pair-without-a-link.fence"
+    "$library/faults/pair-without-a-link.fence" "$library/start/election.fence" "$library/start/paxos.fence" \
+    "$library/start/raft.fence" "$library"/lessons/04-*.fence
 check "and that of one fault" 0 report -o pages/one --case cured --only 'before w1 writes db/count: pause w1 for 70s' \
     "$library/systems/etcd.fence"
 

@@ -18,8 +18,8 @@
  * English. A bar of the kind "rounds" stands for "count" rounds whose events are folded.
  * One of the kind "disk" has its "last" write, and all "counted". A lost write has two marks, "told" and "gone", with
  * "brief" words and "relied" (a client heard of it) in place of an event. A partition of nodes has the "sides" of
- * all lanes, from 1. A bar of the kind "knows", "forgot" or "clock" is a stretch of the variable or clock that it is
- * "of", with the "value" alone in ever fewer words. "decisive" and "reason" are the event that `explain` names, and why.
+ * all lanes, from 1. A bar of the kind "knows", "forgot" or "clock" is a stretch of the variable or clock that it
+ * is "of", and its "value" has two shorter texts. "decisive" is the event that `explain` names, and "reason" says why.
  */
 #include "model/plan/inner.h"
 #include "reports/page/knowledge.h"

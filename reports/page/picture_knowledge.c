@@ -262,7 +262,7 @@ static void row_needs(struct picture *p, const struct known_row *row, int level,
     for (const struct known *v = row->values.row; v < LIST_END(&row->values) && v->from <= p->until; v++) {
         if (*v->words == '\0' && v->lost == NULL)
             continue;
-        carried += known_width(p, row, v, v->decisive ? 1 : brevity);
+        carried += known_width(p, row, v, v->decisive ? brevity - 1 : brevity);
         if (v->from == v->to)
             continue;
         *LIST_ADD(&p->line.h.arena, &out->all) = (struct need){v->from, v->to, carried};

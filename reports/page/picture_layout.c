@@ -40,6 +40,11 @@ bool picture_is_storage(const struct picture *p, uint32_t lane)
            (is_kind(p, lane, LANE_TABLE) && !picture_is_server(p, lane));
 }
 
+bool picture_has_captions(const struct picture *p, uint32_t lane)
+{
+    return p->line.h.plan->n_sends > 0 && is_kind(p, lane, LANE_CLIENT);
+}
+
 /* People know a protocol's table by the name of its server. */
 const char *picture_lane_name(const struct picture *p, uint32_t lane)
 {
@@ -100,8 +105,8 @@ bool picture_fails_at(const struct picture *p, ns at, uint16_t lane)
 bool picture_is_minor(const struct picture *p, const struct flight *f)
 {
     const uint8_t *part = p->knowledge->part;
-    return part != NULL && flight_is_of_nodes(&p->line, f) && f->fault == 0 && part[f->a] < PART_TOLD &&
-           (f->fate == FATE_ARRIVES || part[f->b] < PART_TOLD);
+    return part != NULL && flight_is_of_nodes(&p->line, f) && part[f->a] < PART_TOLD &&
+           (f->fault == 0 || part[f->fault] < PART_TOLD) && (f->fate == FATE_ARRIVES || part[f->b] < PART_TOLD);
 }
 
 static bool finds_nothing(const struct model_plan *plan, const struct record *r)
@@ -128,10 +133,10 @@ bool picture_has_arrow(const struct picture *p, const struct flight *f)
     const struct history *h = &p->line.h;
     if (f->from == f->to || is_hidden(p, f->from) || is_hidden(p, f->to) || f->at > p->until)
         return false;
-    if (p->right < SVG_NARROW && f->fate == FATE_ARRIVES && picture_is_minor(p, f) && !picture_brings_failure(p, f))
-        return false;
-    if (f->fate != FATE_ARRIVES || f->fault != 0 || picture_brings_failure(p, f) || flight_is_of_nodes(&p->line, f))
+    if (f->fate != FATE_ARRIVES || f->fault != 0 || picture_brings_failure(p, f))
         return true;
+    if (flight_is_of_nodes(&p->line, f))
+        return p->right > SVG_NARROW || !picture_is_minor(p, f);
     if (is_kind(p, f->to, LANE_REPLICA) && !matters_to_replica(h, f))
         return false;
     bool of_lock = is_kind(p, f->to, LANE_TABLE) && h->plan->tables[h->lanes[f->to].index].kind == TABLE_PLAIN &&
@@ -545,7 +550,7 @@ static int lay_lane(struct picture *p, uint32_t lane, int y)
         return lay_known(p, lane, y + 32 + rows * ROW) + LANE_GAP / 2;
     }
     y = p->lane_y[lane] = y + most(10, rows * ROW);
-    if (p->line.h.plan->n_sends > 0 && is_kind(p, lane, LANE_CLIENT)) /* a line of captions, and one for a failure */
+    if (picture_has_captions(p, lane)) /* a line of captions, and one for a failure */
         return lay_known(p, lane, y + (has_failure(p, lane) ? 2 : 1) * CAPTION + 7) + LANE_GAP * 2 / 3;
     return lay_known(p, lane, y + KNOWN_GAP) - KNOWN_GAP + (p->right < SVG_NARROW ? NARROW_GAP : LANE_GAP);
 }

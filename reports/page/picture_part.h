@@ -84,6 +84,7 @@ void picture_lay(struct picture *p, int width); /* ask the arena whether it fail
 const char *picture_lane_name(const struct picture *p, uint32_t lane);
 bool picture_is_server(const struct picture *p, uint32_t lane);
 bool picture_is_storage(const struct picture *p, uint32_t lane);
+bool picture_has_captions(const struct picture *p, uint32_t lane);
 bool picture_has_arrow(const struct picture *p, const struct flight *f);
 bool picture_is_minor(const struct picture *p, const struct flight *f); /* the explanation does not tell of it */
 bool picture_fails_at(const struct picture *p, ns at, uint16_t lane);

@@ -291,15 +291,17 @@ static void each_side(struct picture *p, const struct span *b, struct box at, bo
     for (uint32_t lane = 0; lane < p->line.h.n_lanes; lane++) {
         uint32_t side = timeline_side(&p->line, b, lane);
         int y = p->lane_y[lane] + (picture_is_storage(p, lane) ? -16 : 1);
+        bool thin = picture_has_captions(p, lane); /* these need the room below the line */
         if (side == 0 || p->lane_y[lane] == 0)
             continue;
         if (words) {
-            (void)along(p, (struct box){at.left + 4, y, at.right, y + 12, BY_ANY}, "fault", PHRASE("side {}", side));
+            struct box where = {at.left + 4, y, at.right, y + (thin ? CAPTION : 12), BY_ANY};
+            (void)along(p, where, "fault", PHRASE("side {}", side));
             continue;
         }
         shape(p, "rect", side % 2 ? "bar" : "bar dashed", "fault");
-        picture_put(p->t, " x=\"%\" y=\"%\" width=\"%\" height=\"15\" opacity=\".6\"/>\n",
-                    (int[]){at.left, y, at.right - at.left});
+        picture_put(p->t, " x=\"%\" y=\"%\" width=\"%\" height=\"%\" opacity=\".6\"/>\n",
+                    (int[]){at.left, y, at.right - at.left, thin ? 5 : 15});
     }
 }
 
@@ -427,7 +429,7 @@ static void put_rounds(struct picture *p, bool words)
 static struct text message_word(const struct picture *p, const struct record *fault)
 {
     for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
-        if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT))
+        if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT) && !flight_is_of_nodes(&p->line, f))
             return timeline_word(&p->line, f);
     return PHRASE("{what}", p->line.h.plan->sim, fault);
 }
@@ -501,7 +503,7 @@ static void put_pin(struct picture *p, const struct pin *pin)
 /* The lane of a node has a line for the name of its failure, below the captions. */
 static bool name_below_caption(struct picture *p, const struct pin *pin, const char *look)
 {
-    if (pin->kind != PIN_FAILURE || p->line.h.plan->n_sends == 0 || p->line.h.lanes[pin->lane].kind != LANE_CLIENT)
+    if (pin->kind != PIN_FAILURE || !picture_has_captions(p, pin->lane))
         return false;
     struct text words = pin_words(p, pin, true);
     int width = picture_width(text_c(&words), look), y = p->lane_y[pin->lane] + 2 * CAPTION;

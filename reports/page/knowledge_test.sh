@@ -1,0 +1,102 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# knowledge_test.sh: the variables, the clocks and the decisive step, in pictures and in the viewer's data.
+. sim/tests/outside.sh
+start=$tree/scenarios/start
+lessons=$tree/scenarios/lessons
+
+# row_is FILE LANE NAME TEXTS: the lane's row of this name has these texts, from left to right. "": it has no such row.
+row_is() {
+    found=$(sed -n 's/^<text class="\([^"]*\)" x="\([0-9]*\)" y="\([0-9]*\)">\(.*\)<.*/\3"\2"\1"\4/p' "$1" |
+        sort -t'"' -k1,1n -k2,2n | awk -F'"' -v lane="$2" -v name="$3" '
+            $3 == "name" && $2 == 12 { here = $4 == lane }
+            y == $1 { printf "%s%s", bar, $4; bar = " | " }
+            here && $2 == 20 && $4 == name { y = $1 }')
+    if [ "$found" = "$4" ]; then good; else bad "$2 has for $3: $found"; fi
+}
+
+check "the election shows the vote that a crash lost, and the term that it kept" 0 \
+    report -o e --case today "$start/election.fence"
+row_is e/election.svg n3 voted 'n1 | the crash lost voted = n1 | n2'
+row_is e/election.svg n3 term '0 | 1'
+row_is e/election.svg n1 votes '0 | 1 | 2'
+row_is e/election.svg n1 patience ''
+row_is e/election.svg n3 'wall clock' ''
+holds e/election.svg 'The decisive step: n3 sends &quot;vote&quot; (term 1) to n2, after its crash lost my.voted.'
+holds e/election.svg '>This ends at the failure. '
+holds e/election.html '"kind":"forgot","of":"voted","who":3,"token":"","from":1100000000,"to":1502000000'
+
+name="the viewer's decisive event is the one that explain names"
+event=$(sed -n 's/.*"decisive":\([0-9]*\),.*/\1/p' e/election.html)
+holds e/election.html "<tr id=r0-$event><td>1.503s<td>n3<td>sends"
+
+check "a run that holds shows its my. variables, and a saved vote outlasts the crash" 0 \
+    report -o h --case raft --only 'at 1100ms: crash n3 for 200ms' "$start/election.fence"
+row_is h/election.svg n3 voted 'n1'
+row_is h/election.svg n1 votes ''
+holds_not h/election.svg 'decisive'
+
+check "a crash that takes the disk loses a saved vote too" 0 \
+    report -o d --case raft --only 'at 1100ms: crash n3 for 200ms losing everything' "$start/election.fence"
+holds d/election.html '"text":"the crash lost voted = n1"'
+
+sed 's/my\.voted/my.zz/g' "$start/election.fence" >renamed.fence
+check "names play no part in the choice" 0 report -o r --case today renamed.fence
+row_is r/renamed.svg n3 zz 'n1 | the crash lost zz = n1 | n2'
+
+check "Paxos shows a promise that is lost in the instant in which it is made" 0 \
+    report -o p --case today "$start/paxos.fence"
+row_is p/paxos.svg a1 promised '3 | the crash lost promised = 3 | 2 | 5'
+row_is p/paxos.svg p2 proposal '4437... | 2313... | 4437...'
+holds p/paxos.svg '>decides 7875...<'
+holds p/paxos.svg '>decides 4437...<'
+
+check "Figure 8 shows the three logs, and the committed entry that is replaced" 0 \
+    report -o f --case today "$start/raft.fence"
+row_is f/raft.svg n1 log '[1]=1 | [1]=1 [2]=4'
+row_is f/raft.svg n2 log '[1]=1 | [1]=2 replaces [1]=1'
+row_is f/raft.svg n3 log '[1]=2 | [1]=2 [2]=6'
+holds f/raft.svg 'The decisive step: n1 decides 1 for index 1, after counting'
+holds_not f/raft.svg 'lost'
+
+check "a lesson shows the loss, and does not name its fix" 0 report -o l --case happened "$lessons"/13-*.fence
+holds l/13-*.svg '>the crash lost voted = 1<'
+holds_not l/13-*.svg 'save'
+# shellcheck disable=SC2016
+holds_not l/13-*.html '`save`'
+
+check "only a clock that is wrong has a row" 0 report -o c --case happened "$lessons"/0[134]-*.fence
+row_is c/04-*.svg a monotonic 'the clock stands still | 2m behind'
+row_is c/04-*.svg a 'wall clock' ''
+row_is c/04-*.svg b monotonic ''
+row_is c/03-*.svg app-2 'wall clock' '3m ahead'
+holds_not c/01-*.svg 'class="known'
+
+cat >own.fence <<'END'
+fencepost 2
+scenario "Own"
+case calm holds
+node a
+a:
+  wait 1s
+  let my.text = "<&>"
+  let my.n = 1
+  save my.n
+  wait 1s
+  let my.n = 2
+  repeat 300:
+    let my.busy = unique
+    wait 1ms
+  wait 10s
+at 3s: crash a
+at 0s: clock a drifts +100ppm
+END
+check "a crash goes back to the saved value, a text stays text, and a row of too many changes is left out" 0 \
+    report -o o own.fence
+holds o/own.html '"text":"the crash lost n = 2, now 1"'
+holds o/own.html '"text":"wall clock: runs fast by 100ppm"'
+holds o/own.svg '&lt;&amp;&gt;'
+holds_not o/own.svg '>busy<'
+
+conclude
