@@ -10,6 +10,7 @@
  */
 #include "reports/page/picture_part.h"
 
+#include "reports/page/timeline_svg.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 
@@ -258,11 +259,12 @@ void picture_put_rows(struct picture *p)
 static void row_needs(struct picture *p, const struct known_row *row, int level, struct needs *out)
 {
     const int brevity = level < 2 ? 1 : 2;
+    const int decisive_brevity = level < 2 && p->right > SVG_NARROW ? 0 : 1;
     int carried = 0;
     for (const struct known *v = row->values.row; v < LIST_END(&row->values) && v->from <= p->until; v++) {
         if (*v->words == '\0' && v->lost == NULL)
             continue;
-        carried += known_width(p, row, v, v->decisive ? brevity - 1 : brevity);
+        carried += known_width(p, row, v, v->decisive ? decisive_brevity : brevity);
         if (v->from == v->to)
             continue;
         *LIST_ADD(&p->line.h.arena, &out->all) = (struct need){v->from, v->to, carried};
