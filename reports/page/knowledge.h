@@ -51,7 +51,7 @@ static inline void knowledge_free(struct knowledge *k) { arena_free(&k->arena); 
 /* The variable that a `let` sets, as the file writes it: `my.voted`. "": the step is no `let` of the file. */
 const char *assigned_name(const struct compiled *c, const struct instr *k, struct arena *arena);
 
-/* timeline_svg_pair() for a caller who may have made the knowledge already. */
+/* A wide and a narrow timeline, of which page.css shows one. A page needs the styles only once. */
 void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge *k, bool with_styles);
 
 /* --- the parts of knowledge_make() ----------------------------------------------------------------------- */

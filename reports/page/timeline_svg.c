@@ -645,10 +645,3 @@ void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge 
     draw(t, r, k, SVG_WIDE, with_styles);
     draw(t, r, k, SVG_NARROW, false);
 }
-
-void timeline_svg_pair(struct text *t, const struct run *r, bool with_styles)
-{
-    struct knowledge k = {0};
-    timeline_svg_knowing(t, r, &k, with_styles);
-    knowledge_free(&k);
-}

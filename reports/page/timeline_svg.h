@@ -17,8 +17,6 @@ enum { SVG_WIDE = 960, SVG_NARROW = 440 };
 extern const char timeline_styles[]; /* a <style> element */
 
 void timeline_svg(struct text *t, const struct run *r, int width);
-/* A wide and a narrow one, of which page.css shows one. A page needs the styles only once. */
-void timeline_svg_pair(struct text *t, const struct run *r, bool with_styles);
 /* One sentence as HTML: what failed, or else the verdict. */
 void timeline_caption(struct text *t, const struct run *r);
 
