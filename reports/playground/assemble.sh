@@ -26,10 +26,24 @@ without_comments() {
         sed 's/^ *//; s|\([;,{}]\) */\* [^*]*\*/$|\1|; s|/\*\* @type {[^*]*} \*/ ||g'
 }
 
+# Base 85 needs five characters for four bytes, which makes the page 6 % smaller than base 64 does. The digits are the
+# characters from "(" on, with "~" in place of "<", which could end the element.
+base85() {
+    od -An -v -tu1 | awk '
+        function put(   i, group) {
+            for (i = 0; i < 5; i++) { group = digit[word % 85] group; word = int(word / 85) }
+            printf "%s%s", group, (++groups % 800 ? "" : "\n")
+            bytes = 0
+        }
+        BEGIN { for (i = 0; i < 85; i++) digit[i] = sprintf("%c", 40 + i); digit[20] = "~" }
+        { for (f = 1; f <= NF; f++) { word = word * 256 + $f; if (++bytes == 4) put() } }
+        END { if (bytes) { word *= 256 ^ (4 - bytes); put() } }'
+}
+
 packed() { # ID FILE
     gzip -9n <"$2" >"$out.gz"
-    echo "<script type=\"text/plain\" id=\"$1\">"
-    base64 <"$out.gz" | tr -d '\n' | fold -w 4000
+    echo "<script type=\"text/plain\" id=\"$1\" data-bytes=\"$(wc -c <"$out.gz" | tr -d ' ')\">"
+    base85 <"$out.gz"
     echo
     echo '</script>'
 }
