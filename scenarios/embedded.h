@@ -11,7 +11,7 @@
 #include "sim/base.h"
 
 struct embedded_file {
-    const char *name; /* without `.fence` */
+    const char *name; /* without its ending */
     const char *text; /* n bytes and a NUL */
     size_t n;
 };
@@ -21,6 +21,9 @@ struct embedded_file {
     extern const struct embedded_file name[]; \
     extern const uint32_t name##_n
 
+/* The same for the files with another ending. */
+#define EMBED_FOLDER_OF(name, path, ending) EMBED_FOLDER(name, path)
+
 /* The bytes of a file. */
 #define EMBED_FILE(name, path)          \
     extern const unsigned char(name)[]; \
@@ -29,9 +32,9 @@ struct embedded_file {
 /* Scripts or styles, joined in this order, without comment lines and indentation. They never contain `</`. */
 #define EMBED_PAGE(name, ...) EMBED_FILE(name, "")
 
-EMBED_FOLDER(lessons, "lessons");        /* grading needs the originals, and a student may have changed the folder */
-EMBED_FOLDER(starters, "start");         /* for `fencepost new` */
-EMBED_FOLDER(cluster_files, "clusters"); /* these are .sh files */
+EMBED_FOLDER(lessons, "lessons"); /* grading needs the originals, and a student may have changed the folder */
+EMBED_FOLDER(starters, "start");  /* for `fencepost new` */
+EMBED_FOLDER_OF(cluster_files, "clusters", "sh");
 EMBED_FOLDER(protocol_files, "protocols");
 EMBED_FOLDER(released_protocols, "protocols/released"); /* the old text of those that were corrected */
 

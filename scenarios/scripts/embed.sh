@@ -29,8 +29,6 @@ embed_page() {
 }
 
 embed_folder() {
-    ending=fence
-    [ "${1##*/}" != clusters ] || ending='sh'
     depends_on "$1"/*."$ending"
     echo "const struct embedded_file ${name}[] = {"
     for file in "$1"/*."$ending"; do
@@ -47,13 +45,17 @@ embed_folder() {
     awk '/^EMBED_/, /;/ { last = /;/; gsub(/;.*|[(),"]/, " "); printf "%s%s", $0, last ? "\n" : "" }' "$header" |
         while read -r kind name paths; do
             set --
+            ending=fence
+            if [ "$kind" = EMBED_FOLDER_OF ]; then
+                ending=${paths##* } paths=${paths% *}
+            fi
             for path in $paths; do set -- "$@" "${header%/*}/$path"; done
             depends_on "$@"
             case $kind in
             EMBED_FILE) embed_file "$@" ;;
             EMBED_PAGE) embed_page "$@" ;;
-            EMBED_FOLDER) embed_folder "$@" ;;
-            *) echo "$header: expected EMBED_FILE, EMBED_PAGE or EMBED_FOLDER, not $kind" >&2 && exit 1 ;;
+            EMBED_FOLDER | EMBED_FOLDER_OF) embed_folder "$@" ;;
+            *) echo "$header: expected EMBED_FILE, EMBED_PAGE, EMBED_FOLDER or EMBED_FOLDER_OF, not $kind" >&2 && exit 1 ;;
             esac
         done
 } >"$output.part" 3>"$output.d.part"
