@@ -88,7 +88,7 @@ static void add_loss(struct telling *k, struct text *t, const struct decisive *d
     SAY(t, ", which line {} had set", step->k->line);
     if (slice_crash_takes_disk(s, record_at(k, d->crash)))
         text_add(t, ", together with its disk");
-    else if (!page_hides_fix(k->x->scenario))
+    else if (!page_hides_fix(k->file->scenario)) /* in a lesson, the student is to find this step */
         text_add(t, " and no `save` had kept");
 }
 
