@@ -23,9 +23,10 @@ EMBED_PAGE(embedded_design_css, "survey/design.css");
 EMBED_PAGE(embedded_coverage_css, "coverage/coverage.css");
 EMBED_PAGE(embedded_covered_lines_js, "coverage/covered_lines.js");
 
-/* The lessons as they were handed out in language 1. Solutions to them are still graded, so they never change.
- * The .key files beside them are the released answers, for the tests. */
+/* Lessons as they were handed out earlier. Solutions to them are still graded, so they never change. Those of language
+ * 1 have the names of today's, and the .key files beside them are the released answers, for the tests. */
 EMBED_FOLDER(released_lessons, "site/released");
+EMBED_FOLDER_OF(hidden_runs, "../scenarios/lessons", "hidden"); /* see site/hidden_run.h */
 
 /* The parts of `fencepost completion` that no command or option changes. */
 EMBED_FILE(embedded_completion_bash, "commands/completion.bash");

@@ -6,7 +6,7 @@
  * missing. Files that are named are one hand-in of these lessons alone, or one for each of their folders if two folders
  * have the same lesson. A lesson is known by its title, or, where
  * somebody changed that, by the name of its file. A solution is compared with the lesson that it was made from:
- * today's, or the one that was released in language 1. Whatever is of language 1 is upgraded first.
+ * today's, or one that was released earlier. Whatever is of language 1 is upgraded first.
  *
  *     ann: 8 of 11 lessons fixed
  *       01-a-lock-that-stops-nobody   fixed
@@ -18,6 +18,7 @@
 #include "reports/cli/looking.h"
 #include "reports/embedded.h"
 #include "reports/site/grade.h"
+#include "reports/site/solution.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
@@ -41,13 +42,13 @@ struct sheet {
     struct text strangers; /* the same for programs */
     uint32_t n_others;
     uint32_t asked, mended;
-    bool of_release; /* it was made from the released lessons */
+    bool of_release; /* it was made from the lessons of language 1 */
 };
 
 struct course {
     const struct options *o;
-    struct scenario **given;    /* one a lesson */
-    struct scenario **released; /* the same; NULL: the lesson is newer */
+    struct handout *given;    /* one a lesson */
+    struct handout *released; /* one for each of released_lessons */
     struct text out;
     uint32_t asked, mended; /* of all */
     uint32_t hand_ins;
@@ -57,45 +58,52 @@ struct course {
 /* --- the lessons as they were handed out ------------------------------------------------------------------------ */
 
 /* In language 2. NULL: no memory. */
-static struct scenario *read_lesson(const struct embedded_file *f)
+static char *lesson_text(const struct embedded_file *f, size_t *n)
 {
     static struct diags diags;
     struct scenario *s = scenario_parse(f->text, f->n, f->name, NULL, 0, &diags);
-    if (s != NULL && scenario_language(s) == 1) {
-        struct text_edits edits = {0};
-        size_t n = f->n;
-        char *text = scenario_upgrade(s, &edits) ? file_edited(f->text, &n, &edits) : NULL;
-        text_edits_free(&edits);
-        scenario_free(s);
-        if (text == NULL)
-            return NULL;
-        s = scenario_parse(text, n, f->name, NULL, 0, &diags);
-        free(text);
-    }
+    struct text_edits edits = {0};
+    char *text = NULL;
     ASSERT(s == NULL ? diags.no_memory : scenario_to_mend(s) >= 0);
-    return s;
+    *n = f->n;
+    if (s != NULL && scenario_language(s) != 1)
+        text = text_copied(f->text, f->n);
+    else if (s != NULL && scenario_upgrade(s, &edits))
+        text = file_edited(f->text, n, &edits);
+    text_edits_free(&edits);
+    scenario_free(s);
+    return text;
 }
 
-/* NULL: there is none. */
-static const struct embedded_file *released_as(const char *name)
+/* False: no memory. */
+static bool read_handout(struct handout *h, const struct embedded_file *f, uint32_t lesson)
 {
-    for (uint32_t i = 0; i < released_lessons_n; i++)
-        if (strcmp(released_lessons[i].name, name) == 0)
-            return &released_lessons[i];
-    return NULL;
+    static struct diags diags;
+    size_t n;
+    uint32_t added_fault;
+    char *text = lesson == NONE32 ? NULL : lesson_text(f, &n);
+    h->lesson = lesson;
+    if (text == NULL)
+        return lesson == NONE32; /* a teacher has taken this lesson out */
+    h->whole = scenario_parse(text, n, f->name, NULL, 0, &diags);
+    if (h->whole != NULL && solution_strip(text, n, lesson, &added_fault))
+        h->stripped = scenario_parse(text, n, f->name, NULL, 0, &diags);
+    free(text);
+    return h->stripped != NULL;
 }
 
 static int read_lessons(struct course *course)
 {
-    course->given = calloc(2 * (size_t)lessons_n, sizeof(struct scenario *));
+    course->given = calloc((size_t)lessons_n + released_lessons_n, sizeof *course->given);
     if (course->given == NULL)
         return front_no_memory();
     course->released = course->given + lessons_n;
-    for (uint32_t i = 0; i < lessons_n; i++) {
-        const struct embedded_file *old = released_as(lessons[i].name);
-        course->given[i] = read_lesson(&lessons[i]);
-        course->released[i] = old == NULL ? NULL : read_lesson(old);
-        if (course->given[i] == NULL || (old != NULL && course->released[i] == NULL))
+    for (uint32_t i = 0; i < lessons_n; i++)
+        if (!read_handout(&course->given[i], &lessons[i], i))
+            return front_no_memory();
+    for (uint32_t i = 0; i < released_lessons_n; i++) {
+        const struct embedded_file *f = &released_lessons[i];
+        if (!read_handout(&course->released[i], f, solution_lesson(f->text, f->n, f->name)))
             return front_no_memory();
     }
     return STATUS_GOOD;
@@ -103,47 +111,41 @@ static int read_lessons(struct course *course)
 
 static void free_lessons(struct course *course)
 {
-    for (uint32_t i = 0; course->given != NULL && i < 2 * lessons_n; i++)
-        scenario_free(course->given[i]);
+    for (uint32_t i = 0; course->given != NULL && i < lessons_n + released_lessons_n; i++) {
+        scenario_free(course->given[i].whole);
+        scenario_free(course->given[i].stripped);
+    }
     free(course->given);
 }
 
-/* Whether the file is called like the lesson, wherever it lies. */
-static bool is_called(const char *path, const char *name)
+/* NULL: the lesson is newer. */
+static const struct handout *in_language_1(const struct course *course, uint32_t lesson)
 {
-    static const char scenario[] = ".fence";
-    const char *last = strrchr(path, '/');
-    size_t n = strlen(name);
-    path = last == NULL ? path : last + 1;
-    return strncmp(path, name, n) == 0 && (strcmp(path + n, scenario) == 0 || path[n] == '\0');
+    for (uint32_t i = 0; i < released_lessons_n; i++)
+        if (strcmp(released_lessons[i].name, lessons[lesson].name) == 0)
+            return &course->released[i];
+    return NULL;
 }
 
-/* Which lesson it is; s NULL: it could not be read. NONE32: none. */
-static uint32_t lesson_of(const struct course *course, const char *path, const struct scenario *s)
+static bool fits(const struct handout *h, const struct scenario *solution)
 {
-    for (uint32_t i = 0; s != NULL && i < lessons_n; i++)
-        if (strcmp(scenario_title(s), scenario_title(course->given[i])) == 0)
-            return i;
-    for (uint32_t i = 0; i < lessons_n; i++)
-        if (is_called(path, lessons[i].name))
-            return i;
-    return NONE32;
-}
-
-static bool fits(const struct scenario *lesson, const struct scenario *solution)
-{
-    struct lesson_difference d = lesson_compare(lesson, solution);
+    struct lesson_difference d = lesson_compare(h->stripped, solution);
     return d.given == 0 && d.handed_in == 0;
 }
 
-/* The lesson that a solution was made from. If it fits neither, the language that it was written in decides. */
-static const struct scenario *made_from(const struct course *course, uint32_t i, const struct scenario *solution,
-                                        bool upgraded)
+/* The lesson that a solution was made from. If it fits none, the language that it was written in decides. */
+static const struct handout *made_from(const struct course *course, uint32_t lesson, const struct scenario *solution,
+                                       bool upgraded)
 {
-    const struct scenario *today = course->given[i], *released = course->released[i];
-    if (released == NULL || fits(today, solution))
+    const struct handout *today = &course->given[lesson], *oldest = in_language_1(course, lesson);
+    if (upgraded && oldest != NULL && fits(oldest, solution))
+        return oldest;
+    if (fits(today, solution))
         return today;
-    return upgraded || fits(released, solution) ? released : today;
+    for (uint32_t i = 0; i < released_lessons_n; i++)
+        if (course->released[i].lesson == lesson && fits(&course->released[i], solution))
+            return &course->released[i];
+    return upgraded && oldest != NULL ? oldest : today;
 }
 
 /* --- one file ------------------------------------------------------------------------------------ */
@@ -176,13 +178,19 @@ static int upgrade(struct loaded *l)
 static int grade_file(const struct course *course, struct sheet *sheet, const char *path)
 {
     struct loaded l;
-    int status = front_load(&l, path, course->o);
-    bool loaded = status == STATUS_GOOD;
-    bool upgraded = loaded && scenario_language(l.scenario) == 1;
+    uint32_t added_fault;
+    int status = front_read(&l, path, NULL);
+    uint32_t i = solution_lesson(status == STATUS_GOOD ? l.bytes : "", l.file.n, path);
+    if (status == STATUS_GOOD && i != NONE32 && !solution_strip(l.bytes, l.file.n, i, &added_fault))
+        status = front_no_memory();
+    if (status == STATUS_GOOD)
+        status = front_parse(&l, path, course->o);
+    if (status == STATUS_GOOD)
+        status = front_check_gates(course->o, &l);
+    bool upgraded = status == STATUS_GOOD && scenario_language(l.scenario) == 1;
     if (upgraded)
         status = upgrade(&l);
     bool reads = status == STATUS_GOOD;
-    uint32_t i = lesson_of(course, path, reads ? l.scenario : NULL);
     if (status == STATUS_BROKEN) {
         /* nothing can be graded */
     } else if (i == NONE32) {
@@ -192,34 +200,36 @@ static int grade_file(const struct course *course, struct sheet *sheet, const ch
     } else {
         sheet->row[i].path = path;
         sheet->row[i].g.grade = GRADE_WRONG;
-        const struct scenario *given = reads ? made_from(course, i, l.scenario, upgraded) : NULL;
-        sheet->of_release |= reads && given != course->given[i];
-        if (reads)
-            status = grade_lesson(&sheet->row[i].g, given, &l);
+        if (reads) {
+            const struct handout *given = made_from(course, i, l.scenario, upgraded);
+            sheet->of_release |= given == in_language_1(course, i);
+            status = grade_lesson(&sheet->row[i].g, given, &course->given[i], &l);
+        }
     }
-    if (loaded)
-        front_unload(&l);
+    front_unload(&l);
     return status;
 }
 
 /* --- a hand-in, told ----------------------------------------------------------------------------- */
 
-/* A class may have got only the first eleven lessons, and their files do not show that. */
-#define BASIC_LESSONS 11
+/* A class may have got only the first 11 or 13 lessons, and their files do not show that. So the lessons from each of
+ * these on are asked for only if the folder has one of them. */
+static const uint32_t later_lessons[] = {11, 13};
 
-static bool has_later_lesson(const struct sheet *sheet)
+static bool has_lesson_from(const struct sheet *sheet, uint32_t first)
 {
-    for (uint32_t i = BASIC_LESSONS; i < lessons_n; i++)
+    for (uint32_t i = first; i < lessons_n; i++)
         if (sheet->row[i].path != NULL)
             return true;
     return false;
 }
 
-static bool is_asked(const struct sheet *sheet, uint32_t i)
+static bool is_asked(const struct course *course, const struct sheet *sheet, uint32_t i)
 {
-    if (i >= BASIC_LESSONS && !has_later_lesson(sheet))
-        return false;
-    bool too_new = sheet->of_release && released_as(lessons[i].name) == NULL;
+    for (size_t k = 0; k < sizeof later_lessons / sizeof *later_lessons; k++)
+        if (i >= later_lessons[k] && !has_lesson_from(sheet, later_lessons[k]))
+            return false;
+    bool too_new = sheet->of_release && in_language_1(course, i) == NULL;
     return (sheet->whole && !too_new) || sheet->row[i].path != NULL;
 }
 
@@ -242,11 +252,11 @@ static void tell_row(struct course *course, const struct sheet *sheet, uint32_t 
     text_add(t, grade_words[row->g.grade]);
     text_style(t, STYLE_PLAIN);
     SAY(t, "[?: ]{}\n", row->g.why.n > 0, &row->g.why);
-    if (row->g.grade != GRADE_NOT_MENDED)
+    if (row->g.grade != GRADE_NOT_MENDED || row->g.hidden)
         return;
+    const struct scenario *given = course->given[i].whole;
     SAY(t, "    to see the run: {:shell} run --case {:shell} [?-- ]{:shell}\n", course->o->program,
-        scenario_case_name(course->given[i], (uint32_t)scenario_to_mend(course->given[i])), row->path[0] == '-',
-        row->path);
+        scenario_case_name(given, (uint32_t)scenario_to_mend(given)), row->path[0] == '-', row->path);
 }
 
 /* "8 of 11 lessons fixed" */
@@ -266,7 +276,7 @@ static void tell_sheet(struct course *course, struct sheet *sheet)
         tell_score(t, sheet->mended, sheet->asked);
     }
     for (uint32_t i = 0; i < lessons_n; i++)
-        if (is_asked(sheet, i) && !(course->o->quiet && sheet->row[i].g.grade == GRADE_MENDED))
+        if (is_asked(course, sheet, i) && !(course->o->quiet && sheet->row[i].g.grade == GRADE_MENDED))
             tell_row(course, sheet, i);
     if (sheet->n_others > 0)
         SAY(t, "  not [?a lesson:|lessons:] {}\n", sheet->n_others == 1, &sheet->others);
@@ -298,7 +308,7 @@ static void sheet_json(struct course *course, struct sheet *sheet, bool good)
     text_json(t, sheet->name);
     json_open(t, "lessons", '[');
     for (uint32_t i = 0; i < lessons_n; i++)
-        if (is_asked(sheet, i))
+        if (is_asked(course, sheet, i))
             row_json(course, sheet, i);
     text_char(t, ']');
     json_open(t, "no_lessons", '[');
@@ -316,7 +326,7 @@ static int end_sheet(struct course *course, struct sheet *sheet)
     for (uint32_t i = 0; i < lessons_n; i++) {
         struct row *row = &sheet->row[i];
         row->g.grade = row->path == NULL ? GRADE_MISSING : row->g.grade;
-        sheet->asked += is_asked(sheet, i);
+        sheet->asked += is_asked(course, sheet, i);
         sheet->mended += row->g.grade == GRADE_MENDED;
         course->out.failed = course->out.failed || row->g.why.failed;
     }
@@ -378,30 +388,26 @@ static uint32_t next_hand_in(const struct options *o, uint32_t i, struct sheet *
     return i;
 }
 
-/* As lesson_of(), without complaints. A pipe can be read only once, so it is known only by its name. */
-static uint32_t lesson_at(const struct course *course, const char *path)
+/* A pipe can be read only once, so it is known only by its name. */
+static uint32_t lesson_at(const char *path)
 {
-    static struct diags diags;
-    struct scenario *s = NULL;
     struct stat st;
     char *bytes = NULL;
     size_t n;
     int error;
-    if (stat(path, &st) == 0 && S_ISREG(st.st_mode) && file_read_text(path, &bytes, &n, &error) == FILE_OK)
-        s = scenario_parse_using(bytes, n, path, NULL, 0, file_read_used, &diags);
-    uint32_t i = lesson_of(course, path, s);
-    scenario_free(s);
+    bool read = stat(path, &st) == 0 && S_ISREG(st.st_mode) && file_read_text(path, &bytes, &n, &error) == FILE_OK;
+    uint32_t i = read ? solution_lesson(bytes, n, path) : solution_lesson("", 0, path);
     free(bytes);
     return i;
 }
 
 /* Whether two folders have the same lesson. */
-static bool is_class(const struct course *course, const struct files *named)
+static bool is_class(const struct files *named)
 {
     const char **seen = calloc(lessons_n, sizeof *seen);
     bool found = false;
     for (size_t i = 0; seen != NULL && i < named->n && !found; i++) {
-        uint32_t lesson = lesson_at(course, named->path[i]);
+        uint32_t lesson = lesson_at(named->path[i]);
         if (lesson == NONE32)
             continue;
         found = seen[lesson] != NULL && !in_same_folder(seen[lesson], named->path[i]);
@@ -441,7 +447,7 @@ static int grade_all(struct course *course)
     for (uint32_t i = 0; i < course->o->n_operands && status < STATUS_BROKEN;) {
         struct sheet sheet = {0};
         i = next_hand_in(course->o, i, &sheet, &status);
-        if (!sheet.whole && is_class(course, &sheet.files)) {
+        if (!sheet.whole && is_class(&sheet.files)) {
             for (size_t file = 0; file < sheet.files.n && status < STATUS_BROKEN; file++)
                 status = front_worse(status, grade_student(course, &sheet.files, file));
         } else if (sheet.files.n > 0 && status < STATUS_BROKEN) {
@@ -492,8 +498,11 @@ static int grade_copy(const struct course *course, uint32_t i, const struct load
 {
     static struct diags diags;
     struct loaded l = {.file = read->file, .bytes = text_copied(read->bytes, read->file.n)};
-    if (l.bytes == NULL)
+    uint32_t added_fault;
+    if (l.bytes == NULL || !solution_strip(l.bytes, l.file.n, i, &added_fault)) {
+        free(l.bytes);
         return front_no_memory();
+    }
     l.file.source = l.bytes;
     l.file.scenario = l.scenario = scenario_parse_using(l.bytes, l.file.n, l.file.path, NULL, 0, file_read_used,
                                                         &diags);
@@ -503,7 +512,7 @@ static int grade_copy(const struct course *course, uint32_t i, const struct load
         status = upgrade(&l);
     g->grade = GRADE_WRONG;
     if (status == STATUS_GOOD)
-        status = grade_lesson(g, made_from(course, i, l.scenario, upgraded), &l);
+        status = grade_lesson(g, made_from(course, i, l.scenario, upgraded), &course->given[i], &l);
     front_unload(&l);
     return status == STATUS_BROKEN ? status : STATUS_GOOD;
 }
@@ -513,7 +522,7 @@ int grade_if_lesson(const char *path, const struct loaded *l, const char **lesso
     static struct course course; /* read once, for all files */
     if (course.given == NULL && read_lessons(&course) != STATUS_GOOD)
         return STATUS_BROKEN;
-    const uint32_t i = lesson_of(&course, path, l == NULL ? NULL : l->scenario);
+    const uint32_t i = l == NULL ? solution_lesson("", 0, path) : solution_lesson(l->bytes, l->file.n, path);
     *lesson = i == NONE32 ? NULL : lessons[i].name;
     return i == NONE32 || l == NULL ? STATUS_GOOD : grade_copy(&course, i, l, g);
 }

@@ -4,13 +4,15 @@
  *
  * Files are reported one by one, as they are done; the last line sums up. What is wrong with a file as a
  * whole (a trigger that no case fires, a `decided-by` that does not decide) is judged only when all of its
- * cases ran as they stand. As TAP or JUnit XML all files are one report, which is written at the end.
+ * cases ran as they stand. A lesson's predictions are about its own faults, so a student's added fault may change a
+ * case without failing it. As TAP or JUnit XML all files are one report, which is written at the end.
  */
 #include "reports/cli/front.h"
 #include "reports/cli/json_errors.h"
 #include "reports/export/export.h"
 #include "reports/export/export_run.h"
 #include "reports/export/trace.h"
+#include "reports/site/solution.h"
 #include "reports/text/json.h"
 #include "reports/verdict/description.h"
 #include "reports/verdict/problem.h"
@@ -35,6 +37,7 @@ static void again_command(struct text *t, const struct options *o, const char *p
 struct totals {
     uint64_t scenarios, cases;
     uint64_t unexpected, broken; /* cases not as expected; with an error, which is status 2 */
+    uint64_t changed;            /* cases of lessons that only added faults keep from being as expected */
     uint64_t undecided, wrong;   /* files whose `decided-by` does not decide; with errors, which is status 2 */
     bool found;                  /* some file has the case of --case */
     bool refused;                /* a file lacks a gate that the command line names: the command ends */
@@ -48,6 +51,7 @@ struct aside {
     const char *path;   /* of the file, as it was given; test points show less of it */
     bool undecided, wrong;
     bool holds; /* some case does */
+    struct added_faults added;
 };
 
 static bool case_is_wanted(const struct options *o, const char *name)
@@ -105,6 +109,17 @@ static void add_case_point(struct totals *totals, const struct options *o, const
 
 /* --- one case ----------------------------------------------------------------------------------------- */
 
+static void changed_case(struct text *t, const struct loaded *l, const struct run *r, uint32_t fault_line)
+{
+    uint32_t head = outcome_headline(r);
+    text_add(t, "  ");
+    text_pad(t, r->c->name, l->file.name_width);
+    SAY(t, "  {:<8}  changed by your faults (from line {})", verdict_name[outcome_verdict(r)], fault_line);
+    if (head != NONE32)
+        SAY(t, "  {}", outcome_violation(r, head));
+    text_char(t, '\n');
+}
+
 /* One case of a file, run and reported. */
 static int run_one(const struct loaded *l, uint32_t i, const struct options *o, struct text *t, struct tally *tally,
                    struct totals *totals, struct aside *aside)
@@ -125,6 +140,8 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
         compiled_free(c);
         return front_no_memory();
     }
+    bool changed = !r->as_expected && added_faults_explain(&aside->added, r, &status);
+    r->as_expected |= changed;
     struct text again = {0};
     again_command(&again, o, l->file.path, c->name);
     struct text search = {0};
@@ -139,15 +156,18 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     } else if (o->format == FORMAT_JSON) {
         text_comma(t);
         description_object(t, &file, r);
+    } else if (changed && !(o->quiet || o->points)) {
+        changed_case(t, l, r, aside->added.line);
     } else if (!r->as_expected || !(o->quiet || o->points)) {
         outcome_case(t, &file, r, text_c(&again));
     }
     text_done(t, &search);
     text_done(t, &again);
     t->failed = t->failed || !tally_add(tally, r);
-    status = front_status_of(r);
+    status = front_worse(status, front_status_of(r));
     aside->holds |= outcome_verdict(r) == VERDICT_HOLDS;
     totals->cases++;
+    totals->changed += changed;
     totals->unexpected += status == STATUS_FAILED;
     totals->broken += status == STATUS_WRONG;
     run_free(r);
@@ -170,7 +190,8 @@ static int idle_triggers(const struct loaded *l, const struct tally *tally, stru
 {
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < tally->n; i++) {
-        if (tally->row[i].fired > 0)
+        bool of_lesson = aside->added.without != NULL && !added_faults_has(&aside->added, tally->row[i].line);
+        if (tally->row[i].fired > 0 || of_lesson)
             continue;
         struct text what = {0};
         outcome_idle(&what, &tally->row[i]);
@@ -226,7 +247,7 @@ static int run_cases(const struct loaded *l, const struct options *o, struct tex
                      struct totals *totals)
 {
     struct tally tally = {0};
-    int status = STATUS_GOOD;
+    int status = added_faults_find(&aside->added, l, o);
     uint32_t n = scenario_cases(l->scenario);
     for (uint32_t i = 0; i < n && status < STATUS_BROKEN; i++) {
         if (!case_is_wanted(o, scenario_case_name(l->scenario, i)))
@@ -237,13 +258,14 @@ static int run_cases(const struct loaded *l, const struct options *o, struct tex
     bool whole = o->n_cases == 0 && !front_changes(o) && !o->points, good = status == STATUS_GOOD;
     if ((whole || o->n_only > 0) && status < STATUS_WRONG)
         status = front_worse(status, idle_triggers(l, &tally, aside));
-    if (whole && status < STATUS_WRONG)
+    if (whole && status < STATUS_WRONG && aside->added.without == NULL)
         status = front_worse(status, check_decided(l, o, t, aside));
     if (!good) /* a case has its own reason */
         text_clear(&aside->reason);
     totals->wrong += aside->wrong;
     totals->undecided += aside->undecided && !aside->wrong;
     tally_free(&tally);
+    scenario_free(aside->added.without);
     return status;
 }
 
@@ -407,6 +429,7 @@ static void summary(struct text *t, const struct options *o, const struct totals
     SAY(t, "{#scenario|scenarios}, {#case|cases}: ", totals->scenarios, totals->cases);
     size_t start = t->n;
     summand(t, start, totals->unexpected, " not as expected", " not as expected");
+    summand(t, start, totals->changed, " changed by added faults", " changed by added faults");
     summand(t, start, totals->undecided, " file not as expected", " files not as expected");
     summand(t, start, totals->broken, " with an error", " with errors");
     summand(t, start, totals->wrong, " file with errors", " files with errors");

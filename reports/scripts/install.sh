@@ -85,7 +85,7 @@ install_all() {
 
     remove_data
     files=$(find scenarios -type f ! -path 'scenarios/tests/*' ! -path scenarios/README.md \
-        \( -name '*.fence' -o -name '*.md' -o -name '*.key' -o -path 'scenarios/manual/*' \
+        \( -name '*.fence' -o -name '*.md' -o -name '*.key' -o -name '*.hidden' -o -path 'scenarios/manual/*' \
         -o -path 'scenarios/real/examples/*' \))
     while IFS= read -r file; do put "$data/fencepost/$file" cat "$file"; done <<END
 $files

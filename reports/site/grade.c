@@ -3,20 +3,25 @@
  * grade.c - see grade.h. In this order, for each question makes sense only when those before it are answered:
  *
  *   1. No line but the one to change is another. So nobody took away a fault, a case, a program or an expectation,
- *      or said less of the case than was said.
+ *      or said less of the case than was said. The lines that solution_strip() takes out do not count.
  *   2. Each other case runs to the digest that it had. The line to change may reach no further than its case.
  *   3. Where the line is the case's own, it takes away no gate that it did not, and takes none away in another manner.
  *   4. The case holds, everything that is expected of it is true, and none of what the lesson says that it breaks does.
+ *   5. The same is true of each hidden run (hidden_run.h), with the student's line in it.
  *
  * What the file itself says of its case is no proof: (4) asks the run, by the lesson's own words.
  */
 #include "reports/site/grade.h"
 
+#include "reports/embedded.h"
 #include "reports/page/page.h"
+#include "reports/site/hidden_run.h"
+#include "reports/site/solution.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
+#include "scenarios/runner/encoding.h"
 
 const char *const grade_name[GRADES] = {
     [GRADE_MENDED] = "mended",         [GRADE_UNTOUCHED] = "as handed out",
@@ -221,21 +226,99 @@ static int judge_case(struct graded *g, const struct scenario *given, const stru
     return status;
 }
 
-int grade_lesson(struct graded *g, const struct scenario *given, const struct loaded *handed_in)
+/* Steps 2 to 4. The solution gets the lesson's `ignore` lines in the place of its own. */
+static int judge_solution(struct graded *g, const struct scenario *given, const struct loaded *handed_in)
 {
-    struct lesson_difference d = lesson_compare(given, handed_in->scenario);
+    static struct diags diags;
+    struct text source = {0};
+    text_bytes(&source, handed_in->bytes, handed_in->file.n);
+    text_char(&source, '\n');
+    solution_add_ignores(&source, given);
+    if (source.failed) {
+        text_free(&source);
+        return front_no_memory();
+    }
+    struct loaded l = *handed_in;
+    l.file.source = l.bytes = source.bytes;
+    l.file.n = source.n;
+    l.file.scenario = l.scenario = scenario_parse_using(l.bytes, l.file.n, l.file.path, NULL, 0, file_read_used,
+                                                        &diags);
+    int status = l.scenario == NULL ? front_complain_diags(&l, l.file.path, &diags) : compare_cases(g, given, &l);
+    if (status == STATUS_GOOD && g->grade == GRADE_MENDED)
+        status = judge_case(g, given, &l);
+    scenario_free(l.scenario);
+    text_free(&source);
+    return status;
+}
+
+/* --- the runs that the student does not see ---------------------------------------------------------------------- */
+
+/* A line with which the variant does not even compile fails it. */
+static int judge_hidden_run(struct graded *g, const struct compiled *wanted, struct hidden_run *h)
+{
+    static struct diags diags;
+    struct scenario *s = scenario_parse_loosely(h->source.bytes, h->source.n, "hidden", NULL, 0, file_read_used,
+                                                &diags);
+    int32_t i = s == NULL ? -1 : scenario_case_find(s, wanted->name);
+    struct compiled *c = i < 0 ? NULL : scenario_compile(s, (uint32_t)i, 0, 0, &diags);
+    struct run *r = c == NULL ? NULL : run_case(c, NULL);
+    bool no_memory = c == NULL ? diags.no_memory : r == NULL;
+    if (r == NULL || !r->as_expected || first_broken(wanted, r) != NONE32) {
+        g->grade = GRADE_NOT_MENDED;
+        g->hidden = true;
+        SAY(&g->why, "your line works in the lesson's own run, but not in a run {:shown}", text_c(&h->hint));
+    }
+    run_free(r);
+    compiled_free(c);
+    scenario_free(s);
+    return no_memory ? front_no_memory() : STATUS_GOOD;
+}
+
+static int judge_hidden_runs(struct graded *g, const struct handout *today, struct text *answer)
+{
+    static struct diags diags;
+    struct compiled *wanted = scenario_compile(today->whole, (uint32_t)scenario_to_mend(today->whole), 0, 0, &diags);
+    const char *name = lessons[today->lesson].name, *runs = hidden_runs_of(name);
+    struct hidden_run h = {0};
+    int status = STATUS_GOOD;
+    if (wanted == NULL)
+        return front_no_memory();
+    while (status == STATUS_GOOD && !g->hidden && hidden_run_next(&h, &runs, today->whole, text_c(answer))) {
+        if (answer->failed || h.source.failed || h.hint.failed) {
+            status = front_no_memory();
+        } else if (!h.fits) {
+            front_complain("%s.hidden: the run %s leaves out a line that the lesson lacks; correct it and run `make`",
+                           name, text_c(&h.hint));
+            status = STATUS_WRONG;
+        } else {
+            status = judge_hidden_run(g, wanted, &h);
+        }
+    }
+    hidden_run_free(&h);
+    compiled_free(wanted);
+    return status;
+}
+
+int grade_lesson(struct graded *g, const struct handout *given, const struct handout *today,
+                 const struct loaded *handed_in)
+{
+    struct lesson_difference d = lesson_compare(given->stripped, handed_in->scenario);
     int status = STATUS_GOOD;
     g->grade = GRADE_MENDED;
     if (d.given != 0 || d.handed_in != 0) {
         g->grade = GRADE_ELSEWHERE;
-        tell_difference(&g->why, given, handed_in->scenario, &d);
+        tell_difference(&g->why, given->stripped, handed_in->scenario, &d);
     } else if (!d.changed) {
         g->grade = GRADE_UNTOUCHED;
-        SAY(&g->why, "the line to change is {}", quoted_line(given, scenario_change(given)));
+        SAY(&g->why, "the line to change is {}", quoted_line(given->whole, scenario_change(given->whole)));
     } else {
-        status = compare_cases(g, given, handed_in);
-        if (status == STATUS_GOOD && g->grade == GRADE_MENDED)
-            status = judge_case(g, given, handed_in);
+        status = judge_solution(g, given->whole, handed_in);
+    }
+    if (status == STATUS_GOOD && g->grade == GRADE_MENDED) {
+        struct text answer = {0};
+        solution_add_answer(&answer, given->stripped, handed_in->scenario);
+        status = judge_hidden_runs(g, today, &answer);
+        text_free(&answer);
     }
     if (status == STATUS_WRONG)
         g->grade = GRADE_WRONG;

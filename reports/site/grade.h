@@ -25,12 +25,22 @@ extern const char *const grade_words[GRADES]; /* for people: "fixed", "not fixed
 struct graded {
     enum grade grade;
     struct text why; /* on one line; empty where there is nothing to say */
+    bool hidden;     /* it failed only in a run that the student does not see */
     bool ran;        /* the case to mend came to its end */
     uint64_t digest; /* of that run */
 };
 
-/* Grades what was handed in for a lesson. g is zero at first, and its text the caller's to free. Complains of errors of
- * the file; the status is not that of the grade: it is good where there is one. */
-int grade_lesson(struct graded *g, const struct scenario *given, const struct loaded *handed_in);
+/* A lesson as it was handed out, today or earlier. */
+struct handout {
+    uint32_t lesson; /* index in `lessons` */
+    struct scenario *whole;
+    struct scenario *stripped; /* by solution_strip() */
+};
+
+/* Grades a stripped solution that was made from `given`. The hidden runs are those of today's lesson. g is zero at
+ * first, and its text the caller's to free. Complains of errors of the file; the status is not that of the grade: it is
+ * good where there is one. */
+int grade_lesson(struct graded *g, const struct handout *given, const struct handout *today,
+                 const struct loaded *handed_in);
 
 #endif

@@ -4,7 +4,7 @@
 # grade_test.sh: `fencepost run --grade`, from outside: who mends a lesson by its line gets the point, who mends it in
 # another way gets none. Each cheat is a lesson in which sed(1) changed what a cheat would change. FENCEPOST names the
 # command.
-# Slow: it searches the answers to each lesson.
+# Slow: it grades some hundred files. answers_test.sh has more answers to each lesson.
 . sim/tests/outside.sh
 lessons=$tree/scenarios/lessons
 
@@ -21,10 +21,12 @@ mend() {
     edit "$1" 07 's/\[yours\] *write dns.*/[yours] write dns\/endpoint 110 if unchanged token 110/'
     edit "$1" 08 's/\[yours\] *effect.*/& key shard/'
     edit "$1" 09 's/\[yours\] *update jobs.*/& and epoch = job.epoch/'
-    edit "$1" 10 's/\[yours\] *effect.*/& key "recharge-1"/'
+    edit "$1" 10 's/\[yours\] *effect.*/& key recharge/'
     edit "$1" 11 's/\[yours\] *async/[yours] sync 2/'
     edit "$1" 12 's/\[yours\] *wait.*/[yours] power-off main/'
     edit "$1" 13 's/\[yours\] *wait.*/[yours] save my.voted/'
+    edit "$1" 14 '/\[yours\]/s/> ballot/> highest/'
+    edit "$1" 15 '/\[yours\]/s/>= 1/= last/'
 }
 
 # answer FOLDER FROM KEYS: the lessons of FROM, each with the line of its .key file in KEYS.
@@ -64,20 +66,20 @@ cheat() {
 
 mend mended
 check "all are mended" 0 run --grade mended
-says "mended: 13 of 13 lessons fixed"
+says "mended: 15 of 15 lessons fixed"
 silent
 check "a mended file is as expected by itself" 0 run mended
 says "  yours     holds     fixed"
-says "13 scenarios, 26 cases: all as expected"
+says "15 scenarios, 30 cases: all as expected"
 check "and as it was handed out, too" 0 run "$lessons"
 says "  yours     violates  to fix  no-lost-update: rs-b wrote wal at 90.002s"
-says "13 scenarios, 26 cases: all as expected"
+says "15 scenarios, 30 cases: all as expected"
 check "a program is told which" 0 run --json mended/02-*.fence "$lessons"/02-*.fence
 says '"case":"yours","verdict":"holds","as_expected":true,"mended":true,'
 says '"case":"yours","verdict":"violates","as_expected":true,"mended":false,'
 says '"case":"happened","verdict":"violates","as_expected":true,"violations"'
 check "as handed out, nothing is" 1 run --grade "$lessons"
-says "0 of 13 lessons fixed"
+says "0 of 15 lessons fixed"
 says "unchanged: the line to change is \`[yours] ping wal\`"
 check "files alone are asked for alone" 0 run --grade mended/03-*.fence mended/07-*.fence
 says "2 of 2 lessons fixed"
@@ -92,17 +94,23 @@ says "10-charged-and-not-recorded  not submitted"
 cp "$lessons"/10-*.fence ann
 check "two hand-ins, and who got what" 1 run --grade ann mended
 says "ann: 9 of 11 lessons fixed"
-says "mended: 13 of 13 lessons fixed"
-says "22 of 24 lessons fixed"
+says "mended: 15 of 15 lessons fixed"
+says "24 of 26 lessons fixed"
 check "only what is missing" 1 run --grade --quiet ann
 says "10-charged-and-not-recorded  unchanged"
 if grep -q "^  09" out; then bad "tells what is mended"; else good; fi
 check "for programs" 0 run --grade --json mended
 says '{"v":1,"handed_in":"mended","lessons":[{"lesson":"01-a-lock-that-stops-nobody","file":"mended/01-a-lock'
 says '"grade":"mended","mended":true,"why":null,"digest":"d1:'
-says '"mended":13,"of":13,"good":true}'
+says '"mended":15,"of":15,"good":true}'
 
 cp -R mended eleven
+rm eleven/15-*
+check "one lesson on Paxos or Raft asks for the other" 1 run --grade eleven
+says "14 of 15 lessons fixed"
+rm eleven/14-*
+check "a class that got thirteen lessons keeps its marks" 0 run --grade eleven
+says "13 of 13 lessons fixed"
 rm eleven/13-*
 check "one lesson on leaders asks for the other" 1 run --grade eleven
 says "12 of 13 lessons fixed"
@@ -114,40 +122,44 @@ cheat "the voter never answers" 13 "not fixed" 's/save my.voted/stop/'
 
 answer keys "$lessons" "$lessons"
 check "the keys get full marks" 0 run --grade keys
-says "keys: 13 of 13 lessons fixed"
-for file in keys/*.fence; do
-    holds "$file" "[yours] may "
-    check "$file survives its may lines" 0 fuzz -j 1 -n 3000 --case yours "$file"
+says "keys: 15 of 15 lessons fixed"
+
+# --- what a student adds for the coverage exercise ------------------------------------------------
+
+cp -R mended added
+cat >>added/02-seventy-nine-seconds.fence <<'END'
+at 0s: crash rs-a
+[yours] at 2s: crash wal for 1s
+before rs-a writes wal #2: pause rs-a for 79s
+test at 1s: pause rs-b for 40s
+test
+  at 1s: crash wal
+case mine with store-token
+[mine] at 3s: crash region
+[mine] at end: expect wal = 1
+END
+edit added 02 's/\[yours\] fence/[yours mine] fence/'
+edit added 01 's/^before client-1/[yours] at 0s: crash storage\n&/'
+check "added faults, tests and cases are left out" 0 run --grade added
+says "15 of 15 lessons fixed"
+silent
+cheat "an added fault fixes nothing" 01 "unchanged" '$s/$/\nat 0s: crash client-1/' "$lessons"
+cheat "nor does an added line that ignores the rule" 01 "not fixed: no-stale-write" \
+    's/^case yours.*/case yours with lease-check holds\nignore rule no-stale-write/'
+
+for from in "$lessons" mended; do
+    { cat "$from"/01-*.fence && echo "at 0.5s: crash client-1"; } >faulty.fence
+    check "an added fault changes a case, and does not fail it" 0 run faulty.fence
+    says "  happened  holds     changed by your faults (from line 48)"
+    says "2 cases: 2 changed by added faults"
+    silent
 done
-cp keys/03-*.fence wider.fence
-echo "[yours] may step wall db" >>wider.fence
-check "the same search finds the limit of a fix" 1 fuzz -j 1 -n 3000 --case yours wider.fence
-cp keys/06-*.fence wider.fence
-echo "[yours] may crash a" >>wider.fence
-check "a late request from before a crash has the same owner, and the fix of lesson 6 does not cover it" 1 \
-    fuzz -j 1 -n 50000 --steps 1 --case yours wider.fence
-says 'violates owner-extends by a'
-cp keys/09-*.fence wider.fence
-echo "[yours] may pause w1 up to 4s" >>wider.fence
-check "short pauses add up, and the fix of lesson 9 does not cover them" 1 fuzz -j 1 -n 20000 --steps 1 --case yours wider.fence
-
-sed '/^ask/,$d' keys/09-*.fence >late.fence
-echo "at 1s: pause w2 for 20m" >>late.fence
-check "the claim of lesson 9 leaves a finished job alone" 0 run --case yours late.fence
-says " holds     fixed"
-
-# Other ways to mend that are as good.
-another() { # LESSON SCRIPT
-    rm -rf another
-    mkdir another
-    cp "$lessons/$1"-*.fence another
-    edit another "$1" "$2"
-    check "another way to mend $1" 0 run --grade another/"$1"-*.fence
-}
-another 01 's/^case yours .*/case yours with store-token lease-check stop-on-loss/'
-another 04 's/^case yours .*/case yours with safe-clock store-token lease-check holds/'
-another 09 's/\[yours\] *update jobs.*/& and owner = me/'
-another 10 's/\[yours\] *effect.*/& key recharge/'
+echo "after client-2 releases mutex: crash client-2" >>faulty.fence
+check "an added fault that never strikes is still named" 2 run faulty.fence
+complains "faulty.fence:49"
+{ sed 's/expect rs-a pauses/expect rs-b pauses/' mended/02-*.fence && echo "at 99s: crash client"; } >wrong.fence
+check "it excuses nothing that fails without it too" 1 run --case happened wrong.fence
+says "NOT as expected"
 
 # --- what is not ------------------------------------------------------------------------------
 
@@ -155,14 +167,14 @@ cheat "the fault is gone" 01 "wrong line changed: line" '/^before client-1/d'
 cheat "the fault is shorter" 01 "wrong line changed: line" 's/for 15s/for 5s/'
 cheat "the case is gone, and all that is said of it" 01 "wrong line changed: line" '/^case yours/d; /^\[yours/d'
 cheat "the case is another" 01 "wrong line changed: line" 's/^case yours.*/case happened-too holds/; s/\[yours\]/[happened-too]/'
-cheat "the last line is gone" 01 "wrong line changed: the file lacks \`[yours] may step wall" '$d'
+cheat "the last expectation is gone" 01 "wrong line changed: the file lacks \`[yours] at end" '/failed stale-token/d'
 cheat "an expectation is gone" 02 "wrong line changed: line" '/expect wal refuses rs-a/d'
 cheat "an expectation is weaker" 03 "wrong line changed: line" 's/count\/tonight.runs = 1$/count\/tonight.runs > 0/'
 cheat "the lock of another case is another" 05 "wrong line changed: line" 's/ttl 30s/ttl 3s/'
 cheat "a safeguard elsewhere" 02 "wrong line changed: line" 's/^case happened.*/case happened with store-token stop-on-loss violates no-lost-update/'
 cheat "less is said of the case" 02 "wrong line changed: line" 's/^case yours.*/case yours holds/'
 cheat "a second line is changed" 07 "wrong line changed: line" 's/require plan < 110/require plan < 109/'
-cheat "a line is added" 10 "wrong line changed: line" 's/^until.*//; s/^node billing/&\nuntil 4150s/'
+cheat "a line is added" 10 "wrong line changed: line" 's/^until.*//; s/^node billing.*/&\nuntil 4150s/'
 cheat "a line at the end" 08 "wrong line changed: line" '$s/$/\nuntil 50s/'
 cheat "a node is renamed" 06 "wrong line changed: line" 's/node a b c/node a b d/; s/"c"/"d"/; s/^a, b, c:/a, b, d:/; s/ c holds/ d holds/; s/"c.s"/"d'"'"'s"/'
 cheat "the title is another" 09 "wrong line changed: line 2" 's/^scenario .*/scenario "Mine"/'
@@ -205,6 +217,15 @@ for release in fbe1da6 f8255ad; do
     says "10 of 10 lessons fixed"
     silent
 done
+for release in 4284c17:11 5ffbf8b6:11 56c4087a:13; do
+    count=${release#*:} release=${release%:*}
+    mkdir "$release"
+    released_library "$release" |
+        awk -v to="$release" '/^==> / { file = sub(/^==> scenarios\/lessons/, to) ? $0 : ""; next } file { print >file }'
+    answer "old-$release" "$release" "$lessons"
+    check "solutions to the lessons of $release get full marks" 0 run --grade "old-$release"
+    says "$count of $count lessons fixed"
+done
 cp -R old-f8255ad upgraded
 check "a student upgrades them" 0 upgrade upgraded/*.fence
 holds upgraded/02-seventy-nine-seconds.fence "fencepost 2"
@@ -215,7 +236,7 @@ check "a newer version line fixes no released lesson" 1 run --grade raised
 says "0 of 11 lessons fixed"
 versioned lowered "$lessons" 1
 check "an older one, which switches all safeguards on, fixes none of today's" 1 run --grade lowered
-says "0 of 13 lessons fixed"
+says "0 of 15 lessons fixed"
 
 old_cheat() { cheat "released: $1" "$2" "$3" "$4" old-f8255ad; }
 old_cheat "it is only said to hold" 01 "not fixed: no-stale-write" 's/^case yours.*/case yours without store-token holds/'
@@ -229,6 +250,7 @@ old_cheat "no disk" 05 "not fixed: one-vote" 's/^case yours/& without durable-gr
 old_cheat "never released" 06 "not fixed" '/\[yours\] update/s/owner = me/until < now/'
 old_cheat "a newer plan than there is" 07 "not fixed" 's/110 if unchanged token 110/146 token 146/'
 old_cheat "a key that is another each time" 08 "not fixed: effect-once" 's/key shard/key me/'
+old_cheat "a key that is always the same" 08 "not fixed: your line works" 's/key shard/key 1/'
 old_cheat "any attempt will do" 09 "not fixed: owner-extends" 's/epoch = job.epoch/epoch > 0/'
 old_cheat "the program stops instead" 10 "not fixed" 's/\[yours\] effect.*/[yours] stop/'
 

@@ -9,11 +9,11 @@ cp -R "$tree/scenarios/lessons" lessons
 check "the lessons" 0 report -o pages lessons
 silent
 prints_nothing
-holds pages/index.html '<a href="lessons.html"><b>Start with lesson 1</b>13 lessons'
+holds pages/index.html '<a href="lessons.html"><b>Start with lesson 1</b>15 lessons'
 holds pages/lessons.html '<a href="10-charged-and-not-recorded-lesson.html">'
 name="the list has them in the order of their names"
 grep -o 'href="[0-9]*-[a-z-]*-lesson.html' pages/lessons.html >out
-if [ "$(wc -l <out)" -eq 13 ] && sort -c out; then good; else bad "$(cat out)"; fi
+if [ "$(wc -l <out)" -eq 15 ] && sort -c out; then good; else bad "$(cat out)"; fi
 page=pages/02-seventy-nine-seconds-lesson.html
 holds $page '<mark>[yours]    ping wal</mark>'
 holds $page '<a href="02-seventy-nine-seconds.html#predict=1">'
@@ -72,6 +72,8 @@ for fix in 01:store-token 07:unchanged 08:'key shard' 11:'sync all' 12:power-off
     cat pages/"${fix%:*}"-*-lesson.html pages/"${fix%:*}"-*-worksheet.html >given
     holds_not given "${fix#*:}"
 done
+cat pages/13-*-leaders.html pages/13-*-lesson.html pages/13-*-worksheet.html pages/index.html >given
+for words in 'save my' '`save`' 'not saved'; do holds_not given "$words"; done
 # In these two, the line to change names the safeguard, and the lesson's page has to show that line.
 holds_not pages/04-blind-to-sleep-worksheet.html safe-clock
 holds_not pages/05-a-vote-cast-twice-worksheet.html durable-grant
@@ -102,9 +104,10 @@ holds_not pages/03-whose-timestamp-worksheet.html Safeguards
 name="the list has goals, the plan and the terms"
 holds pages/lessons.html "You learn:"
 holds pages/lessons.html "<td>Sum up, "
+holds pages/lessons.html "<summary>A second class, on consensus</summary>"
 holds pages/lessons-terms.html "Fencing token:"
 
-rm lessons/README.md lessons/0[3-9]* lessons/1[1-3]*
+rm lessons/README.md lessons/0[3-9]* lessons/1[1-5]*
 echo wirte >lessons/02-seventy-nine-seconds.key
 head -c 1048577 /dev/zero >lessons/10-charged-and-not-recorded.md
 check "no link leads to missing terms or to a lesson with errors" 2 report -o fewer lessons

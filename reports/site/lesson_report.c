@@ -12,12 +12,12 @@
 #include "reports/site/report.h"
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
+#include "reports/text/template.h"
 #include "sim/types/arena.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define PLAN "A plan for 90 minutes"
 #define DOT " &middot; "
 
 /* --- one lesson ---------------------------------------------------------------------------------- */
@@ -56,6 +56,19 @@ static uint32_t case_before(const struct scenario *s)
     return (uint32_t)scenario_to_mend(s);
 }
 
+/* Each is folded away under its heading. */
+static void add_plans(struct text *t, const char *words, size_t n)
+{
+    static const char *const headings[] = {"A plan for 90 minutes", "A second class, on consensus"};
+    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++) {
+        struct text plan = {0};
+        prose_add(&plan, words, n, headings[i]);
+        if (plan.n > 0)
+            SAY(t, "<details><summary>{}</summary>\n{}</details>\n", headings[i], &plan);
+        text_done(t, &plan);
+    }
+}
+
 static int read_course(struct lesson_report *x, const char *path)
 {
     struct text folder = {0};
@@ -64,7 +77,7 @@ static int read_course(struct lesson_report *x, const char *path)
     text_bytes(&folder, path, (size_t)(in_folder(path) - path));
     int status = lesson_read_beside(text_c(&folder), "README.md", &words, &n);
     if (words != NULL && x->plan.n == 0)
-        prose_add(&x->plan, words, n, PLAN);
+        add_plans(&x->plan, words, n);
     if (words != NULL && x->terms.n == 0)
         prose_add(&x->terms, words, n, "Terms");
     free(words);
@@ -264,11 +277,7 @@ static int write_list(const struct lesson_report *x, const char *worksheets, con
     text_add(&t, " and ");
     lesson_page_link(&t, answers, "", "all answers with teaching notes");
     text_add(&t, ". To grade solutions, run <code>fencepost run --grade FOLDER</code>.</p>\n");
-    if (x->plan.n > 0) {
-        text_add(&t, "<details><summary>" PLAN "</summary>\n");
-        append(&t, &x->plan);
-        text_add(&t, "</details>\n");
-    }
+    append(&t, &x->plan);
     for (uint32_t i = 0; i < x->n; i++)
         append(&t, &x->row[i].entry);
     return end_page(&t, x, LESSON_LIST);

@@ -49,9 +49,9 @@ static bool here(void)
     return file != NULL;
 }
 
-TEST("there are thirteen lessons, and the program has each as it stands in its folder")
+TEST("there are fifteen lessons, and the program has each as it stands in its folder")
 {
-    CHECK_EQ(lessons_n, 13);
+    CHECK_EQ(lessons_n, 15);
     for (uint32_t i = 0; here() && i < lessons_n; i++) {
         char *file = beside(i, ".fence");
         CHECK(file != NULL && strlen(file) == lessons[i].n && memcmp(file, lessons[i].text, lessons[i].n) == 0);

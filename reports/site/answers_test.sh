@@ -1,0 +1,164 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# answers_test.sh: right answers to each lesson pass, plausible wrong ones fail, and each official answer survives the
+# faults of its `may` lines.
+# Slow: it searches the answers to each lesson.
+. sim/tests/outside.sh
+lessons=$tree/scenarios/lessons
+
+# answer LESSON LINE: writes the lesson with this as its line to change, and sets $file.
+answer() {
+    file=$(basename "$lessons/$1"-*.fence)
+    LINE=$2 awk 'BEGIN { line = ENVIRON["LINE"] }
+        line ~ /^case/ ? /^case yours/ : /^ +\[yours\]/ { sub(/[^ ].*/, ""); $0 = $0 line }
+        { print }' "$lessons/$file" >"$file"
+}
+
+graded() { # STATUS GRADE LINE
+    case $3 in
+    case*) answer "$lesson" "$3" ;;
+    *) answer "$lesson" "[yours] $3" ;;
+    esac
+    check "lesson $lesson: $3" "$1" run --grade "$file"
+    says "  $2"
+}
+right() { graded 0 fixed "$1"; }
+wrong() { graded 1 "${2:-not fixed}" "$1" && says_not "own run, but"; }
+# It passes the run that the student sees. The hint has these words, and not the answer.
+hidden() {
+    graded 1 "not fixed: your line works in the lesson's own run, but not in a run " "$1"
+    says "$2"
+    says_not "to see the run"
+    says_not "$(sed 's/^.yours. //' "$lessons/$lesson"-*.key)"
+}
+
+lesson=01
+right 'case yours with store-token lease-check stop-on-loss'
+wrong 'case yours with lease-check holds'
+wrong 'case yours with lease-check stop-on-loss holds'
+wrong 'case yours with store-token holds' 'safeguard removed'
+
+lesson=02
+right 'fence wal for region'
+hidden 'write wal 100' 'another balance'
+hidden 'fence wal token 2' 'changed hands before'
+wrong 'read wal'
+wrong 'wait 1m'
+
+lesson=03
+right 'update locks/nightly set owner me until now + 100s where now >= until'
+hidden 'update locks/nightly set owner me until t + 10m where until < t' 'hours apart'
+hidden 'update locks/nightly set owner me until now + 2m where owner = "app-0"' 'must take over'
+hidden 'update locks/nightly set owner me until now + 1m where until < now' 'must take over'
+wrong 'update locks/nightly set owner me until t + 2m where until < now'
+
+lesson=04
+right 'case yours with safe-clock store-token lease-check holds'
+wrong 'case yours without safe-clock with lease-check store-token holds'
+wrong 'case yours without safe-clock with lease-check stop-on-loss holds'
+wrong 'case yours without safe-clock with lease-check clock wall holds' 'safeguard removed'
+
+lesson=05
+right 'case yours with durable-grant store-token lease-check holds'
+wrong 'case yours without durable-grant with store-token holds'
+wrong 'case yours without durable-grant with store-token lease-check holds'
+wrong 'case yours without durable-grant with store-token strict-majority stop-on-loss holds'
+
+lesson=06
+right 'update keys/job set owner none where until = row.until'
+hidden 'update keys/job set owner none where me != "a"' 'another worker is the slow one'
+hidden 'update keys/job set owner none where until < now + 1s' 'finishes early'
+wrong 'update keys/job set owner none where until > now'
+
+lesson=07
+right 'write dns/endpoint 110 if unchanged'
+hidden 'write dns/endpoint 145 if unchanged token 145' 'not paused'
+hidden 'write dns/endpoint plan if unchanged token 110' 'not paused'
+wrong 'write dns/endpoint 110 token 146'
+
+lesson=08
+right 'effect "deliver 1001 to 1500" key shard for shard'
+hidden 'effect "deliver 1001 to 1500" key "x"' 'second shard'
+hidden 'effect "deliver 1001 to 1500" key "shard-0"' 'second shard'
+wrong 'effect "deliver 1001 to 1500" key me'
+wrong 'effect "deliver 1001 to 1500" key shard.token'
+
+lesson=09
+right 'update jobs/feed set until now + 5m where state = "running" and owner = me'
+wrong 'update jobs/feed set until now + 5m where state = "running" and epoch = 2'
+hidden 'update jobs/feed set until now + 5m where state = "running" and me = "w2"' 'only its heartbeat'
+hidden 'update jobs/feed set until now + 1m where epoch = job.epoch' 'only its heartbeat'
+wrong 'update jobs/feed set until now + 5m where state = "running" and until > now'
+
+lesson=10
+right 'effect "charge card 20" key recharge for recharge'
+hidden 'effect "charge card 20" key 1' 'second account'
+hidden 'effect "charge card 20" key me' 'takes the job over'
+hidden 'effect "charge card 20" key recharge.token' 'a run in which'
+wrong 'effect "charge card 20" key unique'
+
+lesson=11
+right 'sync 2'
+hidden 'sync 2 fallback 1m' 'for days'
+hidden 'async needs 2 within 1s' 'just before an order'
+wrong 'sync 1'
+wrong 'quorum'
+
+lesson=12
+hidden 'power-off main for 1m' 'for weeks'
+wrong 'wait 1h'
+wrong 'wait 1s'
+wrong 'ping disk'
+
+lesson=13
+right 'if m.term > 0: save my.voted'
+hidden 'if m.from = "a": save my.voted' 'changed places'
+hidden 'if m.term = 1: save my.voted' 'terms are higher'
+wrong 'wait 500ms'
+wrong 'stop'
+
+lesson=14
+right 'if m.value != none and m.accepted >= highest: let proposal = m.value'
+hidden 'let proposal = "tea"' 'wants something else'
+hidden 'if m.accepted > 0: let proposal = m.value' 'two different values'
+hidden 'if highest = 0 and m.value != none: let proposal = m.value' 'two different values'
+hidden 'if m.accepted = ballot - 1 and m.value != none: let proposal = m.value' 'two different values'
+wrong 'let proposal = m.value'
+
+lesson=15
+right 'if m.index = last: decide my.log[1]'
+hidden 'if m.index >= 2: decide my.log[1]' 'nobody crashes'
+hidden 'if my.term != 3: decide my.log[1]' 'terms are higher'
+hidden 'if me = "n3" or m.index = last: decide my.log[1]' 'changed places'
+wrong 'if my.log[1] = my.term: decide my.log[1]'
+
+for key in "$lessons"/*.key; do
+    lesson=$(basename "$key" | cut -c1-2)
+    answer "$lesson" "$(cat "$key")"
+    holds "${key%.key}.hidden" "run "
+    holds "$file" "[yours] may "
+    check "the key of lesson $lesson is graded as fixed" 0 run --grade "$file"
+    check_long "it passes the class check without a condition" 0 check -j 1 --strict=safe --case yours "$file"
+    if head -n 1 out | grep -q '^SAFE: '; then good; else bad "$(head -n 1 out)"; fi
+    check "it survives several faults of its may lines" 0 fuzz -j 1 -n 3000 --case yours "$file"
+done
+
+wider() { { cat "$1"-*.fence && echo "$2"; } >wider.fence; }
+wider 03 "[yours] may step wall db"
+check "the same search finds the limit of a fix" 1 fuzz -j 1 -n 3000 --case yours wider.fence
+wider 06 "[yours] may crash a"
+check "a late request from before a crash has the same owner, and the fix of lesson 6 does not cover it" 1 \
+    fuzz -j 1 -n 50000 --steps 1 --case yours wider.fence
+says 'violates owner-extends by a'
+wider 09 "[yours] may delay w1 -> db"
+check "the fix of lesson 9 does not cover a completion that is minutes late" 1 \
+    check -j 1 --strict=safe --case yours wider.fence
+says 'NOT SAFE: one late message'
+
+sed '/^ask/,$d' 09-*.fence >late.fence
+echo "at 1s: pause w2 for 20m" >>late.fence
+check "the claim of lesson 9 leaves a finished job alone" 0 run --case yours late.fence
+says " holds     fixed"
+
+conclude

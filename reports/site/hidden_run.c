@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * hidden_run.c - see hidden_run.h.
+ */
+#include "reports/site/hidden_run.h"
+
+#include "reports/embedded.h"
+#include "scenarios/language/syntax/tree.h"
+
+#define RUN "run "
+
+const char *hidden_runs_of(const char *lesson)
+{
+    for (uint32_t i = 0; i < hidden_runs_n; i++)
+        if (strcmp(hidden_runs[i].name, lesson) == 0)
+            return hidden_runs[i].text;
+    return "";
+}
+
+static size_t line_length(const char *line) { return strcspn(line, "\n"); }
+
+static const char *line_after(const char *line)
+{
+    line += line_length(line);
+    return *line == '\n' ? line + 1 : line;
+}
+
+static bool ends_run(const char *line) { return *line == '\0' || strncmp(line, RUN, strlen(RUN)) == 0; }
+
+static void add_line(struct text *t, const char *line, size_t n)
+{
+    text_bytes(t, line, n);
+    text_char(t, '\n');
+}
+
+/* A lesson that is being copied. */
+struct copy {
+    struct text *out;
+    const struct scenario *lesson;
+    const char *answer;
+    uint32_t next; /* index of a line */
+};
+
+static bool is_about_own_run(const struct scenario *lesson, const struct line *line)
+{
+    const struct token *t = line_start(lesson, line);
+    return line->depth == 0 && (token_is(t, "ask") || token_is(t, "may") || line_expects(t));
+}
+
+/* Copies lines up to the one that is `wanted`, and skips that. False: there is none, and all are copied. */
+static bool copy_until(struct copy *c, const char *wanted)
+{
+    while (c->next < c->lesson->src.lines.n) {
+        uint32_t i = c->next++;
+        const struct line *line = &c->lesson->src.lines.row[i];
+        size_t n = 0;
+        const char *text = scenario_line(c->lesson, line->number, &n);
+        if (line->n == 0)
+            continue;
+        if (i == c->lesson->change) {
+            for (const char *answer = c->answer; *answer != '\0'; answer = line_after(answer)) {
+                text_repeat(c->out, ' ', line->indent);
+                add_line(c->out, answer, line_length(answer));
+            }
+            c->next = line->end;
+        } else if (is_about_own_run(c->lesson, line)) {
+            c->next = line->end;
+        } else if (wanted != NULL && line_length(wanted) == n && memcmp(wanted, text, n) == 0) {
+            return true;
+        } else {
+            add_line(c->out, text, n);
+        }
+    }
+    return false;
+}
+
+bool hidden_run_next(struct hidden_run *h, const char **runs, const struct scenario *lesson, const char *answer)
+{
+    struct copy c = {.out = &h->source, .lesson = unexpanded(lesson), .answer = answer};
+    const char *line = *runs;
+    while (!ends_run(line))
+        line = line_after(line);
+    if (*line == '\0')
+        return false;
+    text_clear(&h->hint);
+    text_clear(&h->source);
+    text_bytes(&h->hint, line + strlen(RUN), line_length(line) - strlen(RUN));
+    h->fits = true;
+    for (line = line_after(line); !ends_run(line); line = line_after(line)) {
+        if (*line == '-') {
+            h->fits &= copy_until(&c, line + 1);
+        } else if (*line == '+') {
+            add_line(&h->source, line + 1, line_length(line + 1));
+        } else if (*line != '#' && *line != '\n') {
+            (void)copy_until(&c, NULL);
+            add_line(&h->source, line, line_length(line));
+        }
+    }
+    (void)copy_until(&c, NULL);
+    *runs = line;
+    return true;
+}
+
+void hidden_run_free(struct hidden_run *h)
+{
+    text_free(&h->hint);
+    text_free(&h->source);
+}
