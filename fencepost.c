@@ -98,10 +98,10 @@ static const struct command commands[] = {
      "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL,
      "It tells what happened, which faults were needed, and the fix that `check` finds. FILE:CASE names a case.",
      command_explain, ON_EXPLAIN, 1},
-    {"run", "FILE...", "run each case and check its predicted result", "fencepost run mine.fence",
+    {"run", "FILE...", "replay each case, and check its prediction", "fencepost run mine.fence",
      "prove --exec 'fencepost run --format tap' scenarios/seeds/*.fence",
      "A `case` line predicts `holds` (no rule breaks) or `violates` (a rule breaks). The case is as expected if the "
-     "run agrees. A folder means all .fence files below it.",
+     "run agrees. A folder means all .fence files below it. `replay` is another name for this command.",
      command_run, ON_RUN, 1},
     {"fuzz", "FILE", "try random combinations of several faults",
      "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
@@ -654,6 +654,8 @@ static const struct option_word options_table[] = {
     {"--repeat", 0, "N", "with --real: play the run N times, and compare the runs", ON_RUN, NUMBER(repeat, 1, 100),
      .traits = REAL_ONLY},
     {"--quiet", 'q', NULL, "print only unexpected results and the summary", ON_RUN, FLAG(quiet), .traits = REAL_TOO},
+    {"--verbose", 'v', NULL, "also say how the models of real systems are simplified", ON_RUN, FLAG(verbose),
+     .traits = REAL_TOO},
     {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards",
      ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_COVERAGE, FLAG(verbose), .traits = REAL_TOO | MERGE_TOO},
     {"--help", 'h', NULL, "show the command's options and an example", ON_ALL, FLAG(help), .traits = REAL_TOO},
@@ -754,17 +756,36 @@ static void help_status(struct text *t, unsigned bit)
             (bit & ON_CHECK) != 0);
 }
 
+/* The options that most users need, if a command has too many to read. */
+static const char *common_options(unsigned bit)
+{
+    if (bit == ON_FUZZ)
+        return " --case --find --rediscover --output --schedules --time --seed --verbose ";
+    if (bit == ON_CHECK)
+        return " --case --fix --vary --strict --output --verbose ";
+    return "";
+}
+
+static void help_options(struct text *t, const struct usage *u, bool common)
+{
+    for (const struct usage_option *o = u->option; o < u->option + u->n_options; o++) {
+        struct text name = PHRASE(" {} ", o->name), term = PHRASE("[-{}, ]{}[ {}]", o->letter, o->name, o->value.word);
+        if ((strstr(common_options(u->command->bit), text_c(&name)) != NULL) == common)
+            help_row(t, text_c(&term), o->sentence);
+        text_done(t, &term);
+        text_done(t, &name);
+    }
+}
+
 static void help_one(struct text *t, const struct command *c)
 {
     const struct usage u = usage_of(&tables, c);
     SAY(t, "fencepost {}[ {}]\n  {}\n\n", c->name, c->operands, c->sentence);
     help_wrapped(t, c->detail, 0);
     SAY(t, "\nexample\n  {}[\n  {}]\n\noptions\n", c->example, c->more);
-    for (const struct usage_option *o = u.option; o < u.option + u.n_options; o++) {
-        struct text term = PHRASE("[-{}, ]{}[ {}]", o->letter, o->name, o->value.word);
-        help_row(t, text_c(&term), o->sentence);
-        text_done(t, &term);
-    }
+    help_options(t, &u, true);
+    text_add(t, *common_options(c->bit) != '\0' ? "\nother options\n" : "");
+    help_options(t, &u, false);
     text_add(t, u.n_formats > 0 ? "\nformats\n" : "");
     for (uint32_t i = 0; i < u.n_formats; i++)
         help_row(t, u.format[i]->name, u.format[i]->sentence);
@@ -985,6 +1006,8 @@ int main(int argc, char **argv)
     if (strcmp(argv[1], "--version") == 0)
         return put_version();
     const char *name = is_help(argv[1]) ? argv[2] : argv[1];
+    if (strcmp(name, "replay") == 0)
+        name = "run";
     for (size_t i = 0; i < COMMANDS; i++) {
         if (strcmp(commands[i].name, name) != 0)
             continue;

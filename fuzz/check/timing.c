@@ -30,7 +30,7 @@ static void add_slow_links(struct check_cell *cell, const struct model_plan *p, 
 {
     const struct replica_set *set = set_of_replica(p, replica);
     const struct link_plan *usual = &p->sim->link_default;
-    char before[CELL_LINE_BYTES];
+    char before[CELL_LINE_BYTES / 2];
     for (uint32_t other = set->first; other < (uint32_t)set->first + set->n; other++) {
         if (other == replica)
             continue;

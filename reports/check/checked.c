@@ -266,7 +266,7 @@ struct text cell_words(const struct design *d, enum row row)
     case CELL_SKIPPED:
         return PHRASE("[?it breaks without these|one fault is enough]", d->cell[ROW_NONE].kind == CELL_HARM);
     case CELL_SAFE:
-        return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("survives{}", only_text(cell));
+        return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("safe{}", only_text(cell));
     case CELL_TWO_HOLDERS: return PHRASE("two [?leaders|holders], data safe{}", d->has_leaders, only_text(cell));
     case CELL_HARM: return harm_text(cell_harm_words(d, cell), cell);
     default: return cell_text(d, row);
@@ -526,7 +526,7 @@ struct text checked_choice(const struct checked *k)
         open += design_worst_single(&k->design[i]) == CELL_UNDECIDED;
     }
     if (n == 0 || n == k->n)
-        return PHRASE("[?No design [?is known to survive|survives] every single fault.]", n == 0 && k->n > 1, open > 0);
+        return PHRASE("[?No design is [?known to be ]safe under every single fault.]", n == 0 && k->n > 1, open > 0);
     for (uint32_t i = 0; i < k->n; i++)
         if (design_worst_single(&k->design[i]) < CELL_HALF_DONE) {
             SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, &k->name[i]);
@@ -534,10 +534,9 @@ struct text checked_choice(const struct checked *k)
             two |= design_worst_single(&k->design[i]) == CELL_TWO_HOLDERS;
             named++;
         }
-    return PHRASE(
-        "Only {} [?[?is|are] known to survive|[?survives|survive]] every single fault[? that was tried][?: two can "
-        "hold the lock, but no data suffers].",
-        names, open > 0, n == 1, n == 1, partly, two);
+    return PHRASE("Only {} [?is|are] [?known to be ]safe under every single fault[? that was tried][?: two can "
+                  "hold the lock, but no data suffers].",
+                  names, n == 1, open > 0, partly, two);
 }
 
 struct text fix_outcome(const struct checked *k)

@@ -67,7 +67,7 @@ struct text length_text(ns length);
 struct text cell_text(const struct design *d, enum row row);  /* "LOST from 28.1s" */
 struct text cell_words(const struct design *d, enum row row); /* the same for a page: "lost update from 28.1s" */
 struct text cell_harm_phrase(const struct design *d, const struct check_cell *cell); /* words to follow "can" */
-struct text cell_harm_words(const struct design *d, const struct check_cell *cell); /* "lost update" */
+struct text cell_harm_words(const struct design *d, const struct check_cell *cell);  /* "lost update" */
 bool cell_is_narrow(const struct check_cell *cell);  /* it found no harm, but tried only some kinds of its row */
 bool cell_is_partial(const struct check_cell *cell); /* other lengths than those of its text may do harm too */
 /* Whether the cell's text gives the shortest harmful length of a cut in a model. `real_cut_note` then goes with it. */
@@ -147,8 +147,8 @@ extern const char *const requirement_state_name[], *const requirement_source_nam
 struct text requirement_text(const struct design *d, const struct requirement *r); /* a sentence, without a full stop */
 /* Whether another requirement of the design says the same, and comes first. Lists for people leave it out. */
 bool requirement_is_redundant(const struct design *d, const struct requirement *r);
-struct text requirement_faults(const struct requirement *r); /* that break it; else empty */
-struct text requirements_open(const struct design *d);       /* why they leave it undecided, as words to follow "but" */
+struct text requirement_cause(const struct requirement *r); /* that break it; else empty */
+struct text requirements_open(const struct design *d);      /* why they leave it undecided, as words to follow "but" */
 
 /* checked_doubts.c */
 struct text doubt_text(const struct design *d, enum doubt doubt); /* as words to follow "if" */

@@ -185,10 +185,10 @@ void checked_requirements_html(struct text *t, const struct design *d)
     for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++)
         if (!requirement_is_redundant(d, r))
             SAY(t,
-                "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>[?assumed: ]{:html}[, by "
-                "<code>{:html}</code>]</span></li>\n",
+                "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>[?assumed: ]{:html}[. {:html}]"
+                "</span></li>\n",
                 r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_name[r->state],
-                r->source == SOURCE_ASSUMED, requirement_text(d, r), requirement_faults(r));
+                r->source == SOURCE_ASSUMED, requirement_text(d, r), requirement_cause(r));
     SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
 }
 

@@ -43,6 +43,14 @@ static void add_simplified(void *context, const char *protocol, const char *text
     SAY(t, "[? ]The model of {:shown} is simplified: {:shown}", t->n > 0, protocol, text);
 }
 
+static void name_simplified(void *context, const char *protocol, const char *text)
+{
+    struct text *t = context;
+    (void)text;
+    SAY(t, "[? ]The model of {:shown} is simplified; `fencepost list {:shown}` says how.", t->n > 0, protocol,
+        protocol);
+}
+
 static struct text harmless_runs(const struct design *d)
 {
     struct text t = {0};
@@ -101,7 +109,8 @@ static void collect(const struct checked *k, uint32_t whys, struct text note[NOT
     note[NOTE_NOT_TRIED] = scope.not_tried;
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
-    scenario_simplified(k->l->scenario, add_simplified, &note[NOTE_SIMPLIFIED]);
+    const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
+    scenario_simplified(k->l->scenario, in_full ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
     SAY(&note[NOTE_NOBODY_ASKS],
         "[?nobody asks: the other workers have stopped before the lease ends, so only a worker that starts later takes "
         "over. If yours keep asking, raise their `within`, or let them loop.]",

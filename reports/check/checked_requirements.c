@@ -7,6 +7,7 @@
 
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
+#include "reports/verdict/fault_words.h"
 #include "reports/verdict/result_words.h"
 
 #define VALUES_SHOWN 3
@@ -207,14 +208,16 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     return PHRASE("{:shown} ({:shown})", rule_of(&d->c->model, rule)->holds_when, r->rule);
 }
 
-struct text requirement_faults(const struct requirement *r)
+struct text requirement_cause(const struct requirement *r)
 {
     struct text t = {0};
     if (r->state != REQUIREMENT_BROKEN)
         return t;
     for (uint32_t i = 0; i < r->example->n_lines && (r->row != ROW_SEVERAL || r->example->sample.is_real); i++)
         SAY(&t, "[?; ]{:shown}", i > 0, (const char *)r->example->line[i]);
-    return PHRASE("[{}|{}]", t, row_words[r->row].cause);
+    if (t.n == 0)
+        return PHRASE("The cause: {}.", row_words[r->row].cause);
+    return PHRASE("The cause: `{}`.[ {}]", t, fault_sentence(r->example->line[r->example->n_lines - 1]));
 }
 
 struct text requirements_open(const struct design *d)

@@ -9,6 +9,7 @@
 #include "model/program/summary.h"
 #include "reports/text/markdown.h"
 #include "reports/text/template.h"
+#include "reports/verdict/fault_words.h"
 #include "reports/verdict/reason.h"
 
 #define TITLE_WIDTH 41 /* with the bound */
@@ -167,8 +168,10 @@ static void add_indented(struct text *t, const struct checked *k, struct text wo
 
 static void add_story(struct text *t, const struct checked *k, const struct design *d, const struct check_cell *cell)
 {
-    for (uint32_t i = 0; i < cell->n_lines; i++)
+    for (uint32_t i = 0; i < cell->n_lines; i++) {
         add_line(t, k, "  ", PHRASE("{:shown}", (const char *)cell->line[i]));
+        add_line(t, k, "    ", fault_sentence(cell->line[i]));
+    }
     add_line(t, k, "  ", cell_story(k, d, cell));
     cell_notes(t, k, d, cell, add_indented);
 }
@@ -205,8 +208,8 @@ static void add_requirements(struct text *t, const struct checked *k, const stru
                 more++;
             else
                 add_indented(t, k,
-                             PHRASE("{:<12}[?assumed: ]{}[?[, by {}]]", state, r->source == SOURCE_ASSUMED,
-                                    requirement_text(d, r), r->example != told, requirement_faults(r)));
+                             PHRASE("{:<12}[?assumed: ]{}[?[. {}]]", state, r->source == SOURCE_ASSUMED,
+                                    requirement_text(d, r), r->example != told, requirement_cause(r)));
         }
         add_indented(t, k, PHRASE("[?{:<12}{} more, which --verbose lists]", more > 0, state, more));
     }
@@ -277,8 +280,9 @@ void checked_fix_text(struct text *t, const struct checked *k)
         add_line(t, k, "", PHRASE("No fix was looked for, because this harm needs several faults."));
     } else if (k->fix.text == NULL) {
         add_line(t, k, "",
-                 k->stopped != NULL ? PHRASE("No fix was found before {}.", k->stopped)
-                                    : PHRASE("No fix: no known edit was seen to remove any of the harm."));
+                 k->stopped != NULL
+                     ? PHRASE("No fix was found before {}.", k->stopped)
+                     : PHRASE("No fix was found: none of the edits that `check` knows helps. Another design may."));
     } else {
         add_words(t, k, PHRASE("Fix[? for {:shown}]:\n", k->n > 1, &k->name[k->shown]));
         checked_fix_lines(t, k, add_indented);
@@ -317,7 +321,7 @@ static void add_answer(struct text *t, const struct checked *k, enum brevity bre
         t, k,
         PHRASE("[?Try one transaction around the writes of lines {} and {}. A `store` has none, so declare a `table`.]",
                k->fix.store_writes[0] > 0, k->fix.store_writes[0], k->fix.store_writes[1]));
-    if (brevity < BRIEF_TABLE)
+    if (brevity == BRIEF_NOT)
         add_note(t, k, checked_real_cut(k));
     if (brevity == BRIEF_NOT || k->n > 1) {
         add_note(t, k, checked_harms(k));

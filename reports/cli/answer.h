@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * answer.h - the short answer of `fuzz` and `exhaust`: at most eight lines, however many cases were searched.
+ * The finding of a model has two more lines for each of its faults.
  *
  * Each case adds its verdict and its limits, a few words each. What several cases say is printed once:
  *

@@ -9,6 +9,7 @@
 
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/fault_words.h"
 #include "reports/verdict/result_words.h"
 
 /* --- how it is shrunk ---------------------------------------------------------------------------------------- */
@@ -252,18 +253,16 @@ static bool is_excused(const struct finding_told *f)
     return f->z->culprit.invariant < RULES && f->player->run->result.excused >> f->z->culprit.invariant & 1;
 }
 
-static struct text faults_text(const struct finding_told *f, const struct found_lines *lines)
+static void add_faults(struct text *t, const struct finding_told *f, const struct found_lines *lines)
 {
-    struct text t = {0};
     for (uint32_t i = 0; i < lines->n; i++) {
-        SAY(&t, "  {:shown}", (const char *)lines->line[i]);
+        SAY(t, "  {:shown}", (const char *)lines->line[i]);
         for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++)
             if (line_of_step(lines, w->step) == lines->line[i])
-                SAY(&t, "  (fails with every {} in {}[?|, and perhaps with more])", number_word(f->target->sp, w),
+                SAY(t, "  (fails with every {} in {}[?|, and perhaps with more])", number_word(f->target->sp, w),
                     window_text(w->values), w->values.exact);
-        text_char(&t, '\n');
+        SAY(t, "\n[    {}\n]", fault_sentence(lines->line[i]));
     }
-    return t;
 }
 
 /* The player has just played it. */
@@ -276,15 +275,10 @@ static void add_details(struct text *t, const struct finding_told *f, const stru
     for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows && f->o->verbose; w++)
         SAY(t, "[  window: `{}` fails with every {} in {}[?|, and perhaps with more]\n]", line_of_step(lines, w->step),
             number_word(f->target->sp, w), window_text(w->values), w->values.exact);
-    /* The verdict, whether it is minimal, the next step, the other cases and the file of --state have a line each. */
-    uint32_t room = f->o->verbose ? UINT32_MAX : ANSWER_LINES - (f->o->look.state != NULL ? 5U : 4U);
-    if (f->split_brain != NULL) {
-        SAY(t, "  split-brain: {}\n", f->split_brain);
-        room--;
-    }
+    SAY(t, "[  split-brain: {}\n]", f->split_brain);
     if (!f->o->verbose)
-        room -= answer_fold(t, faults_text(f, lines), room - (notes.n > 0));
-    (void)answer_fold(t, notes, room > 0 ? room : 1);
+        add_faults(t, f, lines);
+    SAY(t, "{}", notes);
 }
 
 void finding_add_details(struct text *t, const struct finding_told *f)

@@ -226,15 +226,14 @@ ns looking_now(void) { return (ns)bench_elapsed_ns(); }
 
 static bool progress_shown;
 
-/* 0: standard error is no terminal that can erase a line. */
-static size_t terminal_columns(void)
+size_t terminal_columns(int fd)
 {
     const char *term = getenv("TERM");
-    if (!isatty(2) || term == NULL || strcmp(term, "dumb") == 0)
+    if (!isatty(fd) || term == NULL || strcmp(term, "dumb") == 0)
         return 0;
 #ifdef TIOCGWINSZ
     struct winsize size;
-    if (ioctl(2, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
+    if (ioctl(fd, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
         return size.ws_col;
 #endif
     return 80;
@@ -244,7 +243,7 @@ void looking_progress(const char *format, ...)
 {
     static ns last;
     ns now = looking_now();
-    size_t columns = progress_shown && now - last < 100 * NS_PER_MS ? 0 : terminal_columns();
+    size_t columns = progress_shown && now - last < 100 * NS_PER_MS ? 0 : terminal_columns(2);
     if (columns == 0)
         return;
     char line[512] = "";

@@ -40,6 +40,8 @@ ns looking_now(void); /* of the machine that runs this, for `--time` and progres
 /* A line on a terminal that says how far it is; nothing anywhere else. */
 void looking_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
 void looking_progress_end(void);
+/* 0: it is no terminal, or one that cannot erase a line. */
+size_t terminal_columns(int fd);
 /* Leaves the line that is shown on the terminal. */
 void looking_progress_keep(void);
 

@@ -5,7 +5,10 @@
  * Without --case it is the first that breaks; of a file in which none does, the only one.
  */
 #include "reports/check/checked.h"
+#include "reports/cli/looking.h"
 #include "reports/explain/explain.h"
+#include "reports/page/page.h"
+#include "reports/text/template.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -40,16 +43,48 @@ static bool did_harm(const struct run *r)
     return outcome_false_always(r) != NULL;
 }
 
+static bool has_faults_of(const struct compiled *other, const struct compiled *c)
+{
+    for (const struct fault_plan *f = c->sim.faults; f < c->sim.faults + c->sim.n_faults; f++) {
+        uint32_t i = 0;
+        while (i < other->sim.n_faults && other->sim.faults[i].line != f->line)
+            i++;
+        if (i == other->sim.n_faults)
+            return false;
+    }
+    return true;
+}
+
+/* A file ends with the design that it recommends, so the last case that holds under the same faults is named. */
+static void add_own_fix(struct text *t, const struct explanation *x, const struct loaded *l)
+{
+    static struct diags diags;
+    bool found = false;
+    for (uint32_t i = scenario_cases(l->scenario); i-- > 0 && !found;) {
+        struct compiled *other = scenario_compile(l->scenario, i, 0, 0, &diags);
+        struct run *r = other != NULL && !other->violates && has_faults_of(other, x->c) ? run_with_result(other) : NULL;
+        found = r != NULL && outcome_verdict(r) == VERDICT_HOLDS && !did_harm(r);
+        if (found)
+            SAY(t, "\nThe file has its own fix: the case {:shown} holds under the same faults.\n", other->name);
+        run_free(r);
+        compiled_free(other);
+    }
+}
+
 static int put(const struct explanation *x, const struct loaded *l, const struct options *o)
 {
     struct text t = front_report(1);
     struct telling k;
     telling_make(&k, x, &l->file, o, o->format == FORMAT_JSON ? "fencepost" : o->program);
     k.gives_fix = o->format != FORMAT_JSON && !o->commands && o->without == 0 && o->put_back == 0 && did_harm(x->run);
+    k.columns = terminal_columns(1);
     if (o->format == FORMAT_JSON)
         explain_json(&t, &k);
     else
         explain_text(&t, &k);
+    const bool fails = outcome_verdict(x->run) == VERDICT_VIOLATES || did_harm(x->run);
+    if (o->format != FORMAT_JSON && !o->commands && fails && !page_hides_fix(l->scenario))
+        add_own_fix(&t, x, l);
     int status = front_put(&t);
     if (status == STATUS_GOOD && k.gives_fix) {
         struct text safeguards = {.colour = t.colour};

@@ -305,7 +305,7 @@ static int run_text(const struct loaded *l, const struct options *o, struct text
     struct aside aside = {.errors = front_report(2), .path = l->file.path};
     struct text cases = front_report(1);
     int status = run_cases(l, o, &cases, &aside, totals);
-    if (aside.holds && !o->points && !o->quiet)
+    if (aside.holds && !o->points && o->verbose)
         reason_add_simplified(&cases, l->scenario);
     if (!o->points && (cases.n > 0 || !o->quiet))
         title(t, l);

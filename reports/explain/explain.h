@@ -64,6 +64,7 @@ struct telling {
     struct told *row, spare; /* for LIST_ADD */
     struct arena arena;
     bool gives_fix; /* the text leaves out what would have changed this one run, because a fix follows it */
+    size_t columns; /* of the terminal; 0: no line is wrapped */
     bool failed;    /* out of memory: it is not whole */
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_text.c - an explanation to be read on a screen: parts with headings, sentences in lines of a hundred columns,
- * and, with --commands, the commands that repeat them.
+ * explain_text.c - an explanation to be read on a screen: parts with headings, their sentences and, with --commands,
+ * the commands that repeat them.
  */
 #include "reports/explain/explain.h"
 
@@ -9,18 +9,19 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 
-#define COLUMNS 100u
+#define COLUMNS_MAX 100u /* longer lines are hard to read */
 
 /* Breaks at blanks. The later lines of an indented sentence are indented by two more. */
-static void add_wrapped(struct text *t, const struct text *words, size_t indent)
+static void add_wrapped(struct text *t, const struct telling *k, const struct text *words, size_t indent)
 {
+    const size_t columns = k->columns < COLUMNS_MAX ? k->columns : COLUMNS_MAX;
     size_t column = 0; /* 0: nothing stands in this line */
     size_t begin = indent;
     for (size_t at = 0; at < words->n;) {
         size_t n = 0;
         while (at + n < words->n && words->bytes[at + n] != ' ')
             n++;
-        if (column > 0 && column + 1 + n > COLUMNS) {
+        if (columns > 0 && column > 0 && column + 1 + n > columns) {
             text_char(t, '\n');
             column = 0;
             begin = indent > 0 ? indent + 2 : 0;
@@ -59,10 +60,10 @@ static void add_event(struct text *t, const struct told *row, size_t width)
     }
 }
 
-static void add_sentence(struct text *t, const struct told *row, bool numbered)
+static void add_sentence(struct text *t, const struct telling *k, const struct told *row)
 {
-    struct text words = PHRASE("{}[? \\[{}\\]]", &row->words, numbered && row->number > 0, row->number);
-    add_wrapped(t, &words, row->kind == TOLD_TRY ? 4 : 2);
+    struct text words = PHRASE("{}[? \\[{}\\]]", &row->words, k->o->commands && row->number > 0, row->number);
+    add_wrapped(t, k, &words, row->kind == TOLD_TRY ? 4 : 2);
     text_done(t, &words);
 }
 
@@ -123,7 +124,7 @@ static void add_parts(struct text *t, const struct telling *k, enum told_part fi
         if (row->kind == TOLD_EVENT)
             add_event(t, row, width);
         else
-            add_sentence(t, row, k->o->commands);
+            add_sentence(t, k, row);
     }
 }
 
@@ -132,10 +133,10 @@ void explain_safeguards_text(struct text *t, const struct telling *k) { add_part
 void explain_text(struct text *t, const struct telling *k)
 {
     if (k->cause.n > 0) {
-        add_wrapped(t, &k->cause, 0);
+        add_wrapped(t, k, &k->cause, 0);
         text_char(t, '\n');
     }
-    add_wrapped(t, &k->story, 0);
+    add_wrapped(t, k, &k->story, 0);
     text_char(t, '\n');
     add_head(t, k);
     add_parts(t, k, TOLD_RULE, k->gives_fix ? TOLD_FAULTS : TOLD_GATES);

@@ -30,7 +30,7 @@ class AmountSlider {
     this.writing = false;
     this.element = made(null, "div", { class: "slider" });
     const head = made(this.element, "p", {}), name = made(head, "label", { for: id });
-    made(name, "b", {}, amount.param ? `What if ${amount.param} changes? ` : `How ${size[kind] || "long a " + kind} does it survive? `);
+    made(name, "b", {}, amount.param ? `What if ${amount.param} changes? ` : `How ${size[kind] || "long a " + kind} is still safe? `);
     made(name, "span", { class: "mono soft" }, amount.before.trimStart());
     this.output = made(name, "b", { class: "mono", "aria-hidden": "true" });
     if (!amount.param) button(head, { class: "link", "aria-label": "Remove the fault in line " + amount.line }, "Remove", () => this.remove());

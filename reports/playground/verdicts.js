@@ -104,7 +104,7 @@ const verdicts = {
     if (plain.name !== "plain" || verdicts.chosen().verdict === "error" || !app.text.includes("worker-1:")) return "";
     if (verdicts.chosen().verdict === "violates") return "You broke it.";
     if (plain.verdict === "violates" && fenced?.verdict === "holds")
-      return "The cure is a fencing token: the lock numbers its holders, and the database refuses an older number. " +
+      return "The fix is a fencing token: the lock numbers its holders, and the database refuses an older number. " +
         "\u201cStart from\u201d has real systems and lessons.";
     if (/^(at|before|after) /m.test(app.text))
       return "It still holds. Pause worker-1 before it writes, and let it wake only after worker-2 has written.";
@@ -123,7 +123,7 @@ const verdicts = {
     if (result !== app.result || (verdicts.reason.open && !withFix)) return verdicts.explain();
     showWords("explanation", told.text);
     const cure = result.cases.find(each => each.verdict === "holds");
-    if (invited) showWords("invitation", `You broke it. ${told.story}${cure ? ` Choose \u201c${cure.name}\u201d to see the cure.` : ""}`);
+    if (invited) showWords("invitation", `You broke it. ${told.story}${cure ? ` Choose \u201c${cure.name}\u201d to see the fix.` : ""}`);
   },
 
   /** @returns {void} */

@@ -197,8 +197,8 @@ static void put_blank_table(struct text *t, const struct lesson_page *x)
     if (x->table == NULL)
         return;
     text_add(t,
-             "<h2>Which faults does it survive?</h2>\n<p>For each fault alone, at the worst moment: &#10007; breaks, "
-             "! two holders but no harm, or &#10003; survives.</p>\n");
+             "<h2>Under which faults is it safe?</h2>\n<p>For each fault alone, at the worst moment: &#10007; breaks, "
+             "! two holders but no harm, or &#10003; safe.</p>\n");
     checked_blank_html(t, x->table);
 }
 
@@ -381,7 +381,7 @@ void lesson_page_answers(struct text *t, const struct lesson_page *x)
         text_add(t, "</pre>\n<p>The framed line replaces the one above it. The grader also accepts other lines that "
                     "work.</p>\n");
     }
-    put_table(t, x, "<h2>Which faults does it survive?</h2>\n", "", true);
+    put_table(t, x, "<h2>Under which faults is it safe?</h2>\n", "", true);
     put_section(t, x, "<h2>For the teacher</h2>\n", "For the teacher", "");
     put_summary(t, x);
     text_add(t, "<h2>Rules that were broken</h2>\n");

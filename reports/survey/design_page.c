@@ -312,7 +312,7 @@ static int write_with_words(const struct checked *k, uint32_t i, const char *pag
 /* lcov numbers the branches of a line, and has no place for their names. */
 static struct text untested_outcomes(const struct covered_design *c)
 {
-    struct text t = PHRASE("{}\n", design_headline(c));
+    struct text t = PHRASE("{}\n{}\n", design_headline(c), design_lines_summary(c));
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
         SAY(&t, "[?Not tested: line {} {}.\n]", one->tests == 0, one->at.line, outcome_text(c, one));
     return t;
@@ -415,7 +415,7 @@ static void put_story(struct text *t, const struct design_page *p)
     const uint32_t shown = p->k->shown;
     const bool file_has_cure = r->cure != NULL && r->cure != &r->fix;
     const uint32_t cure = file_has_cure ? (uint32_t)(r->cure - r->design) : DESIGNS_MAX;
-    SAY(t, "<h2>[?What goes wrong[?, and what cures it]?|A run under a fault]</h2>\n",
+    SAY(t, "<h2>[?What goes wrong[?, and what fixes it]?|A run under a fault]</h2>\n",
         design_worst(r->design[shown].d) == CELL_HARM, r->cure != NULL);
     SAY(t, "[<p class=\"answer\"><b>{:html}</b></p>\n]", design_cure(r));
     if (file_has_cure) {
@@ -437,8 +437,7 @@ static void put_requirements(struct text *t, const struct design_page *p)
     if (r->cure == &r->fix)
         design_grid_html(t, r->cure, "The smallest fix for");
     else if (r->cure != NULL)
-        design_grid_html(t, r->cure,
-                         design_worst(r->cure->d) < CELL_HALF_DONE ? "Its cure," : "The best other design,");
+        design_grid_html(t, r->cure, design_worst(r->cure->d) < CELL_HALF_DONE ? "Its fix," : "The best other design,");
     text_add(t, "</div>\n");
     if (p->k->fix.text != NULL)
         put_fix(t, p->k);

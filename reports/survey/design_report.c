@@ -223,8 +223,10 @@ struct text design_cure(const struct design_report *r)
     if (design_worst(d) != CELL_HARM && design_worst(d) != CELL_HALF_DONE)
         return PHRASE("");
     if (lesson_case(d->written) >= 0)
-        return PHRASE("No cure is shown, because finding it is the exercise.");
-    return PHRASE("No cure is known: the file has no better design[?, and `check` found no fix].", r->k->sought_fix);
+        return PHRASE("No fix is shown, because finding it is the exercise.");
+    if (!r->k->sought_fix)
+        return PHRASE("The file has no better design. `fencepost check` looks for a fix.");
+    return PHRASE("No fix is known: the file has no better design, and `check` found none.");
 }
 
 struct text design_limits(const struct covered_design *c)

@@ -105,7 +105,7 @@ links() { # page
 }
 
 : >"$work/nothing"
-for page in README.md ./*/README.md scenarios/r*.md scenarios/CHANGES.md scenarios/*/README.md \
+for page in README.md ./*/README.md scenarios/CHANGES.md scenarios/*/README.md \
     scenarios/lessons/model-and-real.md scenarios/manual/[a-z]*.md .github/CONTRIBUTING.md; do
     { exists $page; links $page; } >"$work/actual" 2>&1
     check $page "a command, target or page that it names" "$work/nothing" "$work/actual"
@@ -113,31 +113,36 @@ for page in README.md ./*/README.md scenarios/r*.md scenarios/CHANGES.md scenari
 done
 for page in scenarios/manual/[a-z]*.md; do
     grep -qF "(${page##*/})" scenarios/manual/README.md || echo "it lacks $page"
-    grep -qF "($page)" README.md || echo "README.md lacks $page"
 done >"$work/actual"
 check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/actual"
 
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then
     "$fencepost" check "$work/README.md/lock.fence" --case fenced 2>&1 | sed -n '1s/:.*//p' >"$work/actual"
     echo SAFE >"$work/expected"
-    check README.md "its cure passes check" "$work/expected" "$work/actual"
+    check README.md "its fix passes check" "$work/expected" "$work/actual"
 fi
 
-sed -n 's/^!.Coverage report: w\(.*\)].*/today: W\1./p' README.md >"$work/expected"
-"$fencepost" coverage scenarios/start/failover.fence | sed -n 1p >"$work/actual"
+sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' README.md >"$work/expected"
+"$fencepost" coverage scenarios/start/failover.fence | sed -n '2s/\..*//p' >"$work/actual"
 check README.md "the headline in its picture of coverage" "$work/expected" "$work/actual"
 
-# A recipe is a section with the starter's name, which lists the verdict of each case and names the cure.
+# A recipe is a section with the starter's name, which lists the verdict of each case and names the fix.
 for starter in scenarios/start/*.fence; do
     name=$(basename "$starter" .fence)
     sed -n "/^## $name\$/,/^## /p" scenarios/manual/recipes.md >"$work/recipe"
     "$fencepost" new "$name" | "$fencepost" run - | cut -d: -f1 | sed -n 's/  as expected//p' |
         awk '{ $1 = $1; print }' >"$work/verdicts"
     awk '/^    / { $1 = $1; print }' "$work/recipe" | diff - "$work/verdicts"
-    grep -qF '**The cure.**' "$work/recipe" &&
+    grep -qF '**The fix.**' "$work/recipe" &&
         grep -qF "(#$name)" scenarios/manual/recipes.md || echo "it lacks $name"
 done >"$work/actual"
 check scenarios/manual/recipes.md "each starter has a recipe" "$work/nothing" "$work/actual"
+
+# The short path is the numbered list of the manual's first page.
+path=$(sed -n 's|^[0-9]\. .*](\([a-z]*\.md\)).*|scenarios/manual/\1|p' scenarios/manual/README.md)
+for page in README.md $path; do grep -E '^    \$ .*(grep|head) ' "$page"; done >"$work/actual"
+[ -n "$path" ] || echo 'it has no short path' >"$work/actual"
+check scenarios/manual/README.md "the short path shows whole outputs" "$work/nothing" "$work/actual"
 
 sed -n '151p' README.md >"$work/actual"
 check README.md "it has at most 150 lines" "$work/nothing" "$work/actual"

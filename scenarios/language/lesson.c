@@ -12,6 +12,7 @@
  * So whoever grades a file need not guess what was meant: every other line is to be as it was given. Lines are compared
  * by their tokens, in order. An added line, or one that is missing, shows as the first line that differs.
  */
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/tree.h"
 
 /* A node may be called `every`. */
@@ -44,10 +45,11 @@ static bool stands_for_it_alone(const struct scenario *s, const struct line *lin
            t[2].kind == T_CLOSE && t[3].kind != T_OPEN;
 }
 
-/* A question, one of its choices, an expectation, or a fault for searches. */
+/* A question, one of its choices, an expectation, a fault or a test. */
 static bool is_of_the_class(const struct token *t)
 {
-    return t->kind == T_STRING || token_is(t, "ask") || token_is(t, "may") || line_expects(t);
+    return t->kind == T_STRING || token_is(t, "ask") || token_is(t, "may") || line_expects(t) ||
+           (t->kind == T_WORD && word_among(t->text, "at before after test"));
 }
 
 static void find_change(struct scenario *s, struct diags *d)

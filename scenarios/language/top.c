@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "scenarios/language/passes.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/words.h"
 
 static void pass_over(struct compile *c)

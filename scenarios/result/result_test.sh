@@ -131,7 +131,7 @@ sed 's/set n 1/set n n + 1/' loop.fence >counting.fence
 check "one that needs them all is not compared" 4 check counting.fence --work 1%
 sed '/write/d; /^store/d; s/^may .*/may crash a b up to 1s/' cache.fence >no-data.fence
 check "without data the first line claims no more" 0 check no-data.fence
-begins 'breaks a rule. There is no final data to compare.'
+begins 'allow breaks a rule.'
 printf '%s\n' 'fencepost 2' 'table t' '  row r n 0' 'node a' 'until 1m' 'a:' '  repeat every 10s:' \
     '    update t/r set n n + 1' 'may drop' >endless.fence
 check "a number that grows for ever is not compared" 4 check endless.fence
@@ -142,7 +142,7 @@ check "the answer names a write that a restart repeats" 0 check debit.fence
 says 'SAFE, if each start of a worker may change t.n again'
 printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
 check "the first line says that a handler's side effect was not compared" 0 check refund.fence
-begins 'Some data or side effects were not compared'
+begins 'SAFE, if it does not matter whether and how often "refund" happens'
 with refund.fence 'ignore refund'
 check "ignore with the bare name of a side effect" 2 check more.fence
 complains "did you mean 'ignore effect \"refund\"'"
