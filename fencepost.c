@@ -525,7 +525,8 @@ static const struct option_word options_table[] = {
      "unless the answer is a plain SAFE, whatever the case predicts",
      ON_CHECK, .take = take_strict, .traits = OPTIONAL_VALUE},
     {"--work", 0, "N",
-     "give each design N times the usual work, or N% of it. The usual work takes up to a minute on two cores",
+     "multiply the search budget of each design by N; write 50% for half. The usual budget lasts up to a minute on two "
+     "cores",
      ON_CHECK | ON_COVERAGE, .take = take_work},
     {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided",
      ON_CHECK | ON_COVERAGE, TIME_ACTION},

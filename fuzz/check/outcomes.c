@@ -234,7 +234,8 @@ static void read_variables(struct reader *x)
         for (struct my_variable *v = n.variable; starts && v < n.variable + p->n_shared; v++)
             *v = (struct my_variable){
                 .lost = v->is_told ? v->unsaved : v->lost, .is_saved = v->is_saved, .is_restored = v->is_saved};
-        if (!is_users(p, step) || step->next == NULL)
+        const bool sent = step->k->op == OP_SEND && step->acted != 0; /* a crash can come before the step ends */
+        if (!is_users(p, step) || (step->next == NULL && !sent))
             continue;
         step_reads(p, step->k, on_read, &n);
         for (struct my_variable *v = n.variable; step->k->op == OP_SEND && v < n.variable + p->n_shared; v++)

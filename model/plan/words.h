@@ -376,8 +376,8 @@ static inline const char *invariant_kind_title(uint32_t kind)
 /* X(ID, its row (see rule.h), name, kind, built, holds when, what it does not promise). A new rule goes last. */
 #define INVARIANT_TABLE(X)                                                                                             \
     X(INV_NO_STALE_WRITE, rule_no_stale_write, "no-stale-write", INV_HARM, 1,                                          \
-      "an earlier holder never writes after a later one (tokens decide who is earlier; without tokens, both must "     \
-      "write the same key)",                                                                                           \
+      "an earlier holder never writes after a later one (tokens decide who is earlier; without tokens, only writes "   \
+      "to the same key are compared)",                                                                                 \
       "an old holder may still write before the new holder does")                                                      \
     X(INV_NO_LOST_UPDATE, rule_no_lost_update, "no-lost-update", INV_HARM, 1,                                          \
       "a write that depends on a read never overwrites what another thread wrote after that read",                     \
@@ -410,8 +410,7 @@ static inline const char *invariant_kind_title(uint32_t kind)
     X(INV_ONE_LEADER_PER_TERM, rule_one_leader_per_term, "one-leader-per-term", INV_PROTOCOL, 1,                       \
       "at most one node leads in a term or epoch", "leaders of different terms may overlap")                           \
     X(INV_NO_EARLY_REGRANT, rule_no_early_regrant, "no-early-regrant", INV_PROTOCOL, 1,                                \
-      "an expired lock is not granted again until its lease, less the client's margin, is also over in "               \
-      "simulated time",                                                                                                \
+      "an expired lock is not granted again until its lease, less the client's margin, has also passed in true time",  \
       "a slow clock may make a lease last longer")                                                                     \
     X(INV_OWNER_RELEASES, rule_owner_releases, "owner-releases", INV_PROTOCOL, 1,                                      \
       "a client releases only its own lock", "an operator's force-release is not checked")                             \

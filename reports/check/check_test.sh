@@ -89,10 +89,12 @@ says_not 'A real cut'
 half='A real cut of about half the length shown can do the same harm, because TCP resends with doubling waits.'
 { sed '/^may /d' balance.fence && echo 'may cut'; } >cut.fence
 for format in text markdown junit; do
-    check "the shortest harmful cut comes with a warning about real ones, as $format" 1 check cut.fence --format $format
+    check "the shortest harmful cut comes with a warning about real ones, as $format" 1 check cut.fence -v --format $format
     says 'LOST 25s to 32s'
     says "$half"
 done
+check "the warning cannot change the answer, so it needs --verbose" 1 check cut.fence
+says_not 'A real cut'
 check "its pages have the warning too" 1 check cut.fence balance.fence -o cut-pages
 holds cut-pages/index.html "$half"
 holds cut-pages/designs/cut.html "$half"
@@ -101,7 +103,7 @@ check "JSON has only the length" 1 check cut.fence --json
 says '"text":"LOST 25s to 32s"'
 says_not 'A real cut'
 sed 's/write db n + 10/& if unchanged/' cut.fence >harmless-cut.fence
-check "a cut without harm gets no such warning" 0 check harmless-cut.fence
+check "a cut without harm gets no such warning" 0 check -v harmless-cut.fence
 says_not 'A real cut'
 
 printf 'fencepost 2\nstore db\nnode a\na: write db 1\nmay crash db\n' >lockless.fence
@@ -272,7 +274,7 @@ END
 check "when the work runs out, a cell still begins at the shortest length of its example" 1 check --work 10% hang.fence
 row_is 'the primary hangs' '1m30s LOST from 8.723s*'
 sed 's/^may .*/may partition/' hang.fence >split.fence
-check "a cut that does harm at any length gets no warning about real ones" 1 check --work 10% split.fence
+check "a cut that does harm at any length gets no warning about real ones" 1 check -v --work 10% split.fence
 row_is 'the primary is cut off' '1m30s LOST'
 says_not 'A real cut'
 sed 's/kafka/raft election-timeout 1s/; s/^until .*/until 30s/; s/^may .*/& up to 20s/' split.fence >raft.fence

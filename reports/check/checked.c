@@ -52,9 +52,9 @@ const struct row_words row_words[ROWS] = {
     [ROW_AFTER_CUT] = {"takeover-cut", "takeover after a cut", NULL, {NULL}, NULL},
     [ROW_AFTER_HANG] = {"takeover-hang", "takeover after a hang", NULL, {NULL}, NULL},
     [ROW_WRITES_LOST] = {"writes-lost", "most writes lost", NULL, {NULL}, NULL},
-    [ROW_OUTAGE_CRASH] = {"outage-crash", "no writes after a crash", NULL, {NULL}, NULL},
-    [ROW_OUTAGE_CUT] = {"outage-cut", "no writes after a cut", NULL, {NULL}, NULL},
-    [ROW_OUTAGE_HANG] = {"outage-hang", "no writes after a hang", NULL, {NULL}, NULL},
+    [ROW_OUTAGE_CRASH] = {"outage-crash", "outage after a crash", NULL, {NULL}, NULL},
+    [ROW_OUTAGE_CUT] = {"outage-cut", "outage after a cut", NULL, {NULL}, NULL},
+    [ROW_OUTAGE_HANG] = {"outage-hang", "outage after a hang", NULL, {NULL}, NULL},
 };
 
 const char *checked_row_title(const struct checked *k, enum row row)
@@ -126,7 +126,7 @@ static const struct harm_words *words_of(const struct design *d, const struct ch
 
 struct text cell_harm_phrase(const struct design *d, const struct check_cell *cell)
 {
-    return PHRASE("[{}|break the rule {:shown}]", words_of(d, cell)->does, cell->rule);
+    return PHRASE("[{}|break the rule '{:shown}']", words_of(d, cell)->does, cell->rule);
 }
 
 bool checked_has_row(const struct checked *k, enum row row)

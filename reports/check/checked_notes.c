@@ -86,7 +86,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
     SAY(&note[NOTE_OTHER_LENGTHS], "[?* Other lengths may do harm too. Raise --work to find out.]", unproved);
     SAY(&note[NOTE_MAY], "[?The `may` lines choose the faults and their lengths.]", said);
     SAY(&note[NOTE_TWO_HOLDERS],
-        "[?two holders: two have the same lock or job, or a service breaks its promise. The final data is right.]",
+        "[?two holders: two workers have the same lock or job at once, or it is granted twice. The final data is "
+        "right.]",
         two && !k->design->has_leaders);
     SAY(&note[NOTE_TWO_HOLDERS],
         "[?two leaders: an old leader has not heard of the new one. That is no harm, unless both go on working.]",
@@ -116,7 +117,8 @@ static void collect(const struct checked *k, uint32_t whys, struct text note[NOT
         "over. If yours keep asking, raise their `within`, or let them loop.]",
         checked_lacks_takeover(k) && !k->design->has_leaders);
     SAY(&note[NOTE_FAILOVER],
-        "[?The rows \"most writes lost\" and \"no writes\" measure a failover: the primary is gone for good.]",
+        "[?The rows \"most writes lost\" and \"outage\" measure a failover after the primary is gone for good. In an "
+        "outage, no write succeeds.]",
         checked_has_row(k, ROW_WRITES_LOST));
     SAY(&note[NOTE_VARY], "[?Without --vary, check also looks for a fix.]", k->o->vary != NULL);
 }

@@ -179,7 +179,8 @@ struct scope_notes checked_scope_notes(const struct checked *k)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
     struct scope_notes notes = {.locked_out = locked_out, .not_judged = full_mailbox};
     SAY(&notes.one_timing,
-        "[?The rows that say \"safe\" were tried only with the start times in the file. Check again after the fix.]",
+        "[?In a design that is not safe, a row says \"safe\" only for the start times in the file. Check again after a "
+        "fix.]",
         one_timing);
     SAY(&notes.not_compared, "[Not compared with a run without faults: {}.]", places);
     SAY(&notes.not_judged,

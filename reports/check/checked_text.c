@@ -233,8 +233,8 @@ static struct text fix_needs(const struct checked *k)
         edits >> EDIT_TRANSACTION & 1, is_script);
     SAY(&t, "[? The store must have a conditional write (compare-and-set).]", edits >> EDIT_UNCHANGED & 1);
     SAY(&t,
-        "[? It must also notice the delete of a key that is missing, which WATCH in Redis does not: keep a version "
-        "that outlives the key.]",
+        "[? The write must also fail if somebody deleted the key while it was missing. WATCH in Redis does not notice "
+        "that, so keep a version number that outlives the key.]",
         edits >> EDIT_UNCHANGED & 1 && c != NULL && plan_has_op(&c->model, OP_DELETE));
     SAY(&t, "[? Every attempt must send the same key, so take it from the request, such as an order's number.]",
         edits >> EDIT_KEY & 1);
@@ -279,10 +279,11 @@ void checked_fix_text(struct text *t, const struct checked *k)
     if (k->fix.text == NULL && harm_needs_several_faults(&k->design[k->shown])) {
         add_line(t, k, "", PHRASE("No fix was looked for, because this harm needs several faults."));
     } else if (k->fix.text == NULL) {
-        add_line(t, k, "",
-                 k->stopped != NULL
-                     ? PHRASE("No fix was found before {}.", k->stopped)
-                     : PHRASE("No fix was found: none of the edits that `check` knows helps. Another design may."));
+        add_line(
+            t, k, "",
+            k->stopped != NULL
+                ? PHRASE("No fix was found before {}.", k->stopped)
+                : PHRASE("No fix was found: none of the edits that `check` knows helps. You may need another design."));
     } else {
         add_words(t, k, PHRASE("Fix[? for {:shown}]:\n", k->n > 1, &k->name[k->shown]));
         checked_fix_lines(t, k, add_indented);

@@ -96,7 +96,8 @@ static void add_whole(struct text *t, bool has_details)
     SAY(&limits, "[  Reached: {}.\n]", part_text(ANSWER_REACHED));
     SAY(&limits, "[  Tried: {}.\n][  Not tried: {}.\n][  Not checked: {}.\n]", part_text(ANSWER_TRIED),
         part_text(ANSWER_NOT_TRIED), part_text(ANSWER_NOT_CHECKED));
-    SAY(&end, "[  It relies on {}. If your system lacks one, add --without NAME.\n]", part_text(ANSWER_SAFEGUARD));
+    SAY(&end, "[  These safeguards were on: {}. If your system lacks one, add --without NAME.\n]",
+        part_text(ANSWER_SAFEGUARD));
     SAY(&end, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
     for (size_t i = 0; i < limits.n + end.n; i++)
         room -= (i < limits.n ? limits.bytes[i] : end.bytes[i - limits.n]) == '\n';

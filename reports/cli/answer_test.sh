@@ -18,7 +18,7 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     first_line out '(line 23 was not checked)'
     says "the faults of the \`may\` lines, up to 20s long"
     says 'Not tried: other orders of simultaneous events'
-    says 'It relies on lease-check, store-token'
+    says 'These safeguards were on: lease-check, store-token'
     says 'Next: '
     says_not 'The search chose from'
     check "$1 --verbose has the rest" 0 "$@" --verbose fenced.fence

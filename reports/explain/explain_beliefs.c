@@ -258,7 +258,8 @@ static void tell_last_look(struct believing *b)
             look = r;
     if (look == NULL || deed->at - look->at < SLICE_LONG)
         return;
-    SAY(sentence(b), "{actor} last checked at {at} ({}). It acted on the answer at {b.at}, {:duration} later.",
+    SAY(sentence(b),
+        "{actor} got its last answer at {at} ({}). It still relied on that answer at {b.at}, {:duration} later.",
         b->line.h.plan->sim, look, deed, told_event(b->k, look), whole_ms(deed->at - look->at));
 }
 

@@ -231,8 +231,7 @@ static void tell_no_return(struct telling *k)
     const struct fault_fact *row = &x->fault[x->no_return];
     bool last = x->only_until.end == REPLAY_UNASKED;
     SAY(telling_sentence(k, TOLD_FAULTS, last ? NULL : &x->only_until),
-        "The point of no return is {}, at {:time}. "
-        "[?Nothing else had to go wrong after it. Without it|Even without the later faults], {}.",
+        "The last fault that was needed is {}, at {:time}. [?Without it|Even without the later faults], {}.",
         told_line(k, row->line), row->at, last, told_outcome(x, last ? &row->without : &x->only_until));
 }
 

@@ -49,7 +49,7 @@ static void tell_source(struct telling *k, const struct found *found, const stru
     outcome_value(&value, k->x->run, found);
     const struct record *request = r == NULL ? NULL : request_of(k->x, r);
     SAY(add(k),
-        r == NULL              ? "{}: nothing had changed that since the start."
+        r == NULL              ? "{}. That had been so since the start of the run."
         : r->verb == V_COMMITS ? "{}: {object} wrote last, at {at}."
         : r->verb == V_SETS    ? "{}: [{by}|{actor}] set {object} to {value} at {at}."
                                : "{}: the last change was `{change}` at {at}[, at the request of {b.actor}].",
@@ -90,7 +90,7 @@ static void tell_result(struct telling *k)
     if (r->result.kind < RESULT_HALF_DONE || r->result.nearest == NULL)
         return;
     const char *baseline = k->x->n_faults > 0 ? "without faults" : "one after another";
-    SAY(add(k), "This run's result, beside the nearest one that the workers give {}:", baseline);
+    SAY(add(k), "How this result differs from the most similar one that the workers give {}:", baseline);
     for (uint32_t i = 0, n = 0; result_next_pair(r->result.got, r->result.nearest, &i, &n, &pair);) {
         if (told >= PLACES_TOLD && (told >= 2 * PLACES_TOLD || !result_pair_differs(&pair)))
             continue;

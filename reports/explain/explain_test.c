@@ -85,7 +85,7 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     has(&t, "lease-check would have changed nothing.");
     text_clear(&t);
     tell(played_example, "fenced", take_text, &t);
-    has(&t, "The case holds, because\nthe store refused the late write of w1 (store-token)");
+    has(&t, "The case holds, because the store refused the late write of w1 (store-token)");
     has(&t, "It needs store-token. Without it, w1 breaks no-stale-write at 13.005s.");
     has(&t, "This run uses atomic-check, but does not need it. Without it, nothing breaks.");
     has(&t, "changes nothing: monotonic-token");

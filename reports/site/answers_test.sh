@@ -66,6 +66,10 @@ wrong 'case yours without durable-grant with store-token lease-check holds'
 wrong 'case yours without durable-grant with store-token strict-majority stop-on-loss holds'
 
 lesson=06
+hidden 'update keys/job set owner none where row.until + 3s > now' 'only a little late'
+hidden 'update keys/job set owner none where row.until + 400ms > now' 'only a little late'
+hidden 'update keys/job set owner none where owner = me or owner = "c"' 'changed places'
+hidden 'update keys/job set owner none where owner = me and me != "c"' 'changed places'
 right 'update keys/job set owner none where until = row.until'
 hidden 'update keys/job set owner none where me != "a"' 'another worker is the slow one'
 hidden 'update keys/job set owner none where until < now + 1s' 'finishes early'
@@ -85,6 +89,8 @@ wrong 'effect "deliver 1001 to 1500" key me'
 wrong 'effect "deliver 1001 to 1500" key shard.token'
 
 lesson=09
+hidden 'update jobs/feed set until now + 5m where epoch != job.epoch + 1' 'more than one'
+hidden 'update jobs/feed set until now + 100h where epoch = job.epoch' 'must take over'
 right 'update jobs/feed set until now + 5m where state = "running" and owner = me'
 wrong 'update jobs/feed set until now + 5m where state = "running" and epoch = 2'
 hidden 'update jobs/feed set until now + 5m where state = "running" and me = "w2"' 'only its heartbeat'
@@ -99,6 +105,7 @@ hidden 'effect "charge card 20" key recharge.token' 'a run in which'
 wrong 'effect "charge card 20" key unique'
 
 lesson=11
+hidden 'sync 2 diskless' 'servers restart'
 right 'sync 2'
 hidden 'sync 2 fallback 1m' 'for days'
 hidden 'async needs 2 within 1s' 'just before an order'
@@ -119,6 +126,9 @@ wrong 'wait 500ms'
 wrong 'stop'
 
 lesson=14
+hidden 'if m.accepted > highest and m.from = "a2": let proposal = m.value' 'another acceptor'
+hidden 'if m.accepted > highest and m.from != "a1": let proposal = m.value' 'another acceptor'
+hidden 'if m.accepted > highest and m.accepted < 3: let proposal = m.value' 'ballots are higher'
 right 'if m.value != none and m.accepted >= highest: let proposal = m.value'
 hidden 'let proposal = "tea"' 'wants something else'
 hidden 'if m.accepted > 0: let proposal = m.value' 'two different values'
@@ -127,6 +137,8 @@ hidden 'if m.accepted = ballot - 1 and m.value != none: let proposal = m.value' 
 wrong 'let proposal = m.value'
 
 lesson=15
+hidden 'if m.index >= 2 or my.term = 1: decide my.log[1]' 'first term is not 1'
+hidden 'if m.index >= 2 or my.log[1] = my.term: decide my.log[1]' 'two entries from older terms'
 right 'if m.index = last: decide my.log[1]'
 hidden 'if m.index >= 2: decide my.log[1]' 'nobody crashes'
 hidden 'if my.term != 3: decide my.log[1]' 'terms are higher'

@@ -102,9 +102,9 @@ static const char *idle_reason(const struct idle_fault *f)
     case IDLE_NO_MESSAGE: return "this fault never strikes, because no such message is sent from that time on";
     case IDLE_NO_MOMENT: return "this fault never strikes, because the run is over by then";
     case IDLE_CROWDED:
-        return "this fault never strikes, because the other faults of its run get in the way. Begin its line with "
-               "`test`, "
-               "which gives it a run of its own";
+        return "this fault never strikes, because the other faults of its run get in the way. Put it on a `test` line "
+               "of "
+               "its own";
     case IDLE_NO_NEWS:
         return "this test strikes, but every line ends as it does without faults. Try another moment, or a longer "
                "fault";
@@ -165,9 +165,11 @@ void design_outcomes_text(struct text *t, const struct checked *k, const struct 
             example = one;
     }
     SAY(t, "[?\n]{}", all->list.n > 0, idle_faults_text(k, c, false));
-    if (all->tested < all->list.n)
-        SAY(t,
-            "To test an outcome, add a line such as `[{}|test at 1s: pause NODE for 40s]`. `--verbose` shows a fault "
-            "for each.\n",
-            example == NULL ? (struct text){0} : outcome_test(example));
+    if (example != NULL)
+        SAY(t, "Add a `test` line for each outcome. For example, this one tests that line {} {}: `{}`.\n",
+            example->at.line, outcome_text(c, example), outcome_test(example));
+    else if (all->tested < all->list.n)
+        text_add(t, "Add a `test` line for each outcome: the word `test`, and then a fault. `fencepost list faults` "
+                    "shows their forms.\n");
+    SAY(t, "[?`--verbose` shows a fault for each outcome.\n]", all->tested < all->list.n && !k->o->verbose);
 }

@@ -12,6 +12,7 @@
 #include "reports/survey/design_report.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
+#include "reports/verdict/fault_words.h"
 #include "reports/verdict/reason.h"
 
 #define PICTURE_WIDTH 600
@@ -112,7 +113,8 @@ static void draw(struct text *t, struct text heading, const struct check_cell *f
 {
     SAY(t, "<figure>\n<p><b>{:html}</b></p>\n", heading);
     for (uint32_t line = 0; line < faults->n_lines; line++)
-        SAY(t, "<p><code>{:html}</code></p>\n", (const char *)faults->line[line]);
+        SAY(t, "<p><code>{:html}</code>[<br>{:html}]</p>\n", (const char *)faults->line[line],
+            fault_sentence(faults->line[line]));
     timeline_svg(t, x->r, width);
     timeline_svg(t, x->r, SVG_NARROW);
     text_add(t, "<figcaption>");

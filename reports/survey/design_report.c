@@ -225,7 +225,7 @@ struct text design_cure(const struct design_report *r)
     if (lesson_case(d->written) >= 0)
         return PHRASE("No fix is shown, because finding it is the exercise.");
     if (!r->k->sought_fix)
-        return PHRASE("The file has no better design. `fencepost check` looks for a fix.");
+        return PHRASE("No other case of this file fixes it. `fencepost check` looks for a fix.");
     return PHRASE("No fix is known: the file has no better design, and `check` found none.");
 }
 
@@ -318,8 +318,8 @@ static void add_broken(struct text *t, const struct covered_design *c)
         const enum row row = one->r.state == REQUIREMENT_BROKEN && one->r.row < ROW_OWN_FAULTS
                                  ? one->r.row
                                  : (enum row)lowest_bit(one->broken);
-        SAY(t, "Broken [?when|with] {}: {}[? (assumed)].\n", row > ROW_NONE && row < ROW_OWN_FAULTS, row_title(row),
-            requirement_text(c->d, &one->r), one->r.source == SOURCE_ASSUMED);
+        SAY(t, "[?When|With] {}, this [?assumed ]requirement breaks: {}.\n", row > ROW_NONE && row < ROW_OWN_FAULTS,
+            row_title(row), one->r.source == SOURCE_ASSUMED, requirement_text(c->d, &one->r));
     }
     SAY(t, "[?Neither broken nor shown to hold: {#requirement|requirements}.\n]", undecided > 0, undecided);
 }

@@ -156,7 +156,7 @@ check "a cure that promises less says so" 0 coverage "$tree/scenarios/start/hear
 holds terms/index.html 'It no longer promises that two leaders never act at once'
 check "the terminal counts the requirements that stay open" 0 coverage "$tree/scenarios/start/failover.fence" --case today
 says 'Neither broken nor shown to hold: 3 requirements.'
-says 'No cure is known'
+says 'No other case of this file fixes it'
 
 check "a report pictures the file's own story, and the cure under the same fault" 0 coverage \
     "$tree/scenarios/start/failover.fence" -o story
@@ -165,4 +165,8 @@ sed -n '/<h2>What goes wrong/,/<h2>Which fault/p' story/index.html >story.html
 is "$(grep -c '^<p><code>after app effects: crash db.1' story.html)" 2
 name='a requirement has the same label in both columns'
 is "$(sed -n '/<h2>Which fault/,/<\/section>/s/.*<b>\(R[0-9]*\) .*has acknowledged is lost.*/\1/p' story/index.html | uniq -c | xargs)" '2 R2'
+check "a crash right after a message loses a value, as a later crash does" 0 coverage "$tree"/scenarios/lessons/13-*.fence
+says 'They show that line 36 sets a value that a crash then loses'
+says_not 'conflicts with'
+
 conclude

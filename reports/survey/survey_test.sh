@@ -39,7 +39,7 @@ row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no ro
 
 check "one file gets a page" 0 check deposit.fence -o one
 says 'Its page: one/index.html'
-holds one/index.html 'Only &#39;compared&#39; survives every single fault that was tried: two can hold'
+holds one/index.html 'Only &#39;compared&#39; is safe under every single fault that was tried: two can hold'
 holds one/index.html 'lost update from 28s'
 holds one/index.html '&lt;script&gt;x&lt;/script&gt; &amp; co'
 holds_not one/index.html '<script'

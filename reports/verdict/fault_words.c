@@ -51,7 +51,7 @@ static const struct wording faults[] = {
     {"stretch all", "all durations that are written as a range begin to take their longest value"},
     {"stretch all *", "the range {a} begins to take its longest value"},
     {"stretch * -> * to *", "{which} from {a} to {b} takes {c}"},
-    {"stretch * to *", "{a} gets {b} for [its {nth}|its next] duration from a range or from `random`"},
+    {"stretch * to *", "the [{nth}|next] random or ranged duration of {a} is set to {b}"},
     {"reset * - *", "the connection between {a} and {b} is reset"},
     {"timeout * before effect", "the next side effect of {who} times out, and does not happen"},
     {"timeout * after effect", "the next side effect of {who} happens, but its answer is lost"},

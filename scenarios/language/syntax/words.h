@@ -33,7 +33,8 @@
     X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
       "names a number, duration or text that `--set NAME=VALUE` can change", "param ttl = 10s")                        \
     X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME [exactly]",                                               \
-      "ends the run at this time, if it has not ended before; with `exactly`, second threads run until then too",      \
+      "ends the run at this time, if it has not ended before; with `exactly`, background threads alone keep it "       \
+      "going too",                                                                                                     \
       "until 5m")                                                                                                      \
     X("start", WORDS_DECLARATIONS, 1, top_start, "start NODE at TIME",                                                 \
       "lets the programs of a node begin later than at 0s; this is no fault", "start w2 at 5s")                        \
@@ -92,8 +93,8 @@
       "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
     X("queue", WORDS_QUEUES, 1, top_queue,                                                                             \
       "queue NAME lease D [attempts N] [margin D] [renew D] [at NODE], below it job \"NAME\" ...",                     \
-      "declares a job queue; a job is dead after N attempts; `renew` takes effect only in a case "                     \
-      "without lease-covers-work",                                                                                     \
+      "declares a job queue; a job is dead after N attempts; `renew` is the time between heartbeats, if the "          \
+      "safeguard lease-covers-work is off",                                                                            \
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
       "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
@@ -205,7 +206,7 @@
     X("rollback", WORDS_TABLES, 1, step_rollback, "rollback", "undoes the transaction and leaves its block",           \
       "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42\n    rollback")    \
     X("finish", WORDS_TABLES, 1, step_finish, "finish ROW",                                                            \
-      "marks a job as done without a message, if this worker still has it; for a queue that is never told",            \
+      "counts a job as done, if this worker still has it; for queues whose workers send no acknowledgement",           \
       "table tasks\n  as queue owner who done state = \"done\"\n  row 42 state \"ready\" who none\n"                   \
       "w2.two:\n  update first tasks set who me as task\n  finish task")                                               \
     X("promote", WORDS_REPLICAS, 1, step_promote, "promote REPLICA [losing unapplied] [token EXPR]",                   \
@@ -223,7 +224,7 @@
       "server db replicas 2\nw2.two: power-off db.1 for 1m")                                                           \
     X("connect", WORDS_REPLICAS, 1, step_connect, "connect SERVER | REPLICA [for clients]",                            \
       "makes this process look the server's name up again, or use that replica; it sends nothing. "                    \
-      "With `for clients`, those who look the name up ask this process",                                               \
+      "With `for clients`, this process tells all clients which replica to use",                                       \
       "server db replicas 2\nw2.two: connect db.2")                                                                    \
     X("claim", WORDS_QUEUES, 1, step_claim, "claim QUEUE [N] [try | within D] [as NAME]",                              \
       "waits for a job, or for up to N jobs under one lease; with `as NAME`, the attempt's token is NAME.token",       \
@@ -458,7 +459,7 @@
     X("own next", WORDS_TABLES, 1, "own next", "gives a table its own counter for `next`",                             \
       "table tasks\n  own next\n  row 42 rank 1")                                                                      \
     X("blocking", WORDS_TABLES, 1, "wait for no TABLE [where EXPR] blocking",                                          \
-      "waits as for a lock that the sessions of those rows hold; a deadlock or `lock-wait` ends it with `conflict`",   \
+      "waits like a lock request, behind the sessions that own those rows; a deadlock or `lock-wait` fails it",        \
       "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1 blocking")                            \
     X("TABLE/[EXPR]", WORDS_TABLES, 1, "TABLE/[EXPR], TABLE/[EXPR].COLUMN",                                            \
       "names a row by a value; a statement can read the cells of any table on its server",                             \
@@ -498,8 +499,8 @@
       "writes fail with `read-only` unless so many standbys were in touch within that time",                           \
       "server db replicas 3 needs 1 within 10s")                                                                       \
     X("reads", WORDS_REPLICAS, 1, "replicas N reads early | late | checked",                                           \
-      "others see a write while it waits; or, with `async`, only once all standbys have it; or a read waits for the "  \
-      "standbys as a write does",                                                                                      \
+      "`early`: readers see a write before it is confirmed. `late`: with `async`, they see it only once all "          \
+      "standbys have it. `checked`: a read waits for the standbys too",                                                \
       "server db replicas 3 quorum reads checked")                                                                     \
     X("lag", WORDS_REPLICAS, 1, "replicas N lag D", "a write leaves for the standbys this late (default 1 ms)",        \
       "server db replicas 2 lag 2s")                                                                                   \
@@ -522,7 +523,7 @@
     X("expect", WORDS_EXPECTATIONS, 1, "expect [not] ...", "states what must be true at that point",                   \
       "at end: expect ledger/x = 3")                                                                                   \
     X("at-end", WORDS_EXPECTATIONS, 1, "case NAME violates at-end",                                                    \
-      "is the rule of the `at end:` lines that name no case; searches judge it too", "at end: expect ledger = 3")      \
+      "predicts that an `at end:` line for all cases is false", "at end: expect ledger = 3")      \
     X("holds", WORDS_EXPECTATIONS, 1, "expect NODE holds LOCK | job \"NAME\" | TABLE/KEY",                             \
       "the node is the holder, according to the service", "at 13s: expect w2 holds leader")                            \
     X("believes", WORDS_EXPECTATIONS, 1, "expect NODE believes LOCK | job \"NAME\"",                                   \
@@ -560,7 +561,7 @@
     X("calls", WORDS_LIMITS, 1, "limit calls N", "calls under way at one time", "limit calls 200")                     \
     X("effects", WORDS_LIMITS, 1, "limit effects N", "different side effects (default 32)", "limit effects 64")        \
     X("rows", WORDS_LIMITS, 1, "limit rows N",                                                                         \
-      "numbered rows of a table whose keys are values, plus half as many spare rows (default 16)", "limit rows 8")     \
+      "rows that programs insert: N with a number as key, N/2 with other keys (default 16)", "limit rows 8")           \
     X("log", WORDS_LIMITS, 1, "limit log N", "changed rows that replicas have yet to copy or apply (default 128)",     \
       "limit log 256")                                                                                                 \
     X("terms", WORDS_LIMITS, 1, "limit terms N", "promotions of one server (default 32)", "limit terms 64")            \

@@ -42,6 +42,8 @@ END
 plain lock redis-nx 'pause w1 for 1m' | sed 's/^fencepost 2/fencepost 1/' >old.fence
 check "language 1 says what happens without a safeguard that the system lacks" 0 run old.fence
 says 'it violates no-lost-update unless you supply lease-check'
+says_not 'simplified'
+check "--verbose says how a model is simplified" 0 run --verbose old.fence
 says 'The model of redis-nx is simplified: there is no replica, unless'
 
 plain lock redis-nx 'pause w1 for 1s' >calm.fence

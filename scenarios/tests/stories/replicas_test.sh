@@ -63,7 +63,7 @@ check "check has rows for the primary" 1 check --case async --fix fixed.fence wa
 says 'NOT SAFE: one crash of the primary can lose a write that was acknowledged.'
 says 'the primary is cut off'
 says '1 of 1'
-says 'no writes after a crash'
+says 'outage after a crash'
 says 'sync 1: answer a write only when a standby has it'
 check "its fix is safe" 0 check --case fixed --json fixed.fence
 says '"row":"writes-lost","result":"measured","text":"none seen"'

@@ -1,0 +1,68 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# plain_output_test.sh: outputs can be read whole. Faults have sentences, and what most users need comes first.
+. sim/tests/outside.sh
+
+cat >late.fence <<'END'
+fencepost 2
+case today violates no-stale-write
+case calm
+case fenced with store-token
+lock leader central ttl 10s
+store db
+node w1 w2
+w1, w2:
+  acquire leader
+  work 2s
+  write db/report me
+  release leader
+[today fenced] at 1s: pause w1 for 20s
+END
+
+check "run prints its cases" 0 run late.fence
+cp out run.out
+check "replay is another name for run" 0 replay late.fence
+same out run.out
+check "so its help is that of run" 0 help replay
+says 'fencepost run FILE...'
+
+check "explain names the file's own fix" 0 explain late.fence
+says 'the case fenced holds under the same faults'
+says "w1's lease on leader ran out at 10.002s. At 22.005s db accepted a stale write from w1."
+sed '/^case fenced/d; s/\[today fenced\]/[today]/' late.fence >unfixed.fence
+check "a case that holds only because it lacks the fault is no fix" 0 explain unfixed.fence
+says_not 'own fix'
+
+name='on a terminal, explain wraps its sentences'
+if command -v python3 >/dev/null; then
+    TERM=xterm NO_COLOR=1 python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' "$fencepost" explain late.fence </dev/null >out
+    says 'At 1.000s w1 paused for 20s'
+    says_not 'ran out at 10.002s. At 22.005s db accepted a stale write from w1.'
+else
+    skip "it needs python3"
+fi
+
+check "check has a sentence beside its fault" 0 check late.fence --case today
+says ', w1 pauses for '
+check "fuzz has a sentence beside its fault" 1 fuzz late.fence --case calm -j 1 -o found.fence
+name='fuzz has a sentence beside its fault'
+if grep -Eq '^    (At|Just before|Just after) .*\.$' out err; then good; else bad "has none"; fi
+
+for command in fuzz check; do
+    check "the help of $command lists all options" 0 help $command
+    says '--jobs'
+    sed '/^other options$/,$d' out >common
+    holds common '--case'
+    holds_not common '--jobs'
+done
+
+name='make help lists a dozen targets, and says how to see the rest'
+BUILD=build sh "$tree/sim/scripts/help.sh" >out
+if [ "$(grep -c '^make' out)" -le 12 ]; then good; else bad "lists more"; fi
+says 'make help ALL=yes'
+says_not 'make tidy'
+BUILD=build ALL=yes sh "$tree/sim/scripts/help.sh" >out
+says 'make tidy'
+
+conclude
