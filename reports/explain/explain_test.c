@@ -94,10 +94,16 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     text_free(&t);
 }
 
-TEST("no line of an explanation but a command and an event is wider than a hundred columns")
+static void take_for_terminal(struct telling *k, void *out)
+{
+    k->columns = 200;
+    explain_text(out, k);
+}
+
+TEST("on a terminal, no line of an explanation but a command and an event is wider than a hundred columns")
 {
     struct text t = {0};
-    tell(played_example, "checked", take_text, &t);
+    tell(played_example, "checked", take_for_terminal, &t);
     for (const char *line = text_c(&t), *end; *line != '\0'; line = end + 1) {
         end = strchr(line, '\n');
         if (end == NULL)
