@@ -410,7 +410,8 @@ static inline const char *invariant_kind_title(uint32_t kind)
     X(INV_ONE_LEADER_PER_TERM, rule_one_leader_per_term, "one-leader-per-term", INV_PROTOCOL, 1,                       \
       "at most one node leads in a term or epoch", "leaders of different terms may overlap")                           \
     X(INV_NO_EARLY_REGRANT, rule_no_early_regrant, "no-early-regrant", INV_PROTOCOL, 1,                                \
-      "an expired lock is not granted again until its lease, less the client's margin, has also passed in true time",  \
+      "even if the server's clock runs fast, a lock is not granted again before the lease, minus the client's "        \
+      "margin, has really passed",                                                                                     \
       "a slow clock may make a lease last longer")                                                                     \
     X(INV_OWNER_RELEASES, rule_owner_releases, "owner-releases", INV_PROTOCOL, 1,                                      \
       "a client releases only its own lock", "an operator's force-release is not checked")                             \

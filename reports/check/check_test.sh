@@ -278,7 +278,7 @@ check "a cut that does harm at any length gets no warning about real ones" 1 che
 row_is 'the primary is cut off' '1m30s LOST'
 says_not 'A real cut'
 sed 's/kafka/raft election-timeout 1s/; s/^until .*/until 30s/; s/^may .*/& up to 20s/' split.fence >raft.fence
-check "a primary that must be cut off for a while gets it" 1 check --work 10% raft.fence
+check "a primary that must be cut off for a while gets it" 1 check -v --work 10% raft.fence
 row_is 'the primary is cut off' '20s LOST from 1.562s*'
 says "$half"
 conclude

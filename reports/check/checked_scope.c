@@ -179,8 +179,8 @@ struct scope_notes checked_scope_notes(const struct checked *k)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
     struct scope_notes notes = {.locked_out = locked_out, .not_judged = full_mailbox};
     SAY(&notes.one_timing,
-        "[?In a design that is not safe, a row says \"safe\" only for the start times in the file. Check again after a "
-        "fix.]",
+        "[?Once it finds harm, `check` stops varying when the workers start. So a \"safe\" row may hide more harm: "
+        "check again after the fix.]",
         one_timing);
     SAY(&notes.not_compared, "[Not compared with a run without faults: {}.]", places);
     SAY(&notes.not_judged,
@@ -192,8 +192,8 @@ struct scope_notes checked_scope_notes(const struct checked *k)
         "`always within`.]",
         left.may_stall, notes.not_judged.n > 0);
     SAY(&notes.not_tried,
-        "[?Not tried: a restore from a backup[?; a server that loses its disk][?; a slow server with {} or more late "
-        "answers and then one in time].]",
+        "[?Not tried: a restore from a backup[?; a server that loses its disk][?; a server that answers late {} or "
+        "more times in a row, and then recovers].]",
         harmless && left.has_state, !checked_has_row(k, ROW_DISK_LOST), slows, (uint32_t)SLOW_REQUESTS_MAX + 1);
     const struct lengths untried = untried_lengths(k);
     if (untried.most > 0)

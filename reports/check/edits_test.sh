@@ -33,10 +33,14 @@ a, b:
 may crash a up to 5s
 at most 1 faults
 END
-check_long "only the first write after a read is made conditional" 1 check -j 1 task.fence --fix fixed.fence
+check_long "a key that all attempts share removes all harm" 1 check -j 1 task.fence
+says 'effect "start agent" key "request-1"'
+# A side effect that has a key gets no other, so here only the writes can be edited.
+sed 's/effect "start agent"/& key me/' task.fence >keyed.fence
+check_long "only the first write after a read is made conditional" 1 check -j 1 keyed.fence --fix fixed.fence
 says '"running" if unchanged'
 ends_with 'db/task = "done"'
-sed 's/write db.task "running"/if t = "new": &/' task.fence >branch.fence
+sed 's/write db.task "running"/if t = "new": &/' keyed.fence >branch.fence
 sed 's/"new"/0/; s/"running"/1/; s/"done"/2/' branch.fence >numbers.fence
 for file in branch.fence numbers.fence; do
     check_long "an edit after which the task of $file is never done is no fix" 1 check -j 1 $file

@@ -10,8 +10,8 @@
 #define LINES_MAX 256
 
 static const char *const old_leader_note =
-    "an old leader may overlap with a newer term. That counts only if it does harm, or stays after all faults have "
-    "ended; --find single-holder finds every overlap";
+    "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
+    "the faults. To find every overlap, use --find single-holder";
 
 /* A search checks rules and `always` lines. Other expectations describe one run. */
 struct unchecked {

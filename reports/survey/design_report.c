@@ -321,7 +321,10 @@ static void add_broken(struct text *t, const struct covered_design *c)
         SAY(t, "[?When|With] {}, this [?assumed ]requirement breaks: {}.\n", row > ROW_NONE && row < ROW_OWN_FAULTS,
             row_title(row), one->r.source == SOURCE_ASSUMED, requirement_text(c->d, &one->r));
     }
-    SAY(t, "[?Neither broken nor shown to hold: {#requirement|requirements}.\n]", undecided > 0, undecided);
+    SAY(t,
+        "[?Undecided: {#other requirement|other requirements}. No run broke [?it|them], but the search did not "
+        "finish.\n]",
+        undecided > 0, undecided, undecided == 1);
 }
 
 void design_report_text(struct text *t, const struct design_report *r)

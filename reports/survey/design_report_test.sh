@@ -155,7 +155,7 @@ holds idle/index.html 'protocol.html'
 check "a cure that promises less says so" 0 coverage "$tree/scenarios/start/heartbeat.fence" -o terms -j 1
 holds terms/index.html 'It no longer promises that two leaders never act at once'
 check "the terminal counts the requirements that stay open" 0 coverage "$tree/scenarios/start/failover.fence" --case today
-says 'Neither broken nor shown to hold: 3 requirements.'
+says 'Undecided: 3 other requirements.'
 says 'No other case of this file fixes it'
 
 check "a report pictures the file's own story, and the cure under the same fault" 0 coverage \

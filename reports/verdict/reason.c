@@ -272,7 +272,7 @@ static void add_gates(struct text *t, const struct scenario *s, const struct sim
         SAY(t, "[{}|{}]", reason_fencing(&stops->failover), gate_did[lead]);
     else
         add_clause(t, plan, &stops->gate[lead]);
-    SAY(t, " ({}[; it also used {}])", scenario_gate_name(s, lead),
+    SAY(t, " ({}[; the run also relied on {}])", scenario_gate_name(s, lead),
         reason_gate_names(s, gates & ~(UINT32_C(1) << lead)));
 }
 
@@ -303,7 +303,7 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     } else if (stops->own.did != NULL) {
         text_add(t, ", because ");
         add_clause(t, &r->c->sim, &stops->own);
-        SAY(t, "[ (it also used {})]", reason_gate_names(f->scenario, out->gates));
+        SAY(t, "[ (the run also relied on {})]", reason_gate_names(f->scenario, out->gates));
     } else if (first_switch_off(r) != NULL) {
         SAY(t, ", after {actor} switched {object} off at {at}", &r->c->sim, first_switch_off(r));
     } else if (out->n_overlaps == 0 && leaders.n == 0) {

@@ -73,7 +73,7 @@ says 'the `as` line of jobs names no `until` column'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\ntable runs\nnode a b\na, b:\n  insert runs/monday host me\n  effect "bill" key 1\nat end: expect runs/monday.host = "a"\n' >unique.fence
 check "a unique insert rests on an atomic check" 0 run unique.fence
-says '(it also used atomic-check)'
+says '(the run also relied on atomic-check)'
 
 # --- searches ---
 

@@ -33,8 +33,8 @@
     X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
       "names a number, duration or text that `--set NAME=VALUE` can change", "param ttl = 10s")                        \
     X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME [exactly]",                                               \
-      "ends the run at this time, if it has not ended before; with `exactly`, background threads alone keep it "       \
-      "going too",                                                                                                     \
+      "ends the run at this time at the latest; with `exactly`, the run lasts until then even if only background "     \
+      "threads are left",                                                                                              \
       "until 5m")                                                                                                      \
     X("start", WORDS_DECLARATIONS, 1, top_start, "start NODE at TIME",                                                 \
       "lets the programs of a node begin later than at 0s; this is no fault", "start w2 at 5s")                        \
@@ -93,8 +93,8 @@
       "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
     X("queue", WORDS_QUEUES, 1, top_queue,                                                                             \
       "queue NAME lease D [attempts N] [margin D] [renew D] [at NODE], below it job \"NAME\" ...",                     \
-      "declares a job queue; a job is dead after N attempts; `renew` is the time between heartbeats, if the "          \
-      "safeguard lease-covers-work is off",                                                                            \
+      "declares a job queue; a job is dead after N attempts; `renew` is the time between heartbeats, unless "          \
+      "lease-covers-work is on and sets that time",                                                                    \
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
       "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
@@ -247,7 +247,7 @@
       "claim jobs 10 as batch\nfor mine in batch:\n  work 1s\n  complete mine")                                        \
     X("open", WORDS_TABLES, 1, step_open,                                                                              \
       "open SERVER [ttl D [renew D] [trust D] [from answer] [while connected] | for statements] as NAME",              \
-      "begins a session, which ends one ttl after the last beat of `keep NAME`, or else with its connection",          \
+      "begins a session. With `ttl`, it ends one ttl after the last heartbeat; without, it ends with its connection",  \
       "open lease ttl 10s as s\nkeep s")                                                                               \
     X("close", WORDS_TABLES, 1, step_close, "close SESSION", "ends a session", "open lease as s\nclose s")             \
     X("update", WORDS_TABLES, 1, step_update,                                                                          \
@@ -414,7 +414,7 @@
       "gives the table a row at the start; columns that it leaves out are `none`",                                     \
       "table tasks\n  row 42 state \"ready\" epoch 0")                                                                 \
     X("in memory", WORDS_TABLES, 1, "in memory",                                                                       \
-      "says that only `durable-grant` saves the table's changes, as in Redis; without it, a crash undoes them all",    \
+      "a crash undoes all changes to the table, as in Redis, unless `durable-grant` is on",    \
       "table tasks\n  in memory\n  row 42 state \"ready\"")                                                            \
     X("expire at", WORDS_TABLES, 1, "expire at COL",                                                                   \
       "makes the server delete a row when its wall clock reaches the time in that column, as a TTL in Redis does",     \
@@ -475,7 +475,8 @@
       "lock mine custom\n  to acquire:\n    let t = lease-clock\n    hold for 30s - (lease-clock - t)\n"               \
       "w2.two: acquire mine")                                                                                          \
     X("keep within", WORDS_LOCKS, 1, "keep | keep within D [then release]",                                            \
-      "below `to acquire:`, makes the lock renew itself; it gives up when one renewal and its retries take D",         \
+      "below `to acquire:`, renews the lock automatically; the client gives up if a renewal has not succeeded "        \
+      "within D, retries included",                                                                                    \
       "lock mine custom\n  to acquire:\n    keep within 9s\n    hold for 30s\n  to renew: hold for 30s\n"              \
       "w2.two: acquire mine")                                                                                          \
     X("hold while", WORDS_LOCKS, 1, "hold while SESSION [token EXPR]",                                                 \
@@ -499,8 +500,8 @@
       "writes fail with `read-only` unless so many standbys were in touch within that time",                           \
       "server db replicas 3 needs 1 within 10s")                                                                       \
     X("reads", WORDS_REPLICAS, 1, "replicas N reads early | late | checked",                                           \
-      "`early`: readers see a write before it is confirmed. `late`: with `async`, they see it only once all "          \
-      "standbys have it. `checked`: a read waits for the standbys too",                                                \
+      "`early`: readers see a write before it is confirmed. `late`: even if the writer does not wait (`async`), "      \
+      "readers see the write only when all standbys have it. `checked`: a read waits for the standbys too",            \
       "server db replicas 3 quorum reads checked")                                                                     \
     X("lag", WORDS_REPLICAS, 1, "replicas N lag D", "a write leaves for the standbys this late (default 1 ms)",        \
       "server db replicas 2 lag 2s")                                                                                   \
@@ -561,7 +562,7 @@
     X("calls", WORDS_LIMITS, 1, "limit calls N", "calls under way at one time", "limit calls 200")                     \
     X("effects", WORDS_LIMITS, 1, "limit effects N", "different side effects (default 32)", "limit effects 64")        \
     X("rows", WORDS_LIMITS, 1, "limit rows N",                                                                         \
-      "rows that programs insert: N with a number as key, N/2 with other keys (default 16)", "limit rows 8")           \
+      "rows that programs insert (default 16); half as many fit if their keys are not numbers", "limit rows 8")        \
     X("log", WORDS_LIMITS, 1, "limit log N", "changed rows that replicas have yet to copy or apply (default 128)",     \
       "limit log 256")                                                                                                 \
     X("terms", WORDS_LIMITS, 1, "limit terms N", "promotions of one server (default 32)", "limit terms 64")            \
