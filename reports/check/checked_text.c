@@ -263,7 +263,8 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
                     "repeat a "
                     "side effect."));
     each(t, k,
-         PHRASE("[The fix is in the case {} of {:shown}.|`check --fix FILE` writes the scenario with it.]",
+         PHRASE("[The fix is in the case {} of {:shown}.|To get a copy of the scenario with this fix, run `check` with "
+                "`--fix NEW-FILE`.]",
                 (const char *)told->case_name, k->wrote_fix));
 }
 

@@ -47,6 +47,28 @@ for file in branch.fence numbers.fence; do
     says 'No fix'
 done
 
+cat >poll.fence <<'END'
+fencepost 2
+lock billing central ttl 30s
+store db due 1
+node a b
+a, b:
+  repeat 2:
+    acquire billing
+    read db/due as due
+    if due > 0:
+      effect "charge card"
+      write db/due due - 1
+    release billing
+may crash a up to 5s
+at most 1 faults
+END
+check_long "a loop that polls for one request gets a key" 1 check -j 1 poll.fence
+says 'effect "charge card" key "request-1"'
+sed 's/due 1$/due 3/' poll.fence >several.fence
+check_long "a loop that serves several requests gets no key that they would share" 1 check -j 1 several.fence
+says_not 'request-1'
+
 # Prints a scenario in which two nodes run the steps of standard input.
 on_accounts() {
     cat <<END

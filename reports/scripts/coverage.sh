@@ -14,6 +14,11 @@
 
 out=${OUT:-$BUILD/coverage}
 work=${out%/}.work
+# A mistyped name must not cost the previous report.
+if [ -n "${SCENARIO:-}" ] && [ ! -e "$SCENARIO" ]; then
+    echo "coverage: there is no file $SCENARIO" >&2
+    exit 2
+fi
 rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/index.tests" \
     "$out/index.lines" "$out/lcov-designs" "$work"
 mkdir -p "$out" "$work/notes" || exit 1

@@ -187,7 +187,10 @@ static const char *stable_key(const struct fixing *f, uint32_t i)
     for (uint32_t read = step_before(f, i, "read"); read != NONE32; read = step_before(f, read, "read"))
         if (token_is(step_at(f, read) + 1, "first"))
             return named_by(f, read);
-    if (block_around(f, i, "repeat") != NONE32 || block_around(f, i, "for") != NONE32)
+    /* A loop that asks first may be polling for one request. If it serves several, this key drops a side effect of the
+     * run without faults, and the fix is refused for that. */
+    const bool loops = block_around(f, i, "repeat") != NONE32 || block_around(f, i, "for") != NONE32;
+    if (loops && block_around(f, i, "if") == NONE32)
         return NULL;
     return block_around(f, i, "retry") != NONE32 ? "me" : "\"request-1\"";
 }
