@@ -24,7 +24,7 @@ details_say() {
 check "a broken, an empty, a missing and a slow file each have a row" 2 coverage --work 2% -o pages class/*
 says '5 students, 1 task: 1 undecided, 1 not safe, '
 row_says ann '>not safe<'
-details_say ann 'Without faults, '
+details_say ann 'Your tests reach '
 row_says broken '>has errors<'
 details_say broken 'lock.fence:2:1'
 row_says empty '>has errors<'
@@ -36,11 +36,12 @@ if [ "$(grep -c 'broken/lock.fence:2:1' err)" = 1 ]; then good; else bad 'does n
 check "the page comes although no file can be read" 2 coverage -o nothing class/broken class/empty
 holds nothing/index.html '2 students, 1 task: 2 with errors.'
 
-check "the picture has the fault of the headline, and not the first of the table" 0 \
+check "the pictures have the file's own fault, and other designs that of the headline" 0 \
     coverage -o keys "$tree/scenarios/start/idempotency-key.fence"
 holds keys/index.html 'one crash of a worker can'
-holds keys/index.html '<b>The design &#39;today&#39; when a worker crashes</b>'
-holds keys/index.html '<b>The design &#39;keyed&#39; when a worker crashes: '
+holds keys/index.html '<b>The design &#39;today&#39; with the file&#39;s own fault</b>'
+holds keys/index.html '<b>The design &#39;keyed&#39; with the same fault</b>'
+holds keys/index.html '<b>The design &#39;retaken&#39; when a worker crashes</b>'
 
 mkdir program tools
 ln -s "$fencepost" program/fencepost
@@ -66,7 +67,7 @@ if command -v genhtml >/dev/null; then
     holds all/index.html 'href="lcov-designs/index.html"'
     holds all/lcov-designs/index.html '<a href="1/index.html">ann/lock, yours'
     for page in all/lcov-designs/1/index.html all/lcov-designs/1/*/lock.fence.gcov.html; do
-        holds "$page" 'This page counts what ran.'
+        holds "$page" 'A branch is an outcome of its line.'
         holds "$page" 'requirements break'
     done
     holds_not err 'genhtml'

@@ -30,9 +30,9 @@ END
 # line_is DESIGN NUMBER CLASS: how the page marks that line.
 line_is() {
     got=$(sed -n "/<section id=\"design-$1\"/,/<\/section>/{
-        /data-line=\"$2\".*does harm/s/.*/harm/p
+        /outcome [a-z]* harm\" data-outcome=\"$2\"/s/.*/harm/p
         s/^<[a-z]* class=\"\([a-z]*\)\" data-line=\"$2\".*/\1/p
-    }" one/index.html)
+    }" one/index.html | tail -n 1)
     if [ "$got" = "$3" ]; then good; else bad "line $2 of $1 is '$got', not '$3'"; fi
 }
 row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no row '$1'"; fi; }
@@ -43,15 +43,15 @@ holds one/index.html 'Only &#39;compared&#39; is safe under every single fault t
 holds one/index.html 'lost update from 28s'
 holds one/index.html '&lt;script&gt;x&lt;/script&gt; &amp; co'
 holds_not one/index.html '<script'
-name='a pause does harm from the read to the write, and not behind it'
-line_is 1 11 harm
-line_is 1 12 harm
+name='the late write is marked as the line that goes wrong'
+line_is 1 11 plain
+line_is 1 12 plain
 line_is 1 13 harm
 line_is 1 16 plain
 line_is 1 17 plain
 line_is 2 12 plain
-holds one/index.html 'a pause here does harm'
-holds_not one/index.html 'a crash here'
+line_is 2 13 plain
+holds one/index.html 'runs after the lease has ended. <strong>&#10007; That can lose an update.'
 holds_not one/index.html 'a comment'
 name='a handler runs only in the design that can have a conflict'
 line_is 1 15 never
@@ -64,7 +64,7 @@ done
 holds one/index.runs/1-worker-pauses.html 'no-lost-update: '
 name='the safe design is drawn with the fault that breaks the other'
 if [ "$(grep -A1 '^<p><b>The design ' one/index.html | grep '^<p><code>.*pause a for' | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
-holds one/index.html "the fault that breaks &#39;today&#39;"
+holds one/index.html "The design &#39;compared&#39; with the same fault"
 holds one/index.html 'With <code>compare</code>: the write fails if the value has changed.'
 holds one/index.runs/2-worker-crashes.html 'crash a for'
 name='the tracefile says the same'
@@ -112,9 +112,9 @@ a, b:
 may pause a b up to 20s
 END
 check "the steps of a file's own lock are marked too" 1 check own.fence -o one
-line_is 1 6 harm
 line_is 1 9 plain
-line_is 1 13 harm
+line_is 1 15 harm
+for fact in BRDA:6,0,0,0 BRDA:9,0,0,1 BRDA:13,0,0,0; do holds one/lines.info "$fact"; done
 
 mkdir -p class/ada class/bob class/cy 'class/<i>dee' class/eve class/fay
 grep -v '^case compared' deposit.fence >class/ada/lock.fence
