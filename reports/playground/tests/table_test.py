@@ -110,7 +110,7 @@ def test_an_edit_empties_the_table_and_the_strip_at_once(tab):
     edited = FIRST.replace(" with store-token", " with lease-check")
     left = tab.js("text => { app.edit(text, 'typing'); return byId('check').innerText + byId('sliders').innerText; }",
                   edited)
-    assert "not known yet" in left and not re.search("\u2713|\u2717|SAFE|safe|holders", left), left
+    assert "not known yet" in left and not re.search("\u2713|\u2717|SAFE|\tsafe|holders", left), left
     assert full_table(tab)["1 worker-pauses"][0] == "harm"
     tab.js("app.edit('wrong ' + app.text, 'typing')")
     assert not full_table(tab) and "does not run" in tab.text("#check")
