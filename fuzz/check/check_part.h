@@ -42,12 +42,12 @@ struct cell_run design_compile(const struct design *d,
 #define ARRIVALS_MAX (2 * RESULT_WORKERS_MAX)
 struct arrival {
     uint32_t n;
+    uint32_t slow_replica; /* 1 + the replica whose links to the others are slower; 0: none */
     struct {
         uint16_t process;
         ns at;
     } start[RESULT_WORKERS_MAX];
-    ns delay;              /* the longest */
-    uint32_t slow_replica; /* 1 + the replica whose links to the others are slower; 0: none */
+    ns delay; /* the longest */
 };
 static inline bool arrival_is_written(const struct arrival *a) { return a->n == 0 && a->slow_replica == 0; }
 uint32_t find_slow_replicas(const struct model_plan *p, struct arrival out[ARRIVALS_MAX]); /* how many */

@@ -12,7 +12,7 @@ let loadedProgram = null;
 /** @param {string} id  of an element that assemble.sh filled with base 85 @returns {Promise<ArrayBuffer>} */
 async function unpackElement(id) {
   if (!globalThis.DecompressionStream) throw new Error("This browser is too old for the playground. Use one from 2023 or later.");
-  const element = document.getElementById(id), digits = element.textContent.replaceAll("\n", "").replaceAll("~", "<");
+  const element = document.getElementById(id), digits = element.textContent.replace(/\n/g, "").replace(/~/g, "<");
   const words = new DataView(new ArrayBuffer(digits.length / 5 * 4));
   for (let group = 0; group < digits.length / 5; group++) {
     let word = 0;

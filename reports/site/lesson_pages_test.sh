@@ -73,6 +73,7 @@ for fix in 01:store-token 07:unchanged 08:'key shard' 11:'sync all' 12:power-off
     holds_not given "${fix#*:}"
 done
 cat pages/13-*-leaders.html pages/13-*-lesson.html pages/13-*-worksheet.html pages/index.html >given
+# shellcheck disable=SC2016 # the backticks are text
 for words in 'save my' '`save`' 'not saved'; do holds_not given "$words"; done
 # In these two, the line to change names the safeguard, and the lesson's page has to show that line.
 holds_not pages/04-blind-to-sleep-worksheet.html safe-clock
