@@ -168,7 +168,7 @@ for rule in last agreement; do
     says "The rule $rule says: never 2"
     check "exhaust breaks it" 1 exhaust own.fence --find $rule --faults 1 -j 1
     check "check breaks it" 1 check own.fence -j 1
-    says "can break the rule $rule"
+    says "can break the rule '$rule'"
     check "a saved search finds it" 1 fuzz own.fence --find $rule -j 1 -n 100 -k --state "$rule"
     check "and remembers it" 1 fuzz own.fence --find $rule -j 1 -n 200 -k --state "$rule"
     check "but is no search for the seventh" 2 fuzz own.fence --find r7 -j 1 -n 200 -k --state "$rule"

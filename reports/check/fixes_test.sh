@@ -30,7 +30,7 @@ a, b:
 may drop
 END
 check "a fix cannot pass by dropping a warning that the case names" 1 check ticket.fence
-says 'can break the rule progress'
+says "can break the rule 'progress'"
 says 'No fix'
 
 cat >inline.fence <<'END'
