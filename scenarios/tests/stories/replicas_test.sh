@@ -96,8 +96,8 @@ check_long "check advises fencing first" 1 check alone.fence
 says 'with fence-first'
 sed 's/^may.*/may cut db.1 - db.2/; s/^  ping db.1 .*/  wait 9s/; s/^  on failure: promote/  promote/' split.fence >late.fence
 sed 's/ fallback 1s//' late.fence >outage.fence
-check "a reference run without a primary is no reason for an alarm" 4 check outage.fence
-says 'a worker that starts late finds no primary'
+check "a reference run without a primary is no reason for an alarm" 0 check outage.fence
+says 'SAFE, if the order of the workers may decide'
 sed_lines 's/^  promote db.2/&\n  power-off db.1\n  configure db.2 async/' late.fence >semi.fence
 check "check advises against a fallback" 1 check --fix strict.fence semi.fence
 says 'no fallback'
