@@ -129,7 +129,7 @@ COLD static void note_product(const struct m *m, const struct expr_op *op, struc
     uint32_t at = (uint32_t)(op - m->p->exprs);
     if (result_tag(op->code, a, b) == TAG_NONE)
         return;
-    if (m->p->flow->curves[at])
+    if (m->p->flow != NULL && m->p->flow->curves[at])
         gauge_note(m->s, (struct margin){0, 0, MARGIN_CURVE, at + 1});
     if (op->code == EX_MUL) { /* of two numbers that move, one must stay */
         const struct expr_op *right = op - 1;

@@ -33,13 +33,47 @@ static bool reads_now(const struct model_plan *p, uint32_t expr)
     return p->exprs[expr].code == EX_NOW;
 }
 
-/* A binary search: it takes for granted that time alone turns a condition only once. */
+/* How soon the first of the condition's comparisons changes, as in `expires < now`. 0: that is not known. */
+static ns first_change(struct m *m, struct expr_scope scope, uint32_t expr)
+{
+    enum { MARGINS_MAX = 16 };
+    struct margin rows[2][MARGINS_MAX];
+    struct gauge after[2] = {{.row = rows[0], .max = MARGINS_MAX}, {.row = rows[1], .max = MARGINS_MAX}};
+    for (ns ahead = 0; ahead < 2; ahead++) {
+        sim_gauge(m->s, &after[ahead]);
+        (void)has_come(m, scope, expr, true, ahead);
+    }
+    sim_gauge(m->s, NULL);
+    if (after[0].n != after[1].n || after[0].n > MARGINS_MAX)
+        return 0;
+    ns first = 0;
+    for (uint32_t i = 0; i < after[0].n; i++) {
+        const int64_t margin = rows[0][i].value, next = rows[1][i].value;
+        if (rows[0][i].kind != MARGIN_SIGN || margin <= -NS_MAX / 2 || margin >= NS_MAX / 2)
+            return 0;
+        if (margin < 0 ? next <= margin : next >= margin) /* it stands still, or moves away from its change */
+            continue;
+        const ns change = margin < 0 ? -margin : margin + 1;
+        if (first == 0 || change < first)
+            first = change;
+    }
+    return first;
+}
+
+static bool turns_at(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
+{
+    return ahead > 0 && has_come(m, scope, expr, wanted, ahead) && !has_come(m, scope, expr, wanted, ahead - 1);
+}
+
+/* Two guesses, and then a binary search, which takes for granted that time alone turns a condition only once. */
 static ns time_of_turn(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns late)
 {
-    ns early = 0;
-    if (scope.ahead > 0 && has_come(m, scope, expr, wanted, scope.ahead) &&
-        !has_come(m, scope, expr, wanted, scope.ahead - 1))
+    if (turns_at(m, scope, expr, wanted, scope.ahead))
         return scope.ahead;
+    const ns first = first_change(m, scope, expr);
+    if (turns_at(m, scope, expr, wanted, first))
+        return first;
+    ns early = 0;
     while (late - early > 1) {
         ns middle = early + (late - early) / 2;
         if (has_come(m, scope, expr, wanted, middle))

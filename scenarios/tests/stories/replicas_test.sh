@@ -98,6 +98,9 @@ sed 's/^may.*/may cut db.1 - db.2/; s/^  ping db.1 .*/  wait 9s/; s/^  on failur
 sed 's/ fallback 1s//' late.fence >outage.fence
 check "a reference run without a primary is no reason for an alarm" 0 check outage.fence
 says 'SAFE, if the order of the workers may decide'
+sed_lines 's/^operator:/db.2:/; s/ operator$//; s/^may.*/may crash fresh/; s|^  insert t/2 n 1|&\n  insert t/3 n 1|' outage.fence >halves.fence
+check "half of the work is not compared with runs that found no primary" 4 check halves.fence
+says 'a worker that starts late finds no primary'
 sed_lines 's/^  promote db.2/&\n  power-off db.1\n  configure db.2 async/' late.fence >semi.fence
 check "check advises against a fallback" 1 check --fix strict.fence semi.fence
 says 'no fallback'
