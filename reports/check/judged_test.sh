@@ -5,20 +5,7 @@
 # And what is right raises no alarm.
 # shellcheck disable=SC2016 # backticks are part of the answers
 . sim/tests/outside.sh
-
-design() { printf '%s\n' 'fencepost 2' "$@" >design.fence; }
-# like NAME SCRIPT LINE...: a file of verdicts/, edited by sed, with more lines.
-like() {
-    sed "$2" "$tree/reports/check/verdicts/$1.fence" >design.fence
-    shift 2
-    printf '%s\n' "$@" >>design.fence
-}
-answers() {
-    title=$1 status=$2
-    shift 2
-    check "$title" "$status" check design.fence -j 1 "$@"
-}
-follow() { sed -n "s/.*\`\\($1[^\`]*\\)\`.*/\\1/p" out >>design.fence; }
+. "$tree/reports/check/designs.sh"
 
 # --- what nothing judges
 

@@ -7,12 +7,14 @@ No cell may be better than such a run, and each cell with a finding must replay.
 import json
 import random
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import cells
 
 FAULTS = 60
+RESULTS = ("right", "half-done", "wrong")  # by their rank
 RANK = {"safe": 0, "two-holders": 0, "half-done": 1, "undecided": 2, "harm": 2, "skipped": 2}
 WORK = [
     ["read db/n as n", "work 1s", "write db/n n + 10"],
@@ -71,7 +73,7 @@ def rank_of_run(run: Any) -> int:
     return 2 if cells.is_wrong(run) else 1 if cells.has_note(run, "half done") else 0
 
 
-def try_design(seed: int, counts: list[int]) -> list[str]:
+def try_design(seed: int, counts: dict[str, int]) -> None:
     rng = random.Random(seed)
     body, servers = design(rng)
     gates = " with effect-key" * (" key " in body) + (" with store-token" if "fence" in body else "")
@@ -86,21 +88,22 @@ def try_design(seed: int, counts: list[int]) -> list[str]:
     wrong = [problem for cell in found if cells.has_finding(cell)
              for problem in cells.problems(str(table), "today", cell)]
     for (row, line), run in zip(faults, cells.output("run", str(runs))["cases"], strict=True):
-        counts[rank_of_run(run)] += 1
-        counts[3] += by_row[row] == "safe"
+        counts[RESULTS[rank_of_run(run)]] += 1
+        counts["in-safe-cells"] += by_row[row] == "safe"
         if rank_of_run(run) > RANK[by_row[row]]:
             wrong.append(f"{row} is {by_row[row]}, but `{line}` gives {json.dumps(run['notes'])}")
-    return [f"seed {seed}: {problem}" for problem in wrong]
+    for problem in wrong:
+        print(f"seed {seed}: {problem}")
 
 
-def main() -> None:
-    counts = [0, 0, 0, 0]
+def try_seeds(try_seed: Callable[[int, dict[str, int]], None], *counted: str) -> None:
+    """Tries the seeds of the command line, and prints what they have counted to standard error."""
+    counts = dict.fromkeys(counted, 0)
     first = int(sys.argv[2])
     for seed in range(first, first + int(sys.argv[3])):
-        for problem in try_design(seed, counts):
-            print(problem)
-    print("right {} half-done {} wrong {} in-safe-cells {}".format(*counts), file=sys.stderr)
+        try_seed(seed, counts)
+    print(*(f"{name} {count}" for name, count in counts.items()), file=sys.stderr)
 
 
 if __name__ == "__main__":
-    main()
+    try_seeds(try_design, *RESULTS, "in-safe-cells")

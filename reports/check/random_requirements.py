@@ -5,11 +5,10 @@ reports that requirement as broken. Prints what is wrong.
 Both workers run the same program, so one always survives that could do the work, and no excuse applies.
 """
 import random
-import sys
 from pathlib import Path
 
 import cells
-from random_designs import FAULTS, design, fault
+from random_designs import FAULTS, design, fault, try_seeds
 
 # What a design must have, and the requirement.
 REQUIREMENTS = [
@@ -47,13 +46,5 @@ def try_design(seed: int, counts: dict[str, int]) -> None:
                 print(f"seed {seed}: {rule} is '{states[rule]}', but `{line}` breaks it")
 
 
-def main() -> None:
-    counts = {"held": 0, "broken": 0}
-    first = int(sys.argv[2])
-    for seed in range(first, first + int(sys.argv[3])):
-        try_design(seed, counts)
-    print("held {held} broken {broken}".format(**counts), file=sys.stderr)
-
-
 if __name__ == "__main__":
-    main()
+    try_seeds(try_design, "held", "broken")

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import cells
+from random_designs import try_seeds
 
 
 class Step(NamedTuple):
@@ -94,13 +95,5 @@ def try_design(seed: int, counts: dict[str, int]) -> None:
             print(f"seed {seed}: nothing notices that `{step.line}` is missing in a {shape}, with {requirements}")
 
 
-def main() -> None:
-    counts = {"noticed": 0, "named": 0}
-    first = int(sys.argv[2])
-    for seed in range(first, first + int(sys.argv[3])):
-        try_design(seed, counts)
-    print("noticed {noticed} named {named}".format(**counts), file=sys.stderr)
-
-
 if __name__ == "__main__":
-    main()
+    try_seeds(try_design, "noticed", "named")

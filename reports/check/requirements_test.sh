@@ -4,29 +4,15 @@
 # requirements_test.sh: `check` gives each requirement its state, and the lines that it advises do what it says.
 # shellcheck disable=SC2016 # backticks are part of the answers
 . sim/tests/outside.sh
+. "$tree/reports/check/designs.sh"
 
-# design LINE...: writes design.fence. like NAME LINE...: the same, behind a file of verdicts/.
-design() { printf '%s\n' 'fencepost 2' "$@" >design.fence; }
-like() {
-    cp "$tree/reports/check/verdicts/$1.fence" design.fence
-    shift
-    printf '%s\n' "$@" >>design.fence
-}
-answers() {
-    title=$1 status=$2
-    shift 2
-    check "$title" "$status" check design.fence -j 1 "$@"
-}
-# follow WORD: adds the line of the answer's advice that begins with this word.
-follow() { sed -n "s/.*the line \`\\($1[^\`]*\\)\`.*/\\1/p" out >>design.fence; }
-
-like once-cron-no-lock 'may crash'
+like once-cron-no-lock '' 'may crash'
 answers "a side effect for each start stands in the first line" 0
 says 'SAFE, if "send report" may happen 2 times'
 follow always
 answers "the line that forbids it makes it harm" 1
 says 'broken      "send report" happens at most once'
-like once-cron-no-lock 'may crash'
+like once-cron-no-lock '' 'may crash'
 answers "JUnit fails for SAFE, if" 1 --strict=safe --format junit
 says '<failure'
 answers "JSON has the condition and the requirements" 0 --json
@@ -79,10 +65,10 @@ check "fuzz has the same judge" 1 fuzz design.fence --schedules 500
 sed 's/^node a/node a restart after 1s/' design.fence >service.fence
 check "somebody restarts a service" 0 check service.fence --strict=safe
 
-like headline-extra-row 'may drop'
+like headline-extra-row '' 'may drop'
 answers "a repeated side effect comes before an extra row" 1
 says 'can repeat a side effect: "charge card"'
-like dual-write-index 'may crash api'
+like dual-write-index '' 'may crash api'
 answers "the answer says whether a restart repairs half-done work" 0
 says 'A restart would repair it'
 says_not 'ignore index'
@@ -149,7 +135,7 @@ design 'store db n 0' 'node a' 'a:' '  read db/n as n' '  write db/n 1 / n'
 answers "an error without any fault exits as in run" 2
 says 'ERROR: '
 
-like dual-write-stated
+like dual-write-stated ''
 for n in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30; do
     echo "always: expect db/order != \"$n\"" >>design.fence
 done
