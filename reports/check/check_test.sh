@@ -223,7 +223,7 @@ says_not ' safe'
 printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 'a, b:' '  acquire l' '  read db/n as n' \
     '  work 5s' '  write db/n n + 1 if unchanged' '  release l' 'may pause' >polls.fence
 check "a cell that uses up its work names the loop, and the lines that would help" 4 check polls.fence --work 1%
-says 'Most events come from line 2, which repeats every 106ms'
+says 'Most events come from line 6, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
 says "As the only \`may\` line, \`may pause up to 40s\`"
 sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
@@ -231,6 +231,11 @@ sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
 check "it does not ask for a slower acquire where no option makes one" 4 check waits.fence --work 1%
 says 'Most events come from line 6, which repeats every 5s'
 says_not 'would make the search much shorter'
+sed 's/ttl 30s/& retry 5s/; s/^a, b:/&\
+  repeat 6:/; s/^  [a-z]/  &/; s/release l/&\
+    wait 30s/' polls.fence >rounds.fence
+check "it names the file's own loop around an acquire" 4 check rounds.fence --work 1%
+says "Fewer rounds of the \`repeat\` in line 6"
 check "--work takes a number" 2 check polls.fence --work 0.5%
 complains "or a percentage such as 50%, not '0.5%'"
 sed 's/ttl 30s/& retry 1s/' polls.fence >slower.fence

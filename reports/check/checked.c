@@ -276,7 +276,8 @@ struct text cell_words(const struct design *d, enum row row)
 const char *cell_why(const struct checked *k, const struct check_cell *cell)
 {
     static const char *const why[] = {
-        [OPEN_BY_WORK] = "there are too many runs to try; raise --work, or bound the faults with `may ... up to`",
+        [OPEN_BY_WORK] = "there are too many runs to try; multiply the budget, as in `--work 4`, or bound the faults "
+                         "with `may ... up to`",
         [OPEN_BY_LIMIT] = ("some runs stopped at a limit; `fencepost exhaust --faults 1` names it. If workers retry "
                            "for ever, add a line such as `until 5m`"),
         [OPEN_BY_CURVE] = "a program multiplies or divides by a measured time, or the runs differ in too many ways",
@@ -388,7 +389,7 @@ struct text checked_harms(const struct checked *k)
         const struct check_cell *cell = &d->cell[i % ROWS];
         if (!is_first_of_its_rule(k, i))
             continue;
-        SAY(&t, "[? ][?It can also|{}: it can] {}.", t.n > 0, strcmp(last, words_of(d, cell)->word) == 0,
+        SAY(&t, "[? ][?It can also|{}: such a fault can] {}.", t.n > 0, strcmp(last, words_of(d, cell)->word) == 0,
             words_of(d, cell)->word, cell_harm_phrase(d, cell));
         last = words_of(d, cell)->word;
     }

@@ -7,6 +7,7 @@
  */
 #include <stdlib.h>
 
+#include "model/program/graph.h"
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
@@ -18,7 +19,8 @@
 struct loop {
     uint32_t line, rounds;
     ns period;
-    bool is_acquire; /* the lock sets the period, not a `wait` of the file */
+    bool is_acquire;       /* the lock sets the period, not a `wait` of the file */
+    uint32_t counted_line; /* of the file's `repeat N` around it; 0: it is in none */
 };
 
 /* Its rounds are the records that are like its first. A protocol may send several requests in a row in one round. */
@@ -52,11 +54,30 @@ static bool line_receives(const struct model_plan *p, uint32_t line)
     return false;
 }
 
+/* The steps of a protocol have the line that declares its lock. */
+static bool line_runs_protocol(const struct model_plan *p, uint32_t line)
+{
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].line == line && p->code[pc].origin != 0)
+            return true;
+    return false;
+}
+
+static uint32_t counted_line_around(const struct model_plan *p, uint32_t pc)
+{
+    for (uint32_t end = loop_around(p, pc); end != NONE32; end = loop_around(p, end + 1)) {
+        const struct instr *count = loop_count(p, p->code[end].jump);
+        if (p->code[end].jump <= pc && count != NULL && count->origin == 0)
+            return count->line;
+    }
+    return 0;
+}
+
 /* Of the run without faults. Line 0: nothing repeats there. */
 static struct loop busiest_loop(const struct design *d)
 {
     struct cell_run x;
-    struct loop best = {0};
+    struct loop best = {0}, best_own = {0};
     uint32_t n = 0, lines = 0;
     design_replay(d, &(struct check_cell){.kind = CELL_SAFE}, &x);
     const struct record *trace = x.r == NULL || !(x.r->options & SIM_KEEP_TRACE) ? NULL : sim_trace(x.r->sim, &n);
@@ -64,13 +85,21 @@ static struct loop busiest_loop(const struct design *d)
         lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
     for (uint32_t line = 1; line <= lines; line++) {
         const struct loop loop = loop_at(trace, n, line, plan_exchange(&x.c->sim));
-        if (line_receives(&x.c->model, line))
+        if (line_receives(&x.c->model, line) || loop.rounds < ROUNDS_LEAST || loop.period == 0)
             continue;
-        best = loop.rounds >= ROUNDS_LEAST && loop.period > 0 && loop.rounds > best.rounds ? loop : best;
+        if (loop.rounds > best.rounds)
+            best = loop;
+        if (loop.rounds > best_own.rounds && !line_runs_protocol(&x.c->model, line))
+            best_own = loop;
     }
+    /* A protocol that repeats about as often as the file's loop does so because that loop calls it. */
+    if (best_own.line > 0 && best_own.period < 2 * best.period)
+        best = best_own;
     for (uint32_t pc = 0; best.line > 0 && pc < x.c->model.n_code; pc++) {
         const struct instr *k = &x.c->model.code[pc];
         best.is_acquire |= k->line == best.line && k->op == OP_ACQUIRE && k->acquire_mode != ACQUIRE_TRY;
+        if (k->line == best.line && best.counted_line == 0)
+            best.counted_line = counted_line_around(&x.c->model, pc);
     }
     cell_run_free(&x);
     return best;
@@ -141,6 +170,8 @@ static struct text cost_of(const struct design *d, enum row row)
         SAY(&t, "Most events come from line {}, which repeats every {}. ", loop.line, length_text(loop.period));
         if (retry_helps(d, loop, text_c(&value)))
             SAY(&t, "`retry {}` on its lock or queue would make the search much shorter. ", &value);
+        else if (loop.counted_line > 0)
+            SAY(&t, "Fewer rounds of the `repeat` in line {} would make the search much shorter. ", loop.counted_line);
         else if (!loop.is_acquire)
             SAY(&t, "Letting it repeat only every {} would make the search much shorter. ", &value);
     }

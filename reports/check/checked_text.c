@@ -326,12 +326,11 @@ static void add_answer(struct text *t, const struct checked *k, enum brevity bre
                k->fix.store_writes[0] > 0, k->fix.store_writes[0], k->fix.store_writes[1]));
     if (brevity == BRIEF_NOT)
         add_note(t, k, checked_real_cut(k));
-    if (brevity == BRIEF_NOT || k->n > 1) {
-        add_note(t, k, checked_harms(k));
+    add_note(t, k, checked_harms(k));
+    if (brevity == BRIEF_NOT || k->n > 1)
         checked_notes(t, k, add_note);
-    } else {
+    else
         checked_caveats(t, k, add_note);
-    }
     if (fails && checked_status(k) == STATUS_GOOD)
         add_note(t, k,
                  PHRASE("The exit status is 0, because the case predicts a failure. With `--strict=safe` it is 1."));
