@@ -56,6 +56,9 @@ play() { # page folder
     done
     for command in "$2"/*.command; do
         [ -e "$command" ] || continue
+        if [ -n "${FENCEPOST_SHALLOW:-}" ] && grep -q 'check --real' "$command"; then
+            continue
+        fi
         if grep -q -e --real "$command" && [ -z "$can_run_real" ]; then
             echo "skipped: $(cat "$command"): it needs Linux on x86-64, Redis and python3-redis (make deps)"
             continue
@@ -121,6 +124,12 @@ if [ -z "${FENCEPOST_SHALLOW:-}" ]; then
     echo SAFE >"$work/expected"
     check README.md "its fix passes check" "$work/expected" "$work/actual"
 fi
+
+sed -n 's|^    \(build/fencepost .*mine\.fence[^#]*\).*|\1|p' README.md >"$work/commands"
+(cd "$work/README.md" && sh -e "$work/commands" || echo failed) 2>&1 |
+    sed -n '/^failed/p; /^NOT SAFE/p; /^What broke/p' >"$work/actual"
+printf '%s\n' 'NOT SAFE: one pause of a worker can lose an update.' 'What broke' >"$work/expected"
+check README.md "its commands for your own design" "$work/expected" "$work/actual"
 
 sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' README.md >"$work/expected"
 "$fencepost" coverage scenarios/start/failover.fence | sed -n '2s/\..*//p' >"$work/actual"

@@ -22,7 +22,7 @@ cat <<END
 
 make install          also takes bindir, datadir, mandir, docdir, DESTDIR, PLAYGROUND=no
 make installcheck     run the installed library with the installed program
-make check            test the built program, in under a minute
+make check            test the built program, in about two minutes
 make test PART=all    add the slow tests and the sanitizers
 make dist             a source archive: $BUILD/fencepost-VERSION.tar.gz
 make deb              a Debian package: $BUILD/fencepost_VERSION_ARCH.deb

@@ -13,7 +13,7 @@ unpack scenarios.txt
 [ ! -e "$released/programs.txt" ] || unpack "$released/programs.txt"
 sed -n 's/^==> //p' scenarios.txt >files
 
-"$fencepost" run --json scenarios fuzz | awk -F '"' '{
+"$fencepost" run --json scenarios fuzz 2>err | awk -F '"' '{
     for (i = 2; i < NF; i++) {
         if ($(i + 1) != ":") continue
         if ($i == "file") file = $(i + 2)
