@@ -948,7 +948,7 @@ static int run_command(const struct command *c, const char *program, int argc, c
     if (status == STATUS_GOOD && o.help) {
         status = put_help(c, false);
     } else if (status == STATUS_GOOD && o.n_operands < c->least) {
-        front_complain("%s takes %s; for example: %s", c->name, c->operands, c->example);
+        front_complain("%s takes %s; for example: %s", argv[0], c->operands, c->example);
         status = STATUS_WRONG;
     } else if (status == STATUS_GOOD && would_lose_index(&o, c)) {
         front_complain("%s/index.html is no page of Fencepost, and would be lost; choose another folder", o.output);

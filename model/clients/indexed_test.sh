@@ -82,7 +82,7 @@ check "explain shows the entries" 0 explain found.fence --commands
 says 'it now has [1] = a, [2] = a'
 
 check "a trace shows all eight fields" 0 trace story-5.fence
-says '(f1 1, f2 1, f3 0, f4 4, f5 "five", f6 6s, f7 a, f8 8)'
+says '(f1=1, f2=1, f3=0, f4=4, f5="five", f6=6s, f7=a, f8=8)'
 check "and so does its JSON" 0 trace --json story-5.fence
 says '"message.f8":8'
 conclude

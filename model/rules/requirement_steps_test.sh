@@ -40,8 +40,8 @@ holds found.fence 'if m.from = "c": expect m.v != none'
 check "the verdict names both decisions" 0 run found.fence
 says 'b decided b for index 2 at 5.002s, but a had decided a at 0.002s'
 check "explain follows both decisions back to their messages" 0 explain found.fence
-says 'c sends "chosen" (v a) to a'
-says 'c sends "chosen" (v b) to b'
+says 'c sends "chosen" (v=a) to a'
+says 'c sends "chosen" (v=b) to b'
 check "exhaust finds them" 1 exhaust choose.fence --case forgets --faults 1 -j 1
 check "check finds them" 1 check choose.fence --case forgets -j 1
 says 'can lead to two different decisions'

@@ -259,7 +259,7 @@ static void tell_last_look(struct believing *b)
     if (look == NULL || deed->at - look->at < SLICE_LONG)
         return;
     SAY(sentence(b),
-        "{actor} got its last answer at {at} ({}). It still relied on that answer at {b.at}, {:duration} later.",
+        "{actor} got its last answer at {at} ({}). At {b.at} it acted on that answer, which was then {:duration} old.",
         b->line.h.plan->sim, look, deed, told_event(b->k, look), whole_ms(deed->at - look->at));
 }
 

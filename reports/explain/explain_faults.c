@@ -61,7 +61,7 @@ static void add_line(struct text *t, const struct telling *k, const struct fault
     SAY(t, "{} ({:shown}", where, base);
     if (base == NULL)
         text_bytes(t, line, before_comment(line, n));
-    text_char(t, ')');
+    SAY(t, ")[?, which only sets the timing,]", is_timing(k->x, row));
 }
 
 /* A value of a window: 12s, 500ppm, "forever"; of a moment, what it waits for. */
@@ -231,8 +231,9 @@ static void tell_no_return(struct telling *k)
     const struct fault_fact *row = &x->fault[x->no_return];
     bool last = x->only_until.end == REPLAY_UNASKED;
     SAY(telling_sentence(k, TOLD_FAULTS, last ? NULL : &x->only_until),
-        "The last fault that was needed is {}, at {:time}. [?Without it|Even without the later faults], {}.",
-        told_line(k, row->line), row->at, last, told_outcome(x, last ? &row->without : &x->only_until));
+        "The last [?line|fault] that was needed is {}, at {:time}. [?Without it|Even without the later faults], {}.",
+        is_timing(x, row), told_line(k, row->line), row->at, last,
+        told_outcome(x, last ? &row->without : &x->only_until));
 }
 
 void tell_faults(struct telling *k)

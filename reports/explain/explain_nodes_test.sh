@@ -16,7 +16,7 @@ pair() {
 
 pair 'at 4500ms: partition a | b'
 explains "a timeout leads to the last message that came, and the first that did not"
-says '4.000s  a sends "beat" (term 1) to b'
+says '4.000s  a sends "beat" (term=1) to b'
 says '5.001s  net loses a message (beat) from a to b'
 says '7.001s  b times out'
 says 'At 7.001s b began to lead in a term'
@@ -36,13 +36,13 @@ exports() {
     check "the format $1 has $2" 0 trace --format "$1" s.fence
     says "$2"
 }
-exports text 'a sends b "beat" (term 1)'
+exports text 'a sends b "beat" (term=1)'
 exports jsonl '"fields":{"value":"beat","message.term":1}'
-exports csv '(term 1)'
+exports csv '(term=1)'
 exports perfetto '"name":"b leads in term 1"'
 exports edn ':type :ok, :f :lead, :on "leadership", :value {:fence 1}'
 exports edn ':type :ok, :f :receive, :on "a", :value "beat"'
-exports mermaid 'p1-xp2: 5.001s sends #34;beat#34; (term 1) to b'
+exports mermaid 'p1-xp2: 5.001s sends #34;beat#34; (term=1) to b'
 exports mermaid 'activate p2'
 exports shiviz 'begins to lead in term 1'
 exports dot 'begins to lead in term 1'
@@ -72,16 +72,16 @@ counter() {
 
 counter 3
 explains "a message that waited in the mailbox leads to its own send"
-says 'it was sent at 0.300s, with n 3'
+says 'it was sent at 0.300s, with n=3'
 counter 30
 explains "so does one behind those that a full mailbox dropped"
-says 'it was sent at 3.000s, with n 30'
+says 'it was sent at 3.000s, with n=30'
 counter 12 'at 550ms: crash b for 500ms'
 explains "and one behind those that a crash took"
-says 'it was sent at 1.200s, with n 12'
+says 'it was sent at 1.200s, with n=12'
 counter 3 'at 250ms: delay a -> b by 450ms'
 explains "and one that was overtaken"
-says 'it was sent at 0.300s, with n 3'
+says 'it was sent at 0.300s, with n=3'
 
 saver() {
     story 'a:' '  wait 1s' '  lead' '  wait 20s' 'b:' '  if my.x != 2: lead' '  resign' '  let my.x = 1' '  save my.x' \

@@ -20,6 +20,10 @@ struct text *telling_sentence(struct telling *k, enum told_part part, const stru
 struct text told_outcome(const struct explanation *x, const struct replayed *r);
 /* "the pause of w1", "the delay of w1 -> ledger" */
 struct text told_fault(const struct explanation *x, const struct fault_fact *row);
+static inline bool is_timing(const struct explanation *x, const struct fault_fact *row)
+{
+    return kind_has(x->c->sim.faults[row->fault].kind, KIND_TIMING);
+}
 struct text told_line(const struct telling *k, uint32_t line); /* "line 7", or "the fault of --only" */
 struct text told_event(const struct telling *k, const struct record *r);
 

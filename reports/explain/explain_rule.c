@@ -95,7 +95,7 @@ static void tell_result(struct telling *k)
         if (told >= PLACES_TOLD && (told >= 2 * PLACES_TOLD || !result_pair_differs(&pair)))
             continue;
         told++;
-        SAY(&telling_add(k, TOLD_RULE, TOLD_TRY)->words, "{}: {}[?, but {} {}| in both]",
+        SAY(&telling_add(k, TOLD_RULE, TOLD_TRY)->words, "{}: {}[?, but {} {}|, which is the same in both]",
             result_place_text(&r->model, pair.place), result_value_text(&r->model, pair.place, pair.a),
             result_pair_differs(&pair), result_value_text(&r->model, pair.place, pair.b), baseline);
     }

@@ -76,8 +76,8 @@ static struct text source_words(struct telling *k, const struct chain_link *link
     struct protocol_place place = scenario_protocol_at(k->x->scenario, step->k->origin);
     if (place.of_library && step->k->op == OP_HOLD)
         return PHRASE("");
-    return PHRASE("[?in {:shown}|line {}]: {:shown}", place.line != 0, place.name, step->k->line,
-                  step_text(k, step->k));
+    return PHRASE("[?a step inside the protocol {:shown}|line {}]: {:shown}", place.line != 0, place.name,
+                  step->k->line, step_text(k, step->k));
 }
 
 /* --- remarks ------------------------------------------------------------------------------------------ */
@@ -144,7 +144,7 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
 
 static struct text column_words(const struct telling *k, name_id cell, struct value value)
 {
-    return PHRASE("{} {}", &k->x->c->sim, strrchr(line_name(&k->x->c->sim, cell), '.') + 1, value);
+    return PHRASE("{}={}", &k->x->c->sim, strrchr(line_name(&k->x->c->sim, cell), '.') + 1, value);
 }
 
 /* The trace does not say what was in the row. */
@@ -464,7 +464,7 @@ static const struct fault_fact *tell_unseen_faults(struct telling *k, const stru
         row->thread = NONE16;
         row->at = f->at;
         SAY(&row->event, "{}", told_fault(k->x, f));
-        SAY(&row->words, "this fault was needed; {}", told_line(k, f->line));
+        SAY(&row->words, "this [?timing|fault] was needed; {}", is_timing(k->x, f), told_line(k, f->line));
     }
     return f;
 }

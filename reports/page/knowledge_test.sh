@@ -23,7 +23,7 @@ row_is e/election.svg n3 term '0 | 1'
 row_is e/election.svg n1 votes '0 | 1 | 2'
 row_is e/election.svg n1 patience ''
 row_is e/election.svg n3 'wall clock' ''
-holds e/election.svg 'The decisive step: n3 sends &quot;vote&quot; (term 1) to n2, after its crash lost my.voted.'
+holds e/election.svg 'The decisive step: n3 sends &quot;vote&quot; (term=1) to n2, after its crash lost my.voted.'
 holds e/election.svg '>This ends at the failure. '
 holds e/election.html '"kind":"forgot","of":"voted","who":3,"token":"","from":1100000000,"to":1502000000'
 

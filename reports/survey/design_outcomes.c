@@ -36,7 +36,7 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_HAPPENS_UNANSWERED: return PHRASE("gets no answer, although it has happened");
     case OUTCOME_CRASH_FOLLOWS: return PHRASE("succeeds, and then its worker crashes");
     case OUTCOME_AFTER_LEASE: return PHRASE("runs after [?another leader has taken over|the lease has ended]", leads);
-    case OUTCOME_REPEATS: return PHRASE("happens a second time");
+    case OUTCOME_REPEATS: return PHRASE("repeats its side effect");
     case OUTCOME_FORGOTTEN: return PHRASE("sets a value that a crash then loses");
     case OUTCOME_BREAKS:
     case OUTCOMES: break;

@@ -172,7 +172,7 @@ struct text design_lines_summary(const struct covered_design *c)
     const uint32_t plain = c->count[REACH_WITHOUT_FAULTS], faulty = c->count[REACH_BY_FAULT];
     const uint32_t never = c->count[REACH_NEVER], unknown = c->count[REACH_UNKNOWN];
     struct text t = PHRASE("Without faults, {} of {#line runs|lines run}.", plain, plain + faulty + never + unknown);
-    SAY(&t, "[? Faults reach {} more[?.|,]]", faulty > 0, faulty, never + unknown > 0);
+    SAY(&t, "[? With faults, {#more line runs|more lines run}[?.|,]]", faulty > 0, faulty, never + unknown > 0);
     SAY(&t, "[? {#line never runs|lines never run},]", never > 0, never);
     SAY(&t, "[? {#line was|lines were} not reached,]", unknown > 0, unknown);
     SAY(&t, "[? and] {}.", faulty + never + unknown > 0, verdict_of(c));

@@ -39,7 +39,7 @@ is() { if [ "$1" = "$2" ]; then good; else bad "has '$1', not '$2'"; fi; }
 counts() { sed -n "/^TN:$2\$/,/^end_of_record/p" "one/index.lcov/$1.info" | grep -E "^(BR)?DA:($3)," | xargs; }
 
 check "one file gets its report" 0 coverage deposit.fence -o one -j 1
-headline='Without faults, 7 of 12 lines run. Faults reach 2 more. 3 lines never run, and 2 of 5 requirements break.'
+headline='Without faults, 7 of 12 lines run. With faults, 2 more lines run. 3 lines never run, and 2 of 5 requirements break.'
 says "today: The file's own faults "
 says 'Your tests reach '
 says "$headline"
@@ -114,7 +114,7 @@ a:
 may drop
 END
 check "a line behind the last write is reached, also if it takes two faults" 0 coverage late.fence -j 1
-says 'Without faults, 3 of 6 lines run. Faults reach 3 more'
+says 'Without faults, 3 of 6 lines run. With faults, 3 more lines run'
 says 'runs under several faults'
 
 cat >branch.fence <<'END'

@@ -40,7 +40,7 @@ def is_seen(outcome: str, line: int, events: list[Any]) -> bool:
         "is refused": bool(errors - {"timeout", "unreachable", "lease-lost"}),
         "is stopped": "lease-lost" in errors,
         "is a repeat": any(event["verb"] == "repeats" for event in here),
-        "happens a second time": verbs.count("effects") > 1,
+        "repeats its side effect": verbs.count("effects") > 1,
         "takes over": len(holders) > 1,
         "runs after": bool(here) and (len(holders) > 1 or bool({"lapses", "returns"} & set(verbs))),
         "succeeds, and then": applied and "crashes" in verbs,

@@ -14,7 +14,7 @@ struct text message_fields(const struct model_plan *p, const struct record *r)
     struct text t = {0};
     const struct send_plan *send = r->verb == V_SENDS ? &p->sends[r->field[SENDS_SEND]] : NULL;
     for (uint32_t i = 0; send != NULL && i < send->n; i++) {
-        SAY(&t, "[?, ]{:name} {}", p->sim, i > 0, send->field[i].name, sent_value(r, i));
+        SAY(&t, "[?, ]{:name}={}", p->sim, i > 0, send->field[i].name, sent_value(r, i));
     }
     return t;
 }
