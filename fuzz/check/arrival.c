@@ -58,7 +58,7 @@ uint64_t granters_asked(const struct model_plan *p, struct sim *now, uint32_t pr
 {
     uint64_t asked = 0;
     for (uint16_t i = 0; i < (uint16_t)p->n_clients && is_worker(p, process); i++) {
-        if (p->sim->threads[p->clients[i].thread].process != process || p->clients[i].keeps_for != NONE16)
+        if (process_of_client(p, i) != process || p->clients[i].keeps_for != NONE16)
             continue;
         for (uint32_t pc = p->clients[i].code; now == NULL && pc < program_end(p, i); pc++)
             asked |= granters_of_step(p, &p->code[pc]);

@@ -25,7 +25,7 @@ static bool silences_a_client(const struct space *sp, uint32_t offer)
     const struct model_plan *p = &sp->c.model;
     const struct fault_plan *f = &sp->faults[sp->own + offer];
     for (uint32_t i = 0; i < p->n_clients && fault_suspends(f); i++)
-        if (p->sim->processes[p->sim->threads[p->clients[i].thread].process].machine == sp->offers[offer].machine)
+        if (p->sim->processes[process_of_client(p, i)].machine == sp->offers[offer].machine)
             return true;
     return fault_hits(f, HITS_LINKS);
 }

@@ -133,8 +133,7 @@ static void note_idle(struct outcome_search *s, const struct fault_line *line, e
     *LIST_ADD(&s->out->arena, &s->out->idle) = (struct idle_fault){line->line, line->column, why, ""};
 }
 
-/* Returns whether it reads. */
-static bool check_syntax(struct outcome_search *s, const struct fault_line *line)
+static void check_syntax(struct outcome_search *s, const struct fault_line *line)
 {
     static struct diags diags;
     struct check_cell alone = {0};
@@ -145,14 +144,13 @@ static bool check_syntax(struct outcome_search *s, const struct fault_line *line
     cell_run_free(&x);
     s->no_memory |= diags.no_memory;
     if (reads || diags.n == 0)
-        return reads;
+        return;
     const size_t filter = strlen("[] ") + strlen(scenario_case_name(s->d->written, s->d->case_index));
     struct idle_fault *idle = LIST_ADD(&s->out->arena, &s->out->idle);
     *idle = (struct idle_fault){line->line, line->column, IDLE_UNREADABLE, ""};
     if (diags.row[0].column > filter)
         idle->column += diags.row[0].column - 1 - (uint32_t)filter;
     (void)append_text(idle->problem, sizeof idle->problem, 0, diags.row[0].text);
-    return false;
 }
 
 static enum idle_because why_idle(struct outcome_search *s, const struct fault_line *line, const struct fault_plan *f)
@@ -177,7 +175,7 @@ static void try_test(struct outcome_search *s, const struct fault_line *lines, u
     const uint32_t known = s->out->idle.n;
     struct replayed run;
     for (uint32_t i = 0; i < n && lines->test != 0; i++)
-        (void)check_syntax(s, &lines[i]);
+        check_syntax(s, &lines[i]);
     if (s->out->idle.n > known)
         return;
     const bool played = replay(s, faults, &run);

@@ -116,7 +116,7 @@ static bool another_waits(const struct timing *t, const struct moment *m)
 {
     const struct model_plan *p = &t->sp->c.model;
     for (uint16_t i = 0; i < p->n_clients; i++) {
-        uint16_t process = p->sim->threads[p->clients[i].thread].process;
+        uint16_t process = process_of_client(p, i);
         if (is_leadership(p, m->resource) && process != m->holder && query_step(t->r->sim, i) != NONE32 &&
             process_can_lead(p, process))
             return true;

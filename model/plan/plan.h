@@ -350,6 +350,11 @@ static inline uint32_t replica_flights(const struct model_plan *p)
 const char *gate_idle_because(const struct model_plan *p, enum gate g);
 bool stores_compare_tokens(const struct model_plan *p); /* false if it has stores, and none of them can */
 
+static inline uint16_t process_of_client(const struct model_plan *p, uint32_t client)
+{
+    return p->sim->threads[p->clients[client].thread].process;
+}
+
 /* Behind the last instruction of a client's program: its steps, then its handlers, then the next program. */
 static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
 {

@@ -51,7 +51,6 @@ extern const struct row_words {
     const char *id, *title; /* "worker-pauses", "a worker pauses" */
     const char *cause;      /* "one pause of a worker" */
     const char *head[2];    /* over a narrow column: "worker", "pauses" */
-    const char *noun;       /* of a fault that strikes at a line: "a pause" */
 } row_words[ROWS];
 
 /* checked.c: the words. The caller frees each text. */

@@ -234,8 +234,7 @@ static struct text fix_needs(const struct checked *k)
     SAY(&t, "[? The store must have a conditional write (compare-and-set).]", edits >> EDIT_UNCHANGED & 1);
     SAY(&t,
         "[? The write must also fail if the key was missing at your read, and somebody has sent a delete for it since. "
-        "WATCH in Redis does not notice "
-        "that, so keep a version that outlives the key.]",
+        "WATCH in Redis does not notice that, so keep a version that outlives the key.]",
         edits >> EDIT_UNCHANGED & 1 && c != NULL && plan_has_op(&c->model, OP_DELETE));
     SAY(&t, "[? Every attempt must send the same key, so take it from the request, such as an order's number.]",
         edits >> EDIT_KEY & 1);

@@ -4,10 +4,10 @@
  */
 #include "reports/coverage/coverage.h"
 
-#include "reports/cli/looking.h"
-
 #include <stdlib.h>
 #include <string.h>
+
+#include "reports/cli/looking.h"
 
 static bool grow(void **rows, uint32_t n, uint32_t *most, size_t size)
 {

@@ -95,7 +95,7 @@ bool timeline_is_watcher(const struct timeline *t, uint32_t lane)
     const struct model_plan *p = t->h.plan;
     bool watches = false;
     for (uint16_t i = 0; i < p->n_clients && t->h.lanes[lane].kind != LANE_REPLICA; i++) {
-        if (p->sim->processes[p->sim->threads[p->clients[i].thread].process].name != t->h.lanes[lane].name)
+        if (p->sim->processes[process_of_client(p, i)].name != t->h.lanes[lane].name)
             continue;
         if (!is_background(&t->h, i))
             return false;

@@ -103,8 +103,7 @@ static const char *idle_reason(const struct idle_fault *f)
     case IDLE_NO_MOMENT: return "this fault never strikes, because the run is over by then";
     case IDLE_CROWDED:
         return "this fault never strikes, because the other faults of its run get in the way. Put it on a `test` line "
-               "of "
-               "its own";
+               "of its own";
     case IDLE_NO_NEWS:
         return "this test strikes, but every line ends as it does without faults. Try another moment, or a longer "
                "fault";

@@ -89,7 +89,7 @@ const struct record *failover_turn(const struct failover *f, const struct replic
 static name_id node_of(const struct model_plan *p, name_id name)
 {
     uint16_t client = doer_named(p, name);
-    return client == NONE16 ? name : p->sim->processes[p->sim->threads[p->clients[client].thread].process].name;
+    return client == NONE16 ? name : p->sim->processes[process_of_client(p, client)].name;
 }
 
 bool failover_was_answered(const struct failover *f, const struct replica_write *w)

@@ -44,10 +44,6 @@ static inline const struct record *step_record(const struct steps *s, uint32_t r
 {
     return &s->record[record - 1];
 }
-static inline uint16_t process_of_client(const struct model_plan *p, uint16_t client)
-{
-    return p->sim->threads[p->clients[client].thread].process;
-}
 static inline bool record_is_fault(const struct record *r) { return r->verb < V_RECEIVES; }
 static inline bool moves_clock(uint16_t verb)
 {

@@ -128,7 +128,7 @@ static void name_circle(const struct result_judge *j, uint32_t client, struct re
                                                                      resource_name(p, lowest_bit(locks))};
     }
     v->about = v->deadlocked[0].wants;
-    v->asker = p->sim->processes[p->sim->threads[p->clients[first].thread].process].name;
+    v->asker = p->sim->processes[process_of_client(p, first)].name;
 }
 
 enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)

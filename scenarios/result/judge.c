@@ -47,7 +47,7 @@ static void find_workers(struct result_judge *j)
     const struct model_plan *p = &j->c->model;
     for (uint32_t i = 0; i < p->n_clients; i++)
         if (p->clients[i].keeps_for == NONE16)
-            note_worker_steps(j, i, p->sim->threads[p->clients[i].thread].process);
+            note_worker_steps(j, i, process_of_client(p, i));
     for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++) {
         if (j->is_worker[process] && j->scope.workers < RESULT_WORKERS_MAX) {
             j->worker[j->scope.workers] = process;

@@ -81,7 +81,7 @@ static bool has_step(const struct model_plan *p, uint32_t client, uint32_t pc)
 static bool is_step_of_leader(const struct model_plan *p, uint32_t pc)
 {
     for (uint32_t i = 0; i < p->n_clients; i++)
-        if (has_step(p, i, pc) && !process_can_lead(p, p->sim->threads[p->clients[i].thread].process))
+        if (has_step(p, i, pc) && !process_can_lead(p, process_of_client(p, i)))
             return false;
     return true;
 }
@@ -99,7 +99,7 @@ bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject)
         return true;
     const char *key = names->text[p->registers[subject].name] + strlen(names->text[p->stores[k->store].name]) + 1;
     for (uint32_t i = 0; i < p->n_clients; i++) {
-        const uint16_t process = p->sim->threads[p->clients[i].thread].process;
+        const uint16_t process = process_of_client(p, i);
         const name_id me = p->identity[process] != NONE16 ? p->identity[process] : p->sim->processes[process].name;
         if (has_step(p, i, pc) && strcmp(key, names->text[me]) == 0)
             return true;

@@ -250,7 +250,7 @@ static uint64_t locks_asked(const struct result_judge *j, uint32_t worker, bool 
     const struct model_plan *p = &j->c->model;
     uint64_t locks = 0;
     for (uint32_t i = 0; i < p->n_clients; i++) {
-        const bool is_other = p->sim->threads[p->clients[i].thread].process != j->worker[worker];
+        const bool is_other = process_of_client(p, i) != j->worker[worker];
         if (p->clients[i].keeps_for != NONE16 || is_other != by_others)
             continue;
         for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++)
@@ -353,7 +353,7 @@ static bool works_under(const struct result_judge *j, struct sim *s, uint16_t cl
     const struct model_plan *p = &j->c->model;
     const struct instr *k = &p->code[query_step(s, client)];
     bool works = step_is(k, ACTS_AS_HOLDER) || j->subjects.roles[k - p->code] & STEP_CHANGES;
-    return works && query_holds(s, lock, p->sim->threads[p->clients[client].thread].process);
+    return works && query_holds(s, lock, process_of_client(p, client));
 }
 
 /* The locks that a program which still runs has got, a bit each. */
@@ -426,7 +426,7 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
         if (o->step[client] == NONE32 || !j->subjects.of_user[o->step[client]])
             continue;
         const struct instr *k = &p->code[o->step[client]];
-        name_id node = p->sim->processes[p->sim->threads[p->clients[client].thread].process].name;
+        name_id node = p->sim->processes[process_of_client(p, client)].name;
         uint64_t locks = j->asks_of_step[o->step[client]];
         uint16_t set = set_written_by(p, k);
         if (step_claims_job(p, k))

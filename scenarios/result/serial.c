@@ -66,11 +66,6 @@ static uint16_t process_of_start(const struct serial *x, uint32_t i)
     return x->j->worker[x->out->starts.start[i].worker];
 }
 
-static uint16_t process_of_client(const struct model_plan *p, uint32_t client)
-{
-    return p->sim->threads[p->clients[client].thread].process;
-}
-
 /* The start that this process has now; NONE32: none. */
 static uint32_t start_of(const struct serial *x, const struct node *n, uint16_t process)
 {

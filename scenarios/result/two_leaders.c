@@ -19,11 +19,6 @@ ns leader_grace(const struct flow *flow)
     return GRACE_TIMERS * flow->longest > GRACE_LEAST ? GRACE_TIMERS * flow->longest : GRACE_LEAST;
 }
 
-static uint16_t process_of_client(const struct model_plan *p, uint32_t client)
-{
-    return p->sim->threads[p->clients[client].thread].process;
-}
-
 static bool leads(const struct model_plan *p, struct sim *s, uint16_t process)
 {
     return query_believes(s, (uint16_t)(p->leadership - 1), process);

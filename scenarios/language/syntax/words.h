@@ -414,7 +414,7 @@
       "gives the table a row at the start; columns that it leaves out are `none`",                                     \
       "table tasks\n  row 42 state \"ready\" epoch 0")                                                                 \
     X("in memory", WORDS_TABLES, 1, "in memory",                                                                       \
-      "a crash undoes all changes to the table, as in Redis, unless `durable-grant` is on",    \
+      "a crash undoes all changes to the table, as in Redis, unless `durable-grant` is on",                            \
       "table tasks\n  in memory\n  row 42 state \"ready\"")                                                            \
     X("expire at", WORDS_TABLES, 1, "expire at COL",                                                                   \
       "makes the server delete a row when its wall clock reaches the time in that column, as a TTL in Redis does",     \
@@ -524,7 +524,7 @@
     X("expect", WORDS_EXPECTATIONS, 1, "expect [not] ...", "states what must be true at that point",                   \
       "at end: expect ledger/x = 3")                                                                                   \
     X("at-end", WORDS_EXPECTATIONS, 1, "case NAME violates at-end",                                                    \
-      "predicts that an `at end:` line for all cases is false", "at end: expect ledger = 3")      \
+      "predicts that an `at end:` line for all cases is false", "at end: expect ledger = 3")                           \
     X("holds", WORDS_EXPECTATIONS, 1, "expect NODE holds LOCK | job \"NAME\" | TABLE/KEY",                             \
       "the node is the holder, according to the service", "at 13s: expect w2 holds leader")                            \
     X("believes", WORDS_EXPECTATIONS, 1, "expect NODE believes LOCK | job \"NAME\"",                                   \
