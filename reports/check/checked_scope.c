@@ -90,6 +90,18 @@ static void add_design(struct names_left *left, const struct design *d)
     left->may_stall |= loops_without_deadline(&d->c->model);
 }
 
+/* Whoever writes a `check` step may take it for the only one, and the model is then safer than the code. */
+static struct text checks_at_every_step(const struct design *d)
+{
+    const struct model_plan *p = &d->c->model;
+    for (const struct instr *k = p->code; k < p->code + p->n_code && gate_on(p, GATE_LEASE_CHECK); k++)
+        if (k->op == OP_CHECK && k->origin == 0)
+            return PHRASE("But with `lease-check`, every step checks the lease, and not only line {}. If your code "
+                          "checks only there, read `boottime` and use `require` instead.",
+                          k->line);
+    return (struct text){0};
+}
+
 struct text checked_unjudged_data(const struct checked *k)
 {
     struct names_left left = {0};
@@ -100,6 +112,7 @@ struct text checked_unjudged_data(const struct checked *k)
         k->design[k->shown].cell[ROW_NONE].design.breaks_after_until);
     SAY(&rest, "[ The file ignores {}.][ But a takeover changes {}, which is not judged.]", &left.list[LEFT_IGNORED],
         &left.list[AFTER_TAKEOVER]);
+    SAY(&rest, "[ {}]", checks_at_every_step(&k->design[k->shown]));
     for (uint32_t i = 0; i < LISTS; i++)
         text_free(&left.list[i]);
     return rest;

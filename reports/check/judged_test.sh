@@ -7,6 +7,14 @@
 . sim/tests/outside.sh
 . "$tree/reports/check/designs.sh"
 
+design 'case today with lease-check' 'lock l central ttl 30s' 'store db' 'node w1 w2' 'w1:' '  acquire l' '  check l' \
+    '  work 40s' '  write db/x 1' 'w2:' '  wait 31s' '  acquire l' '  write db/x 2' 'may crash'
+answers "a design with one \`check\` step is told that the model checks at every step" 0
+says 'every step checks the lease, and not only line 8.'
+sed '/^  check l/d' design.fence >implicit.fence
+check "one without that step is not" 0 check implicit.fence -j 1
+says_not 'every step checks the lease'
+
 # --- what nothing judges
 
 like uncompared-message-lost ''
