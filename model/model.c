@@ -155,6 +155,12 @@ static void on_faulted(struct sim *s)
         replicas_faulted(m_of(s));
 }
 
+static void on_stepped_back(struct sim *s, uint16_t machine)
+{
+    if (m_of(s)->p->watched)
+        watches_clock_stepped_back(m_of(s), machine);
+}
+
 static void on_reset(struct sim *s, const struct fault_plan *f) { connections_reset(m_of(s), f); }
 
 static void on_restarted(struct sim *s, uint16_t process)
@@ -293,6 +299,7 @@ const struct sim_model fencepost_model = {
     .crashed = on_crashed,
     .restarted = on_restarted,
     .faulted = on_faulted,
+    .stepped_back = on_stepped_back,
     .reset = on_reset,
     .back_up = on_back_up,
     .restore = on_restore,

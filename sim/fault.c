@@ -255,6 +255,8 @@ static void jump(struct sim *s, uint32_t fault, uint16_t machine)
     machine_step_wall(&s->machines[machine], f->amount);
     timer_rekey(s);
     emit(s, f, NONE16, s->plan->machines[machine].name, V_JUMPS, value_ns(f->amount), nothing);
+    if (f->amount < 0 && s->model->stepped_back != NULL)
+        s->model->stepped_back(s, machine);
 }
 
 static void drift(struct sim *s, uint32_t fault, uint16_t machine)

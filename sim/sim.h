@@ -177,6 +177,8 @@ struct sim_model {
     void (*restarted)(struct sim *s, uint16_t process);
     /* A fault has begun or ended. May be NULL. */
     void (*faulted)(struct sim *s);
+    /* The wall clock of a machine has jumped back. May be NULL. */
+    void (*stepped_back)(struct sim *s, uint16_t machine);
     /* The connections between the two ends of this fault are reset. Only plans with such a fault need it. */
     void (*reset)(struct sim *s, const struct fault_plan *f);
     /* A backup of a process is taken, or put back while the process is down. Only plans with backups need these. */

@@ -199,6 +199,7 @@ static void table_timer(struct m *m, uint32_t slot, const struct timer *t)
     case T_WATCH: watch_timer(m, slot, t); break;
     case T_WATCH_DEADLOCK:
     case T_WATCH_LOCK_WAIT: watch_blocked_timer(m, slot, t); break;
+    case T_STEPPED_BACK: break;
     case T_EXPIRE: expiry_timer(m, t); break;
     case T_IDLE: transaction_idle(m, t); break;
     case T_CONNECTION: connection_timer(m, t); break;

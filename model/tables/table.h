@@ -60,8 +60,9 @@ static inline bool step_blocks(const struct model_plan *p, const struct instr *k
 {
     return k->op == OP_GET && p->statements[k->statement].blocking;
 }
-void watch_sent(struct m *m, uint16_t call);   /* its client will ask again, unless the table holds the call back */
-void watches_faulted(struct m *m);             /* a fault began or ended */
+void watch_sent(struct m *m, uint16_t call); /* its client will ask again, unless the table holds the call back */
+void watches_faulted(struct m *m);           /* a fault began or ended */
+void watches_clock_stepped_back(struct m *m, uint16_t machine);
 void table_finish(struct m *m, uint16_t call); /* `finish`: does the call at once, and does not answer it */
 void tables_changed(struct m *m);              /* after an event that may have changed rows: for watches and `alive` */
 

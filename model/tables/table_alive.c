@@ -59,8 +59,7 @@ void alive_update(struct table *t)
         if (!r->exists || !r->held || judge_is_done(t->m->p, t->plan, column_before(t, row, t->plan->state)))
             continue;
         ns was = r->promised == NS_NEVER ? NS_NEVER : time_later(t->m->s, r->promised - now, 0);
-        struct expr_scope scope = {.first_cell = first_cell(t, row), .ahead = was == NS_NEVER ? 0 : was};
-        ns left = time_until(t->m, scope, t->plan->alive, false);
+        ns left = time_until(t->m, (struct expr_scope){.first_cell = first_cell(t, row)}, t->plan->alive, false);
         if (left == 0 && time_before(t->m->s, 0, was))
             end_now(t, row);
         else if (!time_same(t->m->s, left, was))

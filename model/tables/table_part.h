@@ -107,11 +107,13 @@ void table_forget_number(const struct table *t, uint16_t call); /* it is used up
 
 void table_forget_row(const struct table *t, uint16_t call); /* what it has learnt of one does not hold for the next */
 
+/* --- time_until.c --- */
+
+/* In how long a condition will have this value if no row changes: 0 if it has it now, or NS_NEVER. */
+ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted);
+
 /* --- table_watch.c --- */
 
-/* In how long a condition will have this value if no row changes: 0 if it has it now, or NS_NEVER.
- * scope.ahead may hold a guess. */
-ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted);
 bool watch_holds_back(struct table *t, uint16_t call); /* false: it is to be answered now */
 void watch_timer(struct m *m, uint32_t slot, const struct timer *timer);
 bool watch_blocks(const struct m *m, uint16_t call); /* it is `blocking`, and held back for a client that waits */

@@ -17,89 +17,6 @@
  * many since the last fault they go on, but no longer keep the run going. */
 enum { ARG_TRIES = ARG_TOKEN, TRIES_MAX = 12 };
 
-/* What cannot be worked out counts as come, so that the caller meets the error. */
-static bool has_come(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
-{
-    struct value v;
-    enum model_failure failure;
-    scope.ahead = ahead;
-    return !expr_on_server(m, &scope, expr, &v, &failure) || v.tag != TAG_BOOL || (v.v != 0) == wanted;
-}
-
-static bool reads_now(const struct model_plan *p, uint32_t expr)
-{
-    while (p->exprs[expr].code != EX_END && p->exprs[expr].code != EX_NOW)
-        expr++;
-    return p->exprs[expr].code == EX_NOW;
-}
-
-/* How soon the first of the condition's comparisons changes, as in `expires < now`. 0: that is not known. */
-static ns first_change(struct m *m, struct expr_scope scope, uint32_t expr)
-{
-    enum { MARGINS_MAX = 16 };
-    struct margin rows[2][MARGINS_MAX];
-    struct gauge after[2] = {{.row = rows[0], .max = MARGINS_MAX}, {.row = rows[1], .max = MARGINS_MAX}};
-    for (ns ahead = 0; ahead < 2; ahead++) {
-        sim_gauge(m->s, &after[ahead]);
-        (void)has_come(m, scope, expr, true, ahead);
-    }
-    sim_gauge(m->s, NULL);
-    if (after[0].n != after[1].n || after[0].n > MARGINS_MAX)
-        return 0;
-    ns first = 0;
-    for (uint32_t i = 0; i < after[0].n; i++) {
-        const int64_t margin = rows[0][i].value, next = rows[1][i].value;
-        if (rows[0][i].kind != MARGIN_SIGN || margin <= -NS_MAX / 2 || margin >= NS_MAX / 2)
-            return 0;
-        if (margin < 0 ? next <= margin : next >= margin) /* it stands still, or moves away from its change */
-            continue;
-        const ns change = margin < 0 ? -margin : margin + 1;
-        if (first == 0 || change < first)
-            first = change;
-    }
-    return first;
-}
-
-static bool turns_at(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
-{
-    return ahead > 0 && has_come(m, scope, expr, wanted, ahead) && !has_come(m, scope, expr, wanted, ahead - 1);
-}
-
-/* Two guesses, and then a binary search, which takes for granted that time alone turns a condition only once. */
-static ns time_of_turn(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns late)
-{
-    if (turns_at(m, scope, expr, wanted, scope.ahead))
-        return scope.ahead;
-    const ns first = first_change(m, scope, expr);
-    if (turns_at(m, scope, expr, wanted, first))
-        return first;
-    ns early = 0;
-    while (late - early > 1) {
-        ns middle = early + (late - early) / 2;
-        if (has_come(m, scope, expr, wanted, middle))
-            late = middle;
-        else
-            early = middle;
-    }
-    return late;
-}
-
-/* A gauge sees the two sides of the turn, and not the way there. */
-ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted)
-{
-    ASSERT(expr < m->p->n_exprs);
-    if (has_come(m, scope, expr, wanted, 0))
-        return 0;
-    if (!reads_now(m->p, expr) || !has_come(m, scope, expr, wanted, NS_MAX / 2))
-        return NS_NEVER;
-    struct gauge *gauge = sim_gauge(m->s, NULL);
-    ns turn = time_of_turn(m, scope, expr, wanted, NS_MAX / 2);
-    sim_gauge(m->s, gauge);
-    for (ns side = turn - 1; gauge != NULL && side <= turn; side++)
-        (void)has_come(m, scope, expr, wanted, side);
-    return turn;
-}
-
 static ns time_to_answer(const struct table *t, uint16_t call)
 {
     const struct statement_plan *statement = statement_of(t, &t->m->calls[call]);
@@ -242,6 +159,22 @@ void watches_faulted(struct m *m)
             timer_stop(m, &m->calls[call].timer);
             ask_again_later(m, call);
         }
+    }
+}
+
+/* A timer of the wall clock follows a step ahead by itself. But a step back can make a condition true that waiting never
+ * would. So each table on that machine gets an event, after which it looks at its conditions as after any other. */
+void watches_clock_stepped_back(struct m *m, uint16_t machine)
+{
+    for (uint16_t service = 0; service < (uint16_t)m->p->n_services; service++) {
+        const uint16_t thread = m->p->services[service].thread, process = service_process(m, service);
+        if (m->p->actor_of[thread].kind == ACTOR_TABLE && m->p->sim->processes[process].machine == machine &&
+            sim_process_up(m->s, process))
+            (void)timer_set(m->s, &(struct timer){.thread = thread,
+                                                  .clock = CLOCK_TRUE,
+                                                  .flags = TIMER_KEEPS,
+                                                  .kind = T_STEPPED_BACK,
+                                                  .deadline = sim_now(m->s)});
     }
 }
 

@@ -734,7 +734,8 @@ enum timer_kind {
     T_POWER,      /* observer: the time of `power-off for` is over */
     T_SETTLE,     /* observer: a server protocol has had its time */
     T_SWITCH_OFF, /* observer: the `power-off` of a node reaches its switch; subject = that step */
-    T_SWITCH_ON
+    T_SWITCH_ON,
+    T_STEPPED_BACK /* table: its wall clock has just done that */
 };
 
 static inline const struct instr *client_instr(const struct m *m, uint16_t client)
