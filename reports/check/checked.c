@@ -300,6 +300,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
     for (const struct design *d = k->design; d < k->design + k->n && cell->why == OPEN_BY_ENDLESS; d++)
         if (strcmp(d->cell[ROW_NONE].rule, "error") == 0)
             return "the run without faults ends with an error";
+    if (cell->why == OPEN_BY_WORK && k->o->work != 100) /* percent */
+        return "there are too many runs to try with this --work; raise it, or bound the faults with `may ... up to`";
     return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
 }
 

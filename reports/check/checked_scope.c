@@ -192,7 +192,8 @@ struct scope_notes checked_scope_notes(const struct checked *k)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
     struct scope_notes notes = {.locked_out = locked_out, .not_judged = full_mailbox};
     SAY(&notes.one_timing,
-        "[?Once it finds harm, `check` stops varying when the workers start. So a \"safe\" row may hide more harm: "
+        "[?After it finds harm, `check` tries no other start times for the workers. So a \"safe\" row may hide more "
+        "harm: "
         "check again after the fix.]",
         one_timing);
     SAY(&notes.not_compared, "[Not compared with a run without faults: {}.]", places);

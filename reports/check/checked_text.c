@@ -12,7 +12,8 @@
 #include "reports/verdict/fault_words.h"
 #include "reports/verdict/reason.h"
 
-#define TITLE_WIDTH 41 /* with the bound */
+#define TITLE_WIDTH 29
+#define BOUND_WIDTH 12 /* at least */
 #define SCREEN_WIDTH 120
 #define SCREEN_LINES 40
 #define FEW_LINES 4
@@ -89,15 +90,29 @@ static struct text bound_text(const struct checked *k, enum row row)
     return PHRASE("{}[?..{}]", length_text(least), most > least, length_text(most));
 }
 
+/* A range of bounds, such as 1m30s..6m30s, widens its column. */
+static size_t bound_width(const struct checked *k)
+{
+    size_t width = BOUND_WIDTH;
+    for (uint32_t row = 0; row < ROWS; row++) {
+        struct text bound = bound_text(k, row);
+        if (bound.n >= width)
+            width = bound.n + 1;
+        text_free(&bound);
+    }
+    return width;
+}
+
 /* row ROWS: the heading. */
 static void add_row(struct text *t, const struct checked *k, enum row row, uint32_t first, uint32_t end)
 {
     const char *title = row == ROWS ? "one fault" : checked_row_title(k, row);
-    size_t gap = 0;
+    struct text bound = bound_text(k, row);
+    size_t gap = bound_width(k) - bound.n;
     if (is_markdown(k))
-        SAY(t, "| {} | {}", title, bound_text(k, row));
+        SAY(t, "| {} | {}", title, bound);
     else
-        SAY(t, "  {:<27}{:<11} ", title, bound_text(k, row));
+        SAY(t, "  {:<27}{}", title, bound);
     for (uint32_t i = first; i < end; i++) {
         struct text cell = row == ROWS ? PHRASE("{:shown}", &k->name[i]) : shown_cell(&k->design[i], row);
         if (is_markdown(k))
@@ -118,7 +133,7 @@ static void add_row(struct text *t, const struct checked *k, enum row row, uint3
 static void add_table(struct text *t, const struct checked *k, uint32_t rows)
 {
     for (uint32_t first = 0, end = 0; first < k->n; first = end) {
-        for (size_t width = TITLE_WIDTH; end < k->n; end++) {
+        for (size_t width = TITLE_WIDTH + bound_width(k); end < k->n; end++) {
             width += column_width(k, end);
             if (width > SCREEN_WIDTH && end > first && !is_markdown(k))
                 break;

@@ -226,14 +226,12 @@ static void tell_fault(struct telling *k, const struct fault_fact *row)
 static void tell_no_return(struct telling *k)
 {
     const struct explanation *x = k->x;
-    if (x->no_return == NONE32 || x->n_faults == 1)
+    if (x->no_return == NONE32 || x->n_faults == 1 || x->only_until.end == REPLAY_UNASKED)
         return;
     const struct fault_fact *row = &x->fault[x->no_return];
-    bool last = x->only_until.end == REPLAY_UNASKED;
-    SAY(telling_sentence(k, TOLD_FAULTS, last ? NULL : &x->only_until),
-        "The last [?line|fault] that was needed is {}, at {:time}. [?Without it|Even without the later faults], {}.",
-        is_timing(x, row), told_line(k, row->line), row->at, last,
-        told_outcome(x, last ? &row->without : &x->only_until));
+    SAY(telling_sentence(k, TOLD_FAULTS, &x->only_until),
+        "The last [?line|fault] that was needed is {}, at {:time}. Even without the later faults, {}.",
+        is_timing(x, row), told_line(k, row->line), row->at, told_outcome(x, &x->only_until));
 }
 
 void tell_faults(struct telling *k)

@@ -90,7 +90,7 @@ static void tell_result(struct telling *k)
     if (r->result.kind < RESULT_HALF_DONE || r->result.nearest == NULL)
         return;
     const char *baseline = k->x->n_faults > 0 ? "without faults" : "one after another";
-    SAY(add(k), "The result of this run, and the most similar result that the workers give {}:", baseline);
+    SAY(add(k), "Compared with the closest result that the workers give {}:", baseline);
     for (uint32_t i = 0, n = 0; result_next_pair(r->result.got, r->result.nearest, &i, &n, &pair);) {
         if (told >= PLACES_TOLD && (told >= 2 * PLACES_TOLD || !result_pair_differs(&pair)))
             continue;

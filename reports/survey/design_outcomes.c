@@ -82,13 +82,12 @@ struct text design_headline(const struct covered_design *c)
     struct text t = PHRASE("Your tests reach [?all|{} of] {#outcome|outcomes}.", all->tested == all->list.n,
                            all->tested, all->list.n);
     if (worst != NULL)
-        SAY(&t, " Never tested: line {} {}, and that can {}.", worst->at.line, outcome_text(c, worst),
+        SAY(&t, " No test covers this: line {} {}. That can {}.", worst->at.line, outcome_text(c, worst),
             outcome_harm(c, worst));
     for (const struct covered_outcome *one = all->list.row; worst == NULL && one < LIST_END(&all->list); one++)
         if (one->does_harm) {
             worst = one;
-            SAY(&t, " They show that line {} {}, and that can {}.", one->at.line, outcome_text(c, one),
-                outcome_harm(c, one));
+            SAY(&t, " In one test, line {} {}. That can {}.", one->at.line, outcome_text(c, one), outcome_harm(c, one));
         }
     return t;
 }

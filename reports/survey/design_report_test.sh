@@ -166,7 +166,7 @@ is "$(grep -c '^<p><code>after app effects: crash db.1' story.html)" 2
 name='a requirement has the same label in both columns'
 is "$(sed -n '/<h2>Which fault/,/<\/section>/s/.*<b>\(R[0-9]*\) .*has acknowledged is lost.*/\1/p' story/index.html | uniq -c | xargs)" '2 R2'
 check "a crash right after a message loses a value, as a later crash does" 0 coverage "$tree"/scenarios/lessons/13-*.fence
-says 'They show that line 36 sets a value that a crash then loses'
+says 'In one test, line 36 sets a value that a crash then loses'
 says_not 'conflicts with'
 
 conclude

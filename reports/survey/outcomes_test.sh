@@ -51,7 +51,7 @@ with() { { cat base.fence && printf '%s\n' "$@"; } >design.fence; }
 
 with 'test before a writes db/x: pause a for 5s'
 check "a test reaches the outcome that does harm" 0 coverage design.fence -o pages -j 1
-says 'They show that line 7 runs after the lease has ended'
+says 'In one test, line 7 runs after the lease has ended'
 holds pages/index.html 'class="row wrong"><span>7</span>'
 name='the tracefile of the tests has a branch for each outcome, and no count for what only other faults reach'
 outcomes=$(sed -n 's/^Your tests reach \([0-9]*\) of \([0-9]*\) .*/\1 \2/p' out)

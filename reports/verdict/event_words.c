@@ -142,12 +142,22 @@ const char *event_template(uint16_t verb)
     return fault != NULL ? fault->event : NULL;
 }
 
+static bool is_of_custom_lock(const struct model_plan *p, const struct record *r)
+{
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        if (p->locks[i].name == r->actor)
+            return is_custom(p, i);
+    return false;
+}
+
 static const char *template_of(const struct run *run, const struct record *r)
 {
     if (lease_shortened(run, r))
         return "shortens" LEASE;
     if (r->verb == V_REFUSES && r->field[REFUSES_VALUE] == run->c->model.error_name[ERR_REFUSED])
         return REJECTS;
+    if (r->verb == V_FREES && is_of_custom_lock(&run->c->model, r)) /* its server may never hear of that */
+        return "is given up by {object}" TOKEN;
     if (r->verb == V_STALLS && r->field[STALLS_HAPPENS])
         return fault_table[FAULT_TIMEOUT_AFTER].event;
     return event_template(r->verb);

@@ -310,7 +310,7 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
         bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
         SAY(t,
             ", because [?this run broke no [?built-in ]rule|nothing went wrong in this run[?, despite its faults]]; "
-            "`[{}|fencepost fuzz]` searches for a run that fails",
+            "[`{}` searches|`fencepost check` and `fencepost fuzz` search] for a run that fails",
             doubts, r->model.n_own_rules == 0, stops->faults, f->search);
     }
     text_done(t, &failover);

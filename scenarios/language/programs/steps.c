@@ -409,6 +409,9 @@ static void step_wait(struct compile *c)
         step_wait_for(c);
         return;
     }
+    const struct token *after = c->t->kind == T_WORD ? c->t + 1 : c->t;
+    if ((token_is(after, "some") || token_is(after, "no")) && after[1].kind == T_WORD)
+        complain(c, c->t, "expected 'for' before a condition, as in wait for some TABLE where ...");
     if (take_word(c, "until")) {
         i.op = OP_WAIT_UNTIL;
         i.duration = take_duration(c, 0);

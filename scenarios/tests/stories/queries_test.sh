@@ -32,6 +32,10 @@ wrong 'read t/[5s]'
 complains "the key of a row must be"
 wrong 'update t/a set n count t m 1'
 complains "put this value in parentheses"
+for word in fro until; do
+    wrong "wait $word some t where n = 1"
+    complains "expected 'for' before a condition"
+done
 wrong 'wait for 5s'
 complains "to sleep, leave out 'for'"
 wrong 'wait for no t as r'
