@@ -5,6 +5,7 @@
 #include "fuzz/check/outcomes.h"
 
 #include "model/judge/ledger_trace.h"
+#include "model/plan/inner.h"
 
 struct reader {
     const struct steps *s;
@@ -68,7 +69,8 @@ static void read_answers(struct reader *x)
     if (happened == NULL)
         return;
     for (uint32_t i = 0; i < s->n_records; i++)
-        happened[s->step_of[i]] |= takes_effect(s->record[i].verb);
+        if (!is_of_leadership(x->p, &s->record[i])) /* a leader that dies of a timeout gives up its lead in that step */
+            happened[s->step_of[i]] |= takes_effect(s->record[i].verb);
     for (uint32_t i = 0; i < s->n_records; i++) {
         const struct executed *step = s->record[i].verb == V_FAILED ? users_step(s, s->step_of[i]) : NULL;
         if (step != NULL && ends_its_line(x->p, step))
