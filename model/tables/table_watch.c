@@ -162,8 +162,8 @@ void watches_faulted(struct m *m)
     }
 }
 
-/* A timer of the wall clock follows a step ahead by itself. But a step back can make a condition true that waiting never
- * would. So each table on that machine gets an event, after which it looks at its conditions as after any other. */
+/* A timer of the wall clock follows a step ahead by itself. But a step back can make a condition true that waiting
+ * never would. So each table on that machine gets an event, after which it looks at its conditions again. */
 void watches_clock_stepped_back(struct m *m, uint16_t machine)
 {
     for (uint16_t service = 0; service < (uint16_t)m->p->n_services; service++) {

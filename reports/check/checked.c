@@ -275,8 +275,8 @@ struct text cell_words(const struct design *d, enum row row)
 const char *cell_why(const struct checked *k, const struct check_cell *cell)
 {
     static const char *const why[] = {
-        [OPEN_BY_WORK] = "there are too many runs to try; multiply the budget, as in `--work 4`, or bound the faults "
-                         "with `may ... up to`",
+        [OPEN_BY_WORK] = ("there are too many runs to try; multiply the budget, as in `--work 4`, or bound the faults "
+                          "with `may ... up to`"),
         [OPEN_BY_LIMIT] = ("some runs stopped at a limit; `fencepost exhaust --faults 1` names it. If workers retry "
                            "for ever, add a line such as `until 5m`"),
         [OPEN_BY_CURVE] = "a program multiplies or divides by a measured time, or the runs differ in too many ways",
