@@ -2,8 +2,8 @@
  *
  * time_until.c - when the passing of time alone makes a condition true or false, for `wait for` and `alive`.
  *
- * A condition can change only where one of its comparisons does, and the margins of a gauge say when that is. So this
- * goes from one such moment to the next, and does not miss a condition that is true only for a while.
+ * A condition can change only where one of its comparisons or quotients does, and the margins of a gauge say when that
+ * is. So this goes from one such moment to the next, and does not miss a condition that is true only for a while.
  */
 #include "model/queries/expr.h"
 #include "model/tables/table_part.h"
@@ -38,8 +38,20 @@ static ns time_to_other_sign(int64_t margin, int64_t next)
     return NS_NEVER;
 }
 
-/* How long after `ahead` the next comparison changes; NS_NEVER: none does. 0: the margins cannot tell, because `now` is
- * divided, or because there are too many. */
+static ns time_to_other_outcome(struct margin now, struct margin next)
+{
+    if (now.kind == MARGIN_SIGN || now.value == next.value)
+        return time_to_other_sign(now.value, next.value);
+    if (now.kind != MARGIN_QUOTIENT || now.value < 0)
+        return 0;
+    int64_t boundary = now.value - now.value % now.unit;
+    if (next.value > now.value)
+        boundary += now.unit;
+    return time_to_other_sign(now.value - boundary, next.value - boundary);
+}
+
+/* How long after `ahead` the next comparison or quotient changes; NS_NEVER: none does. 0: the margins cannot tell,
+ * because there are too many, or because `now` is divided into parts, as in `(now - seen) / 2`. */
 static ns next_change(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
 {
     struct margin before[MARGINS_MAX], after[MARGINS_MAX];
@@ -57,9 +69,7 @@ static ns next_change(struct m *m, struct expr_scope scope, uint32_t expr, bool 
     for (uint32_t i = 0; i < first.n; i++) {
         if (before[i].op != after[i].op) /* the other side of an `and` or `or` has begun to decide */
             return 1;
-        if (before[i].kind != MARGIN_SIGN && before[i].value != after[i].value)
-            return 0;
-        const ns change = time_to_other_sign(before[i].value, after[i].value);
+        const ns change = time_to_other_outcome(before[i], after[i]);
         if (change < soonest)
             soonest = change;
     }

@@ -735,7 +735,7 @@ enum timer_kind {
     T_SETTLE,     /* observer: a server protocol has had its time */
     T_SWITCH_OFF, /* observer: the `power-off` of a node reaches its switch; subject = that step */
     T_SWITCH_ON,
-    T_STEPPED_BACK /* table: its wall clock has just done that */
+    T_STEPPED_BACK /* table: its wall clock has jumped back */
 };
 
 static inline const struct instr *client_instr(const struct m *m, uint16_t client)

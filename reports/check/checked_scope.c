@@ -193,8 +193,7 @@ struct scope_notes checked_scope_notes(const struct checked *k)
     struct scope_notes notes = {.locked_out = locked_out, .not_judged = full_mailbox};
     SAY(&notes.one_timing,
         "[?After it finds harm, `check` tries no other start times for the workers. So a \"safe\" row may hide more "
-        "harm: "
-        "check again after the fix.]",
+        "harm: check again after the fix.]",
         one_timing);
     SAY(&notes.not_compared, "[Not compared with a run without faults: {}.]", places);
     SAY(&notes.not_judged,
