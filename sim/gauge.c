@@ -45,6 +45,8 @@ void gauge_add(struct gauge *g, struct margin m)
     m.value = within_reach(m.value);
     if (g->n < g->max)
         g->row[g->n] = m;
+    else if (m.kind == MARGIN_SIGN)
+        g->signs_beyond_max = hash_step(g->signs_beyond_max + 1, m.value < 0);
     g->n++;
 }
 

@@ -32,7 +32,8 @@ struct margin {
 
 struct gauge {
     struct margin *row;
-    uint32_t n, max; /* n goes on counting beyond max */
+    uint32_t n, max;           /* n goes on counting beyond max */
+    uint64_t signs_beyond_max; /* a digest of how the comparisons came out that found no room */
 };
 
 /* What a search attaches to a run. All zeros: nothing is noted. sim.h lets a `struct sim` stand for its gauging. */

@@ -10,7 +10,7 @@
 
 #define FAR (NS_MAX / 2)
 #define MARGINS_MAX 512
-#define CHANGES_MAX (2 * MARGINS_MAX) /* only a condition that divides `now` has more */
+#define CHANGES_MAX (2 * MARGINS_MAX) /* for each of the first two methods of next_moment() */
 
 /* What cannot be worked out counts as come, so that the caller meets the error. */
 static bool has_come(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
@@ -76,22 +76,60 @@ static ns next_change(struct m *m, struct expr_scope scope, uint32_t expr, bool 
     return soonest;
 }
 
-/* A binary search, which takes for granted that the condition changes at most once after `early`. */
-static ns only_change(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns early)
+/* A digest of the result, of each comparison, and of how often each `%` has started again from 0. */
+static uint64_t all_outcomes(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
 {
-    ns late = FAR;
-    if (!has_come(m, scope, expr, wanted, late))
-        return NS_NEVER;
+    struct margin row[MARGINS_MAX];
+    struct gauge gauge = {.row = row, .max = MARGINS_MAX};
+    struct gauge *before = sim_gauge(m->s, &gauge);
+    const bool come = has_come(m, scope, expr, wanted, ahead);
+    sim_gauge(m->s, before);
+    uint64_t digest = hash_step(gauge.signs_beyond_max, come);
+    for (uint32_t i = 0; i < gauge.n && i < gauge.max; i++) {
+        if (row[i].kind == MARGIN_SIGN)
+            digest = hash_step(digest, row[i].value < 0);
+        else if (row[i].kind == MARGIN_QUOTIENT && row[i].op > 0 && m->p->exprs[row[i].op - 1].code == EX_REMAINDER)
+            digest = hash_step(digest, (uint64_t)(row[i].value / row[i].unit));
+    }
+    return digest;
+}
+
+static uint64_t result_only(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
+{
+    return has_come(m, scope, expr, wanted, ahead);
+}
+
+typedef uint64_t outcome_fn(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead);
+
+/* A binary search for the first moment after `early` with another outcome. It assumes that no outcome comes back. */
+static ns bisect(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns early, outcome_fn *outcome)
+{
     struct gauge *of_search = sim_gauge(m->s, NULL);
-    while (late - early > 1) {
+    const uint64_t first = outcome(m, scope, expr, wanted, early);
+    ns late = outcome(m, scope, expr, wanted, FAR) == first ? NS_NEVER : FAR;
+    while (late != NS_NEVER && late - early > 1) {
         ns middle = early + (late - early) / 2;
-        if (has_come(m, scope, expr, wanted, middle))
-            late = middle;
-        else
+        if (outcome(m, scope, expr, wanted, middle) == first)
             early = middle;
+        else
+            late = middle;
     }
     sim_gauge(m->s, of_search);
+    if (of_search != NULL)
+        (void)has_come(m, scope, expr, wanted, FAR);
     return late;
+}
+
+/* The moment to look at after `ahead`. A condition that repeats for ever has no last change, so the methods get coarser
+ * with the number of changes that have passed. */
+static ns next_moment(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead, uint32_t passed)
+{
+    const ns change = passed < CHANGES_MAX ? next_change(m, scope, expr, wanted, ahead) : 0;
+    if (change > FAR - ahead)
+        return NS_NEVER;
+    if (change > 0)
+        return ahead + change;
+    return bisect(m, scope, expr, wanted, ahead, passed < 2 * CHANGES_MAX ? all_outcomes : result_only);
 }
 
 /* The gauge of a search sees both sides of each change, and not the way there. */
@@ -102,10 +140,7 @@ ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted)
     for (uint32_t n = 0; !has_come(m, scope, expr, wanted, ahead); n++) {
         if (!reads_now(m->p, expr))
             return NS_NEVER;
-        const ns change = n < CHANGES_MAX ? next_change(m, scope, expr, wanted, ahead) : 0;
-        if (change > FAR - ahead)
-            return NS_NEVER;
-        ahead = change > 0 ? ahead + change : only_change(m, scope, expr, wanted, ahead);
+        ahead = next_moment(m, scope, expr, wanted, ahead, n);
         if (ahead == NS_NEVER)
             return NS_NEVER;
         if (sim_head(m->s)->gauging.gauge != NULL)

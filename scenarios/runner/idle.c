@@ -103,7 +103,7 @@ static bool fits_an_event(struct gauge *g)
         return true;
     struct margin *grown = g->n > g->max ? NULL : realloc(g->row, 2 * ((size_t)g->n + EVENT_MARGINS) * sizeof *grown);
     if (grown != NULL)
-        *g = (struct gauge){grown, g->n, 2 * (g->n + EVENT_MARGINS)};
+        *g = (struct gauge){.row = grown, .n = g->n, .max = 2 * (g->n + EVENT_MARGINS)};
     return grown != NULL;
 }
 
@@ -261,7 +261,7 @@ static uint64_t play_alone(struct run *r, uint64_t *story)
     uint64_t timer = sim_next_event(r->sim).what;
     uint32_t first, missed = run_missed(r, &first);
     struct margin margins[EVENT_MARGINS];
-    struct gauge gauge = {margins, 0, EVENT_MARGINS};
+    struct gauge gauge = {.row = margins, .max = EVENT_MARGINS};
     bool idle = true;
     sim_gauge(r->sim, &gauge);
     sim_rehearse(r->sim, true);
