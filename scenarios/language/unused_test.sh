@@ -30,6 +30,10 @@ param first = "nobody"\na, b:\n  if me = first: stop|5:11: warning: no node is n
 store db\na, b:\n  if me = "db": write db 1|no node is named "db"
 a: send b "x"\nb:\n  receive as m\n  if m.from = "A": stop|6:15: warning: no node is named "A"
 a, b:\n  if me = 1: stop|4:11: warning: a node's name is never equal to a number
+table t\na, b: wait for some t where now > 30s|4:33: warning: `now` begins at 12h
+table t\na, b: wait for some t where 30s <= now|4:33: warning: `now` begins at 12h
+table t\na, b: wait for some t where now > 12h30s|
+table t\na, b: wait for some t where now - 12h > 30s|
 case x\ncase y\n[y] node c\n[y] c: wait 1s\na, b:\n  if me = "c": stop|
 node w1..w3\na, b, w1..w3:\n  if me = "w2": stop|
 a, b:\n  let role = "leader"\n  if role = "leder": stop|5:13: warning: no line sets anything to "leder"; did you mean "leader"?

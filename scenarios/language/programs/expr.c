@@ -169,6 +169,18 @@ static void note_comparison(struct compile *c, const struct token *first, const 
         token_place(written), arena_text(c->checks->arena, text, strlen(text)), with_node};
 }
 
+/* People take `now` for the time since the start of the run. The right side has just been read. */
+static void warn_of_early_time(struct compile *c, const struct token *at, struct expr a, struct expr b)
+{
+    if (c->bad || c->checks == NULL || at->origin != 0 || a.constant == b.constant)
+        return;
+    const struct expr time = a.constant ? a : b;
+    const uint32_t other = a.constant ? b.first : a.first, end = a.constant ? c->exprs.n : b.first;
+    if (other + 1 == end && c->exprs.row[other].code == EX_NOW && time.type == TYPE_NS && time.value < WALL_START)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(at),
+                  "`now` begins at 12h, so it is already past this time; for 30s after the start, write 12h30s");
+}
+
 static struct expr binary(struct compile *c, const struct token *at, enum expr_code op, struct expr a, struct expr b)
 {
     if (c->bad)
@@ -799,6 +811,7 @@ static struct expr parse_comparison(struct compile *c)
     const struct expr right = parse_sum(c);
     if (op->kind == T_EQ || op->kind == T_NE)
         note_comparison(c, first, op, e, right);
+    warn_of_early_time(c, op, e, right);
     e = binary(c, op, (enum expr_code)(EX_EQ + (op->kind - T_EQ)), e, right);
     if (!c->bad && c->t->kind >= T_EQ && c->t->kind <= T_GE)
         complain(c, c->t, "comparisons cannot be chained; %s",
