@@ -252,10 +252,14 @@ static const struct record *last_deed(const struct believing *b)
 static void tell_last_look(struct believing *b)
 {
     const struct record *deed = last_deed(b), *look = NULL;
-    for (const struct record *r = b->line.h.records; deed != NULL && r < deed; r++)
-        if (is_look(r->verb) && r->actor == deed->actor && r->start == deed->start &&
-            !line_is_detail(b->line.h.plan, r))
+    for (const struct record *r = b->line.h.records; deed != NULL && r < deed; r++) {
+        if (r->actor != deed->actor || r->start != deed->start || line_is_detail(b->line.h.plan, r))
+            continue;
+        if (is_look(r->verb))
             look = r;
+        else if (r->verb == V_FAILED && deed->verb == V_RELEASES) /* it gives up because of the error */
+            look = NULL;
+    }
     if (look == NULL || deed->at - look->at < SLICE_LONG)
         return;
     SAY(sentence(b),

@@ -261,4 +261,8 @@ says 'a was about to run'
 sed '/^rule/,$d' ends.fence >lost.fence
 check "a pause that outlasts the run is not called harmless" 0 explain -v lost.fence --only 'before a writes db/n: pause a for 15s'
 says 'nothing breaks, but the run ends before the fault does'
+"$fencepost" new outbox >outbox.fence
+check "a worker that gives up a lock after an error did not act on an old answer" 0 explain outbox.fence --case today
+says 'believed that it held relay'
+says_not 'acted on that'
 conclude
