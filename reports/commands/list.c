@@ -15,6 +15,7 @@
 #include "scenarios/language/syntax/hints.h"
 #include "scenarios/real/real.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -439,6 +440,13 @@ static void topics(struct text *t)
     text_add(t, "\n`fencepost list TOPIC` shows a topic's words, and `fencepost list WORD` one word.\n");
 }
 
+/* `fencepost list wait for` needs no quotes. */
+static bool pair_named(struct text *t, const char *first, const char *second)
+{
+    char name[64];
+    return snprintf(name, sizeof name, "%s %s", first, second) < (int)sizeof name && all_named(t, name, by_name);
+}
+
 int command_list(const struct options *o)
 {
     struct text t = front_report(1);
@@ -447,6 +455,10 @@ int command_list(const struct options *o)
     if (o->n_operands == 0)
         topics(&t);
     for (uint32_t i = 0; i < o->n_operands; i++) {
+        if (i + 1 < o->n_operands && pair_named(&t, o->operand[i], o->operand[i + 1])) {
+            i++;
+            continue;
+        }
         if (list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near))
             continue;
         if (near != NULL)

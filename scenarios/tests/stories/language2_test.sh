@@ -70,4 +70,6 @@ for pair in jedis:redis-nx curator:zookeeper bullmq:sqs; do
     check "the client ${pair%:*} leads to a protocol" 0 list "${pair%:*}"
     says "protocol ${pair#*:}"
 done
+check "a name of two words needs no quotes" 0 list wait for
+says 'wait for (tables)'
 conclude
