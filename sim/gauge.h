@@ -34,6 +34,7 @@ struct gauge {
     struct margin *row;
     uint32_t n, max;           /* n goes on counting beyond max */
     uint64_t signs_beyond_max; /* a digest of how the comparisons came out that found no room */
+    bool prefers_right;        /* where both sides of an `and` or `or` decide, keep the margins of the right one */
 };
 
 /* What a search attaches to a run. All zeros: nothing is noted. sim.h lets a `struct sim` stand for its gauging. */

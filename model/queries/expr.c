@@ -367,10 +367,17 @@ static void keep_deciding_margins(struct gauge *g, const struct expr_op *op, con
     noted[n] = g->n;
     if ((op->code != EX_AND && op->code != EX_OR) || stack[n - 2].tag != TAG_BOOL || stack[n - 1].tag != TAG_BOOL)
         return;
-    if (stack[n - 2].v == (op->code == EX_OR))
-        g->n = noted[n - 1];
-    else if (stack[n - 1].v == (op->code == EX_OR) && noted[n - 1] == g->n)
-        g->n = noted[n - 2];
+    const bool left_decides = stack[n - 2].v == (op->code == EX_OR);
+    const bool right_decides = stack[n - 1].v == (op->code == EX_OR);
+    const uint32_t left = noted[n - 2], right = noted[n - 1];
+    if (right_decides && g->prefers_right && g->n <= g->max) {
+        memmove(g->row + left, g->row + right, (g->n - right) * sizeof *g->row);
+        g->n -= right - left;
+    } else if (left_decides) {
+        g->n = right;
+    } else if (right_decides && right == g->n) {
+        g->n = left;
+    }
 }
 
 /* An op has failed, and its result would have been the top of the stack. If that op lies in the right side of an `and`

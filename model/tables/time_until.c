@@ -76,16 +76,21 @@ static ns next_change(struct m *m, struct expr_scope scope, uint32_t expr, bool 
     return soonest;
 }
 
-/* A digest of the result, of each comparison, and of how often each `%` has started again from 0. */
-static uint64_t all_outcomes(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
+/* What a binary search compares. An `and` stays false for as long as one false side does, so either side may be used. */
+enum outcome { OUTCOME_RESULT, OUTCOME_LEFT_SIDES, OUTCOME_RIGHT_SIDES };
+
+/* A digest of the result, of the comparisons that decide it, and of how often each `%` in them has started again. */
+static uint64_t outcome_at(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead,
+                           enum outcome kind)
 {
     struct margin row[MARGINS_MAX];
-    struct gauge gauge = {.row = row, .max = MARGINS_MAX};
-    struct gauge *before = sim_gauge(m->s, &gauge);
+    struct gauge gauge = {.row = row, .max = MARGINS_MAX, .prefers_right = kind == OUTCOME_RIGHT_SIDES};
+    struct gauge *of_search = sim_gauge(m->s, kind == OUTCOME_RESULT ? NULL : &gauge);
     const bool come = has_come(m, scope, expr, wanted, ahead);
-    sim_gauge(m->s, before);
+    sim_gauge(m->s, of_search);
     uint64_t digest = hash_step(gauge.signs_beyond_max, come);
     for (uint32_t i = 0; i < gauge.n && i < gauge.max; i++) {
+        digest = hash_step(digest, row[i].op);
         if (row[i].kind == MARGIN_SIGN)
             digest = hash_step(digest, row[i].value < 0);
         else if (row[i].kind == MARGIN_QUOTIENT && row[i].op > 0 && m->p->exprs[row[i].op - 1].code == EX_REMAINDER)
@@ -94,29 +99,20 @@ static uint64_t all_outcomes(struct m *m, struct expr_scope scope, uint32_t expr
     return digest;
 }
 
-static uint64_t result_only(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
+/* A binary search for a moment at which the outcome of `early` ends. It assumes that no comparison changes back. */
+static ns bisect(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns early, enum outcome kind)
 {
-    return has_come(m, scope, expr, wanted, ahead);
-}
-
-typedef uint64_t outcome_fn(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead);
-
-/* A binary search for the first moment after `early` with another outcome. It assumes that no outcome comes back. */
-static ns bisect(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns early, outcome_fn *outcome)
-{
-    struct gauge *of_search = sim_gauge(m->s, NULL);
-    const uint64_t first = outcome(m, scope, expr, wanted, early);
-    ns late = outcome(m, scope, expr, wanted, FAR) == first ? NS_NEVER : FAR;
-    while (late != NS_NEVER && late - early > 1) {
+    const uint64_t first = outcome_at(m, scope, expr, wanted, early, kind);
+    ns late = FAR;
+    if (outcome_at(m, scope, expr, wanted, late, kind) == first)
+        return NS_NEVER;
+    while (late - early > 1) {
         ns middle = early + (late - early) / 2;
-        if (outcome(m, scope, expr, wanted, middle) == first)
+        if (outcome_at(m, scope, expr, wanted, middle, kind) == first)
             early = middle;
         else
             late = middle;
     }
-    sim_gauge(m->s, of_search);
-    if (of_search != NULL)
-        (void)has_come(m, scope, expr, wanted, FAR);
     return late;
 }
 
@@ -129,7 +125,13 @@ static ns next_moment(struct m *m, struct expr_scope scope, uint32_t expr, bool 
         return NS_NEVER;
     if (change > 0)
         return ahead + change;
-    return bisect(m, scope, expr, wanted, ahead, passed < 2 * CHANGES_MAX ? all_outcomes : result_only);
+    if (sim_head(m->s)->gauging.gauge != NULL) /* a search has to see what "never" rests on */
+        (void)has_come(m, scope, expr, wanted, FAR);
+    if (passed >= 2 * CHANGES_MAX)
+        return bisect(m, scope, expr, wanted, ahead, OUTCOME_RESULT);
+    const ns by_left = bisect(m, scope, expr, wanted, ahead, OUTCOME_LEFT_SIDES);
+    const ns by_right = bisect(m, scope, expr, wanted, ahead, OUTCOME_RIGHT_SIDES);
+    return by_left > by_right ? by_left : by_right;
 }
 
 /* The gauge of a search sees both sides of each change, and not the way there. */

@@ -73,7 +73,7 @@ static bool is_number(uint8_t type) { return type == TYPE_INT || type == TYPE_NS
 static enum value_type product_type(struct compile *c, const struct token *at, enum expr_code op, uint8_t a, uint8_t b)
 {
     if (op == EX_REMAINDER && (a == TYPE_NS || b == TYPE_NS))
-        complain(c, at, "'%%' takes two numbers, and no duration");
+        complain(c, at, "'%%' takes two numbers, and no duration; divide first, as in now / 1s %% 60");
     if (!is_number(a) || !is_number(b) || (b == TYPE_NS && a == (op == EX_MUL ? TYPE_NS : TYPE_INT)))
         complain(c, at, "'%s' cannot be used between %s and %s", at->text, type_names[a], type_names[b]);
     if (b == TYPE_NS)
