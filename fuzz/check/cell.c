@@ -236,11 +236,10 @@ static void search_arrivals(struct cell_search *c, struct space *written)
 
 static rule_set signs_of(const struct design *d, enum row row)
 {
-    bool has_data = design_has_data(d->bare);
     if (row_is_takeover(row))
         return 0;
     return RULES_OF_RESULTS |
-           (!has_data || (!d->quick && row != ROW_SEVERAL) ? two_holders(has_data && !d->has_leaders) : 0);
+           (!d->has_data || (!d->quick && row != ROW_SEVERAL) ? two_holders(d->has_data && !d->has_leaders) : 0);
 }
 
 /* If a counter needs longer faults, *written becomes a space that has them. */

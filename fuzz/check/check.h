@@ -40,6 +40,7 @@ struct design {
     uint64_t cases;   /* a bit for each case that has this design */
     bool quick;       /* only harm counts, and not its lengths */
     bool scored;      /* its runs are only counted, and never shown */
+    bool has_data;    /* see design_has_data() */
     bool has_leaders; /* some step of the file is `lead` */
     bool thorough;    /* it keeps its whole budget although it is unsafe */
     uint64_t work;    /* its budget, while it may be safe */

@@ -59,7 +59,13 @@ static bool open_table(struct design *d, struct diags *diags)
             d->cell[row].kind = CELL_ABSENT;
             d->known |= UINT32_C(1) << row;
         }
-    return d->bare != NULL;
+    if (d->bare == NULL)
+        return false;
+    struct diags ignored;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &ignored);
+    d->has_data = design_has_data(d->bare, c);
+    compiled_free(c);
+    return true;
 }
 
 bool design_open(struct design *d, const struct check_options *o, const struct scenario *written, uint32_t case_index,
@@ -164,7 +170,7 @@ bool design_has_subject(const struct design *d)
 {
     struct diags diags;
     struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
-    bool has = c == NULL || n_resources(&c->model) > 0 || plan_states(&c->model) != 0 || design_has_data(d->bare);
+    bool has = c == NULL || n_resources(&c->model) > 0 || plan_states(&c->model) != 0 || d->has_data;
     compiled_free(c);
     return has;
 }
@@ -199,8 +205,7 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
     if (d->narrowing != NULL)
         return d->narrowing->wanted;
     uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | RIGHT_RESULT_WANTED | (c->violates ? 0 : c->signs);
-    bool has_data = design_has_data(d->bare);
-    bool all_rules = !has_data || lesson_case(d->written) >= 0; /* a lesson may be about a service's promise */
+    bool all_rules = !d->has_data || lesson_case(d->written) >= 0; /* a lesson may be about a service's promise */
     for (uint32_t i = 0; i < n_rules(&c->model); i++) {
         uint32_t kind = rule_of(&c->model, i)->kind;
         bits |= (uint64_t)(kind == INV_HARM || (all_rules && kind == INV_PROTOCOL)) << i;
@@ -209,7 +214,7 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
     bits |= (uint64_t) !((c->model.off_for_some | c->idle) >> GATE_STORE_TOKEN & 1) << INV_TOKEN_ORDER;
     if (c->model.leadership != 0) /* two leaders are harm only by these rules */
         return bits | UINT64_C(1) << INV_ONE_LEADER_PER_TERM | UINT64_C(1) << INV_SINGLE_PRIMARY;
-    return has_data ? bits : bits | two_holders(false);
+    return d->has_data ? bits : bits | two_holders(false);
 }
 
 uint64_t design_lesser(const struct design *d, const struct compiled *c)

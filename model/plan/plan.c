@@ -82,3 +82,11 @@ bool process_may_lose_memory(const struct model_plan *p, uint16_t process)
     }
     return false;
 }
+
+bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column)
+{
+    for (; expr != NONE32 && p->exprs[expr].code != EX_END; expr++)
+        if (p->exprs[expr].code == EX_COLUMN && p->exprs[expr].arg == column)
+            return true;
+    return false;
+}

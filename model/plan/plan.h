@@ -533,4 +533,7 @@ static inline void difference_note(struct difference *d, int64_t a, int64_t b)
     d->most = a - b > d->most ? a - b : d->most;
 }
 
+/* Whether an expression (NONE32: there is none) reads this column of the row. */
+bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column);
+
 #endif

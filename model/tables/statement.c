@@ -15,14 +15,6 @@ uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint3
     return NONE32;
 }
 
-bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column)
-{
-    for (; expr != NONE32 && p->exprs[expr].code != EX_END; expr++)
-        if (p->exprs[expr].code == EX_COLUMN && p->exprs[expr].arg == column)
-            return true;
-    return false;
-}
-
 static bool is_pair(const struct expr_op *a, const struct expr_op *b, uint32_t column)
 {
     return a->code == EX_COLUMN && a->arg == column && (b->code == EX_CONST || b->code == EX_CAPTURE);

@@ -11,8 +11,6 @@
 
 /* The expression that the statement sets a column to; NONE32: it leaves the column alone. */
 uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint32_t column);
-/* Whether an expression (NONE32: there is none) reads this column of the row. */
-bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column);
 /* The next X of `COLUMN = X` in the WHERE, where X is a constant or a value of the client. NULL: there are no more.
  * *cursor is 0 at first. */
 const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
