@@ -54,7 +54,7 @@ void sample_several_faults(struct sweeping *w)
     } else {
         cell->kind = CELL_SAFE;
     }
-    cell->sample.played = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
+    cell->sample.played = s != NULL && cell->kind == CELL_SAFE ? s->played - s->errors : 0;
     search_free(s);
 }
 
