@@ -21,7 +21,7 @@ bool sweeper_begin(struct sweeper *w, const struct space *sp)
     for (uint32_t k = 0; k < 2; k++)
         room->end[k] = (struct end){.room = room,
                                     .run = space_run(sp, run_new_bare(&sp->c)),
-                                    .gauge = {room->margins[k], 0, SWEEP_MARGINS},
+                                    .gauge = {.row = room->margins[k], .max = SWEEP_MARGINS},
                                     .words = {room->times[k], 0, SWEEP_TIMES}};
     w->run = room->end[0].run;
     return room->end[0].run != NULL && room->end[1].run != NULL;

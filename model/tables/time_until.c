@@ -76,7 +76,7 @@ static ns next_change(struct m *m, struct expr_scope scope, uint32_t expr, bool 
     return soonest;
 }
 
-/* What a binary search compares. An `and` stays false for as long as one false side does, so either side may be used. */
+/* What a binary search compares. An `and` stays false while one false side does, so either side may be used. */
 enum outcome { OUTCOME_RESULT, OUTCOME_LEFT_SIDES, OUTCOME_RIGHT_SIDES };
 
 /* A digest of the result, of the comparisons that decide it, and of how often each `%` in them has started again. */
