@@ -176,6 +176,14 @@ void statement_gives_row(struct m *m, uint16_t client, const struct instr *k, ui
     }
 }
 
+/* If the answer to a grant was lost, the next claim only extends that grant. Later writes speak for it all the same. */
+void statement_succeeded(struct m *m, uint16_t client, const struct instr *k, uint32_t row)
+{
+    struct holding *g = holding_of(m, client, row_resource(m->p, row));
+    if (g->given != 0 && statement_claims(m->p, k))
+        g->grant = g->given;
+}
+
 /* What the statement did to the grant of its row, as this thread sees it from now on. */
 static void take_change(struct m *m, uint16_t client, const struct call *c, uint32_t row, const struct message *msg)
 {
@@ -186,6 +194,8 @@ static void take_change(struct m *m, uint16_t client, const struct call *c, uint
         grant_arrived(m, client, resource, msg->arg[REPLY_GRANT], c->first_sent, 0);
     else if (change == CHANGE_END || change == CHANGE_FINISH)
         g->held = 0;
+    else
+        statement_succeeded(m, client, client_instr(m, client), row);
 }
 
 static void value_answered(struct m *m, uint16_t client, const struct instr *k, const struct message *msg)

@@ -453,6 +453,9 @@ void script_answered(struct m *m, uint16_t client, const struct message *msg)
         client_fail(m, client, (enum error)msg->arg[REPLY_ERROR]);
         return;
     }
+    for (const struct instr *part = k + 1; part < end_of(m->p, k); part++)
+        if (step_writes_rows(part) && part->row != NONE16)
+            statement_succeeded(m, client, part, part->row);
     forget_last_job(m, client, k);
     client_leave_step(m, client);
     client_go_to(m, client, k->jump);
