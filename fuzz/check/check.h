@@ -40,7 +40,7 @@ struct design {
     uint64_t cases;   /* a bit for each case that has this design */
     bool quick;       /* only harm counts, and not its lengths */
     bool scored;      /* its runs are only counted, and never shown */
-    bool has_data;    /* see design_has_data() */
+    bool has_data;    /* it has data, a side effect or a rule of its own, so two holders alone are no harm */
     bool has_leaders; /* some step of the file is `lead` */
     bool thorough;    /* it keeps its whole budget although it is unsafe */
     uint64_t work;    /* its budget, while it may be safe */
@@ -55,9 +55,9 @@ struct design {
     } kin;
     const struct narrowing *narrowing; /* NULL: all harm counts */
     struct check_cell cell[ROWS];
-    /* NULL until check_requirements(). */
-    struct answer *answer;
-    struct compiled *c; /* of `bare` */
+    struct answer *answer; /* NULL until check_requirements() */
+    /* Of `bare`. NULL: it has errors, or there was no memory. */
+    struct compiled *c;
     struct result_judge *judge;
 };
 

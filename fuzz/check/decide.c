@@ -220,11 +220,8 @@ static void decide(struct design *d, struct answer *a, bool is_shown)
 
 bool check_requirements(struct design *d, bool is_shown)
 {
-    static struct diags diags;
     struct answer *a = calloc(1, sizeof *a);
     ASSERT(d->answer == NULL);
-    d->c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
-    d->judge = d->c == NULL ? NULL : result_judge_new(d->c);
     bool is_listed = a != NULL && d->judge != NULL && list_requirements(d, a);
     if (is_listed)
         decide(d, a, is_shown);

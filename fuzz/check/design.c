@@ -44,6 +44,17 @@ struct cell_run design_with_lines(const struct design *d, const struct check_cel
     return x;
 }
 
+static bool has_own_rule(const struct design *d)
+{
+    for (uint32_t i = 0; i < d->c->n_expectations; i++)
+        if (d->c->expectations[i].when == EXPECT_ALWAYS)
+            return true;
+    for (uint32_t i = 0; i < d->c->model.n_own_lines; i++)
+        if (strcmp(rule_of(&d->c->model, d->c->model.own_lines[i].rule)->name, END_RULE) != 0)
+            return true;
+    return false;
+}
+
 static bool open_table(struct design *d, struct diags *diags)
 {
     for (uint32_t row = 0; row < ROWS; row++)
@@ -62,9 +73,9 @@ static bool open_table(struct design *d, struct diags *diags)
     if (d->bare == NULL)
         return false;
     struct diags ignored;
-    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &ignored);
-    d->has_data = design_has_data(d->bare, c);
-    compiled_free(c);
+    d->c = scenario_compile(d->bare, d->case_index, 0, 0, &ignored);
+    d->judge = d->c == NULL ? NULL : result_judge_new(d->c);
+    d->has_data = d->judge != NULL && (result_scope(d->judge)->has_data || has_own_rule(d));
     return true;
 }
 
@@ -168,11 +179,7 @@ int32_t lesson_case(const struct scenario *s)
 
 bool design_has_subject(const struct design *d)
 {
-    struct diags diags;
-    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
-    bool has = c == NULL || n_resources(&c->model) > 0 || plan_states(&c->model) != 0 || d->has_data;
-    compiled_free(c);
-    return has;
+    return d->judge == NULL || n_resources(&d->c->model) > 0 || plan_states(&d->c->model) != 0 || d->has_data;
 }
 
 static enum finding_kind worst_before(const struct design *d, enum row end)

@@ -15,6 +15,7 @@
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
 #include "model/replicas/replica.h"
+#include "model/tables/row_data.h"
 #include "model/tables/table.h"
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
@@ -123,6 +124,8 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
         holding_sign(m, c, NONE16);
         act_begin(m, client, client, client_rows_held(m, client));
+    } else if (statement_sets_only_data(m->p, k)) {
+        holding_sign(m, c, NONE16);
     }
     if (row != NONE16) {
         c->about = row_resource(m->p, row);

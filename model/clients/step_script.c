@@ -16,6 +16,7 @@
 #include "model/program/graph.h"
 #include "model/queries/expr.h"
 #include "model/queries/scan.h"
+#include "model/tables/row_data.h"
 #include "model/tables/table.h"
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
@@ -291,9 +292,9 @@ static uint16_t inner_call(const struct script *x, const struct instr *k, uint16
     if (m->p->tables[k->table].kind != TABLE_PLAIN && row != NONE16) {
         c->about = row_resource(m->p, row);
         speak_for_row(x, c);
-    } else if (m->p->tables[k->table].kind == TABLE_PLAIN && k->op != OP_GET) {
-        sign_write(x, c);
     }
+    if ((m->p->tables[k->table].kind == TABLE_PLAIN && k->op != OP_GET) || statement_sets_only_data(m->p, k))
+        sign_write(x, c);
     return call;
 }
 

@@ -55,7 +55,7 @@ static void name_rows(const struct roster *p, struct judge_name *names)
         const struct table_plan *t = &p->tables[p->rows[i].table];
         for (uint32_t column = 0; column < t->columns; column++) {
             struct judge_name *cell = &names[p->cells[cell_at(p, i, column)].name];
-            if (t->kind == TABLE_PLAIN)
+            if (column_is_data(p, t, column))
                 first_wins(&cell->data, data++);
             else if (column_has_meaning(t, column))
                 first_wins(&cell->meant, row_resource(p, i));
@@ -67,7 +67,8 @@ uint32_t judge_data_count(const struct roster *p)
 {
     uint32_t n = p->n_registers;
     for (uint32_t i = 0; i < p->n_tables; i++)
-        n += p->tables[i].kind == TABLE_PLAIN ? (uint32_t)p->tables[i].rows * p->tables[i].columns : 0;
+        for (uint32_t column = 0; column < p->tables[i].columns; column++)
+            n += column_is_data(p, &p->tables[i], column) ? p->tables[i].rows : 0;
     return n;
 }
 

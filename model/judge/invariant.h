@@ -241,7 +241,7 @@ struct judge {                     /* what an invariant function gets */
     struct listener listeners[LISTENERS_MAX];
 };
 
-/* How many places hold the data that locks protect: registers, and the cells of tables without `as`. */
+/* How many places hold the data that locks protect: registers, and the cells of each column_is_data(). */
 uint32_t judge_data_count(const struct roster *p);
 /* judge_memory.c: places the memory, all but its `state`, at `base`, which is aligned to 8. Returns how many bytes that
  * takes. base NULL: it only measures. */

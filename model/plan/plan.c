@@ -83,6 +83,11 @@ bool process_may_lose_memory(const struct model_plan *p, uint16_t process)
     return false;
 }
 
+bool expr_is_constant(const struct model_plan *p, uint32_t expr)
+{
+    return expr != NONE32 && p->exprs[expr].code == EX_CONST && p->exprs[expr + 1].code == EX_END;
+}
+
 bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column)
 {
     for (; expr != NONE32 && p->exprs[expr].code != EX_END; expr++)

@@ -533,7 +533,8 @@ static inline void difference_note(struct difference *d, int64_t a, int64_t b)
     d->most = a - b > d->most ? a - b : d->most;
 }
 
-/* Whether an expression (NONE32: there is none) reads this column of the row. */
-bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column);
+/* For both, expr may be NONE32: there is no expression. */
+bool expr_is_constant(const struct model_plan *p, uint32_t expr);
+bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column); /* of the row */
 
 #endif

@@ -197,6 +197,7 @@ struct server_plan {
 struct column_plan {
     name_id name; /* `epoch` */
     uint16_t table;
+    uint16_t data_beside_grant; /* 1: its table is a lock or queue, and it holds the user's data all the same */
 };
 
 struct row_plan {
@@ -378,6 +379,10 @@ static inline uint32_t cell_at(const struct roster *p, uint32_t row, uint32_t co
 static inline bool column_has_meaning(const struct table_plan *t, uint32_t column)
 {
     return column == t->owner || column == t->token || column == t->until || column == t->state;
+}
+static inline bool column_is_data(const struct roster *p, const struct table_plan *t, uint32_t column)
+{
+    return t->kind == TABLE_PLAIN || p->columns[t->first_column + column].data_beside_grant;
 }
 static inline uint16_t job_resource(const struct roster *p, uint32_t job) { return (uint16_t)(p->n_locks + job); }
 static inline uint16_t row_resource(const struct roster *p, uint32_t row)

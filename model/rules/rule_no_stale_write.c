@@ -10,7 +10,7 @@
  * guards the store. A compare-and-set over another holder's value is not stale, because it has read that value.
  *
  * A write without a token belongs to the lock or job that its thread got last, also after the release. It is stale if
- * a later holder has written the same key, or the same column of a row in a table without `as`. It is not stale if it
+ * a later holder has written the same key, or the same column of data in a row of a table. It is not stale if it
  * builds on the newer value, if it changes nothing, or if holders write that place only after their release.
  */
 #include "model/judge/rule.h"

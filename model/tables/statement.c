@@ -37,14 +37,9 @@ const struct expr_op *statement_compares(const struct model_plan *p, const struc
     return NULL;
 }
 
-static bool is_constant(const struct model_plan *p, uint32_t expr)
-{
-    return expr != NONE32 && p->exprs[expr].code == EX_CONST && p->exprs[expr + 1].code == EX_END;
-}
-
 static bool is_none(const struct model_plan *p, uint32_t expr)
 {
-    return is_constant(p, expr) && p->exprs[expr].tag == TAG_NONE;
+    return expr_is_constant(p, expr) && p->exprs[expr].tag == TAG_NONE;
 }
 
 bool statement_gives_up(const struct model_plan *p, const struct instr *k)
@@ -52,7 +47,8 @@ bool statement_gives_up(const struct model_plan *p, const struct instr *k)
     const struct table_plan *t = &p->tables[k->table];
     uint32_t state = statement_sets(p, k, t->state);
     return k->op == OP_ERASE || is_none(p, statement_sets(p, k, t->owner)) ||
-           (is_constant(p, state) && judge_is_done(p, t, (struct value){p->exprs[state].imm, p->exprs[state].tag}));
+           (expr_is_constant(p, state) &&
+            judge_is_done(p, t, (struct value){p->exprs[state].imm, p->exprs[state].tag}));
 }
 
 /* `where owner = me`, with no `or` beside it. */

@@ -77,6 +77,7 @@ static const struct lock_plan locks[1] = {{.name = LEADER, .kind = LOCK_CENTRAL,
 static const struct queue_plan queues[1] = {{.name = JOBS, .service = 1, .first_job = 0, .jobs = 3, .lease = LEASE}};
 static const struct job_plan jobs[3] = {
     {INVOICE, INVOICE_QUOTED, 0, 1}, {W1, W1_QUOTED, 0, 1}, {MAIL, MAIL_QUOTED, 0, 0}};
+static const struct column_plan columns[7] = {[4] = {.table = 1}, {.table = 1}, {.table = 2}};
 static const struct table_plan tables[3] = {{.name = TASKS,
                                              .service = 2,
                                              .kind = TABLE_QUEUE,
@@ -152,6 +153,7 @@ static const struct model_plan model = {.lease_clock = CLOCK_BOOTTIME,
                                         .queues = queues,
                                         .jobs = jobs,
                                         .tables = tables,
+                                        .columns = columns,
                                         .rows = rows,
                                         .cells = cells,
                                         .words = words,

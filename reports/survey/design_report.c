@@ -129,10 +129,8 @@ void design_report_free(struct design_report *r)
         arena_free(&r->design[i].outcomes.arena);
         free(r->design[i].grid.requirement);
     }
-    if (r->fixed != NULL) {
-        r->fixed->bare = NULL; /* the fix owns it */
-        design_close(r->fixed);
-    }
+    if (r->fixed != NULL)
+        answer_free(r->fixed->answer); /* the fix owns the rest */
     free(r->fixed);
     free(r->fix.grid.requirement);
     free(r);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "model/program/summary.h"
+#include "model/tables/row_data.h"
 #include "scenarios/language/events/events.h"
 #include "scenarios/language/passes.h"
 #include "scenarios/language/program_usage.h"
@@ -283,6 +284,15 @@ static void set_lists(struct compile *c)
     m->n_vars += c->shared.n * c->processes.n;
 }
 
+static void find_data_beside_grants(struct compile *c)
+{
+    const struct model_plan *m = &c->out->model;
+    for (uint32_t i = 0; i < m->n_columns && !c->arena->failed; i++) {
+        struct column_plan *k = &c->column_plans.row[i];
+        k->data_beside_grant = column_holds_data_beside_grant(m, k->table, i - m->tables[k->table].first_column);
+    }
+}
+
 static bool all_repeat_for_ever(const struct compile *c)
 {
     uint32_t n = 0;
@@ -382,6 +392,7 @@ void finish_plan(struct compile *c)
     plan_transactions(c);
     set_sim(c);
     set_lists(c);
+    find_data_beside_grants(c);
     set_modes(c);
     note_clocks(c);
     number_drawers(c);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "model/program/graph.h"
+#include "model/tables/row_data.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 #include "scenarios/runner/flow.h"
@@ -112,11 +113,6 @@ static void find_failure_handlers(struct result_judge *j)
 
 /* --- when a broken rule can be excused ------------------------------------------------------------------------- */
 
-static bool is_constant(const struct model_plan *p, uint32_t expr)
-{
-    return p->exprs[expr].code == EX_CONST && p->exprs[expr + 1].code == EX_END;
-}
-
 /* A result says only whether a job is open. That is all there is to say if every attempt ends it in the same way. */
 static bool jobs_end_alike(const struct model_plan *p, uint32_t table)
 {
@@ -128,7 +124,7 @@ static bool jobs_end_alike(const struct model_plan *p, uint32_t table)
             if (expr == NONE32 || statement_claims(p, k) || (column_has_meaning(t, i) && i != t->state))
                 continue;
             const struct expr_op *op = &p->exprs[expr];
-            if (!is_constant(p, expr))
+            if (!expr_is_constant(p, expr))
                 return false;
             if (i != t->state || !judge_is_done(p, t, (struct value){op->imm, op->tag}))
                 continue;
@@ -150,7 +146,7 @@ static void find_left_out_data(struct result_judge *j)
         const struct table_plan *t = &p->tables[p->rows[row].table];
         for (uint32_t i = 0, cell = cell_at(p, row, 0); i < t->columns; i++, cell++) {
             bool left_out = x->left_out[x->columns + t->first_column + i] > LEFT_UNWRITTEN || x->ignored_row[row] ||
-                            x->ignored_cell[cell] || (t->kind != TABLE_PLAIN && !column_has_meaning(t, i));
+                            x->ignored_cell[cell] || (!column_is_data(&p->roster, t, i) && !column_has_meaning(t, i));
             j->left_out_data |= (uint64_t)left_out << (p->n_registers + cell) % 64;
         }
     }
@@ -188,6 +184,18 @@ static bool loops_change(const struct result_judge *j)
     return false;
 }
 
+/* A value that is set together with a grant and is not compared, such as the time of a release, does not count. */
+static bool changes_data(const struct subjects *x, const struct instr *k)
+{
+    const bool changes_grant = k->table != NONE16 && x->p->tables[k->table].kind != TABLE_PLAIN &&
+                               !statement_sets_only_data(x->p, k);
+    uint32_t cursor = 0, value, subject;
+    while (!step_claims_job(x->p, k) && (subject = step_target(x, k, &cursor, &value)) != NONE32)
+        if (!changes_grant || x->left_out[subject] == LEFT_IN)
+            return true;
+    return false;
+}
+
 static void find_scope(struct result_judge *j)
 {
     struct result_scope *scope = &j->scope;
@@ -195,6 +203,8 @@ static void find_scope(struct result_judge *j)
         scope->has_places |= j->subjects.left_out[i] == LEFT_IN;
         scope->has_endless |= j->subjects.left_out[i] == LEFT_UNSETTLED;
     }
+    for (uint32_t pc = 0; pc < j->c->model.n_code; pc++)
+        scope->has_data |= j->subjects.of_user[pc] && changes_data(&j->subjects, &j->c->model.code[pc]);
     scope->compares = scope->has_places && scope->settles && scope->workers <= RESULT_WORKERS_MAX;
     scope->excusable = excusable_rules(j);
     find_left_out_data(j);

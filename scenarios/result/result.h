@@ -130,6 +130,7 @@ enum left_out {
 struct result_scope {
     uint32_t workers;
     bool compares; /* there is a place to compare, and there are few enough workers */
+    bool has_data; /* the programs change something but a lock, which the comparison or a rule judges */
     bool has_places;
     bool has_peers;     /* nodes without a lock or queue ping each other, or use tables at each other */
     bool settles;       /* the run without faults does */

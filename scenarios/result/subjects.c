@@ -6,6 +6,7 @@
 
 #include "model/program/access.h"
 #include "model/program/graph.h"
+#include "model/tables/row_data.h"
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
@@ -59,7 +60,7 @@ static uint32_t table_target(const struct subjects *x, const struct instr *k, ui
     const struct table_plan *t = &x->p->tables[k->table];
     if (*cursor == 0) {
         *cursor = 1;
-        if (k->op != OP_UPDATE || t->kind != TABLE_PLAIN)
+        if (k->op != OP_UPDATE || (t->kind != TABLE_PLAIN && !statement_sets_only_data(x->p, k)))
             return x->tables + k->table;
     }
     for (; *cursor <= t->columns; ++*cursor) {
@@ -144,14 +145,15 @@ static void find_user_steps(struct subjects *x)
     }
 }
 
-/* Of a queue, only the open jobs count. */
+/* The rows of a queue count as open jobs, and those of a lock do not count. */
 static bool holds_data(const struct subjects *x, uint32_t subject)
 {
     if (subject < x->columns || subject >= x->queues)
         return true;
     if (subject >= x->tables)
         return x->p->tables[subject - x->tables].kind != TABLE_LOCK;
-    return x->p->tables[x->p->columns[subject - x->columns].table].kind == TABLE_PLAIN;
+    const struct table_plan *t = &x->p->tables[x->p->columns[subject - x->columns].table];
+    return column_is_data(&x->p->roster, t, subject - x->columns - t->first_column);
 }
 
 static void find_written(struct subjects *x)

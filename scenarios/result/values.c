@@ -71,16 +71,14 @@ static void read_row(const struct subjects *x, struct sim *s, uint32_t row, stru
     uint32_t table = p->rows[row].table;
     const struct table_plan *t = &p->tables[table];
     bool judged = x->left_out[x->tables + table] == LEFT_IN, varies = x->traits[x->tables + table] & TRAIT_KEYS_VARY;
-    if (t->kind == TABLE_LOCK || x->ignored_row[row])
+    if (x->ignored_row[row])
         return;
     struct value key = query_row_key(s, row);
     if (key.tag == TAG_NONE)
         return;
-    if (t->kind == TABLE_QUEUE) {
-        if (judged && query_is_open(s, row_resource(p, row)))
-            put(r, place_of(PLACE_JOB, table, 1, varies ? no_key : key), one);
-        return;
-    }
+    if (t->kind == TABLE_QUEUE && judged && query_is_open(s, row_resource(p, row)))
+        put(r, place_of(PLACE_JOB, table, 1, varies ? no_key : key), one);
+    judged &= t->kind == TABLE_PLAIN;
     if (t->expiry != 0 && query_cell(s, cell_at(p, row, t->expiry - 1U)).tag == TAG_NS)
         return; /* it is going to expire, and only the timing decides whether it has yet */
     if (judged)

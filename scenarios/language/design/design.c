@@ -234,51 +234,6 @@ bool design_has_leaders(const struct scenario *s)
     return false;
 }
 
-/* A table with `as lock` in which every column is a part of the lock. */
-static bool is_only_lock(const struct model_plan *p, const struct table_plan *t)
-{
-    for (uint32_t i = 0; i < t->columns; i++)
-        if (i != t->owner && i != t->token && i != t->until && i + 1 != t->expiry &&
-            (t->alive == NONE32 || !expr_reads_column(p, t->alive, i)))
-            return false;
-    return t->kind == TABLE_LOCK;
-}
-
-/* Whether the step that begins with `word` only takes, renews or releases a lock that the user built from a table. */
-static bool changes_only_lock(const struct compiled *c, const struct token *word)
-{
-    const struct token *name = word + 1;
-    if (token_is(name, "first") || token_is(name, "all"))
-        name++;
-    for (uint32_t i = 0; c != NULL && i < c->model.n_tables; i++)
-        if (token_is(name, c->sim.names->text[c->model.tables[i].name]))
-            return !token_is(word, "effect") && is_only_lock(&c->model, &c->model.tables[i]);
-    return false;
-}
-
-bool design_has_data(const struct scenario *s, const struct compiled *c)
-{
-    static const char *const words[] = {"write", "update", "insert", "delete", "effect", "complete"};
-    const struct scenario *written = unexpanded(s);
-    bool in_program = false;
-    for (uint32_t i = 0; i < written->src.lines.n; i = next_user_line(written, i)) {
-        const struct line *line = &written->src.lines.row[i];
-        if (line->n == 0)
-            continue;
-        const struct token *t = line_start(written, line);
-        if (line->depth == 0)
-            in_program = !token_is(t, "lock");
-        if (line->depth == 0 && token_is(t, "always"))
-            return true;
-        for (; in_program && t->kind != T_END; t++)
-            for (size_t k = 0; k < sizeof words / sizeof *words; k++)
-                if (token_is(t, words[k]) && (t == line_start(written, line) || t[-1].kind == T_COLON) &&
-                    !changes_only_lock(c, t))
-                    return true;
-    }
-    return s->n_rules > 0;
-}
-
 /* --- another value ------------------------------------------------------------------------------------------ */
 
 bool design_has_param(const struct scenario *s, const char *name)

@@ -29,10 +29,6 @@ struct fault_lines {
 /* Those that this case has, in the order of the file. */
 struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index);
 
-/* Whether the user's own lines write data, cause a side effect, or state a rule. The row of a lock is no data.
- * c: the case, compiled; NULL if it has errors. */
-bool design_has_data(const struct scenario *s, const struct compiled *c);
-
 bool design_has_leaders(const struct scenario *s);
 bool design_has_replicas(const struct scenario *s);
 

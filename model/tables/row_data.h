@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * row_data.h - which columns of a table with `as lock` or `as queue` hold the user's data, and which describe the
+ * grant. For example, the row of an account may hold both its lock and its balance.
+ */
+#ifndef FENCEPOST_MODEL_ROW_DATA_H
+#define FENCEPOST_MODEL_ROW_DATA_H
+
+#include "model/plan/plan.h"
+
+/* The value of column_plan.data_beside_grant. It needs all programs of the plan. */
+bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, uint32_t column);
+/* Whether the step is an update of the user's that sets only such columns. */
+bool statement_sets_only_data(const struct model_plan *p, const struct instr *k);
+
+#endif
