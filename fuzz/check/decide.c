@@ -203,7 +203,9 @@ static uint32_t find_doubts(const struct design *d, const struct answer *a)
 static void decide(struct design *d, struct answer *a, bool is_shown)
 {
     (void)learn(a, d, d);
-    if (is_complete(d))
+    if (a->reached.mishaps & MISHAP_TOO_MANY_TURNS)
+        d->cell[ROW_NONE].design.gap = GAP_TOO_MANY_TURNS;
+    else if (is_complete(d))
         settle(d, a, UINT64_MAX);
     if (design_worst(d) != CELL_HARM) {
         find_unjudged_changes(d, a);

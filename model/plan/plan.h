@@ -501,8 +501,9 @@ const char *model_failure_text(enum model_failure f);
  * for its `after` event, one with the bits of enum mishap, and one for each process, for `lead`. */
 enum { RAN_STEP = 1, RAN_TRUE = 2, RAN_FALSE = 4 }; /* the bits of an instruction; the last two are for OP_UNLESS */
 enum mishap {
-    MISHAP_DEADLOCK = 1,       /* a database has failed a transaction to end a deadlock */
-    MISHAP_FOREIGN_RELEASE = 2 /* a release has freed a lock that somebody else held */
+    MISHAP_DEADLOCK = 1,        /* a database has failed a transaction to end a deadlock */
+    MISHAP_FOREIGN_RELEASE = 2, /* a release has freed a lock that somebody else held */
+    MISHAP_TOO_MANY_TURNS = 4   /* time_until() may have missed a moment at which a condition changes */
 };
 static inline uint32_t ran_trigger(const struct model_plan *p, uint32_t own_line) { return p->n_code + own_line; }
 static inline uint32_t ran_mishaps(const struct model_plan *p) { return p->n_code + p->n_own_lines; }

@@ -127,8 +127,11 @@ static ns next_moment(struct m *m, struct expr_scope scope, uint32_t expr, bool 
         return ahead + change;
     if (sim_head(m->s)->gauging.gauge != NULL) /* a search has to see what "never" rests on */
         (void)has_come(m, scope, expr, wanted, FAR);
-    if (passed >= 2 * CHANGES_MAX)
+    if (passed >= 2 * CHANGES_MAX) {
+        if (m->p->ran != NULL)
+            m->p->ran[ran_mishaps(m->p)] |= MISHAP_TOO_MANY_TURNS;
         return bisect(m, scope, expr, wanted, ahead, OUTCOME_RESULT);
+    }
     const ns by_left = bisect(m, scope, expr, wanted, ahead, OUTCOME_LEFT_SIDES);
     const ns by_right = bisect(m, scope, expr, wanted, ahead, OUTCOME_RIGHT_SIDES);
     return by_left > by_right ? by_left : by_right;
