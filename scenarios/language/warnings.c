@@ -97,12 +97,41 @@ static bool has_as_line(const struct scenario *s, const struct line *table)
     return false;
 }
 
+static bool is_on_another_line(const struct scenario *s, const struct token *word)
+{
+    for (const struct token *t = s->src.tokens.row; t < LIST_END(&s->src.tokens); t++)
+        if (t->line != word->line && t->origin == 0 && token_is(t, word->text))
+            return true;
+    return false;
+}
+
+/* An `as` line creates the columns that it names, so a wrong name there is no error. */
+static void warn_of_empty_columns(struct compile *c, const struct line *table)
+{
+    for (const struct line *line = table + 1; line < c->s->src.lines.row + table->end; line++) {
+        if (line->n == 0 || !token_is(line_start(c->s, line), "as"))
+            continue;
+        for (const struct token *t = line_start(c->s, line) + 2; t->kind == T_WORD && t[1].kind == T_WORD; t += 2) {
+            if (!word_among(t->text, "owner token until"))
+                break;
+            if (!is_on_another_line(c->s, t + 1))
+                diag_warn(c->checks->warnings, DIAG_WARNING, token_place(t + 1),
+                          "no row or statement has the column '%.60s'; after '%s', name the column that they use",
+                          t[1].text, t->text);
+        }
+    }
+}
+
 static void note_unwatched_table(struct compile *c, uint32_t table)
 {
     const char *name = name_text(c, c->tables.row[table].name);
     const struct line *line = source_line(&c->s->src, symbol_at(c, symbol_find(c, name))->line[1]);
-    if (line_start(c->s, line)->origin != 0 || has_as_line(c->s, line))
+    if (line_start(c->s, line)->origin != 0)
         return;
+    if (has_as_line(c->s, line)) {
+        warn_of_empty_columns(c, line);
+        return;
+    }
     struct usage u = usage_of(c, table);
     bool locks = word_among(last_word(name), "lock locks lease leases mutex mutexes leader shedlock");
     bool jobs = word_among(last_word(name), "job jobs task tasks queue");

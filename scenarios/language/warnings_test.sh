@@ -167,4 +167,20 @@ silent
 runs "a renewal that is due too late" 0 'lock l redis ttl 30s renew 1m' 'a: acquire l'
 complains "the lease of 'l' ends before its first renewal"
 warns_once
+cat >columns.fence <<'EOF'
+fencepost 2
+case today holds
+table leases
+  as lock owner who until expires
+  row main who none ends 0s
+node a
+a:
+  update leases/main set who me ends now + 10s where ends < now
+EOF
+check "an 'as' line names a column that nothing else has" 0 run columns.fence
+complains "columns.fence:4:27: warning: no row or statement has the column 'expires'; after 'until', name the column"
+sed 's/until expires/until ends/' columns.fence >named.fence
+check "an 'as' line names the columns that the statements use" 0 run named.fence
+silent
+
 conclude
