@@ -121,12 +121,10 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     shared_count_sign(m, c, k);
     if (step_joins_transaction(m->p, k))
         transaction_sends(m, client, call);
-    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
+    if (statement_writes_under_grant(m->p, k))
         holding_sign(m, c, NONE16);
+    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN)
         act_begin(m, client, client, client_rows_held(m, client));
-    } else if (statement_sets_only_data(m->p, k)) {
-        holding_sign(m, c, NONE16);
-    }
     if (row != NONE16) {
         c->about = row_resource(m->p, row);
         uint16_t speaker = holding_owner(m, client, c->about);

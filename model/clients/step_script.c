@@ -293,7 +293,7 @@ static uint16_t inner_call(const struct script *x, const struct instr *k, uint16
         c->about = row_resource(m->p, row);
         speak_for_row(x, c);
     }
-    if ((m->p->tables[k->table].kind == TABLE_PLAIN && k->op != OP_GET) || statement_sets_only_data(m->p, k))
+    if (statement_writes_under_grant(m->p, k))
         sign_write(x, c);
     return call;
 }

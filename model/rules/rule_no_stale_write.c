@@ -93,7 +93,8 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
     if (!record_has(r, OVERWRITES_UNDER))
         return;
     uint16_t data = j->names[r->object].data, under = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
-    ASSERT(data != NONE16);
+    if (data == NONE16) /* a note on the grant, which the statement sets beside its data */
+        return;
     struct inv_writer *w = &writers(j)[data * n_grantable(j->p) + under];
     uint32_t grant = (uint32_t)r->field[OVERWRITES_GRANT], guarded = w->guarded || !r->field[OVERWRITES_RELEASED];
     bool late = grant < w->grant;

@@ -6,59 +6,103 @@
 
 #include "model/tables/statement.h"
 
-static bool is_update_of_user(const struct instr *k) { return k->op == OP_UPDATE && k->origin == 0; }
+enum value_kind { VALUE_OTHER, VALUE_TIME, VALUE_COUNT, VALUE_WORKER, VALUE_CONSTANT };
 
-/* What a claim computes describes the grant too: when it began, its version, or the number of the attempt. */
-static bool is_part_of_grant(const struct model_plan *p, uint32_t table, uint32_t column)
+/* An expression that the client works out stands in the statement as one capture. */
+static uint32_t behind_capture(const struct model_plan *p, const struct instr *k, uint32_t expr)
 {
-    const struct table_plan *t = &p->tables[table];
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
-        const uint32_t value = k->table == table ? statement_sets(p, k, column) : NONE32;
-        if (value != NONE32 && !expr_is_constant(p, value) && statement_claims(p, k))
-            return true;
-    }
-    return column_has_meaning(t, column) || column + 1 == t->expiry || expr_reads_column(p, t->alive, column);
+    if (p->exprs[expr].code != EX_CAPTURE || p->exprs[expr + 1].code != EX_END)
+        return expr;
+    return p->captures[p->statements[k->statement].captures.first + p->exprs[expr].arg];
 }
 
-static bool changes_grant(const struct model_plan *p, const struct instr *k)
+static enum value_kind kind_of_value(const struct model_plan *p, const struct instr *k, uint32_t expr)
 {
-    for (uint32_t column = 0; column < p->tables[k->table].columns; column++)
-        if (statement_sets(p, k, column) != NONE32 && is_part_of_grant(p, k->table, column))
-            return true;
-    return false;
+    const struct expr_op *first = &p->exprs[behind_capture(p, k, expr)], *end = first;
+    for (; end->code != EX_END; end++)
+        if (end->code == EX_NOW || end->code == EX_CLOCK)
+            return VALUE_TIME;
+    if (end - first == 1 && first->code == EX_CONST)
+        return VALUE_CONSTANT;
+    if (end - first == 1 && first->code == EX_ME)
+        return VALUE_WORKER;
+    if (end - first == 3 && first[1].code == EX_CONST && first[1].imm == 1 && first[2].code == EX_ADD)
+        return VALUE_COUNT;
+    return VALUE_OTHER;
+}
+
+/* A bit for each kind of value that a claim gives the column. */
+static uint32_t kinds_in_claims(const struct model_plan *p, uint32_t table, uint32_t column)
+{
+    uint32_t kinds = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->table == table && statement_sets(p, k, column) != NONE32 && statement_claims(p, k))
+            kinds |= 1U << kind_of_value(p, k, statement_sets(p, k, column));
+    return kinds;
+}
+
+static bool is_first_value(const struct model_plan *p, const struct table_plan *t, uint32_t column,
+                           const struct expr_op *constant)
+{
+    const struct cell_plan *cell = &p->cells[t->first_cell + column];
+    return constant->tag == TAG_NONE || (t->rows > 0 && cell->tag == constant->tag && cell->v == constant->imm);
+}
+
+/* Whether this update only keeps a note on the grant: when it began or was renewed, its version or attempt, who has it,
+ * or that the row is "busy" and then "free" again. */
+static bool only_notes_grant(const struct model_plan *p, const struct instr *k, uint32_t column, uint32_t in_claims)
+{
+    const uint32_t expr = statement_sets(p, k, column);
+    const enum value_kind kind = kind_of_value(p, k, expr);
+    if (statement_claims(p, k))
+        return kind != VALUE_OTHER;
+    if (kind == VALUE_CONSTANT)
+        return in_claims != 0 && statement_gives_up(p, k) &&
+               is_first_value(p, &p->tables[k->table], column, &p->exprs[behind_capture(p, k, expr)]);
+    return (kind == VALUE_TIME || kind == VALUE_COUNT) && in_claims >> kind & 1;
+}
+
+bool column_is_declared(const struct model_plan *p, const struct table_plan *t, uint32_t column)
+{
+    return column_has_meaning(t, column) || column + 1 == t->expiry || expr_reads_column(p, t->alive, column);
 }
 
 bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, uint32_t column)
 {
-    const struct table_plan *t = &p->tables[table];
-    bool set_by_claim = false, set_with_grant = false, set_alone = false;
-    if (t->kind == TABLE_PLAIN || t->expiry != 0 || is_part_of_grant(p, table, column))
+    if (p->tables[table].kind == TABLE_PLAIN || column_is_declared(p, &p->tables[table], column))
         return false;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
-        if (k->table != table)
-            continue;
-        if (k->op == OP_ERASE && t->kind == TABLE_LOCK) /* nothing in the row outlasts the grant */
-            return false;
-        if (statement_sets(p, k, column) == NONE32)
-            continue;
-        if (statement_claims(p, k))
-            set_by_claim = true;
-        else if (is_update_of_user(k) && changes_grant(p, k))
-            set_with_grant = true;
-        else if (is_update_of_user(k))
-            set_alone = true;
-    }
-    /* A column that is "busy" from the claim to the release, and "free" otherwise, only repeats the owner. */
-    return set_alone || (set_with_grant && !set_by_claim);
+    const uint32_t in_claims = kinds_in_claims(p, table, column);
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->table == table && k->op == OP_UPDATE && k->origin == 0 && statement_sets(p, k, column) != NONE32 &&
+            !only_notes_grant(p, k, column, in_claims))
+            return true;
+    return false;
+}
+
+static uint32_t data_columns_set(const struct model_plan *p, const struct instr *k)
+{
+    uint32_t n = 0;
+    if (k->op != OP_UPDATE)
+        return 0;
+    const struct ids sets = p->statements[k->statement].sets;
+    for (uint32_t i = sets.first; i < sets.first + sets.n; i++)
+        n += p->columns[p->tables[k->table].first_column + p->sets[i].column].data_beside_grant;
+    return n;
 }
 
 bool statement_sets_only_data(const struct model_plan *p, const struct instr *k)
 {
-    if (!is_update_of_user(k))
+    const uint32_t n = data_columns_set(p, k);
+    return n > 0 && n == p->statements[k->statement].sets.n;
+}
+
+bool statement_writes_under_grant(const struct model_plan *p, const struct instr *k)
+{
+    if (p->tables[k->table].kind == TABLE_PLAIN)
+        return k->op != OP_GET;
+    if (k->op == OP_INSERT && p->statements[k->statement].upsert)
+        k--;
+    if (data_columns_set(p, k) == 0 || statement_claims(p, k))
         return false;
-    const struct ids sets = p->statements[k->statement].sets;
-    for (uint32_t i = sets.first; i < sets.first + sets.n; i++)
-        if (!p->columns[p->tables[k->table].first_column + p->sets[i].column].data_beside_grant)
-            return false;
-    return sets.n > 0;
+    return p->tables[k->table].kind == TABLE_LOCK || !statement_gives_up(p, k);
 }

@@ -8,9 +8,14 @@
 
 #include "model/plan/plan.h"
 
+/* Whether the table's `as` or `expire` line names the column. */
+bool column_is_declared(const struct model_plan *p, const struct table_plan *t, uint32_t column);
 /* The value of column_plan.data_beside_grant. It needs all programs of the plan. */
 bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, uint32_t column);
-/* Whether the step is an update of the user's that sets only such columns. */
+/* Whether the step is an update that sets only such columns. */
 bool statement_sets_only_data(const struct model_plan *p, const struct instr *k);
+/* Whether no-stale-write judges this statement on any table. A claim begins a grant, so it is under none. The end of a
+ * job is left to the rules for jobs. */
+bool statement_writes_under_grant(const struct model_plan *p, const struct instr *k);
 
 #endif

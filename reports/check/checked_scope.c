@@ -86,6 +86,8 @@ static void add_design(struct names_left *left, const struct design *d)
             add_name(left, AFTER_TAKEOVER, subject.text);
         else if (subject.left_out > LEFT_LEASE)
             add_name(left, subject.left_out, subject.text);
+        else if (subject.notes_grant)
+            add_name(left, LEFT_LEASE, subject.text);
     }
     left->has_state |= d->c->model.n_services > 0;
     left->switches_off |= plan_has_op(&d->c->model, OP_SWITCH_OFF);
@@ -168,6 +170,7 @@ static struct text dropped_without_faults(const struct design *d)
 struct scope_notes checked_scope_notes(const struct checked *k)
 {
     static const char *const because[LEFT_REASONS] = {
+        [LEFT_LEASE] = "notes on the lock or job",
         [LEFT_VARIES] = "times, tokens or `unique` values",
         [LEFT_AFTER_FAILURE] = "only written after a failure",
         [LEFT_UNSETTLED] = "never stops changing",

@@ -184,14 +184,14 @@ static bool loops_change(const struct result_judge *j)
     return false;
 }
 
-/* A value that is set together with a grant and is not compared, such as the time of a release, does not count. */
+/* A time that is set together with a grant, such as that of the release, does not count. */
 static bool changes_data(const struct subjects *x, const struct instr *k)
 {
     const bool changes_grant = k->table != NONE16 && x->p->tables[k->table].kind != TABLE_PLAIN &&
                                !statement_sets_only_data(x->p, k);
     uint32_t cursor = 0, value, subject;
     while (!step_claims_job(x->p, k) && (subject = step_target(x, k, &cursor, &value)) != NONE32)
-        if (!changes_grant || x->left_out[subject] == LEFT_IN)
+        if (!changes_grant || (x->left_out[subject] != LEFT_UNWRITTEN && x->left_out[subject] != LEFT_VARIES))
             return true;
     return false;
 }
@@ -286,6 +286,7 @@ void result_subject(const struct result_judge *j, uint32_t i, struct subject *ou
 {
     const struct subjects *x = &j->subjects;
     out->left_out = (enum left_out)x->left_out[i];
+    out->notes_grant = subject_notes_grant(x, i);
     out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
     out->repeats = x->traits[i] & TRAIT_REPEATS;
     out->bounded = x->traits[i] & TRAIT_BOUNDED;

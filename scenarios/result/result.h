@@ -168,6 +168,7 @@ void endings_join(struct endings *all, const struct endings *more);
 /* One key, column, table, queue or effect. */
 struct subject {
     enum left_out left_out;
+    bool notes_grant; /* a column of a lock's or job's row that the programs write, but that is no data */
     bool grows;       /* endless: a number that grows, or an effect without a key */
     bool repeats;     /* a worker that restarts has this effect, or changes this number, again: result_try_restarts() */
     bool by_takeover; /* a takeover alone gives it a value that no run without faults has: result_try_takeovers() */

@@ -54,6 +54,8 @@ uint32_t subject_of_place(const struct subjects *x, struct result_place place);
 void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TEXT_BYTES]);
 name_id subject_owner(const struct subjects *x, uint32_t subject); /* its store, table, queue or effect */
 
+bool subject_notes_grant(const struct subjects *x, uint32_t subject); /* see struct subject */
+
 /* What a step may write. *cursor is 0 at first. NONE32: nothing more. *value: its expression, or NONE32. */
 uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value);
 

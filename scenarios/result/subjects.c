@@ -156,6 +156,19 @@ static bool holds_data(const struct subjects *x, uint32_t subject)
     return column_is_data(&x->p->roster, t, subject - x->columns - t->first_column);
 }
 
+bool subject_notes_grant(const struct subjects *x, uint32_t subject)
+{
+    const struct model_plan *p = x->p;
+    if (subject < x->columns || subject >= x->tables || holds_data(x, subject))
+        return false;
+    const uint32_t table = p->columns[subject - x->columns].table;
+    const uint32_t column = subject - x->columns - p->tables[table].first_column;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->table == table && k->origin == 0 && statement_sets(p, k, column) != NONE32)
+            return !column_is_declared(p, &p->tables[table], column);
+    return false;
+}
+
 static void find_written(struct subjects *x)
 {
     memset(x->left_out, LEFT_UNWRITTEN, x->n);

@@ -205,7 +205,9 @@ static void find_lease(struct taint *t, const struct instr *k)
     for (uint32_t i = 0; leases && i < table->columns; i++) {
         uint32_t expr = statement_sets(p, k, i);
         uint8_t *left_out = &t->x->left_out[t->x->columns + table->first_column + i];
-        if (expr == NONE32 || !(is_deadline(t, k->table, i) || is_me(p, k, expr) || counts_up(p, expr, i)))
+        if (expr == NONE32 || p->columns[table->first_column + i].data_beside_grant)
+            continue;
+        if (!(is_deadline(t, k->table, i) || is_me(p, k, expr) || counts_up(p, expr, i)))
             continue;
         *left_out = *left_out == LEFT_IN ? LEFT_LEASE : *left_out;
         *column_of(t, k->table, i) |= counts_up(p, expr, i);
