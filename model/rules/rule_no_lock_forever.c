@@ -5,7 +5,7 @@
  *     FREE --grant--> HELD --crash--> ORPHANED --release, or the next grant--> ...
  *                       ^-------------/  a restarted holder goes on with the lock
  *
- * The time counts from the crash, or from a grant that comes after it. Other faults do not stop it. It is judged when
+ * The time counts from the crash, or from a later grant or extension. Other faults do not stop it. It is judged when
  * the lock changes, and at the end. As for single-grant, a lease runs to its promised end even if the service forgets
  * it. Known weakness: a run that ends before the time is up goes by that promise, and overlooks a clock set back.
  *
@@ -155,6 +155,20 @@ static void changes(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
+/* A claim of the holder's that arrives late, or is sent again, extends its lease. That is as good as a late grant. */
+static void extends(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t row = judge_resource(j, r);
+    if (row == NONE16 || !is_row(j->p, row) || r->line == 0 || watch_of(j, row)->state != ORPHANED ||
+        judge_doer(j, r).name != holder(j, row))
+        return;
+    (void)number;
+    if (is_late(j, row, r->at) && is_blocked(j, row))
+        stuck(j, row, r->at, 0);
+    watch_of(j, row)->since = r->at;
+    watch_of(j, row)->refused = 0;
+}
+
 /* A statement of a restarted holder takes over the row that still bears its name. */
 static void speaks(struct judge *j, const struct record *r, uint32_t number)
 {
@@ -211,7 +225,7 @@ const struct rule rule_no_lock_forever = {
     .takes_time = true,
     .hears = HEARS({V_CRASHES, crashes}, {V_GRANTS, changes}, {V_LAPSES, changes}, {V_EXPIRES, changes},
                    {V_FREES, changes}, {V_FORCES, changes}, {V_ERASES, changes}, {V_SPEAKS, speaks},
-                   {V_REFUSES, refuses}, {V_REVERTS, reverts}),
+                   {V_EXTENDS, extends}, {V_REFUSES, refuses}, {V_REVERTS, reverts}),
     .bytes = bytes,
     .digest = digest,
     .at_end = at_end,
