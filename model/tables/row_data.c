@@ -6,7 +6,7 @@
 
 #include "model/tables/statement.h"
 
-enum value_kind { VALUE_OTHER, VALUE_TIME, VALUE_COUNT, VALUE_WORKER, VALUE_CONSTANT };
+enum value_kind { VALUE_OTHER, VALUE_TIME, VALUE_COUNT, VALUE_WORKER, VALUE_NONE, VALUE_TEXT, VALUE_CONSTANT };
 
 /* An expression that the client works out stands in the statement as one capture. */
 static uint32_t behind_capture(const struct model_plan *p, const struct instr *k, uint32_t expr)
@@ -22,6 +22,10 @@ static enum value_kind kind_of_value(const struct model_plan *p, const struct in
     for (; end->code != EX_END; end++)
         if (end->code == EX_NOW || end->code == EX_CLOCK)
             return VALUE_TIME;
+    if (end - first == 1 && first->code == EX_CONST && first->tag == TAG_NONE)
+        return VALUE_NONE;
+    if (end - first == 1 && first->code == EX_CONST && first->tag == TAG_TEXT)
+        return VALUE_TEXT;
     if (end - first == 1 && first->code == EX_CONST)
         return VALUE_CONSTANT;
     if (end - first == 1 && first->code == EX_ME)
@@ -41,35 +45,49 @@ static uint32_t kinds_in_claims(const struct model_plan *p, uint32_t table, uint
     return kinds;
 }
 
-static bool is_first_value(const struct model_plan *p, const struct table_plan *t, uint32_t column,
-                           const struct expr_op *constant)
+static bool is_first_value(const struct model_plan *p, const struct instr *k, uint32_t column)
 {
+    const struct table_plan *t = &p->tables[k->table];
+    const struct expr_op *value = &p->exprs[behind_capture(p, k, statement_sets(p, k, column))];
     const struct cell_plan *cell = &p->cells[t->first_cell + column];
-    return constant->tag == TAG_NONE || (t->rows > 0 && cell->tag == constant->tag && cell->v == constant->imm);
+    return t->rows > 0 && cell->tag == value->tag && cell->v == value->imm;
+}
+
+/* For a statement that is no claim. */
+static bool gives_job_back(const struct model_plan *p, const struct instr *k)
+{
+    const struct table_plan *t = &p->tables[k->table];
+    return t->kind == TABLE_QUEUE && !statement_finishes(p, k) &&
+           (statement_gives_up(p, k) || statement_sets(p, k, t->state) != NONE32);
 }
 
 /* Whether this update only keeps a note on the grant: when it began or was renewed, its version or attempt, who has it,
- * or that the row is "busy" and then "free" again. */
+ * why an attempt failed, or that the row is "busy" and then "free" again. */
 static bool only_notes_grant(const struct model_plan *p, const struct instr *k, uint32_t column, uint32_t in_claims)
 {
-    const uint32_t expr = statement_sets(p, k, column);
-    const enum value_kind kind = kind_of_value(p, k, expr);
-    if (statement_claims(p, k))
-        return kind != VALUE_OTHER;
-    if (kind == VALUE_CONSTANT)
-        return in_claims != 0 && statement_gives_up(p, k) &&
-               is_first_value(p, &p->tables[k->table], column, &p->exprs[behind_capture(p, k, expr)]);
-    return (kind == VALUE_TIME || kind == VALUE_COUNT) && in_claims >> kind & 1;
+    const enum value_kind kind = kind_of_value(p, k, statement_sets(p, k, column));
+    const bool decides_lease = expr_reads_column(p, p->tables[k->table].alive, column);
+    const bool as_in_claim = in_claims >> kind & 1;
+    if (statement_claims(p, k) || gives_job_back(p, k))
+        return kind != VALUE_OTHER || decides_lease;
+    switch (kind) {
+    case VALUE_TIME: return as_in_claim || decides_lease;
+    case VALUE_COUNT: return as_in_claim;
+    case VALUE_NONE: return in_claims != 0 || statement_gives_up(p, k);
+    case VALUE_TEXT: return as_in_claim && statement_gives_up(p, k);
+    case VALUE_CONSTANT: return in_claims != 0 && is_first_value(p, k, column);
+    default: return false;
+    }
 }
 
-bool column_is_declared(const struct model_plan *p, const struct table_plan *t, uint32_t column)
+bool column_is_declared(const struct table_plan *t, uint32_t column)
 {
-    return column_has_meaning(t, column) || column + 1 == t->expiry || expr_reads_column(p, t->alive, column);
+    return column_has_meaning(t, column) || column + 1 == t->expiry;
 }
 
 bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, uint32_t column)
 {
-    if (p->tables[table].kind == TABLE_PLAIN || column_is_declared(p, &p->tables[table], column))
+    if (p->tables[table].kind == TABLE_PLAIN || column_is_declared(&p->tables[table], column))
         return false;
     const uint32_t in_claims = kinds_in_claims(p, table, column);
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)

@@ -8,8 +8,8 @@
 
 #include "model/plan/plan.h"
 
-/* Whether the table's `as` or `expire` line names the column. */
-bool column_is_declared(const struct model_plan *p, const struct table_plan *t, uint32_t column);
+/* Whether it is the table's owner, token, end of the lease, state or time of expiry. */
+bool column_is_declared(const struct table_plan *t, uint32_t column);
 /* The value of column_plan.data_beside_grant. It needs all programs of the plan. */
 bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether the step is an update that sets only such columns. */

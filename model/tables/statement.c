@@ -42,13 +42,16 @@ static bool is_none(const struct model_plan *p, uint32_t expr)
     return expr_is_constant(p, expr) && p->exprs[expr].tag == TAG_NONE;
 }
 
-bool statement_gives_up(const struct model_plan *p, const struct instr *k)
+bool statement_finishes(const struct model_plan *p, const struct instr *k)
 {
     const struct table_plan *t = &p->tables[k->table];
     uint32_t state = statement_sets(p, k, t->state);
-    return k->op == OP_ERASE || is_none(p, statement_sets(p, k, t->owner)) ||
-           (expr_is_constant(p, state) &&
-            judge_is_done(p, t, (struct value){p->exprs[state].imm, p->exprs[state].tag}));
+    return expr_is_constant(p, state) && judge_is_done(p, t, (struct value){p->exprs[state].imm, p->exprs[state].tag});
+}
+
+bool statement_gives_up(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_ERASE || is_none(p, statement_sets(p, k, p->tables[k->table].owner)) || statement_finishes(p, k);
 }
 
 /* `where owner = me`, with no `or` beside it. */

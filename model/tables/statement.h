@@ -17,6 +17,7 @@ const struct expr_op *statement_compares(const struct model_plan *p, const struc
                                          uint32_t *cursor);
 /* It asks for a row of a lock or queue table: it fills the owner, and its WHERE does not insist on a grant. */
 bool statement_claims(const struct model_plan *p, const struct instr *k);
+bool statement_finishes(const struct model_plan *p, const struct instr *k); /* it sets a job's state to done */
 /* It gives such a row up: it deletes it, clears its owner or finishes it. */
 bool statement_gives_up(const struct model_plan *p, const struct instr *k);
 

@@ -84,7 +84,7 @@ static void add_design(struct names_left *left, const struct design *d)
         result_subject(d->judge, i, &subject);
         if (subject.by_takeover && !subject.repeats)
             add_name(left, AFTER_TAKEOVER, subject.text);
-        else if (subject.left_out > LEFT_LEASE)
+        else if (subject.left_out >= LEFT_LEASE)
             add_name(left, subject.left_out, subject.text);
         else if (subject.notes_grant)
             add_name(left, LEFT_LEASE, subject.text);
