@@ -20,7 +20,7 @@ static enum value_kind kind_of_value(const struct model_plan *p, const struct in
 {
     const struct expr_op *first = &p->exprs[behind_capture(p, k, expr)], *end = first;
     for (; end->code != EX_END; end++)
-        if (end->code == EX_NOW || end->code == EX_CLOCK)
+        if (end->code == EX_NOW)
             return VALUE_TIME;
     if (end - first == 1 && first->code == EX_CONST && first->tag == TAG_NONE)
         return VALUE_NONE;

@@ -184,14 +184,19 @@ static bool loops_change(const struct result_judge *j)
     return false;
 }
 
-/* A time that is set together with a grant, such as that of the release, does not count. */
+/* A time in the row of a lock or job is no data if it is set with the grant, or is read back like a heartbeat. */
+static bool is_time_of_grant(const struct subjects *x, const struct instr *k, uint32_t subject)
+{
+    if (k->table == NONE16 || x->p->tables[k->table].kind == TABLE_PLAIN || x->left_out[subject] != LEFT_VARIES)
+        return false;
+    return !statement_sets_only_data(x->p, k) || x->flow->columns[subject - x->columns] & SORT_READ;
+}
+
 static bool changes_data(const struct subjects *x, const struct instr *k)
 {
-    const bool changes_grant = k->table != NONE16 && x->p->tables[k->table].kind != TABLE_PLAIN &&
-                               !statement_sets_only_data(x->p, k);
     uint32_t cursor = 0, value, subject;
     while (!step_claims_job(x->p, k) && (subject = step_target(x, k, &cursor, &value)) != NONE32)
-        if (!changes_grant || (x->left_out[subject] != LEFT_UNWRITTEN && x->left_out[subject] != LEFT_VARIES))
+        if (x->left_out[subject] != LEFT_UNWRITTEN && !is_time_of_grant(x, k, subject))
             return true;
     return false;
 }
