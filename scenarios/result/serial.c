@@ -490,6 +490,16 @@ static bool workers_have_ended(const struct serial *x)
     return true;
 }
 
+static bool plain_rows_expire(const struct table_plan *t) { return t->expiry != 0 && t->kind == TABLE_PLAIN; }
+
+static bool some_plain_rows_expire(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        if (plain_rows_expire(&p->tables[i]))
+            return true;
+    return false;
+}
+
 /* When the next start has to begin, so that all starts come before a plain row expires. */
 static ns before_expiry(const struct serial *x)
 {
@@ -497,7 +507,7 @@ static ns before_expiry(const struct serial *x)
     struct sim *s = x->o->r->sim;
     ns least = NS_NEVER;
     for (const struct table_plan *t = p->tables; t != NULL && t < p->tables + p->n_tables; t++) {
-        if (t->expiry == 0 || t->kind != TABLE_PLAIN || !workers_have_ended(x))
+        if (!plain_rows_expire(t))
             continue;
         ns now = thread_clock(s, p->services[t->service].thread, CLOCK_WALL);
         for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows; row++) {
@@ -512,13 +522,16 @@ static void play(struct serial *x, struct node n)
 {
     ns latest = NS_NEVER;
     struct observer *o = x->o;
+    const bool avoids_expiry = x->depth == SERIAL_WHOLE && some_plain_rows_expire(&o->c.model);
     while (!gives_up(x, &n)) {
         if (x->depth == SERIAL_ALL && !n.offered)
             n.offered = let_another_begin(x, &n);
         for (uint32_t i = 0; x->depth == SERIAL_ALL && i < x->out->starts.n; i++)
             try_refusal(x, &n, i);
         ns until = observer_later(o, n.changed_at + x->j->scope.settle - sim_now(o->r->sim));
-        if (x->depth == SERIAL_WHOLE && latest == NS_NEVER)
+        if (!avoids_expiry || !workers_have_ended(x))
+            latest = NS_NEVER;
+        else if (latest == NS_NEVER)
             latest = before_expiry(x);
         until = latest < until ? latest : until;
         if (n.quiet++ > QUIET_EVENTS || !observer_step(o, until)) {
