@@ -33,6 +33,20 @@ says "w1's lease on leader ran out at 10.002s. At 22.005s db accepted a stale wr
 sed '/^case fenced/d; s/\[today fenced\]/[today]/' late.fence >unfixed.fence
 check "a case that holds only because it lacks the fault is no fix" 0 explain unfixed.fence
 says_not 'own fix'
+cat >key.fence <<'EOF'
+fencepost 2
+table seen
+  expire at ends
+node a b
+a, b:
+  insert seen/k ends now + 20s
+  on refused: stop
+  effect "charge"
+at 0s: pause a for 30s
+EOF
+check "a case that holds with a wrong result is no fix" 0 explain key.fence
+says 'seen deletes seen/k, which has expired'
+says_not 'own fix'
 
 name='on a terminal, explain wraps its sentences'
 if command -v python3 >/dev/null; then

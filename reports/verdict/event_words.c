@@ -158,6 +158,8 @@ static const char *template_of(const struct run *run, const struct record *r)
         return REJECTS;
     if (r->verb == V_FREES && is_of_custom_lock(&run->c->model, r)) /* its server may never hear of that */
         return "is given up by {object}" TOKEN;
+    if (r->verb == V_ERASES && r->object == r->actor)
+        return "deletes {of}, which has expired";
     if (r->verb == V_STALLS && r->field[STALLS_HAPPENS])
         return fault_table[FAULT_TIMEOUT_AFTER].event;
     return event_template(r->verb);
