@@ -151,6 +151,41 @@ static void note_unwatched_table(struct compile *c, uint32_t table)
               u.owner != NULL ? "" : ", and set COLUMN to me where a node takes a row");
 }
 
+/* --- rows that never expire, or at once ---------------------------------------------------------------- */
+
+/* The first such word on this line or below it. NULL: there is none. */
+static const struct token *word_within(const struct scenario *s, const struct line *head, const char *word)
+{
+    for (const struct line *line = head; line < s->src.lines.row + head->end; line++)
+        for (uint32_t k = 0; k < line->n; k++)
+            if (token_is(line_token(s, line, k), word))
+                return line_token(s, line, k);
+    return NULL;
+}
+
+static void warn_of_expiry(struct compile *c, uint16_t table)
+{
+    const struct table_plan *t = &c->tables.row[table];
+    const char *name = name_text(c, t->name);
+    const struct line *line = source_line(&c->s->src, symbol_at(c, symbol_find(c, name))->line[1]);
+    const struct token *expire = t->expiry == 0 ? NULL : word_within(c->s, line, "expire");
+    if (expire == NULL || expire->origin != 0 || !token_is(expire + 1, "at"))
+        return;
+    const struct token *column = expire + 2;
+    if (!is_on_another_line(c->s, column))
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(column),
+                  "no row or statement has the column '%.60s', so no row expires; name the column that they use",
+                  column->text);
+    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && t->kind == TABLE_PLAIN; row++) {
+        const struct cell_plan *at = &c->cells.row[cell_at(&c->out->model, row, t->expiry - 1U)];
+        if (c->rows.row[row].listed && at->tag == TAG_NS && at->v > 0 && at->v < WALL_START)
+            diag_warn(
+                c->checks->warnings, DIAG_WARNING, token_place(column),
+                "row '%.130s' expires at once, because `now` begins at 12h; for 30s after the start, write 12h30s",
+                name_text(c, c->rows.row[row].name));
+    }
+}
+
 /* --- a fault that stops nothing ----------------------------------------------------------------------- */
 
 /* With `node zk`, the name zk means that node's program, even if it has none and services run at zk. */
@@ -283,16 +318,6 @@ static bool is_used(const struct compile *c, uint32_t reg)
     return false;
 }
 
-/* The first such word on this line or below it. NULL: there is none. */
-static const struct token *word_within(const struct scenario *s, const struct line *head, const char *word)
-{
-    for (const struct line *line = head; line < s->src.lines.row + head->end; line++)
-        for (uint32_t k = 0; k < line->n; k++)
-            if (token_is(line_token(s, line, k), word))
-                return line_token(s, line, k);
-    return NULL;
-}
-
 /* The user's line that declares the store. NULL also if a step that this case leaves out may use the store. */
 static const struct line *line_of_store(const struct compile *c, const char *name)
 {
@@ -393,8 +418,10 @@ void find_warnings(struct compile *c)
     warn_of_stale_readings(c);
     warn_of_idle_lines(c);
     collect_names(c);
-    for (uint32_t i = 0; i < c->tables.n; i++)
+    for (uint32_t i = 0; i < c->tables.n; i++) {
         note_unwatched_table(c, i);
+        warn_of_expiry(c, (uint16_t)i);
+    }
     for (uint32_t i = 0; i < c->faults.n; i++) {
         warn_of_idle_fault(c, &c->faults.row[i]);
         warn_of_kept_memory(c, &c->faults.row[i]);

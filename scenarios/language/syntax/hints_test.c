@@ -62,6 +62,11 @@ TEST("hints: the only case is found when it is mistyped or indented")
     CHECK_HINT(problem("fencepost 1\nscenario \"x\"\n  case a holds\n"), "3:3: this 'case' is indented");
 }
 
+TEST("hints: a table that is called 'holds' is not taken for a mistyped case")
+{
+    CHECK_HINT(problem("fencepost 2\ntable holds\nnode a\na: stop\n"), "2:7: 'holds' is a reserved word");
+}
+
 TEST("hints: a number far past a limit names the real limit")
 {
     CHECK_HINT(line_problem("node n1..n1000000000"), "at most 1000 names");

@@ -518,7 +518,7 @@ static void find_mistyped_cases(const struct scenario *s, struct diags *d)
             verdict |= token_is(next, "holds") || token_is(next, "violates");
         if (token_is(t, word) && line->depth > 0)
             diag_add(d, token_place(t), "this 'case' is indented; move it to the left margin");
-        else if (line->depth == 0 && t->kind == T_WORD && !token_is(t, word) && !token_is(t, "after") && verdict)
+        else if (line->depth == 0 && t->kind == T_WORD && !is_top_word(t->text) && verdict)
             diag_unknown(d, token_place(t), "statement", t->text, &word, 1);
     }
 }
