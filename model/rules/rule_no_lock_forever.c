@@ -248,11 +248,13 @@ const struct rule rule_no_lock_forever = {
     .result = "{resource} was still locked for {node}, which had crashed, and nothing freed it in time",
     .says = SAYS(
         {ANY_VERB, V_CRASHES, "{node} crashed at {b.at} while it held {resource}, which was still locked at {at}"},
-        {ANY_VERB, V_GRANTS, "{node} got {resource} at {b.at}, after it had crashed, and it was still locked at {at}"},
+        {ANY_VERB, V_GRANTS,
+         "{resource} was granted at {b.at} to {node}, which had asked and then crashed, and was still locked at {at}"},
         {ANY_VERB, V_REVERTS,
          "a backup gave {resource} back to the crashed {node} at {b.at}, and it was still locked at {at}"},
         {V_REVERTS, ANY_VERB,
          "a backup gave {resource} back to the crashed {node} at {at}, and nothing freed it in time"},
-        {V_GRANTS, ANY_VERB, "{node} got {resource} at {at}, after it had crashed, and nothing freed it in time"},
+        {V_GRANTS, ANY_VERB,
+         "{resource} was granted at {at} to {node}, which had asked and then crashed, and nothing freed it in time"},
         {ANY_VERB, ANY_VERB, "{node} crashed at {at} while it held {resource}, and nothing freed it in time"}),
 };

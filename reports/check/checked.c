@@ -197,14 +197,19 @@ bool cell_has_shortest_cut(const struct design *d, enum row row)
 /* Adds the lengths to t. */
 static struct text harm_text(struct text t, const struct check_cell *cell)
 {
+    struct text least = length_text(cell->lengths.all.least), most = length_text(cell->lengths.all.most);
     bool from = has_shortest_length(cell),
          to = cell->lengths.all.most > 0 && cell->lengths.all.most < cell->lengths.bound;
-    if (to && from)
-        SAY(&t, " {} to {}", length_text(cell->lengths.all.least), length_text(cell->lengths.all.most));
+    if (to && from && strcmp(text_c(&least), text_c(&most)) == 0)
+        SAY(&t, " near {}", &least);
+    else if (to && from)
+        SAY(&t, " {} to {}", &least, &most);
     else if (to && cell->lengths.most_proved)
-        SAY(&t, " up to {}", length_text(cell->lengths.all.most));
+        SAY(&t, " up to {}", &most);
     else if (from)
-        SAY(&t, " from {}", length_text(cell->lengths.all.least));
+        SAY(&t, " from {}", &least);
+    text_done(&t, &least);
+    text_done(&t, &most);
     SAY(&t, "[? if it never ends][?*][?, and for good]", cell->lengths.for_good && cell->lengths.all.most == 0,
         cell_is_partial(cell), cell->lengths.for_good && cell->lengths.all.most > 0);
     return t;

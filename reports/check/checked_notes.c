@@ -121,8 +121,8 @@ static void collect(const struct checked *k, uint32_t whys, struct text note[NOT
     const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
     scenario_simplified(k->l->scenario, in_full ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
     SAY(&note[NOTE_NOBODY_ASKS],
-        "[?nobody asks: the other workers have stopped before the lease ends, so only a worker that starts later takes "
-        "over. If yours keep asking, raise their `within`, or let them loop.]",
+        "[?nobody asks: when the lease ends, the other workers have stopped, or their claim no longer matches the row. "
+        "If yours keep asking, raise their `within`, or let them loop.]",
         checked_lacks_takeover(k) && !k->design->has_leaders);
     SAY(&note[NOTE_FAILOVER],
         "[?The rows \"most writes lost\" and \"outage\" measure a failover after the primary is gone for good. In an "

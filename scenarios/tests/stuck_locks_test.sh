@@ -39,7 +39,7 @@ done
 story "a clock that is set back keeps a Redis key" "$breaks" "$crash\nat 2s: wall l jumps -1h"
 says "nothing freed it in time"
 story "a grant to a dead client counts" "with $rule 5s $breaks" 'after a asks l: crash a'
-says "after it had crashed"
+says "which had asked and then crashed"
 story "both rules take a time" "with $rule 12s progress 1m $holds" "$crash"
 lock='lock l central ttl 10s lock-delay 60s'
 story "the default allows for a lock-delay" "$holds" "$crash"
