@@ -145,7 +145,7 @@ static void list_results(const struct design *d, const struct uses *u, struct an
         (void)listed(a, of_rule(INV_RIGHT_RESULT, TOPIC_ONE_LEADER, NULL));
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &s);
-        if (s.left_out == LEFT_IN && !s.is_queue)
+        if (s.left_out == LEFT_IN && !s.is_queue && !s.expires)
             (void)listed(
                 a, of_rule(INV_RIGHT_RESULT, s.is_effect ? TOPIC_EFFECT : TOPIC_DATA, d->c->sim.names->text[s.owner]));
     }

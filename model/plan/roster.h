@@ -199,6 +199,7 @@ struct column_plan {
     uint16_t table;
     uint8_t data_beside_grant; /* 1: its table is a lock or queue, and it holds the user's data all the same */
     uint8_t marks_progress; /* 1: it is such data, and no statement sets it back, as with `done 1` or `step step + 1` */
+    uint8_t is_claim_time;  /* 1: it marks progress by the time of the last claim, as `last now` does for a cron job */
 };
 
 struct row_plan {

@@ -89,17 +89,36 @@ static bool column_is_declared(const struct table_plan *t, uint32_t column)
     return column_has_meaning(t, column) || column + 1 == t->expiry;
 }
 
+/* Whether the condition tests the column in each alternative of an `or`. */
+static bool always_tests(const struct model_plan *p, uint32_t expr, uint32_t column)
+{
+    bool stack[EXPR_STACK + 1] = {false};
+    uint32_t n = 0;
+    for (; expr != NONE32 && p->exprs[expr].code != EX_END; expr++) {
+        if (p->exprs[expr].code == EX_SCAN)
+            expr += (uint32_t)p->exprs[expr].imm;
+        const struct expr_op *op = &p->exprs[expr];
+        if (is_operand(op) || op->code == EX_SCAN_END) {
+            stack[n++] = op->code == EX_COLUMN && op->arg == column;
+        } else if (!is_unary(op)) {
+            ASSERT(n > 1);
+            n--;
+            stack[n - 1] = op->code == EX_OR ? stack[n - 1] && stack[n] : stack[n - 1] || stack[n];
+        }
+    }
+    return stack[0];
+}
+
 /* As in `set period 1 where period < 1`: the mark outlasts the grant, so that no later claim repeats the work. */
-static bool is_lasting_mark_of_claim(const struct model_plan *p, uint32_t table, uint32_t column, uint32_t in_claims)
+static bool is_lasting_mark_of_claim(const struct model_plan *p, uint32_t table, uint32_t column,
+                                     bool (*tests)(const struct model_plan *p, uint32_t expr, uint32_t column))
 {
     bool is_tested = false;
-    if (!(in_claims & (1U << VALUE_CONSTANT | 1U << VALUE_TEXT | 1U << VALUE_WORKER)))
-        return false;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
         if (k->table != table || k->statement == NONE32)
             continue;
         if (statement_claims(p, k))
-            is_tested |= expr_reads_column(p, p->statements[k->statement].where, column);
+            is_tested |= tests(p, p->statements[k->statement].where, column);
         else if (k->op == OP_ERASE || (k->op == OP_UPDATE && statement_sets(p, k, column) != NONE32))
             return false;
     }
@@ -115,7 +134,17 @@ bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, 
         if (k->table == table && k->op == OP_UPDATE && k->origin == 0 && statement_sets(p, k, column) != NONE32 &&
             !only_notes_grant(p, k, column, in_claims))
             return true;
-    return is_lasting_mark_of_claim(p, table, column, in_claims);
+    return in_claims & (1U << VALUE_CONSTANT | 1U << VALUE_TEXT | 1U << VALUE_WORKER) &&
+           is_lasting_mark_of_claim(p, table, column, expr_reads_column);
+}
+
+bool column_is_claim_time(const struct model_plan *p, uint32_t table, uint32_t column)
+{
+    const struct table_plan *t = &p->tables[table];
+    const bool has_lease = t->until != NONE16 || t->alive != NONE32;
+    return t->kind == TABLE_LOCK && has_lease && !column_is_part_of_grant(p, table, column) &&
+           kinds_in_claims(p, table, column) == 1U << VALUE_TIME &&
+           is_lasting_mark_of_claim(p, table, column, always_tests);
 }
 
 static bool set_alike(const struct model_plan *p, const struct instr *a, const struct instr *b, uint32_t column)

@@ -12,6 +12,9 @@
 bool column_is_part_of_grant(const struct model_plan *p, uint32_t table, uint32_t column);
 /* The value of column_plan.data_beside_grant. It needs all programs of the plan. */
 bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, uint32_t column);
+/* As in `set last now where last + 1h < now`, beside a lease of its own: only claims set this time, and it keeps the
+ * next claim out even if the row is free. So it records that the work of a period is done. */
+bool column_is_claim_time(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether no holder undoes a change of the column: nothing deletes rows, and its updates are alike or all claims. */
 bool column_is_never_set_back(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether a statement that writes rows is a step of the lock or queue: it takes, renews or gives up a grant, or adds a

@@ -49,6 +49,29 @@ bool statement_finishes(const struct model_plan *p, const struct instr *k)
     return expr_is_constant(p, state) && judge_is_done(p, t, (struct value){p->exprs[state].imm, p->exprs[state].tag});
 }
 
+bool statement_ends_job_as(const struct model_plan *p, const struct instr *k, int64_t *done)
+{
+    if (k->op != OP_UPDATE || k->origin != 0 || !statement_finishes(p, k))
+        return false;
+    *done = p->exprs[statement_sets(p, k, p->tables[k->table].state)].imm;
+    return true;
+}
+
+bool table_has_several_job_ends(const struct model_plan *p, uint32_t table)
+{
+    int64_t first = 0, done;
+    bool any = false;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        if (k->table != table || !statement_ends_job_as(p, k, &done))
+            continue;
+        if (any && done != first)
+            return true;
+        first = done;
+        any = true;
+    }
+    return false;
+}
+
 bool statement_gives_up(const struct model_plan *p, const struct instr *k)
 {
     return k->op == OP_ERASE || is_none(p, statement_sets(p, k, p->tables[k->table].owner)) || statement_finishes(p, k);

@@ -18,6 +18,9 @@ const struct expr_op *statement_compares(const struct model_plan *p, const struc
 /* It asks for a row of a lock or queue table: it fills the owner, and its WHERE does not insist on a grant. */
 bool statement_claims(const struct model_plan *p, const struct instr *k);
 bool statement_finishes(const struct model_plan *p, const struct instr *k); /* it sets a job's state to done */
+/* Whether the step is an update of the user's that finishes a job. If so, *done is the state that it sets. */
+bool statement_ends_job_as(const struct model_plan *p, const struct instr *k, int64_t *done);
+bool table_has_several_job_ends(const struct model_plan *p, uint32_t table); /* such as "done" and "failed" */
 /* It gives such a row up: it deletes it, clears its owner or finishes it. */
 bool statement_gives_up(const struct model_plan *p, const struct instr *k);
 

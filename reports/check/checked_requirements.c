@@ -73,8 +73,9 @@ static name_id effect_of_line(const struct compiled *c, uint32_t line, struct ti
     return NONE16;
 }
 
-static struct text line_text(const struct compiled *c, uint32_t line)
+static struct text line_text(const struct design *d, uint32_t line)
 {
+    const struct compiled *c = d->c;
     const struct model_plan *p = &c->model;
     struct times times;
     const name_id effect = effect_of_line(c, line, &times);
@@ -86,7 +87,9 @@ static struct text line_text(const struct compiled *c, uint32_t line)
     const struct own_line *l = p->own_lines;
     while (l + 1 < p->own_lines + p->n_own_lines && l->line != line)
         l++;
-    return PHRASE("at the end, {:shown}", l->text);
+    const name_id expired = result_expired_table_of(d->judge, line);
+    return PHRASE("at the end, [when the rows of {:shown} have expired, ]{:shown}",
+                  expired == NONE16 ? NULL : c->sim.names->text[expired], l->text);
 }
 
 /* What the lines in this state say together of how often a side effect happens. */
@@ -189,7 +192,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
         return PHRASE("{:shown} ({})", r->sentence, r->rule);
     uint32_t rule = lowest_bit(r->wanted);
     switch (r->topic) {
-    case TOPIC_LINE: return PHRASE("{} (line {})", line_text(d->c, r->line), r->line);
+    case TOPIC_LINE: return PHRASE("{} (line {})", line_text(d, r->line), r->line);
     case TOPIC_EFFECT:
     case TOPIC_DATA:
         return PHRASE("{}[?, where the work is finished]", result_text(d, r),

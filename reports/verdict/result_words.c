@@ -45,6 +45,8 @@ struct text result_place_text(const struct model_plan *p, struct result_place pl
 
 struct text result_value_text(const struct model_plan *p, struct result_place place, struct value v)
 {
+    if (v.tag == RESULT_NEW_TIME.tag && v.v == RESULT_NEW_TIME.v)
+        return PHRASE("the time of a claim");
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT: return PHRASE("{#time|times}", v.v);
     case PLACE_ROWS:

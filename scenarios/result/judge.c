@@ -117,23 +117,16 @@ static void find_failure_handlers(struct result_judge *j)
 static bool jobs_end_alike(const struct model_plan *p, uint32_t table)
 {
     const struct table_plan *t = &p->tables[table];
-    const struct expr_op *done = NULL;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
         for (uint32_t i = 0; k->op == OP_UPDATE && k->table == table && k->origin == 0 && i < t->columns; i++) {
             uint32_t expr = statement_sets(p, k, i);
             if (expr == NONE32 || statement_claims(p, k) || (column_has_meaning(t, i) && i != t->state))
                 continue;
-            const struct expr_op *op = &p->exprs[expr];
             if (!expr_is_constant(p, expr))
                 return false;
-            if (i != t->state || !judge_is_done(p, t, (struct value){op->imm, op->tag}))
-                continue;
-            if (done != NULL && done->imm != op->imm)
-                return false;
-            done = op;
         }
     }
-    return true;
+    return !table_has_several_job_ends(p, table);
 }
 
 static void find_left_out_data(struct result_judge *j)
@@ -294,7 +287,10 @@ void result_subject(const struct result_judge *j, uint32_t i, struct subject *ou
 {
     const struct subjects *x = &j->subjects;
     out->left_out = (enum left_out)x->left_out[i];
+    if (x->ignored[i] && subject_has_several_job_ends(x, i))
+        out->left_out = LEFT_IGNORED;
     out->unseen = why_unseen(j, i);
+    out->expires = subject_expires(x, i);
     out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
     out->repeats = x->traits[i] & TRAIT_REPEATS;
     out->bounded = x->traits[i] & TRAIT_BOUNDED;

@@ -41,6 +41,9 @@ struct result_entry {
     struct value value;
 };
 
+/* Stands for any time that a claim has written into a column with `is_claim_time`. */
+#define RESULT_NEW_TIME ((struct value){NS_NEVER, TAG_NS})
+
 /* Sorted by place. A place that is not listed is none, or 0 if it counts something. */
 struct result {
     uint32_t n;
@@ -179,6 +182,7 @@ enum unseen_because {
 struct subject {
     enum left_out left_out;
     enum unseen_because unseen;
+    bool expires;     /* its rows are gone when a run ends, unless a fault has left one without a time */
     bool grows;       /* endless: a number that grows, or an effect without a key */
     bool repeats;     /* a worker that restarts has this effect, or changes this number, again: result_try_restarts() */
     bool by_takeover; /* a takeover alone gives it a value that no run without faults has: result_try_takeovers() */
@@ -192,6 +196,8 @@ struct subject {
 uint32_t result_subjects(const struct result_judge *j);
 void result_subject(const struct result_judge *j, uint32_t i, struct subject *out);
 uint32_t result_subject_of(const struct result_judge *j, struct result_place place);
+/* A table with `expire at` that the `at end` line with this number reads. NONE16: there is none. */
+name_id result_expired_table_of(struct result_judge *j, uint32_t line);
 /* The results of the runs without faults, in which each worker starts once. NULL: there are no more than i. */
 const struct result *result_reference(struct result_judge *j, uint32_t i);
 /* The value of a place after one start of the first worker that changes it. */

@@ -56,7 +56,9 @@ uint32_t subject_of_place(const struct subjects *x, struct result_place place);
 void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TEXT_BYTES]);
 name_id subject_owner(const struct subjects *x, uint32_t subject); /* its store, table, queue or effect */
 
-bool subject_notes_grant(const struct subjects *x, uint32_t subject);          /* see UNSEEN_NOTE */
+bool subject_notes_grant(const struct subjects *x, uint32_t subject); /* see UNSEEN_NOTE */
+/* A run goes on until such rows are gone, so no result has them. */
+bool subject_expires(const struct subjects *x, uint32_t subject);
 bool subject_has_several_job_ends(const struct subjects *x, uint32_t subject); /* see UNSEEN_JOB_END */
 
 /* What a step may write. *cursor is 0 at first. NONE32: nothing more. *value: its expression, or NONE32. */

@@ -69,6 +69,12 @@ static void mark_line(struct subjects *x, const struct own_line *l, uint8_t trai
         mark_event(x, &l->after, trait);
 }
 
+static void clear_marks(struct subjects *x)
+{
+    for (uint32_t subject = 0; subject < x->n; subject++)
+        x->traits[subject] &= (uint8_t)~TRAIT_MARKED;
+}
+
 void find_stated(struct result_judge *j)
 {
     struct subjects *x = &j->subjects;
@@ -82,10 +88,9 @@ void find_stated(struct result_judge *j)
     for (uint32_t i = 0; i < x->p->n_own_lines; i++)
         mark_line(x, &x->p->own_lines[i], TRAIT_STATED);
     (void)mark_always_read(j);
-    for (uint32_t subject = 0; subject < x->n; subject++) {
+    for (uint32_t subject = 0; subject < x->n; subject++)
         x->read_midway[subject] = (x->traits[subject] & TRAIT_MARKED) != 0;
-        x->traits[subject] &= (uint8_t)~TRAIT_MARKED;
-    }
+    clear_marks(x);
 }
 
 bool mark_always_read(struct result_judge *j)
@@ -103,6 +108,20 @@ bool mark_always_read(struct result_judge *j)
             any = true;
         }
     return any;
+}
+
+name_id result_expired_table_of(struct result_judge *j, uint32_t line)
+{
+    struct subjects *x = &j->subjects;
+    name_id table = NONE16;
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++)
+        if (x->p->own_lines[i].line == line && x->p->own_lines[i].when == OWN_END)
+            mark_read(x, x->p->own_lines[i].expr, TRAIT_MARKED);
+    for (uint32_t i = 0; i < x->p->n_tables; i++)
+        if (x->traits[x->tables + i] & TRAIT_MARKED && x->p->tables[i].expiry != 0)
+            table = x->p->tables[i].name;
+    clear_marks(x);
+    return table;
 }
 
 static bool mentions(const struct model_plan *p, uint32_t expr, struct ids words)
@@ -292,8 +311,7 @@ static bool one_line_covers_ending(struct result_judge *j, const struct result *
         else if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR)
             mark_read(x, e->expr, TRAIT_MARKED);
         covers = marks_cover_ending(j, nearest);
-        for (uint32_t subject = 0; subject < x->n; subject++)
-            x->traits[subject] &= (uint8_t)~TRAIT_MARKED;
+        clear_marks(x);
     }
     return covers;
 }

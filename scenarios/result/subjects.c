@@ -172,19 +172,11 @@ bool subject_notes_grant(const struct subjects *x, uint32_t subject)
 bool subject_has_several_job_ends(const struct subjects *x, uint32_t subject)
 {
     const struct model_plan *p = x->p;
-    const struct expr_op *first = NULL;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
-        if (k->op != OP_UPDATE || k->origin != 0 || !statement_finishes(p, k))
-            continue;
-        const struct table_plan *t = &p->tables[k->table];
-        const struct expr_op *end = &p->exprs[statement_sets(p, k, t->state)];
-        if (subject != x->columns + t->first_column + t->state)
-            continue;
-        if (first != NULL && first->imm != end->imm)
-            return true;
-        first = end;
-    }
-    return false;
+    if (subject < x->columns || subject >= x->tables)
+        return false;
+    const uint32_t table = p->columns[subject - x->columns].table;
+    return subject - x->columns - p->tables[table].first_column == p->tables[table].state &&
+           table_has_several_job_ends(p, table);
 }
 
 static void find_written(struct subjects *x)

@@ -235,7 +235,8 @@ void leave_out_varying(struct arena *arena, struct subjects *x)
     for (uint32_t i = 0; i < x->n; i++)
         if (t.subject[i] && i >= x->tables)
             x->traits[i] |= TRAIT_KEYS_VARY;
-        else if (t.subject[i] && x->left_out[i] == LEFT_IN)
+        else if (t.subject[i] && x->left_out[i] == LEFT_IN &&
+                 !(i >= x->columns && p->columns[i - x->columns].is_claim_time))
             x->left_out[i] = LEFT_VARIES;
     for (uint32_t i = 0; i < p->n_tables; i++)
         leave_out_lock_rows(x, i);

@@ -18,8 +18,7 @@ static uint32_t table_of_subject(const struct subjects *x, uint32_t subject)
     return subject < x->tables ? x->p->columns[subject - x->columns].table : subject - x->tables;
 }
 
-/* A run goes on until such rows are gone, so no result has them. */
-static bool expires(const struct subjects *x, uint32_t subject)
+bool subject_expires(const struct subjects *x, uint32_t subject)
 {
     const uint32_t table = table_of_subject(x, subject);
     return table != NONE32 && x->p->tables[table].expiry != 0 && x->left_out[subject] == LEFT_IN &&
@@ -49,7 +48,7 @@ static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
     const uint32_t column = subject - x->columns;
     const bool is_of_peer = j->scope.has_peers && table_is_at_node(x->p, x->p->columns[column].table);
     const bool is_read_back = j->flow->columns[column] & SORT_READ && !(x->traits[subject] & TRAIT_STATED);
-    const bool is_temporary = x->left_out[subject] == LEFT_VARIES || expires(x, subject);
+    const bool is_temporary = x->left_out[subject] == LEFT_VARIES || subject_expires(x, subject);
     return (is_of_peer || (is_temporary && !adds_to_itself(x, subject))) && is_read_back;
 }
 
@@ -86,7 +85,7 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *k, 
     const struct subjects *x = &j->subjects;
     if (x->ignored[subject] || (subject >= x->queues && subject < x->effects))
         return true;
-    if (expires(x, subject) && (subject >= x->tables || x->read_midway[subject]))
+    if (subject_expires(x, subject) && (subject >= x->tables || x->read_midway[subject]))
         return true;
     if (!belongs_to_grant(x, subject))
         return is_state_of_protocol(j, subject);
@@ -98,7 +97,7 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *k, 
 static bool is_compared(const struct result_judge *j, const struct instr *k, uint32_t subject)
 {
     const struct subjects *x = &j->subjects;
-    if (x->left_out[subject] != LEFT_IN || j->scope.has_peers || expires(x, subject))
+    if (x->left_out[subject] != LEFT_IN || j->scope.has_peers || subject_expires(x, subject))
         return false;
     return !is_table_with_as(x, subject) || is_step_of_grant(x, k);
 }
@@ -140,7 +139,7 @@ static bool may_repeat(const struct result_judge *j, const struct instr *k, uint
 
 static enum uncompared_kind kind_of(const struct subjects *x, uint32_t subject)
 {
-    if (expires(x, subject))
+    if (subject_expires(x, subject))
         return UNCOMPARED_EXPIRES;
     return belongs_to_grant(x, subject) ? UNCOMPARED_IN_GRANT : UNCOMPARED_STEP;
 }
@@ -170,11 +169,10 @@ bool result_job_end(const struct result_judge *j, uint32_t pc, struct job_end *o
 {
     const struct subjects *x = &j->subjects;
     const struct instr *k = &x->p->code[pc];
-    if (k->op != OP_UPDATE || k->origin != 0 || !statement_finishes(x->p, k))
+    if (!statement_ends_job_as(x->p, k, &out->state))
         return false;
     const struct table_plan *t = &x->p->tables[k->table];
-    *out = (struct job_end){x->columns + t->first_column + t->state,
-                            x->p->exprs[statement_sets(x->p, k, t->state)].imm};
+    out->subject = x->columns + t->first_column + t->state;
     const bool is_judged = x->traits[out->subject] & TRAIT_STATED && requirements_mention(j, t->done);
     return !is_judged && !x->ignored[out->subject] && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
 }
@@ -183,7 +181,7 @@ static bool some_column_expires(const struct subjects *x, uint32_t table)
 {
     const struct table_plan *t = &x->p->tables[table];
     for (uint32_t i = 0; i < t->columns; i++)
-        if (expires(x, x->columns + t->first_column + i))
+        if (subject_expires(x, x->columns + t->first_column + i))
             return true;
     return false;
 }
@@ -195,7 +193,7 @@ enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject)
         return UNSEEN_NONE;
     if (subject_notes_grant(x, subject) || (x->left_out[subject] == LEFT_LEASE && subject < x->tables))
         return UNSEEN_NOTE;
-    if (expires(x, subject) && (subject < x->tables || !some_column_expires(x, subject - x->tables)))
+    if (subject_expires(x, subject) && (subject < x->tables || !some_column_expires(x, subject - x->tables)))
         return UNSEEN_EXPIRES;
     if (x->left_out[subject] == LEFT_VARIES && !is_state_of_protocol(j, subject))
         return UNSEEN_VARIES;

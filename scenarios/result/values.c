@@ -65,6 +65,16 @@ static void read_effects(const struct subjects *x, struct sim *s, struct result 
     }
 }
 
+/* The time of a claim differs from run to run, so a result says only whether there was one. */
+static struct value read_cell(const struct model_plan *p, struct sim *s, const struct column_plan *column,
+                              uint32_t cell)
+{
+    const struct value v = query_cell(s, cell);
+    if (column->is_claim_time && v.tag == TAG_NS && (v.tag != p->cells[cell].tag || v.v != p->cells[cell].v))
+        return RESULT_NEW_TIME;
+    return v;
+}
+
 static void read_row(const struct subjects *x, struct sim *s, uint32_t row, struct result *r)
 {
     const struct model_plan *p = x->p;
@@ -88,10 +98,11 @@ static void read_row(const struct subjects *x, struct sim *s, uint32_t row, stru
     for (uint32_t column = 0, cell = cell_at(p, row, 0); column < t->columns; column++, cell++) {
         if (x->left_out[x->columns + t->first_column + column] != LEFT_IN || x->ignored_cell[cell])
             continue;
+        const struct value v = read_cell(p, s, &p->columns[t->first_column + column], cell);
         if (!varies)
-            put(r, place_of(PLACE_CELL, table, column, key), query_cell(s, cell));
-        else if (query_cell(s, cell).tag != TAG_NONE)
-            put(r, place_of(PLACE_COUNT, table, column, query_cell(s, cell)), one);
+            put(r, place_of(PLACE_CELL, table, column, key), v);
+        else if (v.tag != TAG_NONE)
+            put(r, place_of(PLACE_COUNT, table, column, v), one);
     }
 }
 

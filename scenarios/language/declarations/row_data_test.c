@@ -204,6 +204,20 @@ TEST("a constant that only claims set and test marks progress, and is no note")
     CHECK(marks_progress_after("update t/r set who me x x + 1 where x < 3", "x", release) == 0);
 }
 
+TEST("the time of a claim marks progress if it keeps the next claim from a free row")
+{
+    const char *release = "update t/r set who none";
+    const char *hourly = "update t/r set who me y now where (who = none or ends < now) and (y = none or y + 1h < now)";
+    CHECK(marks_progress_after(hourly, "y", release) == 1);
+    CHECK(marks_progress_after(hourly, "y", "update t/r set who none y 0s") == 0);
+    CHECK(marks_progress_after("update t/r set who me y now where ends < now or y + 1h < now", "y", release) == 0);
+    CHECK(marks_progress_after("update t/r set who me y now where not (y + 1h > now) and no t where x = 1 or x = 2",
+                               "y", release) == 1);
+    CHECK(marks_progress_after("update t/r set who me y now where ends < now", "y", release) == 0);
+    CHECK(marks_progress_after("update t/r set who me y now", "y", release) == 0);
+    CHECK(marks_progress_after("update t/r set who me ends now + 1h where ends < now", "ends", release) == 0);
+}
+
 TEST("data marks progress only if no statement can set it back")
 {
     CHECK(marks_progress("x", "update t/r set x 1\n  update t/r set x 1") == 1);
