@@ -39,8 +39,7 @@ static uint32_t rarity(enum row row, const struct check_cell *example)
 enum priority {
     PRIORITY_STATED,
     PRIORITY_SEEN, /* users see a mail that comes twice, and not the stale write that led to it */
-    PRIORITY_IMPLIED,
-    PRIORITY_ASSUMED,
+    PRIORITY_OTHER,
     PRIORITY_SEVERAL_FAULTS,
     PRIORITY_HALF_DONE
 };
@@ -56,7 +55,7 @@ static enum priority priority_of(const struct requirement *r)
         return PRIORITY_STATED;
     if (r->topic == TOPIC_EFFECT || r->wanted & seen)
         return PRIORITY_SEEN;
-    return r->source == SOURCE_IMPLIED ? PRIORITY_IMPLIED : PRIORITY_ASSUMED;
+    return PRIORITY_OTHER;
 }
 
 static bool comes_before(const struct requirement *a, const struct requirement *b)
