@@ -18,6 +18,8 @@
  *
  * A run of SERIAL_ALL is dropped as soon as some step has been done more often, and has changed the result more often,
  * than in any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
+ * A run that is not whole is also dropped if others have made up for every step. Then nothing is half done, and a new
+ * result means that the stop has changed the order, as when an old job's value is written last.
  */
 #include <stdlib.h>
 
@@ -127,9 +129,19 @@ static bool is_new(struct serial *x, const struct node *n, uint32_t how)
     return true;
 }
 
+static bool leaves_a_step_undone(const struct serial *x, const struct node *n)
+{
+    for (uint32_t k = 0; k < STEP_KINDS; k++)
+        if (n->counts.done[k] < x->out->most.done[k])
+            return true;
+    return false;
+}
+
 static void record(struct serial *x, const struct node *n)
 {
     struct references *out = x->out;
+    if (n->stopped && !leaves_a_step_undone(x, n))
+        return;
     for (uint32_t i = 0; i < out->starts.n; i++)
         if (n->start[i].phase == PHASE_PARKED || (n->start[i].phase == PHASE_WAITING && !out->starts.start[i].optional))
             return;
