@@ -179,10 +179,22 @@ bool order_is_doubtful(const struct design *d, struct result_pair *out)
     return false;
 }
 
+uint32_t doubts_of_right_runs(const struct design *d, const struct search_reach *reached)
+{
+    uint32_t doubts = 0;
+    if (d->c->ignored_rules >> INV_RIGHT_RESULT & 1)
+        return 0;
+    if (reached->endings.skipped != 0)
+        doubts |= UINT32_C(1) << DOUBT_SKIPPED;
+    if (reached->late != 0)
+        doubts |= UINT32_C(1) << DOUBT_LATE;
+    return doubts & ~d->c->confirmed;
+}
+
 static uint32_t find_doubts(const struct design *d, const struct answer *a)
 {
     struct subject subject;
-    uint32_t doubts = 0;
+    uint32_t doubts = doubts_of_right_runs(d, &a->reached);
     result_try_restarts(d->judge);
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &subject);

@@ -192,7 +192,7 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     c->told = 0;
     custom_left(m, client);
     if (m->p->roles != NULL)
-        notes_step_failed(m, client, e, own);
+        notes_step_failed(m, client, e, own, wide);
     client_record(m, client, V_FAILED, m->p->error_name[e], NULL, 0);
     if ((own || wide) && (e == ERR_LEASE_LOST || e == ERR_ZOMBIE))
         c->lost = lost_leases(m, client);

@@ -80,6 +80,7 @@ void notes_step_done(struct m *m, uint16_t client)
     uint8_t role = m->p->roles[c->pc];
     bool again = n->failed_at == noted(m, client, c->pc);
     if (role & STEP_CHANGES) {
+        n->flags &= (uint8_t)~START_SKIPPED;
         n->flags |= START_WROTE | (!again && n->new_round ? START_STOPPED : 0);
         n->changed_at = noted(m, client, c->pc);
     }
@@ -87,9 +88,12 @@ void notes_step_done(struct m *m, uint16_t client)
         n->flags |= START_COMPENSATED;
     if (role & STEP_CHANGES || again)
         n->failed_at = n->new_round = 0;
-    if (role & STEP_KEYLESS_EFFECT && (c->last_job == 0 || is_lock(m->p, c->last_job - 1U)) &&
-        acts_under_old_grant(m, client))
+    if (!step_is(client_instr(m, client), HAS_SIDE_EFFECT) || !acts_under_old_grant(m, client))
+        return;
+    if (role & STEP_KEYLESS_EFFECT && (c->last_job == 0 || is_lock(m->p, c->last_job - 1U)))
         n->flags |= START_LATE_EFFECT;
+    if (m->p->ran != NULL)
+        m->p->ran[c->pc] |= RAN_LATE;
 }
 
 /* A request that was sent may take effect, though no answer comes. */
@@ -103,7 +107,17 @@ static void note_unanswered(struct m *m, uint16_t client)
     }
 }
 
-void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own)
+/* Whether the handler ends the program before its first jump. */
+static bool handler_stops(const struct model_plan *p, const struct handler *handler)
+{
+    const struct instr *k = &p->code[handler->code];
+    while (op_of(k)->flow == FLOW_NEXT || op_of(k)->flow == FLOW_BRANCH)
+        k++;
+    return op_of(k)->flow == FLOW_END;
+}
+
+void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own,
+                       const struct handler *wide)
 {
     struct start_notes *n = &m->notes[client];
     const struct instr *k = client_instr(m, client);
@@ -114,8 +128,13 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
         return;
     if (own != NULL && own->code < k->step_end) /* a protocol handles it, and the program's own step goes on */
         return;
-    if (role & STEP_CHANGE_AHEAD)
+    if (role & STEP_CHANGE_AHEAD) {
+        n->flags &= (uint8_t)~START_SKIPPED;
         n->flags |= START_FAILED | (e == ERR_LEASE_LOST ? START_LOST_LEASE : 0);
+        const struct handler *handler = own != NULL ? own : wide;
+        if (handler != NULL && (e == ERR_REFUSED || !handler_stops(m->p, handler)))
+            n->flags |= START_SKIPPED;
+    }
     if (role & STEP_CHANGE_IN_ROUND && n->changed_at != 0 && n->failed_at == 0)
         n->failed_at = noted(m, client, m->clients[client].pc);
 }
@@ -124,6 +143,8 @@ void notes_program_ends(struct m *m, uint16_t client)
 {
     struct start_notes *n = &m->notes[client];
     n->flags |= n->failed_at != 0 ? START_STOPPED : 0;
+    if (op_of(client_instr(m, client))->flow != FLOW_END) /* an error ends it */
+        n->flags &= (uint8_t)~START_SKIPPED;
     n->changed_at = n->failed_at = n->new_round = 0;
 }
 

@@ -15,7 +15,8 @@
 /* The step under way has ended a round, has succeeded, or has failed. own: the step's own handler, or NULL. */
 void notes_round_ends(struct m *m, uint16_t client);
 void notes_step_done(struct m *m, uint16_t client);
-void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own);
+void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own,
+                       const struct handler *wide);
 void notes_program_ends(struct m *m, uint16_t client);
 void notes_process_crashed(struct m *m, uint16_t process); /* before its threads forget where they were */
 void notes_digest(const struct m *m, uint16_t client, struct hasher *h);

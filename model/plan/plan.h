@@ -499,7 +499,12 @@ const char *model_failure_text(enum model_failure f);
 
 /* `ran` has a byte for each instruction, which any run sets when it gets there. Then comes one for each line of a rule,
  * for its `after` event, one with the bits of enum mishap, and one for each process, for `lead`. */
-enum { RAN_STEP = 1, RAN_TRUE = 2, RAN_FALSE = 4 }; /* the bits of an instruction; the last two are for OP_UNLESS */
+enum { /* the bits of an instruction */
+       RAN_STEP = 1,
+       RAN_TRUE = 2, /* this and the next are for OP_UNLESS */
+       RAN_FALSE = 4,
+       RAN_LATE = 8 /* a side effect under a lock that had gone to another */
+};
 enum mishap {
     MISHAP_DEADLOCK = 1,        /* a database has failed a transaction to end a deadlock */
     MISHAP_FOREIGN_RELEASE = 2, /* a release has freed a lock that somebody else held */

@@ -304,8 +304,10 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_NOTHING] = "no fault can be injected anywhere; check the `may` lines",
         [OPEN_BY_WORKERS] = "the data was not compared, because there are more than five workers; model fewer",
         [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
-        [OPEN_BY_ORDERS] = ("some results were not compared: the runs without faults to compare them with are too many "
-                            "or too long; model fewer workers, jobs or rounds"),
+        [OPEN_BY_ORDERS] =
+            ("some results were not compared: the runs without faults to compare them with are too many "
+             "or too long; model fewer workers, jobs or rounds, or let a worker that fails again and again "
+             "`retry` instead of restart"),
         [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_COUNTER] =

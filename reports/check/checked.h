@@ -152,6 +152,7 @@ struct text requirement_cause(const struct requirement *r); /* that break it; el
 struct text requirements_open(const struct design *d);      /* why they leave it undecided, as words to follow "but" */
 
 /* checked_doubts.c */
+struct text doubts_of_fix(const struct design *fixed);            /* which has a table, but no answer */
 struct text doubt_text(const struct design *d, enum doubt doubt); /* as words to follow "if" */
 struct text doubts_text(const struct design *d);
 /* Of an unsafe design: a sentence on a side effect that other start times repeat without any fault; else empty. */
@@ -159,6 +160,8 @@ struct text repeat_without_faults(const struct design *d);
 void doubts_advice(struct text *t, const struct checked *k, line_fn each); /* the lines that forbid or confirm them */
 
 /* checked_unjudged.c: DOUBT_UNJUDGED. */
+/* The condition that the change of this subject in a run without faults has happened. Empty: none is known. */
+struct text subject_has_changed(const struct design *d, uint32_t subject);
 struct text unjudged_text(const struct design *d);
 void unjudged_advice(struct text *t, const struct checked *k, line_fn each);
 

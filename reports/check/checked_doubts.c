@@ -62,6 +62,36 @@ static struct text endings_text(const struct design *d)
     return t;
 }
 
+static struct text skipped_text(const struct design *d, uint32_t subject)
+{
+    struct subject s;
+    result_subject(d->judge, subject, &s);
+    return PHRASE(
+        "[?{:quoted}|a write of {:shown}] may be skipped for good, by a worker that is refused or ignores a failure",
+        s.is_effect, d->c->sim.names->text[s.owner], (const char *)s.text);
+}
+
+static struct text late_text(const struct design *d, uint32_t subject)
+{
+    struct subject s;
+    result_subject(d->judge, subject, &s);
+    return PHRASE("{:quoted} may happen after its lock has gone to another worker", d->c->sim.names->text[s.owner]);
+}
+
+struct text doubts_of_fix(const struct design *fixed)
+{
+    struct search_reach reached = {0};
+    struct text t = {0};
+    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
+        reached_join(&reached, &fixed->cell[row].search.reached);
+    const uint32_t doubts = doubts_of_right_runs(fixed, &reached);
+    if (doubts >> DOUBT_LATE & 1)
+        SAY(&t, "But {}.", late_text(fixed, reached.late - 1));
+    if (doubts >> DOUBT_SKIPPED & 1)
+        SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, reached.endings.skipped - 1));
+    return t;
+}
+
 struct text doubt_text(const struct design *d, enum doubt doubt)
 {
     const struct model_plan *p = &d->c->model;
@@ -74,6 +104,10 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return repeats_text(d);
     if (doubt == DOUBT_ENDING)
         return endings_text(d);
+    if (doubt == DOUBT_SKIPPED)
+        return skipped_text(d, d->answer->reached.endings.skipped - 1);
+    if (doubt == DOUBT_LATE)
+        return late_text(d, d->answer->reached.late - 1);
     if (doubt == DOUBT_UNJUDGED)
         return unjudged_text(d);
     return PHRASE("a transaction may fail in a deadlock, and not be tried again");
@@ -141,6 +175,12 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
                       line_against_repeats(d));
     if (doubt == DOUBT_ORDER)
         return PHRASE("If only one of them is right, say so with a line `at end: expect ...`.");
+    if (doubt == DOUBT_SKIPPED)
+        return PHRASE("If it must happen, add [the line `at end: expect {}`|an `at end` line that says so].",
+                      subject_has_changed(d, d->answer->reached.endings.skipped - 1));
+    if (doubt == DOUBT_LATE)
+        return PHRASE("No lease can prevent that. If the order matters, the receiver must check a fencing token: model "
+                      "it as a `write` to a store.");
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
@@ -151,7 +191,9 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
     static const char *const is_right[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "each start is a request of its own",
                                                        [DOUBT_ENDING] = "it is proper",
                                                        [DOUBT_DEADLOCK] = "it may fail",
-                                                       [DOUBT_ORDER] = "any order is fine"};
+                                                       [DOUBT_ORDER] = "any order is fine",
+                                                       [DOUBT_SKIPPED] = "it may be skipped",
+                                                       [DOUBT_LATE] = "it may come late"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)
@@ -160,7 +202,7 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                     "times]`.",
                     d->c->sim.names->text[repeated.owner], calm_count(d, &repeated) == 1, calm_count(d, &repeated)));
     if (design_worst(d) >= CELL_HALF_DONE) {
-        each(t, k, PHRASE("[No other harm was found, if {}.]", doubts_text(d)));
+        each(t, k, PHRASE("[No [?other ]harm was found, if {}.]", design_worst(d) != CELL_UNDECIDED, doubts_text(d)));
         return;
     }
     unjudged_advice(t, k, each);

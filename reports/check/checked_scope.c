@@ -132,8 +132,11 @@ struct text checked_unjudged_data(const struct checked *k)
         k->design[k->shown].cell[ROW_NONE].design.breaks_after_until);
     SAY(&rest, "[ The file ignores {}.][ But a takeover changes {}, which is not judged.]", &left.list[LEFT_IGNORED],
         &left.list[AFTER_TAKEOVER]);
+    const struct design *shown = &k->design[k->shown];
+    if (shown->answer != NULL && result_has_effects_in_order(shown->judge) && !(shown->c->confirmed >> DOUBT_ORDER & 1))
+        SAY(&left.list[IN_FIRST_LINE], "[?, and ]the order of the side effects", left.n[IN_FIRST_LINE] > 0);
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
-    SAY(&rest, "[ {}]", checks_at_every_step(&k->design[k->shown]));
+    SAY(&rest, "[ {}]", checks_at_every_step(shown));
     for (uint32_t i = 0; i < LISTS; i++)
         text_free(&left.list[i]);
     return rest;

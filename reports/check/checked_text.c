@@ -268,6 +268,7 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
         if (told->gates >> gate & 1)
             each(t, k, PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
     each(t, k, fix_outcome(k));
+    each(t, k, doubts_of_fix(&k->fix.design));
     each(t, k, fix_needs(k));
     if (told->gates >> GATE_STORE_TOKEN & 1)
         each(t, k, checked_locked_out(&k->fix.design));

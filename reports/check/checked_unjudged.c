@@ -50,6 +50,12 @@ static struct text has_changed(const struct model_plan *p, struct result_pair x)
     return (struct text){0};
 }
 
+struct text subject_has_changed(const struct design *d, uint32_t subject)
+{
+    const struct subject_change change = result_change_of(d->judge, subject);
+    return change.n == 0 ? (struct text){0} : has_changed(&d->c->model, change.first);
+}
+
 /* The condition that the usual work was done, by the first place that a run without faults changes. */
 static struct text work_was_done(const struct design *d)
 {
@@ -57,11 +63,8 @@ static struct text work_was_done(const struct design *d)
     struct subject s;
     for (uint32_t i = 0; i < result_subjects(d->judge) && t.n == 0; i++) {
         result_subject(d->judge, i, &s);
-        if (s.left_out != LEFT_IN && s.left_out != LEFT_PEERS)
-            continue;
-        const struct subject_change change = result_change_of(d->judge, i);
-        if (change.n > 0)
-            t = has_changed(&d->c->model, change.first);
+        if (s.left_out == LEFT_IN || s.left_out == LEFT_PEERS)
+            t = subject_has_changed(d, i);
     }
     return t;
 }

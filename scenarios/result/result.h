@@ -157,7 +157,8 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 #define ENDING_PLACES_MAX 6
 struct endings {
     uint32_t n;
-    bool more; /* than there is room for */
+    bool more;        /* than there is room for */
+    uint32_t skipped; /* 1 + a subject whose change a worker has skipped in a right run (accepted.c); 0: none */
     struct other_ending {
         uint64_t hash;
         uint32_t n;
@@ -231,6 +232,10 @@ struct job_end {
 };
 /* False: this is no step of the user's that finishes a job, or the file judges or ignores the job's state. */
 bool result_job_end(const struct result_judge *j, uint32_t pc, struct job_end *out);
+/* For a side effect that has come after its lock had gone to another. NONE32: that is judged, or cannot matter. */
+uint32_t result_late_subject(const struct result_judge *j, uint32_t pc);
+/* Whether the run without faults has several side effects, which a fault may put into another order. */
+bool result_has_effects_in_order(const struct result_judge *j);
 /* What the run without faults does to one subject. */
 struct subject_change {
     struct result_pair first; /* a is its value at the end, and b that at the start */

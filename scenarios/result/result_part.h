@@ -5,6 +5,7 @@
  *     subjects.c, taint.c, roles.c   what the programs say: which places count, and which steps change them
  *     stated.c, peers.c              where comparing stops: the requirements of the file, and nodes that talk
  *     uncompared.c                   the writes and side effects that no comparison judges
+ *     accepted.c                     skipped work and late side effects, which a right result may hide
  *     values.c                       reads a result from a world, and compares two
  *     observe.c, probe.c             plays runs of its own, to see what never stops changing and what is stuck
  *     deadlock.c, two_leaders.c      the same for workers that wait for each other, and for two that both lead
@@ -80,6 +81,7 @@ void find_bounded(struct result_judge *j, struct sim *restarted);
 /* Whether the requirements of the file judge j->got in place of the comparison. If so, it joins j->endings. */
 bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler);
 bool effect_has_upper_bound(const struct result_judge *j, name_id effect); /* in a requirement of the file */
+bool effect_has_lower_bound(const struct result_judge *j, name_id effect);
 bool requirements_mention(const struct result_judge *j, struct ids words); /* one of these values */
 void leave_out_for_peers(struct result_judge *j);
 bool table_is_at_node(const struct model_plan *p, uint32_t table);
@@ -87,8 +89,9 @@ bool expr_adds(const struct model_plan *p, uint32_t expr);
 bool effect_has_stable_key(const struct subjects *x, const struct instr *k);
 bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); /* one of its step_target() */
 
-/* --- uncompared.c --- */
+/* --- uncompared.c, accepted.c --- */
 
+void note_skipped_work(struct result_judge *j, struct sim *s); /* for a run whose result is j->got, and right */
 enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject);
 
 /* --- values.c --- */

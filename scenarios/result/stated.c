@@ -170,7 +170,7 @@ void find_bounded(struct result_judge *j, struct sim *restarted)
     }
 }
 
-/* --- upper bounds ----------------------------------------------------------------------------------------------- */
+/* --- bounds ----------------------------------------------------------------------------------------------------- */
 
 /* What one more occurrence of a side effect can do to a condition. */
 enum { MAKES_TRUE = 1, MAKES_FALSE = 2 };
@@ -209,16 +209,25 @@ static uint8_t influence_on(const struct model_plan *p, uint32_t expr, name_id e
     return stack[0];
 }
 
+static uint8_t influence_on_rules(const struct model_plan *p, name_id effect)
+{
+    uint8_t influence = 0;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        influence |= influence_on(p, p->own_lines[i].expr, effect);
+    return influence;
+}
+
 bool effect_has_upper_bound(const struct result_judge *j, name_id effect)
 {
-    const struct model_plan *p = &j->c->model;
     for (const struct expectation *e = j->c->expectations; e < j->c->expectations + j->c->n_expectations; e++)
         if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EFFECT && e->text == effect && e->times.most != NONE32)
             return true;
-    for (uint32_t i = 0; i < p->n_own_lines; i++)
-        if (influence_on(p, p->own_lines[i].expr, effect) & MAKES_FALSE)
-            return true;
-    return false;
+    return influence_on_rules(&j->c->model, effect) & MAKES_FALSE;
+}
+
+bool effect_has_lower_bound(const struct result_judge *j, name_id effect)
+{
+    return influence_on_rules(&j->c->model, effect) & MAKES_TRUE;
 }
 
 /* --- other endings -------------------------------------------------------------------------------------------- */
@@ -237,6 +246,8 @@ static void add_ending(struct endings *all, const struct other_ending *ending)
 void endings_join(struct endings *all, const struct endings *more)
 {
     all->more |= more->more;
+    if (more->skipped > all->skipped)
+        all->skipped = more->skipped;
     for (uint32_t i = 0; i < more->n; i++)
         add_ending(all, &more->ending[i]);
 }

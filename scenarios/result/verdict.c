@@ -32,7 +32,7 @@
 struct cast {
     struct start_set starts;
     bool too_many; /* there is no room for them */
-    bool partial;  /* some starts that need not have run are left out. So a result can only be shown to be right */
+    bool partial;  /* some starts that need not have run are left out. So no result can be shown to be harm */
     bool stopped, down_for_good, late_effect, compensated;
 };
 
@@ -295,7 +295,7 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
     if (all != NULL && is_whole_result(j, all, all->list.n))
         return RESULT_RIGHT;
-    if (all == NULL || all->incomplete[SERIAL_ALL] || cast->partial)
+    if (all == NULL || all->incomplete[SERIAL_ALL])
         return RESULT_NOT_COMPARED;
     find_difference(j, all, v);
     find_mismatch(j, all, v);
@@ -303,6 +303,8 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     if (!too_often && (j->scope.has_peers || query_service_is_gone(s, j->flow->is_service)))
         return RESULT_UNFINISHED;
     enum result_kind kind = judge_other(j, s, cast, fault_lasts, v);
+    if (cast->partial && (kind != RESULT_UNFINISHED || too_often))
+        return RESULT_NOT_COMPARED;
     v->by_handler = cast->compensated && !too_often &&
                     (kind == RESULT_WRONG || (kind == RESULT_HALF_DONE && !cast->down_for_good));
     if ((v->by_handler || (kind == RESULT_WRONG && !too_often)) && take_other_ending(j, v->nearest, v->by_handler))
@@ -438,6 +440,8 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_LATE_EFFECT;
     if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares && !cast.partial)
         v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts);
+    if (v->kind == RESULT_RIGHT && !fault_lasts)
+        note_skipped_work(j, s);
     if (v->kind == RESULT_NOT_COMPARED && ignores(j, INV_RIGHT_RESULT))
         v->kind = RESULT_UNJUDGED;
     if (v->kind == RESULT_NOT_COMPARED && may_be_excused(j, s))
@@ -459,6 +463,8 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
     if (all == NULL || !is_whole_result(j, all, all->n_whole))
         return false;
+    if (!fault_lasts)
+        note_skipped_work(j, s);
     *v = (struct result_verdict){.kind = RESULT_RIGHT, .excused = excuse(j, s, &cast.starts, true), .got = &j->got};
     return v->excused == broke;
 }

@@ -138,10 +138,9 @@ static const char *take_ignored_effect(struct compile *c)
     return text;
 }
 
-const char *const doubt_rule_name[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "one-request",
-                                                   [DOUBT_ENDING] = "same-ending",
-                                                   [DOUBT_DEADLOCK] = "no-deadlock",
-                                                   [DOUBT_ORDER] = "in-order"};
+const char *const doubt_rule_name[NAMED_DOUBTS] = {
+    [DOUBT_REPEATS] = "one-request", [DOUBT_ENDING] = "same-ending",      [DOUBT_DEADLOCK] = "no-deadlock",
+    [DOUBT_ORDER] = "in-order",      [DOUBT_SKIPPED] = "no-skipped-work", [DOUBT_LATE] = "no-late-effect"};
 
 static void take_ignored_rule(struct compile *c)
 {
