@@ -193,7 +193,7 @@ a:
 EOF
 check "'expire at' names a column that nothing else has" 0 run expiry.fence
 complains "expiry.fence:3:13: warning: no row or statement has the column 'ends', so no row expires"
-sed 's/at ends/at ttl\n  row old ttl 30s/' expiry.fence >past.fence
+sed_lines 's/at ends/at ttl\n  row old ttl 30s/' expiry.fence >past.fence
 check "a declared row would expire before the run begins" 0 run past.fence
 complains "past.fence:3:13: warning: row 'seen/old' expires at once"
 sed 's/ttl 30s/ttl 12h30s/' past.fence >future.fence
