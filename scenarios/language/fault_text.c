@@ -139,7 +139,7 @@ static bool said_already(const struct sim_plan *plan, struct ids ids, uint32_t n
 static uint32_t programs_beside(const struct sim_plan *plan, uint32_t process)
 {
     const struct process_plan *database = &plan->processes[process];
-    if (database->threads < 2 || plan->threads[database->first_thread].starts)
+    if (database->threads < 2 || plan->threads[database->first_thread].starts == THREAD_RUNS_PROGRAM)
         return NONE32;
     for (uint32_t p = 0; p < plan->n_processes; p++)
         if (p != process && plan->processes[p].machine == database->machine)
@@ -194,7 +194,7 @@ static bool is_service(const struct sim_plan *plan, uint16_t process)
     for (uint32_t p = process + 1u; p < plan->n_processes; p++)
         if (plan->processes[p].name == plan->processes[process].name)
             return false;
-    return !plan->threads[plan->processes[process].first_thread].starts &&
+    return plan->threads[plan->processes[process].first_thread].starts != THREAD_RUNS_PROGRAM &&
            !names_quorum(plan, process_text(plan, process));
 }
 

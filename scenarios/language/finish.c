@@ -296,6 +296,25 @@ static void find_data_beside_grants(struct compile *c)
     }
 }
 
+static bool has_row_that_expires_later(const struct model_plan *m, const struct table_plan *t)
+{
+    for (uint32_t row = t->first_row; t->expiry != 0 && row < (uint32_t)t->first_row + t->rows; row++) {
+        const struct cell_plan *at = &m->cells[cell_at(m, row, t->expiry - 1U)];
+        if (m->rows[row].listed && at->tag == TAG_NS && at->v >= WALL_START)
+            return true;
+    }
+    return false;
+}
+
+/* A table sets its timer after each request. But a declared row may expire before the first one. */
+static void start_expiring_tables(struct compile *c)
+{
+    const struct model_plan *m = &c->out->model;
+    for (const struct service_plan *s = m->services; s < m->services + m->n_services && !c->arena->failed; s++)
+        if (s->table != NONE16 && has_row_that_expires_later(m, &m->tables[s->table]))
+            c->threads.row[s->thread].starts = THREAD_SETS_TIMERS;
+}
+
 static bool all_repeat_for_ever(const struct compile *c)
 {
     uint32_t n = 0;
@@ -396,6 +415,7 @@ void finish_plan(struct compile *c)
     set_sim(c);
     set_lists(c);
     find_data_beside_grants(c);
+    start_expiring_tables(c);
     set_modes(c);
     note_clocks(c);
     number_drawers(c);

@@ -163,8 +163,23 @@ static const struct token *word_within(const struct scenario *s, const struct li
     return NULL;
 }
 
+/* Whoever writes 0s means "already over". */
+static bool is_before_start(struct value time) { return time.tag == TAG_NS && time.v > 0 && time.v < WALL_START; }
+
+static bool sets_time_before_start(const struct model_plan *p, const struct instr *k, uint32_t column)
+{
+    const struct ids sets = p->statements[k->statement].sets;
+    for (uint32_t i = sets.first; i < sets.first + sets.n; i++) {
+        const struct expr_op *value = &p->exprs[p->sets[i].expr];
+        if (p->sets[i].column == column && expr_is_constant(p, p->sets[i].expr))
+            return is_before_start((struct value){value->imm, value->tag});
+    }
+    return false;
+}
+
 static void warn_of_expiry(struct compile *c, uint16_t table)
 {
+    const struct model_plan *p = &c->out->model;
     const struct table_plan *t = &c->tables.row[table];
     const char *name = name_text(c, t->name);
     const struct line *line = source_line(&c->s->src, symbol_at(c, symbol_find(c, name))->line[1]);
@@ -177,12 +192,20 @@ static void warn_of_expiry(struct compile *c, uint16_t table)
                   "no row or statement has the column '%.60s', so no row expires; name the column that they use",
                   column->text);
     for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && t->kind == TABLE_PLAIN; row++) {
-        const struct cell_plan *at = &c->cells.row[cell_at(&c->out->model, row, t->expiry - 1U)];
-        if (c->rows.row[row].listed && at->tag == TAG_NS && at->v > 0 && at->v < WALL_START)
+        const struct cell_plan *at = &c->cells.row[cell_at(p, row, t->expiry - 1U)];
+        if (c->rows.row[row].listed && is_before_start((struct value){at->v, at->tag}))
             diag_warn(
                 c->checks->warnings, DIAG_WARNING, token_place(column),
                 "row '%.130s' expires at once, because `now` begins at 12h; for 30s after the start, write 12h30s",
                 name_text(c, c->rows.row[row].name));
+    }
+    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++) {
+        if (k->table == table && k->origin == 0 && k->statement != NONE32 &&
+            sets_time_before_start(p, k, t->expiry - 1U))
+            diag_warn(c->checks->warnings, DIAG_WARNING,
+                      token_place(line_start(c->s, source_line(&c->s->src, k->line))),
+                      "this row expires at once, because '%.60s' is a point in time; write 'now +' before its value",
+                      column->text);
     }
 }
 

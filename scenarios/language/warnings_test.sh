@@ -199,5 +199,8 @@ complains "past.fence:3:13: warning: row 'seen/old' expires at once"
 sed 's/ttl 30s/ttl 12h30s/' past.fence >future.fence
 check "a declared row expires during the run" 0 run future.fence
 silent
+sed 's/now + 1h/1h/' future.fence >constant.fence
+check "a statement gives a length where the time belongs" 0 run constant.fence
+complains "constant.fence:7:3: warning: this row expires at once"
 
 conclude

@@ -27,10 +27,12 @@ struct process_plan {
     uint16_t threads;
 };
 
+enum thread_start { THREAD_WAITS, THREAD_RUNS_PROGRAM, THREAD_SETS_TIMERS };
+
 struct thread_plan {
     name_id name; /* of what it does; a main thread's is its process's */
     uint16_t process;
-    uint16_t starts; /* 1: the kernel calls model->start(thread) at 0s and at each restart */
+    uint16_t starts; /* enum thread_start; unless it is 0, the kernel calls model->start() at 0s and at each restart */
     name_id alone;   /* of a pause of it alone: tells a main thread from its process; any other's is its name */
 };
 
