@@ -234,6 +234,7 @@ static void prepare(struct result_judge *j)
             j->longest_jump = fault_size(f);
     find_workers(j);
     deadlock_prepare(j);
+    j->has_leaders = plan_has_leaders(&c->model);
     j->scope.loops_change = loops_change(j);
     if (!observer_begin(&j->plain, j, true))
         return;

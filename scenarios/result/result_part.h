@@ -203,6 +203,8 @@ ns time_to_recover(const struct result_judge *j, struct sim *s); /* probe.c */
 
 /* --- two_leaders.c --- */
 
+bool plan_has_leaders(const struct model_plan *p);
+uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s); /* NONE16: there is none */
 bool two_lead_after_faults(const struct result_judge *j, struct sim *s);
 /* o: a copy of such a run. If both go on working, it fills the verdict. */
 bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v);
@@ -227,7 +229,7 @@ struct result_judge {
     struct observer plain, later;        /* `later` goes on from the end of a judged run */
     struct result got, scratch[2], calm, at_start;
     struct endings endings;
-    bool calm_is_stuck;
+    bool calm_is_stuck, has_leaders;
     struct suspect *suspects; /* by client; NULL: these programs cannot deadlock */
     struct references *references;
     void *snapshot;

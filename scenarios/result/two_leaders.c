@@ -5,7 +5,10 @@
  * Even a correct election has two leaders for a while. But each may write to a disk of its own, and then no rule about
  * data ever breaks. So a run that ends with two leaders is played on: for one grace period, in which the old leader can
  * hear of the new one, and then for a second, in which at most one of them may work.
+ *
+ * A worker that takes a lock and then loops for ever is a leader too.
  */
+#include "model/program/graph.h"
 #include "model/program/summary.h"
 #include "scenarios/result/result_part.h"
 
@@ -19,9 +22,14 @@ ns leader_grace(const struct flow *flow)
     return GRACE_TIMERS * flow->longest > GRACE_LEAST ? GRACE_TIMERS * flow->longest : GRACE_LEAST;
 }
 
-static bool leads(const struct model_plan *p, struct sim *s, uint16_t process)
+static bool leads(const struct model_plan *p, struct sim *s, uint16_t lock, uint16_t process)
 {
-    return query_believes(s, (uint16_t)(p->leadership - 1), process);
+    if (is_leadership(p, lock))
+        return query_believes(s, lock, process);
+    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++)
+        if (process_of_client(p, client) == process && query_has(s, client, lock) && program_loops_with_lock(p, client))
+            return true;
+    return false;
 }
 
 static bool still_runs(const struct model_plan *p, struct sim *s, uint16_t process)
@@ -32,26 +40,44 @@ static bool still_runs(const struct model_plan *p, struct sim *s, uint16_t proce
     return false;
 }
 
-static bool two_lead(const struct model_plan *p, struct sim *s)
+static bool two_lead(const struct model_plan *p, struct sim *s, uint16_t lock)
 {
     uint32_t leaders = 0;
     for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++)
-        leaders += leads(p, s, process) && still_runs(p, s, process);
+        leaders += leads(p, s, lock, process) && still_runs(p, s, process);
     return leaders > 1;
+}
+
+uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint16_t lock = 0; j->has_leaders && lock < (uint16_t)p->n_locks; lock++)
+        if ((is_leadership(p, lock) || !has_several_holders(&p->roster, lock)) && two_lead(p, s, lock))
+            return lock;
+    return NONE16;
+}
+
+bool plan_has_leaders(const struct model_plan *p)
+{
+    for (uint32_t client = 0; client < p->n_clients; client++)
+        if (program_loops_with_lock(p, client))
+            return true;
+    return p->leadership != 0;
 }
 
 bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
 {
-    const struct model_plan *p = &j->c->model;
-    return p->leadership != 0 && two_lead(p, s) && !faults_last(j, s, false) && !sim_faults_outstanding(s);
+    return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_faults_outstanding(s);
 }
 
 /* The properties of the steps that are a leader's work. Where a store refuses the old leader's writes, that leader may
- * still compute and send, and does no harm by it. */
+ * still compute and send, and does no harm by it. But a single write before the loop is not that work. */
 static uint32_t work_of_leaders(const struct model_plan *p)
 {
-    if (plan_does(p, CHANGES_DATA))
-        return CHANGES_DATA;
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (step_is(&p->code[pc], CHANGES_DATA) && !(p->code[pc].flags & STEP_IN_SECTION) &&
+            loop_around(p, pc) != NONE32)
+            return CHANGES_DATA;
     return plan_does(p, ACTS_AS_HOLDER) ? ACTS_AS_HOLDER : AFFECTS_PEERS;
 }
 
@@ -69,10 +95,11 @@ static bool awaits_work(const struct model_plan *p, const struct observer *o, ui
     return false;
 }
 
-static uint16_t next_at_work(const struct model_plan *p, const struct observer *o, const uint8_t *worked, uint16_t from)
+static uint16_t next_at_work(const struct model_plan *p, const struct observer *o, const uint8_t *worked, uint16_t lock,
+                             uint16_t from)
 {
     for (uint16_t process = from; process < (uint16_t)p->sim->n_processes; process++)
-        if (leads(p, o->r->sim, process) && (worked[process] || awaits_work(p, o, process)))
+        if (leads(p, o->r->sim, lock, process) && (worked[process] || awaits_work(p, o, process)))
             return process;
     return NONE16;
 }
@@ -81,19 +108,23 @@ bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result
 {
     const struct model_plan *p = &j->c->model;
     const uint32_t work = work_of_leaders(p);
+    const uint16_t lock = lock_with_two_leaders(j, o->r->sim);
     const uint64_t middle = o->events + QUIET_EVENTS, end = middle + QUIET_EVENTS;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < middle && observer_step(o, until);)
-        if (!two_lead(p, o->r->sim))
+        if (!two_lead(p, o->r->sim, lock))
             return false;
     memset(j->worked, 0, p->sim->n_processes);
+    o->served = 0;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);)
         if (o->done_by != NONE16 && step_is(&p->code[o->done], work))
             j->worked[process_of_client(p, o->done_by)] = 1;
-    const uint16_t first = next_at_work(p, o, j->worked, 0);
-    const uint16_t second = first == NONE16 ? NONE16 : next_at_work(p, o, j->worked, (uint16_t)(first + 1));
+    if (o->served >> lock & 1) /* they take turns, and only let each lease run out */
+        return false;
+    const uint16_t first = next_at_work(p, o, j->worked, lock, 0);
+    const uint16_t second = first == NONE16 ? NONE16 : next_at_work(p, o, j->worked, lock, (uint16_t)(first + 1));
     if (second == NONE16)
         return false;
-    *v = (struct result_verdict){.about = p->locks[p->leadership - 1].name,
+    *v = (struct result_verdict){.about = p->locks[lock].name,
                                  .asker = NONE16,
                                  .leaders = {p->sim->processes[first].name, p->sim->processes[second].name},
                                  .got = &j->got};

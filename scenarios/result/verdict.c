@@ -456,7 +456,7 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
     bool fault_lasts = faults_last(j, s, false);
     const struct cast cast = cast_of(j, s, fault_lasts);
     rule_set broke = broken_rules(s);
-    if (!j->scope.compares || cast.too_many || j->suspects != NULL ||
+    if (!j->scope.compares || cast.too_many || j->suspects != NULL || lock_with_two_leaders(j, s) != NONE16 ||
         (broke != 0 && (cast.partial || fault_lasts || sim_faults_outstanding(s))))
         return false;
     result_read(&j->subjects, s, &j->got);
