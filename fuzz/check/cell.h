@@ -84,7 +84,7 @@ struct search_reach {
     struct line_set changes;  /* writes and side effects */
     struct endings endings;
     uint64_t leaders; /* bit i % 64: process i has led */
-    uint32_t late;    /* 1 + the subject of a side effect, from result_late_subject(); 0: none */
+    uint64_t late;    /* bit i % 64: result_late_subject() has given i */
     bool counts;      /* a number that is compared has had three values or more */
     uint8_t mishaps;  /* bits of enum mishap */
 };

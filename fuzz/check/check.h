@@ -136,7 +136,9 @@ void check_undecided_cells(struct design *d);
 /* Gives a design with a table its answer. One that is shown gets more work. False: no memory. */
 bool check_requirements(struct design *d, bool is_shown);
 uint32_t doubts_of_right_runs(const struct design *d, const struct search_reach *reached); /* see accepted.c */
-bool order_is_doubtful(const struct design *d, struct result_pair *out);   /* two values of a place: see DOUBT_ORDER */
+bool order_is_doubtful(const struct design *d, struct result_pair *out); /* two values of a place: see DOUBT_ORDER */
+/* The same for different programs that take a lock. Any of them may win, so that is no doubt. */
+bool order_of_rivals_matters(const struct design *d);
 bool subject_is_doubtful(const struct design *d, const struct subject *s); /* see DOUBT_REPEATS */
 
 struct found_fix {

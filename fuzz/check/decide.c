@@ -166,10 +166,10 @@ static bool has_requests_in_order(const struct design *d)
     return differ;
 }
 
-bool order_is_doubtful(const struct design *d, struct result_pair *out)
+static bool order_decides_a_value(const struct design *d, struct result_pair *out)
 {
     struct subject subject;
-    for (uint32_t n = 1; has_requests_in_order(d) && result_reference(d->judge, n) != NULL; n++)
+    for (uint32_t n = 1; result_reference(d->judge, n) != NULL; n++)
         for (uint32_t i = 0, k = 0;
              result_next_pair(result_reference(d->judge, 0), result_reference(d->judge, n), &i, &k, out);) {
             result_subject(d->judge, result_subject_of(d->judge, out->place), &subject);
@@ -177,6 +177,31 @@ bool order_is_doubtful(const struct design *d, struct result_pair *out)
                 return true;
         }
     return false;
+}
+
+bool order_is_doubtful(const struct design *d, struct result_pair *out)
+{
+    return has_requests_in_order(d) && order_decides_a_value(d, out);
+}
+
+static bool workers_differ(const struct design *d)
+{
+    const struct model_plan *p = &d->c->model;
+    uint32_t first_line = NONE32;
+    for (uint32_t i = 0; i < p->sim->n_processes; i++) {
+        if (!result_is_worker(d->judge, i))
+            continue;
+        const uint32_t line = p->code[p->clients[p->actor_of[p->sim->processes[i].first_thread].client].code].line;
+        if (first_line != NONE32 && line != first_line)
+            return true;
+        first_line = line;
+    }
+    return false;
+}
+
+bool order_of_rivals_matters(const struct design *d)
+{
+    return workers_differ(d) && !has_requests_in_order(d) && order_decides_a_value(d, &(struct result_pair){0});
 }
 
 uint32_t doubts_of_right_runs(const struct design *d, const struct search_reach *reached)

@@ -87,8 +87,8 @@ void reached_note(const struct compiled *c, struct search_reach *out)
         if (step_is(&p->code[pc], CHANGES_DATA) && p->ran[pc])
             line_set_put(&out->changes, p->code[pc].line, true);
         const uint32_t late = c->judge != NULL && p->ran[pc] & RAN_LATE ? result_late_subject(c->judge, pc) : NONE32;
-        if (late != NONE32 && late >= out->late)
-            out->late = 1 + late;
+        if (late != NONE32)
+            out->late |= UINT64_C(1) << late % 64;
     }
     for (uint32_t i = 0; i < p->sim->n_processes; i++)
         out->leaders |= (uint64_t)p->ran[ran_leader(p, i)] << i % 64;
@@ -109,8 +109,7 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     }
     endings_join(&all->endings, &more->endings);
     all->leaders |= more->leaders;
-    if (more->late > all->late)
-        all->late = more->late;
+    all->late |= more->late;
     all->counts |= more->counts;
     all->mishaps |= more->mishaps;
 }

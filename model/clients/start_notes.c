@@ -116,6 +116,16 @@ static bool handler_stops(const struct model_plan *p, const struct handler *hand
     return op_of(k)->flow == FLOW_END;
 }
 
+/* By a refusal, or by a lock that somebody else has held for as long as it would wait. */
+static bool is_turned_away(const struct m *m, uint16_t client, enum error e)
+{
+    const struct instr *k = client_instr(m, client);
+    if (e != ERR_TIMEOUT || k->op != OP_ACQUIRE)
+        return e == ERR_REFUSED;
+    const struct inv_lock *lock = &m->inv.locks[k->lock];
+    return !judge_free(lock) && lock->holder.name != client_node(m, client);
+}
+
 void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own,
                        const struct handler *wide)
 {
@@ -128,13 +138,13 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
         return;
     if (own != NULL && own->code < k->step_end) /* a protocol handles it, and the program's own step goes on */
         return;
-    if (role & STEP_CHANGE_AHEAD) {
-        n->flags &= (uint8_t)~START_SKIPPED;
+    if (role & STEP_CHANGE_AHEAD)
         n->flags |= START_FAILED | (e == ERR_LEASE_LOST ? START_LOST_LEASE : 0);
-        const struct handler *handler = own != NULL ? own : wide;
-        if (handler != NULL && (e == ERR_REFUSED || !handler_stops(m->p, handler)))
-            n->flags |= START_SKIPPED;
-    }
+    const struct handler *handler = own != NULL ? own : wide;
+    if (!is_turned_away(m, client, e) && (handler == NULL || handler_stops(m->p, handler)))
+        n->flags &= (uint8_t)~START_SKIPPED;
+    else if (role & STEP_CHANGE_AHEAD)
+        n->flags |= START_SKIPPED;
     if (role & STEP_CHANGE_IN_ROUND && n->changed_at != 0 && n->failed_at == 0)
         n->failed_at = noted(m, client, m->clients[client].pc);
 }
@@ -143,8 +153,6 @@ void notes_program_ends(struct m *m, uint16_t client)
 {
     struct start_notes *n = &m->notes[client];
     n->flags |= n->failed_at != 0 ? START_STOPPED : 0;
-    if (op_of(client_instr(m, client))->flow != FLOW_END) /* an error ends it */
-        n->flags &= (uint8_t)~START_SKIPPED;
     n->changed_at = n->failed_at = n->new_round = 0;
 }
 

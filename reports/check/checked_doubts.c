@@ -66,16 +66,21 @@ static struct text skipped_text(const struct design *d, uint32_t subject)
 {
     struct subject s;
     result_subject(d->judge, subject, &s);
-    return PHRASE(
-        "[?{:quoted}|a write of {:shown}] may be skipped for good, by a worker that is refused or ignores a failure",
-        s.is_effect, d->c->sim.names->text[s.owner], (const char *)s.text);
+    return PHRASE("[?{:quoted}|a write of {:shown}] may be skipped for good, by a worker that is turned away or "
+                  "ignores a failure",
+                  s.is_effect, d->c->sim.names->text[s.owner], (const char *)s.text);
 }
 
-static struct text late_text(const struct design *d, uint32_t subject)
+static struct text late_text(const struct design *d, uint64_t late)
 {
+    struct text names = {0};
     struct subject s;
-    result_subject(d->judge, subject, &s);
-    return PHRASE("{:quoted} may happen after its lock has gone to another worker", d->c->sim.names->text[s.owner]);
+    for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
+        result_subject(d->judge, i, &s);
+        if (s.is_effect && late >> i % 64 & 1)
+            SAY(&names, "[? or ]{:quoted}", names.n > 0, d->c->sim.names->text[s.owner]);
+    }
+    return PHRASE("{} may happen after its lock has gone to another worker", names);
 }
 
 struct text doubts_of_fix(const struct design *fixed)
@@ -86,7 +91,7 @@ struct text doubts_of_fix(const struct design *fixed)
         reached_join(&reached, &fixed->cell[row].search.reached);
     const uint32_t doubts = doubts_of_right_runs(fixed, &reached);
     if (doubts >> DOUBT_LATE & 1)
-        SAY(&t, "But {}.", late_text(fixed, reached.late - 1));
+        SAY(&t, "But {}.", late_text(fixed, reached.late));
     if (doubts >> DOUBT_SKIPPED & 1)
         SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, reached.endings.skipped - 1));
     return t;
@@ -107,7 +112,7 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_SKIPPED)
         return skipped_text(d, d->answer->reached.endings.skipped - 1);
     if (doubt == DOUBT_LATE)
-        return late_text(d, d->answer->reached.late - 1);
+        return late_text(d, d->answer->reached.late);
     if (doubt == DOUBT_UNJUDGED)
         return unjudged_text(d);
     return PHRASE("a transaction may fail in a deadlock, and not be tried again");
@@ -164,6 +169,10 @@ static struct text line_against_repeats(const struct design *d)
     if (e->place.kind == PLACE_EFFECT)
         return PHRASE("always: expect effect {:quoted} at most [?once|{} times]", d->c->sim.names->text[e->place.index],
                       once.v <= 1, once.v);
+    if (once.tag != TAG_INT)
+        return PHRASE("at end: expect {} = {} or {} = {}", result_place_text(&d->c->model, e->place),
+                      result_value_text(&d->c->model, e->place, once), result_place_text(&d->c->model, e->place),
+                      result_value_text(&d->c->model, e->place, result_at_start(d->judge, e->place)));
     return PHRASE("at end: expect not [?count ]{} [?>|<] {}", e->place.kind == PLACE_ROWS,
                   result_place_text(&d->c->model, e->place), once.v > result_at_start(d->judge, e->place).v, once.v);
 }
@@ -176,10 +185,12 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_ORDER)
         return PHRASE("If only one of them is right, say so with a line `at end: expect ...`.");
     if (doubt == DOUBT_SKIPPED)
-        return PHRASE("If it must happen, add [the line `at end: expect {}`|an `at end` line that says so].",
-                      subject_has_changed(d, d->answer->reached.endings.skipped - 1));
+        return PHRASE(
+            "If that work must not be skipped, add [the line `at end: expect {}`|an `at end` line that says so].",
+            subject_has_changed(d, d->answer->reached.endings.skipped - 1));
     if (doubt == DOUBT_LATE)
-        return PHRASE("No lease can prevent that. If the order matters, the receiver must check a fencing token: model "
+        return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
+                      "token: model "
                       "it as a `write` to a store.");
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
@@ -192,8 +203,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_ENDING] = "it is proper",
                                                        [DOUBT_DEADLOCK] = "it may fail",
                                                        [DOUBT_ORDER] = "any order is fine",
-                                                       [DOUBT_SKIPPED] = "it may be skipped",
-                                                       [DOUBT_LATE] = "it may come late"};
+                                                       [DOUBT_SKIPPED] = "that work may be skipped",
+                                                       [DOUBT_LATE] = "a side effect may come late"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)

@@ -122,6 +122,16 @@ static struct text checks_at_every_step(const struct design *d)
     return (struct text){0};
 }
 
+static struct text unordered(const struct design *d)
+{
+    struct text t = {0};
+    if (d->answer == NULL || d->c->confirmed >> DOUBT_ORDER & 1)
+        return t;
+    SAY(&t, "[?the workers]", order_of_rivals_matters(d));
+    SAY(&t, "[?[? and of ]the side effects]", result_has_effects_in_order(d->judge), t.n > 0);
+    return t;
+}
+
 struct text checked_unjudged_data(const struct checked *k)
 {
     struct names_left left = {0};
@@ -133,8 +143,7 @@ struct text checked_unjudged_data(const struct checked *k)
     SAY(&rest, "[ The file ignores {}.][ But a takeover changes {}, which is not judged.]", &left.list[LEFT_IGNORED],
         &left.list[AFTER_TAKEOVER]);
     const struct design *shown = &k->design[k->shown];
-    if (shown->answer != NULL && result_has_effects_in_order(shown->judge) && !(shown->c->confirmed >> DOUBT_ORDER & 1))
-        SAY(&left.list[IN_FIRST_LINE], "[?, and ]the order of the side effects", left.n[IN_FIRST_LINE] > 0);
+    SAY(&left.list[IN_FIRST_LINE], "[[?, and ]the order of {}]", left.n[IN_FIRST_LINE] > 0, unordered(shown));
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
     SAY(&rest, "[ {}]", checks_at_every_step(shown));
     for (uint32_t i = 0; i < LISTS; i++)

@@ -102,7 +102,7 @@ enum doubt {
     DOUBT_ENDING,   /* the requirements of the file accept an ending that no run without faults has */
     DOUBT_DEADLOCK, /* a database ends a deadlock by failing a transaction, and nobody tries it again */
     DOUBT_ORDER,    /* the result depends on which of two different requests comes last */
-    DOUBT_SKIPPED,  /* some work is never done, because a worker is refused or ignores a failure */
+    DOUBT_SKIPPED,  /* some work is never done, because a worker is turned away or ignores a failure */
     DOUBT_LATE,     /* a side effect comes after its lock has gone to a worker that does something else */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBTS,

@@ -2,9 +2,9 @@
  *
  * accepted.c - what a run may have although its result is right, so that only the user can judge it.
  *
- * Skipped work. A start that has failed may be left out, as if its request had never come. That is fair if it crashed
- * or stopped with an error. But a worker that is refused by the marker of a dead one, or that ignores a failed write,
- * ends as if all was well.
+ * Skipped work. A start that has failed may be left out, as if its request had never come. That is fair if it crashed,
+ * or stopped because a server did not answer. But a worker that is turned away by the lock or marker of a dead one
+ * takes the work for done, and so does one that ignores a failed write.
  *
  * Late side effects. A result counts side effects, but has no order. So an old leader may point DNS at itself after
  * the new one has done so.

@@ -156,6 +156,21 @@ void probe_calm(struct result_judge *j)
                        probe_future(j, &j->plain, NULL).what != NONE16;
 }
 
+/* With the file's timing a lock may turn the second worker away. If that one starts later, it adds a row or has a side
+ * effect under its own name, which no restart of the first would do. */
+static void mark_repeats_of_rivals(struct result_judge *j)
+{
+    const struct result *in_turn = result_reference(j, 0);
+    for (const struct result_entry *e = j->calm.entry; in_turn != NULL && e < j->calm.entry + j->calm.n; e++) {
+        const bool adds_rows = e->place.kind == PLACE_ROWS && e->value.v > result_at_start(j, e->place).v &&
+                               result_value(in_turn, e->place).v > e->value.v;
+        const bool adds_effects = e->place.kind == PLACE_EFFECT &&
+                                  result_effects(in_turn, e->place.index) > result_effects(&j->calm, e->place.index);
+        if (adds_rows || adds_effects)
+            j->subjects.traits[subject_of_place(&j->subjects, e->place)] |= TRAIT_REPEATS;
+    }
+}
+
 void result_try_restarts(struct result_judge *j)
 {
     struct subjects *x = &j->subjects;
@@ -171,13 +186,14 @@ void result_try_restarts(struct result_judge *j)
     observer_moved(&j->plain);
     (void)settle(j, again);
     for (const struct result_entry *e = again->entry; e < again->entry + again->n; e++)
-        if (e->place.kind < PLACE_COUNT && e->place.kind != PLACE_ROW && e->value.tag == TAG_INT &&
-            e->value.v != result_value(&j->calm, e->place).v)
+        if (e->place.kind < PLACE_COUNT && e->place.kind != PLACE_ROW &&
+            result_pair_differs(&(struct result_pair){e->place, e->value, result_value(&j->calm, e->place)}))
             x->traits[subject_of_place(x, e->place)] |= TRAIT_REPEATS;
     for (const struct instr *k = x->p->code; k < x->p->code + x->p->n_code; k++) /* `key me` stops no other node */
         if (step_is_keyed_effect(k) && x->p->exprs[k->expr].code == EX_ME && result_effects(&j->calm, k->text) > 1)
             x->traits[subject_of_effect(x, k->text)] |= TRAIT_REPEATS;
     find_bounded(j, s);
+    mark_repeats_of_rivals(j);
 }
 
 struct value result_of_one_start(struct result_judge *j, struct result_place place)

@@ -185,7 +185,7 @@ struct subject {
     enum unseen_because unseen;
     bool expires;     /* its rows are gone when a run ends, unless a fault has left one without a time */
     bool grows;       /* endless: a number that grows, or an effect without a key */
-    bool repeats;     /* a worker that restarts has this effect, or changes this number, again: result_try_restarts() */
+    bool repeats;     /* a worker that restarts has this effect, or changes this value, again: result_try_restarts() */
     bool by_takeover; /* a takeover alone gives it a value that no run without faults has: result_try_takeovers() */
     bool bounded;     /* a requirement of the file forbids what such a restart does */
     bool stated;      /* a requirement of the file reads it */

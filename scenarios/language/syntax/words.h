@@ -336,6 +336,24 @@
 
 /* Words inside lines: X(name, group, built, syntax, sentence, example) */
 #define INNER_WORDS(X)                                                                                                 \
+    X("one-request", WORDS_EXPECTATIONS, 1, "ignore rule one-request",                                                 \
+      "confirms that each start of a worker is a request of its own, and may repeat a change",                         \
+      "ignore rule one-request")                                                                                       \
+    X("same-ending", WORDS_EXPECTATIONS, 1, "ignore rule same-ending",                                                 \
+      "confirms that a run may end in a state that only a fault leads to",                                             \
+      "ignore rule same-ending")                                                                                       \
+    X("no-deadlock", WORDS_EXPECTATIONS, 1, "ignore rule no-deadlock",                                                 \
+      "confirms that a transaction may fail in a deadlock, and not be tried again",                                    \
+      "ignore rule no-deadlock")                                                                                       \
+    X("in-order", WORDS_EXPECTATIONS, 1, "ignore rule in-order",                                                       \
+      "confirms that any order of the workers and of their side effects is fine",                                      \
+      "ignore rule in-order")                                                                                          \
+    X("no-skipped-work", WORDS_EXPECTATIONS, 1, "ignore rule no-skipped-work",                                         \
+      "confirms that a worker that is turned away, or ignores a failure, may leave work undone",                       \
+      "ignore rule no-skipped-work")                                                                                   \
+    X("no-late-effect", WORDS_EXPECTATIONS, 1, "ignore rule no-late-effect",                                           \
+      "confirms that a side effect may happen after its lock has gone to another worker",                              \
+      "ignore rule no-late-effect")                                                                                    \
     X("lacks", WORDS_DECLARATIONS, 1, "lacks SAFEGUARD...",                                                            \
       "in a protocol, names the safeguards that the real system does not have by default",                             \
       "protocol forgetful \"It has no disk\"\n  lacks durable-grant\n  to acquire: hold for 10s")                      \
