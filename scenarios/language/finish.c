@@ -310,9 +310,11 @@ static bool has_row_that_expires_later(const struct model_plan *m, const struct 
 static void start_expiring_tables(struct compile *c)
 {
     const struct model_plan *m = &c->out->model;
-    for (const struct service_plan *s = m->services; s < m->services + m->n_services && !c->arena->failed; s++)
+    for (uint32_t i = 0; i < m->n_services && !c->arena->failed; i++) {
+        const struct service_plan *s = &m->services[i];
         if (s->table != NONE16 && has_row_that_expires_later(m, &m->tables[s->table]))
             c->threads.row[s->thread].starts = THREAD_SETS_TIMERS;
+    }
 }
 
 static bool all_repeat_for_ever(const struct compile *c)

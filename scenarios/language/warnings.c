@@ -199,7 +199,8 @@ static void warn_of_expiry(struct compile *c, uint16_t table)
                 "row '%.130s' expires at once, because `now` begins at 12h; for 30s after the start, write 12h30s",
                 name_text(c, c->rows.row[row].name));
     }
-    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++) {
+    for (uint32_t pc = 0; pc < c->code.n; pc++) {
+        const struct instr *k = &c->code.row[pc];
         if (k->table == table && k->origin == 0 && k->statement != NONE32 &&
             sets_time_before_start(p, k, t->expiry - 1U))
             diag_warn(c->checks->warnings, DIAG_WARNING,

@@ -109,6 +109,7 @@ bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result
     const struct model_plan *p = &j->c->model;
     const uint32_t work = work_of_leaders(p);
     const uint16_t lock = lock_with_two_leaders(j, o->r->sim);
+    ASSERT(lock != NONE16);
     const uint64_t middle = o->events + QUIET_EVENTS, end = middle + QUIET_EVENTS;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < middle && observer_step(o, until);)
         if (!two_lead(p, o->r->sim, lock))
