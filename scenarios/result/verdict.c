@@ -16,7 +16,7 @@
  * workers are deadlocked. Two leaders that both go on working long after the faults are wrong too (two_leaders.c).
  *
  * no-stale-write, no-lost-update, owner-completes, final-stays-final and token-order are *excused* if the workers give
- * only one result in every order, and the run has it. While a fault lasts or work is half done, only the overwritten
+ * only one result in every order, and the run has it. While a fault lasts or work is left, only the overwritten
  * places must have their final values. Nothing is excused if the rule is about a place that is left out, or if some
  * data never stops changing.
  *
@@ -439,7 +439,7 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
              find_late_effect(j, s, v))
         v->kind = RESULT_LATE_EFFECT;
     if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares && !cast.partial)
-        v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts);
+        v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));
     if (v->kind == RESULT_RIGHT && !fault_lasts)
         note_skipped_work(j, s);
     if (v->kind == RESULT_NOT_COMPARED && ignores(j, INV_RIGHT_RESULT))
