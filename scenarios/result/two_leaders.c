@@ -6,7 +6,7 @@
  * data ever breaks. So a run that ends with two leaders is played on: for one grace period, in which the old leader can
  * hear of the new one, and then for a second, in which at most one of them may work.
  *
- * A worker that takes a lock and then loops for ever is a leader too.
+ * A worker that takes a lock and then loops for ever is a leader too. A semaphore may have one for each permit.
  */
 #include "model/program/graph.h"
 #include "model/program/summary.h"
@@ -40,19 +40,24 @@ static bool still_runs(const struct model_plan *p, struct sim *s, uint16_t proce
     return false;
 }
 
+static uint32_t leaders_allowed(const struct model_plan *p, uint16_t lock)
+{
+    return is_semaphore(p, lock) ? p->locks[lock].permits : 1;
+}
+
 static bool two_lead(const struct model_plan *p, struct sim *s, uint16_t lock)
 {
     uint32_t leaders = 0;
     for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++)
         leaders += leads(p, s, lock, process) && still_runs(p, s, process);
-    return leaders > 1;
+    return leaders > leaders_allowed(p, lock);
 }
 
 uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s)
 {
     const struct model_plan *p = &j->c->model;
     for (uint16_t lock = 0; j->has_leaders && lock < (uint16_t)p->n_locks; lock++)
-        if ((is_leadership(p, lock) || !has_several_holders(&p->roster, lock)) && two_lead(p, s, lock))
+        if ((is_leadership(p, lock) || !p->locks[lock].shares) && two_lead(p, s, lock))
             return lock;
     return NONE16;
 }
@@ -122,7 +127,9 @@ bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result
     if (o->served >> lock & 1) /* they take turns, and only let each lease run out */
         return false;
     const uint16_t first = next_at_work(p, o, j->worked, lock, 0);
-    const uint16_t second = first == NONE16 ? NONE16 : next_at_work(p, o, j->worked, lock, (uint16_t)(first + 1));
+    uint16_t second = first;
+    for (uint32_t i = 0; i < leaders_allowed(p, lock) && second != NONE16; i++)
+        second = next_at_work(p, o, j->worked, lock, (uint16_t)(second + 1));
     if (second == NONE16)
         return false;
     *v = (struct result_verdict){.about = p->locks[lock].name,
