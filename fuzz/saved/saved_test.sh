@@ -215,6 +215,8 @@ for file in scenarios_*.fence; do
     "$fencepost" upgrade "$file" >out 2>err
     check "goes on with the upgraded $file" 0 "$@" "$file"
 done
+{ cat "$file" && echo 'ignore rule no-skipped-work'; } >confirmed.fence
+check "and with a line that only confirms an answer of check" 0 "$@" confirmed.fence
 { cat "$file" && echo 'sync 2ms'; } >changed.fence
 check "but not with another scenario" 2 "$@" changed.fence
 complains reworded

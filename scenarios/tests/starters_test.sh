@@ -24,7 +24,7 @@ for file in "$tree"/scenarios/start/*.fence; do
     fi
     samples || proven "$file" # check makes nearly the same search
     check "check calls the cure of $kind safe" 0 check -j 1 --case "$(last_case "$file")" "$file"
-    if head -n 1 out | grep -q '^SAFE'; then good; else bad "the answer does not begin with SAFE"; fi
+    if head -n 1 out | grep -q '^SAFE:'; then good; else bad "the answer is no plain SAFE"; fi
 done
 
 sed '/^ *\[fenced\] fence /d; /^at 1s: pause/d; /^case /{/fenced/!d;}; /at end: /d' balance.fence >half.fence

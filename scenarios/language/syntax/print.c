@@ -153,13 +153,21 @@ static bool is_for_readers(const struct scenario *s, const struct line *line)
            !line_is_program(s, line);
 }
 
+/* Such a line changes no search. The older names of its kind are a part of hashes that saved searches hold. */
+static bool only_confirms(const struct scenario *s, const struct line *line)
+{
+    const struct token *word = line_start(s, line);
+    return line->depth == 0 && token_is(word, "ignore") && token_is(word + 1, "rule") &&
+           (token_is(word + 2, "no-skipped-work") || token_is(word + 2, "no-late-effect"));
+}
+
 static uint64_t hash_lines(const struct scenario *s, uint64_t h)
 {
     for (uint32_t i = 0; i < s->src.lines.n; i++) {
         const struct line *line = &s->src.lines.row[i];
         if (line->n == 0)
             continue;
-        if (is_for_readers(s, line)) {
+        if (is_for_readers(s, line) || only_confirms(s, line)) {
             i = line->end - 1;
             continue;
         }
