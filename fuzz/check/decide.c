@@ -209,7 +209,7 @@ uint32_t doubts_of_right_runs(const struct design *d, const struct search_reach 
     uint32_t doubts = 0;
     if (d->c->ignored_rules >> INV_RIGHT_RESULT & 1)
         return 0;
-    if (reached->endings.skipped != 0)
+    if (reached->endings.skipped[0] != 0)
         doubts |= UINT32_C(1) << DOUBT_SKIPPED;
     if (reached->late != 0)
         doubts |= UINT32_C(1) << DOUBT_LATE;

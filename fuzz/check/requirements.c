@@ -186,7 +186,7 @@ static struct requirement broken_by(const struct run *r, uint32_t rule)
     if (r->result.kind == RESULT_STUCK)
         return of_rule(rule, TOPIC_PROGRESS, NULL);
     if (r->result.kind == RESULT_TWO_LEADERS)
-        return of_rule(rule, TOPIC_ONE_LEADER, NULL);
+        return of_rule(rule, TOPIC_ONE_LEADER, r->result.of_semaphore ? r->c->sim.names->text[r->result.about] : NULL);
     return of_rule(rule, r->result.differs.place.kind == PLACE_EFFECT ? TOPIC_EFFECT : TOPIC_DATA,
                    r->c->sim.names->text[r->result.about]);
 }

@@ -62,13 +62,22 @@ static struct text endings_text(const struct design *d)
     return t;
 }
 
-static struct text skipped_text(const struct design *d, uint32_t subject)
+static struct text work_text(const struct design *d, uint32_t subject)
 {
     struct subject s;
     result_subject(d->judge, subject, &s);
-    return PHRASE("[?{:quoted}|a write of {:shown}] may be skipped for good, by a worker that is turned away or "
-                  "ignores a failure",
-                  s.is_effect, d->c->sim.names->text[s.owner], (const char *)s.text);
+    return PHRASE("[?{:quoted}|a write of {:shown}]", s.is_effect, d->c->sim.names->text[s.owner],
+                  (const char *)s.text);
+}
+
+static struct text skipped_text(const struct design *d, const struct endings *all)
+{
+    struct text others = {0};
+    for (uint32_t i = 1; i < SKIPPED_SUBJECTS_MAX && all->skipped[i] != 0; i++)
+        SAY(&others, "[? or ][?{}|further work]", i > 1, i + 1 < SKIPPED_SUBJECTS_MAX,
+            work_text(d, all->skipped[i] - 1));
+    return PHRASE("{} may be skipped for good[ (as may {})], by a worker that is turned away or ignores a failure",
+                  work_text(d, all->skipped[0] - 1), others);
 }
 
 static struct text late_text(const struct design *d, uint64_t late)
@@ -93,7 +102,7 @@ struct text doubts_of_fix(const struct design *fixed)
     if (doubts >> DOUBT_LATE & 1)
         SAY(&t, "But {}.", late_text(fixed, reached.late));
     if (doubts >> DOUBT_SKIPPED & 1)
-        SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, reached.endings.skipped - 1));
+        SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, &reached.endings));
     return t;
 }
 
@@ -110,7 +119,7 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_ENDING)
         return endings_text(d);
     if (doubt == DOUBT_SKIPPED)
-        return skipped_text(d, d->answer->reached.endings.skipped - 1);
+        return skipped_text(d, &d->answer->reached.endings);
     if (doubt == DOUBT_LATE)
         return late_text(d, d->answer->reached.late);
     if (doubt == DOUBT_UNJUDGED)
@@ -187,7 +196,7 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_SKIPPED)
         return PHRASE(
             "If that work must not be skipped, add [the line `at end: expect {}`|an `at end` line that says so].",
-            subject_has_changed(d, d->answer->reached.endings.skipped - 1));
+            subject_has_changed(d, d->answer->reached.endings.skipped[0] - 1));
     if (doubt == DOUBT_LATE)
         return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
                       "token: model "

@@ -81,6 +81,8 @@ static struct text result_harm(const struct run *r)
     const struct result_verdict *v = &r->result;
     if (v->kind == RESULT_STUCK)
         return PHRASE("[?end in a deadlock|stop the work for ever]", v->n_deadlocked > 0);
+    if (v->kind == RESULT_TWO_LEADERS && v->of_semaphore)
+        return PHRASE("leave more workers running under {:shown} than it has permits", r->c->sim.names->text[v->about]);
     if (v->kind == RESULT_TWO_LEADERS)
         return PHRASE("leave two leaders that both go on working");
     if (v->kind == RESULT_LATE_EFFECT)

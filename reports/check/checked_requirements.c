@@ -186,6 +186,12 @@ static struct text result_text(const struct design *d, const struct requirement 
                   r->name);
 }
 
+static bool work_may_stay_undone(const struct design *d)
+{
+    const struct endings *endings = &d->answer->reached.endings;
+    return design_worst(d) == CELL_HALF_DONE || endings->n > 0 || endings->skipped[0] != 0;
+}
+
 struct text requirement_text(const struct design *d, const struct requirement *r)
 {
     if (r->sentence != NULL)
@@ -196,11 +202,13 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     case TOPIC_EFFECT:
     case TOPIC_DATA:
         return PHRASE("{}[?, where the work is finished]", result_text(d, r),
-                      r->state == REQUIREMENT_HOLDS &&
-                          (design_worst(d) == CELL_HALF_DONE || d->answer->reached.endings.n > 0));
+                      r->state == REQUIREMENT_HOLDS && work_may_stay_undone(d));
     case TOPIC_EFFECT_UNDER_LOCK: return PHRASE("only the current holder of the lock does {:quoted}", r->name);
     case TOPIC_PROGRESS: return PHRASE("after the faults, nobody waits[ for {:shown}] for ever", r->name);
-    case TOPIC_ONE_LEADER: return PHRASE("after the faults, only one leader goes on working");
+    case TOPIC_ONE_LEADER:
+        if (r->name != NULL)
+            return PHRASE("after the faults, no more workers go on under {:shown} than it has permits", r->name);
+        return PHRASE("after the faults, only one leader goes on working");
     case TOPIC_NO_ERROR: return PHRASE("no program stops with an error");
     case TOPIC_RULE: break;
     }

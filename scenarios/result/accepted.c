@@ -44,16 +44,26 @@ static bool is_missing_unjudged(const struct result_judge *j, struct result_pair
            !(j->subjects.traits[subject_of_place(&j->subjects, pair.place)] & TRAIT_STATED);
 }
 
+/* A full list keeps the highest numbers, so that the order of the runs does not matter. */
+void add_skipped(struct endings *all, uint32_t skipped)
+{
+    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX && skipped != all->skipped[i]; i++) {
+        if (skipped < all->skipped[i])
+            continue;
+        const uint32_t lower = all->skipped[i];
+        all->skipped[i] = skipped;
+        skipped = lower;
+    }
+}
+
 void note_skipped_work(struct result_judge *j, struct sim *s)
 {
     struct result_pair pair;
     if (j->got.hash == j->calm.hash || sim_faults_outstanding(s) || !some_worker_has_skipped(j, s))
         return;
-    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);) {
-        const uint32_t skipped = 1 + subject_of_place(&j->subjects, pair.place);
-        if (skipped > j->endings.skipped && is_missing_unjudged(j, pair))
-            j->endings.skipped = skipped;
-    }
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);)
+        if (is_missing_unjudged(j, pair))
+            add_skipped(&j->endings, 1 + subject_of_place(&j->subjects, pair.place));
 }
 
 static bool has_with_stable_key(const struct subjects *x, uint32_t client, name_id effect)

@@ -87,6 +87,7 @@ struct result_verdict {
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */
     name_id leaders[2];         /* RESULT_TWO_LEADERS */
+    bool of_semaphore;          /* likewise: they are two of more holders than it has permits */
     struct result_pair differs; /* a is this run's value, and b that of `nearest` */
     struct result_pair beside;  /* if each value is possible: one that does not go with it. Else a equals b */
     bool each_is_possible;      /* every value can occur without faults, but not all together */
@@ -155,10 +156,12 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 /* The different results with RESULT_OTHER_ENDING. It has no pointers, so that a process can tell it to another. */
 #define ENDINGS_MAX 4
 #define ENDING_PLACES_MAX 6
+#define SKIPPED_SUBJECTS_MAX 4
 struct endings {
     uint32_t n;
-    bool more;        /* than there is room for */
-    uint32_t skipped; /* 1 + a subject whose change a worker has skipped in a right run (accepted.c); 0: none */
+    bool more; /* than there is room for */
+    /* 1 + a subject whose change a worker has skipped in a right run (accepted.c), highest first; 0: no more */
+    uint32_t skipped[SKIPPED_SUBJECTS_MAX];
     struct other_ending {
         uint64_t hash;
         uint32_t n;

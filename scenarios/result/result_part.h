@@ -91,6 +91,7 @@ bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); 
 
 /* --- uncompared.c, accepted.c --- */
 
+void add_skipped(struct endings *all, uint32_t skipped);
 void note_skipped_work(struct result_judge *j, struct sim *s); /* for a run whose result is j->got, and right */
 enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject);
 

@@ -246,8 +246,8 @@ static void add_ending(struct endings *all, const struct other_ending *ending)
 void endings_join(struct endings *all, const struct endings *more)
 {
     all->more |= more->more;
-    if (more->skipped > all->skipped)
-        all->skipped = more->skipped;
+    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
+        add_skipped(all, more->skipped[i]);
     for (uint32_t i = 0; i < more->n; i++)
         add_ending(all, &more->ending[i]);
 }

@@ -135,6 +135,7 @@ bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result
     *v = (struct result_verdict){.about = p->locks[lock].name,
                                  .asker = NONE16,
                                  .leaders = {p->sim->processes[first].name, p->sim->processes[second].name},
+                                 .of_semaphore = is_semaphore(p, lock),
                                  .got = &j->got};
     return true;
 }
