@@ -219,6 +219,8 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
     }
     /* The store lets a late write pass if its token was given out twice, and no-stale-write goes by the same tokens. */
     bits |= (uint64_t) !((c->model.off_for_some | c->idle) >> GATE_STORE_TOKEN & 1) << INV_TOKEN_ORDER;
+    if (has_semaphore(&c->model)) /* its purpose is to limit work, whatever the data ends as */
+        bits |= RULE_BIT(INV_SINGLE_GRANT);
     if (c->model.leadership != 0) /* two leaders are harm only by these rules */
         return bits | UINT64_C(1) << INV_ONE_LEADER_PER_TERM | UINT64_C(1) << INV_SINGLE_PRIMARY;
     return d->has_data ? bits : bits | two_holders(false);

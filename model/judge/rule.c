@@ -34,14 +34,6 @@ static uint32_t parts_of(const struct roster *p)
 
 static bool applies(const struct rule *row, uint32_t parts) { return row->needs == 0 || (row->needs & parts) != 0; }
 
-static bool has_semaphore(const struct roster *p)
-{
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        if (is_semaphore(p, i))
-            return true;
-    return false;
-}
-
 /* Lists the judged rules and the shared memory in the order in which they hear an event. Returns how many. */
 static uint32_t rows_in_order(const struct roster *p, const struct rule **rows)
 {

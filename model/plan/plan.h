@@ -324,6 +324,7 @@ struct model_plan {
 #define is_inner_line(p, ...) is_inner_line(ROSTER(p), __VA_ARGS__)
 #define record_is_power_off(p, ...) record_is_power_off(ROSTER(p), __VA_ARGS__)
 #define is_semaphore(p, ...) is_semaphore(ROSTER(p), __VA_ARGS__)
+#define has_semaphore(p) has_semaphore(ROSTER(p))
 #define has_several_holders(p, ...) has_several_holders(ROSTER(p), __VA_ARGS__)
 #define is_tokenless(p, ...) is_tokenless(ROSTER(p), __VA_ARGS__)
 #define expires_by_own_wall(p, ...) expires_by_own_wall(ROSTER(p), __VA_ARGS__)

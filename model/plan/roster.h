@@ -418,6 +418,13 @@ static inline bool is_semaphore(const struct roster *p, uint32_t resource)
 {
     return is_lock(p, resource) && p->locks[resource].permits > 1;
 }
+static inline bool has_semaphore(const struct roster *p)
+{
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        if (is_semaphore(p, i))
+            return true;
+    return false;
+}
 static inline bool is_leadership(const struct roster *p, uint32_t resource)
 {
     return p->leadership != 0 && resource + 1 == p->leadership;

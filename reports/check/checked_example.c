@@ -76,13 +76,21 @@ static bool had_the_job(const struct run *r, const struct violation *v)
     return v->record <= n && ledger_was_granted(trace, v->record, v->node);
 }
 
+static struct text too_many_holders(const struct compiled *c, name_id lock)
+{
+    for (uint32_t i = 0; i < c->model.n_locks; i++)
+        if (c->model.locks[i].name == lock && is_semaphore(&c->model, i))
+            return PHRASE("let more workers run under {:shown} than it has permits", c->sim.names->text[lock]);
+    return (struct text){0};
+}
+
 static struct text result_harm(const struct run *r)
 {
     const struct result_verdict *v = &r->result;
     if (v->kind == RESULT_STUCK)
         return PHRASE("[?end in a deadlock|stop the work for ever]", v->n_deadlocked > 0);
     if (v->kind == RESULT_TWO_LEADERS && v->of_semaphore)
-        return PHRASE("leave more workers running under {:shown} than it has permits", r->c->sim.names->text[v->about]);
+        return too_many_holders(r->c, v->about);
     if (v->kind == RESULT_TWO_LEADERS)
         return PHRASE("leave two leaders that both go on working");
     if (v->kind == RESULT_LATE_EFFECT)
@@ -102,6 +110,8 @@ struct text cell_exact_harm(const struct design *d, const struct check_cell *cel
             had_the_job(x.r, v));
     else if (v != NULL && v->invariant == INV_EFFECT_ONCE)
         SAY(&harm, "repeat a side effect: {:quoted}", x.c->sim.names->text[v->resource]);
+    else if (v != NULL && v->invariant == INV_SINGLE_GRANT)
+        harm = too_many_holders(x.c, v->resource);
     else if (v != NULL && v->invariant == INV_RIGHT_RESULT)
         harm = result_harm(x.r);
     cell_run_free(&x);

@@ -214,6 +214,8 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     }
     if (rule < INVARIANTS && d->c->model.leadership != 0 && leaders_sentence[rule] != NULL)
         return PHRASE("{} ({})", leaders_sentence[rule], r->rule);
+    if (rule == INV_SINGLE_GRANT && has_semaphore(&d->c->model))
+        return PHRASE("[{:shown}|a lock] never has more holders than permits ({})", r->name, r->rule);
     if (rule < INVARIANTS && rule_sentence[rule] != NULL)
         return PHRASE("{} ({})", PHRASE(rule_sentence[rule], NAMED("name", r->name)), r->rule);
     return PHRASE("{:shown} ({:shown})", rule_of(&d->c->model, rule)->holds_when, r->rule);
