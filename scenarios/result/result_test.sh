@@ -149,6 +149,9 @@ complains "did you mean 'ignore effect \"refund\"'"
 with refund.fence 'ignore one-request'
 check "ignore with the bare name of a rule" 2 check more.fence
 complains "did you mean 'ignore rule one-request'"
+with refund.fence 'ignore rules one-request'
+check "ignore with another word in place of rule" 2 check more.fence
+complains "did you mean 'ignore rule one-request'"
 with refund.fence 'ignore table t'
 check "ignore with the kind of a place" 2 check more.fence
 complains "leave out 'table'"

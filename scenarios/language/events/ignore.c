@@ -105,6 +105,10 @@ static const char *take_place(struct compile *c)
         complain(c, at, "did you mean 'ignore rule %.60s'?", at->text);
         return NULL;
     }
+    if (at[1].kind == T_WORD && is_rule(c, at + 1)) {
+        complain(c, at, "did you mean 'ignore rule %.60s'?", at[1].text);
+        return NULL;
+    }
     if (at[1].kind == T_WORD && word_among(at->text, "store table queue key row column")) {
         complain(c, at, "leave out '%s', and write only the name", at->text);
         return NULL;
