@@ -116,12 +116,12 @@ static bool handler_stops(const struct model_plan *p, const struct handler *hand
     return op_of(k)->flow == FLOW_END;
 }
 
-/* By a refusal, or by a lock that somebody else has held for as long as it would wait. */
+/* By a refusal or a conflict, or by a lock that somebody else has held for as long as it would wait. */
 static bool is_turned_away(const struct m *m, uint16_t client, enum error e)
 {
     const struct instr *k = client_instr(m, client);
     if (e != ERR_TIMEOUT || k->op != OP_ACQUIRE)
-        return e == ERR_REFUSED;
+        return e == ERR_REFUSED || e == ERR_CONFLICT;
     const struct inv_lock *lock = &m->inv.locks[k->lock];
     return !judge_free(lock) && lock->holder.name != client_node(m, client);
 }

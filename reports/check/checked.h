@@ -160,8 +160,8 @@ struct text repeat_without_faults(const struct design *d);
 void doubts_advice(struct text *t, const struct checked *k, line_fn each); /* the lines that forbid or confirm them */
 
 /* checked_unjudged.c: DOUBT_UNJUDGED. */
-/* The condition that the change of this subject in a run without faults has happened. Empty: none is known. */
-struct text subject_has_changed(const struct design *d, uint32_t subject);
+/* The condition that this subject has changed as far as in a run without faults. Empty: none is known. */
+struct text subject_is_complete(const struct design *d, uint32_t subject);
 struct text unjudged_text(const struct design *d);
 void unjudged_advice(struct text *t, const struct checked *k, line_fn each);
 

@@ -74,7 +74,7 @@ static struct text skipped_text(const struct design *d, const struct endings *al
 {
     struct text others = {0};
     for (uint32_t i = 1; i < SKIPPED_SUBJECTS_MAX && all->skipped[i] != 0; i++)
-        SAY(&others, "[? or ][?{}|further work]", i > 1, i + 1 < SKIPPED_SUBJECTS_MAX,
+        SAY(&others, "[?, and ][?{}|further work]", i > 1, i + 1 < SKIPPED_SUBJECTS_MAX,
             work_text(d, all->skipped[i] - 1));
     return PHRASE("{} may be skipped for good[ (as may {})], by a worker that is turned away or ignores a failure",
                   work_text(d, all->skipped[0] - 1), others);
@@ -196,7 +196,7 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_SKIPPED)
         return PHRASE(
             "If that work must not be skipped, add [the line `at end: expect {}`|an `at end` line that says so].",
-            subject_has_changed(d, d->answer->reached.endings.skipped[0] - 1));
+            subject_is_complete(d, d->answer->reached.endings.skipped[0] - 1));
     if (doubt == DOUBT_LATE)
         return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
                       "token: model "

@@ -50,10 +50,27 @@ static struct text has_changed(const struct model_plan *p, struct result_pair x)
     return (struct text){0};
 }
 
-struct text subject_has_changed(const struct design *d, uint32_t subject)
+static struct text subject_has_changed(const struct design *d, uint32_t subject)
 {
     const struct subject_change change = result_change_of(d->judge, subject);
     return change.n == 0 ? (struct text){0} : has_changed(&d->c->model, change.first);
+}
+
+/* "It has changed" would hold with one of two deposits. So a number that each order of the workers gives is a bound. */
+struct text subject_is_complete(const struct design *d, uint32_t subject)
+{
+    const struct subject_change change = result_change_of(d->judge, subject);
+    const struct result_pair x = change.first;
+    bool is_bound = change.n > 0 && x.a.tag == TAG_INT && x.a.v != x.b.v + 1 && x.place.kind != PLACE_ROW;
+    for (uint32_t i = 0; is_bound && result_reference(d->judge, i) != NULL; i++)
+        is_bound = result_value(result_reference(d->judge, i), x.place).v == x.a.v;
+    if (!is_bound || (x.place.kind != PLACE_EFFECT && x.b.tag != TAG_INT))
+        return subject_has_changed(d, subject);
+    if (x.place.kind == PLACE_EFFECT)
+        return PHRASE("effect {:quoted} at least {} times", d->c->sim.names->text[x.place.index], x.a.v);
+    return PHRASE("[?(count {})|{}] [?>=|<=] {}", x.place.kind == PLACE_ROWS || x.place.kind == PLACE_COUNT,
+                  result_place_text(&d->c->model, x.place), result_place_text(&d->c->model, x.place), x.a.v > x.b.v,
+                  x.a.v);
 }
 
 /* The condition that the usual work was done, by the first place that a run without faults changes. */

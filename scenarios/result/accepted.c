@@ -32,16 +32,28 @@ static bool some_worker_has_skipped(const struct result_judge *j, struct sim *s)
     return false;
 }
 
+/* As a balance that has one of two deposits. A number that some order of the workers gives lacks nothing. */
+static bool falls_short(struct result_judge *j, struct result_pair pair)
+{
+    const int64_t first = result_at_start(j, pair.place).v, got = pair.a.v, last = pair.b.v;
+    if (pair.a.tag != TAG_INT || pair.b.tag != TAG_INT || !((first < got && got < last) || (last < got && got < first)))
+        return false;
+    for (uint32_t i = 0; result_reference(j, i) != NULL; i++)
+        if (result_value(result_reference(j, i), pair.place).v == got)
+            return false;
+    return true;
+}
+
 /* pair.a is the run's value, and pair.b that of the run without faults. */
-static bool is_missing_unjudged(const struct result_judge *j, struct result_pair pair)
+static bool is_missing_unjudged(struct result_judge *j, struct result_pair pair)
 {
     if (!result_pair_differs(&pair) || pair.place.kind == PLACE_JOB)
         return false;
     if (pair.place.kind == PLACE_EFFECT)
-        return pair.a.v == 0 && !effect_has_lower_bound(j, pair.place.index);
-    pair.b = result_at_start(j, pair.place);
-    return !result_pair_differs(&pair) &&
-           !(j->subjects.traits[subject_of_place(&j->subjects, pair.place)] & TRAIT_STATED);
+        return !effect_has_lower_bound(j, pair.place.index) && (pair.a.v == 0 || falls_short(j, pair));
+    const struct result_pair with_start = {pair.place, pair.a, result_at_start(j, pair.place)};
+    return !j->subjects.demanded[subject_of_place(&j->subjects, pair.place)] &&
+           (!result_pair_differs(&with_start) || falls_short(j, pair));
 }
 
 /* A full list keeps the highest numbers, so that the order of the runs does not matter. */

@@ -150,6 +150,7 @@ void probe_calm(struct result_judge *j)
     start_workers(j, NONE32);
     result_read(&j->subjects, j->plain.r->sim, &j->scratch[1]);
     j->at_start = result_kept(&j->arena, &j->scratch[1]);
+    find_demanded(j, j->plain.r->sim);
     j->scope.settles = settle(j, &j->scratch[1]) || sim_fail_code(j->plain.r->sim) != 0;
     j->calm = result_kept(&j->arena, &j->scratch[1]);
     j->calm_is_stuck = !j->plain.broken && may_be_stuck(j, j->plain.r->sim) &&

@@ -43,6 +43,7 @@ struct subjects {
     uint8_t *left_out, *traits; /* by subject */
     uint8_t *ignored;           /* by subject, also for one that belongs to a lock or job */
     uint8_t *read_midway;       /* by subject: a requirement other than `at end` reads it */
+    uint8_t *demanded;          /* by subject: a requirement reads it that asks for work to be done */
     uint8_t *ignored_row, *ignored_cell;
     uint8_t *roles;                          /* by instruction, as the next three */
     uint8_t *after_failure;                  /* only a failure leads there */
@@ -77,6 +78,7 @@ void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint
 void find_stated(struct result_judge *j);
 /* Marks what is read in the middle of a run, by any line but `at end`. Returns whether there is such a line. */
 bool mark_always_read(struct result_judge *j);
+void find_demanded(struct result_judge *j, struct sim *at_start);
 void find_bounded(struct result_judge *j, struct sim *restarted);
 /* Whether the requirements of the file judge j->got in place of the comparison. If so, it joins j->endings. */
 bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler);

@@ -152,6 +152,20 @@ static bool reads_an_event(const struct model_plan *p, const struct own_line *l)
     return false;
 }
 
+/* A line that is true from the start, such as `balance >= 0`, also holds if nobody does anything. */
+void find_demanded(struct result_judge *j, struct sim *at_start)
+{
+    struct subjects *x = &j->subjects;
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
+        const struct own_line *l = &x->p->own_lines[i];
+        if (l->when == OWN_AFTER || l->when == OWN_EVERY || !own_line_holds(at_start, l))
+            mark_read(x, l->expr, TRAIT_MARKED);
+    }
+    for (uint32_t subject = 0; subject < x->n; subject++)
+        x->demanded[subject] = (x->traits[subject] & TRAIT_MARKED) != 0;
+    clear_marks(x);
+}
+
 void find_bounded(struct result_judge *j, struct sim *restarted)
 {
     struct subjects *x = &j->subjects;

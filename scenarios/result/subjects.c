@@ -222,6 +222,7 @@ void subjects_find(struct arena *arena, const struct compiled *c, struct subject
     x->traits = arena_alloc(arena, x->n + 1);
     x->ignored = arena_alloc(arena, x->n + 1);
     x->read_midway = arena_alloc(arena, x->n + 1);
+    x->demanded = arena_alloc(arena, x->n + 1);
     x->ignored_row = arena_alloc(arena, p->n_rows + 1);
     x->ignored_cell = arena_alloc(arena, p->n_cells + 1);
     x->roles = arena_alloc(arena, p->n_code + 1);
