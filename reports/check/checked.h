@@ -160,8 +160,8 @@ struct text repeat_without_faults(const struct design *d);
 void doubts_advice(struct text *t, const struct checked *k, line_fn each); /* the lines that forbid or confirm them */
 
 /* checked_unjudged.c: DOUBT_UNJUDGED. */
-/* The condition that this subject has changed as far as in a run without faults. Empty: none is known. */
-struct text subject_is_complete(const struct design *d, uint32_t subject);
+struct value value_in_result(const struct result *r, struct result_place place); /* a side effect: for all its keys */
+struct text nothing_was_skipped(const struct design *d); /* a condition against DOUBT_SKIPPED. Empty: none is known */
 struct text unjudged_text(const struct design *d);
 void unjudged_advice(struct text *t, const struct checked *k, line_fn each);
 

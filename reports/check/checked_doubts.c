@@ -145,7 +145,7 @@ static int64_t calm_count(const struct design *d, const struct subject *effect)
  * start times. 0: there is no such side effect. */
 static int64_t repeats_by_timing(const struct design *d, struct subject *effect)
 {
-    if (d->answer == NULL || design_worst(d) != CELL_HARM || d->c->confirmed >> DOUBT_REPEATS & 1 ||
+    if (d->answer == NULL || design_worst(d) != CELL_HARM || each_start_is_a_request(d->c) ||
         d->c->ignored_rules >> INV_EFFECT_ONCE & 1 || result_reference(d->judge, 0) == NULL)
         return 0;
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
@@ -196,7 +196,7 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_SKIPPED)
         return PHRASE(
             "If that work must not be skipped, add [the line `at end: expect {}`|an `at end` line that says so].",
-            subject_is_complete(d, d->answer->reached.endings.skipped[0] - 1));
+            nothing_was_skipped(d));
     if (doubt == DOUBT_LATE)
         return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
                       "token: model "

@@ -149,8 +149,7 @@ static struct text values_text(const struct design *d, struct result_place place
     const struct result *r = result_reference(d->judge, 0);
     for (uint32_t i = 0, n = 0; r != NULL && n <= VALUES_SHOWN; r = result_reference(d->judge, ++i)) {
         uint32_t same = 0;
-        seen[n] = place.kind == PLACE_EFFECT ? (struct value){result_effects(r, place.index), TAG_INT}
-                                             : result_value(r, place);
+        seen[n] = value_in_result(r, place);
         while (seen[same].tag != seen[n].tag || seen[same].v != seen[n].v)
             same++;
         if (same < n)

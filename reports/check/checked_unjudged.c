@@ -56,21 +56,38 @@ static struct text subject_has_changed(const struct design *d, uint32_t subject)
     return change.n == 0 ? (struct text){0} : has_changed(&d->c->model, change.first);
 }
 
-/* "It has changed" would hold with one of two deposits. So a number that each order of the workers gives is a bound. */
-struct text subject_is_complete(const struct design *d, uint32_t subject)
+struct value value_in_result(const struct result *r, struct result_place place)
 {
-    const struct subject_change change = result_change_of(d->judge, subject);
-    const struct result_pair x = change.first;
-    bool is_bound = change.n > 0 && x.a.tag == TAG_INT && x.a.v != x.b.v + 1 && x.place.kind != PLACE_ROW;
-    for (uint32_t i = 0; is_bound && result_reference(d->judge, i) != NULL; i++)
-        is_bound = result_value(result_reference(d->judge, i), x.place).v == x.a.v;
-    if (!is_bound || (x.place.kind != PLACE_EFFECT && x.b.tag != TAG_INT))
-        return subject_has_changed(d, subject);
-    if (x.place.kind == PLACE_EFFECT)
-        return PHRASE("effect {:quoted} at least {} times", d->c->sim.names->text[x.place.index], x.a.v);
-    return PHRASE("[?(count {})|{}] [?>=|<=] {}", x.place.kind == PLACE_ROWS || x.place.kind == PLACE_COUNT,
-                  result_place_text(&d->c->model, x.place), result_place_text(&d->c->model, x.place), x.a.v > x.b.v,
-                  x.a.v);
+    return place.kind == PLACE_EFFECT ? (struct value){result_effects(r, place.index), TAG_INT}
+                                      : result_value(r, place);
+}
+
+/* "It has changed" would hold with one of two deposits. So it asks for the value that each order of the workers gives,
+ * if there is one. */
+struct text nothing_was_skipped(const struct design *d)
+{
+    const struct model_plan *p = &d->c->model;
+    const struct result_entry *short_of = &d->answer->reached.endings.skipped_example;
+    const struct result_place place = short_of->place;
+    const struct result *whole = each_start_is_a_request(d->c) ? result_reference(d->judge, 0) : NULL;
+    struct result_pair x = {.place = place,
+                            .a = value_in_result(whole != NULL ? whole : result_without_faults(d->judge), place)};
+    if (place.kind == PLACE_EFFECT)
+        return PHRASE("effect {:quoted} at least [?once|{} times]", p->sim->names->text[place.index], x.a.v <= 1,
+                      x.a.v);
+    bool is_certain = place.kind != PLACE_ROW;
+    for (uint32_t i = 0; is_certain && result_reference(d->judge, i) != NULL; i++) {
+        x.b = value_in_result(result_reference(d->judge, i), place);
+        is_certain = !result_pair_differs(&x);
+    }
+    if (!is_certain)
+        return subject_has_changed(d, result_subject_of(d->judge, place));
+    const bool counts = place.kind == PLACE_ROWS || place.kind == PLACE_COUNT;
+    if (counts || (x.a.tag == TAG_INT && short_of->value.tag == TAG_INT))
+        return PHRASE("[?(count {})|{}] [?>=|<=] {}", counts, result_place_text(p, place), result_place_text(p, place),
+                      x.a.v > short_of->value.v, x.a.v);
+    return PHRASE("{} = [?none|{}]", result_place_text(p, place), x.a.tag == TAG_NONE,
+                  result_value_text(p, place, x.a));
 }
 
 /* The condition that the usual work was done, by the first place that a run without faults changes. */

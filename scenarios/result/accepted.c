@@ -9,6 +9,8 @@
  * Late side effects. A result counts side effects, but has no order. So an old leader may point DNS at itself after
  * the new one has done so.
  */
+#include <string.h>
+
 #include "model/program/graph.h"
 #include "scenarios/result/result_part.h"
 
@@ -22,43 +24,25 @@ static bool claims_jobs(const struct model_plan *p, uint16_t process)
     return false;
 }
 
-static bool some_worker_has_skipped(const struct result_judge *j, struct sim *s)
+uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s)
 {
+    uint32_t workers = 0;
     for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++) {
         const struct worker_starts w = query_starts(s, j->worker[i]);
         if (w.gave_up && w.flags & START_SKIPPED && !claims_jobs(&j->c->model, j->worker[i]))
-            return true;
+            workers |= UINT32_C(1) << i;
     }
-    return false;
+    return workers;
 }
 
-/* As a balance that has one of two deposits. A number that some order of the workers gives lacks nothing. */
-static bool falls_short(struct result_judge *j, struct result_pair pair)
-{
-    const int64_t first = result_at_start(j, pair.place).v, got = pair.a.v, last = pair.b.v;
-    if (pair.a.tag != TAG_INT || pair.b.tag != TAG_INT || !((first < got && got < last) || (last < got && got < first)))
-        return false;
-    for (uint32_t i = 0; result_reference(j, i) != NULL; i++)
-        if (result_value(result_reference(j, i), pair.place).v == got)
-            return false;
-    return true;
-}
+bool each_start_is_a_request(const struct compiled *c) { return c->confirmed >> DOUBT_REPEATS & 1; }
 
-/* pair.a is the run's value, and pair.b that of the run without faults. */
-static bool is_missing_unjudged(struct result_judge *j, struct result_pair pair)
+/* Of several choices it keeps the highest, so that the order of the runs does not matter. */
+void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example)
 {
-    if (!result_pair_differs(&pair) || pair.place.kind == PLACE_JOB)
-        return false;
-    if (pair.place.kind == PLACE_EFFECT)
-        return !effect_has_lower_bound(j, pair.place.index) && (pair.a.v == 0 || falls_short(j, pair));
-    const struct result_pair with_start = {pair.place, pair.a, result_at_start(j, pair.place)};
-    return !j->subjects.demanded[subject_of_place(&j->subjects, pair.place)] &&
-           (!result_pair_differs(&with_start) || falls_short(j, pair));
-}
-
-/* A full list keeps the highest numbers, so that the order of the runs does not matter. */
-void add_skipped(struct endings *all, uint32_t skipped)
-{
+    if (skipped > all->skipped[0] ||
+        (skipped == all->skipped[0] && memcmp(example, &all->skipped_example, sizeof *example) > 0))
+        all->skipped_example = *example;
     for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX && skipped != all->skipped[i]; i++) {
         if (skipped < all->skipped[i])
             continue;
@@ -68,14 +52,21 @@ void add_skipped(struct endings *all, uint32_t skipped)
     }
 }
 
-void note_skipped_work(struct result_judge *j, struct sim *s)
+/* Two workers of one cron job turn each other away on purpose. So unless each start is a request of its own, nothing
+ * is missing that the run without faults lacks too. */
+void note_skipped_work(struct result_judge *j, struct result_pair pair)
 {
-    struct result_pair pair;
-    if (j->got.hash == j->calm.hash || sim_faults_outstanding(s) || !some_worker_has_skipped(j, s))
-        return;
-    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);)
-        if (is_missing_unjudged(j, pair))
-            add_skipped(&j->endings, 1 + subject_of_place(&j->subjects, pair.place));
+    const uint32_t subject = subject_of_place(&j->subjects, pair.place);
+    const struct result_pair with_calm = {pair.place, pair.a, result_value(&j->calm, pair.place)};
+    const bool is_request = each_start_is_a_request(j->c);
+    bool is_missing = false;
+    if (pair.place.kind == PLACE_EFFECT)
+        is_missing = pair.a.v < pair.b.v && (is_request || pair.a.v < with_calm.b.v) &&
+                     !effect_has_lower_bound(j, pair.place.index);
+    else if (pair.place.kind != PLACE_JOB)
+        is_missing = (is_request || result_pair_differs(&with_calm)) && !j->subjects.demanded[subject];
+    if (is_missing)
+        add_skipped(&j->endings, 1 + subject, &(struct result_entry){pair.place, pair.a});
 }
 
 static bool has_with_stable_key(const struct subjects *x, uint32_t client, name_id effect)

@@ -162,6 +162,7 @@ struct endings {
     bool more; /* than there is room for */
     /* 1 + a subject whose change a worker has skipped in a right run (accepted.c), highest first; 0: no more */
     uint32_t skipped[SKIPPED_SUBJECTS_MAX];
+    struct result_entry skipped_example; /* a place of the first such subject, and what it ended as */
     struct other_ending {
         uint64_t hash;
         uint32_t n;
@@ -169,6 +170,7 @@ struct endings {
     } ending[ENDINGS_MAX];
 };
 const struct endings *result_endings(const struct result_judge *j); /* of its verdicts so far */
+bool each_start_is_a_request(const struct compiled *c);
 void endings_join(struct endings *all, const struct endings *more);
 
 /* Why no comparison sees a place that the programs write, although a user may take it for judged. */

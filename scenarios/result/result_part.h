@@ -93,8 +93,10 @@ bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); 
 
 /* --- uncompared.c, accepted.c --- */
 
-void add_skipped(struct endings *all, uint32_t skipped);
-void note_skipped_work(struct result_judge *j, struct sim *s); /* for a run whose result is j->got, and right */
+uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s); /* a bit a worker */
+void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example);
+/* pair.a is the value in a right run, and pair.b what it would be if no worker had skipped anything. */
+void note_skipped_work(struct result_judge *j, struct result_pair pair);
 enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject);
 
 /* --- values.c --- */

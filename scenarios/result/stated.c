@@ -261,7 +261,7 @@ void endings_join(struct endings *all, const struct endings *more)
 {
     all->more |= more->more;
     for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
-        add_skipped(all, more->skipped[i]);
+        add_skipped(all, more->skipped[i], &more->skipped_example);
     for (uint32_t i = 0; i < more->n; i++)
         add_ending(all, &more->ending[i]);
 }

@@ -34,6 +34,7 @@ struct cast {
     bool too_many; /* there is no room for them */
     bool partial;  /* some starts that need not have run are left out. So no result can be shown to be harm */
     bool stopped, down_for_good, late_effect, compensated;
+    uint32_t obliged; /* a bit a worker: its last start counts, although it gave up */
 };
 
 static void add_start(struct cast *c, uint32_t worker, bool optional, bool stops)
@@ -51,7 +52,8 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
 {
     const struct worker_starts w = query_starts(s, process);
     bool up = sim_process_up(s, process), held = w.goes_on && fault_lasts;
-    bool optional = !up || held || w.gave_up || !(w.flags & START_BEGUN),
+    const bool gave_up = w.gave_up && !(c->obliged >> worker & 1);
+    bool optional = !up || held || gave_up || !(w.flags & START_BEGUN),
          wrote = w.flags & START_WROTE || (held && w.sending);
     c->partial |= w.n_earlier > most_earlier;
     for (uint32_t i = 0; i < w.n_earlier && i < EARLIER_STARTS_MAX; i++) {
@@ -71,11 +73,11 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
     c->late_effect |= (w.flags & START_LATE_EFFECT) != 0;
 }
 
-static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts)
+static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts, uint32_t obliged)
 {
     struct cast c = {.too_many = true};
     for (uint32_t most_earlier = EARLIER_STARTS_MAX + 1; c.too_many && most_earlier-- > 0;) {
-        c = (struct cast){0};
+        c = (struct cast){.obliged = obliged};
         for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++)
             add_worker(&c, i, s, j->worker[i], fault_lasts, most_earlier);
     }
@@ -417,10 +419,33 @@ static bool find_stuck(struct result_judge *j, struct sim *s, struct result_verd
     return true;
 }
 
+/* Whether j->got is right only because the workers that skipped their work were left out. */
+static void find_skipped_work(struct result_judge *j, struct sim *s)
+{
+    if (!j->scope.compares || sim_faults_outstanding(s) ||
+        (j->got.hash == j->calm.hash && !each_start_is_a_request(j->c)))
+        return;
+    const uint32_t skipped = workers_that_skipped(j, s);
+    if (skipped == 0)
+        return;
+    const struct cast cast = cast_of(j, s, false, skipped);
+    const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
+    if (all == NULL || is_whole_result(j, all, all->n_whole))
+        return;
+    all = references_of(j, &cast.starts, SERIAL_ALL);
+    if (all == NULL || is_whole_result(j, all, all->list.n))
+        return;
+    const struct result *complete = all->n_whole > 0 ? nearest(j, all) : &j->calm;
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, complete, &i, &k, &pair);)
+        if (!fits(j, &pair))
+            note_skipped_work(j, pair);
+}
+
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts);
+    const struct cast cast = cast_of(j, s, fault_lasts, 0);
     *v = (struct result_verdict){.about = NONE16, .asker = NONE16, .got = &j->got};
     result_read(&j->subjects, s, &j->got);
     v->kind = j->scope.compares     ? compare(j, s, &cast, fault_lasts, v)
@@ -441,7 +466,7 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
     if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares && !cast.partial)
         v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));
     if (v->kind == RESULT_RIGHT && !fault_lasts)
-        note_skipped_work(j, s);
+        find_skipped_work(j, s);
     if (v->kind == RESULT_NOT_COMPARED && ignores(j, INV_RIGHT_RESULT))
         v->kind = RESULT_UNJUDGED;
     if (v->kind == RESULT_NOT_COMPARED && may_be_excused(j, s))
@@ -454,7 +479,7 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
 bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts);
+    const struct cast cast = cast_of(j, s, fault_lasts, 0);
     rule_set broke = broken_rules(s);
     if (!j->scope.compares || cast.too_many || j->suspects != NULL || lock_with_two_leaders(j, s) != NONE16 ||
         (broke != 0 && (cast.partial || fault_lasts || sim_faults_outstanding(s))))
@@ -464,7 +489,7 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
     if (all == NULL || !is_whole_result(j, all, all->n_whole))
         return false;
     if (!fault_lasts)
-        note_skipped_work(j, s);
+        find_skipped_work(j, s);
     *v = (struct result_verdict){.kind = RESULT_RIGHT, .excused = excuse(j, s, &cast.starts, true), .got = &j->got};
     return v->excused == broke;
 }
