@@ -116,12 +116,13 @@ static bool handler_stops(const struct model_plan *p, const struct handler *hand
     return op_of(k)->flow == FLOW_END;
 }
 
-/* By a refusal or a conflict, or by a lock that somebody else has held for as long as it would wait. */
-static bool is_turned_away(const struct m *m, uint16_t client, enum error e)
+/* By a refusal, or by a lock that somebody else has held for as long as it would wait. A conflict counts only if the
+ * program handles it: otherwise its caller gets the error, as that of an old token. */
+static bool is_turned_away(const struct m *m, uint16_t client, enum error e, bool is_handled)
 {
     const struct instr *k = client_instr(m, client);
     if (e != ERR_TIMEOUT || k->op != OP_ACQUIRE)
-        return e == ERR_REFUSED || e == ERR_CONFLICT;
+        return e == ERR_REFUSED || (e == ERR_CONFLICT && is_handled);
     const struct inv_lock *lock = &m->inv.locks[k->lock];
     return !judge_free(lock) && lock->holder.name != client_node(m, client);
 }
@@ -141,7 +142,7 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
     if (role & STEP_CHANGE_AHEAD)
         n->flags |= START_FAILED | (e == ERR_LEASE_LOST ? START_LOST_LEASE : 0);
     const struct handler *handler = own != NULL ? own : wide;
-    if (!is_turned_away(m, client, e) && (handler == NULL || handler_stops(m->p, handler)))
+    if (!is_turned_away(m, client, e, handler != NULL) && (handler == NULL || handler_stops(m->p, handler)))
         n->flags &= (uint8_t)~START_SKIPPED;
     else if (role & STEP_CHANGE_AHEAD)
         n->flags |= START_SKIPPED;
