@@ -28,7 +28,8 @@ static void keep_always(struct build *b)
     for (uint32_t i = 0; i < c->n_expectations; i++)
         if (c->expectations[i].when == EXPECT_ALWAYS)
             *LIST_ADD(b->arena, &kept) = c->expectations[i];
-    out->expectations = kept.row;
+    if (kept.n > 0) /* an empty list keeps its address */
+        out->expectations = kept.row;
     out->n_expectations = kept.n;
     out->n_asks = out->n_choices = 0;
 }

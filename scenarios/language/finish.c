@@ -222,11 +222,18 @@ static void set_sim(struct compile *c)
     s->horizon = c->until != 0 ? c->until : NS_NEVER;
 }
 
+/* Loops take the end of a list as `rows + n`. C does not define that for NULL, even if n is 0. */
+static const void *never_null(const void *rows)
+{
+    static const max_align_t no_rows;
+    return rows != NULL ? rows : &no_rows;
+}
+
 static void set_tables(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
     m->n_tables = c->tables.n;
-    m->tables = c->tables.row;
+    m->tables = never_null(c->tables.row);
     m->n_servers = c->servers.n;
     m->servers = c->servers.row;
     m->n_columns = c->column_plans.n;
@@ -254,11 +261,11 @@ static void set_lists(struct compile *c)
     m->n_services = c->services.n;
     m->services = c->services.row;
     m->n_clients = c->clients.n;
-    m->clients = c->clients.row;
+    m->clients = never_null(c->clients.row);
     m->has_custom = c->patience > 0 || m->leadership != 0;
     m->has_own_protocol = scenario_has_own_protocol(c->s);
     m->n_locks = c->locks.n;
-    m->locks = c->locks.row;
+    m->locks = never_null(c->locks.row);
     m->n_stores = c->stores.n;
     m->stores = c->stores.row;
     m->n_registers = c->registers.n;
@@ -270,7 +277,7 @@ static void set_lists(struct compile *c)
     set_tables(c);
     m->actor_of = c->actors.row;
     m->identity = c->identity.row;
-    m->code = c->code.row;
+    m->code = never_null(c->code.row);
     m->n_code = c->code.n;
     m->exprs = c->exprs.row;
     m->n_exprs = c->exprs.n;
@@ -425,7 +432,8 @@ void finish_plan(struct compile *c)
         check_stretches(c);
     set_limits(c);
     c->out->n_expectations = c->expectations.n;
-    c->out->expectations = c->expectations.row;
+    c->out->expectations = never_null(c->expectations.row);
+    c->out->model.own_lines = never_null(c->out->model.own_lines);
     c->out->n_asks = c->asks.n;
     c->out->asks = c->asks.row;
     c->out->n_choices = c->choices.n;
