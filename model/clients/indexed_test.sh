@@ -40,6 +40,8 @@ let votes[1] = 1\n  let y = count vote|did you mean 'votes'?
 let my.votes[1] = 1\n  let y = count votes|did you mean 'my.votes'?
 let x[1] = 1\n  let y = count(x)|write the number of entries as (count NAME)
 let y = count others where value < me|count a group instead
+let y = count x\nnode c\nc: let x[1] = 1|'x' has no entries in this program
+let x = 1\n  let y = count x\nnode c\nc: let x[1] = 1|'x' has no entries in this program
 let x[1] = true|use 1 for true
 if 1 == 1: stop|compare with a single '='
 assert 1 = 1|did you mean 'expect'?

@@ -97,8 +97,12 @@ static struct expr_op push_indexed(struct compile *c, struct expr *pushed)
 {
     if (c->sql.is_open || c->body.script != 0)
         complain(c, c->t, "a server cannot read an indexed variable; copy what it needs first, as in let x = log[1]");
-    if (!shared_is_next(c))
-        variable_used(c, variable_find(c, c->t->text));
+    const uint32_t own = shared_is_next(c) ? NONE32 : variable_find(c, c->t->text);
+    if (own != NONE32)
+        variable_used(c, own);
+    if (!shared_is_next(c) && !indexed_is_next(c)) /* `count` gets here if any program indexes that name */
+        complain(c, c->t, "'%.40s' has no entries in this program; set one as in let %.40s[1] = 5", c->t->text,
+                 c->t->text);
     const struct expr_op variable = take_indexed(c);
     *pushed = expr_push(c, variable, TYPE_ANY);
     return variable;
