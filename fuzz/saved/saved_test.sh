@@ -10,7 +10,7 @@ all='3 findings in findings: no-stale-write by restore, always, no-stale-write b
 # Works on a copy of what this release saved.
 take() {
     released=$tree/fuzz/tests/released/$1 taken=$1
-    rm -rf findings situation unfinished redis library election
+    rm -rf findings situation unfinished redis library election paxos mixes until
     cp -R "$tree/fuzz/tests/released/fbe1da6/writers.fence" "$released/." .
 }
 
@@ -84,6 +84,41 @@ check "an unfinished search of 56c4087a keeps its counts" 0 "$@" -n 1
 says '"schedules":289,'
 check "it goes on" 0 "$@" -n 2000
 says '"schedules":2000,'
+
+take 4dfad4c6
+check "findings of 4dfad4c6 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+says "after 153 schedules; $all"
+check "so does a situation" 1 fuzz writers.fence -j 1 -n 1 -k --reach pause:between-check-and-act --state situation
+says 'after 49 schedules; 1 finding in situation: pause:between-check-and-act'
+check "and a finding in Paxos" 1 fuzz paxos.fence --rediscover all --find agreement --case same-ballot -j 1 -n 1 -k --state paxos
+says 'after 712 schedules; 1 finding in paxos: agreement by p1'
+for file in findings/*.fence situation/*.fence paxos/*.fence; do same "$file" "$released/$file"; done
+set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
+check "an unfinished search of 4dfad4c6 keeps its counts" 0 "$@" -n 1
+says '"schedules":64,'
+says '"runs":64,"handovers":64,'
+check "it goes on" 0 "$@" -n 200
+says '"schedules":200,'
+set -- fuzz paxos.fence --case paxos -j 1 --json --state mixes
+check "a search of 4dfad4c6 with narrow mixes keeps what it reached" 0 "$@" -n 1
+says '"schedules":144,'
+says '"decided":119,"other_first_decider":60,"lines_never_run":[]'
+check "it goes on" 0 "$@" -n 300
+says '"schedules":300,'
+check "two shards of 4dfad4c6 merge" 1 fuzz --merge first.shard second.shard
+says 'range 0 600'
+says 'line before w1 writes ledger: pause w1 for 24.609s'
+check "the second shard, made again" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o again.shard
+check "merges with the first shard of 4dfad4c6" 1 fuzz --merge first.shard again.shard
+says 'range 0 600'
+
+check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.fence --case open -j 1 -n 1 -k --state until
+says 'after 150 schedules; 2 findings in until: at-end, no-stale-write by w1'
+for file in until/open.*.fence; do same "$file" "$released/$file"; done
+check "and a write that is missing at the end" 1 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
+says 'after 150 schedules; 1 finding in until: at-end'
+check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
+says 'before w1 writes ledger: pause w1 for 12s'
 
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed_lines '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
