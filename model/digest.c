@@ -216,11 +216,13 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
                (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
                    (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
     hash_word(&h, c->waiting || c->kind == REQ_BEAT ? age(m, c->client, call_timed_by(m, c), c->first_sent) : 0);
-    if (c->grant | c->looked | c->tally | c->named | c->reset)
+    if (c->grant | c->looked | c->tally | c->named | c->reset | c->traits)
         hash_tagged(
             &h,
-            both(c->tally, (uint32_t)c->reset << 24 | (uint32_t)c->named << 16 | (uint32_t)c->released << 8 | c->under),
+            both(c->tally, (uint32_t)c->reset << 24 | (uint32_t)c->named << 16 | (uint32_t)c->traits << 8 | c->under),
             both(c->grant, c->looked));
+    for (uint32_t k = 0; RARELY(c->traits & WRITE_UNDER_SEVERAL) && k < m->grantable; k++)
+        hash_word(&h, carried_grants(m, c)[k]);
     hash_four(&h, argument(m, c, 0), argument(m, c, 1), argument(m, c, 2), argument(m, c, 3));
     if (c->answer != ANS_NONE)
         hash_four(&h, reply(m, c, 0), reply(m, c, 1), reply(m, c, 2), reply(m, c, 3));

@@ -30,6 +30,13 @@ static uint32_t values_carried(const struct model_plan *p)
     return most + transaction_carry(p);
 }
 
+/* In values, for carried_grants(). */
+static uint32_t room_for_grants(const struct model_plan *p)
+{
+    const uint32_t in_one_value = sizeof(struct cell_value) / sizeof(uint32_t);
+    return n_grantable(p) < 2 ? 0 : (n_grantable(p) + in_one_value - 1) / in_one_value;
+}
+
 static ns longest_lease(const struct model_plan *p)
 {
     ns longest = 0;
@@ -113,6 +120,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.grantable = n_grantable(p);
     m.n_holdings = holdings_layout(p, m.holding_at);
     m.carry = carry;
+    m.carry_room = carry + room_for_grants(p);
     m.asides = s != NULL && sim_makes(s, V_GUARDS);
     m.all_answers = s != NULL && (sim_lists(s, V_HEARS) || p->n_queues > 0); /* no-lost-job reads their times */
     m.state = take(&room, 1, sizeof *m.state);
@@ -168,7 +176,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.calls = take(&room, p->calls, sizeof *m.calls);
     m.replicas.log_at = (uint32_t)room.used;
     m.replicas.log = take(&room, 1, m.replicas.log_room);
-    m.carried = take(&room, p->calls * carry, sizeof *m.carried);
+    m.carried = take(&room, p->calls * m.carry_room, sizeof *m.carried);
     if (bytes)
         *bytes = (uint32_t)room.used;
     return m;

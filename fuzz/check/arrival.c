@@ -18,6 +18,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "model/queries/query.h"
+#include "model/tables/statement.h"
 
 /* The first key of a lock per key speaks for all of them, as a table does for its rows. */
 static uint32_t first_key_of(const struct model_plan *p, uint32_t lock)

@@ -8,6 +8,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "model/program/summary.h"
+#include "model/tables/statement.h"
 
 bool requirements_are_same(const struct requirement *a, const struct requirement *b)
 {

@@ -21,6 +21,7 @@
 #include "model/world/call.h"
 #include "model/world/holding.h"
 #include "model/world/shared_count.h"
+#include "model/world/write_grants.h"
 
 /* The row that the step names, by itself or by a variable. NONE16: `first`, whichever matches. */
 static uint16_t statement_row(const struct m *m, uint16_t client, const struct instr *k)
@@ -122,7 +123,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     if (step_joins_transaction(m->p, k))
         transaction_sends(m, client, call);
     if (statement_writes_under_grant(m->p, k))
-        holding_sign(m, c, NONE16);
+        write_under_all(m, c, NONE16);
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN)
         act_begin(m, client, client, client_rows_held(m, client));
     if (row != NONE16) {

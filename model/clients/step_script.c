@@ -25,6 +25,8 @@
 
 #include <string.h>
 
+#include "model/world/write_grants.h"
+
 enum { ARG_CHANGED = ARG_FOUND, REPLY_ENDED = REPLY_ROWS };
 
 /* The `version` of a capture is 1 + the register or cell that it was read from, and below that the reading. */
@@ -70,7 +72,7 @@ static uint32_t reading_of(struct m *m, uint16_t client, uint16_t var)
 static void sign(struct m *m, uint16_t client, struct call *c)
 {
     uint32_t order = 0;
-    holding_sign(m, c, NONE16);
+    write_under_all(m, c, NONE16);
     c->arg[ARG_SPEAKS] = -1;
     for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
         uint16_t resource = lowest_bit(left), owner = holding_owner(m, client, resource);
@@ -262,13 +264,14 @@ static void speak_for_row(const struct script *x, struct call *c)
     }
 }
 
-/* A write counts under the grant that the script has just taken, or else under that of its sending. */
+/* A write belongs to the grants that the script has just taken, and to those of its sending. */
 static void sign_write(const struct script *x, struct call *c)
 {
-    const struct call *script = &x->m->calls[x->call];
-    c->under = x->rows.granted != 0 ? (uint8_t)row_resource(x->m->p, lowest_bit(x->rows.granted)) : script->under;
-    c->grant = x->rows.granted != 0 ? x->m->grants[c->under] : script->grant;
-    c->released = x->rows.granted == 0 && script->released;
+    for (uint64_t left = x->rows.granted; left != 0; left &= left - 1) {
+        const uint16_t row = row_resource(x->m->p, lowest_bit(left));
+        write_add_grant(x->m, c, row, x->m->grants[row]);
+    }
+    write_add_grants_of(x->m, c, &x->m->calls[x->call]);
 }
 
 /* NONE16: the run is over. */

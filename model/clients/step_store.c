@@ -6,6 +6,7 @@
 #include "model/queries/expr.h"
 #include "model/world/holding.h"
 #include "model/world/shared_count.h"
+#include "model/world/write_grants.h"
 
 /* What a write or a fence brings along. */
 struct authority {
@@ -84,6 +85,21 @@ static void authorise(struct call *c, const struct authority *a)
     c->arg[ARG_TOKEN] = a->token;
 }
 
+static void add_grants(struct m *m, struct call *c, const struct instr *k, const struct authority *a)
+{
+    if (k->for_lock != NONE16 || k->for_var != NONE16)
+        write_under(m, c, a->under);
+    else
+        write_under_all(m, c, a->under);
+    if (c->grant == 0 || a->token < 0 || is_tokenless(m->p, c->under) ||
+        (a->under != c->under && !is_leadership(m->p, c->under)))
+        return;
+    const uint16_t owner = holding_owner(m, c->client, c->under);
+    if (!(k->flags & WRITE_TOKEN_EXPR) ||
+        (owner != NONE16 && time_same(m->s, a->token, holding_of(m, owner, c->under)->token)))
+        c->traits |= WRITE_WITH_ITS_TOKEN;
+}
+
 void act_write(struct m *m, uint16_t client, const struct instr *k)
 {
     uint16_t key = k->name_expr == NONE32 ? k->reg : named_register(m, client, k);
@@ -107,7 +123,7 @@ void act_write(struct m *m, uint16_t client, const struct instr *k)
     uint32_t read = m->read_version[client * m->p->n_registers + key];
     c->reg = key;
     authorise(c, &a);
-    holding_sign(m, c, a.under);
+    add_grants(m, c, k, &a);
     shared_count_sign(m, c, k);
     c->tag = (uint8_t)v.tag;
     c->arg[ARG_VALUE] = v.v;

@@ -4,13 +4,26 @@
  */
 #include "model/judge/rule.h"
 
-static void remember_deed(struct judge *j, const struct record *r, uint32_t number)
+static void remember_deed(struct judge *j, const struct record *r, int field, enum inv_deed deed)
 {
-    int field = r->verb == V_EFFECTS ? EFFECTS_JOB : OVERWRITES_UNDER;
     uint16_t job = record_has(r, field) ? judge_named(j, r, (uint32_t)field) : NONE16;
-    (void)number;
     if (job != NONE16 && judge_is_job(j, job))
-        judge_job(j, job)->deeds |= r->verb == V_EFFECTS ? DEED_EFFECT : DEED_WRITE;
+        judge_job(j, job)->deeds |= (uint8_t)deed;
+}
+
+/* If the receiver drops a side effect as a repeat, that side effect has happened. */
+static void remember_effect(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    remember_deed(j, r, r->verb == V_EFFECTS ? EFFECTS_JOB : REPEATS_JOB, DEED_EFFECT);
+}
+
+/* One write does not do the work of a whole batch, so only its main grant counts. */
+static void remember_write(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    if (!(r->field[OVERWRITES_TRAITS] & (WRITE_UNDER_SEVERAL | WRITE_FOR_NODE)))
+        remember_deed(j, r, OVERWRITES_UNDER, DEED_WRITE);
 }
 
 static void remember_owed(struct judge *j, const struct record *r, uint32_t number)
@@ -38,6 +51,7 @@ static void remember_attempt(struct judge *j, const struct record *r, uint32_t n
 
 const struct rule memory_of_deeds = {
     .needs = HAS_QUEUE | HAS_TABLE,
-    .hears = HEARS({V_EFFECTS, remember_deed}, {V_OVERWRITES, remember_deed}, {V_OWES, remember_owed},
-                   {V_GRANTS, remember_attempt}, {V_FINISHES, remember_attempt}, {V_RETURNS, remember_attempt}),
+    .hears = HEARS({V_EFFECTS, remember_effect}, {V_REPEATS, remember_effect}, {V_OVERWRITES, remember_write},
+                   {V_OWES, remember_owed}, {V_GRANTS, remember_attempt}, {V_FINISHES, remember_attempt},
+                   {V_RETURNS, remember_attempt}),
 };

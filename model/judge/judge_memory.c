@@ -20,6 +20,12 @@ uint32_t judge_lay_out(const struct roster *p, void *base, struct invariant_memo
     m->jobs = take(&room, n_grantable(p) - p->n_locks, sizeof *m->jobs);
     m->askers = take(&room, p->n_clients, sizeof *m->askers);
     m->n_data = judge_data_count(p);
+    m->n_grantable = n_grantable(p);
+    m->writers = take(&room, m->n_data * m->n_grantable, sizeof *m->writers);
+    m->writers_hash = take(&room, 1, sizeof *m->writers_hash);
+    m->write_grants = take(&room, m->n_grantable, sizeof *m->write_grants);
+    m->thread_writes = take(&room, p->usage.acts_for_node == NULL ? 0 : m->n_data * p->n_clients,
+                            sizeof *m->thread_writes);
     m->crashed = take(&room, p->n_clients, sizeof *m->crashed);
     m->replicas = take(&room, p->n_replicas, sizeof *m->replicas);
     m->forks = take(&room, p->n_replica_sets * p->terms, sizeof *m->forks);

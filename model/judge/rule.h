@@ -155,6 +155,11 @@ size_t leaders_bytes(const struct roster *p);
 void leaders_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
 extern const struct rule rules_of_leaders;
 
+/* The half of no-stale-write that needs no token: grant_order.c. */
+void grant_order_hear(struct judge *j, const struct record *r, uint32_t number);
+void grant_order_digest(const struct judge *j, const struct renaming *as, struct hasher *h);
+void grant_order_at_end(struct judge *j, ns now, bool idle);
+
 /* no-lost-ack on a server with replicas: lost_ack.c. */
 size_t lost_ack_bytes(const struct roster *p);
 void lost_ack_heard(struct judge *j, const struct record *r, uint32_t number);

@@ -103,3 +103,16 @@ bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t colum
             return true;
     return false;
 }
+
+bool same_expr(const struct model_plan *p, uint32_t a, uint32_t b)
+{
+    if (a == b || a == NONE32 || b == NONE32)
+        return a == b;
+    for (;; a++, b++) {
+        const struct expr_op *one = &p->exprs[a], *other = &p->exprs[b];
+        if (one->code != other->code || one->arg != other->arg || one->tag != other->tag || one->imm != other->imm)
+            return false;
+        if (one->code == EX_END)
+            return true;
+    }
+}

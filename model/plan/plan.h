@@ -544,5 +544,6 @@ static inline void difference_note(struct difference *d, int64_t a, int64_t b)
 bool expr_is_constant(const struct model_plan *p, uint32_t expr);
 bool expr_has_op(const struct model_plan *p, uint32_t expr, enum expr_code code);
 bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column); /* of the row */
+bool same_expr(const struct model_plan *p, uint32_t a, uint32_t b);                 /* either may be NONE32 */
 
 #endif

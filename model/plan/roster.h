@@ -200,6 +200,7 @@ struct column_plan {
     uint8_t data_beside_grant; /* 1: its table is a lock or queue, and it holds the user's data all the same */
     uint8_t marks_progress; /* 1: it is such data, and no statement sets it back, as with `done 1` or `step step + 1` */
     uint8_t is_claim_time;  /* 1: it marks progress by the time of the last claim, as `last now` does for a cron job */
+    uint8_t is_timestamp;   /* 1: see column_is_timestamp() */
 };
 
 struct row_plan {
@@ -230,6 +231,14 @@ enum line_trait {
     LINE_IF_UNCHANGED = 8 /* a write with `if unchanged` */
 };
 
+/* How a write relates to the grant in its V_OVERWRITES event. */
+enum write_trait {
+    WRITE_AFTER_RELEASE = 1,
+    WRITE_WITH_ITS_TOKEN = 2, /* it carries the token or term of that grant */
+    WRITE_FOR_NODE = 4,       /* its thread takes no lock, so the grants are those of its node. There may be none */
+    WRITE_UNDER_SEVERAL = 8   /* it belongs to several grants. Each has an event, and all but the last have this */
+};
+
 /* A statement that may take a row without having been given it: an update, or a read that locks. */
 struct picker {
     uint32_t line;
@@ -246,7 +255,11 @@ struct program_usage {
     const uint16_t *lock_servers; /* the services that the steps of custom locks talk to */
     const ns *sweeps;             /* by table: the longest sleep of the threads that a protocol runs for it */
     const bool *is_read;          /* by register; NULL: no program reads any */
+    const bool *acts_for_node; /* by client: it takes no lock or job, but its node does. NULL: no such thread writes */
     uint32_t n_lines, n_pickers, n_lock_servers;
+    /* These have a bit for each resource. */
+    uint64_t locks_without_data; /* no node writes or has a side effect while it holds one of these */
+    uint64_t held_at_stores;     /* some node writes to a store while it holds one of these */
 };
 
 /* --- the roster ----------------------------------------------------------------------------------- */
@@ -263,7 +276,6 @@ struct program_usage {
     uint16_t lease_clock; /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */ \
     uint16_t lacking_clock; /* the same, for a lock that lacks safe-clock: see lease_clock() */ \
     uint16_t leadership; /* 1 + the custom lock that `lead` takes; 0: no step leads */ \
-    uint16_t leaders_act; /* 1: some step writes, or has a side effect */ \
     uint16_t has_custom; /* 1: some lock is custom */ \
     ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: the rule's default */ \
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers; \
@@ -428,6 +440,10 @@ static inline bool has_semaphore(const struct roster *p)
 static inline bool is_leadership(const struct roster *p, uint32_t resource)
 {
     return p->leadership != 0 && resource + 1 == p->leadership;
+}
+static inline bool protects_data(const struct roster *p, uint32_t resource)
+{
+    return resource >= RESOURCES_MAX || !(p->usage.locks_without_data >> resource & 1);
 }
 /* A semaphore, a lock with shared grants, or the leadership. All are custom locks. */
 static inline bool has_several_holders(const struct roster *p, uint32_t resource)

@@ -56,8 +56,8 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_EFFECTS, "effects", "a client causes a side effect, such as sending mail", BOTH | VERB_TAIL | VERB_EXTRA,      \
       F(EFFECTS_VALUE, "") F(EFFECTS_KEY, "key") F(EFFECTS_JOB, "job") F(EFFECTS_ATTEMPT, ".attempt")                  \
       F(EFFECTS_VARIES, ".varies"))                                                                                    \
-    X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER,                 \
-      F(REPEATS_VALUE, "") F(REPEATS_KEY, "key"))                                                                      \
+    X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER | VERB_EXTRA, \
+      F(REPEATS_VALUE, "") F(REPEATS_KEY, "key") F(REPEATS_JOB, ".job"))                                                                      \
     X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, )                                             \
     X(V_FAILED, "failed", "a step failed with this error", LATER, F(FAILED_STEP, ".step"))                             \
     X(V_STOPS, "stops", "a program reached `stop`", LATER, )                                                           \
@@ -144,7 +144,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     /* .blind: it has no token, and replaces a value by another that does not build on it */                           \
     X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
       F(OVERWRITES_START, ".start") F(OVERWRITES_READ, ".read") F(OVERWRITES_UNDER, ".under")                          \
-      F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind") F(OVERWRITES_RELEASED, ".released"))                 \
+      F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind") F(OVERWRITES_TRAITS, ".traits"))                 \
     /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
     X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
       F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))                                                                 \
@@ -377,8 +377,8 @@ static inline const char *invariant_kind_title(uint32_t kind)
 /* X(ID, its row (see rule.h), name, kind, built, holds when, what it does not promise). A new rule goes last. */
 #define INVARIANT_TABLE(X)                                                                                             \
     X(INV_NO_STALE_WRITE, rule_no_stale_write, "no-stale-write", INV_HARM, 1,                                          \
-      "an earlier holder never writes after a later one (tokens decide who is earlier; without tokens, only writes "   \
-      "to the same key are compared)",                                                                                 \
+      "an earlier holder never writes after a later one (tokens are compared across a store, and the order of the "    \
+      "grants for each key)",                                                                                          \
       "an old holder may still write before the new holder does")                                                      \
     X(INV_NO_LOST_UPDATE, rule_no_lost_update, "no-lost-update", INV_HARM, 1,                                          \
       "a write that depends on a read never overwrites what another thread wrote after that read",                     \

@@ -274,6 +274,8 @@ static bool data_is_final(struct sim *s)
     if (p->n_locks > 0 || p->n_replicas > 0 || p->has_node_steps || p->n_opens > 0 || p->n_code > SPENT_CODE_MAX ||
         !sim_next_event(s).rests)
         return false;
+    if (p->usage.acts_for_node != NULL) /* the stale write of such a thread is reported at the end */
+        return false;
     /* A lock may be stuck, and that is harm without any change. A row that expires changes without any step. */
     for (uint32_t i = 0; i < p->n_tables; i++)
         if (p->tables[i].kind == TABLE_LOCK || p->tables[i].expiry != 0)

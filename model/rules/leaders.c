@@ -4,7 +4,7 @@
  *
  * one-leader-per-term: two nodes never lead in one term, not even one after the other.
  * single-primary: while two lead at once, at most one of them acts. Without terms, each write and side effect is an
- * act, and so is leading itself if the file has neither. With terms, no-stale-write judges the writes and effect-once
+ * act, and so is leading itself if no leader has either. With terms, no-stale-write judges the writes and effect-once
  * the side effects that have a key. So only the other side effects are acts.
  */
 #include "model/judge/rule.h"
@@ -54,7 +54,7 @@ static void takes_lead(struct judge *j, const struct record *r, uint32_t number)
     const struct inv_grant *other = other_leader(j, node);
     if (has_terms(j))
         check_term(j, r, number, node);
-    else if (other != NULL && !j->p->leaders_act)
+    else if (other != NULL && !protects_data(j->p, lock_of(j)))
         violated(j, INV_SINGLE_PRIMARY, r, number, other->record, node, j->p->locks[lock_of(j)].name);
 }
 

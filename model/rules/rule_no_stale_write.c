@@ -9,9 +9,7 @@
  * `token e.token` belongs to whatever `e` came from, also through a copy. Any other number belongs to the lock that
  * guards the store. A compare-and-set over another holder's value is not stale, because it has read that value.
  *
- * A write without a token belongs to the lock or job that its thread got last, also after the release. It is stale if
- * a later holder has written the same key, or the same column of data in a row of a table. It is not stale if it
- * builds on the newer value, if it changes nothing, or if holders write that place only after their release.
+ * With or without a token, the order of the grants judges each key too: see grant_order.c.
  */
 #include "model/judge/rule.h"
 
@@ -22,32 +20,9 @@ struct inv_mark {   /* one store and issuer */
 };
 _Static_assert(sizeof(struct inv_mark) == 16, "struct inv_mark has no padding");
 
-struct inv_writer { /* one register or cell, and one resource: the latest grant that wrote there */
-    uint32_t grant;
-    uint32_t record;
-    uint32_t guarded; /* 1: some holder has written there before its release */
-};
-_Static_assert(sizeof(struct inv_writer) == 12, "struct inv_writer has no padding");
-
 static uint32_t n_marks(const struct roster *p) { return p->n_stores * n_issuers(p); }
-/* The writers are many and seldom change, so their part of the state digest is kept up to date. */
-static uint64_t *writers_hash(const struct judge *j) { return j->own[INV_NO_STALE_WRITE]; }
-static struct inv_mark *marks(const struct judge *j) { return (struct inv_mark *)(writers_hash(j) + 1); }
-static struct inv_writer *writers(const struct judge *j) { return (struct inv_writer *)(marks(j) + n_marks(j->p)); }
-
-static size_t bytes(const struct roster *p)
-{
-    return sizeof(uint64_t) + n_marks(p) * sizeof(struct inv_mark) +
-           sizeof(struct inv_writer) * judge_data_count(p) * n_grantable(p);
-}
-
-static void set_writer(struct judge *j, struct inv_writer *w, struct inv_writer to)
-{
-    uint32_t i = (uint32_t)(w - writers(j));
-    if (w->grant != to.grant || w->guarded != to.guarded)
-        *writers_hash(j) += hash_mix(both(2 * i + to.guarded, to.grant)) - hash_mix(both(2 * i + w->guarded, w->grant));
-    *w = to;
-}
+static struct inv_mark *marks(const struct judge *j) { return j->own[INV_NO_STALE_WRITE]; }
+static size_t bytes(const struct roster *p) { return n_marks(p) * sizeof(struct inv_mark); }
 
 /* The row of a commit's store and issuer; NULL: it carried no token. */
 static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
@@ -67,7 +42,9 @@ static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
 static bool builds_on_other_write(const struct judge *j, const struct record *r)
 {
     const struct inv_register *reg = judge_written(j, r);
-    return j->p->leadership == 0 && line_has(j->p, r->line, LINE_IF_UNCHANGED) && record_has(r, COMMITS_BASED) &&
+    const uint16_t issuer = judge_issuer(j, r);
+    const bool by_leader = issuer == NONE16 ? j->p->leadership != 0 : is_leadership(j->p, issuer);
+    return !by_leader && line_has(j->p, r->line, LINE_IF_UNCHANGED) && record_has(r, COMMITS_BASED) &&
            r->field[COMMITS_BASED] == reg->version &&
            (same_who(reg->who, record_writer(r)) ? reg->other_version : reg->version) > 0;
 }
@@ -85,51 +62,24 @@ static void check_token(struct judge *j, const struct record *r, uint32_t number
     }
 }
 
-/* A write without a token is stale where a later grant of the same lock or job has written. A place that is only
- * ever written after a release is not one that the lock guards. */
-static void check_grant(struct judge *j, const struct record *r, uint32_t number)
-{
-    (void)number;
-    if (!record_has(r, OVERWRITES_UNDER))
-        return;
-    uint16_t data = j->names[r->object].data, under = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
-    if (data == NONE16) /* a note on the grant, which the statement sets beside its data */
-        return;
-    struct inv_writer *w = &writers(j)[data * n_grantable(j->p) + under];
-    uint32_t grant = (uint32_t)r->field[OVERWRITES_GRANT], guarded = w->guarded || !r->field[OVERWRITES_RELEASED];
-    bool late = grant < w->grant;
-    set_writer(j, w, (struct inv_writer){late ? w->grant : grant, late ? w->record : j->m.state->latest, guarded});
-    if (!late || !guarded || !r->field[OVERWRITES_BLIND])
-        return;
-    note_overwritten(j, &j->m.registers[judge_register(j, r->object)]);
-    violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, judge_process(j, r->actor), j->m.state->service);
-}
-
-void inv_forget_writers(struct judge *j, name_id cell)
-{
-    uint16_t data = j->names[cell].data;
-    for (uint32_t i = 0; data != NONE16 && i < n_grantable(j->p); i++)
-        set_writer(j, &writers(j)[data * n_grantable(j->p) + i], (struct inv_writer){0});
-}
-
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     (void)now;
-    (void)as;
     for (uint32_t i = 0; i < n_marks(j->p); i++)
         if (marks(j)[i].token)
             feed(h, FEED_MARK, i, marks(j)[i].token);
-    feed(h, FEED_WRITER, 0, *writers_hash(j));
+    grant_order_digest(j, as, h);
 }
 
 const struct rule rule_no_stale_write = {
     .needs = HAS_STORE | HAS_TABLE,
-    .hears = HEARS({V_COMMITS, check_token}, {V_REMOVES, check_token}, {V_OVERWRITES, check_grant}),
+    .hears = HEARS({V_COMMITS, check_token}, {V_REMOVES, check_token}, {V_OVERWRITES, grant_order_hear}),
     .bytes = bytes,
     .digest = digest,
+    .at_end = grant_order_at_end,
     .result = "{resource} accepted a stale write from {node}",
     .says = SAYS({ANY_VERB, ANY_VERB,
-                  "{did} [with token {token} at {at}[, after [{b.writer_of_same}|{b.did}] {b.with_token} at {b.at}]"
-                  "|at {at}, over what the later holder {b.writer} wrote at {b.at}"
-                  "|without a token at {at}]"}),
+                  "{did} [with token {token} at {at}, after [{b.writer_of_same}|{b.did}] with token {b.newer_token} "
+                  "at {b.at}|[with token {token} ]at {at}, over what the later holder {b.writer} wrote at {b.at}"
+                  "|{with_token} at {at}]"}),
 };

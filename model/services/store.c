@@ -19,9 +19,9 @@
 #include "model/world/call.h"
 #include "model/world/custom_grant.h"
 #include "model/world/gate_note.h"
-#include "model/world/holding.h"
 #include "model/world/service.h"
 #include "model/world/shared_count.h"
+#include "model/world/write_grants.h"
 
 struct store {
     struct m *m;
@@ -150,7 +150,7 @@ static void commit(struct store *w, uint16_t call)
     if (!sim_before(w->m->s, w->thread, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client)))
         return;
     struct value v = is_delete ? value_none() : (struct value){k->arg[ARG_VALUE], k->tag};
-    bool idle = k->about == NONE16 && holding_changes_nothing(w->m, k, (struct value){r->value, r->tag}, v);
+    bool idle = write_changes_nothing(w->m, k, (struct value){r->value, r->tag}, v);
     shared_count_saved(w->m, k, w->m->p->registers[k->reg].name, 0);
     if (RARELY(w->m->p->ran != NULL))
         hold_note_overwrite(w->m, k->client, (struct value){r->value, r->tag}, v);
@@ -173,7 +173,7 @@ static void commit(struct store *w, uint16_t call)
     data_record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f,
                 V_COMMITS_FIELDS, k->line);
     bool builds_on = k->flags & CALL_UNCHANGED && k->arg[ARG_BASED] == (int64_t)r->version - 1;
-    holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked, k->about == NONE16 && !builds_on && !idle);
+    write_record_grants(w->m, k, w->m->p->registers[k->reg].name, k->looked, !builds_on && !idle);
     k->reply[REPLY_VERSION] = r->version;
     call_answer(w->m, call, ANS_OK);
 }

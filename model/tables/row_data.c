@@ -138,6 +138,27 @@ bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, 
            is_lasting_mark_of_claim(p, table, column, expr_reads_column);
 }
 
+static bool reads_only_server_clock(const struct expr_op *op)
+{
+    bool reads_clock = false;
+    for (; op->code == EX_NOW || op->code == EX_CONST || op->code == EX_ADD; op++)
+        reads_clock |= op->code == EX_NOW;
+    return reads_clock && op->code == EX_END;
+}
+
+bool column_is_timestamp(const struct model_plan *p, uint32_t table, uint32_t column)
+{
+    uint32_t first = NONE32;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        const uint32_t expr = k->op == OP_UPDATE && k->table == table ? statement_sets(p, k, column) : NONE32;
+        if (first == NONE32)
+            first = expr;
+        else if (expr != NONE32 && !same_expr(p, first, expr))
+            return false;
+    }
+    return first != NONE32 && reads_only_server_clock(&p->exprs[first]);
+}
+
 bool column_is_claim_time(const struct model_plan *p, uint32_t table, uint32_t column)
 {
     const struct table_plan *t = &p->tables[table];
@@ -285,4 +306,27 @@ bool statement_writes_under_grant(const struct model_plan *p, const struct instr
     if (data_columns_set(p, k) == 0 || statement_claims(p, k))
         return false;
     return p->tables[k->table].kind == TABLE_LOCK || !statement_gives_up(p, k);
+}
+
+static bool claim_tests(const struct model_plan *p, uint32_t table, uint32_t column)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->table == table && statement_claims(p, k) &&
+            expr_reads_column(p, p->statements[k->statement].where, column))
+            return true;
+    return false;
+}
+
+bool statement_only_notes_time(const struct model_plan *p, const struct instr *k)
+{
+    const struct ids sets = p->statements[k->statement].sets;
+    for (uint32_t i = sets.first; i < sets.first + sets.n; i++) {
+        const uint32_t column = p->sets[i].column;
+        if (!column_is_data(&p->roster, &p->tables[k->table], column))
+            continue;
+        if (kind_of_value(p, k, p->sets[i].expr) != VALUE_TIME ||
+            (statement_sets_only_data(p, k) && !claim_tests(p, k->table, column)))
+            return false;
+    }
+    return true;
 }

@@ -15,6 +15,9 @@ bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, 
 /* As in `set last now where last + 1h < now`, beside a lease of its own: only claims set this time, and it keeps the
  * next claim out even if the row is free. So it records that the work of a period is done. */
 bool column_is_claim_time(const struct model_plan *p, uint32_t table, uint32_t column);
+/* As in `set seen now`: all updates set the column from the server's clock, and in the same way. So its value moves
+ * forward, whoever has sent the update. */
+bool column_is_timestamp(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether no holder undoes a change of the column: nothing deletes rows, and its updates are alike or all claims. */
 bool column_is_never_set_back(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether a statement that writes rows is a step of the lock or queue: it takes, renews or gives up a grant, or adds a
@@ -22,6 +25,9 @@ bool column_is_never_set_back(const struct model_plan *p, uint32_t table, uint32
 bool statement_serves_grant(const struct model_plan *p, const struct instr *k);
 /* Whether the step is an update that sets only columns with data. */
 bool statement_sets_only_data(const struct model_plan *p, const struct instr *k);
+/* Whether all data that an update sets are times that belong to the grant: it sets them together with a part of the
+ * grant, or a claim tests them, as with a heartbeat. */
+bool statement_only_notes_time(const struct model_plan *p, const struct instr *k);
 bool statement_only_gives_job_back(const struct model_plan *p, const struct instr *k); /* for any step */
 /* Whether no-stale-write judges this statement on any table. A claim begins a grant, so it is under none. The end of a
  * job is left to the rules for jobs. */

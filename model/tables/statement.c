@@ -4,6 +4,8 @@
  */
 #include "model/tables/statement.h"
 
+#include "model/program/graph.h"
+
 uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint32_t column)
 {
     if (k->statement == NONE32)
@@ -95,4 +97,48 @@ bool statement_claims(const struct model_plan *p, const struct instr *k)
 {
     return k->table != NONE16 && statement_sets(p, k, p->tables[k->table].owner) != NONE32 &&
            !statement_gives_up(p, k) && !insists_on_own(p, k);
+}
+
+uint64_t statement_rows(const struct model_plan *p, const struct instr *k)
+{
+    const struct table_plan *t = &p->tables[k->table];
+    uint64_t rows = 0;
+    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows; row++)
+        if (k->row == NONE16 || k->row == row)
+            rows |= UINT64_C(1) << row_resource(p, row);
+    return rows;
+}
+
+static uint64_t asks_for(const struct model_plan *p, const struct instr *k)
+{
+    if (k->flags & STEP_IN_SECTION)
+        return 0;
+    if (k->op == OP_ACQUIRE)
+        return UINT64_C(1) << k->lock;
+    if (k->table == NONE16 || p->tables[k->table].kind != TABLE_LOCK || !statement_claims(p, k))
+        return 0;
+    return statement_rows(p, k);
+}
+
+uint64_t step_asks_for(const struct model_plan *p, const struct instr *k)
+{
+    uint64_t asks = 0;
+    for (const struct instr *part = k; part < step_parts_end(p, k); part++)
+        asks |= asks_for(p, part);
+    return asks;
+}
+
+static bool claims_job(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_CLAIM ||
+           (k->table != NONE16 && p->tables[k->table].kind == TABLE_QUEUE &&
+            (statement_claims(p, k) || (reads_for_update(k) && is_locked_queue(&p->tables[k->table]))));
+}
+
+bool step_claims_job(const struct model_plan *p, const struct instr *k)
+{
+    bool claims = false;
+    for (const struct instr *part = k; part < step_parts_end(p, k); part++)
+        claims |= claims_job(p, part);
+    return claims;
 }

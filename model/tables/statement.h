@@ -5,7 +5,9 @@
 #ifndef FENCEPOST_MODEL_STATEMENT_H
 #define FENCEPOST_MODEL_STATEMENT_H
 
-#include "model/world/state.h"
+#include "model/plan/plan.h"
+
+struct m;
 
 /* --- statement.c: from its text alone --- */
 
@@ -23,6 +25,11 @@ bool statement_ends_job_as(const struct model_plan *p, const struct instr *k, in
 bool table_has_several_job_ends(const struct model_plan *p, uint32_t table); /* such as "done" and "failed" */
 /* It gives such a row up: it deletes it, clears its owner or finishes it. */
 bool statement_gives_up(const struct model_plan *p, const struct instr *k);
+/* The rows of a lock or queue table that it may be about: a bit a resource. */
+uint64_t statement_rows(const struct model_plan *p, const struct instr *k);
+/* Whether the step waits for a lock, and for which: a bit a resource. */
+uint64_t step_asks_for(const struct model_plan *p, const struct instr *k);
+bool step_claims_job(const struct model_plan *p, const struct instr *k);
 
 /* --- row_holder.c: at the server, before the row changes --- */
 

@@ -9,6 +9,7 @@
 #include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 #include "model/world/shared_count.h"
+#include "model/world/write_grants.h"
 
 /* --- what a row says --------------------------------------------------------------------------- */
 
@@ -345,8 +346,8 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         uint32_t column = t->m->p->sets[statement->sets.first + i].column;
         uint32_t cell = first_cell(t, row) + column;
         struct cell_state *c = &t->m->cells[cell];
-        bool idle = k->kind == REQ_UPDATE && holding_changes_nothing(t->m, k, (struct value){c->v, c->tag},
-                                                                     column_after(after, (uint16_t)column));
+        bool idle = k->kind == REQ_UPDATE &&
+                    write_changes_nothing(t->m, k, (struct value){c->v, c->tag}, column_after(after, (uint16_t)column));
         shared_count_saved(t->m, k, t->m->p->cells[cell].name, column);
         if (RARELY(t->m->p->ran != NULL))
             hold_note_overwrite(t->m, k->client, (struct value){c->v, c->tag}, column_after(after, (uint16_t)column));
@@ -363,8 +364,9 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         bool from_itself = expr_reads_column(t->m->p, t->m->p->sets[statement->sets.first + i].expr, column);
         bool builds_on = from_itself || (statement->where != NONE32 && after[column].version == c->version);
         uint32_t looked = from_itself || after[column].version != 0 ? 0 : looked_at(t, call, column);
+        bool moves_forward = k->kind == REQ_UPDATE && t->m->p->columns[t->plan->first_column + column].is_timestamp;
         if (!column_has_meaning(t->plan, column))
-            holding_wrote(t->m, k, t->m->p->cells[cell].name, looked, !builds_on && !idle);
+            write_record_grants(t->m, k, t->m->p->cells[cell].name, looked, !builds_on && !idle && !moves_forward);
     }
 }
 
@@ -390,8 +392,8 @@ static void record_presence(struct table *t, uint32_t row, const struct call *k)
         data_record(t->m, t->process, t->plan->name, V_ERASES, client_name(t->m, k->client), &f, 1, k->line);
         for (uint16_t i = 0; i < t->plan->columns; i++)
             if (!column_has_meaning(t->plan, i))
-                holding_wrote(t->m, k, t->m->p->cells[first_cell(t, row) + i].name,
-                              looked_at(t, (uint16_t)(k - t->m->calls), i), true);
+                write_record_grants(t->m, k, t->m->p->cells[first_cell(t, row) + i].name,
+                                    looked_at(t, (uint16_t)(k - t->m->calls), i), true);
     }
 }
 

@@ -16,6 +16,8 @@
 
 #include <string.h>
 
+#include "model/world/write_grants.h"
+
 enum outcome {
     SERVED,    /* it is answered, or the run is over, or a fault has interrupted it */
     WAITS,     /* in the line of a row */
@@ -46,6 +48,7 @@ static bool log_change(struct table *seen, struct transaction *x, uint32_t row)
     copy->flags = CALL_PINNED | CALL_LOGGED;
     copy->arg[ARG_FOUND] = row;
     memcpy(captured(m, entry), captured(m, x->call), (m->carry - transaction_carry(m->p)) * sizeof *m->carried);
+    write_add_grants_of(m, copy, k);
     x->log[x->changes++] = entry;
     data_record(m, seen->process, seen->plan->name, V_STAGES, client_name(m, k->client), &of, 1, k->line);
     return true;

@@ -63,11 +63,11 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
     if (i == m->state->calls_used) {
         m->state->calls_used++;
         sim_model_use(m->s, m->calls_at + (i + 1) * (uint32_t)sizeof *c,
-                      (i + 1) * m->carry * (uint32_t)sizeof(struct cell_value));
+                      (i + 1) * m->carry_room * (uint32_t)sizeof(struct cell_value));
     }
     clear_call(c);
-    if (m->carry > 0)
-        memset(captured(m, i), 0, m->carry * sizeof(struct cell_value));
+    if (m->carry_room > 0)
+        memset(captured(m, i), 0, m->carry_room * sizeof(struct cell_value));
     c->client = client;
     c->service = service;
     c->kind = (uint8_t)kind;

@@ -15,7 +15,6 @@
 #include "model/world/holding.h"
 
 #include "model/world/custom_grant.h"
-#include "model/world/replica_state.h"
 
 static void note_belief(struct m *m, uint16_t client, uint16_t resource, struct holding *g, bool believes)
 {
@@ -151,51 +150,9 @@ uint16_t holding_owner(const struct m *m, uint16_t client, uint16_t resource)
     return owner;
 }
 
-/* --- which grant a write speaks for ---------------------------------------------------------------- */
-
 void holding_given(struct m *m, uint16_t client, uint16_t resource)
 {
     put_in_play(m, resource);
     if (m->inv.n_data > 0) /* else nothing can be written, and a count would only tell equal states apart */
         holding_of(m, client, resource)->given = ++m->grants[resource];
-}
-
-void holding_sign(struct m *m, struct call *k, uint16_t resource)
-{
-    uint16_t owner = resource == NONE16 ? k->client : holding_owner(m, k->client, resource);
-    uint32_t order = 0;
-    if (in_section(m, k->client))
-        return;
-    for (uint64_t left = m->state->in_play; left != 0 && owner != NONE16; left &= left - 1) {
-        uint16_t i = lowest_bit(left);
-        const struct holding *g = holding_of(m, owner, i);
-        if (g->grant == 0 || g->order < order || holding_is_one_of_many(m, owner, i) ||
-            (resource != NONE16 && i != resource))
-            continue;
-        order = g->order;
-        k->under = (uint8_t)i;
-        k->released = !g->held && !g->handed;
-        k->grant = g->grant;
-    }
-}
-
-/* A search leaves a time that nothing reads out of its digest, so no verdict may rest on two times being equal. */
-bool holding_changes_nothing(const struct m *m, const struct call *k, struct value was, struct value is)
-{
-    return k->grant != 0 && was.tag != TAG_NS && value_same(m->s, m->p, was, is);
-}
-
-void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind)
-{
-    if (k->grant == 0 && looked == 0)
-        return;
-
-    struct value f[V_OVERWRITES_FIELDS] = {
-        [OVERWRITES_START] = value_int(k->start),
-        [OVERWRITES_READ] = value_token((int64_t)looked - 1),
-        [OVERWRITES_UNDER] = value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16),
-        [OVERWRITES_GRANT] = value_int(k->grant),
-        [OVERWRITES_BLIND] = {blind, TAG_BOOL},
-        [OVERWRITES_RELEASED] = {k->released, TAG_BOOL}};
-    data_record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, V_OVERWRITES_FIELDS, k->line);
 }

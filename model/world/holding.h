@@ -8,12 +8,6 @@
 #include "model/world/state.h"
 
 void holding_given(struct m *m, uint16_t client, uint16_t resource); /* a service grants it; the client hears later */
-/* Notes in a write's call which grant it speaks for: of this resource, or (NONE16) what the thread was given last. */
-void holding_sign(struct m *m, struct call *k, uint16_t resource);
-/* Whether a write under a grant puts there the value that is there already. */
-bool holding_changes_nothing(const struct m *m, const struct call *k, struct value was, struct value is);
-/* Tells the rules what the write that was just recorded rested on. source: the register or cell. */
-void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind);
 void holding_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
 void holding_renewed(struct m *m, uint16_t client, uint16_t lock, ns first_sent, uint64_t rests_on);
 void holding_end(struct m *m, uint16_t client, uint16_t lock);         /* a release was sent */

@@ -36,7 +36,7 @@ struct m *entry_view(const struct m *m, struct item *entry)
 /* A transaction's 64 changes, and then the end of every row's lease. */
 uint32_t records_held_most(const struct model_plan *p)
 {
-    return p->n_replicas == 0 ? 0 : 64 * (8 + 3 * p->columns_max) + 8 * p->n_rows;
+    return p->n_replicas == 0 ? 0 : 64 * (8 + (3 + n_grantable(p)) * p->columns_max) + 8 * p->n_rows;
 }
 
 void record_on(struct m *m, uint32_t replica, const struct record *r)

@@ -63,11 +63,11 @@ struct call {
     uint8_t named; /* 1: its sender chose the replica, and not the server's name */
     uint8_t reset; /* 1: its connection was reset, so neither the request nor an answer arrives */
     /* Of a write, for the rules alone: no service looks at these. */
-    uint32_t looked;  /* 1 + the version of the register that its conditions saw; 0: they saw none */
-    uint32_t grant;   /* which grant of `under` it speaks for, from 1; 0: none */
-    uint8_t under;    /* a resource */
-    uint8_t released; /* its thread had given that grant back */
-    uint16_t tally;   /* see shared_count.h */
+    uint32_t looked; /* 1 + the version of the register that its conditions saw; 0: they saw none */
+    uint32_t grant;  /* which grant of `under` it speaks for, from 1; 0: none */
+    uint8_t under;   /* a resource */
+    uint8_t traits;  /* enum write_trait. With WRITE_UNDER_SEVERAL, carried_grants() has the others */
+    uint16_t tally;  /* see shared_count.h */
     union {
         uint32_t issuer;     /* as the field `.issuer` has it; `about` is whose mark it meets */
         uint32_t wait_timer; /* of a statement with CALL_BLOCKED */
@@ -423,6 +423,7 @@ struct m {
     uint32_t n_holdings; /* of one client. All rows that cannot be granted share one, which stays empty */
     uint8_t holding_at[RESOURCES_MAX + 1]; /* the last stands for all further rows */
     uint32_t carry;                        /* values that go with a call */
+    uint32_t carry_room;                   /* the same, with the room for carried_grants() */
     uint16_t all_answers;                  /* 1: V_HEARS is wanted for every answer, and not just for those of writes */
     uint16_t asides;                       /* 1: somebody asks for V_GUARDS and V_TAKES */
     bool reads_nothing;                    /* no step reads a store or a table, so var_based stays all zeros */
@@ -585,7 +586,12 @@ static inline void based_on(const struct m *m, uint32_t var, uint32_t source, ui
 /* From the end on, so that those of calls never used are in no snapshot. */
 static inline struct cell_value *captured(const struct m *m, uint32_t call)
 {
-    return &m->carried[(m->p->calls - 1 - call) * m->carry];
+    return &m->carried[(m->p->calls - 1 - call) * m->carry_room];
+}
+/* By resource: the grants that a write belongs to, beside the one in its call; 0: none. */
+static inline uint32_t *carried_grants(const struct m *m, const struct call *k)
+{
+    return (uint32_t *)(void *)(captured(m, (uint32_t)(k - m->calls)) + m->carry);
 }
 /* The attempts of a claim's or a look's answer, by job of the queue. */
 static inline struct cell_value *carried_attempts(const struct m *m, uint32_t call) { return captured(m, call); }

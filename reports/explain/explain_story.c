@@ -167,7 +167,8 @@ static const char *leaders_result(const struct model_plan *p, const struct viola
         return NULL;
     if (v->invariant == INV_ONE_LEADER_PER_TERM)
         return "{:name} began to lead in a term that already had a leader";
-    if (v->invariant == INV_SINGLE_HOLDER || (v->invariant == INV_SINGLE_PRIMARY && !p->leaders_act))
+    if (v->invariant == INV_SINGLE_HOLDER ||
+        (v->invariant == INV_SINGLE_PRIMARY && !protects_data(&p->roster, p->leadership - 1U)))
         return "{:name} began to lead while another node still led";
     if (v->invariant == INV_SINGLE_PRIMARY || v->invariant == INV_SINGLE_ACTOR)
         return "{:name} acted as the leader while another node led too";

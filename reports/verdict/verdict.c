@@ -177,6 +177,8 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "[?{}]", permits_of(f) > 0, permits_of(f));
     else if (strcmp(word, "writer_of_same") == 0)
         SAY(t, "[?{object}]", f->plan, r, writes_the_same(f->a, r));
+    else if (strcmp(word, "newer_token") == 0)
+        SAY(t, "[?[{token}]]", f->plan, r, r->field[COMMITS_TOKEN] > f->a->field[COMMITS_TOKEN]);
     else if (strcmp(word, "index") == 0)
         SAY(t, "[{}]", f->plan, line_field(f->plan, r, "at"));
     else if (strcmp(word, "earlier_start") == 0)

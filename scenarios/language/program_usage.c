@@ -4,6 +4,8 @@
  */
 #include "scenarios/language/program_usage.h"
 
+#include "scenarios/language/programs/lock_usage.h"
+
 static void find_lines(const struct model_plan *p, struct arena *arena, struct program_usage *u)
 {
     uint32_t n = 1;
@@ -127,5 +129,6 @@ struct program_usage program_usage_of(const struct model_plan *p, struct arena *
     find_lock_servers(p, arena, &u);
     find_sweeps(p, arena, &u);
     find_reads(p, arena, &u);
+    find_lock_usage(p, arena, &u);
     return u;
 }

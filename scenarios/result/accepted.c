@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "model/program/graph.h"
+#include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
 /* Such a worker is also turned away if there is just no job. A job that it does skip stays open, and is judged. */

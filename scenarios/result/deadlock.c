@@ -7,6 +7,7 @@
  * finds threads that poll with `try` or `retry`, and so wait at no step.
  */
 #include "model/program/graph.h"
+#include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
 struct suspect {

@@ -7,6 +7,7 @@
  * retry repeats is harm in any design.
  */
 #include "model/program/summary.h"
+#include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
 static uint16_t machine_of_thread(const struct model_plan *p, uint16_t thread)

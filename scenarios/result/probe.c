@@ -8,6 +8,7 @@
 #include "model/program/access.h"
 #include "model/program/graph.h"
 #include "model/program/summary.h"
+#include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
 #define PROBE_EVENTS 60000

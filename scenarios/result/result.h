@@ -147,9 +147,6 @@ struct result_scope {
 const struct result_scope *result_scope(const struct result_judge *j);
 const struct result *result_without_faults(const struct result_judge *j); /* with the file's own timing */
 bool result_is_worker(const struct result_judge *j, uint32_t process);
-/* Whether the step waits for a lock, and for which: a bit a resource. */
-uint64_t step_asks_for(const struct model_plan *p, const struct instr *k);
-bool step_claims_job(const struct model_plan *p, const struct instr *k);
 /* By process. A service never ends without faults, claims jobs, or has `restart after`. */
 const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 

@@ -91,44 +91,6 @@ uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *
     return *cursor < targets.n ? targets.first + (*cursor)++ : NONE32;
 }
 
-static uint64_t asks_for(const struct model_plan *p, const struct instr *k)
-{
-    if (k->flags & STEP_IN_SECTION)
-        return 0;
-    if (k->op == OP_ACQUIRE)
-        return UINT64_C(1) << k->lock;
-    if (k->table == NONE16 || p->tables[k->table].kind != TABLE_LOCK || !statement_claims(p, k))
-        return 0;
-    const struct table_plan *t = &p->tables[k->table];
-    uint64_t rows = 0;
-    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows; row++)
-        rows |= (uint64_t)(k->row == NONE16 || k->row == row) << row_resource(p, row);
-    return rows;
-}
-
-uint64_t step_asks_for(const struct model_plan *p, const struct instr *k)
-{
-    uint64_t asks = 0;
-    for (const struct instr *part = k; part < step_parts_end(p, k); part++)
-        asks |= asks_for(p, part);
-    return asks;
-}
-
-static bool claims_job(const struct model_plan *p, const struct instr *k)
-{
-    return k->op == OP_CLAIM ||
-           (k->table != NONE16 && p->tables[k->table].kind == TABLE_QUEUE &&
-            (statement_claims(p, k) || (reads_for_update(k) && is_locked_queue(&p->tables[k->table]))));
-}
-
-bool step_claims_job(const struct model_plan *p, const struct instr *k)
-{
-    bool claims = false;
-    for (const struct instr *part = k; part < step_parts_end(p, k); part++)
-        claims |= claims_job(p, part);
-    return claims;
-}
-
 /* --- which subjects there are ------------------------------------------------------------------------------- */
 
 static void find_user_steps(struct subjects *x)

@@ -187,7 +187,6 @@ void finish_node_steps(struct compile *c)
     for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++) {
         p->saves |= k->op == OP_SAVE;
         p->has_node_steps |= step_is(k, OF_NODE);
-        p->leaders_act |= step_is(k, CHANGES_DATA);
         if (!step_is(k, OF_NODE) && k->lock + 1 == p->leadership)
             diag_add(c->diags, token_place(line_start(c->s, source_line(&c->s->src, k->line))),
                      "no service grants 'leadership'; use 'lead' and 'resign'");

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * write_grants.h - the grants that a write belongs to. They travel with its call, and only the rules read them.
+ *
+ * They are the exclusive locks and jobs that its thread has taken and not released, expired or not, and the one that it
+ * got last, also after the release. A thread that takes none acts for those of its node.
+ */
+#ifndef FENCEPOST_MODEL_WRITE_GRANTS_H
+#define FENCEPOST_MODEL_WRITE_GRANTS_H
+
+#include "model/world/state.h"
+
+/* Gives the write one grant: that of this resource, or (NONE16) the one that its thread got last. */
+void write_under(struct m *m, struct call *k, uint16_t resource);
+/* The same, and also all others that its writer holds. */
+void write_under_all(struct m *m, struct call *k, uint16_t resource);
+void write_add_grant(struct m *m, struct call *k, uint16_t resource, uint32_t grant);
+/* For a statement that a script or a transaction has made from another call. */
+void write_add_grants_of(struct m *m, struct call *k, const struct call *from);
+/* Whether a write under a grant puts there the value that is there already. */
+bool write_changes_nothing(const struct m *m, const struct call *k, struct value was, struct value is);
+/* Tells the rules what the write that was just recorded rested on. source: the register or cell. */
+void write_record_grants(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind);
+
+#endif
