@@ -59,7 +59,7 @@ function rank(path) { return path in place ? place[path] : folder(path) in place
 function is_test(path) { return path ~ /_test\.c$|\/tests\// }
 # These work from a roster and events. They include only each other.
 function stands_alone(path) {
-    return path ~ /^model\/(judge|rules)\// || path ~ /^model\/plan\/(roster|words|branch|replica_plan|request)\.h$/ ||
+    return path ~ /^model\/(judge|rules)\// || path ~ /^model\/plan\/(roster|words|severity|branch|replica_plan|request)\.h$/ ||
            path ~ /^sim\/(base\.h|gauge\.h|clock\.h|types\/)/ ||
            (path ~ /^scenarios\/history\/history/ && path !~ /history_run/)
 }

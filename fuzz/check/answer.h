@@ -8,6 +8,7 @@
 #define FENCEPOST_FUZZ_CHECK_ANSWER_H
 
 #include "fuzz/check/cell.h"
+#include "scenarios/runner/caveat.h"
 
 enum requirement_source {
     SOURCE_STATED,  /* by an `always`, `at end` or `rule` line, or a `decide` or `expect` step */
@@ -53,6 +54,7 @@ struct answer {
     LIST(struct requirement) requirements;
     uint32_t doubts;                  /* bits DOUBT_x: what was accepted, although the file has not confirmed it */
     LIST(struct uncompared) unjudged; /* see DOUBT_UNJUDGED; one for each subject */
+    struct caveats caveats;
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
 };

@@ -10,7 +10,7 @@
 #include "fuzz/explain/trial.h"
 
 /* Gives the cell the result of its one run. */
-static void judge_run(const struct design *d, struct check_cell *cell)
+static void judge_cell(const struct design *d, struct check_cell *cell)
 {
     struct cell_run x;
     design_replay(d, cell, &x);
@@ -35,7 +35,7 @@ static void own_faults(const struct design *d, struct check_cell *worst)
         struct check_cell cell = {.own_faults = true, .own_case = i};
         if (!(d->cases >> i & 1))
             continue;
-        judge_run(d, &cell);
+        judge_cell(d, &cell);
         *worst = cell.faults > 0 && cell.kind > worst->kind ? cell : *worst;
     }
 }
@@ -58,9 +58,9 @@ static bool ends_deadlocked(const struct design *d, struct check_cell *plain)
 static void try_plain_run(const struct design *d, struct check_cell *cell)
 {
     struct check_cell plain = *cell;
-    judge_run(d, &plain);
+    judge_cell(d, &plain);
     if (plain.kind == CELL_UNDECIDED && ends_deadlocked(d, &plain))
-        judge_run(d, &plain);
+        judge_cell(d, &plain);
     if (plain.kind == CELL_HARM)
         *cell = plain;
 }
@@ -80,7 +80,7 @@ static bool shows_the_same(const struct design *d, const struct check_cell *cell
         again.n_lines = again.n_timing;
         cell_add_line(&again, fault);
     }
-    judge_run(d, &again);
+    judge_cell(d, &again);
     return again.kind == cell->kind && strcmp(again.rule, cell->rule) == 0;
 }
 
@@ -238,8 +238,10 @@ static rule_set signs_of(const struct design *d, enum row row)
 {
     if (row_is_takeover(row))
         return 0;
-    return RULES_OF_RESULTS |
-           (!d->has_data || (!d->quick && row != ROW_SEVERAL) ? two_holders(d->has_data && !d->has_leaders) : 0);
+    if (d->c == NULL)
+        return RULES_OF_RESULTS;
+    const rule_set lesser = d->quick || row == ROW_SEVERAL ? 0 : design_lesser(d, d->c);
+    return RULES_OF_RESULTS | (OVERLAP_RULES & (design_harms(d, d->c) | lesser));
 }
 
 /* If a counter needs longer faults, *written becomes a space that has them. */

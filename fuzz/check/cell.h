@@ -82,6 +82,7 @@ struct search_reach {
     struct line_set branches; /* handlers and branches, by the line of their first step */
     struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
     struct line_set changes;  /* writes and side effects */
+    struct line_set excused;  /* requirements that were false, and did not count because of a fault */
     struct endings endings;
     uint64_t leaders; /* bit i % 64: process i has led */
     uint64_t late;    /* bit i % 64: result_late_subject() has given i */

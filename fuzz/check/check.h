@@ -40,7 +40,6 @@ struct design {
     uint64_t cases;   /* a bit for each case that has this design */
     bool quick;       /* only harm counts, and not its lengths */
     bool scored;      /* its runs are only counted, and never shown */
-    bool has_data;    /* it has data, a side effect or a rule of its own, so two holders alone are no harm */
     bool has_leaders; /* some step of the file is `lead` */
     bool thorough;    /* it keeps its whole budget although it is unsafe */
     uint64_t work;    /* its budget, while it may be safe */
@@ -71,8 +70,6 @@ void design_close(struct design *d);
 void design_leave_out(struct design *d, enum row first); /* this row and those below it */
 /* Two designs with the same hash are the same. 0: no memory. */
 uint64_t design_hash(const struct design *d);
-/* The case that students fix, also once it is fixed. -1: the file is no lesson. */
-int32_t lesson_case(const struct scenario *s);
 /* Whether it has a lock, a job, or anything to harm. */
 bool design_has_subject(const struct design *d);
 static inline enum gap design_gap(const struct design *d) { return d->cell[ROW_NONE].design.gap; }
@@ -81,6 +78,9 @@ bool design_has_error(const struct design *d); /* as `run` would show it without
 /* The worst of its cells and its requirements. With a gap it is undecided at best. */
 enum finding_kind design_worst(const struct design *d);
 enum finding_kind design_worst_single(const struct design *d); /* of those with one fault at most */
+/* Of the cell's example, and the worst of all. A cell that is undecided has none. */
+enum severity cell_severity(const struct design *d, const struct check_cell *cell);
+enum severity design_severity(const struct design *d);
 
 /* What the table knows of each line of the programs. Each field has a bit for each row. */
 struct line_facts {

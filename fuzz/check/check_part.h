@@ -21,14 +21,8 @@ enum share {
 
 static inline uint64_t trial_work(const struct design *d) { return d->o->work / SHARE_TRIAL; }
 
-/* The warnings that mean two holders. A mere belief counts only where there is nothing else to judge: a program that
- * has ended with an error believes for ever. */
-static inline rule_set two_holders(bool has_data)
-{
-    return RULE_BIT(INV_SINGLE_ACTOR) | (rule_set)!has_data << INV_SINGLE_HOLDER;
-}
-
-/* What counts as harm in this design, and what is less, as bits of player.h. c is the case as it was compiled. */
+/* The rules that can be harm in this design, and those that the table shows as less.
+ * c is the case as it was compiled. */
 uint64_t design_harms(const struct design *d, const struct compiled *c);
 uint64_t design_lesser(const struct design *d, const struct compiled *c);
 

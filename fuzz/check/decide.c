@@ -216,6 +216,23 @@ uint32_t doubts_of_right_runs(const struct design *d, const struct search_reach 
     return doubts & ~d->c->confirmed;
 }
 
+/* The design has lost the expectations of its cases with their faults, so they come from the file as it is written. */
+static void find_caveats(const struct design *d, struct answer *a)
+{
+    static struct diags diags;
+    const struct model_plan *p = &d->c->model;
+    for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
+        struct compiled *c = d->cases >> i & 1 ? scenario_compile(d->written, i, 0, 0, &diags) : NULL;
+        a->arena.failed |= d->cases >> i & 1 && diags.no_memory;
+        if (c != NULL)
+            caveats_add_case(&a->arena, &a->caveats, c);
+        compiled_free(c);
+    }
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
+        if (l->line >= LINES_MAX || line_set_has(&a->reached.excused, l->line))
+            caveats_add_excused(&a->arena, &a->caveats, l);
+}
+
 static uint32_t find_doubts(const struct design *d, const struct answer *a)
 {
     struct subject subject;
@@ -234,12 +251,16 @@ static uint32_t find_doubts(const struct design *d, const struct answer *a)
         doubts |= UINT32_C(1) << DOUBT_ORDER;
     if (a->unjudged.n > 0)
         doubts |= UINT32_C(1) << DOUBT_UNJUDGED;
+    for (uint32_t i = 0; i < a->caveats.list.n; i++)
+        if (caveat_table[a->caveats.list.row[i].kind].doubt != DOUBTS)
+            doubts |= UINT32_C(1) << caveat_table[a->caveats.list.row[i].kind].doubt;
     return doubts & ~d->c->confirmed;
 }
 
 static void decide(struct design *d, struct answer *a, bool is_shown)
 {
     (void)learn(a, d, d);
+    find_caveats(d, a);
     if (a->reached.mishaps & MISHAP_TOO_MANY_TURNS)
         d->cell[ROW_NONE].design.gap = GAP_TOO_MANY_TURNS;
     else if (is_complete(d))

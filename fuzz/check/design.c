@@ -75,7 +75,6 @@ static bool open_table(struct design *d, struct diags *diags)
     struct diags ignored;
     d->c = scenario_compile(d->bare, d->case_index, 0, 0, &ignored);
     d->judge = d->c == NULL ? NULL : result_judge_new(d->c);
-    d->has_data = d->judge != NULL && (result_scope(d->judge)->has_data || has_own_rule(d));
     return true;
 }
 
@@ -171,15 +170,10 @@ struct design_kin design_kin(const struct design *d)
     return kin;
 }
 
-int32_t lesson_case(const struct scenario *s)
-{
-    bool named_so = scenario_case_find(s, "happened") >= 0;
-    return scenario_to_mend(s) < 0 && named_so ? scenario_case_find(s, "yours") : scenario_to_mend(s);
-}
-
 bool design_has_subject(const struct design *d)
 {
-    return d->judge == NULL || n_resources(&d->c->model) > 0 || plan_states(&d->c->model) != 0 || d->has_data;
+    return d->judge == NULL || n_resources(&d->c->model) > 0 || plan_states(&d->c->model) != 0 ||
+           plan_does(&d->c->model, CHANGES_DATA) || has_own_rule(d);
 }
 
 static enum finding_kind worst_before(const struct design *d, enum row end)
@@ -209,49 +203,37 @@ bool design_has_error(const struct design *d)
 
 uint64_t design_harms(const struct design *d, const struct compiled *c)
 {
-    if (d->narrowing != NULL)
-        return d->narrowing->wanted;
-    uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | RIGHT_RESULT_WANTED | (c->violates ? 0 : c->signs);
-    bool all_rules = !d->has_data || lesson_case(d->written) >= 0; /* a lesson may be about a service's promise */
-    for (uint32_t i = 0; i < n_rules(&c->model); i++) {
-        uint32_t kind = rule_of(&c->model, i)->kind;
-        bits |= (uint64_t)(kind == INV_HARM || (all_rules && kind == INV_PROTOCOL)) << i;
-    }
-    /* The store lets a late write pass if its token was given out twice, and no-stale-write goes by the same tokens. */
-    bits |= (uint64_t) !((c->model.off_for_some | c->idle) >> GATE_STORE_TOKEN & 1) << INV_TOKEN_ORDER;
-    if (has_semaphore(&c->model)) /* its purpose is to limit work, whatever the data ends as */
-        bits |= RULE_BIT(INV_SINGLE_GRANT);
-    if (c->model.leadership != 0) /* two leaders are harm only by these rules */
-        return bits | UINT64_C(1) << INV_ONE_LEADER_PER_TERM | UINT64_C(1) << INV_SINGLE_PRIMARY;
-    return d->has_data ? bits : bits | two_holders(false);
+    return d->narrowing != NULL ? d->narrowing->wanted : threshold_rules(c, THRESHOLD_HARM);
 }
 
+/* The mere belief to hold a lock is not shown, because a program that has ended with an error believes for ever. */
 uint64_t design_lesser(const struct design *d, const struct compiled *c)
 {
     if (d->narrowing != NULL)
         return 0;
-    uint64_t bits = two_holders(c->model.leadership == 0) | EXCUSED_WANTED | WHOLE_WORK_WANTED;
-    for (uint32_t i = 0; i < n_rules(&c->model); i++)
-        bits |= (uint64_t)(rule_of(&c->model, i)->kind == INV_PROTOCOL) << i;
-    return bits & ~design_harms(d, c);
+    const rule_set overlaps = c->model.leadership != 0 ? OVERLAP_RULES : RULE_BIT(INV_SINGLE_ACTOR);
+    return (overlaps | rules_usually(SEVERITY_BROKEN_PROMISE) | WHOLE_WORK_WANTED | EXCUSED_WANTED) &
+           ~design_harms(d, c);
 }
 
-static void judge(const struct check_cell *cell, uint64_t harms, uint64_t lesser, struct cell_run *out)
+/* Of several findings, a cell shows the harm that it names or else the first, and half-done work before two holders. */
+static void choose_findings(const struct check_cell *cell, uint64_t harms, uint64_t lesser, struct cell_run *out)
 {
-    const struct run *r = out->r;
-    uint64_t excused = (r->result.excused | r->result.unproved) & harms;
-    out->harms = harms & ~excused;
-    for (uint32_t i = r->n_violations; i-- > 0;) {
-        uint32_t rule = r->violation[i].invariant;
-        bool named = out->harm != NONE32 &&
-                     strcmp(rule_of(&r->model, r->violation[out->harm].invariant)->name, cell->rule) == 0;
-        bool half_done = out->lesser != NONE32 && r->violation[out->lesser].invariant == INV_WHOLE_WORK;
-        out->harm = out->harms >> rule & 1 && !named ? i : out->harm;
-        out->lesser = (lesser | excused) >> rule & 1 && !half_done ? i : out->lesser;
+    struct judgement j;
+    judge_run(out->r, &j);
+    out->harms = j.harms & harms;
+    for (uint32_t i = 0; i < out->r->n_violations; i++) {
+        const struct run_finding *f = &j.finding[i];
+        if (f->severity == SEVERITY_HARM) {
+            if (harms >> f->rule & 1 &&
+                (out->harm == NONE32 || strcmp(judged_rule_name(out->c, f->rule), cell->rule) == 0))
+                out->harm = i;
+        } else if ((lesser | harms) >> f->rule & 1 && (out->lesser == NONE32 || f->severity == SEVERITY_HALF_DONE)) {
+            out->lesser = i;
+        }
     }
-    for (uint32_t i = 0; i < r->n_misses && harms & ALWAYS_WANTED; i++)
-        out->always_false |= out->c->expectations[r->misses[i].expectation].when == EXPECT_ALWAYS;
-    out->fails = r->end == END_FAILED;
+    out->always_false = out->harms & ALWAYS_WANTED && out->r->n_misses > 0;
+    out->fails = out->r->end == END_FAILED;
 }
 
 struct cell_run design_compile(const struct design *d, const struct check_cell *cell)
@@ -274,7 +256,7 @@ void design_replay(const struct design *d, const struct check_cell *cell, struct
     out->c->signs |= RULES_OF_RESULTS;
     out->r = run_case(out->c, &(struct run_options){.plain = false});
     if (out->r != NULL)
-        judge(cell, harms, lesser, out);
+        choose_findings(cell, harms, lesser, out);
 }
 
 enum finding_kind cell_run_kind(const struct cell_run *x)
@@ -286,6 +268,31 @@ enum finding_kind cell_run_kind(const struct cell_run *x)
     return x->lesser == NONE32                                      ? CELL_SAFE
            : x->r->violation[x->lesser].invariant == INV_WHOLE_WORK ? CELL_HALF_DONE
                                                                     : CELL_TWO_HOLDERS;
+}
+
+enum severity cell_severity(const struct design *d, const struct check_cell *cell)
+{
+    if (cell->kind == CELL_HARM)
+        return SEVERITY_HARM;
+    if (cell->kind != CELL_TWO_HOLDERS)
+        return cell->kind == CELL_HALF_DONE ? SEVERITY_HALF_DONE : SEVERITY_NONE;
+    struct judgement j = {.severity = SEVERITY_BROKEN_PROMISE};
+    struct cell_run x;
+    design_replay(d, cell, &x);
+    if (x.r != NULL)
+        judge_run(x.r, &j);
+    cell_run_free(&x);
+    return j.severity == SEVERITY_WARNING ? SEVERITY_WARNING : SEVERITY_BROKEN_PROMISE;
+}
+
+enum severity design_severity(const struct design *d)
+{
+    enum severity worst = design_worst(d) == CELL_HARM ? SEVERITY_HARM : SEVERITY_NONE;
+    for (uint32_t row = 0; row <= ROW_SEVERAL && worst < SEVERITY_HARM; row++) {
+        const enum severity severity = cell_severity(d, &d->cell[row]);
+        worst = severity > worst ? severity : worst;
+    }
+    return worst;
 }
 
 bool design_locks_out(const struct design *d, struct locked_out *out)

@@ -182,8 +182,8 @@ void take_example(struct sweeping *w)
     w->cell->lengths.window = window_of(w);
     w->cell->lengths.window.exact &= !is_excused_rule(w->x.culprit); /* beside it, another rule may be excused first */
     take_finding(w, &w->x.schedule, w->x.culprit);
-    if (!found_harm(w) || !compares || !(culprit_bit(first.culprit) & RULES_EXCUSABLE) || w->d->quick ||
-        w->player->run->result.kind >= RESULT_WRONG ||
+    if (!found_harm(w) || !compares || !(culprit_bit(first.culprit) & rules_excused_by(WITH_ONLY_RESULT)) ||
+        w->d->quick || w->player->run->result.kind >= RESULT_WRONG ||
         !glance_for(w, (struct explore_options){.wanted = w->harms & RIGHT_RESULT_WANTED, .work = GLANCE_WORK}))
         return;
     const struct lengths wrong = window_of(w);

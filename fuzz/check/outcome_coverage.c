@@ -255,6 +255,17 @@ static bool is_worth_trying(const struct space *sp, const struct choice_point *p
     return is_near && space_offers(sp, point, k) && (k == family->first || k + 3 >= family->first + family->n);
 }
 
+/* A replay ends at `until`, and excuses no fault. So only a search can say that a fault breaks one of these rules. */
+#define RULES_FOR_SEARCH \
+    (RULES_OF_FILE | RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_NO_LOST_ACK) | RULE_BIT(INV_NO_LOCK_FOREVER))
+
+static rule_set rules_not_to_blame(struct outcome_search *s, struct prober *x)
+{
+    x->writer->wanted = RULES_FOR_SEARCH & player_verdict(x->sp);
+    s->no_memory |= !player_play(x->writer, &(struct schedule){1, {x->fault}});
+    return x->writer->found ? 0 : x->writer->wanted;
+}
+
 /* A prime stride spreads the tries over all points and faults, in case the work ends early. */
 static void search_row(struct outcome_search *s, struct prober *x, enum row row)
 {
@@ -273,6 +284,7 @@ static void search_row(struct outcome_search *s, struct prober *x, enum row row)
         struct check_cell faults = {0};
         take_lines(&(struct sweeping){.sp = x->sp, .player = x->writer, .cell = &faults},
                    &(struct schedule){1, {x->fault}});
+        faults.unjudged = rules_not_to_blame(s, x);
         try_faults(s, row, &faults, false);
     }
 }
@@ -284,6 +296,8 @@ static void try_single_faults(struct outcome_search *s)
     if (space_new(s->d->bare, s->d->case_index, 0, 0, 0, &diags, &x.sp) != SPACE_OK)
         return;
     x.sp->c.skips_history = true;
+    x.sp->settling = SETTLES_FINDINGS;
+    x.sp->loops_change = result_scope(s->d->judge)->loops_change;
     x.player = player_new(x.sp, 0);
     x.writer = player_new(x.sp, 0);
     x.run = space_run(x.sp, run_new(&x.sp->c, SIM_SHORT_TRACE));
@@ -337,9 +351,12 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
         s.calm = calm.outcomes;
         try_single_faults(&s);
         try_harmful_runs(&s);
-        for (uint32_t i = 0; i < lines->n_runs; i++)
+        for (uint32_t i = 0; i < lines->n_runs; i++) {
+            struct check_cell faults = lines->run[i].faults;
+            faults.unjudged |= RULES_FOR_SEARCH;
             if (lines->run[i].row != ROW_OWN_FAULTS)
-                try_faults(&s, lines->run[i].row, &lines->run[i].faults, false);
+                try_faults(&s, lines->run[i].row, &faults, false);
+        }
         try_tests(&s);
     }
     cell_run_free(&calm.x);

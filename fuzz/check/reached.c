@@ -66,7 +66,7 @@ static bool own_line_was_tested(const struct model_plan *p, uint32_t line)
         if (f->kind == FACT_EFFECTS && !bound_was_tested(p, (name_id)f->pattern.value[0], f->times))
             return false;
     }
-    return l->when != OWN_AFTER || p->ran[ran_trigger(p, line)];
+    return l->when != OWN_AFTER || p->ran[ran_trigger(p, line)] & RAN_TRIGGERED;
 }
 
 void reached_note(const struct compiled *c, struct search_reach *out)
@@ -78,9 +78,12 @@ void reached_note(const struct compiled *c, struct search_reach *out)
         if (e->what != EXPECT_EFFECT || bound_was_tested(p, e->text, e->times))
             line_set_put(&out->tested, e->line, true);
     }
-    for (uint32_t i = 0; i < p->n_own_lines; i++)
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
         if (own_line_was_tested(p, i))
             line_set_put(&out->tested, p->own_lines[i].line, true);
+        if (p->ran[ran_trigger(p, i)] & RAN_EXCUSED)
+            line_set_put(&out->excused, p->own_lines[i].line, true);
+    }
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         if (step_states(&p->code[pc]) != 0 && p->ran[pc])
             line_set_put(&out->tested, p->code[pc].line, true);
@@ -105,6 +108,7 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     for (uint32_t i = 0; i < LINES_MAX / 64; i++) {
         all->branches.bits[i] |= more->branches.bits[i];
         all->tested.bits[i] |= more->tested.bits[i];
+        all->excused.bits[i] |= more->excused.bits[i];
         all->changes.bits[i] |= more->changes.bits[i];
     }
     endings_join(&all->endings, &more->endings);

@@ -132,7 +132,7 @@ static struct watched watched_by(const struct design *d, const struct uses *u, u
     case INV_AGREEMENT:
     case INV_ASSERTION: return (struct watched){plan_states(p) >> rule & 1, NULL};
     case INV_RIGHT_RESULT: return (struct watched){false, NULL}; /* its parts are listed instead */
-    case INV_WHOLE_WORK: return (struct watched){scope->has_places && !scope->has_peers, NULL};
+    case INV_WHOLE_WORK: return (struct watched){scope->judges_whole_work, NULL};
     default: return (struct watched){d->c->signs >> rule & 1, NULL};
     }
 }

@@ -249,11 +249,9 @@ static void work_out(struct sweeping *w)
 /* A steady state proves that the data is final, and only observes the locks. A repeated token harms only by a write. */
 static bool only_data_is_harm(const struct sweeping *w)
 {
-    const uint64_t others = w->harms & ~(RULES_OF_RESULTS | RULE_BIT(INV_TOKEN_ORDER));
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (others >> i & 1 && rule_of(&w->sp->c.model, i)->kind != INV_HARM)
-            return false;
-    return true;
+    const rule_set of_data = usual_harms() | ERRORS_WANTED | RULES_OF_RESULTS | RULE_BIT(INV_TOKEN_ORDER);
+    const rule_set stuck_lock = w->sp->c.model.language >= 2 ? RULE_BIT(INV_NO_LOCK_FOREVER) : 0;
+    return (w->harms & ~of_data & ~stuck_lock) == 0;
 }
 
 void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struct check_cell *cell)
@@ -267,8 +265,7 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
     w.lesser = design_lesser(d, sp->whole) & rules & (d->quick ? WHOLE_WORK_WANTED : UINT64_MAX);
     if (cell_is_lesser(c->cell.kind)) /* another timing has shown that already */
         w.lesser &= c->cell.kind == CELL_TWO_HOLDERS ? WHOLE_WORK_WANTED : 0;
-    if (sp->c.judge != NULL)
-        sp->excusable = result_scope(sp->c.judge)->excusable & w.harms;
+    space_count_only_harm(sp, w.harms);
     sp->ends_when_steady = only_data_is_harm(&w) && steady_is_possible(plan);
     plan->ran = calloc(ran_bytes(plan), 1);
     plan->differences = malloc((n_differences(plan) + 1) * sizeof *plan->differences);

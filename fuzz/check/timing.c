@@ -13,7 +13,6 @@
 #include "fuzz/schedules/menu.h"
 #include "model/plan/flow.h"
 
-#define SHORTER_ENDS 4
 #define SLOWER_BY (4 * NS_PER_MS)
 #define MINUTE (60 * NS_PER_S)
 
@@ -40,8 +39,6 @@ static void add_slow_links(struct check_cell *cell, const struct model_plan *p, 
     }
 }
 
-static ns sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
-
 static enum space_problem open_space(struct timed *t, const struct design *d, rule_set signs, struct fault_times times)
 {
     static struct diags diags;
@@ -54,11 +51,12 @@ static enum space_problem open_space(struct timed *t, const struct design *d, ru
     return space_new_until(x.scenario, d->case_index, signs, times, &diags, &t->sp);
 }
 
-static uint64_t rules_with(const struct model_plan *p, bool deadline)
+static rule_set rules_with_deadline(const struct model_plan *p)
 {
-    uint64_t rules = 0;
+    rule_set rules = RULE_BIT(INV_PROGRESS);
     for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
-        rules |= (uint64_t)(deadline ? l->within > 0 : l->when == OWN_END) << l->rule;
+        if (l->within > 0)
+            rules |= RULE_BIT(l->rule);
     return rules;
 }
 
@@ -66,19 +64,12 @@ static uint64_t rules_with(const struct model_plan *p, bool deadline)
  * nothing about faults. And no design meets a deadline while its spare has not begun. */
 static bool find_unjudged(struct timed *t, bool arrives)
 {
-    const struct model_plan *p = &t->sp->c.model;
-    const uint64_t progress = UINT64_C(1) << INV_PROGRESS, own = ~((UINT64_C(1) << INVARIANTS) - 1);
     t->sp->c.skips_history = true;
     struct player *calm = player_new(t->sp, 0);
     bool played = calm != NULL && player_play(calm, NULL);
-    uint64_t *unjudged = &t->lines.unjudged;
-    *unjudged = arrives ? rules_with(p, true) | progress : 0;
-    for (uint32_t i = 0; played && i < calm->run->n_violations; i++) {
-        const struct violation *v = &calm->run->violation[i];
-        *unjudged |= UINT64_C(1) << v->invariant & (v->at > t->sp->last_start ? own | progress : rules_with(p, false));
-    }
-    for (uint32_t i = 0; played && i < calm->run->n_misses; i++)
-        *unjudged |= calm->run->misses[i].at > t->sp->last_start ? ALWAYS_WANTED : 0;
+    t->lines.unjudged = arrives ? rules_with_deadline(&t->sp->c.model) : 0;
+    if (played)
+        t->lines.unjudged |= rules_tied_to_end(calm->run, t->sp->last_start);
     player_free(calm);
     return played;
 }
@@ -87,8 +78,7 @@ static enum space_problem open_with(struct timed *t, const struct design *d, str
                                     const struct arrival *arrival, struct keepalive_bounds b)
 {
     const struct compiled *c = &written->c;
-    const struct result_scope *scope = result_scope(c->judge);
-    bool goes_on = c->sim.horizon != NS_NEVER || scope->loops_change;
+    const bool goes_on = space_cuts_runs(written);
     *t = (struct timed){.sp = written};
     if (!goes_on && arrival_is_written(arrival))
         return SPACE_OK;
@@ -98,31 +88,30 @@ static enum space_problem open_with(struct timed *t, const struct design *d, str
         add_time_line(&t->lines, "start ", c->sim.names->text[c->sim.processes[arrival->start[i].process].name],
                       arrival->start[i].at, "");
     const uint32_t n_lines = t->lines.n_lines;
-    ns last_start = !goes_on ? NS_NEVER
-                             : sum(c->sim.horizon != NS_NEVER ? c->sim.horizon : written->calm_end, arrival->delay);
-    ns longest = written->longest > written->bounds.longest || !written->unbounded ? written->bounds.longest
-                                                                                   : written->longest;
+    ns last_start = !goes_on ? NS_NEVER : time_sum(space_written_end(written), arrival->delay);
+    ns longest = space_longest_fault(written);
     ns recovery = c->model.flow->recovery;
     if (b.near > 0) {
         longest = b.keepalive + b.near;
         recovery = c->model.flow->near_recovery;
     }
-    ns more = sum(sum(longest, arrival->delay), recovery);
+    ns more = time_sum(time_sum(longest, arrival->delay), recovery);
     enum space_problem problem = SPACE_ENDLESS;
     /* A run that fills a table reaches its limits sooner than that. */
     for (uint32_t i = 0; problem == SPACE_ENDLESS && i <= (goes_on ? SHORTER_ENDS : 0); i++) {
         t->lines.n_lines = t->lines.n_timing = n_lines;
-        const ns end = sum(last_start, i < SHORTER_ENDS ? more >> 2 * i : 0);
+        const ns end = time_sum(last_start, i < SHORTER_ENDS ? more >> 2 * i : 0);
         if (goes_on)
             add_time_line(&t->lines, "until", "", b.keepalive > 0 ? (end / MINUTE + 1) * MINUTE : round_up(end),
-                          scope->loops_change || c->lasts_until > 0 ? " exactly" : "");
+                          written->loops_change || c->lasts_until > 0 ? " exactly" : "");
         problem = open_space(t, d, c->signs & ~signs_judged(written->whole),
                              (struct fault_times){last_start, c->model.flow->patience});
     }
     if (problem == SPACE_OK && goes_on) {
         const ns end = t->sp->c.sim.horizon;
         t->sp->recovers_from = longest;
-        if (end >= sum(last_start, more) && end < 2 * b.keepalive) /* no keepalive runs out before the early end */
+        t->sp->settling = SETTLES_FINDINGS;
+        if (end >= time_sum(last_start, more) && end < 2 * b.keepalive) /* no keepalive runs out before the early end */
             t->sp->early_end = end - b.keepalive;
     }
     return problem != SPACE_OK || find_unjudged(t, arrival->n > 0) ? problem : SPACE_NO_MEMORY;

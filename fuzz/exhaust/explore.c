@@ -102,6 +102,10 @@ static bool confirm(struct explorer *x, const struct stretch *s)
 {
     if (!play_least(x, s, culprit_bit(s->culprit)))
         return false;
+    if (!x->player->found && x->player->recovers && x->sp->recovers_from == 0) { /* `until` has cut it short */
+        x->out->capped++;
+        return play_least(x, s, x->w.wanted & ~RULE_BIT(INV_LINEARIZABLE)) && x->player->found;
+    }
     x->out->masked |= !x->player->found && !x->player->whole;
     x->out->undecided += !x->player->found && x->player->whole;
     return x->player->found;
@@ -124,8 +128,8 @@ static void note_finding(struct explorer *x)
         x->w.wanted &= ~bit;
     else if (bit & x->o->lesser)
         x->w.wanted &= bit == WHOLE_WORK_WANTED ? ~x->o->lesser : ~x->o->lesser | WHOLE_WORK_WANTED;
-    else if (x->o->harm_first && !(bit & harms_wanted()))
-        x->w.wanted &= is_error(p->culprit) ? ~bit : harms_wanted();
+    else if (x->o->harm_first && !(bit & usual_harms()))
+        x->w.wanted &= is_error(p->culprit) ? ~bit : usual_harms();
     else
         x->w.wanted = 0;
     if (x->w.wanted == 0)
@@ -222,6 +226,10 @@ static void tell(void *context, const struct stretch *s)
         end_soon(x);
     if (s->end == STRETCH_UNDECIDED)
         return;
+    struct judgement judged;
+    judge_run_so_far(r, s->end == STRETCH_ENDED, &judged);
+    if (!s->widened)
+        space_note_seen(x->sp, &judged);
     out->schedules++;
     out->foreign_release |= has_broken(r->sim, INV_OWNER_RELEASES);
     out->harmless += s->end <= STRETCH_PILED && !not_compared && !too_short && !s->widened;
@@ -324,7 +332,7 @@ static enum time_left time_left_of(const struct explorer *x)
     return x->sp->c.sim.horizon == NS_NEVER ? LEFT_ENDLESS : sweeper_end_matters(&x->w) ? LEFT_EXACT : LEFT_ENOUGH;
 }
 
-static bool is_harm(const struct explored *x) { return x->found && culprit_bit(x->culprit) & harms_wanted(); }
+static bool is_harm(const struct explored *x) { return x->found && culprit_bit(x->culprit) & usual_harms(); }
 
 /* The sweeps of a bound can take long to come to a fault that fails plainly. If a glance finds one, they go on only for
  * a while, for a finding that people should see first. */

@@ -56,7 +56,7 @@ static bool has_wrong_grant(const struct chain *k)
 {
     const struct run *run = k->x->run;
     for (const struct violation *v = run->violation; v < run->violation + run->n_violations; v++)
-        if (rule_of(&run->model, v->invariant)->kind == INV_PROTOCOL && v->record != 0 &&
+        if (severity_under(v->invariant, 0) == SEVERITY_BROKEN_PROMISE && v->record != 0 &&
             k->slice.of_record[v->record] != 0)
             return true;
     return false;

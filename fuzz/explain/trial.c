@@ -220,6 +220,7 @@ bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_r
         out->what = problem == SPACE_PROBLEM || problem == SPACE_ENDLESS ? LOOKED_IMPOSSIBLE : LOOKED_NOTHING;
         return problem != SPACE_NO_MEMORY;
     }
+    sp->settling = SETTLES_FINDINGS;
     out->bounds = sp->bounds;
     out->at_most = sp->at_most;
     bool good = search_space(c, t, sp, out);

@@ -62,7 +62,7 @@ uint64_t saved_rules_key(uint64_t wanted)
         uint32_t old = index_of(invariant_table[i].name, old_rules, LENGTH(old_rules));
         if (old != NONE32)
             key ^= UINT64_C(1) << old;
-        else if (!all_rules || invariant_table[i].kind == INV_SIGN)
+        else if (!all_rules || signs_among(RULE_BIT(i)) != 0)
             key ^= hash_text(invariant_table[i].name);
     }
     return key;

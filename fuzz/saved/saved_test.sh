@@ -115,8 +115,8 @@ says 'range 0 600'
 check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.fence --case open -j 1 -n 1 -k --state until
 says 'after 150 schedules; 2 findings in until: at-end, no-stale-write by w1'
 for file in until/open.*.fence; do same "$file" "$released/$file"; done
-check "and a write that is missing at the end" 1 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
-says 'after 150 schedules; 1 finding in until: at-end'
+check "and drops a write that only until cut off" 0 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
+says 'after 150 schedules'
 check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
 says 'before w1 writes ledger: pause w1 for 12s'
 

@@ -111,7 +111,7 @@ static void sort_steps(const struct player *p, struct schedule *s)
 /* Two leaders in different terms are a finding for what follows, so the file has to show that too. */
 static ns shown_until(const struct player *p)
 {
-    if (!p->found || !is_old_leader(p->sp, p->culprit.invariant))
+    if (!p->found || !blames_old_leader(p->sp, p->run, p->culprit.invariant))
         return p->found_at;
     const ns harm = old_leader_harm(p->run, true, p->found_at);
     if (harm != NS_NEVER)
@@ -137,7 +137,7 @@ static ns ends_early(const struct player *p)
  * finding is another. */
 static ns until_old_leader_shows(const struct player *p)
 {
-    if (!p->found || !p->whole || !is_old_leader(p->sp, p->culprit.invariant) ||
+    if (!p->found || !p->whole || !blames_old_leader(p->sp, p->run, p->culprit.invariant) ||
         old_leader_harm(p->run, true, p->found_at) != NS_NEVER)
         return 0;
     const ns faults_end = query_faults_end(p->run->sim), timer = p->sp->c.model.flow->longest;
@@ -222,11 +222,12 @@ static size_t say_claim(const struct run *r, const struct space *sp, struct culp
     }
     if (c.node != NONE16)
         n += (size_t)snprintf(out + n, size - n, " by %s", sp->c.sim.names->text[c.node]);
+    rule_set unnamed = threshold_rules(sp->whole, THRESHOLD_RUN) & ~culprit_bit(c);
     for (uint32_t i = 0; i < r->n_violations; i++) {
         uint32_t k = r->violation[i].invariant;
-        bool sign = rule_of(&sp->c.model, k)->kind == INV_SIGN && !(sp->whole->signs >> k & 1);
-        if (k == c.invariant || sign)
+        if (!(unnamed >> k & 1))
             continue;
+        unnamed &= ~RULE_BIT(k);
         n += (size_t)snprintf(out + n, size - n, "%s %s", before, rule_of(&sp->c.model, k)->name);
         before = " and";
     }
@@ -311,6 +312,55 @@ static bool claim_anew(const struct scenario *file, const struct space *sp, stru
     return good;
 }
 
+enum severity found_severity(const struct scenario *file, const struct space *sp, const struct culprit *c,
+                             bool *no_memory)
+{
+    struct diags diags = {0};
+    struct judgement j = {.severity = SEVERITY_NONE};
+    struct compiled *compiled = file == NULL ? NULL : scenario_compile(file, 0, 0, 0, &diags);
+    if (compiled != NULL) { /* the file has lost these with its other cases and its prediction */
+        compiled->is_lesson = sp->c.is_lesson;
+        compiled->required = sp->c.required;
+    }
+    struct run *r = compiled == NULL ? NULL : run_with_result(compiled);
+    *no_memory |= file == NULL || diags.no_memory || (compiled != NULL && r == NULL);
+    if (r != NULL && (r->verdict != VERDICT_ERROR || c == NULL || is_error(*c)))
+        judge_run(r, &j);
+    const bool shows = r != NULL && (c == NULL || (c->invariant < RULES ? found_in_run(r, sp, *c)
+                                                                        : (j.harms & culprit_bit(*c)) != 0));
+    run_free(r);
+    compiled_free(compiled);
+    return shows ? j.severity : SEVERITY_NONE;
+}
+
+/* A short run is easier to read. So a file gets the end at which its run has settled only if it would otherwise give
+ * another judgement, or none that can be trusted. False: no memory. */
+static bool settle_file(const struct scenario *s, uint32_t case_index, struct player *p, struct culprit c,
+                        struct finding *f)
+{
+    struct finding settled = *f;
+    settled.until = player_settled_end(p);
+    if (settled.until == 0 && p->whole && p->sp->settling == SETTLES_ALL)
+        settled.until = p->sp->c.sim.horizon;
+    else if (settled.until == 0 && p->whole && f->until > 0)
+        settled.until = p->run->end_ns;
+    if (settled.until <= f->until)
+        return !p->failed;
+    settled.exactly = p->sp->loops_change;
+    struct scenario *brief = scenario_edited(s, case_index, f), *whole = scenario_edited(s, case_index, &settled);
+    bool no_memory = p->failed;
+    const enum severity of_brief = found_severity(brief, p->sp, &c, &no_memory),
+                        of_whole = found_severity(whole, p->sp, &c, &no_memory);
+    scenario_free(brief);
+    scenario_free(whole);
+    /* A replay blames the design for a fault that never ends, which the search has excused. */
+    const bool is_unfair = of_brief != SEVERITY_NONE && of_whole > of_brief && sim_endless_outages(p->run->sim) != 0;
+    if (of_brief == SEVERITY_NONE ||
+        (of_whole != SEVERITY_NONE && !is_unfair && (of_whole != of_brief || player_ended_too_soon(p))))
+        *f = settled;
+    return !no_memory;
+}
+
 struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
                                 const struct schedule *schedule, struct culprit culprit, const struct found_file *f)
 {
@@ -339,8 +389,11 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
     if (until_old_leader_shows(p) > 0)
         finding.until = until_old_leader_shows(p);
     found_bounds(p, &finding);
-    struct scenario *found = scenario_edited(s, case_index, &finding);
-    if (found != NULL && (finding.until > 0 || sim_outages(p->run->sim) != 0)) {
+    finding.exactly = p->sp->c.lasts_until > 0;
+    struct scenario *found = NULL;
+    if (!f->settles || !p->found || is_reached(culprit) || settle_file(s, case_index, p, culprit, &finding))
+        found = scenario_edited(s, case_index, &finding);
+    if (found != NULL && (finding.until > 0 || p->sp->settling == SETTLES_ALL || sim_outages(p->run->sim) != 0)) {
         bool good = claim_anew(found, p->sp, culprit, claim, sizeof claim);
         scenario_free(found);
         found = good ? scenario_edited(s, case_index, &finding) : NULL;

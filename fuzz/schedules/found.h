@@ -37,7 +37,8 @@ struct found_file {
     uint32_t n_notes;
     const uint32_t *dropped; /* lines of the file that are left out */
     uint32_t n_dropped;
-    ns until; /* 0: the file's own */
+    ns until;     /* 0: the file's own */
+    bool settles; /* it gets a later end, if its run needs one to settle */
 };
 
 /* The scenario file: a case that says what breaks, and the lines. malloc'd; NULL: no memory. It reads back, and its
@@ -47,6 +48,10 @@ char *found_text(const struct scenario *s, uint32_t case_index, struct player *p
 /* The same as a scenario, neither printed nor checked. The caller frees it. */
 struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
                                 const struct schedule *schedule, struct culprit culprit, const struct found_file *f);
+
+/* The severity of the run of such a file. SEVERITY_NONE: it does not show the culprit, which may be NULL. */
+enum severity found_severity(const struct scenario *file, const struct space *sp, const struct culprit *c,
+                             bool *no_memory);
 
 /* Whether a run of another scenario breaks the same rule, by a node of the same name. */
 bool found_in_run(const struct run *r, const struct space *sp, struct culprit c);

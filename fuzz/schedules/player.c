@@ -182,6 +182,7 @@ COLD static uint32_t put_drawn(struct player *p, const struct choice_point *poin
 static void strike_dated(void *context, struct sim *s)
 {
     struct player *p = context;
+    sim_end_at(s, p->sp->c.sim.horizon); /* settle.c moves it between two runs */
     for (const struct step *step = p->schedule->row; step < p->schedule->row + p->schedule->n; step++) {
         if (!step_is_dated(step) || (ns)step->address > sim_horizon(s) ||
             (p->low_addresses && !is_allowed(p, NULL, step)) || !schedule_put(&p->made, *step))
@@ -260,9 +261,14 @@ static void note_slot(struct player *p, uint32_t slot, uint64_t events)
     p->slots[p->n_slots++] = (uint16_t)slot;
 }
 
+/* While a run only settles, no fault can begin. So its further states and points are of no use to a sampler. */
 APART static void note_state(struct player *p, struct sim *s)
 {
+    if (p->passed_in_time > 0)
+        return;
     note_slot(p, slot_after(p, s, sim_steps(s)), sim_steps(s));
+    if (RARELY(p->sp->settling == SETTLES_ALL) && sim_next_at(s) > p->sp->last_start)
+        p->passed_in_time = p->sieve.passed;
 }
 
 /* No wait follows most events. Then only the calm run has something to note. */
@@ -279,51 +285,28 @@ static void after_event(void *context, struct sim *s)
 
 /* --- what broke ----------------------------------------------------------------------------------------- */
 
-uint64_t player_verdict(const struct space *sp)
-{
-    uint64_t wanted = ALWAYS_WANTED;
-    for (uint32_t i = 0; i < n_rules(&sp->c.model); i++)
-        if (rule_of(&sp->c.model, i)->kind != INV_SIGN || sp->c.signs >> i & 1)
-            wanted |= UINT64_C(1) << i;
-    return wanted;
-}
-
-uint64_t harms_wanted(void)
-{
-    uint64_t bits = ALWAYS_WANTED;
-    for (uint32_t i = 0; i < RULES; i++)
-        bits |= (uint64_t)(i >= INVARIANTS || i == INV_RIGHT_RESULT || invariant_table[i].kind == INV_HARM) << i;
-    return bits;
-}
-
-/* A full capacity is a limit, and no error of the scenario. */
 static bool run_error(const struct run *r, struct culprit *out)
 {
-    int32_t code = sim_fail_code(r->sim);
-    *out = (struct culprit){FAILS + sim_fail_line(r->sim) % FAIL_ORIGIN, NONE16};
-    return code != 0 && !failure_is_limit((enum model_failure)code);
-}
-
-static struct culprit culprit_of(const struct space *sp, const struct run *r, const struct violation *v)
-{
-    bool excused = (sp->excusable & (r->result.excused | r->result.unproved)) >> v->invariant & 1;
-    return (struct culprit){v->invariant + (excused ? EXCUSED : 0), v->node};
-}
-
-/* A wall clock that steps makes a lock expire late, which is not "for ever". A lock that never expires shows that
- * without this fault too. If the case or --find names the rule, or the case its time, late counts. */
-static bool expires_only_late(const struct space *sp, const struct run *r, const struct violation *v)
-{
-    if (v->invariant != INV_NO_LOCK_FOREVER || sp->c.model.stated[v->invariant] != 0 || sp->c.model.language < 2 ||
-        sp->named_signs >> v->invariant & 1)
+    if (sim_fail_code(r->sim) == 0)
         return false;
-    for (uint32_t i = 0; i < sp->own; i++)
-        if (kind_has(sp->faults[i].kind, KIND_STEPS_WALL))
-            return false;
-    for (uint16_t thread = 0; thread < (uint16_t)sp->c.sim.n_threads; thread++)
-        if (sim_condition(r->sim, thread) & CONDITION_STEPPED)
-            return true;
-    return false;
+    *out = (struct culprit){FAILS + sim_fail_line(r->sim) % FAIL_ORIGIN, NONE16};
+    return run_has_error(r);
+}
+
+/* False: the finding is not wanted. */
+static bool take_culprit(const struct space *sp, const struct run_finding *f, name_id node, uint64_t wanted,
+                         struct culprit *out)
+{
+    const bool is_excused = sp->only_if_harm >> f->rule & 1 && f->severity != SEVERITY_HARM;
+    *out = (struct culprit){is_excused ? EXCUSED + f->rule : f->rule, node};
+    return wanted & culprit_bit(*out) && !(f->circumstances & WITH_CLOCK_STEP);
+}
+
+void space_note_seen(struct space *sp, const struct judgement *j)
+{
+    for (uint32_t i = 0; i < j->n; i++)
+        if (j->finding[i].severity >= SEVERITY_HALF_DONE)
+            sp->seen |= RULE_BIT(j->finding[i].rule);
 }
 
 /* Whether v is an overlap of two terms that is no finding, or not yet. Beside two leaders in one term it never is. */
@@ -331,7 +314,7 @@ static bool is_harmless_overlap(const struct space *sp, const struct run *r, con
                                 bool finished)
 {
     const struct violation *all;
-    if (!is_old_leader(sp, v->invariant))
+    if (!is_old_leader(sp, v->invariant) || !is_leadership(&r->model, query_resource_of(r->sim, v)))
         return false;
     for (uint32_t i = 0, n = run_broken(r, &all); i < n; i++)
         if ((SPLIT_BRAIN_RULES & ~OVERLAP_RULES) >> all[i].invariant & 1)
@@ -339,16 +322,27 @@ static bool is_harmless_overlap(const struct space *sp, const struct run *r, con
     return old_leader_harm(r, finished, v->at) == NS_NEVER && !(over && !sp->needs_harm && old_leader_stays(sp, r));
 }
 
+APART static bool is_culprit_so_far(const struct space *sp, const struct run *r, uint32_t violation, bool over,
+                                    uint64_t wanted, struct culprit *out)
+{
+    const struct violation *v;
+    struct judgement j;
+    (void)run_broken(r, &v);
+    judge_run_so_far(r, over, &j);
+    return take_culprit(sp, &j.finding[violation], v[violation].node, wanted, out) &&
+           !is_harmless_overlap(sp, r, &v[violation], over, false);
+}
+
 bool run_culprit(const struct space *sp, const struct run *r, bool over, uint64_t wanted, struct culprit *out)
 {
     const struct violation *v;
     uint32_t n = run_broken(r, &v), first;
-    for (uint32_t i = 0; i < n; i++) {
-        *out = culprit_of(sp, r, &v[i]);
-        if (wanted & culprit_bit(*out) && (over || !(sp->excusable >> v[i].invariant & 1)) &&
-            !expires_only_late(sp, r, &v[i]) && !is_harmless_overlap(sp, r, &v[i], over, false))
+    rule_set due = wanted & EXCUSED_WANTED ? wanted | sp->only_if_harm : wanted;
+    if (!over)
+        due &= ~sp->excusable;
+    for (uint32_t i = 0; i < n; i++)
+        if (due >> v[i].invariant & 1 && is_culprit_so_far(sp, r, i, over, wanted, out))
             return true;
-    }
     if (wanted & ALWAYS_WANTED && r->c->n_expectations > 0 && run_missed(r, &first) > 0) {
         *out = (struct culprit){RULES + first, NONE16};
         return true;
@@ -366,39 +360,19 @@ bool culprit_among(const struct culprit *list, uint32_t n, struct culprit c)
 
 static bool is_news(const struct player *p, struct culprit c) { return !culprit_among(p->known, p->n_known, c); }
 
-/* The frozen menu has faults that are longer than those for which `check` has chosen the end of the run. After one of
- * them, a rule of the file may be false at the end only because the workers have had no time to recover. */
-static bool is_judged_too_soon(const struct player *p, const struct violation *v)
-{
-    const struct space *sp = p->sp;
-    if (sp->recovers_from == 0 || v->invariant < INVARIANTS || v->at != sp->c.sim.horizon)
-        return false;
-    const bool ends_late = query_faults_end(p->run->sim) > v->at - sp->c.model.flow->recovery;
-    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++) {
-        const struct fault_plan f = step_fault(sp, *step);
-        const uint16_t sizes = fault_table[f.kind].sizes;
-        const ns length = sizes == SIZE_BOTH ? f.duration : step_size(sp, *step);
-        if (ends_late && (sizes & SIZE_LENGTH || kind_has(f.kind, KIND_HOLDS_UP)) && length != NS_NEVER &&
-            length > sp->recovers_from)
-            return true;
-        /* A clock that steps back puts off the end of a lease which another fault has left behind. */
-        if (schedule_faults(sp, &p->made) > 1 && kind_has(f.kind, KIND_STEPS_WALL) && -f.amount > sp->recovers_from)
-            return true;
-    }
-    return false;
-}
-
 /* The first wanted violation of the run. */
 static bool judge_broken(struct player *p)
 {
     const struct run *r = p->run;
     ASSERT(!(p->wanted & RULES_ON_REQUEST & ~(uint64_t)p->sp->c.signs)); /* or nobody would tell: run_new_brief() */
+    struct judgement j;
+    judge_run(r, &j);
+    space_note_seen(p->sp, &j);
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        p->culprit = culprit_of(p->sp, r, &r->violation[i]);
         p->found_at = r->violation[i].at;
-        if (p->wanted & culprit_bit(p->culprit) && is_news(p, p->culprit) && !is_judged_too_soon(p, &r->violation[i]) &&
-            !expires_only_late(p->sp, r, &r->violation[i]) &&
-            !is_harmless_overlap(p->sp, r, &r->violation[i], true, true))
+        if (take_culprit(p->sp, &j.finding[i], r->violation[i].node, p->wanted, &p->culprit) &&
+            is_news(p, p->culprit) && !is_harmless_overlap(p->sp, r, &r->violation[i], true, true) &&
+            !player_recovers(p))
             return true;
     }
     for (uint32_t i = 0; p->wanted & ALWAYS_WANTED && i < r->n_misses; i++) {
@@ -467,6 +441,7 @@ void player_free(struct player *p)
     run_free(p->run);
     free(p->points);
     calm_free(p->calm);
+    settler_free(p->settler);
     free(p->slots);
     free(p->slot_time);
     free(p->slot_seen);
@@ -477,9 +452,9 @@ static void begin(struct player *p, const struct schedule *schedule)
 {
     for (uint32_t i = 0; i < p->n_slots; i++)
         p->slot_seen[p->slots[i]] = 0;
-    p->n_slots = p->n_points = p->n_passed = p->struck = p->stale = 0;
+    p->n_slots = p->n_points = p->n_passed = p->struck = p->stale = p->passed_in_time = 0;
     p->made.n = 0;
-    p->found = p->failed = false;
+    p->found = p->failed = p->recovers = false;
     p->schedule = schedule;
     p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate, .log = p->draws.log};
     sim_sieve(p->run->sim, &p->sieve);

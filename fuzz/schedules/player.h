@@ -96,10 +96,7 @@ static inline bool is_excused_rule(struct culprit c) { return c.invariant >= EXC
 static inline bool is_error(struct culprit c) { return c.invariant >= FAILS && c.invariant < REACHED; }
 static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED; }
 
-/* Which violations a search looks for: bits INV_x, ALWAYS_WANTED for `always` lines, and ERRORS_WANTED for errors of
- * the scenario's programs and rules. EXCUSED_WANTED is for the `excusable` rules of a space, where they are excused. */
-#define ALWAYS_WANTED (UINT64_C(1) << 63)
-#define ERRORS_WANTED (UINT64_C(1) << 62)
+/* A search looks for a rule_set, as in judgement.h. One more bit is for the harmless findings of `only_if_harm`. */
 #define EXCUSED_WANTED (UINT64_C(1) << 61)
 #define RIGHT_RESULT_WANTED (UINT64_C(1) << INV_RIGHT_RESULT)
 #define WHOLE_WORK_WANTED (UINT64_C(1) << INV_WHOLE_WORK)
@@ -111,10 +108,10 @@ static inline uint64_t culprit_bit(struct culprit c)
            : is_excused_rule(c) ? EXCUSED_WANTED
                                 : ALWAYS_WANTED;
 }
-uint64_t harms_wanted(void); /* all that is worse than a broken promise of a service */
 
 /* The first of these that a run has broken so far. An excusable rule counts only once the run is over. False: none. */
 bool run_culprit(const struct space *sp, const struct run *r, bool over, uint64_t wanted, struct culprit *out);
+void space_note_seen(struct space *sp, const struct judgement *j);
 
 /* --- playing ---------------------------------------------------------------------------------------- */
 
@@ -165,7 +162,8 @@ struct player {
     bool found;             /* the first wanted violation, unless it comes as the run fails: no file can show it */
     struct culprit culprit; /* the first of them */
     ns found_at;
-    bool fails; /* the run ended with an error of the scenario, wanted or not */
+    bool recovers; /* a wanted rule was broken at the end, but not once the run had settled */
+    bool fails;    /* the run ended with an error of the scenario, wanted or not */
     struct culprit error;
     bool whole;            /* the run came to its own end, or its horizon */
     uint32_t n_passed;     /* points of the run */
@@ -186,6 +184,7 @@ struct player {
     uint32_t calm_slots;             /* the first so many events have theirs */
     ns exchange;                     /* see plan_exchange() */
     struct calm *calm;               /* NULL: not made yet */
+    struct settler *settler;         /* likewise */
 
     /* within one run */
     bool reaching; /* it looks for situations */
@@ -193,6 +192,7 @@ struct player {
     struct sieve sieve;
     uint32_t stale; /* waits since the last new state: see is_stale() */
     uint64_t stale_sign;
+    uint32_t passed_in_time;        /* the points up to the space's last_start; 0: the run has not come that far */
     uint64_t awaited[SCHEDULE_MAX]; /* the addresses of steps that have not struck */
     bool failed;                    /* no memory */
 };
@@ -205,6 +205,12 @@ void player_free(struct player *p);
 
 /* Plays it from the start. False: no memory. schedule NULL: the calm run. It may be &p->made. */
 bool player_play(struct player *p, const struct schedule *schedule);
+
+/* The points of its last run at which a fault could begin. */
+static inline uint32_t player_open_points(const struct player *p)
+{
+    return p->passed_in_time > 0 ? p->passed_in_time : p->n_passed;
+}
 
 extern const uint32_t draws_nowhere; /* for draws.from */
 
@@ -223,7 +229,32 @@ const struct passed *player_point(const struct player *p, uint64_t address); /* 
 
 ns step_time(const struct player *p, struct step step); /* when it struck in the last run, which kept points[] */
 
-/* What a search of this space looks for unless told otherwise: all that makes the verdict of the case. */
-uint64_t player_verdict(const struct space *sp);
+/* All that makes the verdict of the case. */
+static inline uint64_t player_verdict(const struct space *sp) { return threshold_rules(&sp->c, THRESHOLD_RUN); }
+
+/* --- settle.c: letting a run settle ------------------------------------------------------------------- */
+
+#define SHORTER_ENDS 4 /* a run that meets a limit is tried so often with a quarter of the extra time */
+
+static inline ns time_sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
+/* Whether its runs may end while there is work left: at `until`, or although a loop could change data. */
+static inline bool space_cuts_runs(const struct space *sp) { return sp->c.sim.horizon != NS_NEVER || sp->loops_change; }
+static inline ns space_written_end(const struct space *sp)
+{
+    return sp->c.sim.horizon != NS_NEVER ? sp->c.sim.horizon : sp->calm_end;
+}
+ns space_longest_fault(const struct space *sp);
+/* The user's rules that this run without faults breaks because it went on past `end`. They need the file's own end. */
+rule_set rules_tied_to_end(const struct run *calm, ns end);
+/* Gives the space a later end and SETTLES_ALL, unless a rule is tied to the file's own. False: no memory. */
+bool space_settle_all(struct space *sp);
+
+/* Whether the culprit of the player's last run is gone once that run has settled. */
+bool player_recovers(struct player *p);
+/* Whether that culprit was judged at an end that came too soon after the faults. */
+bool player_ended_too_soon(const struct player *p);
+/* The end with which the player's last run settles. 0: it has done so, or it cannot go on. */
+ns player_settled_end(struct player *p);
+void settler_free(struct settler *s);
 
 #endif

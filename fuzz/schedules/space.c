@@ -343,7 +343,6 @@ static enum space_problem fill(struct space *sp, rule_set signs, ns patience)
     struct build b = {.sp = sp, .arena = &sp->arena, .c = sp->whole};
     enum space_problem problem;
     sp->c = *sp->whole;
-    sp->named_signs = sp->whole->signs | signs;
     sp->c.model.sim = &sp->c.sim;
     sp->c.model.gates_asked = &sp->gates_asked;
     sp->c.signs = signs_judged(&sp->c) & ~RULES_OF_RESULTS; /* the run without faults needs no judge of its own */
@@ -362,6 +361,9 @@ static enum space_problem fill(struct space *sp, rule_set signs, ns patience)
         return b.arena->failed ? SPACE_NO_MEMORY : problem;
     collect_durations(&b);
     note_own_faults(sp);
+    sp->c.excuses_clock_steps = sp->c.model.language >= 2 && !sp->steps_wall &&
+                                sp->c.model.stated[INV_NO_LOCK_FOREVER] == 0 &&
+                                !((sp->whole->signs | signs) >> INV_NO_LOCK_FOREVER & 1);
     menu_make(&b);
     freeze(&b);
     if (sp->n_frozen > FROZEN_MAX)
@@ -379,6 +381,7 @@ static enum space_problem fill(struct space *sp, rule_set signs, ns patience)
     sp->c.signs |= (sp->whole->signs | signs) & RULES_OF_RESULTS & ~sp->c.model.hidden_rules;
     if ((sp->c.signs | signs) & RULES_OF_RESULTS && !b.arena->failed)
         b.arena->failed = (sp->c.judge = result_judge_new(&sp->c)) == NULL;
+    sp->loops_change = sp->c.judge != NULL && result_scope(sp->c.judge)->loops_change;
     return b.arena->failed             ? SPACE_NO_MEMORY
            : sp->n_families == 0       ? SPACE_NOTHING
            : sp->n_offers > OFFERS_MAX ? SPACE_TOO_MUCH
@@ -426,6 +429,12 @@ void space_free(struct space *sp)
         compiled_free(sp->whole);
     arena_free(&sp->arena);
     free(sp);
+}
+
+void space_count_only_harm(struct space *sp, rule_set rules)
+{
+    sp->only_if_harm = rules;
+    sp->excusable = sp->c.judge == NULL ? 0 : result_scope(sp->c.judge)->excusable & rules;
 }
 
 /* --- where an offer may strike ------------------------------------------------------------------------ */

@@ -19,7 +19,7 @@
 #ifndef FENCEPOST_FUZZ_SPACE_H
 #define FENCEPOST_FUZZ_SPACE_H
 
-#include "scenarios/runner/run.h"
+#include "scenarios/runner/judgement.h"
 #include "sim/types/arena.h"
 
 #define SCHEDULE_MAX 64          /* deviations of a schedule */
@@ -52,9 +52,15 @@ struct offer {
     uint16_t length;    /* with KIND_HOLDS_UP: an index into the space's lengths */
 };
 
+/* Which runs of a search go on until their faults are over and have had their effects: see settle.c. */
+enum settling {
+    SETTLES_NOTHING, /* the runs explain or shrink one that the user wrote */
+    SETTLES_FINDINGS,
+    SETTLES_ALL
+};
+
 struct space {
     struct compiled *whole;    /* as compiled; owned */
-    rule_set named_signs;      /* bits INV_x of the signs that the case or the caller names */
     uint32_t gates_asked;      /* by the runs in this space so far: see gate_acts() */
     struct compiled c;         /* the same with the menu, and of the expectations only `always`: what a search plays */
     struct fault_plan *faults; /* of c.sim, to be written from `room` on */
@@ -83,7 +89,11 @@ struct space {
     uint8_t *retries;      /* by process: 1 if it may send more requests after one has timed out */
     uint32_t at_most;      /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;             /* there are `may` lines */
-    rule_set excusable;    /* rules that count only if the result does not excuse them; the caller may set it */
+    rule_set only_if_harm; /* rules whose findings count only with SEVERITY_HARM: see space_count_only_harm() */
+    rule_set excusable;    /* those of them that a result may excuse, so that they count only once a run is over */
+    rule_set seen;         /* the rules by which its runs so far did harm, or left work half done */
+    enum settling settling;
+    bool loops_change;     /* as in struct result_scope */
     struct run *ahead;     /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */
     bool needs_harm;       /* with `ahead`: nor is an old leader that stays. The caller may set it */
     bool ends_when_steady; /* sweeps may end a run in a steady state: see model/queries/steady.h */
@@ -131,6 +141,8 @@ struct fault_times {
 enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs,
                                    struct fault_times times, struct diags *diags, struct space **out);
 void space_free(struct space *sp);
+/* From now on, a finding of these rules that is no harm has the bit EXCUSED_WANTED (player.h). */
+void space_count_only_harm(struct space *sp, rule_set rules);
 /* Whether the file's own faults or expectations may still act when no program can change any data. */
 static inline bool space_outlasts_data(const struct space *sp)
 {

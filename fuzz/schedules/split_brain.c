@@ -19,8 +19,7 @@ bool can_have_split_brain(const struct model_plan *p)
 bool split_brain_excuse_old_leaders(struct space *sp)
 {
     const struct model_plan *p = &sp->c.model;
-    /* A run tells only the first violation of a rule. Beside a lock or a job, two leaders could hide two holders. */
-    if (p->leadership == 0 || p->locks[p->leadership - 1].tokenless || n_grantable(&p->roster) > 1)
+    if (p->leadership == 0 || p->locks[p->leadership - 1].tokenless)
         return true;
     struct compiled *endless = arena_alloc(&sp->arena, sizeof *endless);
     if (endless == NULL)
@@ -39,20 +38,26 @@ bool split_brain_excuse_old_leaders(struct space *sp)
 
 ns old_leader_harm(const struct run *r, bool ended, ns from)
 {
-    const struct violation *v = r->violation;
-    const struct miss *misses;
-    uint32_t n = ended ? r->n_violations : run_broken(r, &v), n_misses = jury_misses(r->jury, &misses);
+    const rule_set others = ~(SPLIT_BRAIN_RULES | RULES_OF_RESULTS | ERRORS_WANTED);
+    struct judgement j;
     ns first = NS_NEVER;
-    for (uint32_t i = 0; i < n; i++) {
-        bool is_own_finding = SPLIT_BRAIN_RULES >> v[i].invariant & 1;
-        if (!is_own_finding && rule_of(&r->model, v[i].invariant)->kind != INV_SIGN && v[i].at >= from &&
-            v[i].at < first)
-            first = v[i].at;
-    }
-    for (uint32_t i = 0; i < n_misses; i++)
-        if (misses[i].at >= from && misses[i].at < first)
-            first = misses[i].at;
+    if (ended)
+        judge_run(r, &j);
+    else
+        judge_run_so_far(r, false, &j);
+    for (const struct run_finding *f = j.finding; f < j.finding + j.n; f++)
+        if (others >> f->rule & 1 && (f->severity == SEVERITY_HARM || f->circumstances & WITH_ONLY_RESULT) &&
+            f->at >= from && f->at < first)
+            first = f->at;
     return first;
+}
+
+bool blames_old_leader(const struct space *sp, const struct run *r, uint32_t invariant)
+{
+    for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
+        if (v->invariant == invariant && !is_leadership(&r->model, query_resource_of(r->sim, v)))
+            return false;
+    return is_old_leader(sp, invariant);
 }
 
 /* --- an old leader that stays ----------------------------------------------------------------------------------- */

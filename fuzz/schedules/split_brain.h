@@ -10,7 +10,6 @@
 
 #include "fuzz/schedules/space.h"
 
-#define OVERLAP_RULES (UINT64_C(1) << INV_SINGLE_HOLDER | UINT64_C(1) << INV_SINGLE_ACTOR)
 #define SPLIT_BRAIN_RULES                                                                                           \
     (UINT64_C(1) << INV_SINGLE_GRANT | UINT64_C(1) << INV_ONE_LEADER_PER_TERM | UINT64_C(1) << INV_SINGLE_PRIMARY | \
      OVERLAP_RULES)
@@ -29,6 +28,8 @@ static inline bool is_old_leader(const struct space *sp, uint32_t invariant)
 {
     return sp->ahead != NULL && invariant < INVARIANTS && OVERLAP_RULES >> invariant & 1;
 }
+/* The same for a run that has finished, in which this rule may have broken for a lock instead. */
+bool blames_old_leader(const struct space *sp, const struct run *r, uint32_t invariant);
 
 /* When the run first did harm, from this time on. NS_NEVER: it has done none. ended: run_finish() has judged it. */
 ns old_leader_harm(const struct run *r, bool ended, ns from);

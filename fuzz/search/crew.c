@@ -39,7 +39,7 @@ static void tell(struct text *b, const struct search *s, uint32_t task)
                      .invariant = p->culprit.invariant,
                      .node = p->culprit.node,
                      .at = p->found_at,
-                     .n_passed = p->n_passed,
+                     .n_passed = player_open_points(p),
                      .n_steps = p->made.n,
                      .n_slots = n_slots,
                      .whole = p->whole};
@@ -54,6 +54,7 @@ static void tell(struct text *b, const struct search *s, uint32_t task)
 /* The last of what a process tells. */
 struct total {
     uint64_t steps;
+    rule_set seen;
     uint32_t runs, handovers, decided, other_decider;
     uint32_t no_memory, spare;
 };
@@ -61,6 +62,7 @@ struct total {
 static void add_total(struct search *s, struct total total)
 {
     s->steps += total.steps;
+    s->sp->seen |= total.seen;
     s->covered.runs += total.runs;
     s->covered.handovers += total.handovers;
     s->covered.decided += total.decided;
@@ -99,6 +101,7 @@ static struct total play_share(struct search *s, const struct task *tasks, uint3
             break;
     }
     total.steps = s->player->steps_played - before;
+    total.seen = s->sp->seen;
     total.no_memory |= out->failed;
     return total;
 }

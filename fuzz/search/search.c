@@ -144,9 +144,12 @@ static bool play_calm(struct search *s)
         return false;
     p->note_states = true;
     bool played = player_play(p, NULL);
-    s->calm_points = p->n_passed;
-    const struct outcome calm = {
-        .schedule = &p->made, .n_passed = p->n_passed, .n_slots = p->n_slots, .slots = p->slots, .times = p->slot_time};
+    s->calm_points = player_open_points(p);
+    const struct outcome calm = {.schedule = &p->made,
+                                 .n_passed = s->calm_points,
+                                 .n_slots = p->n_slots,
+                                 .slots = p->slots,
+                                 .times = p->slot_time};
     return played && take_entries(s, &calm, WIDE_MIX);
 }
 

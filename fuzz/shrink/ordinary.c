@@ -18,7 +18,7 @@
 bool ordinary_calm(struct player *p, struct culprit *culprit)
 {
     uint64_t wanted = p->wanted;
-    p->wanted &= harms_wanted();
+    p->wanted &= usual_harms();
     bool good = player_play(p, NULL);
     if (good && p->found)
         *culprit = p->culprit;
@@ -32,7 +32,7 @@ static uint32_t oddness(const struct space *sp, const struct schedule *s, struct
     enum rank rank = RANK_STOP;
     for (uint32_t i = 0; i < s->n; i++)
         rank = space_rank(sp, s->row[i].fault) > rank ? space_rank(sp, s->row[i].fault) : rank;
-    return (culprit_bit(c) & harms_wanted() ? 0 : RANKS) + rank;
+    return (culprit_bit(c) & usual_harms() ? 0 : RANKS) + rank;
 }
 
 /* Harm needs data, a job, a side effect, or a rule of the file. A lock alone has none of them. */
@@ -49,7 +49,7 @@ static bool look_for(const struct player *p, const struct shrink_options *o, uin
 {
     uint64_t offers[OFFERS_MAX / 64] = {0};
     const struct explore_options look = {.faults = faults < EXPLORE_FAULTS_MAX ? faults : EXPLORE_FAULTS_MAX,
-                                         .wanted = odd < RANKS ? p->wanted & harms_wanted() : p->wanted,
+                                         .wanted = odd < RANKS ? p->wanted & usual_harms() : p->wanted,
                                          .memory = o->memory,
                                          .work = faults > 2 ? EVENTS_MAX / DEEP_SHARE : EVENTS_MAX,
                                          .offers = offers,
@@ -76,7 +76,7 @@ static bool sample_harm(const struct player *p, uint32_t faults, const struct sh
                                      .memory = rough->memory,
                                      .arms = PORTFOLIO,
                                      .workers = 1,
-                                     .wanted = p->wanted & harms_wanted()};
+                                     .wanted = p->wanted & usual_harms()};
     struct search *s = search_new(p->sp, &o);
     enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
     while (o.wanted != 0 && (end == ROUND_MORE || end == ROUND_FOUND) && s->steps < HARM_EVENTS && !out->found &&

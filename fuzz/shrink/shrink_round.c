@@ -89,6 +89,18 @@ void shrink_round_all(struct shrinker *z)
     }
 }
 
+/* A sweep does not let its runs settle, so its window may reach into values that fail only for lack of time. */
+static bool recovers_at(struct shrinker *z, const struct step_window *w, ns value)
+{
+    struct schedule other = z->best;
+    if (!space_cuts_runs(z->sp))
+        return false;
+    schedule_remove(&other, schedule_find(&other, w->step.address, w->step.fault));
+    (void)schedule_put(&other, step_with(w->step, w->start, value));
+    z->no_memory |= !player_play(z->p, &other);
+    return z->p->recovers && !z->p->found;
+}
+
 void shrink_note_windows(struct shrinker *z)
 {
     struct shrunk *out = z->out;
@@ -100,6 +112,7 @@ void shrink_note_windows(struct shrinker *z)
                 continue;
             out->n_windows += find_window(z, *step, start, &w->values) &&
                               w->values.least <= value_of(z, *step, start) &&
-                              value_of(z, *step, start) <= w->values.most;
+                              value_of(z, *step, start) <= w->values.most && !recovers_at(z, w, w->values.least) &&
+                              !recovers_at(z, w, w->values.most);
         }
 }

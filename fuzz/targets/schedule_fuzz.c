@@ -26,6 +26,7 @@
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
+#include "fuzz/search/goal.h"
 #include "fuzz/targets/feed.h"
 #include "scenarios/runner/encoding.h"
 
@@ -211,14 +212,13 @@ static uint32_t find_gates(void)
     return bits;
 }
 
-/* 0: FENCEPOST_FIND names none. *every_overlap: it names one of OVERLAP_RULES by itself. */
-static uint64_t find_rules(bool *every_overlap)
+static struct goal find_goal(void)
 {
     const char *names = setting("FENCEPOST_FIND");
     struct diags diags = {0};
-    uint64_t rules = 0;
+    struct goal goal = {0};
     if (names == NULL)
-        return 0;
+        return goal;
     struct compiled *c = scenario_compile(scenario, case_index, find_gates(), 0, &diags);
     if (c == NULL)
         give_up("the case does not compile", diags.n > 0 ? diags.row[0].text : "no memory");
@@ -226,29 +226,18 @@ static uint64_t find_rules(bool *every_overlap)
         size_t n = strcspn(names, ",");
         char name[256];
         (void)snprintf(name, sizeof name, "%.*s", (int)n, names);
-        uint32_t rule = rule_named(&c->model, name);
-        if (rule == NONE32 && strcmp(name, "split-brain") != 0)
+        if (!goal_add(&goal, &c->model, name))
             give_up("no such rule", name);
-        rules |= rule == NONE32 ? SPLIT_BRAIN_RULES : UINT64_C(1) << rule;
-        *every_overlap |= rule != NONE32 && OVERLAP_RULES >> rule & 1;
+        if (rule_named(&c->model, name) != NONE32)
+            goal.signs |= RULE_BIT(rule_named(&c->model, name)) & OVERLAP_RULES;
         names += n + (names[n] == ',');
     }
-    if (rules & c->model.hidden_rules)
+    if (goal.rules & c->model.hidden_rules)
         give_up("the file ignores a rule that is looked for; remove its `ignore rule` line", "");
-    if (asks_for_split_brain(rules) && !can_have_split_brain(&c->model))
+    if (asks_for_split_brain(goal.rules) && !can_have_split_brain(&c->model))
         give_up(NOTHING_CAN_LEAD, "");
     compiled_free(c);
-    return rules;
-}
-
-/* The warnings that runs must judge. They are those of `fencepost shrink`, which reads the inputs. */
-static rule_set warnings_for(uint64_t rules)
-{
-    rule_set warnings = rules == 0 ? RULE_BIT(INV_RIGHT_RESULT) : 0;
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (rules >> i & 1 && invariant_table[i].kind == INV_SIGN)
-            warnings |= RULE_BIT(i);
-    return warnings;
+    return goal;
 }
 
 static const char *const problem_text[] = {
@@ -277,18 +266,15 @@ static void set_up(void)
     case_index = find_case();
     if (rediscover != NULL)
         remove_own_faults(rediscover);
-    bool every_overlap = false;
-    uint64_t rules = find_rules(&every_overlap);
-    enum space_problem problem = space_new(scenario, case_index, find_gates(), 0, warnings_for(rules), &diags, &space);
+    const struct goal goal = find_goal();
+    uint64_t wanted;
+    enum space_problem problem = goal_open(&goal, scenario, case_index, find_gates(), 0, &diags, &space, &wanted);
     if (problem != SPACE_OK)
         give_up(problem_text[problem], diags.n > 0 ? diags.row[0].text : "");
-    if (asks_for_split_brain(rules) && !every_overlap && !split_brain_excuse_old_leaders(space))
-        give_up("no memory", "");
     feed = feed_new(space, setting("FENCEPOST_FORGETFUL") == NULL);
     if (feed == NULL)
         give_up("no memory", "");
-    if (rules != 0)
-        feed_player(feed)->wanted = rules;
+    feed_player(feed)->wanted = wanted;
     check_marks();
     register_marks();
     play_calm();
@@ -379,7 +365,7 @@ INVARIANT_TABLE(X)
 
 __attribute__((noinline)) static void broke_always(void)
 {
-    fprintf(stderr, "a rule of the file, or an `always` line\n");
+    fprintf(stderr, "a rule of the file, an `always` line, or an error of a program\n");
     abort();
 }
 

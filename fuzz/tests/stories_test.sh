@@ -5,6 +5,7 @@
 #
 #   find RULE [with N]   a finding breaks RULE, has at most N faults, and replays with `run`
 #   pass                 nothing is found
+#   cut runs short       nothing is found, and the result says that `until` cuts runs short
 #   name line N          the first line says that line N was not checked
 #   error                a run-time error is shown with its line
 # Slow: it runs complete searches.
@@ -28,6 +29,10 @@ judge() { # SEARCH MUST...
     case $2 in
     find) finds "$3" "${5:-64}" $search ;;
     pass) check "$story: $1" 0 $search ;;
+    cut)
+        check "$story: $1" 0 $search --json
+        says '"cuts_runs_short":true'
+        ;;
     name)
         check "$story: $1" 0 $search
         head -n 1 out >first

@@ -219,6 +219,9 @@ struct worker_starts query_starts(struct sim *s, uint16_t process)
         w.in_transaction |= m->p->n_transactions > 0 && transaction_of_client(m, client) != NULL;
         w.sending |= role_now(m, client) & STEP_CHANGES && m->clients[client].call != NONE16;
     }
+    for (uint16_t client = first; client < end; client++) /* a pause can hold one thread back while the others begin */
+        if (principal(m, client) == client && !(m->notes[client].flags & START_BEGUN))
+            w.flags &= (uint8_t)~START_BEGUN;
     return w;
 }
 

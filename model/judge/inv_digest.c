@@ -203,6 +203,8 @@ FLAT void invariants_digest_at(const struct judge *j, ns now, const struct renam
         ledger_digest(j, as, h);
     struct hasher local = *h; /* it can stay in registers */
     hash_word(&local, j->m.state->broken);
+    if (RARELY(j->m.state->broken_above[0] != 0))
+        hash_words(&local, j->m.state->broken_above[0], j->m.state->broken_above[1]);
     digest_locks(j, now, as, &local);
     digest_stores(j, as, &local);
     digest_waits(j, now, as, &local);

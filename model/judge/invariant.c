@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "model/plan/severity.h"
+
 /* --- what names stand for ------------------------------------------------------------------- */
 
 static void first_wins(uint16_t *field, uint32_t index)
@@ -236,9 +238,18 @@ static void note_together(struct judge *j, enum invariant i, ns at, name_id node
 void violation_add(struct judge *j, struct violation v)
 {
     struct invariant_state *state = j->m.state;
-    ASSERT(state->n_violations < RULES);
     state->broken |= UINT64_C(1) << v.invariant;
-    state->violations[state->n_violations++] = v;
+    if (state->n_violations < RULES - 1) /* the last place is for `linearizable`, which the runner adds */
+        state->violations[state->n_violations++] = v;
+}
+
+/* Harm at one lock must not hide behind a harmless violation at another. Leaders of two terms matter least. */
+static uint32_t weight_of(const struct judge *j, enum invariant i, name_id resource)
+{
+    const uint32_t circumstances = resource == NONE16 ? 0 : circumstances_of_lock(j->p, judge_lock(j, resource));
+    if (severity_table[i].raised_by & circumstances)
+        return 2;
+    return OVERLAP_RULES >> i & 1 && !(circumstances & OF_LEADERSHIP) ? 1 : 0;
 }
 
 void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
@@ -246,9 +257,14 @@ void violated(struct judge *j, enum invariant i, const struct record *r, uint32_
 {
     struct invariant_state *state = j->m.state;
     note_together(j, i, r->at, node);
-    if ((state->broken | j->p->hidden_rules) >> i & 1)
+    const uint32_t weight = weight_of(j, i, resource);
+    const rule_set known = weight == 0 ? state->broken : state->broken_above[weight - 1];
+    if ((known | j->p->hidden_rules) >> i & 1)
         return;
-    state->together[i] = state->broke;
+    if (!(state->broken >> i & 1))
+        state->together[i] = state->broke;
+    for (uint32_t k = 0; k < weight; k++)
+        state->broken_above[k] |= RULE_BIT(i);
     violation_add(j, (struct violation){r->at, i, number, other, node, resource});
 }
 

@@ -25,9 +25,10 @@ struct who {
 _Static_assert(sizeof(struct who) == 4, "struct who has no padding");
 
 struct invariant_state {
-    rule_set broken; /* reported already */
-    ns quiet_from;   /* true time of the latest beginning or end of a fault, as far as its record foretells it */
-    ns longest;      /* the longest lease that a grant gave; those of the plan are not counted here */
+    rule_set broken;          /* reported already */
+    rule_set broken_above[2]; /* the same, with a weight above 0 and above 1: see weight_of() */
+    ns quiet_from; /* true time of the latest beginning or end of a fault, as far as its record foretells it */
+    ns longest;    /* the longest lease that a grant gave; those of the plan are not counted here */
     uint32_t n_violations;
     uint16_t closed; /* 1 + the text of a closed link that only `heal` will open; 0: none */
     uint8_t lasting; /* a pause, suspension or slowness without an end has begun */
@@ -42,7 +43,7 @@ struct invariant_state {
     rule_set together[INVARIANTS]; /* by rule: the rules that broke with its violation */
     struct violation violations[RULES];
 };
-_Static_assert(sizeof(struct invariant_state) == 72 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
+_Static_assert(sizeof(struct invariant_state) == 88 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
                "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */
@@ -290,7 +291,7 @@ void invariants_end(struct judge *j, ns now, bool idle);
 uint32_t invariants_undecided(const struct judge *j, struct undecided *out, uint32_t most);
 
 void violation_add(struct judge *j, struct violation v);
-/* Notes that an invariant broke at this record, once a run. */
+/* Notes that an invariant broke at this record: the first time, and again for a lock where that matters more. */
 void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
               name_id resource);
 /* The same at the end of a run, where two records conflict (0: none) and none came that would have mended it. */

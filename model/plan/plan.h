@@ -506,6 +506,10 @@ enum { /* the bits of an instruction */
        RAN_FALSE = 4,
        RAN_LATE = 8 /* a side effect under a lock that had gone to another */
 };
+enum { /* the bits of a line of the file's rules */
+       RAN_TRIGGERED = 1,
+       RAN_EXCUSED = 2 /* it was false, and did not count because of a fault */
+};
 enum mishap {
     MISHAP_DEADLOCK = 1,        /* a database has failed a transaction to end a deadlock */
     MISHAP_FOREIGN_RELEASE = 2, /* a release has freed a lock that somebody else held */

@@ -256,6 +256,7 @@ struct program_usage {
     const ns *sweeps;             /* by table: the longest sleep of the threads that a protocol runs for it */
     const bool *is_read;          /* by register; NULL: no program reads any */
     const bool *acts_for_node; /* by client: it takes no lock or job, but its node does. NULL: no such thread writes */
+    const uint16_t *component; /* by process: see model/program/components.h */
     uint32_t n_lines, n_pickers, n_lock_servers;
     /* These have a bit for each resource. */
     uint64_t locks_without_data; /* no node writes or has a side effect while it holds one of these */

@@ -57,7 +57,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(EFFECTS_VALUE, "") F(EFFECTS_KEY, "key") F(EFFECTS_JOB, "job") F(EFFECTS_ATTEMPT, ".attempt")                  \
       F(EFFECTS_VARIES, ".varies"))                                                                                    \
     X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER | VERB_EXTRA, \
-      F(REPEATS_VALUE, "") F(REPEATS_KEY, "key") F(REPEATS_JOB, ".job"))                                                                      \
+      F(REPEATS_VALUE, "") F(REPEATS_KEY, "key") F(REPEATS_JOB, ".job"))                                               \
     X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, )                                             \
     X(V_FAILED, "failed", "a step failed with this error", LATER, F(FAILED_STEP, ".step"))                             \
     X(V_STOPS, "stops", "a program reached `stop`", LATER, )                                                           \
@@ -462,17 +462,15 @@ enum invariant {
 #define OWN_RULES_MAX 8
 #define RULES (INVARIANTS + OWN_RULES_MAX)
 
-/* A set of rules has a bit for each. A search gives the three highest bits meanings of its own: see player.h. */
+/* A set of rules has a bit for each. A search gives the three highest bits meanings of its own: see judgement.h. */
 typedef uint64_t rule_set;
 #define RULE_BIT(rule) ((rule_set)1 << (rule))
 _Static_assert(RULES <= 61, "a set of rules has a bit for each rule");
 
 /* These are judged by the result of a run (scenarios/result/), and not by its events. */
 #define RULES_OF_RESULTS (RULE_BIT(INV_RIGHT_RESULT) | RULE_BIT(INV_WHOLE_WORK))
-/* A run can break these and still end with the only result that is possible without faults. */
-#define RULES_EXCUSABLE                                                                            \
-    (RULE_BIT(INV_NO_STALE_WRITE) | RULE_BIT(INV_NO_LOST_UPDATE) | RULE_BIT(INV_OWNER_COMPLETES) | \
-     RULE_BIT(INV_FINAL_STAYS_FINAL) | RULE_BIT(INV_TOKEN_ORDER))
+/* Two nodes hold one lock, or both lead. */
+#define OVERLAP_RULES (RULE_BIT(INV_SINGLE_HOLDER) | RULE_BIT(INV_SINGLE_ACTOR))
 
 /* Warnings that break when something has taken too long. */
 #define RULES_OF_WAITING (RULE_BIT(INV_PROGRESS) | RULE_BIT(INV_NO_LOCK_FOREVER))

@@ -106,3 +106,13 @@ bool step_changes_user_data(const struct model_plan *p, const struct instr *k)
         return p->tables[k->table].kind == TABLE_PLAIN && k->origin == 0 && !step_is_script(p, k);
     return step_is(k, CHANGES_DATA);
 }
+
+uint16_t step_service(const struct model_plan *p, const struct instr *k)
+{
+    return k->table != NONE16   ? p->tables[k->table].service
+           : k->reg != NONE16   ? p->stores[p->registers[k->reg].store].service
+           : k->store != NONE16 ? p->stores[k->store].service
+           : k->queue != NONE16 ? p->queues[k->queue].service
+           : k->lock != NONE16  ? p->locks[k->lock].service
+                                : NONE16;
+}

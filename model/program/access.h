@@ -53,5 +53,7 @@ name_id step_server_name(const struct model_plan *p, const struct instr *k);
 /* A side effect, or a write of the user's data. A row of a lock or a queue is no such data, and neither is what a
  * protocol writes into its tables. Of a script, the steps inside it count. */
 bool step_changes_user_data(const struct model_plan *p, const struct instr *k);
+/* The service that it asks. NONE16: it sends no request, or only a ping. */
+uint16_t step_service(const struct model_plan *p, const struct instr *k);
 
 #endif

@@ -52,3 +52,8 @@ uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most)
 {
     return own_rules_undecided(s, out, invariants_undecided(&scratch_of(s)->judge, out, most), most);
 }
+
+uint16_t query_resource_of(struct sim *s, const struct violation *v)
+{
+    return v->resource == NONE16 ? NONE16 : judge_lock(&scratch_of(s)->judge, v->resource);
+}

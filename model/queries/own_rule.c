@@ -57,6 +57,12 @@ static struct window *windows_of(const struct own_judge *j, const struct own_lin
 
 static bool is_broken(const struct own_judge *j, const struct own_line *l) { return j->state->broken >> l->rule & 1; }
 
+static void note_line(const struct own_judge *j, const struct own_line *l, uint8_t bit)
+{
+    if (j->p->ran != NULL)
+        j->p->ran[ran_trigger(j->p, (uint32_t)(l - j->p->own_lines))] |= bit;
+}
+
 /* --- conditions --------------------------------------------------------------------------------- */
 
 bool pattern_matches(const struct pattern *p, const struct record *r)
@@ -225,8 +231,7 @@ static void line_hears(struct own_judge *j, const struct own_line *l, const stru
     }
     if (l->when != OWN_AFTER || !hears_pattern(j, &l->after, r))
         return;
-    if (j->p->ran != NULL)
-        j->p->ran[ran_trigger(j->p, (uint32_t)(l - j->p->own_lines))] = 1;
+    note_line(j, l, RAN_TRIGGERED);
     if (l->within > 0)
         w[merge_windows(j, l)] = (struct window){r->at, number, 0, true};
     else
@@ -323,6 +328,8 @@ APART static void judge_lines(struct own_judge *j)
             judge_after_within(j, l, anew);
         else
             judge_always_within(j, l, anew, as_before & 1);
+        if (RARELY(memory->excused) && windows_of(j, l)->open && !forbids(j, l))
+            note_line(j, l, RAN_EXCUSED);
     }
     for (uint32_t i = memory->earlier + 1U; i < j->state->n_violations && services_changed(m_of(s)); i++)
         memory->joined |= UINT64_C(1) << i;
@@ -408,6 +415,7 @@ void own_rules_expire(struct sim *s)
         ASSERT(l->within > 0);
         if (!forbids(j, l) && no_worker_is_left(m_of(s), j->judge)) {
             j->own_memory->deserted |= UINT64_C(1) << l->rule;
+            note_line(j, l, RAN_EXCUSED);
             continue;
         }
         w->open = false;
@@ -493,11 +501,21 @@ static bool is_excused_at_end(const struct own_judge *j, const struct own_line *
         return true;
     if (outages == 0)
         return false;
-    if (j->p->flow != NULL && query_service_is_gone(j->s, j->p->flow->is_service))
+    if (j->p->flow != NULL && query_services_gone(j->s, j->p->flow->is_service) != 0)
         return true;
     if (windows_of(j, l)->since == TRUE_AT_START && !sim_faults_outstanding(j->s))
         return false;
     return is_stranded(j->s, outages) || request_was_never_made(m_of(j->s));
+}
+
+/* No verdict depends on this, so a sweep must not see its comparisons. */
+static void note_if_false(struct own_judge *j, const struct own_line *l)
+{
+    struct gauge *gauge = sim_gauge(j->s, NULL);
+    j->facts_seen = windows_of(j, l)->seen;
+    if (j->p->ran != NULL && !own_line_holds(j->s, l))
+        note_line(j, l, RAN_EXCUSED);
+    sim_gauge(j->s, gauge);
 }
 
 void own_rules_end(struct sim *s)
@@ -505,8 +523,11 @@ void own_rules_end(struct sim *s)
     struct own_judge *j = judge_of(s);
     for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
         const struct own_line *l = &j->p->own_lines[i];
-        if (l->when == OWN_END && !is_broken(j, l) && !is_excused_at_end(j, l) &&
-            !is_true(j, l, windows_of(j, l)->seen))
+        if (l->when != OWN_END || is_broken(j, l))
+            continue;
+        if (is_excused_at_end(j, l))
+            note_if_false(j, l);
+        else if (!is_true(j, l, windows_of(j, l)->seen))
             break_rule(j, l, windows_of(j, l), -1);
     }
 }

@@ -73,7 +73,7 @@ struct worker_starts {
 struct worker_starts query_starts(struct sim *s, uint16_t process);
 
 /* Whether a service is down, and no worker of its kind is left. is_service: as in struct flow. */
-bool query_service_is_gone(struct sim *s, const uint8_t *is_service);
+uint64_t query_services_gone(struct sim *s, const uint8_t *is_service); /* the components in which that is so */
 
 struct value query_row_key(struct sim *s, uint32_t row); /* TAG_NONE: the row is not there */
 /* How often side effects with one name and key have happened. Without a key, the job takes its place. */
@@ -118,7 +118,8 @@ bool query_end_matters(struct sim *s);
 
 /* Violations so far, in order of the records that broke them; at most one for each invariant. */
 uint32_t query_violations(struct sim *s, const struct violation **out);
-const uint32_t *query_violation_count(struct sim *s); /* it stays up to date */
+uint16_t query_resource_of(struct sim *s, const struct violation *v); /* NONE16: it is about no lock or job */
+const uint32_t *query_violation_count(struct sim *s);                 /* it stays up to date */
 /* The rules that were broken by the same write as this one, a bit each. */
 uint64_t query_broken_with(struct sim *s, uint32_t invariant);
 

@@ -9,6 +9,8 @@
  */
 #include "model/queries/workers_left.h"
 
+#include "model/program/access.h"
+#include "model/program/components.h"
 #include "model/program/graph.h"
 #include "model/queries/query.h"
 
@@ -74,6 +76,8 @@ static bool changes_something(const struct instr *k)
 /* Whether both have a step that makes the same change. So a program shares work with itself, unless it only watches. */
 static bool share_work(const struct model_plan *p, uint16_t one, uint16_t other)
 {
+    if (component_of_client(p, one) != component_of_client(p, other))
+        return false;
     const struct instr *one_end = &p->code[program_end(p, one)], *other_end = &p->code[program_end(p, other)];
     for (const struct instr *a = &p->code[p->clients[one].code]; a < one_end; a++)
         for (const struct instr *b = &p->code[p->clients[other].code]; changes_something(a) && b < other_end; b++)
@@ -108,17 +112,6 @@ static bool is_served(const struct m *m, uint16_t client, uint16_t service)
     return voters > 0 ? 2 * n > voters : reaches(m, client, service);
 }
 
-/* NONE16: it sends no request, or only a ping. */
-static uint16_t service_of_step(const struct model_plan *p, const struct instr *k)
-{
-    return k->table != NONE16   ? p->tables[k->table].service
-           : k->reg != NONE16   ? p->stores[p->registers[k->reg].store].service
-           : k->store != NONE16 ? p->stores[k->store].service
-           : k->queue != NONE16 ? p->queues[k->queue].service
-           : k->lock != NONE16  ? p->locks[k->lock].service
-                                : NONE16;
-}
-
 /* A custom lock is taken to need a majority of its servers, as Redlock does. */
 static bool reaches_its_servers(const struct m *m, uint16_t client, bool any_server)
 {
@@ -126,7 +119,7 @@ static bool reaches_its_servers(const struct m *m, uint16_t client, bool any_ser
     uint64_t counted = 0; /* machines of custom locks */
     int32_t votes = 0;
     for (uint32_t pc = m->p->clients[client].code, end = program_end(m->p, client); pc < end; pc++) {
-        uint16_t service = service_of_step(m->p, &m->p->code[pc]);
+        uint16_t service = step_service(m->p, &m->p->code[pc]);
         if (service == NONE16)
             continue;
         bool served = is_served(m, client, service);
@@ -152,23 +145,28 @@ static bool is_cut_off(const struct m *m, uint16_t client, bool any_server)
 }
 
 /* A spare that has ended too early counts as one that is left: a better design would have kept it waiting. */
+static bool can_stand_in(const struct m *m, uint16_t client, bool any_server)
+{
+    if (m->clients[client].stage != STAGE_ENDED || starts_again(m, client_process(m, client)))
+        return true;
+    for (uint16_t k = 0; k < m->p->n_clients; k++)
+        if (k != client && is_working_program(m, k) && is_cut_off(m, k, any_server) && share_work(m->p, client, k))
+            return true;
+    return false;
+}
+
 bool workers_are_stranded(const struct m *m, bool any_server)
 {
-    bool any_cut_off = false;
+    uint64_t cut_off = 0, served = 0; /* components */
     for (uint16_t i = 0; i < m->p->n_clients; i++) {
-        if (!is_working_program(m, i))
+        if (served & component_of_client(m->p, i) || !is_working_program(m, i))
             continue;
-        if (is_cut_off(m, i, any_server)) {
-            any_cut_off = true;
-            continue;
-        }
-        if (m->clients[i].stage != STAGE_ENDED || starts_again(m, client_process(m, i)))
-            return false;
-        for (uint16_t k = 0; k < m->p->n_clients; k++)
-            if (k != i && is_working_program(m, k) && is_cut_off(m, k, any_server) && share_work(m->p, i, k))
-                return false;
+        if (is_cut_off(m, i, any_server))
+            cut_off |= component_of_client(m->p, i);
+        else if (can_stand_in(m, i, any_server))
+            served |= component_of_client(m->p, i);
     }
-    return any_cut_off;
+    return (cut_off & ~served) != 0;
 }
 
 /* --- who comes back ------------------------------------------------------------------------------- */
@@ -227,13 +225,14 @@ static bool was_last_sender(const struct m *m, uint16_t client)
     return true;
 }
 
-bool query_service_is_gone(struct sim *s, const uint8_t *is_service)
+uint64_t query_services_gone(struct sim *s, const uint8_t *is_service)
 {
     const struct m *m = m_of(s);
+    uint64_t components = 0;
     for (uint16_t i = 0; i < m->p->n_clients; i++)
         if (is_service[client_process(m, i)] && (was_last_of_its_kind(m, i) || was_last_sender(m, i)))
-            return true;
-    return false;
+            components |= component_of_client(m->p, i);
+    return components;
 }
 
 bool request_was_never_made(const struct m *m)

@@ -322,7 +322,7 @@ bool statement_only_notes_time(const struct model_plan *p, const struct instr *k
     const struct ids sets = p->statements[k->statement].sets;
     for (uint32_t i = sets.first; i < sets.first + sets.n; i++) {
         const uint32_t column = p->sets[i].column;
-        if (!column_is_data(&p->roster, &p->tables[k->table], column))
+        if (!column_is_data(&p->roster, &p->tables[k->table], column) || column_is_part_of_grant(p, k->table, column))
             continue;
         if (kind_of_value(p, k, p->sets[i].expr) != VALUE_TIME ||
             (statement_sets_only_data(p, k) && !claim_tests(p, k->table, column)))

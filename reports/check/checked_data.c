@@ -29,7 +29,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         JSON_FIELDS(t, "why", cell_why(k, cell), "harmless_runs", cell->harmless_runs, "harmless_up_to_ns",
                     cell->lengths.harmless_up_to);
     if (cell->kind == CELL_HARM || cell_is_lesser(cell->kind))
-        JSON_FIELDS(t, "rule", (const char *)cell->rule);
+        JSON_FIELDS(t, "rule", (const char *)cell->rule, "severity", severity_name[cell_severity(d, cell)]);
     if (cell->kind >= CELL_TWO_HOLDERS && row == ROW_OWN_FAULTS)
         JSON_FIELDS(t, "case", scenario_case_name(d->written, cell->own_case));
     if (cell->kind != CELL_HARM)
@@ -103,6 +103,7 @@ static void json_answer(struct text *t, const struct design *d)
         if (design_doubts(d) >> i & 1)
             JSON_ITEMS(t, doubt_text(d, i));
     text_char(t, ']');
+    caveats_json(t, &d->answer->caveats);
     json_open(t, "never_ran", '[');
     for (uint32_t line = 1; line < LINES_MAX && design_worst(d) < CELL_UNDECIDED; line++)
         if (line_set_has(&d->answer->never_ran, line))
@@ -112,7 +113,7 @@ static void json_answer(struct text *t, const struct design *d)
 
 static void json_cells(struct text *t, const struct checked *k, const struct design *d)
 {
-    JSON_FIELDS(t, "result", result_name[design_worst(d)]);
+    JSON_FIELDS(t, "result", result_name[design_worst(d)], "severity", severity_name[design_severity(d)]);
     if (design_gap(d) != GAP_NONE)
         JSON_FIELDS(t, "why", checked_gap(d));
     json_open(t, "cells", '[');

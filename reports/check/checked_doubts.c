@@ -124,6 +124,12 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return late_text(d, d->answer->reached.late);
     if (doubt == DOUBT_UNJUDGED)
         return unjudged_text(d);
+    if (doubt == DOUBT_EXCUSED)
+        return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
+                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_EXCUSED_DEADLINE));
+    if (doubt == DOUBT_ONE_RUN)
+        return PHRASE("a fault may make {} false, which was not judged",
+                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_OUTSIDE_RULE));
     return PHRASE("a transaction may fail in a deadlock, and not be tried again");
 }
 
@@ -134,6 +140,14 @@ struct text doubts_text(const struct design *d)
         if (design_doubts(d) >> i & 1)
             SAY(&t, "[?, and if ]{}", t.n > 0, doubt_text(d, i));
     return t;
+}
+
+struct text caveats_sentence(const struct design *d, uint32_t kinds)
+{
+    for (uint32_t kind = 0; kind < CAVEAT_KINDS; kind++)
+        if (design_doubts(d) >> caveat_table[kind].doubt & 1)
+            kinds &= ~(1U << kind);
+    return d->answer == NULL ? (struct text){0} : PHRASE("[Not judged: {}.]", caveats_text(&d->answer->caveats, kinds));
 }
 
 static int64_t calm_count(const struct design *d, const struct subject *effect)
@@ -201,6 +215,9 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
         return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
                       "token: model "
                       "it as a `write` to a store.");
+    if (doubt == DOUBT_EXCUSED)
+        return PHRASE(
+            "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
@@ -213,7 +230,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_DEADLOCK] = "it may fail",
                                                        [DOUBT_ORDER] = "any order is fine",
                                                        [DOUBT_SKIPPED] = "that work may be skipped",
-                                                       [DOUBT_LATE] = "a side effect may come late"};
+                                                       [DOUBT_LATE] = "a side effect may come late",
+                                                       [DOUBT_EXCUSED] = "it need not"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)
@@ -223,8 +241,14 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                     d->c->sim.names->text[repeated.owner], calm_count(d, &repeated) == 1, calm_count(d, &repeated)));
     if (design_worst(d) >= CELL_HALF_DONE) {
         each(t, k, PHRASE("[No [?other ]harm was found, if {}.]", design_worst(d) != CELL_UNDECIDED, doubts_text(d)));
+        each(t, k, caveats_sentence(d, UINT32_MAX));
         return;
     }
+    if (design_doubts(d) >> DOUBT_ONE_RUN & 1)
+        each(t, k,
+             PHRASE("To have an `after` line judged, indent it below a line such as `rule NAME \"what must hold\"`. "
+                    "If a line is only about the run of one case, begin it with `\\[{}\\]`.",
+                    d->c->name));
     unjudged_advice(t, k, each);
     for (uint32_t i = 0; i < NAMED_DOUBTS; i++) {
         if (!(design_doubts(d) >> i & 1))

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # verdicts_test.sh: `check` gives each design in verdicts/ the answer of its `# check:` line, and prints its `# says:` lines.
-# The answers are model-labelled. `A or B` allows both. With `# decided`, no cell may be undecided.
+# The answers are model-labelled. `A or B` allows both, and `safe` includes `safe-if`.
+# With `# decided`, no cell may be undecided.
 # Slow: it works out some fifty tables.
 . sim/tests/outside.sh
 
@@ -17,7 +18,8 @@ for file in "$tree"/reports/check/verdicts/*.fence; do
     name="the answer for ${file##*/}"
     "$fencepost" check "$file" -j 1 >out 2>err
     case $?:$(head -n 1 out) in
-    0:SAFE:* | '0:SAFE, if '*) answer=safe ;;
+    0:SAFE:*) answer=safe ;;
+    '0:SAFE, if '*) answer='safe(-if)?' ;;
     '0:HALF DONE:'*) answer=half-done ;;
     '1:NOT SAFE:'*) answer=not-safe ;;
     4:UNDECIDED:*) answer=undecided ;;

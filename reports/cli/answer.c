@@ -77,7 +77,7 @@ static struct text part_text(enum answer_part part)
         if (item->part != part)
             continue;
         bool several = item->n_cases > 1, of_some = item->n_cases < answer.n_cases;
-        if (part == ANSWER_VERDICT)
+        if (part == ANSWER_SEEN || part == ANSWER_VERDICT)
             SAY(&t, "case[?s] {}: {}\n", several, &item->cases, &item->words);
         else if (part == ANSWER_NOTE)
             SAY(&t, "  Note[? on case[?s] {}]: {}.\n", of_some, several, &item->cases, &item->words);
@@ -88,6 +88,8 @@ static struct text part_text(enum answer_part part)
     }
     return t;
 }
+
+static struct text verdicts_text(void) { return PHRASE("{}{}", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT)); }
 
 static void add_whole(struct text *t, bool has_details)
 {
@@ -101,7 +103,7 @@ static void add_whole(struct text *t, bool has_details)
     SAY(&end, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
     for (size_t i = 0; i < limits.n + end.n; i++)
         room -= (i < limits.n ? limits.bytes[i] : end.bytes[i - limits.n]) == '\n';
-    room -= answer_fold(t, part_text(ANSWER_VERDICT), room - (notes.n > 0));
+    room -= answer_fold(t, verdicts_text(), room - (notes.n > 0));
     SAY(t, "{}", limits);
     (void)answer_fold(t, notes, room > 0 ? room : 1);
     SAY(t, "{}", end);
@@ -110,8 +112,7 @@ static void add_whole(struct text *t, bool has_details)
 void answer_take(struct text *t, bool has_details)
 {
     if (answer.n_cases > 0 && answer.follows_finding)
-        (void)answer_fold(t, PHRASE("{}[?--verbose has the limits of that]", part_text(ANSWER_VERDICT), has_details),
-                          1);
+        (void)answer_fold(t, PHRASE("{}[?--verbose has the limits of that]", verdicts_text(), has_details), 1);
     else if (answer.n_cases > 0)
         add_whole(t, has_details);
     for (uint32_t i = 0; i < answer.n; i++) {

@@ -20,6 +20,7 @@
 #define ANSWER_LINES 8
 
 enum answer_part {
+    ANSWER_SEEN, /* harm or half-done work that the search does not count. It comes before all verdicts */
     ANSWER_VERDICT,
     ANSWER_REACHED,
     ANSWER_TRIED,

@@ -15,7 +15,7 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     set -- $search
     check "$1 keeps its limits when it finds nothing" 0 "$@" fenced.fence
     is_short
-    first_line out '(line 23 was not checked)'
+    first_line out '(line 23 was not checked'
     says "the faults of the \`may\` lines, up to 20s long"
     says 'Not tried: other orders of simultaneous events'
     says 'These safeguards were on: lease-check, store-token'

@@ -124,9 +124,12 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
         text_add(t, z->faults == 1 ? "minimal: without a fault" : "minimal: no schedule with fewer faults");
         text_add(t, beside);
         text_add(t, z->faults == 1 ? " it " : " ");
-        text_add(t, reached          ? z->faults == 1 ? "is not reached" : "reaches it"
-                    : z->faults == 1 ? "holds"
-                                     : "breaks it");
+        if (reached)
+            SAY(t, "[?is not reached|reaches it]", z->faults == 1);
+        else if (target->goal.harm)
+            SAY(t, "[?does no such harm|does such harm]", z->faults == 1);
+        else
+            SAY(t, "[?holds|breaks it]", z->faults == 1);
         text_add(t, " (fully searched: ");
         if (reached)
             text_count(t, z->last.schedules, "schedule", "schedules");
@@ -177,12 +180,22 @@ void finding_add_endless(struct text *t, const struct finding_told *f)
         text_add(t, "; it misses this deadline only under faults that never end");
 }
 
+static bool is_harmless(const struct finding_told *f)
+{
+    return !is_reached(f->z->culprit) && f->severity < SEVERITY_HARM;
+}
+
+static struct text case_and_severity(const struct finding_told *f)
+{
+    if (f->has_harm_beside)
+        return PHRASE("case {:shown}: no harm in this run, but other faults do harm; ", f->target->name);
+    return PHRASE("case {:shown}: [?{}]", f->target->name, is_harmless(f), lesser_severity_words(f->severity));
+}
+
 void finding_add_words(struct text *t, const struct finding_told *f)
 {
     const struct shrunk *z = f->z;
-    text_add(t, "case ");
-    text_shown(t, f->target->name);
-    text_add(t, ": ");
+    SAY(t, "{}", case_and_severity(f));
     finding_add_break(t, f->target->sp, z->culprit, z->at, finding_line(f->target, z->culprit));
     if (!f->o->verbose) {
         SAY(t, ", with {#fault|faults}[? besides those in the file]", z->faults, f->target->sp->own > 0);
@@ -250,7 +263,8 @@ static void add_error(struct text *t, const struct finding_told *f)
 
 static bool is_excused(const struct finding_told *f)
 {
-    return f->z->culprit.invariant < RULES && f->player->run->result.excused >> f->z->culprit.invariant & 1;
+    return is_harmless(f) && f->z->culprit.invariant < RULES &&
+           f->player->run->result.excused >> f->z->culprit.invariant & 1;
 }
 
 static void add_faults(struct text *t, const struct finding_told *f, const struct found_lines *lines)
@@ -279,6 +293,9 @@ static void add_details(struct text *t, const struct finding_told *f, const stru
     if (!f->o->verbose)
         add_faults(t, f, lines);
     SAY(t, "{}", notes);
+    if (is_harmless(f) && f->o->look.find == 0)
+        SAY(t, "  [?No harm was found in {:grouped} further schedules. ]To search only for harm, use `--find harm`.\n",
+            f->looked_on > 0 && !f->has_harm_beside, f->looked_on);
 }
 
 void finding_add_details(struct text *t, const struct finding_told *f)
@@ -358,8 +375,10 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
         text_key_bool(t, "needs_endless_faults", true);
     if (f->split_brain != NULL)
         text_key_text(t, "split_brain", f->split_brain);
+    text_key_text(t, "severity", severity_name[f->severity]);
     text_key_text(t, "scenario", text);
     text_char(t, '}');
+    text_key_text(t, "severity", severity_name[finding_worst(f)]);
     found_free(&lines);
     return good ? STATUS_GOOD : front_no_memory();
 }
@@ -385,6 +404,8 @@ int finding_put(const struct finding_told *f, struct text *said)
     if (!json) {
         if (said->n == 0)
             finding_add_words(said, &made.of);
+        else
+            *said = PHRASE("{}{}", case_and_severity(&made.of), *said);
         finding_add_details(said, &made.of);
         status = front_worse(status, front_put_complaint(said));
         answer_follows_finding();
@@ -397,7 +418,7 @@ int finding_put(const struct finding_told *f, struct text *said)
     if (made.text != NULL && (!json || f->o->output != NULL))
         status = front_worse(status, write_result_file(f->o, made.text, made.length));
     if (status == STATUS_GOOD && !json) { /* after the file, so that it is the last thing on the screen */
-        finding_add_next(said, f, f->o->output);
+        finding_add_next(said, &made.of, f->o->output);
         status = front_put_complaint(said);
     }
     finding_unmake(&made);

@@ -16,8 +16,17 @@ struct finding_told {
     const struct shrink_options *so; /* by which z was shrunk */
     const struct discovery *by;      /* the samples': after how many, by which arm; NULL: they did not find it */
     const char *how;                 /* where it is from, for the file; NULL: not said */
-    const char *split_brain;         /* its sentence, which finding_make() sets; NULL: it has none */
+    bool looks_on;                   /* if it does no harm, a short search for harm follows */
+    /* finding_make() sets the rest. */
+    const char *split_brain; /* its sentence; NULL: it has none */
+    enum severity severity;  /* of its run, once that has settled */
+    uint64_t looked_on;      /* the schedules of that search */
+    bool has_harm_beside;    /* it found some, which does not take this finding's place */
 };
+static inline enum severity finding_worst(const struct finding_told *f)
+{
+    return f->has_harm_beside ? SEVERITY_HARM : f->severity;
+}
 
 /* As the command line asks for it; said on a terminal, and stopped by a signal. */
 struct shrink_options finding_shrinks(const struct options *o);
@@ -52,13 +61,14 @@ struct finding_made {
     struct text split_brain;
     struct finding_told of; /* what the file is of, with all that stands in the notes */
     struct fewer *fewer;    /* owns that, where programs or jobs were left out */
+    struct fewer *harmful;  /* the same, where a finding with harm has replaced one without */
 };
 
 /* Returns STATUS_GOOD, or what went wrong; to be unmade in any case. What f points to outlives it. */
 int finding_make(const struct finding_told *f, struct finding_made *out);
 void finding_unmake(struct finding_made *m);
 
-/* Makes the file, tells of it, and writes it where it goes. said: words for standard error, or none, and
+/* Makes the file, tells of it, and writes it where it goes. said: the words behind "case NAME: ", or none, and
  * finding_add_words() has them; with --json an object that was begun, to which "finding":{...} is added, with the file
  * in it. Returns STATUS_GOOD, or what went wrong. */
 int finding_put(const struct finding_told *f, struct text *said);

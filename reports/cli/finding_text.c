@@ -7,16 +7,32 @@
 #include <stdlib.h>
 
 #include "fuzz/shrink/convert.h"
+#include "fuzz/shrink/ordinary.h"
 #include "fuzz/shrink/parts.h"
 #include "reports/verdict/split_brain_words.h"
 
-/* Its case, without what it breaks without. */
+/* The search for harm that follows a finding without any. Its events are limited for the sake of very long runs. */
+#define LOOK_ON_SCHEDULES 5000
+#define LOOK_ON_STEPS 20000000
+#define LOOK_ON_WORK 1000000
+
+/* The same case in another space, such as one without the parts that the finding does not need. */
 struct fewer {
     struct loaded l;
     struct target target;
     struct player *player;
     struct shrunk z;
 };
+
+static int judge_text(struct finding_told *f, const struct space *searched, const char *text, size_t length)
+{
+    struct diags diags = {0};
+    struct scenario *s = scenario_parse(text, length, "found", NULL, 0, &diags);
+    bool no_memory = false;
+    f->severity = found_severity(s, searched, NULL, &no_memory);
+    scenario_free(s);
+    return no_memory ? front_no_memory() : STATUS_GOOD;
+}
 
 /* malloc'd. NULL: *status says why. */
 static char *scenario_text_of(const struct finding_told *f, uint32_t without, uint32_t put_back, size_t *length,
@@ -31,7 +47,7 @@ static char *scenario_text_of(const struct finding_told *f, uint32_t without, ui
     finding_add_certificate(&proof, target, z);
     const char *notes[] = {text_c(&what), text_c(&proof), f->how};
     const struct found_file file = {
-        .without = without, .put_back = put_back, .notes = notes, .n_notes = f->how != NULL ? 3 : 2};
+        .without = without, .put_back = put_back, .notes = notes, .n_notes = f->how != NULL ? 3 : 2, .settles = true};
     if (!what.failed && !proof.failed)
         text = found_text(target->scenario, target->case_index, f->player, &z->schedule, z->culprit, &file, length,
                           &good);
@@ -73,12 +89,13 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     struct diags diags = {0};
     struct converted from;
     how.look.rediscover = f->o->look.rediscover > 0 ? f->o->look.rediscover : 1 + STRIP_ALL;
+    how.look.harm = f->target->goal.harm;
     how.n_cases = 0;
     how.without = how.put_back = 0;
     how.without_all = false;
     /* The file says `violates`, and not which signs are looked for. */
-    if (invariant_table[invariant].kind == INV_SIGN && !is_old_leader(f->target->sp, invariant))
-        how.look.signs |= RULE_BIT(invariant);
+    if (!is_old_leader(f->target->sp, invariant))
+        how.look.signs |= signs_among(RULE_BIT(invariant));
     struct compiled *c = scenario_compile(w->l.scenario, 0, 0, 0, &diags);
     bool good = c != NULL && target_open(&w->target, &w->l, 0, &how) == STATUS_GOOD;
     if (good)
@@ -118,7 +135,10 @@ static int take_fewer(struct finding_made *m)
         of.z = &w->z;
         text = scenario_text_of(&of, 0, 0, &length, &status);
     }
-    if (text == NULL || status != STATUS_GOOD) {
+    if (text != NULL && status == STATUS_GOOD)
+        status = judge_text(&of, m->of.target->sp, text, length);
+    /* Without its writers, for example, a lock would protect no data, and two holders would be harm. */
+    if (text == NULL || status != STATUS_GOOD || of.severity != m->of.severity) {
         free(text);
         fewer_free(w);
         return status;
@@ -139,7 +159,7 @@ static int describe_split_brain(struct finding_made *m)
     struct run *r = c == NULL ? NULL : run_with_result(c);
     if (r != NULL)
         m->split_brain = split_brain_sentence(r);
-    if (m->split_brain.n > 0 && is_old_leader(m->of.target->sp, m->of.z->culprit.invariant) &&
+    if (m->split_brain.n > 0 && blames_old_leader(m->of.target->sp, r, m->of.z->culprit.invariant) &&
         old_leader_harm(r, true, m->of.z->at) == NS_NEVER)
         text_add(&m->split_brain, ", but the old leader does not step down once the faults are over");
     if (m->split_brain.n > 0)
@@ -151,12 +171,14 @@ static int describe_split_brain(struct finding_made *m)
     return status;
 }
 
-int finding_make(const struct finding_told *f, struct finding_made *out)
+static int make_file(const struct finding_told *f, struct finding_made *out)
 {
     int status = STATUS_GOOD;
     *out = (struct finding_made){.of = *f};
     out->text = scenario_text_of(f, front_without(f->o, f->target->scenario), front_put_back(f->o, f->target->scenario),
                                  &out->length, &status);
+    if (status == STATUS_GOOD)
+        status = judge_text(&out->of, f->target->sp, out->text, out->length);
     /* A rule of the file could break just because a program is gone, so its findings keep all parts. */
     if (status == STATUS_GOOD && !f->so->as_is && !shrink_is_late(f->so) && f->z->culprit.invariant < INVARIANTS)
         status = take_fewer(out);
@@ -165,9 +187,56 @@ int finding_make(const struct finding_told *f, struct finding_made *out)
     return status;
 }
 
+/* Puts what the search for harm has found into the place of *out. It takes over that search's target. */
+static int replace_by_harm(const struct finding_told *f, struct harm_search *h, struct finding_made *out)
+{
+    struct fewer *w = calloc(1, sizeof *w);
+    if (w == NULL)
+        return front_no_memory();
+    struct discovery *d = &h->finding;
+    w->target = h->target;
+    h->target = (struct target){0};
+    w->player = player_new(w->target.sp, w->target.wanted);
+    if (w->player == NULL || !ordinary_first(w->player, f->so, 2, &d->schedule, &d->culprit, &d->at) ||
+        !shrink(w->player, &d->schedule, d->culprit, f->so, &w->z)) {
+        fewer_free(w);
+        return front_no_memory();
+    }
+    struct finding_told harmful = *f;
+    harmful.target = &w->target;
+    harmful.player = w->player;
+    harmful.z = &w->z;
+    finding_unmake(out);
+    const int status = make_file(&harmful, out);
+    out->harmful = w;
+    return status;
+}
+
+int finding_make(const struct finding_told *f, struct finding_made *out)
+{
+    int status = make_file(f, out);
+    if (status != STATUS_GOOD || !f->looks_on || out->of.severity == SEVERITY_HARM || looking_stopped())
+        return status;
+    /* The harm may have gone with a fault that shrinking removed. */
+    struct harm_search h = {.rules = UINT64_MAX,
+                            .suspect = f->by != NULL ? &f->by->schedule : NULL,
+                            .faults = 1,
+                            .work = LOOK_ON_WORK,
+                            .schedules = LOOK_ON_SCHEDULES,
+                            .steps = LOOK_ON_STEPS};
+    status = search_for_harm(&h, f->target, f->o);
+    out->of.looked_on = h.played;
+    out->of.has_harm_beside = h.found;
+    if (status == STATUS_GOOD && h.found && f->o->look.state == NULL) /* a folder has a file for each broken rule */
+        status = replace_by_harm(f, &h, out);
+    target_close(&h.target);
+    return status;
+}
+
 void finding_unmake(struct finding_made *m)
 {
     free(m->text);
     text_free(&m->split_brain);
     fewer_free(m->fewer);
+    fewer_free(m->harmful);
 }

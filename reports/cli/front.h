@@ -36,6 +36,7 @@ struct looking {
     unsigned arms;                       /* bits of enum arm */
     uint64_t find;                       /* bits INV_x; 0: what makes the verdict */
     const char *find_own[OWN_RULES_MAX]; /* names that only a file can know; name i is bit INVARIANTS + i of `find` */
+    bool harm;                           /* as `--find harm`, also if the file has a rule of that name */
     rule_set signs;                      /* bits INV_x of signs that count besides */
     bool reaches;                        /* looks for situations: */
     struct situation_set reach;

@@ -145,10 +145,10 @@ int looking_take_find(const char *value, struct options *o)
 
 static int complain_no_rule(const struct model_plan *p, const char *value)
 {
-    const char *names[RULES + 1] = {"split-brain"};
+    const char *names[RULES + 2] = {"split-brain", FIND_HARM};
     for (uint32_t i = 0; i < n_rules(p); i++)
-        names[i + 1] = rule_of(p, i)->name;
-    const char *near = nearest_word(value, strlen(value), names, n_rules(p) + 1);
+        names[i + 2] = rule_of(p, i)->name;
+    const char *near = nearest_word(value, strlen(value), names, n_rules(p) + 2);
     if (near != NULL)
         front_complain("no rule '%s'; did you mean '%s'?", value, near);
     else
@@ -299,29 +299,20 @@ static int complain_space(const struct target *t, enum space_problem problem, co
     return STATUS_WRONG;
 }
 
-rule_set target_signs(const struct options *o)
-{
-    rule_set signs = o->look.signs;
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (o->look.find >> i & 1 && invariant_table[i].kind == INV_SIGN)
-            signs |= RULE_BIT(i);
-    return signs;
-}
+rule_set target_signs(const struct options *o) { return o->look.signs | signs_among(o->look.find); }
 
-int target_rules(const struct model_plan *p, const struct options *o, uint64_t *rules)
+int target_goal(const struct model_plan *p, const struct options *o, struct goal *goal)
 {
     for (uint32_t i = 0; i < RULES; i++) {
         if (!(o->look.find >> i & 1))
             continue;
-        uint32_t rule = rule_named(p, name_to_find(o, i));
-        if (rule == NONE32)
+        if (!goal_add(goal, p, name_to_find(o, i)))
             return complain_no_rule(p, name_to_find(o, i));
-        if (p->hidden_rules >> rule & 1) {
+        if (p->hidden_rules & goal->rules) {
             front_complain("--find names %s, but the file ignores that rule; remove its `ignore rule` line",
                            name_to_find(o, i));
             return STATUS_WRONG;
         }
-        *rules |= RULE_BIT(rule);
     }
     return STATUS_GOOD;
 }
@@ -342,16 +333,19 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         t->scenario = t->stripped;
         t->case_index = 0;
     }
-    rule_set signs = target_signs(o) | (o->look.reaches || o->look.find != 0 ? 0 : RULE_BIT(INV_RIGHT_RESULT));
-    enum space_problem problem = space_new(t->scenario, t->case_index, front_without(o, t->scenario),
-                                           front_put_back(o, t->scenario), signs, &diags, &t->sp);
-    if (problem != SPACE_OK)
-        return complain_space(t, problem, &diags);
-    if (asks_for_split_brain(o->look.find) && !(o->look.signs & OVERLAP_RULES) &&
-        !split_brain_excuse_old_leaders(t->sp))
-        return front_no_memory();
-    t->wanted = o->look.reaches || o->look.find != 0 ? 0 : player_verdict(t->sp) | ERRORS_WANTED;
-    return target_rules(&t->sp->c.model, o, &t->wanted);
+    t->goal = (struct goal){.signs = o->look.signs, .harm = o->look.harm, .situations = o->look.reaches};
+    int status = STATUS_GOOD;
+    if (o->look.find != 0) {
+        struct compiled *c = scenario_compile(t->scenario, t->case_index, front_without(o, t->scenario),
+                                              front_put_back(o, t->scenario), &diags);
+        status = c == NULL ? front_complain_diags(l, l->file.path, &diags) : target_goal(&c->model, o, &t->goal);
+        compiled_free(c);
+    }
+    if (status != STATUS_GOOD)
+        return status;
+    const enum space_problem problem = goal_open(&t->goal, t->scenario, t->case_index, front_without(o, t->scenario),
+                                                 front_put_back(o, t->scenario), &diags, &t->sp, &t->wanted);
+    return complain_space(t, problem, &diags);
 }
 
 int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)

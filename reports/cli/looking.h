@@ -11,6 +11,7 @@
 #include "fuzz/schedules/interrupt.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
+#include "fuzz/search/goal.h"
 #include "fuzz/search/search.h"
 #include "fuzz/shrink/shrink.h"
 #include "reports/cli/answer.h"
@@ -54,15 +55,17 @@ struct target {
     uint32_t case_index;             /* in it */
     const char *name;                /* of the case */
     struct space *sp;
+    struct goal goal;
     uint64_t wanted;
+    bool is_resumed; /* an earlier command played a part of the search, so the space has not seen those runs */
     uint32_t without, put_back; /* gates, as the command line turns them */
     uint32_t own_faults;        /* of the file, before they were stripped */
 };
 
 /* Bits INV_x of the signs among what is to be found. */
 rule_set target_signs(const struct options *o);
-/* Adds the rules that --find names to *rules. Complains of a name that the file does not have. */
-int target_rules(const struct model_plan *p, const struct options *o, uint64_t *rules);
+/* Adds what --find names to the goal. Complains of a name that the file does not have. */
+int target_goal(const struct model_plan *p, const struct options *o, struct goal *goal);
 /* The space of a case; complains itself. t is to be closed in any case. */
 int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
 /* The same, but it refuses a search for split-brain where nothing can lead. */
@@ -110,10 +113,38 @@ int write_result_file(const struct options *o, const char *text, size_t length);
 int write_output(const char *path, const struct text *t);
 bool in_same_folder(const char *a, const char *b); /* of two files, which need not exist */
 
+/* --- harm that a search does not count (looking_harm.c) ------------------------------------------------ */
+
+/* A short second search of the same case, as with `--find harm`. */
+struct harm_search {
+    /* What to try, in this order. */
+    rule_set rules;
+    const struct schedule *suspect; /* or NULL */
+    uint32_t faults;                /* all schedules with at most so many, */
+    uint64_t work;                  /* as far as this lasts */
+    uint64_t schedules, steps;      /* samples, and their events at most */
+    /* What came of it. The caller closes the target in any case. */
+    struct target target;
+    bool found, is_complete;
+    struct discovery finding;
+    uint64_t played;
+};
+int search_for_harm(struct harm_search *h, const struct target *first, const struct options *o);
+
+/* What a search without a finding has seen all the same. */
+struct uncounted {
+    enum severity severity;
+    struct text words; /* for the first line of the answer; empty: there is nothing to say */
+};
+/* steps: those of that search. faults: the bound of `exhaust`; NONE32: it took samples. The caller frees the words. */
+struct uncounted looking_seen(const struct target *target, const struct options *o, uint32_t faults, uint64_t steps);
+/* Adds them to t as JSON, or as a line that the short answer gets too. It frees the words. */
+void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen);
+
 /* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
 
-/* For the first line of a result: " (line 16 was not checked)", or nothing. */
-void looking_add_first_limits(struct text *t, const struct target *target);
+/* For the first line of a result: " (line 16 was not checked)", or nothing. It frees the further limits, `more`. */
+void looking_add_first_limits(struct text *t, const struct target *target, struct text more);
 /* The lines that say which faults a search could add, and what it leaves out. The short answer gets them too. */
 void looking_add_limits(struct text *t, const struct target *target);
 void looking_json_limits(struct text *t, const struct target *target);

@@ -5,50 +5,46 @@
 #include "reports/cli/looking.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/caveat_words.h"
 #include "reports/verdict/reason.h"
 
-#define LINES_MAX 256
+#define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
     "the faults. To find every overlap, use --find single-holder";
-
-/* A search checks rules and `always` lines. Other expectations describe one run. */
-struct unchecked {
-    uint32_t line[LINES_MAX], n; /* those with `at end:` */
-    bool others;
-};
 
 struct text bounds_text(struct space_bounds b)
 {
     return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
 }
 
-static struct unchecked unchecked_of(struct text *t, const struct target *target)
+/* Its runs do not note which lines they have excused, so these are all that a fault can excuse. */
+static struct caveats caveats_of(struct text *t, struct arena *arena, const struct target *target)
 {
-    struct unchecked u = {.n = 0};
+    struct caveats all = {0};
     struct compiled *c = target_as_written(target);
-    t->failed |= c == NULL;
-    for (uint32_t i = 0; c != NULL && i < c->n_expectations; i++) {
-        const struct expectation *e = &c->expectations[i];
-        u.others |= e->when != EXPECT_END && e->when != EXPECT_ALWAYS;
-        if (e->when == EXPECT_END && u.n < LINES_MAX && (u.n == 0 || u.line[u.n - 1] != e->line))
-            u.line[u.n++] = e->line;
-    }
     if (c != NULL)
-        compiled_free(c);
-    return u;
+        caveats_add_case(arena, &all, c);
+    for (uint32_t i = 0; c != NULL && i < c->model.n_own_lines; i++)
+        caveats_add_excused(arena, &all, &c->model.own_lines[i]);
+    t->failed |= c == NULL || arena->failed;
+    compiled_free(c);
+    return arena->failed ? (struct caveats){0} : all;
 }
 
-void looking_add_first_limits(struct text *t, const struct target *target)
+void looking_add_first_limits(struct text *t, const struct target *target, struct text more)
 {
-    const struct unchecked u = unchecked_of(t, target);
-    bool unbounded = target->sp->unbounded;
-    SAY(t, "[? (faults[? without `up to`] last up to {:duration}]", unbounded, target->sp->said, target->sp->longest);
-    SAY(t, "[?[?; | (]line[?s] ]", u.n > 0, unbounded, u.n > 1);
-    for (uint32_t i = 0; i < u.n; i++)
-        SAY(t, "[?[? and |, ]]{}", i > 0, i + 1 == u.n, u.line[i]);
-    SAY(t, "[? [?were|was] not checked][?)]", u.n > 0, u.n > 1, u.n > 0 || unbounded);
+    struct arena arena = {0};
+    const struct caveats all = caveats_of(t, &arena, target);
+    struct text limits = PHRASE("[?faults[? without `up to`] last up to {:duration}]", target->sp->unbounded,
+                                target->sp->said, target->sp->longest);
+    SAY(&limits, "[[?; ]{} [?were|was] not checked]", limits.n > 0, caveats_subjects(&all, UNCHECKED_LINES),
+        caveats_count(&all, UNCHECKED_LINES) > 1);
+    SAY(&limits, "[[?; ]the file ignores {}]", limits.n > 0, caveats_subjects(&all, 1U << CAVEAT_IGNORED_RULE));
+    SAY(&limits, "[[?; ]{}]", limits.n > 0, more);
+    SAY(t, "[ ({})]", limits);
+    arena_free(&arena);
 }
 
 static void note_simplified(void *case_name, const char *protocol, const char *text)
@@ -74,21 +70,24 @@ static void answer_unused(const struct target *target)
     run_free(r);
 }
 
-static void answer_limits(const struct target *target, const struct unchecked *u)
+static struct text end_words(const struct space *sp)
+{
+    return PHRASE("[?{:duration}, [?so that the faults of the first {:duration} can settle|the file's `until`]]",
+                  sp->c.sim.horizon != NS_NEVER, sp->bounds.horizon, sp->settling == SETTLES_ALL, sp->last_start);
+}
+
+static void answer_limits(const struct target *target)
 {
     const struct space *sp = target->sp;
     const char *name = target->name;
     answer_add(ANSWER_TRIED, name,
                PHRASE("[?the faults of the `may` lines|all kinds of fault but a lost disk][?, up to {:duration} long]",
                       sp->said, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
-    answer_add(
-        ANSWER_TRIED, name,
-        PHRASE("[?runs up to {:duration}, the file's `until`]", sp->c.sim.horizon != NS_NEVER, sp->bounds.horizon));
+    answer_add(ANSWER_TRIED, name, PHRASE("[runs up to {}]", end_words(sp)));
     answer_add(
         ANSWER_TRIED, name,
         PHRASE("[?at most {#fault|faults} in a run, as the file says]", sp->at_most < SCHEDULE_MAX, sp->at_most));
     answer_add(ANSWER_NOT_TRIED, name, PHRASE("other orders of simultaneous events"));
-    answer_add(ANSWER_NOT_CHECKED, name, PHRASE("[?expectations at a time or after an event]", u->others));
     scenario_simplified(target->scenario, note_simplified, &name);
     answer_unused(target);
     answer_add(ANSWER_NOTE, name, PHRASE("[?{}]", sp->ahead != NULL, old_leader_note));
@@ -97,33 +96,36 @@ static void answer_limits(const struct target *target, const struct unchecked *u
 void looking_add_limits(struct text *t, const struct target *target)
 {
     const struct space *sp = target->sp;
-    const struct unchecked u = unchecked_of(t, target);
-    answer_limits(target, &u);
+    struct arena arena = {0};
+    const struct caveats all = caveats_of(t, &arena, target);
+    answer_limits(target);
+    answer_add(ANSWER_NOT_CHECKED, target->name, caveats_text(&all, ~(UNCHECKED_LINES | 1U << CAVEAT_IGNORED_RULE)));
     SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
         sp->said);
     SAY(t, "[? For longer ones, write `may ... up to`.]\n", sp->unbounded);
-    SAY(t, "[?  Each run ended by {:duration}, the file's `until`.\n]", sp->c.sim.horizon != NS_NEVER,
-        sp->bounds.horizon);
+    SAY(t, "[  Each run ended by {}.\n]", end_words(sp));
     text_add(t, "  It did not reorder events that happen at the same instant.\n");
     SAY(t, "[?  Note: {}.\n]", sp->ahead != NULL, old_leader_note);
-    if (u.n > 0)
-        SAY(t,
-            "  To have an `at end:` line checked, [?take away the names of cases before it|indent it below a line "
-            "like: rule NAME \"what must hold\"]\n",
-            scenario_language(target->scenario) > 1);
-    if (u.others)
-        text_add(t, "  It did not check expectations at a time or after an event, which describe one run.\n");
+    SAY(t, "[  It did not check {}.\n]", caveats_text(&all, UINT32_MAX));
+    if (caveats_count(&all, UNCHECKED_LINES) > 0)
+        SAY(t, "  To have an `at end:` or `after` line checked, indent it below a line like: rule NAME \"what must "
+               "hold\"\n");
+    arena_free(&arena);
     reason_add_simplified(t, target->scenario);
 }
 
 void looking_json_limits(struct text *t, const struct target *target)
 {
-    const struct unchecked u = unchecked_of(t, target);
+    struct arena arena = {0};
+    const struct caveats all = caveats_of(t, &arena, target);
     JSON_FIELDS(t, "longest_ns", target->sp->bounds.longest);
     if (target->sp->ahead != NULL)
         JSON_FIELDS(t, "note", old_leader_note);
     json_open(t, "unchecked_lines", '[');
-    for (uint32_t i = 0; i < u.n; i++)
-        JSON_ITEMS(t, u.line[i]);
+    for (uint32_t i = 0; i < all.list.n; i++)
+        if (all.list.row[i].is_at_end)
+            JSON_ITEMS(t, all.list.row[i].line);
     text_char(t, ']');
+    caveats_json(t, &all);
+    arena_free(&arena);
 }

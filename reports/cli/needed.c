@@ -107,7 +107,8 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
     const struct own_gates *own = scenario_gates(target->scenario);
     struct needed needed;
     if (o->look.find != 0 && o->format != FORMAT_JSON)
-        answer_add(ANSWER_NOT_CHECKED, target->name, PHRASE("rules that --find does not name"));
+        answer_add(ANSWER_NOT_CHECKED, target->name,
+                   PHRASE("[?rules that break without harm|rules that --find does not name]", target->goal.harm));
     if (looking_stopped() || o->look.reaches)
         return;
     t->failed |= !needed_count(target->scenario, target->sp, o->look.seed, faults, played, &needed);

@@ -44,7 +44,10 @@ static void add_end(struct text *t, const struct exhausted *e)
     const struct explored *x = &e->x;
     uint32_t faults = schedule_faults(e->target.sp, &x->schedule);
     switch (x->end) {
-    case EXPLORE_COMPLETE: SAY(t, "complete: no schedule with at most {#fault|faults} breaks it", x->bound); return;
+    case EXPLORE_COMPLETE:
+        SAY(t, "complete: no schedule with at most {#fault|faults} [?does harm|breaks it]", x->bound,
+            e->target.goal.harm && e->target.goal.rules == 0);
+        return;
     case EXPLORE_FOUND:
         finding_add_break(t, e->target.sp, x->culprit, x->at, finding_line(&e->target, x->culprit));
         SAY(t, ", with {#fault|faults}", faults);
@@ -209,18 +212,45 @@ static void add_next(struct text *t, const struct exhausted *e)
                    x->bound + 1));
 }
 
+static bool cuts_runs(const struct exhausted *e)
+{
+    return e->target.sp->settling != SETTLES_ALL && space_cuts_runs(e->target.sp);
+}
+
+/* In these ways, `check` may find harm where this search has none. */
+static struct text limits_of_complete(const struct exhausted *e)
+{
+    const struct space *sp = e->target.sp;
+    struct text t = {0};
+    if (e->x.end != EXPLORE_COMPLETE)
+        return t;
+    if (cuts_runs(e))
+        SAY(&t, "runs are cut short [?at `until`|where only loops are left]", sp->c.sim.horizon != NS_NEVER);
+    if (e->x.not_compared > 0)
+        SAY(&t, "[?; ]some results were not compared", t.n > 0);
+    if (n_grantable(&sp->c.model) > (sp->c.model.leadership != 0) || sp->c.model.n_replicas > 0)
+        SAY(&t, "[?; ]only the file's own start times[? and link delays]", t.n > 0, sp->c.model.n_replicas > 0);
+    return t;
+}
+
+static void add_seen(struct text *t, const struct exhausted *e)
+{
+    looking_add_seen(t, &e->target, e->o, looking_seen(&e->target, e->o, e->x.bound, e->x.steps));
+}
+
 static void add_exhausted(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
     struct text verdict = {0};
     add_end(&verdict, e);
     if (x->found) {
-        SAY(t, "case {:shown}: {}\n", e->target.name, verdict);
+        SAY(t, "{}\n", verdict);
         if (e->o->verbose)
             add_counts(t, e);
         return;
     }
-    looking_add_first_limits(&verdict, &e->target);
+    add_seen(t, e);
+    looking_add_first_limits(&verdict, &e->target, limits_of_complete(e));
     SAY(t, "case {:shown}: {}\n", e->target.name, &verdict);
     answer_add(ANSWER_VERDICT, e->target.name, verdict);
     add_next(t, e);
@@ -235,7 +265,7 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
     if (!e->o->look.enumerate)
         add_collisions(t, e);
     add_twins(t, e);
-    if (x->capped > 0)
+    if (x->capped > 0 && cuts_runs(e))
         add_limit(t, e, ANSWER_NOT_CHECKED, PHRASE("the end of runs that outlast `until`"),
                   PHRASE("{#schedule was|schedules were} still running at the file's `until`.", x->capped));
     if (x->excused > 0)
@@ -283,6 +313,8 @@ static void json_exhausted(struct text *t, const struct exhausted *e)
     if (x->found)
         return;
     JSON_FIELDS(t, "undecided", x->undecided, "excused", x->excused);
+    text_key_bool(t, "cuts_runs_short", cuts_runs(e));
+    add_seen(t, e);
     looking_json_limits(t, &e->target);
 }
 

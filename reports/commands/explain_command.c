@@ -34,13 +34,12 @@ static int find_case(const struct loaded *l, const struct options *o, uint32_t *
     return STATUS_GOOD;
 }
 
+/* A late write that left the right data still gets its fix. */
 static bool did_harm(const struct run *r)
 {
-    for (uint32_t i = 0; i < r->n_violations; i++)
-        if (rule_of(&r->model, r->violation[i].invariant)->kind == INV_HARM ||
-            r->violation[i].invariant == INV_RIGHT_RESULT)
-            return true;
-    return outcome_false_always(r) != NULL;
+    struct judgement j;
+    judge_run(r, &j);
+    return ((j.harms & ~ERRORS_WANTED) | (r->result.excused & usual_harms())) != 0;
 }
 
 static bool has_faults_of(const struct compiled *other, const struct compiled *c)
@@ -63,8 +62,7 @@ static void add_own_fix(struct text *t, const struct explanation *x, const struc
     for (uint32_t i = scenario_cases(l->scenario); i-- > 0 && !found;) {
         struct compiled *other = scenario_compile(l->scenario, i, 0, 0, &diags);
         struct run *r = other != NULL && !other->violates && has_faults_of(other, x->c) ? run_with_result(other) : NULL;
-        found = r != NULL && outcome_verdict(r) == VERDICT_HOLDS && !did_harm(r) &&
-                result_rule(r->result.kind) != INV_RIGHT_RESULT;
+        found = r != NULL && outcome_verdict(r) == VERDICT_HOLDS && !did_harm(r);
         if (found)
             SAY(t, "\nThe file has its own fix: the case {:shown} holds under the same faults.\n", other->name);
         run_free(r);

@@ -59,6 +59,7 @@ struct finding_told fuzz_finding(const struct looked *k, const struct discovery 
                                  .z = z,
                                  .so = so,
                                  .by = d->after > 0 ? d : NULL,
+                                 .looks_on = k->o->look.find == 0 && !k->o->look.reaches && k->severity < SEVERITY_HARM,
                                  .how = text_c(how)};
 }
 
@@ -100,12 +101,23 @@ static int put_found(struct looked *k)
 
 /* --- what breaks by itself -------------------------------------------------------------------------------------- */
 
+/* As `run` judges it: the runs of a search do not watch for everything. */
+static enum severity calm_severity(const struct looked *k)
+{
+    struct judgement j;
+    struct run *r = run_with_result(k->target.sp->whole);
+    judge_run(r != NULL ? r : k->search->player->run, &j);
+    run_free(r);
+    return j.severity;
+}
+
 /* The calm run breaks it: found, with no fault at all. */
 static int put_calm(const struct looked *k, struct culprit c)
 {
     struct text t = front_report(1);
     fuzz_add_object(&t, k);
     text_key_text(&t, "calm", culprit_name(k->search->sp, c));
+    text_key_text(&t, "severity", severity_name[calm_severity(k)]);
     text_add(&t, "}\n");
     int status = front_worse(STATUS_FAILED, front_put(&t));
     text_free(&t);
@@ -114,11 +126,13 @@ static int put_calm(const struct looked *k, struct culprit c)
 
 static int say_calm(const struct looked *k, struct culprit c)
 {
+    const enum severity severity = is_reached(c) ? SEVERITY_NONE : calm_severity(k);
     struct text t = front_report(2);
     SAY(&t,
-        "fencepost: {:shown}: case {:shown} [?reaches|breaks] {} before the search adds a fault, so there is nothing "
+        "fencepost: {:shown}: {}case {:shown} [?reaches|breaks] {} before the search adds a fault, so there is nothing "
         "to search for",
-        k->target.l->file.path, k->target.name, is_reached(c), culprit_name(k->search->sp, c));
+        k->target.l->file.path, lesser_severity_words(severity), k->target.name, is_reached(c),
+        culprit_name(k->search->sp, c));
     if (!is_reached(c)) {
         text_add(&t, "\n  To see the run: ");
         if (k->o->look.rediscover > 0)
@@ -126,6 +140,8 @@ static int say_calm(const struct looked *k, struct culprit c)
         front_add_command(&t, "fencepost", "trace", k->o, k->target.name, k->target.l->file.path);
         if (k->o->look.rediscover == 0 && k->search->sp->n_frozen > 0)
             text_add(&t, "\n  To search without the file's own faults, add `--rediscover all`.");
+        if (severity < SEVERITY_HARM)
+            text_add(&t, "\n  To search for faults that do harm, add `--find harm`.");
     }
     text_char(&t, '\n');
     int status = front_put_complaint(&t);

@@ -23,10 +23,11 @@ struct looked {
     struct culprit
         own[RULES]; /* what the file's own run breaks; the folder has its files, but the saved search does not */
     uint32_t n_own;
-    bool held;       /* what is shrunk keeps its culprit: others of the case were found before */
-    ns saved;        /* when the state was */
-    uint32_t sweeps; /* over single faults */
-    bool swept_all;  /* the last one came to its end */
+    enum severity severity; /* the worst of the findings in the folder */
+    bool held;              /* what is shrunk keeps its culprit: others of the case were found before */
+    ns saved;               /* when the state was */
+    uint32_t sweeps;        /* over single faults */
+    bool swept_all;         /* the last one came to its end */
     ns begun;
     bool cut; /* the round under way, and what comes of it, is not kept */
 };

@@ -43,10 +43,13 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
 }
 
 /* A shard file does not know its limits, so they are said here. */
-static int answer_limits(const struct target *target)
+static int answer_limits(const struct looked *k, bool has_findings)
 {
+    const struct target *target = &k->target;
     struct text first = {0}, details = {0};
-    looking_add_first_limits(&first, target);
+    if (!has_findings)
+        looking_add_seen(&details, target, k->o, looking_seen(target, k->o, NONE32, k->search->steps));
+    looking_add_first_limits(&first, target, (struct text){0});
     answer_add(ANSWER_TRIED, target->name, PHRASE("a sample, which is no proof{}", first));
     looking_add_limits(&details, target);
     int status = details.failed ? front_no_memory() : STATUS_GOOD;
@@ -78,11 +81,12 @@ int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struc
             result = shard_begin(&r, k.search, scenario_title(k.target.scenario), scenario, o->look.schedules);
         if (result == SHARD_OK)
             result = shard_play(&r, k.search, looking_stopped, &k.end);
+        const bool has_findings = r.n_findings > 0;
         if (result == SHARD_OK)
             result = shards_add(all, &r);
         status = result != SHARD_OK                                  ? looking_complain_shard(l->file.path, 0, result)
                  : k.end == ROUND_NO_MEMORY || k.end == ROUND_BROKEN ? fuzz_complain_round(&k)
-                                                                     : answer_limits(&k.target);
+                                                                     : answer_limits(&k, has_findings);
     }
     shard_free(&r);
     search_free(k.search);

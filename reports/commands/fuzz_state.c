@@ -58,6 +58,12 @@ static int make(struct finding_told *f, struct text *how, struct finding_made *m
     return status;
 }
 
+static void note_severity(struct looked *k, enum severity severity)
+{
+    if (severity > k->severity)
+        k->severity = severity;
+}
+
 /* Into the folder: the i-th of what was found, which is the search's own finding. */
 static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
 {
@@ -66,6 +72,7 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
     struct finding_told f = fuzz_finding(k, &k->found[i], z, &so, &how);
     struct finding_made made;
     int status = front_worse(STATUS_FAILED, make(&f, &how, &made));
+    note_severity(k, finding_worst(&made.of));
     enum keep_result result = made.text == NULL ? KEEP_OK
                                                 : keep_finding(k->keep, k->search, k->found, i, made.text, made.length);
     if (result != KEEP_OK) {
@@ -112,7 +119,9 @@ int fuzz_state_note_own(struct looked *k)
     struct looked alone = *k;
     alone.found = &k->search->finding;
     k->own[k->n_own++] = alone.found->culprit;
-    return keep_found(&alone, 0);
+    const int status = keep_found(&alone, 0);
+    note_severity(k, alone.severity);
+    return status;
 }
 
 static bool says_cut_short(const char *bytes, size_t n)
@@ -123,8 +132,8 @@ static bool says_cut_short(const char *bytes, size_t n)
     return says;
 }
 
-/* False: something cut it short, or it cannot be read. */
-static bool is_whole(const char *path)
+/* Reads the file of a finding for its severity. False: something cut it short, or it cannot be read. */
+static bool read_finding(struct looked *k, const char *path)
 {
     struct diags diags = {0};
     char *bytes = NULL;
@@ -133,10 +142,12 @@ static bool is_whole(const char *path)
     struct scenario *s = NULL;
     if (file_read(path, &bytes, &n, &error) == FILE_OK)
         s = scenario_parse(bytes, n, path, NULL, 0, &diags);
-    bool good = s != NULL && !says_cut_short(bytes, n);
+    bool good = s != NULL && !says_cut_short(bytes, n), no_memory = false;
+    if (good)
+        note_severity(k, found_severity(s, k->target.sp, NULL, &no_memory));
     scenario_free(s);
     free(bytes);
-    return good;
+    return good && !no_memory;
 }
 
 /* The state has each finding as it was found: a file that somebody took away, or that is not whole, is written again,
@@ -148,7 +159,7 @@ static int write_missing(struct looked *k)
     for (uint32_t i = 0; i < k->n_found && status <= STATUS_FAILED && !looking_stopped(); i++) {
         enum keep_result result = keep_has_finding(k->keep, k->search, k->found, i);
         k->search->finding = k->found[i];
-        if (result == KEEP_NONE || (result == KEEP_OK && !is_whole(k->keep->path)))
+        if (result == KEEP_NONE || (result == KEEP_OK && !read_finding(k, k->keep->path)))
             status = front_worse(status, keep_found(k, i));
         else if (result != KEEP_OK)
             status = complain_keep(k, result);
@@ -220,6 +231,7 @@ int fuzz_state_take_up(struct looked *k)
         front_complain("%s: %s. Its findings are played again, and its counts begin again", k->keep->path,
                        k->keep->corrected ? "a protocol was corrected since this search was saved"
                                           : "an earlier version saved this search, and did not judge results");
+    k->target.is_resumed = k->search->played > 0;
     int status = check_findings(k);
     return status == STATUS_GOOD ? write_missing(k) : status;
 }

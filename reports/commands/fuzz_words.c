@@ -117,12 +117,12 @@ static struct text next_step(const struct looked *k)
 
 static void add_nothing(struct text *t, const struct looked *k)
 {
-    struct text verdict = PHRASE("{} [?after|in] {:grouped} [?schedule|schedules]", end_word(k),
-                                 looking_stopped() || k->timed_out || fuzz_findings(k) > 0, k->search->played,
-                                 k->search->played == 1);
+    struct text verdict = PHRASE(
+        "{}{} [?after|in] {:grouped} [?schedule|schedules]", lesser_severity_words(k->severity), end_word(k),
+        looking_stopped() || k->timed_out || fuzz_findings(k) > 0, k->search->played, k->search->played == 1);
     add_findings(&verdict, k);
     if (!k->o->look.reaches)
-        looking_add_first_limits(&verdict, &k->target);
+        looking_add_first_limits(&verdict, &k->target, (struct text){0});
     SAY(t, "case {:shown}: {}\n", k->target.name, &verdict);
     answer_add(ANSWER_VERDICT, k->target.name, verdict);
     answer_add(ANSWER_NEXT, k->target.name, next_step(k));
@@ -167,7 +167,11 @@ int fuzz_put_nothing(const struct looked *k)
     bool json = k->o->format == FORMAT_JSON;
     if (json)
         fuzz_add_object(&t, k);
-    else
+    struct uncounted seen = {k->severity, {0}};
+    if (!k->search->found && fuzz_findings(k) == 0)
+        seen = looking_seen(&k->target, k->o, NONE32, k->search->steps);
+    looking_add_seen(&t, &k->target, k->o, seen);
+    if (!json)
         add_nothing(&t, k);
     if (!k->search->found && fuzz_findings(k) == 0 && k->search->calm_points > 0)
         looking_add_needed(&t, &k->target, k->o, NONE32, needed_samples(k->search->played));

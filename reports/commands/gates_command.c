@@ -334,11 +334,16 @@ static int put_table(const struct tabled *k)
 static int check_find(const struct loaded *l, uint32_t i, const struct options *o)
 {
     int status = STATUS_GOOD;
-    uint64_t rules = 0;
+    struct goal goal = {0};
     struct compiled *c = o->look.find_own[0] == NULL ? NULL : front_compile(l, i, 0, 0, &status);
     if (c != NULL)
-        status = target_rules(&c->model, o, &rules);
+        status = target_goal(&c->model, o, &goal);
     compiled_free(c);
+    if (status == STATUS_GOOD && goal.harm) {
+        front_complain(
+            "gates counts every broken rule. Use `--find harm` with `fuzz` or `exhaust`, and add --without NAME");
+        return STATUS_WRONG;
+    }
     return status;
 }
 

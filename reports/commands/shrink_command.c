@@ -133,6 +133,10 @@ static int from_lines(struct shrinking *k, const struct compiled *c, enum strip_
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
         wanted |= UINT64_C(1) << c->expected[i].invariant;
     *breaks = finds_break(k, k->target.wanted | wanted);
+    if (!*breaks && k->player->recovers && !k->target.goal.harm) { /* the user's own run fails at the user's own end */
+        k->target.sp->settling = SETTLES_NOTHING;
+        *breaks = finds_break(k, k->target.wanted | wanted);
+    }
     return STATUS_GOOD;
 }
 
@@ -144,8 +148,7 @@ static int from_file(struct shrinking *k)
     if (c == NULL)
         return status;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
-        if (rule_of(&c->model, c->expected[i].invariant)->kind == INV_SIGN)
-            k->own.look.signs |= RULE_BIT(c->expected[i].invariant);
+        k->own.look.signs |= c->signs & RULE_BIT(c->expected[i].invariant);
     status = from_lines(k, c, STRIP_KINDS, &breaks);
     if (status == STATUS_GOOD && !breaks) /* times matter: those that a person chose stay */
         status = from_lines(k, c, STRIP_LOOSE, &breaks);

@@ -23,7 +23,9 @@ static uint32_t wanted_harms(const struct options *o)
     for (enum real_harm harm = HARM_STALL; harm <= HARM_LOST_JOB; harm++)
         wanted |= (uint32_t)(o->look.find >> rules[harm] & 1) << harm;
     for (uint32_t i = 0; i < OWN_RULES_MAX && o->look.find_own[i] != NULL; i++) {
-        if (strcmp(o->look.find_own[i], END_RULE) != 0)
+        if (strcmp(o->look.find_own[i], FIND_HARM) == 0)
+            wanted = UINT32_MAX;
+        else if (strcmp(o->look.find_own[i], END_RULE) != 0)
             return 0;
         wanted |= 1U << HARM_LOST_UPDATE | 1U << HARM_WRONG_RESULT;
     }

@@ -22,6 +22,7 @@
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
 #include "scenarios/runner/encoding.h"
+#include "scenarios/runner/judgement.h"
 
 const char *const grade_name[GRADES] = {
     [GRADE_MENDED] = "mended",         [GRADE_UNTOUCHED] = "as handed out",
@@ -156,6 +157,12 @@ static bool names(const struct compiled *given, uint32_t invariant)
     return false;
 }
 
+/* What the grader counts beyond the verdict of `run`. */
+static rule_set signs_of_grader(const struct compiled *given)
+{
+    return threshold_rules(given, THRESHOLD_GRADER) & RULES_OF_RESULTS;
+}
+
 /* The first violation that fails the lesson; NONE32: there is none. */
 static uint32_t first_broken(const struct compiled *given, const struct run *r)
 {
@@ -194,7 +201,8 @@ static bool tell_failure(struct text *t, const struct compiled *given, const str
     return true;
 }
 
-static void judge_run(struct graded *g, const struct compiled *given, const struct loaded *l, const struct run *r)
+static void judge_visible_run(struct graded *g, const struct compiled *given, const struct loaded *l,
+                              const struct run *r)
 {
     int gate = more_is_gone(given, r->c);
     g->ran = r->verdict != VERDICT_ERROR;
@@ -217,9 +225,9 @@ static int judge_case(struct graded *g, const struct scenario *given, const stru
     ASSERT(wanted != NULL || diags.no_memory);
     if (wanted == NULL)
         return front_no_memory();
-    struct run *r = play(handed_in, scenario_case_name(given, i), RULE_BIT(INV_RIGHT_RESULT), &c, &status);
+    struct run *r = play(handed_in, scenario_case_name(given, i), signs_of_grader(wanted), &c, &status);
     if (r != NULL)
-        judge_run(g, wanted, handed_in, r);
+        judge_visible_run(g, wanted, handed_in, r);
     run_free(r);
     compiled_free(c);
     compiled_free(wanted);
@@ -261,6 +269,8 @@ static int judge_hidden_run(struct graded *g, const struct compiled *wanted, str
                                                 &diags);
     int32_t i = s == NULL ? -1 : scenario_case_find(s, wanted->name);
     struct compiled *c = i < 0 ? NULL : scenario_compile(s, (uint32_t)i, 0, 0, &diags);
+    if (c != NULL)
+        c->signs |= signs_of_grader(wanted);
     struct run *r = c == NULL ? NULL : run_case(c, NULL);
     bool no_memory = c == NULL ? diags.no_memory : r == NULL;
     if (r == NULL || !r->as_expected || first_broken(wanted, r) != NONE32) {

@@ -139,7 +139,8 @@ check README.md "the headline in its picture of coverage" "$work/expected" "$wor
 for starter in scenarios/start/*.fence; do
     name=$(basename "$starter" .fence)
     sed -n "/^## $name\$/,/^## /p" scenarios/manual/recipes.md >"$work/recipe"
-    "$fencepost" new "$name" | "$fencepost" run - | cut -d: -f1 | sed -n 's/  as expected//p' |
+    "$fencepost" new "$name" | "$fencepost" run - | cut -d: -f1 |
+        sed -n -e 's/no harm seen; //' -e 's/  as expected//p' |
         awk '{ $1 = $1; print }' >"$work/verdicts"
     awk '/^    / { $1 = $1; print }' "$work/recipe" | diff - "$work/verdicts"
     grep -qF '**The fix.**' "$work/recipe" &&

@@ -242,7 +242,15 @@ const char *outcome_as_expected(const struct run *r)
     return r->mended ? "fixed" : r->c->to_mend ? "to fix" : "as expected";
 }
 
-static void case_line(struct text *t, const struct outcome_file *f, const struct run *r, uint32_t head)
+const char *lesser_severity_words(enum severity severity)
+{
+    if (severity == SEVERITY_HARM || severity == SEVERITY_NONE)
+        return "";
+    return severity == SEVERITY_HALF_DONE ? "work half done; " : "no harm seen; ";
+}
+
+static void case_line(struct text *t, const struct outcome_file *f, const struct run *r, uint32_t head,
+                      const struct reason *reason)
 {
     uint32_t misses = count_misses(r);
     bool bad = !r->as_expected;
@@ -256,7 +264,7 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
         text_add(t, "  ");
         outcome_error(t, f, r);
     } else if (head != NONE32) {
-        SAY(t, "  {}", outcome_violation(r, head));
+        SAY(t, "  {}{}", lesser_severity_words(reason->severity), outcome_violation(r, head));
         if (bad && misses > 0 && r->role[head] == ROLE_EXPECTED)
             SAY(t, "; the case predicts that, but {#expectation|expectations} failed", misses);
     } else if (outcome_verdict(r) != r->verdict) {
@@ -266,6 +274,7 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
     } else if (r->n_unanswered > 0) {
         SAY(t, "  {#question|questions} without one answer", r->n_unanswered);
     }
+    SAY(t, "[[?, and|  but] {}]", bad && misses + r->n_unanswered > 0, &reason->uncounted);
     text_char(t, '\n');
 }
 
@@ -283,10 +292,10 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
 {
     uint32_t head = r->verdict == VERDICT_ERROR ? NONE32 : outcome_headline(r);
     int indent = INDENT + f->name_width;
-    case_line(t, f, r, head);
-    outcome_error_line(t, f, r, INDENT + 4);
     struct reason reason;
     reason_make(&reason, f, r);
+    case_line(t, f, r, head, &reason);
+    outcome_error_line(t, f, r, INDENT + 4);
     if (r->verdict != VERDICT_ERROR)
         missing_violations(t, r, indent);
     if (r->verdict == VERDICT_HOLDS)

@@ -9,6 +9,7 @@
 #define FENCEPOST_REPORTS_OUTCOME_H
 
 #include "reports/text/text.h"
+#include "scenarios/runner/judgement.h"
 #include "scenarios/runner/replay.h"
 
 /* A file being reported. */
@@ -48,6 +49,8 @@ const struct miss *outcome_false_always(const struct run *r);
 enum verdict outcome_verdict(const struct run *r);
 /* "the `always` of line 16: stock/lamp.left was -1 at 4.002s"; empty unless that alone makes the verdict. */
 struct text outcome_always(const struct run *r);
+/* What stands before a broken rule whose run did no harm, as in "no harm seen; ". Empty for harm. */
+const char *lesser_severity_words(enum severity severity);
 /* "as expected", "NOT as expected"; of a case that says `until mended` "to fix", "fixed". */
 const char *outcome_as_expected(const struct run *r);
 /* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */

@@ -194,7 +194,7 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
     if (again != NULL && again->verdict == VERDICT_VIOLATES)
         stops->decisive |= bit;
     for (uint32_t i = 0; again != NULL && stops->decisive & bit && i < again->n_violations; i++)
-        if (rule_of(&c->model, again->violation[i].invariant)->kind == INV_HARM)
+        if (usual_harms() >> again->violation[i].invariant & 1)
             stops->harmful |= bit;
     if (stops->decisive & bit || (stops->gate[gate].did != NULL && (again == NULL || again->digest != r->digest)))
         out->gates |= bit;
@@ -326,7 +326,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     struct stops stops = {0};
     memset(out, 0, sizeof *out);
     if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE))
-        reason_note_deadlock(out, r);
+        reason_note_result(out, r);
     if (r->verdict == VERDICT_ERROR)
         return;
     if (!(r->options & SIM_KEEP_TRACE)) {
@@ -366,6 +366,7 @@ void reason_done(struct text *t, struct reason *reason)
 {
     t->failed = t->failed || reason->failed;
     text_done(t, &reason->sentence);
+    text_done(t, &reason->uncounted);
     for (uint32_t i = 0; i < reason->n_notes; i++)
         text_done(t, &reason->note[i]);
 }
@@ -390,6 +391,7 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
 {
     struct reason reason;
     reason_make(&reason, f, r);
+    text_key_text(t, "severity", severity_name[reason.severity]);
     text_key_text(t, "reason", reason.sentence.n > 0 ? text_c(&reason.sentence) : NULL);
     text_add(t, ",\"rests_on\":[");
     for (uint32_t g = 0; g < GATES_MAX; g++) {

@@ -20,7 +20,9 @@ struct overlap {
 
 struct reason {
     struct text sentence; /* "holds, because ..."; empty for any other verdict */
-    uint32_t gates;       /* that it rests on, a bit each */
+    enum severity severity;
+    struct text uncounted; /* "it does harm: ...", if the run holds although it does, or leaves work half done */
+    uint32_t gates;        /* that it rests on, a bit each */
     uint32_t n_overlaps, n_notes;
     struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
     struct text note[NOTES_MAX];
@@ -31,7 +33,7 @@ struct reason {
 /* Plays the case again, to ask its gates. To be ended by reason_done(), which tells t if memory ran out. */
 void reason_make(struct reason *out, const struct outcome_file *f, const struct run *r);
 void reason_done(struct text *t, struct reason *reason);
-/* The keys "reason", "rests_on", "at_once" and "notes" of a case. */
+/* The keys "severity", "reason", "rests_on", "at_once" and "notes" of a case. */
 void reason_json(struct text *t, const struct outcome_file *f, const struct run *r);
 
 /* reason_notes.c: the overlaps and the notes, from the trace. */
@@ -41,7 +43,7 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 /* reason_harm.c: notes on harm that no rule counts, for a run that holds. */
 void reason_note_harm(struct reason *out, const struct run *r);
 
-/* reason_result.c: a wrong result of a run that holds, or a right one of a run that broke a rule. */
+/* reason_result.c: the severity; a wrong result of a run that holds, or a right one of a run that broke a rule. */
 void reason_note_result(struct reason *out, const struct run *r);
 void reason_note_deadlock(struct reason *out, const struct run *r); /* that part alone; also for a run at a limit */
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "reports/text/template.h"
+#include "scenarios/runner/judgement.h"
 
 static struct value text_value(name_id name) { return (struct value){name, TAG_TEXT}; }
 static struct value key_of(struct result_place place) { return (struct value){place.key, place.tag}; }
@@ -142,9 +143,10 @@ struct text result_ignore_advice(const struct run *r)
     const struct result_verdict *v = &r->result;
     struct subject subject;
     bool differs = (v->kind == RESULT_WRONG || v->kind == RESULT_HALF_DONE) && v->only_difference;
-    for (uint32_t i = 0; i < r->n_violations; i++)
-        if (rule_of(&r->c->model, r->violation[i].invariant)->kind == INV_HARM)
-            return (struct text){0};
+    struct judgement j;
+    judge_run(r, &j);
+    if ((j.harms | v->excused) & ~(RULES_OF_RESULTS | ALWAYS_WANTED))
+        return (struct text){0};
     if (v->by_handler)
         return PHRASE("A failure handler led to this ending. If it is a proper one, write an `at end` line that says "
                       "what must be true of all the data that it changes.");

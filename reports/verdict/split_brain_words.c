@@ -8,6 +8,7 @@
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
 #include "scenarios/history/history_run.h"
+#include "scenarios/runner/judgement.h"
 
 /* Two spans that should have excluded each other. `older` began first. */
 struct rivals {
@@ -30,11 +31,11 @@ static const struct violation *gravest_split(const struct run *r)
     return NULL;
 }
 
+/* What came of the split-brain, which is not that split-brain itself. */
 static const struct violation *first_harm(const struct run *r)
 {
     for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
-        if (v->invariant >= INVARIANTS || invariant_table[v->invariant].kind == INV_HARM ||
-            RULES_OF_RESULTS >> v->invariant & 1)
+        if ((usual_harms() | RULES_OF_RESULTS) >> v->invariant & 1)
             return v;
     return NULL;
 }

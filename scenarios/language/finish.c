@@ -435,6 +435,7 @@ void finish_plan(struct compile *c)
     c->out->n_expectations = c->expectations.n;
     c->out->expectations = never_null(c->expectations.row);
     c->out->model.own_lines = never_null(c->out->model.own_lines);
+    c->out->is_lesson = lesson_case(c->s) >= 0;
     c->out->n_asks = c->asks.n;
     c->out->asks = c->asks.row;
     c->out->n_choices = c->choices.n;

@@ -328,7 +328,7 @@ static void write_bounds(struct writer *g)
     (void)snprintf(records, sizeof records, "%llu", (unsigned long long)g->f->records);
     const struct token limit = {.kind = T_NUMBER, .value = g->f->records, .text = records};
     write_bound(g, "until ", (struct token){.kind = T_DURATION, .value = g->f->until},
-                g->c->lasts_until > 0 ? " exactly" : "  # a longer fault may need a later end");
+                g->f->exactly || g->c->lasts_until > 0 ? " exactly" : "  # a longer fault may need a later end");
     write_bound(g, "limit events ", limit, "");
     write_bound(g, "limit records ", limit, "");
 }

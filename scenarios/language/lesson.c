@@ -203,3 +203,9 @@ struct lesson_difference lesson_compare(const struct scenario *given, const stru
         }
     }
 }
+
+int32_t lesson_case(const struct scenario *s)
+{
+    bool named_so = scenario_case_find(s, "happened") >= 0;
+    return scenario_to_mend(s) < 0 && named_so ? scenario_case_find(s, "yours") : scenario_to_mend(s);
+}

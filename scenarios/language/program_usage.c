@@ -4,6 +4,7 @@
  */
 #include "scenarios/language/program_usage.h"
 
+#include "model/program/components.h"
 #include "scenarios/language/programs/lock_usage.h"
 
 static void find_lines(const struct model_plan *p, struct arena *arena, struct program_usage *u)
@@ -130,5 +131,6 @@ struct program_usage program_usage_of(const struct model_plan *p, struct arena *
     find_sweeps(p, arena, &u);
     find_reads(p, arena, &u);
     find_lock_usage(p, arena, &u);
+    u.component = find_components(p, arena);
     return u;
 }

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/plan/severity.h"
 #include "scenarios/language/scenario.h"
 
 struct page {
@@ -106,6 +107,58 @@ static void page_group(struct page *p, size_t group)
     page_examples(p, words, n, group);
 }
 
+static void page_circumstances(struct page *p, uint32_t bits)
+{
+    page_text(p, "|");
+    for (uint32_t i = 0; i < CIRCUMSTANCES; i++) {
+        if (!(bits >> i & 1))
+            continue;
+        page_text(p, " ");
+        page_text(p, circumstance_table[i].name);
+        page_text(p, bits >> i > 1 ? "," : "");
+    }
+    page_text(p, " ");
+}
+
+/* Rules with equal rows in the table of severities share a row here. */
+static void page_severity_rows(struct page *p, enum severity severity)
+{
+    for (rule_set left = rules_usually(severity); left != 0;) {
+        const struct severity_row *row = &severity_table[lowest_bit(left)];
+        const char *before = "| `";
+        for (uint32_t i = 0; i < INVARIANTS; i++) {
+            if (!(left >> i & 1) || severity_table[i].raised_by != row->raised_by ||
+                severity_table[i].excused_by != row->excused_by)
+                continue;
+            page_text(p, before);
+            page_text(p, invariant_table[i].name);
+            before = "`, `";
+            left &= ~RULE_BIT(i);
+        }
+        page_text(p, "` ");
+        page_column(p, "`", severity_name[severity]);
+        page_circumstances(p, row->raised_by);
+        page_circumstances(p, row->excused_by);
+        page_text(p, "|\n");
+    }
+}
+
+static void page_severities(struct page *p)
+{
+    page_text(p, "| What breaks | Severity | Harm in these circumstances | Excused by |\n|---|---|---|---|\n"
+                 "| a rule of your own, an `always` or `at end` line, or a program with an error | `harm` | | |\n");
+    for (uint32_t severity = SEVERITY_HARM; severity > SEVERITY_NONE; severity--)
+        page_severity_rows(p, (enum severity)severity);
+    page_text(p, "\n");
+    for (uint32_t i = 0; i < CIRCUMSTANCES; i++) {
+        page_text(p, "- **");
+        page_text(p, circumstance_table[i].name);
+        page_text(p, ":** ");
+        page_text(p, circumstance_table[i].meaning);
+        page_text(p, ".\n");
+    }
+}
+
 /* The group that a line such as "@locks" stands for; WORD_GROUPS for any other line. */
 static size_t group_of_line(const char *line, size_t n)
 {
@@ -124,6 +177,8 @@ static void page_all(struct page *p, const char *prose)
         n += prose[n] == '\n';
         if (group < WORD_GROUPS)
             page_group(p, group);
+        else if (strncmp(prose, "@severities\n", n) == 0)
+            page_severities(p);
         else
             page_bytes(p, prose, n);
         prose += n;

@@ -67,6 +67,7 @@ struct expectation {
     struct times times; /* EXPECT_EFFECT */
     name_id text;
     uint32_t line;
+    bool names_case;     /* its line begins with one, as in `[today] at end:` */
     const char *written; /* ALWAYS: the condition, as the file has it */
 };
 
@@ -104,7 +105,9 @@ enum doubt {
     DOUBT_ORDER,    /* the result depends on which of two different requests comes last */
     DOUBT_SKIPPED,  /* some work is never done, because a worker is turned away or ignores a failure */
     DOUBT_LATE,     /* a side effect comes after its lock has gone to a worker that does something else */
+    DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
+    DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
     DOUBTS,
     NAMED_DOUBTS = DOUBT_UNJUDGED
 };
@@ -120,7 +123,10 @@ struct compiled {
     bool to_mend;  /* ... `until mended`: it may hold as well */
     uint32_t n_expected;
     struct expected_violation expected[VIOLATIONS_MAX];
-    rule_set signs; /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */
+    rule_set signs;    /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */
+    rule_set required; /* those of them that stand behind `holds and`. A search adds to `signs`, but not here */
+    bool is_lesson;
+    bool excuses_clock_steps; /* set by a search: see WITH_CLOCK_STEP */
     uint32_t n_expectations;
     const struct expectation *expectations; /* in file order */
     uint32_t n_asks, n_choices;
@@ -260,6 +266,8 @@ char *protocol_file_text(const char *text, size_t n, enum protocol_text what, st
 /* --- a lesson: a file with a case `until mended` ------------------------------------------------- */
 
 int32_t scenario_to_mend(const struct scenario *s); /* that case, or -1 */
+/* The case that students fix, also once it is fixed. -1: the file is no lesson. */
+int32_t lesson_case(const struct scenario *s);
 /* The number of the one line to change: the line that the case alone keeps, but for what is asked and expected; where
  * there is none, the line of the case. 0: nothing is to be mended. */
 uint32_t scenario_change(const struct scenario *s);
@@ -341,6 +349,7 @@ struct finding {
     const uint32_t *dropped; /* numbers of lines of the file that are left out, with what is indented below them */
     uint32_t n_dropped;
     ns until;         /* another horizon; 0: the file's own */
+    bool exactly;     /* the run lasts that long, even if nothing keeps it going */
     uint32_t records; /* other limits of records and of events; 0: the file's own */
 };
 

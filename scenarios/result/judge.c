@@ -150,7 +150,10 @@ static void find_left_out_data(struct result_judge *j)
 static rule_set excusable_rules(const struct result_judge *j)
 {
     const struct subjects *x = &j->subjects;
-    rule_set rules = j->scope.has_places && j->scope.settles && !j->scope.has_endless ? RULES_EXCUSABLE : 0;
+    rule_set rules = 0;
+    for (uint32_t i = 0; i < x->n && rules == 0; i++)
+        if (j->scope.settles && x->left_out[i] == LEFT_IN && !(x->component[i] & j->endless))
+            rules = rules_excused_by(WITH_ONLY_RESULT);
     for (uint32_t i = 0; i < x->tables; i++)
         if (x->left_out[i] == LEFT_VARIES || x->left_out[i] == LEFT_IGNORED)
             rules &= ~(RULE_BIT(INV_TOKEN_ORDER));
@@ -179,33 +182,16 @@ static bool loops_change(const struct result_judge *j)
     return false;
 }
 
-/* A time in the row of a lock or job is no data if it is set with the grant, or is read back like a heartbeat. */
-static bool is_time_of_grant(const struct subjects *x, const struct instr *k, uint32_t subject)
-{
-    if (k->table == NONE16 || x->p->tables[k->table].kind == TABLE_PLAIN || x->left_out[subject] != LEFT_VARIES)
-        return false;
-    return !statement_sets_only_data(x->p, k) || x->flow->columns[subject - x->columns] & SORT_READ;
-}
-
-static bool changes_data(const struct subjects *x, const struct instr *k)
-{
-    uint32_t cursor = 0, value, subject;
-    while (!step_claims_job(x->p, k) && !statement_claims(x->p, k) &&
-           (subject = step_target(x, k, &cursor, &value)) != NONE32)
-        if (x->left_out[subject] != LEFT_UNWRITTEN && !is_time_of_grant(x, k, subject))
-            return true;
-    return false;
-}
-
 static void find_scope(struct result_judge *j)
 {
     struct result_scope *scope = &j->scope;
     for (uint32_t i = 0; i < j->subjects.n; i++) {
         scope->has_places |= j->subjects.left_out[i] == LEFT_IN;
-        scope->has_endless |= j->subjects.left_out[i] == LEFT_UNSETTLED;
+        if (j->subjects.left_out[i] == LEFT_IN && !(j->subjects.component[i] & j->of_peers))
+            scope->judges_whole_work = true;
+        if (j->subjects.left_out[i] == LEFT_UNSETTLED)
+            j->endless |= j->subjects.component[i];
     }
-    for (uint32_t pc = 0; pc < j->c->model.n_code; pc++)
-        scope->has_data |= j->subjects.of_user[pc] && changes_data(&j->subjects, &j->c->model.code[pc]);
     scope->compares = scope->has_places && scope->settles && scope->workers <= RESULT_WORKERS_MAX;
     scope->excusable = excusable_rules(j);
     find_left_out_data(j);

@@ -43,19 +43,22 @@ static bool talks_to_worker(const struct model_plan *p, const struct client_plan
     return false;
 }
 
-static bool has_peers(const struct subjects *x)
+static uint64_t components_of_peers(const struct subjects *x)
 {
     const struct model_plan *p = x->p;
-    bool talks = false;
-    for (uint32_t i = 0; i < p->n_clients && p->n_replicas == 0; i++) {
-        uint32_t end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
-        for (uint32_t pc = p->clients[i].code; pc < end; pc++) {
+    uint64_t talk = 0, take_turns = 0;
+    for (uint32_t i = 0; i < p->n_replicas; i++)
+        take_turns |= component_of(p, process_of_replica(p, i));
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const struct ids code = program_code(p, i);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
             if (step_asks_for(p, &p->code[pc]) != 0 || step_claims_job(p, &p->code[pc]))
-                return false;
-            talks |= x->of_user[pc] && talks_to_worker(p, &p->clients[i], &p->code[pc]);
+                take_turns |= component_of_client(p, i);
+            if (x->of_user[pc] && talks_to_worker(p, &p->clients[i], &p->code[pc]))
+                talk |= component_of_client(p, i);
         }
     }
-    return talks;
+    return talk & ~take_turns;
 }
 
 bool expr_adds(const struct model_plan *p, uint32_t expr)
@@ -113,7 +116,8 @@ void leave_out_for_peers(struct result_judge *j)
     struct subjects *x = &j->subjects;
     const struct model_plan *p = x->p;
     uint8_t *is_counter = arena_alloc(&j->arena, x->n + 1);
-    j->scope.has_peers = is_counter != NULL && has_peers(x);
+    j->of_peers = is_counter == NULL ? 0 : components_of_peers(x);
+    j->scope.has_peers = j->of_peers != 0;
     if (!j->scope.has_peers)
         return;
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
@@ -122,7 +126,7 @@ void leave_out_for_peers(struct result_judge *j)
         if (!x->of_user[pc] || (k->table != NONE16 && table_is_at_node(p, k->table)))
             continue;
         while ((subject = step_target(x, k, &cursor, &value)) != NONE32) {
-            if (!step_can_write(p, pc, subject))
+            if (!(x->component[subject] & j->of_peers) || !step_can_write(p, pc, subject))
                 continue;
             bool stated = x->traits[k->table != NONE16 ? x->tables + k->table : subject] & TRAIT_STATED;
             is_counter[subject] |= expr_adds(p, value);
@@ -132,6 +136,6 @@ void leave_out_for_peers(struct result_judge *j)
         }
     }
     for (uint32_t i = 0; i < x->n; i++)
-        if (x->left_out[i] == LEFT_IN && !is_counter[i])
+        if (x->left_out[i] == LEFT_IN && x->component[i] & j->of_peers && !is_counter[i])
             x->left_out[i] = LEFT_PEERS;
 }

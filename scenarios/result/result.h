@@ -15,6 +15,7 @@
 #ifndef FENCEPOST_SCENARIOS_RESULT_H
 #define FENCEPOST_SCENARIOS_RESULT_H
 
+#include "model/plan/severity.h"
 #include "scenarios/language/scenario.h"
 
 #define RESULT_WORKERS_MAX 5 /* the number of orders grows as the factorial */
@@ -81,7 +82,7 @@ struct deadlocked {
 
 struct result_verdict {
     enum result_kind kind;
-    rule_set excused;  /* bits of RULES_EXCUSABLE: the rules that broke, but left the only result that is possible */
+    rule_set excused;  /* see WITH_ONLY_RESULT: the rules that broke, but left the only result that is possible */
     rule_set unproved; /* the same for rules that may have done so, where there are too many workers to tell */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
@@ -134,15 +135,14 @@ enum left_out {
 struct result_scope {
     uint32_t workers;
     bool compares; /* there is a place to compare, and there are few enough workers */
-    bool has_data; /* the programs change something but a lock, which the comparison or a rule judges */
     bool has_places;
-    bool has_peers;     /* nodes without a lock or queue ping each other, or use tables at each other */
-    bool settles;       /* the run without faults does */
-    bool meets_outage;  /* in a reference run so far, a write found no primary. Such a run is no measure of others */
-    bool has_endless;   /* some place is LEFT_UNSETTLED */
-    bool loops_change;  /* a loop that keeps no run going can make a change */
-    rule_set excusable; /* bits of RULES_EXCUSABLE that some run may be excused for */
-    ns settle;          /* after so long without a change, none is to come */
+    bool has_peers;    /* nodes without a lock or queue ping each other, or use tables at each other */
+    bool settles;      /* the run without faults does */
+    bool meets_outage; /* in a reference run so far, a write found no primary. Such a run is no measure of others */
+    bool judges_whole_work; /* some of the places are not those of peers */
+    bool loops_change;      /* a loop that keeps no run going can make a change */
+    rule_set excusable;     /* the rules that some run may be excused for */
+    ns settle;              /* after so long without a change, none is to come */
 };
 const struct result_scope *result_scope(const struct result_judge *j);
 const struct result *result_without_faults(const struct result_judge *j); /* with the file's own timing */

@@ -17,6 +17,7 @@
 #ifndef FENCEPOST_SCENARIOS_RESULT_PART_H
 #define FENCEPOST_SCENARIOS_RESULT_PART_H
 
+#include "model/program/components.h"
 #include "model/queries/query.h"
 #include "scenarios/result/result.h"
 #include "scenarios/runner/run.h"
@@ -44,6 +45,7 @@ struct subjects {
     uint8_t *ignored;           /* by subject, also for one that belongs to a lock or job */
     uint8_t *read_midway;       /* by subject: a requirement other than `at end` reads it */
     uint8_t *demanded;          /* by subject: a requirement reads it that asks for work to be done */
+    uint64_t *component;        /* by subject: that of its writers, as in components.h */
     uint8_t *ignored_row, *ignored_cell;
     uint8_t *roles;                          /* by instruction, as the next three */
     uint8_t *after_failure;                  /* only a failure leads there */
@@ -230,6 +232,8 @@ struct result_judge {
     uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */
     LIST(uint64_t) asks;                 /* what each step that waits for a lock asks for */
     uint64_t left_out_data;              /* as query_overwritten() has its bits */
+    uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
+    uint64_t endless;                    /* those in which some place is LEFT_UNSETTLED */
     ns longest_jump;                     /* of a wall clock */
     struct observer plain, later;        /* `later` goes on from the end of a judged run */
     struct result got, scratch[2], calm, at_start;

@@ -103,6 +103,9 @@ static void find_user_steps(struct subjects *x)
             const struct instr *k = &p->code[pc];
             bool on_jobs = k->step_end != 0 && (k->table == NONE16 || p->tables[k->table].kind == TABLE_QUEUE);
             x->of_user[pc] = !(k->flags & STEP_IN_SECTION) && (k->origin == 0 || on_jobs);
+            uint32_t cursor = 0, value, subject;
+            while ((subject = step_target(x, k, &cursor, &value)) != NONE32)
+                x->component[subject] |= component_of_client(p, i);
         }
     }
 }
@@ -185,6 +188,7 @@ void subjects_find(struct arena *arena, const struct compiled *c, struct subject
     x->ignored = arena_alloc(arena, x->n + 1);
     x->read_midway = arena_alloc(arena, x->n + 1);
     x->demanded = arena_alloc(arena, x->n + 1);
+    x->component = arena_alloc(arena, (x->n + 1) * sizeof *x->component);
     x->ignored_row = arena_alloc(arena, p->n_rows + 1);
     x->ignored_cell = arena_alloc(arena, p->n_cells + 1);
     x->roles = arena_alloc(arena, p->n_code + 1);

@@ -77,19 +77,28 @@ bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
 
 /* The properties of the steps that are a leader's work. Where a store refuses the old leader's writes, that leader may
  * still compute and send, and does no harm by it. But a single write before the loop is not that work. */
-static uint32_t work_of_leaders(const struct model_plan *p)
+static uint32_t work_of_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
 {
-    for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (step_is(&p->code[pc], CHANGES_DATA) && !(p->code[pc].flags & STEP_IN_SECTION) &&
-            loop_around(p, pc) != NONE32)
-            return CHANGES_DATA;
-    return plan_does(p, ACTS_AS_HOLDER) ? ACTS_AS_HOLDER : AFFECTS_PEERS;
+    uint32_t work = AFFECTS_PEERS;
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        const struct ids code = program_code(p, client);
+        if (!leads(p, s, lock, process_of_client(p, client)))
+            continue;
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
+            const struct instr *k = &p->code[pc];
+            if (step_is(k, CHANGES_DATA) && !(k->flags & STEP_IN_SECTION) && loop_around(p, pc) != NONE32)
+                return CHANGES_DATA;
+            if (step_is(k, ACTS_AS_HOLDER))
+                work = ACTS_AS_HOLDER;
+        }
+    }
+    return work;
 }
 
 /* A leader that waits for requests works as soon as one comes, unless the store is going to refuse its writes. */
-static bool awaits_work(const struct model_plan *p, const struct observer *o, uint16_t process)
+static bool awaits_work(const struct model_plan *p, const struct observer *o, uint16_t lock, uint16_t process)
 {
-    if (work_of_leaders(p) == CHANGES_DATA && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
+    if (work_of_leaders(p, o->r->sim, lock) == CHANGES_DATA && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
         return false;
     for (uint32_t client = 0; client < p->n_clients; client++) {
         const uint32_t pc = o->step[client];
@@ -104,7 +113,7 @@ static uint16_t next_at_work(const struct model_plan *p, const struct observer *
                              uint16_t from)
 {
     for (uint16_t process = from; process < (uint16_t)p->sim->n_processes; process++)
-        if (leads(p, o->r->sim, lock, process) && (worked[process] || awaits_work(p, o, process)))
+        if (leads(p, o->r->sim, lock, process) && (worked[process] || awaits_work(p, o, lock, process)))
             return process;
     return NONE16;
 }
@@ -112,9 +121,9 @@ static uint16_t next_at_work(const struct model_plan *p, const struct observer *
 bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
 {
     const struct model_plan *p = &j->c->model;
-    const uint32_t work = work_of_leaders(p);
     const uint16_t lock = lock_with_two_leaders(j, o->r->sim);
     ASSERT(lock != NONE16);
+    const uint32_t work = work_of_leaders(p, o->r->sim, lock);
     const uint64_t middle = o->events + QUIET_EVENTS, end = middle + QUIET_EVENTS;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < middle && observer_step(o, until);)
         if (!two_lead(p, o->r->sim, lock))

@@ -46,7 +46,7 @@ static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
     if (subject < x->columns || subject >= x->tables)
         return false;
     const uint32_t column = subject - x->columns;
-    const bool is_of_peer = j->scope.has_peers && table_is_at_node(x->p, x->p->columns[column].table);
+    const bool is_of_peer = x->component[subject] & j->of_peers && table_is_at_node(x->p, x->p->columns[column].table);
     const bool is_read_back = j->flow->columns[column] & SORT_READ && !(x->traits[subject] & TRAIT_STATED);
     const bool is_temporary = x->left_out[subject] == LEFT_VARIES || subject_expires(x, subject);
     return (is_of_peer || (is_temporary && !adds_to_itself(x, subject))) && is_read_back;
@@ -97,7 +97,7 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *k, 
 static bool is_compared(const struct result_judge *j, const struct instr *k, uint32_t subject)
 {
     const struct subjects *x = &j->subjects;
-    if (x->left_out[subject] != LEFT_IN || j->scope.has_peers || subject_expires(x, subject))
+    if (x->left_out[subject] != LEFT_IN || x->component[subject] & j->of_peers || subject_expires(x, subject))
         return false;
     return !is_table_with_as(x, subject) || is_step_of_grant(x, k);
 }

@@ -18,7 +18,7 @@
  * no-stale-write, no-lost-update, owner-completes, final-stays-final and token-order are *excused* if the workers give
  * only one result in every order, and the run has it. While a fault lasts or work is left, only the overwritten
  * places must have their final values. Nothing is excused if the rule is about a place that is left out, or if some
- * data never stops changing.
+ * data never stops changing. Only the component in which the rule broke counts for this (components.h).
  *
  * A write that loses to a newer timestamp, as in `set at t where at < t`, has not failed. A worker that ignores a
  * failed write and goes on to its next change has not stopped, so that result is wrong. So is a side effect with
@@ -33,8 +33,9 @@ struct cast {
     struct start_set starts;
     bool too_many; /* there is no room for them */
     bool partial;  /* some starts that need not have run are left out. So no result can be shown to be harm */
-    bool stopped, down_for_good, late_effect, compensated;
-    uint32_t obliged; /* a bit a worker: its last start counts, although it gave up */
+    bool stopped, down_for_good, compensated;
+    uint64_t late_effect; /* the components in which a worker has had one */
+    uint32_t obliged;     /* a bit a worker: its last start counts, although it gave up */
 };
 
 static void add_start(struct cast *c, uint32_t worker, bool optional, bool stops)
@@ -59,7 +60,8 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
     for (uint32_t i = 0; i < w.n_earlier && i < EARLIER_STARTS_MAX; i++) {
         if (i < most_earlier)
             add_start(c, worker, true, w.earlier[i] & START_STOPPED);
-        c->late_effect |= (w.earlier[i] & START_LATE_EFFECT) != 0;
+        if (w.earlier[i] & START_LATE_EFFECT)
+            c->late_effect |= component_of(sim_model_plan(s), process);
         c->compensated |= (w.earlier[i] & START_COMPENSATED) != 0;
     }
     if (!optional && wrote && w.flags & START_LOST_LEASE)
@@ -70,7 +72,8 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
     c->starts.may_be_down |= (uint8_t)((optional || sim_start_count(s, process) > 1) << worker);
     c->down_for_good |= !up && (w.n_earlier > 0 || wrote);
     c->compensated |= (w.flags & START_COMPENSATED) != 0;
-    c->late_effect |= (w.flags & START_LATE_EFFECT) != 0;
+    if (w.flags & START_LATE_EFFECT)
+        c->late_effect |= component_of(sim_model_plan(s), process);
 }
 
 static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts, uint32_t obliged)
@@ -125,6 +128,23 @@ static uint32_t differences(const struct result_judge *j, const struct result *r
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, reference, &i, &k, &pair);)
         n += !fits(j, &pair);
     return n;
+}
+
+/* A place that only a server changes counts for all components. */
+static uint64_t component_of_place(const struct result_judge *j, struct result_place place)
+{
+    const uint64_t component = j->subjects.component[subject_of_place(&j->subjects, place)];
+    return component != 0 ? component : UINT64_MAX;
+}
+
+/* Whether all that differs from this result is in these components. */
+static bool differs_only_in(const struct result_judge *j, const struct result *reference, uint64_t components)
+{
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; components != 0 && result_next_pair(&j->got, reference, &i, &k, &pair);)
+        if (!fits(j, &pair) && !(component_of_place(j, pair.place) & components))
+            return false;
+    return components != 0;
 }
 
 static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
@@ -302,7 +322,7 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     find_difference(j, all, v);
     find_mismatch(j, all, v);
     bool too_often = something_happened_too_often(j, all);
-    if (!too_often && (j->scope.has_peers || query_service_is_gone(s, j->flow->is_service)))
+    if (!too_often && differs_only_in(j, v->nearest, j->of_peers | query_services_gone(s, j->flow->is_service)))
         return RESULT_UNFINISHED;
     enum result_kind kind = judge_other(j, s, cast, fault_lasts, v);
     if (cast->partial && (kind != RESULT_UNFINISHED || too_often))
@@ -320,7 +340,8 @@ static rule_set broken_rules(struct sim *s)
     const struct violation *v;
     rule_set broke = 0;
     for (uint32_t i = query_violations(s, &v); i-- > 0;)
-        broke |= RULE_BIT(v[i].invariant) & RULES_EXCUSABLE;
+        if (v[i].invariant < INVARIANTS && severity_table[v[i].invariant].excused_by & WITH_ONLY_RESULT)
+            broke |= RULE_BIT(v[i].invariant);
     return broke;
 }
 
@@ -335,6 +356,34 @@ static uint64_t bits_of_place(const struct model_plan *p, struct result_place pl
         if (place.kind == PLACE_ROW || place.kind == PLACE_ROWS || i % t->columns == place.column)
             bits |= UINT64_C(1) << (p->n_registers + t->first_cell + i) % 64;
     return bits;
+}
+
+/* Where a rule that can be excused has broken. A rule tells only its first violation, but each overwritten place. */
+static uint64_t components_to_excuse(const struct result_judge *j, struct sim *s)
+{
+    const struct model_plan *p = &j->c->model;
+    const struct violation *v;
+    const rule_set broke = broken_rules(s);
+    uint64_t components = 0;
+    for (uint32_t i = query_violations(s, &v); i-- > 0;)
+        for (uint32_t process = 0; broke >> v[i].invariant & 1 && process < p->sim->n_processes; process++)
+            if (p->sim->processes[process].name == v[i].node)
+                components |= component_of(p, process);
+    for (const struct result_entry *e = j->got.entry; e < j->got.entry + j->got.n; e++)
+        if (component_of_place(j, e->place) & ~components && bits_of_place(p, e->place) & query_overwritten(s))
+            components |= component_of_place(j, e->place);
+    return components != 0 ? components : UINT64_MAX;
+}
+
+static bool all_agree_in(const struct result_judge *j, const struct references *all, uint64_t components)
+{
+    struct result_pair pair;
+    for (uint32_t n = 1; n < all->n_whole; n++)
+        for (uint32_t i = 0, k = 0;
+             result_next_pair(&all->list.row[0].result, &all->list.row[n].result, &i, &k, &pair);)
+            if (result_pair_differs(&pair) && component_of_place(j, pair.place) & components)
+                return false;
+    return all->n_whole > 0;
 }
 
 /* left_out: a bit for each start. Of a result that is not finished, only what was overwritten has to be final. */
@@ -352,10 +401,12 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
             rest.start[i - 1].optional = rest.start[i - 1].worker == rest.start[i].worker;
         all = references_of(j, &rest, SERIAL_WHOLE);
     }
-    if (all == NULL || all->incomplete[SERIAL_WHOLE] || all->n_whole != 1)
+    const uint64_t components = components_to_excuse(j, s);
+    if (all == NULL || all->incomplete[SERIAL_WHOLE] || components & j->endless || !all_agree_in(j, all, components))
         return false;
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &all->list.row[0].result, &i, &k, &pair);)
         if (result_pair_differs(&pair) && !is_accepted_repeat(j, &pair) &&
+            component_of_place(j, pair.place) & components &&
             (finished || bits_of_place(&j->c->model, pair.place) & query_overwritten(s)))
             return false;
     return true;
@@ -389,7 +440,7 @@ static bool may_be_excused(const struct result_judge *j, struct sim *s)
 }
 
 /* No result shows what a lock around such effects protects. If there was only one, no two can have met. */
-static bool find_late_effect(const struct result_judge *j, struct sim *s, struct result_verdict *v)
+static bool find_late_effect(const struct result_judge *j, struct sim *s, uint64_t components, struct result_verdict *v)
 {
     const struct subjects *x = &j->subjects;
     struct effect_count e;
@@ -398,7 +449,7 @@ static bool find_late_effect(const struct result_judge *j, struct sim *s, struct
     for (uint32_t i = 0; (e = query_effect(s, i)).count > 0; i++) {
         uint32_t subject = subject_of_effect(x, e.name);
         if (e.key.tag != TAG_NONE || subject == x->n || x->left_out[subject] == LEFT_IGNORED ||
-            x->left_out[subject] == LEFT_AFTER_FAILURE)
+            x->left_out[subject] == LEFT_AFTER_FAILURE || !(x->component[subject] & components))
             continue;
         n += e.count;
         name = e.name;
@@ -460,8 +511,8 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_TWO_LEADERS;
     else if (deadlock == DEADLOCK_UNDECIDED && v->kind <= RESULT_HALF_DONE)
         v->kind = RESULT_NOT_COMPARED;
-    else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && !ignores(j, INV_EFFECT_ONCE) &&
-             find_late_effect(j, s, v))
+    else if (v->kind <= RESULT_HALF_DONE && cast.late_effect != 0 && !ignores(j, INV_EFFECT_ONCE) &&
+             find_late_effect(j, s, cast.late_effect, v))
         v->kind = RESULT_LATE_EFFECT;
     if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares && !cast.partial)
         v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));

@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/runner/judgement.h"
+
 const char *const verdict_name[3] = {"holds", "violates", "error"};
 
 struct meter meter = {.limit = UINT64_MAX};
@@ -39,6 +41,7 @@ static struct run *new_with(const struct compiled *c, const struct sim_model *mo
     r->model.unjudged = unjudged;
     r->options = options & ~(unsigned)RUN_JUDGES_RESULT;
     r->lasts_until = c->lasts_until;
+    r->counted = threshold_rules(c, THRESHOLD_RUN);
     bool judges = options & RUN_JUDGES_RESULT || c->signs & RULES_OF_RESULTS;
     r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
     r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
@@ -223,7 +226,7 @@ static enum role role_of(const struct run *r, const struct violation *v, bool na
         return ROLE_EXPECTED;
     for (uint32_t i = 0; i < c->n_expected; i++)
         if (c->expected[i].invariant == v->invariant)
-            return ROLE_UNEXPECTED; /* named, but by another or at another time */
+            return r->broken_by[i] > 0 ? ROLE_AND_THEN : ROLE_UNEXPECTED; /* again, or not as it is named */
     if (kind == INV_SIGN)
         return c->signs >> v->invariant & 1 ? ROLE_UNEXPECTED : ROLE_WARNING;
     for (uint32_t i = 0; i < c->n_expected; i++)
@@ -242,7 +245,7 @@ static uint32_t match_expected(struct run *r)
     memset(r->broken_by, 0, sizeof r->broken_by);
     for (uint32_t k = 0; c->violates && k < c->n_expected; k++) {
         for (uint32_t i = 0; i < r->n_violations; i++) {
-            if (!names_violation(&c->expected[k], &r->violation[i]))
+            if (r->broken_by[k] > 0 || !names_violation(&c->expected[k], &r->violation[i]))
                 continue;
             r->broken_by[k] = i + 1;
             if (r->violation[i].record < first)
@@ -277,18 +280,13 @@ static bool judge_violations(struct run *r)
     return good;
 }
 
-/* Does this violation make the verdict of the run? */
-static bool counts(const struct compiled *c, const struct violation *v)
-{
-    if (rule_of(&c->model, v->invariant)->kind != INV_SIGN || c->signs >> v->invariant & 1)
-        return true;
-    for (uint32_t i = 0; i < c->n_expected; i++)
-        if (c->expected[i].invariant == v->invariant)
-            return true;
-    return false;
-}
+bool run_counts(const struct run *r, uint32_t i) { return r->counted >> r->violation[i].invariant & 1; }
 
-bool run_counts(const struct run *r, uint32_t i) { return counts(r->c, &r->violation[i]); }
+bool run_has_error(const struct run *r)
+{
+    const int32_t code = sim_fail_code(r->sim);
+    return code != 0 && !failure_is_limit((enum model_failure)code);
+}
 
 /* It ended by itself: no limit, and no error of the scenario. */
 static bool is_whole(const struct run *r) { return r->end == END_IDLE || r->end == END_HORIZON; }
@@ -298,7 +296,7 @@ static enum verdict find_verdict(const struct run *r)
     if (!is_whole(r))
         return VERDICT_ERROR;
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (counts(r->c, &r->violation[i]))
+        if (run_counts(r, i))
             return VERDICT_VIOLATES;
     return VERDICT_HOLDS;
 }
@@ -411,6 +409,7 @@ bool run_judge_result(struct run *r)
 static bool collect(struct run *r)
 {
     const struct violation *v;
+    const uint32_t before_end = query_violations(r->sim, &v);
     if (is_whole(r))
         query_end(r->sim, r->end == END_IDLE);
     if (sim_fail_code(r->sim) != 0) /* a rule's `at end` line can still fail */
@@ -421,6 +420,9 @@ static bool collect(struct run *r)
     r->n_violations = r->n_undecided = 0;
     for (uint32_t i = 0; i < n; i++)
         add_violation(r, &v[i]);
+    r->broken_at_end = 0;
+    for (uint32_t i = before_end; i < n; i++)
+        r->broken_at_end |= RULE_BIT(v[i].invariant);
     if (!is_whole(r))
         return true;
     n = query_undecided(r->sim, r->undecided, UNDECIDED_MAX);

@@ -76,6 +76,7 @@ struct run {
     struct jury *jury;
     struct result_judge *judge; /* NULL: its result is not judged. It is its own, unless the case has one */
     ns lasts_until;             /* it goes on until then, also if nothing keeps it going; 0: it does not */
+    rule_set counted;           /* the rules that make its verdict */
     bool plain;
     bool looks_ahead; /* it goes on from the end of another run, and no deadline of the file counts in it */
     /* for a search, which sets the first three: see idle.h */
@@ -98,6 +99,7 @@ struct run {
     uint32_t fail_line, fail_origin; /* see scenario_origin() */
     uint32_t n_violations;
     struct violation violation[RULES];
+    rule_set broken_at_end;             /* the rules that broke only when the end was judged */
     enum role role[RULES];              /* of each violation */
     uint32_t broken_by[VIOLATIONS_MAX]; /* expected violation i: 1 + the violation that it names, 0: it did not break */
     struct evidence evidence[OWN_RULES_MAX]; /* for each rule of the file that broke */
@@ -172,6 +174,7 @@ bool run_play_kept(struct run *r, const void *kept, const struct run_options *op
 
 /* Whether violation i makes the verdict: harm, a broken protocol, or a sign that the case names. */
 bool run_counts(const struct run *r, uint32_t i);
+bool run_has_error(const struct run *r); /* of the scenario. A full capacity is a limit, and no error */
 
 /* The answer to question i, as an index into compiled.choices; NONE32: none, several, or it was not judged. */
 uint32_t run_answer(const struct run *r, uint32_t i);

@@ -16,6 +16,9 @@ for file in "$tree"/scenarios/start/*.fence; do
     grep -m 1 '^case ' "$file" >first
     holds first 'case today '
     holds first ' violates '
+    schedules=20000
+    if samples; then schedules=2000; fi
+    check "several faults do no harm to the cure of $kind" 0 fuzz --find harm -n $schedules -j 1 --case "$(last_case "$file")" "$file"
     if [ "$kind" = raft ]; then
         # Its heartbeats give a cut link more runs than the default work can try.
         check "check finds no harm in the cure of raft, and claims no proof" 4 check --work 20% --case raft "$file"

@@ -430,6 +430,7 @@ void compile_expectation(struct compile *c, enum expect_when when, ns time, cons
         return;
     if (when == EXPECT_ALWAYS)
         e.written = tokens_text(c->arena, at, c->t);
+    e.names_case = line_names_case(c->s, c->line);
     e.trigger = note_trigger(c, event);
     if (when == EXPECT_WITHIN && c->expectations.n > 0)
         e.anchor = c->expectations.n - 1;
@@ -494,6 +495,7 @@ static void take_sign(struct compile *c)
     if (c->out->signs >> sign & 1)
         complain(c, at, "'%s' appears twice; remove one", at->text);
     c->out->signs |= RULE_BIT(sign);
+    c->out->required |= RULE_BIT(sign);
 }
 
 void compile_case_line(struct compile *c)

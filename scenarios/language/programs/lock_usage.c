@@ -35,6 +35,19 @@ static uint64_t locks_taken(const struct model_plan *p, const struct instr *k)
     return k->op == OP_LEAD ? UINT64_C(1) << k->lock : step_asks_for(p, k);
 }
 
+static uint64_t jobs_claimed(const struct model_plan *p, const struct instr *k)
+{
+    uint64_t jobs = 0;
+    if (step_is_script(p, k) || !step_claims_job(p, k))
+        return 0;
+    if (k->op != OP_CLAIM)
+        return statement_rows(p, k);
+    for (uint32_t job = 0; job < p->n_jobs; job++)
+        if (p->jobs[job].queue == k->queue)
+            jobs |= UINT64_C(1) << job_resource(p, job);
+    return jobs;
+}
+
 static uint64_t locks_released(const struct model_plan *p, const struct instr *k)
 {
     if (k->op == OP_RELEASE || (k->op == OP_RESIGN && p->leadership != 0))
@@ -90,8 +103,8 @@ static bool changes_data(const struct model_plan *p, const struct instr *k)
 
 /* What the program of one thread does. */
 struct thread_usage {
-    uint64_t takes;                      /* locks */
-    uint64_t at_changes, at_stores;      /* those of them that it may hold at a change, and at a write to a store */
+    uint64_t takes, jobs;                /* the locks that it takes, and the jobs that it may claim */
+    uint64_t at_changes, at_stores;      /* the locks that it may hold at a change, and at a write to a store */
     bool takes_exclusive;                /* a job, or a lock that it shares with nobody */
     bool changes, writes, writes_stores; /* at all */
 };
@@ -117,6 +130,7 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
     for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
         const struct instr *k = &p->code[pc];
         u.takes |= locks_taken(p, k);
+        u.jobs |= jobs_claimed(p, k);
         u.takes_exclusive |= takes_exclusive(p, k);
         if (!changes_data(p, k))
             continue;
@@ -149,12 +163,14 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
         taken |= own->takes;
         with_data |= own->at_changes;
         u->held_at_stores |= own->at_stores;
+        if (own->writes_stores)
+            u->held_at_stores |= own->jobs;
         for (uint32_t k = 0; own->changes && k < p->n_clients; k++) {
             if (k == i || process_of_client(p, k) != process_of_client(p, i))
                 continue;
             with_data |= threads[k].takes;
             if (own->writes_stores)
-                u->held_at_stores |= threads[k].takes;
+                u->held_at_stores |= threads[k].takes | threads[k].jobs;
             acts_for_node[i] |= own->writes && !own->takes_exclusive && threads[k].takes_exclusive;
         }
         if (acts_for_node[i])

@@ -90,7 +90,7 @@ void tree_read_services(struct scenario *s, struct diags *d)
 
 /* --- requirements ------------------------------------------------------------------------------------ */
 
-static bool names_case(const struct scenario *s, const struct line *line)
+bool line_names_case(const struct scenario *s, const struct line *line)
 {
     for (const struct token *t = line_token(s, line, 0); t < line_start(s, line); t++)
         if (t->kind == T_WORD && t->value > 0)
@@ -103,7 +103,7 @@ bool line_requires(const struct scenario *s, const struct line *line)
     if (line->n == 0 || line->bad || line->depth > 0)
         return false;
     const struct token *t = line_start(s, line);
-    return token_is(t, "at") && token_is(&t[1], "end") && !names_case(s, line);
+    return token_is(t, "at") && token_is(&t[1], "end") && !line_names_case(s, line);
 }
 
 void tree_add_end_rule(struct scenario *s, struct diags *d)

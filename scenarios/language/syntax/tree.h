@@ -110,6 +110,7 @@ static inline uint32_t gates_off_by_default(const struct scenario *s)
 void tree_read_services(struct scenario *s, struct diags *d);
 /* Whether this is an `at end:` that names no case, and stands in no rule. Language 2 makes a rule of such lines. */
 bool line_requires(const struct scenario *s, const struct line *line);
+bool line_names_case(const struct scenario *s, const struct line *line); /* in brackets before it */
 void tree_add_end_rule(struct scenario *s, struct diags *d);
 /* Gives a file without a `case` line the case `today`. */
 void imply_case(struct source *src, struct arena *a);

@@ -354,6 +354,9 @@
     X("no-late-effect", WORDS_EXPECTATIONS, 1, "ignore rule no-late-effect",                                           \
       "confirms that a side effect may happen after its lock has gone to another worker",                              \
       "ignore rule no-late-effect")                                                                                    \
+    X("no-endless-outage", WORDS_EXPECTATIONS, 1, "ignore rule no-endless-outage",                                     \
+      "confirms that a deadline need not be met when a fault stops the work for good",                                 \
+      "ignore rule no-endless-outage")                                                                                 \
     X("lacks", WORDS_DECLARATIONS, 1, "lacks SAFEGUARD...",                                                            \
       "in a protocol, names the safeguards that the real system does not have by default",                             \
       "protocol forgetful \"It has no disk\"\n  lacks durable-grant\n  to acquire: hold for 10s")                      \

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * goal.h - what a search looks for, and the one function that opens its space, for the commands and for libFuzzer.
+ */
+#ifndef FENCEPOST_FUZZ_GOAL_H
+#define FENCEPOST_FUZZ_GOAL_H
+
+#include "fuzz/schedules/player.h"
+
+#define FIND_HARM "harm"
+
+/* All zeros: what THRESHOLD_SEARCH counts. */
+struct goal {
+    rule_set rules;  /* that --find names. They count whatever their severity is */
+    rule_set signs;  /* warnings that count as if the case named them. One of OVERLAP_RULES counts every overlap */
+    bool harm;       /* --find harm: the question of `check` */
+    bool situations; /* it looks for those, and for no rule */
+};
+
+/* Adds what one value of --find stands for. A rule of the file may be called `harm`. False: it is unknown. */
+bool goal_add(struct goal *g, const struct model_plan *p, const char *name);
+
+/* As space_new(). *wanted is what its players are to look for. */
+enum space_problem goal_open(const struct goal *g, const struct scenario *s, uint32_t case_index, uint32_t without,
+                             uint32_t put_back, struct diags *diags, struct space **out, uint64_t *wanted);
+
+#endif

@@ -1,0 +1,13 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# all_properties_test.sh: the same as sampled_properties_test.sh, for all labelled designs but the slow ones.
+# Slow: it searches each design many times.
+. sim/tests/outside.sh
+# shellcheck source=fuzz/tests/properties/properties.sh
+. "$tree/fuzz/tests/properties/properties.sh"
+
+property fencing 5000
+property agreement 1000
+property bystanders 1000
+conclude

@@ -1,0 +1,12 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# sampled_properties_test.sh: stale writes are reported, all commands agree on harm, and bystanders change nothing.
+. sim/tests/outside.sh
+# shellcheck source=fuzz/tests/properties/properties.sh
+. "$tree/fuzz/tests/properties/properties.sh"
+
+property fencing 60
+property agreement 2
+property bystanders 2
+conclude

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * severity.c - see severity.h.
+ */
+#include "model/plan/severity.h"
+
+const char *const severity_name[SEVERITIES] = {"none", "warning", "broken-promise", "half-done", "harm"};
+
+const struct severity_row severity_table[INVARIANTS] = {
+    [INV_NO_STALE_WRITE] = {SEVERITY_HARM, 0, WITH_ONLY_RESULT},
+    [INV_NO_LOST_UPDATE] = {SEVERITY_HARM, 0, WITH_ONLY_RESULT},
+    [INV_OWNER_COMPLETES] = {SEVERITY_HARM, 0, WITH_ONLY_RESULT},
+    [INV_FINAL_STAYS_FINAL] = {SEVERITY_HARM, 0, WITH_ONLY_RESULT},
+    [INV_NO_LOST_ACK] = {SEVERITY_HARM, 0, 0},
+    [INV_NO_LOST_JOB] = {SEVERITY_HARM, 0, 0},
+    [INV_EFFECT_ONCE] = {SEVERITY_HARM, 0, 0},
+    [INV_LINEARIZABLE] = {SEVERITY_HARM, 0, 0},
+    [INV_RIGHT_RESULT] = {SEVERITY_HARM, 0, 0},
+    [INV_AGREEMENT] = {SEVERITY_HARM, 0, 0},
+    [INV_ASSERTION] = {SEVERITY_HARM, 0, 0},
+
+    [INV_WHOLE_WORK] = {SEVERITY_HALF_DONE, REQUIRED_BY_CASE, 0},
+
+    [INV_SINGLE_GRANT] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | OF_SEMAPHORE | IN_LESSON, 0},
+    [INV_TOKEN_ORDER] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | OF_CHECKED_TOKEN | IN_LESSON,
+                         WITH_ONLY_RESULT},
+    [INV_ONE_LEADER_PER_TERM] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | OF_LEADERSHIP | IN_LESSON, 0},
+    [INV_SINGLE_PRIMARY] = {SEVERITY_BROKEN_PROMISE, OF_LEADERSHIP | IN_LESSON, 0},
+    [INV_ONE_VOTE] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | IN_LESSON, 0},
+    [INV_NO_EARLY_REGRANT] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | IN_LESSON, 0},
+    [INV_OWNER_RELEASES] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | IN_LESSON, 0},
+    [INV_OWNER_EXTENDS] = {SEVERITY_BROKEN_PROMISE, OF_LOCK_WITHOUT_DATA | IN_LESSON, 0},
+    [INV_SINGLE_CLAIM] = {SEVERITY_BROKEN_PROMISE, IN_LESSON, 0},
+
+    [INV_SINGLE_HOLDER] = {SEVERITY_WARNING, OF_LOCK_WITHOUT_DATA | REQUIRED_BY_CASE, 0},
+    [INV_SINGLE_ACTOR] = {SEVERITY_WARNING, OF_LOCK_WITHOUT_DATA | REQUIRED_BY_CASE, 0},
+    [INV_NO_LOCK_FOREVER] = {SEVERITY_WARNING, IN_LANGUAGE_2 | REQUIRED_BY_CASE, WITH_CLOCK_STEP},
+    [INV_NO_ZOMBIE_WRITE] = {SEVERITY_WARNING, REQUIRED_BY_CASE, 0},
+    [INV_PROGRESS] = {SEVERITY_WARNING, REQUIRED_BY_CASE, 0},
+};
+
+const struct circumstance_row circumstance_table[CIRCUMSTANCES] = {
+    {"lock without data",
+     "No node writes or has a side effect while it holds this lock, so keeping others out is all that the lock is for. "
+     "Taking, renewing or releasing a lock in a table is no such write, even if it also notes the time"},
+    {"semaphore", "The lock has two permits or more. It is there to limit the work, whatever the data ends as"},
+    {"leaders", "The rule broke between nodes that `lead`. Leaders of different terms may overlap"},
+    {"checked token", "A store compares the tokens of this lock, so a wrong token lets a late write through"},
+    {"lesson", "The file is a lesson, which may be about the promise of a service"},
+    {"language 2", "The file begins with `fencepost 2`"},
+    {"required", "The case requires the rule, as in `holds and progress`"},
+    {"only result",
+     "The workers give the same result in every order, and this run ends with it. For example, both write `\"done\"`, "
+     "or the next round of a loop replaces the stale value. To forbid such a value, write an `always` line"},
+    {"clock step",
+     "A search has stepped a wall clock, so the lock only expires late. It is no excuse if the case or `--find` names "
+     "the rule, or if the file sets its time or steps a clock itself"},
+};
+
+enum severity severity_under(uint32_t rule, uint32_t circumstances)
+{
+    if (rule >= INVARIANTS)
+        return SEVERITY_HARM;
+    const struct severity_row *row = &severity_table[rule];
+    if (row->excused_by & circumstances)
+        return SEVERITY_BROKEN_PROMISE;
+    return row->raised_by & circumstances ? SEVERITY_HARM : row->usual;
+}
+
+rule_set rules_usually(enum severity severity)
+{
+    rule_set rules = 0;
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (severity_table[i].usual == severity)
+            rules |= RULE_BIT(i);
+    return rules;
+}
+
+rule_set rules_excused_by(enum circumstance excuse)
+{
+    rule_set rules = 0;
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (severity_table[i].excused_by & (uint32_t)excuse)
+            rules |= RULE_BIT(i);
+    return rules;
+}
+
+uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource)
+{
+    uint32_t circumstances = 0;
+    if (resource >= RESOURCES_MAX)
+        return 0;
+    if (is_leadership(p, resource))
+        return OF_LEADERSHIP;
+    if (!protects_data(p, resource))
+        circumstances |= OF_LOCK_WITHOUT_DATA;
+    if (is_semaphore(p, resource))
+        circumstances |= OF_SEMAPHORE;
+    if (p->usage.held_at_stores >> resource & 1 && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
+        circumstances |= OF_CHECKED_TOKEN;
+    return circumstances;
+}

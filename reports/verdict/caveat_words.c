@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * caveat_words.c - see caveat_words.h.
+ */
+#include "reports/verdict/caveat_words.h"
+
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < all->list.n; i++)
+        n += kinds >> all->list.row[i].kind & 1;
+    return n;
+}
+
+struct text caveats_subjects(const struct caveats *all, uint32_t kinds)
+{
+    const uint32_t n = caveats_count(all, kinds);
+    struct text t = {0};
+    for (uint32_t i = 0, told = 0; i < all->list.n; i++) {
+        const struct caveat *c = &all->list.row[i];
+        if (!(kinds >> c->kind & 1))
+            continue;
+        SAY(&t, "[?[? and |, ]|[?line[?s] ]]", told > 0, told + 1 == n, c->name == NULL, n > 1);
+        SAY(&t, "[{:shown}|{}]", c->name, c->line);
+        told++;
+    }
+    return t;
+}
+
+struct text caveats_text(const struct caveats *all, uint32_t kinds)
+{
+    struct text t = {0};
+    for (uint32_t kind = 0; kind < CAVEAT_KINDS; kind++) {
+        if (caveats_count(all, kinds & 1U << kind) == 0)
+            continue;
+        SAY(&t, "[?; ]", t.n > 0);
+        SAY(&t, caveat_table[kind].words, NAMED("what", caveats_subjects(all, 1U << kind)));
+    }
+    return t;
+}
+
+void caveats_json(struct text *t, const struct caveats *all)
+{
+    json_open(t, "caveats", '[');
+    for (uint32_t i = 0; i < all->list.n; i++) {
+        const struct caveat *c = &all->list.row[i];
+        JSON_BEGIN(t, "kind", caveat_table[c->kind].name, "name", c->name);
+        json_number_or_null(t, "line", c->line > 0, c->line);
+        text_char(t, '}');
+    }
+    text_char(t, ']');
+}

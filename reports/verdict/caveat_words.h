@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * caveat_words.h - the caveats of an answer, in words and as JSON. `kinds` has a bit for each enum caveat_kind.
+ */
+#ifndef FENCEPOST_REPORTS_CAVEAT_WORDS_H
+#define FENCEPOST_REPORTS_CAVEAT_WORDS_H
+
+#include "reports/text/text.h"
+#include "scenarios/runner/caveat.h"
+
+uint32_t caveats_count(const struct caveats *all, uint32_t kinds);
+struct text caveats_subjects(const struct caveats *all, uint32_t kinds); /* "lines 3 and 4", or the names */
+struct text caveats_text(const struct caveats *all, uint32_t kinds);     /* the same for each kind, with its reason */
+void caveats_json(struct text *t, const struct caveats *all);
+
+#endif

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * caveat.h - the lines of a file that a search does not judge, has excused, or was told to ignore.
+ */
+#ifndef FENCEPOST_SCENARIOS_CAVEAT_H
+#define FENCEPOST_SCENARIOS_CAVEAT_H
+
+#include "scenarios/language/scenario.h"
+#include "sim/types/arena.h"
+
+enum caveat_kind {
+    CAVEAT_OUTSIDE_RULE, /* an expectation at a time or after an event, which a reader may take for a requirement */
+    CAVEAT_OF_ONE_RUN,   /* one that plainly describes the run of a case: it names that case, or is of language 1 */
+    CAVEAT_EXCUSED_DEADLINE,
+    CAVEAT_EXCUSED_END,
+    CAVEAT_IGNORED_RULE,
+    CAVEAT_IGNORED_PLACE,
+    CAVEAT_KINDS
+};
+
+struct caveat_row {
+    const char *name;  /* in JSON */
+    const char *words; /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
+    enum doubt doubt;  /* with which `check` says "SAFE, if"; DOUBTS: it only names the caveat */
+};
+extern const struct caveat_row caveat_table[CAVEAT_KINDS];
+
+struct caveat {
+    enum caveat_kind kind;
+    uint32_t line;    /* or 0, */
+    const char *name; /* and then the rule or place that is ignored */
+    bool is_at_end;   /* an `at end` line that is not judged at all */
+};
+struct caveats {
+    LIST(struct caveat) list;
+};
+
+/* Both leave out what the list has already. The arena owns all. */
+void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c); /* what its text shows */
+void caveats_add_excused(struct arena *arena, struct caveats *all, const struct own_line *l);
+
+#endif
