@@ -40,7 +40,8 @@ def is_beyond(cell, search):
 def searches_agree(name, text, design):
     harmful = [c for c in design["cells"] if c["result"] == "harm" and c["row"] not in ("own-faults", "several")]
     is_safe = design["result"] in ("safe", "two-holders", "half-done")
-    for command, *options in (["exhaust", "--faults", "1", *STEPS], ["fuzz", "-n", "500", "-j", "1", "--seed", str(SEED)]):
+    searches = ["exhaust", "--faults", "1", *STEPS], ["fuzz", "-n", "500", "-j", "1", "--seed", str(SEED)]
+    for command, *options in searches:
         for find in ([], ["--find", "harm"]):
             what = " ".join([f"{name}:", command, *find])
             answer = ask(command, text, "--case", design["case"], *options, *find)[0]

@@ -48,7 +48,8 @@ def compare(name, text, design, parts):
     for part in random.Random(f"{SEED} {name}").sample(parts, 2) if design["result"] != "undecided" else []:
         for larger in check(text + BYSTANDERS[part], "--case", design["case"]):
             seen["undecided" if larger["result"] == "undecided" else "design"] += 1
-            expect(larger["result"] == "undecided" or has_harm_from_one_fault(larger) == has_harm_from_one_fault(design),
+            is_same = has_harm_from_one_fault(larger) == has_harm_from_one_fault(design)
+            expect(larger["result"] == "undecided" or is_same,
                    f"{name}: {part} turns {design['result']} into {larger['result']}")
 
 
