@@ -303,7 +303,16 @@ static bool is_marked(const struct result_judge *j, struct result_place place)
     return (j->subjects.traits[subject_of_place(&j->subjects, place)] & TRAIT_MARKED) != 0;
 }
 
-/* Whether the marked places are all that the run has left undone, all its side effects, and one change at least. */
+static bool shares_component_with_marked(const struct subjects *x, struct result_place place)
+{
+    const uint64_t component = x->component[subject_of_place(x, place)];
+    for (uint32_t i = 0; i < x->n; i++) /* a subject that no node writes counts for all components */
+        if (x->traits[i] & TRAIT_MARKED && (component == 0 || x->component[i] == 0 || x->component[i] & component))
+            return true;
+    return false;
+}
+
+/* Whether the marked places are all that the run has left undone, all related side effects, and one change at least. */
 static bool marks_cover_ending(const struct result_judge *j, const struct result *nearest)
 {
     struct result_pair pair;
@@ -316,7 +325,9 @@ static bool marks_cover_ending(const struct result_judge *j, const struct result
         const bool is_done = result_pair_differs(&pair);
         if (differs && (is_done || pair.place.kind == PLACE_EFFECT || pair.place.kind == PLACE_JOB))
             return false;
-        if ((differs || pair.place.kind == PLACE_EFFECT) && !is_marked(j, pair.place))
+        const bool is_related_effect = pair.place.kind == PLACE_EFFECT &&
+                                       shares_component_with_marked(&j->subjects, pair.place);
+        if ((differs || is_related_effect) && !is_marked(j, pair.place))
             return false;
         any_done |= is_done && is_marked(j, pair.place);
     }

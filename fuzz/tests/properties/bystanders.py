@@ -53,7 +53,7 @@ def compare(name, text, design, parts):
                    f"{name}: {part} turns {design['result']} into {larger['result']}")
 
 
-for name, text in labelled_designs("lock-only", "two-leases", "sound-inner-lock-decides"):
+for name, text in labelled_designs("lock-only", "two-leases", "sound-inner-lock-decides", "alarm-one-mirror-is-enough"):
     code = re.sub(r'".*?"|#.*', "", text)
     if re.search(r"\bothers\b", code):  # that word would include the new node
         continue
