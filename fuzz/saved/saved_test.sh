@@ -116,7 +116,8 @@ check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.f
 says 'after 150 schedules; 2 findings in until: at-end, no-stale-write by w1'
 for file in until/open.*.fence; do same "$file" "$released/$file"; done
 check "and drops a write that only until cut off" 0 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
-says 'after 150 schedules'
+says 'nothing found in 150 schedules'
+is_there until/fenced.at-end.fence.old
 check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
 says 'before w1 writes ledger: pause w1 for 12s'
 

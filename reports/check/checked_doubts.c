@@ -128,7 +128,7 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_EXCUSED_DEADLINE));
     if (doubt == DOUBT_ONE_RUN)
-        return PHRASE("a fault may make {} false, which was not judged",
+        return PHRASE("{} (not judged) need not hold under faults",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_OUTSIDE_RULE));
     return PHRASE("a transaction may fail in a deadlock, and not be tried again");
 }
@@ -246,7 +246,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
     }
     if (design_doubts(d) >> DOUBT_ONE_RUN & 1)
         each(t, k,
-             PHRASE("To have an `after` line judged, indent it below a line such as `rule NAME \"what must hold\"`. "
+             PHRASE("To have a line judged, indent it below `rule NAME \"what must hold\"`, as an `always`, `after` or "
+                    "`at end` line. "
                     "If a line is only about the run of one case, begin it with `\\[{}\\]`.",
                     d->c->name));
     unjudged_advice(t, k, each);
