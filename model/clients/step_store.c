@@ -91,6 +91,8 @@ static void add_grants(struct m *m, struct call *c, const struct instr *k, const
         write_under(m, c, a->under);
     else
         write_under_all(m, c, a->under);
+    if (a->token >= 0 && a->under == NONE16)
+        write_prefer_leadership(m, c);
     if (c->grant == 0 || a->token < 0 || is_tokenless(m->p, c->under) ||
         (a->under != c->under && !is_leadership(m->p, c->under)))
         return;

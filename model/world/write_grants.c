@@ -64,6 +64,20 @@ void write_under_all(struct m *m, struct call *k, uint16_t resource)
             add_held_by(m, k, other);
 }
 
+void write_prefer_leadership(struct m *m, struct call *k)
+{
+    if (m->p->roster.leadership == 0 || !(k->traits & WRITE_UNDER_SEVERAL) || k->traits & WRITE_AFTER_RELEASE)
+        return;
+    const uint8_t leadership = (uint8_t)(m->p->roster.leadership - 1);
+    uint32_t *others = carried_grants(m, k);
+    if (others[leadership] == 0)
+        return;
+    others[k->under] = k->grant;
+    k->under = leadership;
+    k->grant = others[leadership];
+    others[leadership] = 0;
+}
+
 void write_add_grants_of(struct m *m, struct call *k, const struct call *from)
 {
     if (k->grant == 0)

@@ -14,6 +14,9 @@
 void write_under(struct m *m, struct call *k, uint16_t resource);
 /* The same, and also all others that its writer holds. */
 void write_under_all(struct m *m, struct call *k, uint16_t resource);
+/* Only the first grant of a write can be that of its token. A plain number can be a term, so this puts the leadership
+ * first, if the write belongs to it. */
+void write_prefer_leadership(struct m *m, struct call *k);
 void write_add_grant(struct m *m, struct call *k, uint16_t resource, uint32_t grant);
 /* For a statement that a script or a transaction has made from another call. */
 void write_add_grants_of(struct m *m, struct call *k, const struct call *from);
