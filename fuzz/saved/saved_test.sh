@@ -5,6 +5,15 @@
 # Slow: it runs many searches.
 . sim/tests/outside.sh
 
+shards_merge() { # RELEASE FAULT-LINE
+    check "two shards of $1 merge" 1 fuzz --merge first.shard second.shard
+    says 'range 0 600'
+    says "$2"
+    check "the second shard, made again" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o again.shard
+    check "merges with the first shard of $1" 1 fuzz --merge first.shard again.shard
+    says 'range 0 600'
+}
+
 all='3 findings in findings: no-stale-write by restore, always, no-stale-write by w1'
 
 # Works on a copy of what this release saved.
@@ -60,12 +69,7 @@ check "an unfinished search of 5ffbf8b6 keeps its counts" 0 "$@" -n 1
 says '"schedules":64,'
 check "it goes on" 0 "$@" -n 200
 says '"schedules":200,'
-check "two shards of 5ffbf8b6 merge" 1 fuzz --merge first.shard second.shard
-says 'range 0 600'
-says 'line before w1 writes ledger: pause w1 for 17.743s'
-check "the second shard, made again" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o again.shard
-check "merges with the first shard of 5ffbf8b6" 1 fuzz --merge first.shard again.shard
-says 'range 0 600'
+shards_merge 5ffbf8b6 'line before w1 writes ledger: pause w1 for 17.743s'
 
 take 56c4087a
 set -- election.fence --rediscover all --find one-leader-per-term
@@ -105,12 +109,7 @@ says '"schedules":144,'
 says '"decided":119,"other_first_decider":60,"lines_never_run":[]'
 check "it goes on" 0 "$@" -n 300
 says '"schedules":300,'
-check "two shards of 4dfad4c6 merge" 1 fuzz --merge first.shard second.shard
-says 'range 0 600'
-says 'line before w1 writes ledger: pause w1 for 24.609s'
-check "the second shard, made again" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o again.shard
-check "merges with the first shard of 4dfad4c6" 1 fuzz --merge first.shard again.shard
-says 'range 0 600'
+shards_merge 4dfad4c6 'line before w1 writes ledger: pause w1 for 24.609s'
 
 check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.fence --case open -j 1 -n 1 -k --state until
 says 'after 150 schedules; 2 findings in until: at-end, no-stale-write by w1'
