@@ -269,7 +269,7 @@ static void sign_write(const struct script *x, struct call *c)
 {
     for (uint64_t left = x->rows.granted; left != 0; left &= left - 1) {
         const uint16_t row = row_resource(x->m->p, lowest_bit(left));
-        write_add_grant(x->m, c, row, x->m->grants[row]);
+        write_add_grant(x->m, c, row, x->m->grants[row], 0);
     }
     write_add_grants_of(x->m, c, &x->m->calls[x->call]);
 }

@@ -91,15 +91,15 @@ static void add_grants(struct m *m, struct call *c, const struct instr *k, const
         write_under(m, c, a->under);
     else
         write_under_all(m, c, a->under);
-    if (a->token >= 0 && a->under == NONE16)
-        write_prefer_leadership(m, c);
-    if (c->grant == 0 || a->token < 0 || is_tokenless(m->p, c->under) ||
-        (a->under != c->under && !is_leadership(m->p, c->under)))
+    uint16_t issuer = a->under;
+    if (issuer == NONE16 && m->p->leadership != 0) /* a plain number can be a term */
+        issuer = (uint16_t)(m->p->leadership - 1);
+    if (a->token < 0 || issuer >= m->grantable || is_tokenless(m->p, issuer))
         return;
-    const uint16_t owner = holding_owner(m, c->client, c->under);
+    const uint16_t owner = holding_owner(m, c->client, issuer);
     if (!(k->flags & WRITE_TOKEN_EXPR) ||
-        (owner != NONE16 && time_same(m->s, a->token, holding_of(m, owner, c->under)->token)))
-        c->traits |= WRITE_WITH_ITS_TOKEN;
+        (owner != NONE16 && time_same(m->s, a->token, holding_of(m, owner, issuer)->token)))
+        write_note_token(m, c, issuer);
 }
 
 void act_write(struct m *m, uint16_t client, const struct instr *k)

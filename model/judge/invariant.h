@@ -199,7 +199,9 @@ struct invariant_memory {
     uint16_t *crashed;              /* [n_clients]: the latest start of its process that has crashed */
     struct inv_writer *writers;     /* [n_data][n_grantable] */
     uint64_t *writers_hash; /* they are many and seldom change, so their part of the digest is kept up to date */
-    uint32_t *write_grants; /* [n_grantable]: those of the write that is being told; else zeros */
+    struct inv_write_grant {
+        uint32_t grant, traits;
+    } * write_grants;                        /* [n_grantable]: those of the write that is being told; else zeros */
     struct inv_thread_writes *thread_writes; /* [n_data][n_clients], if some thread acts for its node */
     struct inv_replica *replicas;
     struct log_point *forks; /* [set][terms] */

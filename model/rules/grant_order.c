@@ -138,7 +138,8 @@ static bool tokens_give_order(const struct judge *j, const struct write *x, uint
 static void compare_grants(const struct judge *j, struct write *x)
 {
     for (uint64_t left = x->under; left != 0; left &= left - 1) {
-        const uint32_t i = lowest_bit(left), grant = j->m.write_grants[i], latest = writers_of(j, x->data)[i].grant;
+        const uint32_t i = lowest_bit(left), grant = j->m.write_grants[i].grant,
+                       latest = writers_of(j, x->data)[i].grant;
         if (grant < latest && !tokens_give_order(j, x, i))
             x->earlier |= UINT64_C(1) << i;
         else if (grant != latest)
@@ -155,7 +156,7 @@ static void judge_under(struct judge *j, const struct record *r, const struct wr
     if (!is_late) {
         next.held = x->held;
         next.record = j->m.state->latest;
-        next.grant = j->m.write_grants[resource] & 0x3fffffff;
+        next.grant = j->m.write_grants[resource].grant & 0x3fffffff;
         next.with_token = x->with_token >> resource & 1;
         note_thread(j, x, resource, next.grant != w->grant);
     } else if (next.guarded && r->field[OVERWRITES_BLIND]) {
@@ -178,20 +179,24 @@ void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
         return;
     }
     const uint16_t resource = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
-    const uint64_t bit = UINT64_C(1) << resource;
-    j->m.write_grants[resource] = (uint32_t)r->field[OVERWRITES_GRANT];
+    j->m.write_grants[resource] = (struct inv_write_grant){(uint32_t)r->field[OVERWRITES_GRANT], (uint32_t)traits};
     if (traits & WRITE_UNDER_SEVERAL)
         return;
-    for (uint32_t i = 0; i < j->m.n_grantable; i++)
-        if (j->m.write_grants[i] != 0)
-            x.under |= UINT64_C(1) << i;
-    x.held = traits & WRITE_AFTER_RELEASE ? x.under & ~bit : x.under;
-    x.with_token = traits & WRITE_WITH_ITS_TOKEN ? bit : 0;
+    for (uint32_t i = 0; i < j->m.n_grantable; i++) {
+        const struct inv_write_grant told = j->m.write_grants[i];
+        if (told.grant == 0)
+            continue;
+        x.under |= UINT64_C(1) << i;
+        if (!(told.traits & WRITE_AFTER_RELEASE))
+            x.held |= UINT64_C(1) << i;
+        if (told.traits & WRITE_WITH_ITS_TOKEN)
+            x.with_token |= UINT64_C(1) << i;
+    }
     compare_grants(j, &x);
     for (uint64_t left = x.under; left != 0; left &= left - 1) {
         if (!x.for_node || !threads_of(j, x.data)[x.client].unguarded)
             judge_under(j, r, &x, lowest_bit(left));
-        j->m.write_grants[lowest_bit(left)] = 0;
+        j->m.write_grants[lowest_bit(left)] = (struct inv_write_grant){0};
     }
 }
 

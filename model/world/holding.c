@@ -74,6 +74,21 @@ static void deadline_from(struct m *m, uint16_t resource, struct holding *g, ns 
     g->deadline = first_sent + lease_of(m->p, resource) - margin_of(m->p, resource);
 }
 
+static bool is_any_job(const struct m *m, uint16_t resource)
+{
+    return is_job(m->p, resource) || is_queue_row(m->p, resource);
+}
+
+/* The jobs of a batch are done one after another, so none of them encloses the next. */
+static void mark_outer_grants(struct m *m, uint16_t client, uint16_t inner)
+{
+    for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
+        const uint16_t i = lowest_bit(left);
+        struct holding *g = holding_of(m, client, i);
+        g->is_outer = g->held && i != inner && !(is_any_job(m, i) && is_any_job(m, inner));
+    }
+}
+
 void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on)
 {
     struct holding *g = holding_of(m, client, resource);
@@ -88,7 +103,8 @@ void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t t
     g->lost = g->draining = g->again = 0;
     g->rests_on = rests_on;
     g->order = ++m->state->next_order;
-    if (is_job(m->p, resource) || is_queue_row(m->p, resource))
+    mark_outer_grants(m, client, resource);
+    if (is_any_job(m, resource))
         m->clients[client].last_job = (uint16_t)(resource + 1);
     deadline_from(m, resource, g, first_sent);
     watch_belief(m, client, resource, g);

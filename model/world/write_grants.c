@@ -29,13 +29,14 @@ void write_under(struct m *m, struct call *k, uint16_t resource)
     }
 }
 
-void write_add_grant(struct m *m, struct call *k, uint16_t resource, uint32_t grant)
+void write_add_grant(struct m *m, struct call *k, uint16_t resource, uint32_t grant, uint32_t traits)
 {
     if (k->grant == 0) {
         k->under = (uint8_t)resource;
         k->grant = grant;
-    } else if (resource != k->under && grant > carried_grants(m, k)[resource]) {
-        carried_grants(m, k)[resource] = grant;
+        k->traits |= traits & TRAITS_OF_GRANT;
+    } else if (resource != k->under && grant > carried_grants(m, k)[resource].grant) {
+        carried_grants(m, k)[resource] = (struct carried_grant){grant & 0x3fffffff, traits & TRAITS_OF_GRANT};
         k->traits |= WRITE_UNDER_SEVERAL;
     }
 }
@@ -45,8 +46,12 @@ static void add_held_by(struct m *m, struct call *k, uint16_t client)
     for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
         const uint16_t i = lowest_bit(left);
         const struct holding *g = holding_of(m, client, i);
-        if (g->grant != 0 && !is_released(g) && !holding_is_one_of_many(m, client, i))
-            write_add_grant(m, k, i, g->grant);
+        if (g->grant == 0 || holding_is_one_of_many(m, client, i))
+            continue;
+        if (!is_released(g))
+            write_add_grant(m, k, i, g->grant, 0);
+        else if (g->is_outer && client == k->client)
+            write_add_grant(m, k, i, g->grant, WRITE_AFTER_RELEASE);
     }
 }
 
@@ -64,28 +69,28 @@ void write_under_all(struct m *m, struct call *k, uint16_t resource)
             add_held_by(m, k, other);
 }
 
-void write_prefer_leadership(struct m *m, struct call *k)
+void write_note_token(struct m *m, struct call *k, uint16_t resource)
 {
-    if (m->p->roster.leadership == 0 || !(k->traits & WRITE_UNDER_SEVERAL) || k->traits & WRITE_AFTER_RELEASE)
-        return;
-    const uint8_t leadership = (uint8_t)(m->p->roster.leadership - 1);
-    uint32_t *others = carried_grants(m, k);
-    if (others[leadership] == 0)
-        return;
-    others[k->under] = k->grant;
-    k->under = leadership;
-    k->grant = others[leadership];
-    others[leadership] = 0;
+    if (k->grant != 0 && k->under == resource)
+        k->traits |= WRITE_WITH_ITS_TOKEN;
+    else if (k->traits & WRITE_UNDER_SEVERAL && carried_grants(m, k)[resource].grant != 0)
+        carried_grants(m, k)[resource].traits |= WRITE_WITH_ITS_TOKEN;
 }
 
+/* A statement that has a new grant of its own no longer belongs to those that were released. */
 void write_add_grants_of(struct m *m, struct call *k, const struct call *from)
 {
+    const bool has_new_grant = k->grant != 0 && (k->under != from->under || k->grant != from->grant);
+    const uint32_t left_out = has_new_grant ? WRITE_AFTER_RELEASE : 0;
     if (k->grant == 0)
         k->traits = from->traits;
-    if (k->grant == 0 || (from->grant != 0 && !(from->traits & WRITE_AFTER_RELEASE)))
-        write_add_grant(m, k, from->under, from->grant);
-    for (uint16_t i = 0; from->traits & WRITE_UNDER_SEVERAL && i < (uint16_t)m->grantable; i++)
-        write_add_grant(m, k, i, carried_grants(m, from)[i]);
+    if (k->grant == 0 || (from->grant != 0 && !(from->traits & left_out)))
+        write_add_grant(m, k, from->under, from->grant, from->traits);
+    for (uint16_t i = 0; from->traits & WRITE_UNDER_SEVERAL && i < (uint16_t)m->grantable; i++) {
+        const struct carried_grant other = carried_grants(m, from)[i];
+        if (!(other.traits & left_out))
+            write_add_grant(m, k, i, other.grant, other.traits);
+    }
 }
 
 /* A search leaves a time that nothing reads out of its digest, so no verdict may rest on two times being equal. */
@@ -97,11 +102,12 @@ bool write_changes_nothing(const struct m *m, const struct call *k, struct value
 COLD static void record_other_grants(struct m *m, const struct call *k, name_id source)
 {
     for (uint32_t i = 0; i < m->grantable; i++) {
-        if (carried_grants(m, k)[i] == 0)
+        const struct carried_grant other = carried_grants(m, k)[i];
+        if (other.grant == 0)
             continue;
         struct value f[V_OVERWRITES_FIELDS] = {[OVERWRITES_UNDER] = value_name(resource_name(m->p, i)),
-                                               [OVERWRITES_GRANT] = value_int(carried_grants(m, k)[i]),
-                                               [OVERWRITES_TRAITS] = value_int(WRITE_UNDER_SEVERAL)};
+                                               [OVERWRITES_GRANT] = value_int(other.grant),
+                                               [OVERWRITES_TRAITS] = value_int(WRITE_UNDER_SEVERAL | other.traits)};
         data_record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, V_OVERWRITES_FIELDS, k->line);
     }
 }

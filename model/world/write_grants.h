@@ -2,8 +2,8 @@
  *
  * write_grants.h - the grants that a write belongs to. They travel with its call, and only the rules read them.
  *
- * They are the exclusive locks and jobs that its thread has taken and not released, expired or not, and the one that it
- * got last, also after the release. A thread that takes none acts for those of its node.
+ * They are the exclusive locks and jobs that its thread has taken and not released, expired or not. One that it has
+ * released still counts until the thread takes the next. A thread that takes none acts for those of its node.
  */
 #ifndef FENCEPOST_MODEL_WRITE_GRANTS_H
 #define FENCEPOST_MODEL_WRITE_GRANTS_H
@@ -14,10 +14,9 @@
 void write_under(struct m *m, struct call *k, uint16_t resource);
 /* The same, and also all others that its writer holds. */
 void write_under_all(struct m *m, struct call *k, uint16_t resource);
-/* Only the first grant of a write can be that of its token. A plain number can be a term, so this puts the leadership
- * first, if the write belongs to it. */
-void write_prefer_leadership(struct m *m, struct call *k);
-void write_add_grant(struct m *m, struct call *k, uint16_t resource, uint32_t grant);
+void write_add_grant(struct m *m, struct call *k, uint16_t resource, uint32_t grant, uint32_t traits);
+/* Notes that the write carries the token of this resource, if it belongs to that. */
+void write_note_token(struct m *m, struct call *k, uint16_t resource);
 /* For a statement that a script or a transaction has made from another call. */
 void write_add_grants_of(struct m *m, struct call *k, const struct call *from);
 /* Whether a write under a grant puts there the value that is there already. */

@@ -73,7 +73,12 @@ def design(rng):
     body = {"inner": ["acquire m/[me]", *body, "release m/[me]"],
             "two inner": ["acquire m/[me]", "acquire n/[me]", *body],
             "released": ["acquire m/[me]", "release m/[me]", *body]}.get(second, body)
-    main = ['if me = "b": wait 30s', *["acquire m/[me]"] * (second == "outer"), *guard.take, *body, *guard.release]
+    release = guard.release
+    if "inner" in second and not by_thread and token == "" and guard.name and rng.random() < 0.5:
+        first = body.index("wait 1s")  # a releases too early, so its write is late even without an expiry
+        body = [*body[:first], f'if me = "a": {release[0]}', *body[first:]]
+        release = [f'if me = "b": {release[0]}']
+    main = ['if me = "b": wait 30s', *["acquire m/[me]"] * (second == "outer"), *guard.take, *body, *release]
     lines = ["fencepost 2", "case today" + " with store-token" * (store == "fenced store"), guard.declare, declare,
              "node a b", "until 2m", "a, b:", *("  " + step for step in main)]
     if by_thread:
