@@ -211,6 +211,8 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     case TOPIC_NO_ERROR: return PHRASE("no program stops with an error");
     case TOPIC_RULE: break;
     }
+    if (r->state == REQUIREMENT_HOLDS && d->answer->reached.endings.excused & r->wanted)
+        return PHRASE("{} can break, but then the final values are still those without faults", r->rule);
     if (rule < INVARIANTS && d->c->model.leadership != 0 && leaders_sentence[rule] != NULL)
         return PHRASE("{} ({})", leaders_sentence[rule], r->rule);
     if (rule == INV_SINGLE_GRANT && has_semaphore(&d->c->model))

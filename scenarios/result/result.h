@@ -83,7 +83,7 @@ struct deadlocked {
 struct result_verdict {
     enum result_kind kind;
     rule_set excused;  /* see WITH_ONLY_RESULT: the rules that broke, but left the only result that is possible */
-    rule_set unproved; /* the same for rules that may have done so, where there are too many workers to tell */
+    rule_set unproved; /* the same for rules that may have done so, where there are too many starts to tell */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */
@@ -156,7 +156,8 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 #define SKIPPED_SUBJECTS_MAX 4
 struct endings {
     uint32_t n;
-    bool more; /* than there is room for */
+    bool more;        /* than there is room for */
+    rule_set excused; /* the rules that some run broke, and was excused for by its result */
     /* 1 + a subject whose change a worker has skipped in a right run (accepted.c), highest first; 0: no more */
     uint32_t skipped[SKIPPED_SUBJECTS_MAX];
     struct result_entry skipped_example; /* a place of the first such subject, and what it ended as */

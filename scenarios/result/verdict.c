@@ -76,13 +76,15 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
         c->late_effect |= component_of(sim_model_plan(s), process);
 }
 
-static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts, uint32_t obliged)
+static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts, uint32_t obliged,
+                           uint64_t components)
 {
     struct cast c = {.too_many = true};
     for (uint32_t most_earlier = EARLIER_STARTS_MAX + 1; c.too_many && most_earlier-- > 0;) {
         c = (struct cast){.obliged = obliged};
         for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++)
-            add_worker(&c, i, s, j->worker[i], fault_lasts, most_earlier);
+            if (component_of(&j->c->model, j->worker[i]) & components)
+                add_worker(&c, i, s, j->worker[i], fault_lasts, most_earlier);
     }
     c.starts.may_be_down &= j->pinged;
     return c;
@@ -423,9 +425,28 @@ static rule_set excuse(struct result_judge *j, struct sim *s, const struct start
     for (uint32_t i = 0; i < starts->n && broke == RULE_BIT(INV_TOKEN_ORDER); i++)
         optional |= (uint32_t)starts->start[i].optional << i;
     for (uint32_t left_out = 0; left_out <= optional; left_out++)
-        if ((left_out & ~optional) == 0 && is_only_result(j, s, starts, left_out, finished))
+        if ((left_out & ~optional) == 0 && is_only_result(j, s, starts, left_out, finished)) {
+            j->endings.excused |= broke & j->scope.excusable;
             return broke & j->scope.excusable;
+        }
     return 0;
+}
+
+/* If there is no room for all starts, those of unrelated workers give way. If some are still left out, they might have
+ * given another result, so the excuse is not proved. */
+static void find_excuse(struct result_judge *j, struct sim *s, struct cast cast, bool fault_lasts,
+                        struct result_verdict *v)
+{
+    if (cast.partial)
+        cast = cast_of(j, s, fault_lasts, 0, components_to_excuse(j, s));
+    const rule_set rules = excuse(j, s, &cast.starts,
+                                  v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));
+    if (cast.partial && rules != 0) {
+        v->kind = RESULT_NOT_COMPARED;
+        v->unproved = rules;
+    } else {
+        v->excused = rules;
+    }
 }
 
 /* Without reference runs. A late write may be harmless if it left the usual text, or a sum that lost no update. */
@@ -479,7 +500,7 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
     const uint32_t skipped = workers_that_skipped(j, s);
     if (skipped == 0)
         return;
-    const struct cast cast = cast_of(j, s, false, skipped);
+    const struct cast cast = cast_of(j, s, false, skipped, UINT64_MAX);
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
     if (all == NULL || is_whole_result(j, all, all->n_whole))
         return;
@@ -496,7 +517,7 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts, 0);
+    const struct cast cast = cast_of(j, s, fault_lasts, 0, UINT64_MAX);
     *v = (struct result_verdict){.about = NONE16, .asker = NONE16, .got = &j->got};
     result_read(&j->subjects, s, &j->got);
     v->kind = j->scope.compares     ? compare(j, s, &cast, fault_lasts, v)
@@ -514,8 +535,8 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
     else if (v->kind <= RESULT_HALF_DONE && cast.late_effect != 0 && !ignores(j, INV_EFFECT_ONCE) &&
              find_late_effect(j, s, cast.late_effect, v))
         v->kind = RESULT_LATE_EFFECT;
-    if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares && !cast.partial)
-        v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));
+    if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares)
+        find_excuse(j, s, cast, fault_lasts, v);
     if (v->kind == RESULT_RIGHT && !fault_lasts)
         find_skipped_work(j, s);
     if (v->kind == RESULT_NOT_COMPARED && ignores(j, INV_RIGHT_RESULT))
@@ -530,7 +551,7 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
 bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts, 0);
+    const struct cast cast = cast_of(j, s, fault_lasts, 0, UINT64_MAX);
     rule_set broke = broken_rules(s);
     if (!j->scope.compares || cast.too_many || j->suspects != NULL || lock_with_two_leaders(j, s) != NONE16 ||
         (broke != 0 && (cast.partial || fault_lasts || sim_faults_outstanding(s))))

@@ -13,7 +13,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_EXCUSED_DEADLINE] = {"excused-deadline", "{what} where a fault stops the work for good", DOUBT_EXCUSED},
     [CAVEAT_EXCUSED_END] = {"excused-end", "{what} where a fault stops the work up to the end", DOUBTS},
     [CAVEAT_IGNORED_RULE] = {"ignored-rule", "{what} (by `ignore rule`)", DOUBTS},
-    [CAVEAT_IGNORED_PLACE] = {"ignored-place", "{what} (by `ignore`)", DOUBTS},
+    [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", DOUBTS},
 };
 
 static void add(struct arena *arena, struct caveats *all, struct caveat c)

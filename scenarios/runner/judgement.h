@@ -48,6 +48,8 @@ enum threshold {
     THRESHOLD_HARM,   /* `check`, `coverage` and `--find harm`. Only findings with SEVERITY_HARM count */
     THRESHOLDS
 };
+/* `check --strict` also fails on half-done work, or on that and on two holders. */
+enum strictness { STRICT_NOT, STRICT_HALF_DONE, STRICT_ALL };
 /* The rules whose findings can make such a command fail. */
 rule_set threshold_rules(const struct compiled *c, enum threshold t);
 /* Of these rules, those that a run judges and counts only if its case has them among its `signs`. */
