@@ -5,7 +5,6 @@
 #include "fuzz/check/answer.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #define LONG_FAULT (120 * NS_PER_S)
 
@@ -30,10 +29,7 @@ static uint32_t rarity(enum row row, const struct check_cell *example)
         return ROW_NONE + 1;
     if (example->lengths.all.least > LONG_FAULT)
         return 2 * ROWS + row;
-    for (uint32_t i = 0; i < example->n_lines; i++)
-        if (strstr(example->line[i], "timers first") != NULL)
-            return ROWS + row;
-    return row;
+    return example->timers_first ? ROWS + row : row;
 }
 
 enum priority {

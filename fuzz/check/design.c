@@ -176,31 +176,6 @@ bool design_has_subject(const struct design *d)
            plan_does(&d->c->model, CHANGES_DATA) || has_own_rule(d);
 }
 
-static enum finding_kind worst_before(const struct design *d, enum row end)
-{
-    enum finding_kind worst = design_gap(d) != GAP_NONE ? CELL_UNDECIDED : CELL_SAFE;
-    for (uint32_t row = 0; row < end; row++)
-        worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
-    return worst;
-}
-
-enum finding_kind design_worst(const struct design *d)
-{
-    enum finding_kind of_rows = worst_before(d, ROW_AFTER_CRASH);
-    return d->answer != NULL && answer_verdict(d->answer) > of_rows ? answer_verdict(d->answer) : of_rows;
-}
-
-enum finding_kind design_worst_single(const struct design *d)
-{
-    return worst_before(d, ROW_AFTER_CRASH) < design_worst(d) ? design_worst(d) : worst_before(d, ROW_OWN_FAULTS);
-}
-
-bool design_has_error(const struct design *d)
-{
-    const struct check_cell *plain = &d->cell[ROW_NONE];
-    return plain->kind == CELL_HARM && plain->n_lines == 0 && strcmp(plain->rule, "error") == 0;
-}
-
 uint64_t design_harms(const struct design *d, const struct compiled *c)
 {
     return d->narrowing != NULL ? d->narrowing->wanted : threshold_rules(c, THRESHOLD_HARM);

@@ -326,16 +326,6 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
     return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
 }
 
-enum row design_worst_row(const struct design *d)
-{
-    enum row worst = ROW_NONE;
-    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
-        worst = d->cell[row].kind > d->cell[worst].kind ? row : worst;
-    bool by_crash = worst != ROW_NONE && d->cell[worst].kind == CELL_HALF_DONE &&
-                    d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
-    return by_crash ? ROW_WORKER_CRASHES : worst;
-}
-
 struct text cell_story(const struct checked *k, const struct design *d, const struct check_cell *cell)
 {
     struct cell_run x;
@@ -418,36 +408,6 @@ struct text checked_harms(const struct checked *k)
     return t;
 }
 
-bool cell_fails(const struct checked *k, const struct check_cell *cell)
-{
-    return cell->kind == CELL_HARM || (cell->kind == CELL_HALF_DONE && k->o->strict != STRICT_NOT) ||
-           (cell->kind == CELL_TWO_HOLDERS && k->o->strict == STRICT_ALL);
-}
-
-/* What fails the command counts for more than what is undecided. */
-static enum row worst_failing_row(const struct checked *k)
-{
-    const struct design *d = &k->design[k->shown];
-    enum row worst = design_worst_row(d);
-    for (uint32_t row = 0; row < ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
-        if (cell_fails(k, &d->cell[row]) &&
-            (!cell_fails(k, &d->cell[worst]) || d->cell[row].kind > d->cell[worst].kind))
-            worst = row;
-    return worst;
-}
-
-struct headline_example checked_example(const struct checked *k)
-{
-    const struct design *d = &k->design[k->shown];
-    const struct requirement *r = d->answer == NULL ? NULL : answer_first(d->answer, REQUIREMENT_BROKEN);
-    enum row row = worst_failing_row(k);
-    if (r == NULL || r->example->kind != d->cell[row].kind || design_has_error(d))
-        return (struct headline_example){row, d->cell[row], NULL};
-    struct headline_example x = {r->row, *r->example, r};
-    (void)append_text(x.cell.rule, sizeof x.cell.rule, 0, r->rule);
-    return x;
-}
-
 /* The shortest length up to which all undecided rows were searched; 0: there is none. */
 static ns harmless_up_to(const struct design *d)
 {
@@ -484,11 +444,11 @@ static const char *cause_of(enum row row, const struct check_cell *cell)
 struct text checked_headline(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
-    const struct headline_example example = checked_example(k);
+    const struct design_verdict example = checked_verdict(k);
     const enum row row = example.row;
     const struct check_cell *cell = &example.cell;
     struct text where = PHRASE("[?in the design '{:shown}', ]", k->n > 1, &k->name[k->shown]), t = {0};
-    if (design_has_error(d))
+    if (example.kind == DESIGN_ERROR)
         SAY(&t, "ERROR: {}the run without faults stops with an error, so nothing was checked.", &where);
     else if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
         SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, cause_of(row, cell),
@@ -499,16 +459,15 @@ struct text checked_headline(const struct checked *k)
     else if (cell->kind == CELL_HARM)
         SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, cause_of(row, cell), cell_exact_harm(d, cell),
             cell_harm_phrase(d, cell));
-    else if (cell->kind == CELL_TWO_HOLDERS && cell_fails(k, cell))
+    else if (example.kind == DESIGN_NOT_SAFE)
         SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, cause_of(row, cell));
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm [?from faults of up to {}|was found], but {}.", &where, harmless_up_to(d) > 0,
             length_text(harmless_up_to(d)), cell_why(k, cell));
-    else if (design_gap(d) != GAP_NONE && !cell_fails(k, cell))
-        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, checked_gap(d));
-    else if (design_worst(d) == CELL_UNDECIDED && !cell_fails(k, cell))
-        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, requirements_open(d));
-    else if (cell->kind == CELL_HALF_DONE)
+    else if (example.kind == DESIGN_UNDECIDED)
+        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where,
+            design_gap(d) != GAP_NONE ? checked_gap(d) : requirements_open(d));
+    else if (example.kind == DESIGN_HALF_DONE)
         SAY(&t, "HALF DONE: {}{} can leave work half done, and nobody finishes it.", &where, cause_of(row, cell));
     else
         add_safe_line(&t, k, cell);
@@ -600,16 +559,14 @@ struct text fix_outcome(const struct checked *k)
 
 int design_status(const struct checked *k, uint32_t i)
 {
-    enum finding_kind worst = design_worst(&k->design[i]);
-    bool is_predicted = k->predicts_failure[i] && !k->o->must_be_safe;
-    if (design_has_error(&k->design[i]))
+    const struct design_verdict v = design_verdict(&k->design[i], k->o->strict);
+    if (v.kind == DESIGN_ERROR)
         return STATUS_WRONG;
-    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
-        if (cell_fails(k, &k->design[i].cell[row]))
-            return is_predicted ? STATUS_GOOD : STATUS_FAILED;
-    if (worst == CELL_UNDECIDED)
+    if (v.fails)
+        return k->predicts_failure[i] && !k->o->must_be_safe ? STATUS_GOOD : STATUS_FAILED;
+    if (v.kind == DESIGN_UNDECIDED)
         return STATUS_UNDONE;
-    return k->o->must_be_safe && design_doubts(&k->design[i]) != 0 ? STATUS_FAILED : STATUS_GOOD;
+    return k->o->must_be_safe && v.kind != DESIGN_SAFE ? STATUS_FAILED : STATUS_GOOD;
 }
 
 /* A design that is known to be unsafe counts for more than one that is undecided. */

@@ -170,7 +170,7 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
 {
     const struct design *d = &k->design[i];
     const struct check_cell *cell = &d->cell[row];
-    bool broken = cell_fails(k, cell), gap = cell->design.gap != GAP_NONE;
+    bool broken = cell_fails(k->o->strict, cell), gap = cell->design.gap != GAP_NONE;
     int status = design_status(k, i) == STATUS_GOOD    ? STATUS_GOOD
                  : broken                              ? STATUS_FAILED
                  : cell->kind == CELL_UNDECIDED || gap ? STATUS_WRONG
@@ -196,7 +196,8 @@ static void add_requirements_point(struct test_points *points, const struct chec
     const struct design *d = &k->design[i];
     const struct check_cell *worst = &d->cell[design_worst_row(d)];
     int status = design_status(k, i);
-    if (status == STATUS_GOOD || worst->kind >= CELL_UNDECIDED || cell_fails(k, worst) || design_gap(d) != GAP_NONE)
+    if (status == STATUS_GOOD || worst->kind >= CELL_UNDECIDED || cell_fails(k->o->strict, worst) ||
+        design_gap(d) != GAP_NONE)
         return;
     struct text test = PHRASE("{}: requirements", &k->name[i]);
     struct text message = status == STATUS_FAILED ? PHRASE("it is safe only if {}", doubts_text(d))

@@ -11,15 +11,14 @@
 #include "reports/verdict/result_words.h"
 
 /* For half-done work whose fault is a crash for good. */
-static struct text after_restart(const struct design *d, const struct check_cell *cell)
+static struct text after_restart(const struct design *d, const struct check_cell *cell, const struct fault_plan *fault)
 {
     struct check_cell restarted = *cell;
     struct cell_run x;
     char *line = restarted.line[cell->n_timing];
-    const char *crash = cell->n_lines > cell->n_timing ? strstr(line, ": crash ") : NULL;
-    if (crash == NULL)
+    if (cell->n_lines == cell->n_timing || fault->kind != FAULT_CRASH)
         return (struct text){0};
-    if (strstr(crash, " for ") == NULL)
+    if (fault->duration == NS_NEVER)
         (void)append_text(line, CELL_LINE_BYTES, strlen(line), " for 1s");
     design_replay(d, &restarted, &x);
     bool repairs = cell_run_kind(&x) < CELL_HALF_DONE;
@@ -39,8 +38,8 @@ void cell_notes(struct text *t, const struct checked *k, const struct design *d,
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
     if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
         each(t, k, result_note(x.r));
-    if (cell->kind == CELL_HALF_DONE)
-        each(t, k, after_restart(d, cell));
+    if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)
+        each(t, k, after_restart(d, cell, &x.c->sim.faults[0]));
     if (x.r != NULL && !x.always_false && k->fix.text == NULL)
         each(t, k, result_ignore_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)

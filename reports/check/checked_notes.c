@@ -157,7 +157,7 @@ static uint32_t count_limits(const struct text note[NOTES])
 
 void checked_caveats(struct text *t, const struct checked *k, line_fn each)
 {
-    const struct headline_example first = checked_example(k);
+    const struct design_verdict first = checked_verdict(k);
     struct text note[NOTES] = {{0}};
     collect(k, first.cell.kind == CELL_UNDECIDED ? UINT32_C(1) << first.cell.why : 0, note);
     if (first.cell.kind == CELL_UNDECIDED) { /* the way to an answer matters most */

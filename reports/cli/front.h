@@ -14,6 +14,7 @@
 #include "reports/verdict/outcome.h"
 #include "scenarios/history/situations.h"
 #include "scenarios/runner/files.h"
+#include "scenarios/runner/judgement.h"
 #include "scenarios/runner/replay.h"
 
 static inline int front_worse(int a, int b) { return a > b ? a : b; }
@@ -81,7 +82,7 @@ struct options {
     const char *only[ONLY_MAX]; /* of --only */
     uint32_t n_only;
     const char *vary, *values, *fix; /* check: of --vary NAME=VALUES, and of --fix; NULL: not given */
-    enum strictness { STRICT_NOT, STRICT_HALF_DONE, STRICT_ALL } strict;
+    enum strictness strict;
     bool must_be_safe; /* --strict=safe */
     uint32_t work;     /* check: in percent of the usual */
     const char *case_name[CASES_MAX];

@@ -77,7 +77,7 @@ static enum finding_kind outcome_of(const struct design *d, const struct check_c
 /* The headline can name another run than the table has for that kind of fault. */
 static struct check_cell pictured_fault(const struct checked *k, const struct design *d, enum row row)
 {
-    const struct headline_example example = checked_example(k);
+    const struct design_verdict example = checked_verdict(k);
     const struct check_cell *cell = d == &k->design[k->shown] && row == example.row ? &example.cell : &d->cell[row];
     return row == ROW_OWN_FAULTS ? *cell : shown_fault(cell);
 }
@@ -102,7 +102,7 @@ static const struct design *borrow(const struct checked *k, const struct design 
 /* The fault that is drawn on the page: that of the headline, unless only another one breaks this design. */
 static enum row pictured_row(const struct checked *k, const struct design *d)
 {
-    const enum row row = checked_example(k).row;
+    const enum row row = checked_verdict(k).row;
     const enum finding_kind least = design_worst(d) == CELL_HARM ? CELL_HARM : CELL_SAFE;
     return d == &k->design[k->shown] || d->cell[row].kind >= least ? row : design_worst_row(d);
 }
@@ -200,7 +200,7 @@ static int write_story(struct design_page *p, const struct design *d, uint32_t i
     struct check_cell faults = story_faults(k);
     const bool is_own = faults.n_lines > 0, is_cure = p->report->cure != NULL && d == p->report->cure->d;
     if (!is_own && is_cure)
-        faults = pictured_fault(k, shown, checked_example(k).row);
+        faults = pictured_fault(k, shown, checked_verdict(k).row);
     if (is_cure ? outcome_of(d, &faults) == CELL_ABSENT : d != shown || !is_own)
         return NO_RUN;
     struct text heading = PHRASE("[?The smallest fix|The design '{}'] with [?the same|the file's own] [?fault|faults]",

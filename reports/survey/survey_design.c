@@ -5,21 +5,10 @@
 #include "reports/survey/survey_part.h"
 #include "reports/text/template.h"
 
-/* The same cases as checked_headline(). */
-static enum survey_standing standing_of(const struct checked *k, const struct design *d,
-                                        const struct check_cell *example)
-{
-    if (design_has_error(d))
-        return STANDING_ERRORS;
-    if (cell_fails(k, example))
-        return example->kind == CELL_HALF_DONE ? STANDING_HALF_DONE : STANDING_NOT_SAFE;
-    switch (design_worst(d)) {
-    case CELL_HARM: return STANDING_NOT_SAFE;
-    case CELL_UNDECIDED: return STANDING_UNDECIDED;
-    case CELL_HALF_DONE: return STANDING_HALF_DONE;
-    default: return design_doubts(d) != 0 ? STANDING_UNDECIDED : STANDING_SAFE;
-    }
-}
+static const enum survey_standing standing_of[] = {
+    [DESIGN_SAFE] = STANDING_SAFE,           [DESIGN_SAFE_IF] = STANDING_UNDECIDED,
+    [DESIGN_HALF_DONE] = STANDING_HALF_DONE, [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
+    [DESIGN_NOT_SAFE] = STANDING_NOT_SAFE,   [DESIGN_ERROR] = STANDING_ERRORS};
 
 static struct text cause_of(enum row row)
 {
@@ -30,7 +19,7 @@ static struct text cause_of(enum row row)
     return PHRASE("under {}", row_words[row].cause);
 }
 
-static struct text note_of(const struct design *d, enum survey_standing standing, const struct headline_example *x)
+static struct text note_of(const struct design *d, enum survey_standing standing, const struct design_verdict *x)
 {
     switch (standing) {
     case STANDING_ERRORS: return PHRASE("the run without faults stops with an error");
@@ -75,8 +64,8 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     const uint32_t shown = k->shown;
     struct survey_design *kept = &f->design[f->n++];
     k->shown = i;
-    const struct headline_example example = checked_example(k);
-    *kept = (struct survey_design){.standing = standing_of(k, d, &example.cell), .bounded = d->cell[ROW_NONE].said};
+    const struct design_verdict example = checked_verdict(k);
+    *kept = (struct survey_design){.standing = standing_of[example.kind], .bounded = d->cell[ROW_NONE].said};
     kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
     kept->note = note_of(d, kept->standing, &example);
     kept->headline = checked_headline(k);
@@ -88,7 +77,7 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
 static uint32_t severity(const struct checked *k, const struct design *d)
 {
     const enum finding_kind worst = design_worst(d);
-    if (worst < CELL_HALF_DONE && cell_fails(k, &d->cell[design_worst_row(d)]))
+    if (worst < CELL_HALF_DONE && cell_fails(k->o->strict, &d->cell[design_worst_row(d)]))
         return 2 * CELL_HARM;
     if (worst < CELL_HALF_DONE)
         return design_doubts(d) != 0;

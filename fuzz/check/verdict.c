@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * verdict.c - the verdict on a design, from its cells and its requirements. Words, JSON and the exit status read it.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "fuzz/check/check.h"
+
+static enum finding_kind worst_before(const struct design *d, enum row end)
+{
+    enum finding_kind worst = design_gap(d) != GAP_NONE ? CELL_UNDECIDED : CELL_SAFE;
+    for (uint32_t row = 0; row < end; row++)
+        worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
+    return worst;
+}
+
+enum finding_kind design_worst(const struct design *d)
+{
+    enum finding_kind of_rows = worst_before(d, ROW_AFTER_CRASH);
+    return d->answer != NULL && answer_verdict(d->answer) > of_rows ? answer_verdict(d->answer) : of_rows;
+}
+
+enum finding_kind design_worst_single(const struct design *d)
+{
+    return worst_before(d, ROW_AFTER_CRASH) < design_worst(d) ? design_worst(d) : worst_before(d, ROW_OWN_FAULTS);
+}
+
+bool design_has_error(const struct design *d)
+{
+    const struct check_cell *plain = &d->cell[ROW_NONE];
+    return plain->kind == CELL_HARM && plain->n_lines == 0 && strcmp(plain->rule, "error") == 0;
+}
+
+enum row design_worst_row(const struct design *d)
+{
+    enum row worst = ROW_NONE;
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        worst = d->cell[row].kind > d->cell[worst].kind ? row : worst;
+    bool by_crash = worst != ROW_NONE && d->cell[worst].kind == CELL_HALF_DONE &&
+                    d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
+    return by_crash ? ROW_WORKER_CRASHES : worst;
+}
+
+bool cell_fails(enum strictness strict, const struct check_cell *cell)
+{
+    return cell->kind == CELL_HARM || (cell->kind == CELL_HALF_DONE && strict != STRICT_NOT) ||
+           (cell->kind == CELL_TWO_HOLDERS && strict == STRICT_ALL);
+}
+
+/* What fails the command counts for more than what is undecided. */
+static enum row worst_failing_row(const struct design *d, enum strictness strict)
+{
+    enum row worst = design_worst_row(d);
+    for (uint32_t row = 0; row <= ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
+        if (cell_fails(strict, &d->cell[row]) &&
+            (!cell_fails(strict, &d->cell[worst]) || d->cell[row].kind > d->cell[worst].kind))
+            worst = row;
+    return worst;
+}
+
+static enum design_verdict_kind kind_of(const struct design *d, const struct design_verdict *v)
+{
+    if (design_has_error(d))
+        return DESIGN_ERROR;
+    if (v->fails)
+        return v->cell.kind == CELL_HALF_DONE ? DESIGN_HALF_DONE : DESIGN_NOT_SAFE;
+    switch (design_worst(d)) {
+    case CELL_HARM: return DESIGN_NOT_SAFE;
+    case CELL_UNDECIDED: return DESIGN_UNDECIDED;
+    case CELL_HALF_DONE: return DESIGN_HALF_DONE;
+    default: return design_doubts(d) != 0 ? DESIGN_SAFE_IF : DESIGN_SAFE;
+    }
+}
+
+struct design_verdict design_verdict(const struct design *d, enum strictness strict)
+{
+    const struct requirement *r = d->answer == NULL ? NULL : answer_first(d->answer, REQUIREMENT_BROKEN);
+    const enum row row = worst_failing_row(d, strict);
+    struct design_verdict v = {.row = row, .cell = d->cell[row]};
+    if (r != NULL && (r->example->kind == v.cell.kind || r->example->kind == CELL_HARM) && !design_has_error(d)) {
+        v = (struct design_verdict){.row = r->row, .cell = *r->example, .broken = r};
+        (void)snprintf(v.cell.rule, sizeof v.cell.rule, "%s", r->rule);
+    }
+    v.fails = cell_fails(strict, &v.cell);
+    v.kind = kind_of(d, &v);
+    return v;
+}
