@@ -19,6 +19,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/plan/severity.h"
+#include "reports/verdict/problem.h"
+
 static bool same(const char *a, const char *b) { return strcmp(a, b) == 0; }
 
 /* "gates" is "gate", and more of them. */
@@ -67,22 +70,15 @@ static bool group_is_empty(enum word_group g)
     return true;
 }
 
-static void line(struct text *t, const char *label, const char *what)
-{
-    if (what == NULL || what[0] == '\0')
-        return;
-    SAY(t, "  {:<12}{}\n", label, what);
-}
-
 /* What a gate does, and what happens without it, are two lines; elsewhere they are one. */
 static bool gate_lines(struct text *t, const char *name)
 {
     for (int i = 0; i < GATES; i++) {
         if (!same(gate_table[i].name, name))
             continue;
-        line(t, "what", gate_table[i].with);
-        line(t, "without", gate_table[i].without);
-        line(t, "default", GATES_OF_USER >> i & 1 ? "off" : "on, unless the lock or queue lacks it");
+        problem_labelled(t, "what", gate_table[i].with);
+        problem_labelled(t, "without", gate_table[i].without);
+        problem_labelled(t, "default", GATES_OF_USER >> i & 1 ? "off" : "on, unless the lock or queue lacks it");
         return true;
     }
     return false;
@@ -93,9 +89,9 @@ static bool invariant_lines(struct text *t, const char *name)
     for (int i = 0; i < INVARIANTS; i++) {
         if (!same(invariant_table[i].name, name))
             continue;
-        line(t, "kind", rule_kind_title((uint32_t)i));
-        line(t, "holds when", invariant_table[i].holds_when);
-        line(t, "but", invariant_table[i].not_promised);
+        problem_labelled(t, "kind", rule_kind_title((uint32_t)i));
+        problem_labelled(t, "holds when", invariant_table[i].holds_when);
+        problem_labelled(t, "but", invariant_table[i].not_promised);
         return true;
     }
     return false;
@@ -110,14 +106,14 @@ static void one(struct text *t, const struct word *w)
     text_add(t, w->built                  ? ")\n"
                 : w->group == WORDS_VERBS ? "), a note: no fault can wait for it\n"
                                           : "), not in this version yet\n");
-    line(t, "syntax", w->syntax);
+    problem_labelled(t, "syntax", w->syntax);
     bool told = w->group == WORDS_GATES        ? gate_lines(t, w->name)
                 : w->group == WORDS_INVARIANTS ? invariant_lines(t, w->name)
                                                : false;
     if (!told)
-        line(t, "what", w->sentence);
+        problem_labelled(t, "what", w->sentence);
     if (word_shows_example(w))
-        line(t, "example", w->example);
+        problem_labelled(t, "example", w->example);
 }
 
 /* What --format takes: not words of the language. */
@@ -155,15 +151,42 @@ static void split_brain(struct text *t)
     text_add(t, "split-brain");
     text_style(t, STYLE_PLAIN);
     text_add(t, " (for --find)\n");
-    line(t, "what", "two nodes lead, are primaries, or hold one lock at the same time; or two lead in one term");
-    line(t, "needs", "the step `lead`, a lock, a queue or replicas");
-    line(t, "but", "leaders in different terms count only if they do harm, or outlast the faults");
-    line(t, "example", "fencepost fuzz FILE --find split-brain");
+    problem_labelled(t, "what",
+                     "two nodes lead, are primaries, or hold one lock at the same time; or two lead in one term");
+    problem_labelled(t, "needs", "the step `lead`, a lock, a queue or replicas");
+    problem_labelled(t, "but", "leaders in different terms count only if they do harm, or outlast the faults");
+    problem_labelled(t, "example", "fencepost fuzz FILE --find split-brain");
     text_add(t, "\nIt is found when one of these rules breaks:\n");
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (SPLIT_BRAIN_RULES >> i & 1)
             SAY(t, "  {:<21}{}\n", invariant_table[i].name, invariant_table[i].holds_when);
     text_add(t, "\n`fencepost new heartbeat` prints a file to start from, as do `election`, `paxos` and `raft`.\n");
+}
+
+static bool term_named(struct text *t, const char *word)
+{
+    const struct other_term *term = other_term_find(word);
+    if (term == NULL)
+        return false;
+    SAY(t, "{:shown}: {}\n", word, term->sentence);
+    problem_labelled(t, "example", term->example);
+    text_char(t, '\n');
+    return true;
+}
+
+static void severities(struct text *t)
+{
+    text_add(t, "severities (`check` and `--find harm` fail on harm alone; your own rules are always harm)\n");
+    for (uint32_t i = 0; i < INVARIANTS; i++) {
+        const struct severity_row *row = &severity_table[i];
+        SAY(t, "  {:<21}{}", invariant_table[i].name, severity_name[row->usual]);
+        for (uint32_t k = 0; k < CIRCUMSTANCES; k++)
+            if ((row->raised_by | row->excused_by) >> k & 1)
+                SAY(t, "; [?harm with|excused by] \"{}\"", (row->raised_by >> k & 1) != 0, circumstance_table[k].name);
+        text_char(t, '\n');
+    }
+    for (uint32_t k = 0; k < CIRCUMSTANCES; k++)
+        SAY(t, "[?\n]\"{}\": {}.\n", k == 0, circumstance_table[k].name, circumstance_table[k].meaning);
 }
 
 /* The lines of a file with `runs`. Models do not have them. */
@@ -365,6 +388,7 @@ static bool words_and_starters(struct text *t, const char *word)
 bool list_words(struct text *t, const char *word, const char **near)
 {
     bool found = false;
+    const bool is_term = word != NULL && !same(word, "split-brain") && term_named(t, word);
     *near = NULL;
     for (int g = 0; g < WORD_GROUPS; g++) {
         if (group_is_empty((enum word_group)g) || (word != NULL && !names_group(word, (enum word_group)g)))
@@ -392,6 +416,10 @@ bool list_words(struct text *t, const char *word, const char **near)
         split_brain(t);
         found = true;
     }
+    if (word != NULL && word_among(word, "harm severity severities")) {
+        severities(t);
+        found = true;
+    }
     if (word != NULL && word_among(word, "real runs prints means output env")) {
         real_lines(t);
         found = true;
@@ -402,7 +430,7 @@ bool list_words(struct text *t, const char *word, const char **near)
     }
     if (word == NULL || found)
         return true;
-    found = protocol_named(t, word) || client_named(t, word) || words_and_starters(t, word);
+    found = protocol_named(t, word) || client_named(t, word) || words_and_starters(t, word) || is_term;
     if (!found)
         *near = nearest(word);
     return found;
@@ -429,6 +457,7 @@ static void topics(struct text *t)
     static const char *const others[][2] = {{"protocols", "models of real systems, such as Redis, etcd and SQS"},
                                             {"real", "the lines of a file that runs your own programs"},
                                             {"clusters", "real servers with replicas, for such a file"},
+                                            {"harm", "which broken rules count as harm"},
                                             {"formats", "what --format can write"},
                                             {"situations", "what `fuzz --reach` can look for"},
                                             {"all", "every word of the language"}};

@@ -41,7 +41,7 @@ static void add_problems(struct text *t, const struct diags *diags)
     static const char *const severity[] = {[DIAG_ERROR] = "error", [DIAG_WARNING] = "warning", [DIAG_NOTE] = "note"};
     for (const struct diag *d = diags->row; d < diags->row + diags->n; d++)
         JSON_OBJECT(t, "line", d->line, "column", d->column, "length", d->length, "severity", severity[d->level],
-                    "message", d->text);
+                    "message", PHRASE("{}[; for example: {}]", (const char *)d->text, d->example));
     t->failed |= diags->no_memory;
 }
 

@@ -98,12 +98,25 @@ static void show(struct text *t, const char *source, size_t n, uint32_t line, ui
         problem_show(t, text, line_length, column, length, 4);
 }
 
+void problem_labelled(struct text *t, const char *label, const char *lines)
+{
+    for (; lines != NULL && *lines != '\0'; label = "") {
+        const size_t n = strcspn(lines, "\n");
+        SAY(t, "  {:<12}", label);
+        text_bytes(t, lines, n);
+        text_char(t, '\n');
+        lines += lines[n] == '\n' ? n + 1 : n;
+    }
+}
+
 void problem_list(struct text *t, const char *file, const char *source, size_t n, const struct diags *diags)
 {
     for (uint32_t i = 0; i < diags->n; i++) {
         const struct diag *d = &diags->row[i];
         head(t, file, d->line, d->column, d->level, d->text);
         show(t, source, n, d->line, d->column, d->column == 0 ? 0 : d->length == 0 ? 1 : d->length);
+        problem_labelled(t, "syntax", d->syntax);
+        problem_labelled(t, "example", d->example);
     }
     if (diags->total > diags->n) {
         SAY(t, "{:shown}: and", file);

@@ -27,4 +27,7 @@ const char *problem_source_line(const char *source, size_t n, uint32_t line, siz
 void problem_show(struct text *t, const char *line, size_t line_length, uint32_t column, uint32_t length,
                   size_t indent);
 
+/* The label, and beside it each line of the text. Nothing if that is NULL or empty. */
+void problem_labelled(struct text *t, const char *label, const char *lines);
+
 #endif

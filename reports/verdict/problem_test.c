@@ -94,7 +94,7 @@ TEST("ten problems are shown, and how many more there are")
     struct text t = {0};
     d.n = 1;
     d.total = 14;
-    d.row[0] = (struct diag){2, 3, 1, "what is it", DIAG_ERROR, 0};
+    d.row[0] = (struct diag){.line = 2, .column = 3, .length = 1, .text = "what is it", .level = DIAG_ERROR};
     problem_list(&t, "f.fence", "a\nb c\n", 6, &d);
     CHECK_STR(text_c(&t), "f.fence:2:3: error: what is it\n"
                           "    b c\n"

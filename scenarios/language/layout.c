@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/events/events.h"
 #include "scenarios/language/passes.h"
 #include "scenarios/language/syntax/hints.h"
 
@@ -128,6 +129,19 @@ static void note_step(struct compile *c, const struct token *step, void *context
         step_finds_row(c, step);
 }
 
+/* `test: drop a -> b` and `invariant: x = 1` were not meant as the program of a node. */
+static void refuse_word_as_node(struct compile *c)
+{
+    if (other_term_find(c->t->text) != NULL)
+        complain_unknown(c, c->t, "statement", NULL, 0);
+    else if (at_word(c, "test"))
+        complain(c, c->t, "a test says when its fault strikes, with 'at', 'before' or 'after' before the ':'");
+    else if (is_top_word(c->t->text) || is_fault_word(c->t->text))
+        complain(c, c->t, "no ':' follows directly after '%s'", c->t->text);
+    if (c->bad)
+        c->programs.n--; /* else each of its words would be another error */
+}
+
 static void read_program(struct compile *c, const struct line *line, uint32_t index)
 {
     struct header h = {c->programs.n, NULL, NULL};
@@ -137,6 +151,10 @@ static void read_program(struct compile *c, const struct line *line, uint32_t in
     bool alone = c->t[1].kind == T_COLON || c->t[1].kind == T_COMMA || c->t[1].kind == T_DOT;
     if (!alone && symbol_find(c, c->t->text) == NONE32 && hint_for_word("statement", c->t->text) != NULL)
         complain_unknown(c, c->t, "statement", NULL, 0); /* `cron every 5m:` only looks like a program */
+    if (c->t[1].kind == T_COLON && symbol_find(c, c->t->text) == NONE32)
+        refuse_word_as_node(c);
+    if (c->bad)
+        return;
     do
         take_target(c, &h);
     while (take_symbol(c, T_COMMA));

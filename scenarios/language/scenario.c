@@ -15,6 +15,7 @@
 #include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/passes.h"
 #include "scenarios/language/programs/programs.h"
+#include "scenarios/language/syntax/usage.h"
 
 /* --- one case --------------------------------------------------------------------------------------- */
 
@@ -181,6 +182,7 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
             diag_warn(&s->warnings, DIAG_WARNING, unused.place, "variable '%.60s' is never used", unused.name);
         else
             diag_add(d, unused.place, "%s '%.60s' is never used", unused.what, unused.name);
+        diag_is_about_name(d, unused.place);
     }
 }
 
@@ -341,6 +343,7 @@ static struct scenario *scenario_read(const char *text, size_t length, const str
     explain_origins(s, d);
     explain_origins(s, &s->warnings);
     diag_sort(d);
+    usage_add(d, text, length);
     if (d->total == 0 && !d->no_memory)
         return s;
     scenario_free(s);

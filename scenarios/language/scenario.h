@@ -27,7 +27,10 @@ struct diag {
     uint32_t length;       /* of the word under the caret */
     char text[240];        /* "unknown word 'puase'; expected 'pause', 'crash' ...; did you mean 'pause'?" */
     enum diag_level level;
-    uint32_t origin; /* see scenario_origin() */
+    uint32_t origin;    /* see scenario_origin() */
+    bool is_about_name; /* one that is misspelt or unused, so the form of the line is not in doubt */
+    const char *syntax,
+        *example; /* static texts that show how to write the line, or NULL. An example may have several lines */
 };
 
 struct diags {

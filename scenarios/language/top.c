@@ -269,7 +269,10 @@ static void take_top(struct compile *c)
                           : "this statement takes no indented lines; continue on the same line after ':'");
         return;
     }
-    if (at_word(c, "every") || (at_word(c, "always") && token_is(&c->t[1], "within")))
+    if (at_word(c, "every") && c->t[1].kind == T_DURATION && c->t[2].kind == T_COLON && c->t[3].kind == T_WORD &&
+        is_fault_word(c->t[3].text))
+        complain(c, c->t, "a fault does not repeat; write a line 'at TIME:' for each time");
+    else if (at_word(c, "every") || (at_word(c, "always") && token_is(&c->t[1], "within")))
         complain(c, c->t, "this is a line of a rule; indent it below rule NAME \"TEXT\"");
     else if (at_word(c, "expect"))
         complain(c, c->t, "an expectation must follow 'at TIME:', 'at end:', 'after EVENT:', 'within D:' or 'always:'");

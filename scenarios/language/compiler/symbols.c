@@ -243,12 +243,49 @@ const char *take_path_text(struct compile *c, char *buffer, size_t size)
     return buffer;
 }
 
-static void check_has_server(struct compile *c, const struct token *at, uint32_t symbol)
+enum { SERVERS_NAMED_MAX = 9 };
+struct servers {
+    uint32_t n;
+    name_id name[SERVERS_NAMED_MAX];
+};
+
+static void note_servers(struct compile *c, const struct token *step, void *context)
 {
-    const struct symbol *s = symbol_at(c, symbol);
-    if (s->kinds == SYM_LOCK && lock_is_custom(c, s->lock))
-        complain(c, at, "lock '%.40s' has no server of its own; name the servers or tables that its protocol uses",
-                 name_text(c, s->name));
+    struct servers *all = context;
+    for (const struct token *t = step + 1; t->kind != T_END; t++) {
+        const uint32_t index = t->kind == T_WORD ? symbol_find(c, t->text) : NONE32;
+        if (index == NONE32 || !(symbol_at(c, index)->kinds & (SYM_TABLE | SYM_STORE)))
+            continue;
+        const struct symbol *s = symbol_at(c, index);
+        if (s->set == 0 && s->service_machine >= c->machines.n)
+            continue;
+        const name_id name = s->set != 0 ? c->replica_sets.row[s->set - 1].name
+                                         : c->machines.row[s->service_machine].name;
+        uint32_t i = 0;
+        while (i < all->n && all->name[i] != name)
+            i++;
+        if (i == all->n && i < SERVERS_NAMED_MAX)
+            all->name[all->n++] = name;
+    }
+}
+
+/* A custom lock is only a program of its clients. Its name stands for the server of the tables that this uses. */
+static uint32_t server_of_lock(struct compile *c, const struct token *at, uint32_t symbol, uint16_t kinds)
+{
+    const char *lock = name_text(c, symbol_at(c, symbol)->name);
+    struct servers all = {0};
+    char names[160] = "";
+    const uint32_t line = c->custom[symbol_at(c, symbol)->lock].line;
+    visit_steps(c, line + 1, c->s->src.lines.row[line].end, note_servers, &all);
+    const uint32_t server = all.n == 1 ? symbol_find(c, name_text(c, all.name[0])) : NONE32;
+    if (server != NONE32 && kinds & SYM_MACHINE)
+        return server;
+    for (uint32_t i = 0; i < all.n; i++)
+        (void)snprintf(names + strlen(names), sizeof names - strlen(names), " %s", name_text(c, all.name[i]));
+    if (all.n > 1)
+        complain(c, at, "lock '%.40s' has several servers; name some of these:%s", lock, names);
+    complain(c, at, "lock '%.40s' has no server of its own; name the servers or tables that its protocol uses", lock);
+    return symbol;
 }
 
 uint32_t take_path(struct compile *c, uint16_t kinds, const char *what)
@@ -383,7 +420,8 @@ static void visit_text(struct compile *c, const struct token *at, const char *te
         return;
     }
     name_used(c, text);
-    check_has_server(c, at, index);
+    if (kinds == SYM_LOCK && lock_is_custom(c, symbol_at(c, index)->lock))
+        index = server_of_lock(c, at, index, p->kinds);
     if (kinds & SYM_GROUP)
         visit_group(c, at, index, p);
     else if (!c->bad)

@@ -617,10 +617,14 @@ static struct expr unknown_value(struct compile *c)
             complain(c, c->t, "'%.60s' reads as one name; to subtract, put a space on each side of '-'", c->t->text);
     }
     bool clause = c->sql.is_open && (at_word(c, "where") || at_word(c, "set"));
-    if (c->t->kind == T_WORD && !word_reserved(c->t->text) && !clause)
-        complain_unknown(c, c->t, "value", words, n);
-    else
+    const uint32_t row = c->diags->n;
+    if (c->t->kind != T_WORD || word_reserved(c->t->text) || clause) {
         complain_expected(c, "a value");
+        return expr_none();
+    }
+    complain_unknown(c, c->t, "value", words, n);
+    if (row < c->diags->n && !c->diags->row[row].is_about_name && c->t->text[0] > '9')
+        diag_append(&c->diags->row[row], "a text needs double quotes");
     return expr_none();
 }
 

@@ -435,6 +435,22 @@ static void step_exit(struct compile *c)
     emit_instr(c, i);
 }
 
+/* `x = `, `my.x = ` or `x[i] = `. */
+static bool is_assignment(const struct token *t)
+{
+    if (t->kind != T_WORD)
+        return false;
+    for (t++; t->kind == T_DOT && t[1].kind == T_WORD;)
+        t += 2;
+    if (t->kind == T_OPEN && t[-1].glued) {
+        while (t->kind != T_END && t->kind != T_CLOSE)
+            t++;
+        if (t->kind == T_CLOSE)
+            t++;
+    }
+    return t->kind == T_EQ;
+}
+
 static void dispatch_step(struct compile *c)
 {
     static const struct dispatch rows[] = {
@@ -446,7 +462,13 @@ static void dispatch_step(struct compile *c)
         emit_failure(c, RAISES_FAILURE + (token_is(c->t++, STEP_KEY_IS_NONE) ? FAIL_LOCK_NONE : FAIL_LOCK_KEY));
         return;
     }
-    dispatch_word(c, rows, sizeof rows / sizeof *rows, "step");
+    bool is_step = false;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        is_step |= token_is(c->t, rows[i].name);
+    if (!is_step && is_assignment(c->t))
+        complain(c, c->t, "an assignment begins with 'let', as in let x = 1 or let votes[me] = 1");
+    else
+        dispatch_word(c, rows, sizeof rows / sizeof *rows, "step");
 }
 
 static void dispatch_plain_step(struct compile *c)

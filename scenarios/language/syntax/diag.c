@@ -28,11 +28,8 @@ static struct diag *diag_row(struct diags *d, struct place at)
     if (d->n == DIAGS_MAX)
         return NULL;
     struct diag *row = &d->row[d->n++];
-    row->level = DIAG_ERROR;
-    row->line = at.line;
-    row->column = at.column;
-    row->length = at.length;
-    row->origin = at.origin;
+    *row = (struct diag){
+        .level = DIAG_ERROR, .line = at.line, .column = at.column, .length = at.length, .origin = at.origin};
     return row;
 }
 
@@ -73,6 +70,13 @@ void diag_warn(struct diags *d, enum diag_level level, struct place at, const ch
     va_start(args, format);
     row_say(row, format, args);
     va_end(args);
+}
+
+void diag_is_about_name(struct diags *d, struct place at)
+{
+    for (uint32_t i = 0; i < d->n; i++)
+        if (d->row[i].line == at.line && d->row[i].column == at.column)
+            d->row[i].is_about_name = true;
 }
 
 void diag_reword(struct diag *row, const char *format, ...)
@@ -172,6 +176,7 @@ void diag_unknown(struct diags *d, struct place at, const char *what, const char
         diag_add(d, at, "unknown %s '%.60s'; %s", what, word, hint);
     } else if (near != NULL) {
         diag_add(d, at, "unknown %s '%.60s'; did you mean '%s'?", what, word, near);
+        diag_is_about_name(d, at);
     } else if (n == 0) {
         diag_add(d, at, "unknown %s '%.60s'; none is declared", what, word);
     } else {

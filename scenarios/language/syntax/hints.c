@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/syntax/words.h"
+
 /* --- words ---------------------------------------------------------------------------------------- */
 
 #define FAULT "fault", "fault that may happen"
@@ -40,10 +42,10 @@ static const struct {
     {{"step", "statement"},
      "cron every schedule loop while",
      "write 'repeat every 1m:' in a node's program, with the steps below it"},
-    {{"step", "statement"},
+    {{"step"},
      "gc pause freeze stall",
      "a pause is a fault: write 'before NODE writes: pause NODE for 40s' on a line outside the programs"},
-    {{"step", "statement"},
+    {{"step"},
      "crash kill restart reboot",
      "a crash is a fault: write 'at 5s: crash NODE for 10s' on a line outside the programs"},
     {{"statement"}, "mutex lease", "declare a lock as in 'lock NAME central ttl 30s'"},
@@ -55,17 +57,19 @@ static const struct {
     {{"kind of lock"}, "mutex etcd zookeeper consul", "use 'central' for a service that grants the lock"},
     {{"kind of lock"}, "redlock majority", "did you mean 'quorum'?"},
     {{"option of a lock"}, "timeout lease expire expires expiry px ex", "did you mean 'ttl'?"},
+    {{"option of a lock"},
+     "clock wall",
+     "a case chooses the clock of the leases, as in 'case stepped without safe-clock with clock wall'"},
     {{"option of a queue"}, "timeout ttl visibility", "did you mean 'lease'?"},
     {{"option of a queue"}, "retries retry", "did you mean 'attempts'?"},
     {{"table"}, "into", "leave out 'into' and name the row, as in 'insert jobs/7 state \"new\"'"},
     {{"store"}, "from", "leave out 'from' and name the row or key, as in jobs/7"},
     {{"safeguard", "case or safeguard"},
-     "fencing fence fencing-token fencing-tokens token tokens",
+     "fencing fence fenced fencing-token fencing-tokens token tokens",
      "did you mean 'store-token'?"},
     {{"safeguard", "case or safeguard"}, "idempotency idempotence idempotency-key", "did you mean 'effect-key'?"},
-    {{FAULT}, "gc sleep freeze stall hang", "did you mean 'pause'?"},
-    {{FAULT}, "kill restart reboot die stop", "did you mean 'crash'?"},
-    {{FAULT}, "split isolate disconnect", "did you mean 'partition' or 'cut'?"},
+    {{FAULT}, "sleep", "did you mean 'pause'?"},
+    {{FAULT}, "stop", "did you mean 'crash'?"},
     {{FAULT}, "promote demote failover", FAILOVER},
     {{"statement"}, "replica replicas promote demote", FAILOVER},
     {{"step"}, "failover switchover elect", "did you mean 'promote'?"},
@@ -106,13 +110,34 @@ bool word_among(const char *word, const char *list)
     return false;
 }
 
+#define X(terms, sentence, example) {terms, sentence, example},
+const struct other_term other_terms[] = {OTHER_TERMS(X){0}};
+#undef X
+
+const struct other_term *other_term_find(const char *word)
+{
+    for (const struct other_term *term = other_terms; term->terms != NULL; term++)
+        if (word_among(word, term->terms))
+            return term;
+    return NULL;
+}
+
+/* Elsewhere the word is a name, and any term may be one. */
+static bool expects_keyword(const char *what)
+{
+    char first[16];
+    (void)snprintf(first, sizeof first, "%.*s", (int)strcspn(what, " "), what);
+    return word_among(first, "statement step fault option rule");
+}
+
 const char *hint_for_word(const char *what, const char *word)
 {
     for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++)
         for (const char *const *where = synonyms[i].what; *where != NULL; where++)
             if (strcmp(*where, what) == 0 && word_among(word, synonyms[i].words))
                 return synonyms[i].hint;
-    return NULL;
+    const struct other_term *term = expects_keyword(what) ? other_term_find(word) : NULL;
+    return term != NULL ? term->sentence : NULL;
 }
 
 /* --- characters ------------------------------------------------------------------------------------- */
@@ -126,7 +151,7 @@ static const struct {
     {{'\''}, "a single quote", QUOTES},
     {{'`'}, "a backtick", QUOTES},
     {{';'}, "a semicolon", "delete it, and put each statement on its own line"},
-    {{'{', '}'}, "a brace", "begin a block with ':' and indent its lines"},
+    {{'{', '}'}, "a brace", "a list of names needs none, and a block begins with ':' and has indented lines"},
     {{'&'}, "an ampersand", "type 'and'"},
     {{'!'}, "an exclamation mark", "type 'not' or !="},
     {{0xAB, 0xB4, 0xBB, 0x2018, 0x2019, 0x201A, 0x201C, 0x201D, 0x201E, 0x2033, 0x2039, 0x203A},

@@ -11,6 +11,13 @@
 /* Whether the word is in a list of lower-case words separated by spaces. The word's own case does not matter. */
 bool word_among(const char *word, const char *list);
 
+/* A row of OTHER_TERMS in words.h. The last one is empty. */
+struct other_term {
+    const char *terms, *sentence, *example;
+};
+extern const struct other_term other_terms[];
+const struct other_term *other_term_find(const char *word); /* NULL: none */
+
 /* The hint for a word from another system. what: the kind of word that was expected, such as "step". NULL: none. */
 const char *hint_for_word(const char *what, const char *word);
 

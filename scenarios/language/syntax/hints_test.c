@@ -30,8 +30,8 @@ TEST("hints: a word from another system leads to ours, not to the nearest spelli
     CHECK_HINT(line_problem("cron every 5m:\n  work 1s"), "'repeat every 1m:'");
     CHECK_HINT(line_problem("mutex m"), "'lock NAME central ttl 30s'");
     CHECK_HINT(line_problem("lock m central timeout 5s"), "'ttl'");
-    CHECK_HINT(line_problem("at 5s: gc w1 for 5s"), "did you mean 'pause'?");
-    CHECK_HINT(line_problem("may kill w1"), "did you mean 'crash'?");
+    CHECK_HINT(line_problem("at 5s: gc w1 for 5s"), "the fault 'pause'");
+    CHECK_HINT(line_problem("may kill w1"), "the fault 'crash'");
     CHECK_HINT(line_problem("case b without fencing holds"), "did you mean 'store-token'?");
     CHECK_HINT(line_problem("worker:\n  work 1s"), "declare it with the line 'node worker'");
     CHECK_HINT(line_problem("table t\n  row 1 s 0\nnode n\nn: update t/1 set s = 1"), "without '='");

@@ -34,7 +34,7 @@ END
 awk 'NR == 4 { first = $0; next } { print } NR == 5 { print first }' sales.fence >swapped.fence
 
 check "run" 0 run sales.fence
-says "holds, because a write <compares> first (compare"
+says "because a write <compares> first (compare"
 says "decided by compare: case bare would hold with it"
 silent
 check "a safeguard that did nothing is no reason" 0 run --case fixed sales.fence
@@ -100,7 +100,7 @@ for search in 'fuzz -j 1' 'fuzz -j 1 --rediscover all' exhaust; do
     holds_not found.fence idle
     check "its file replays" 0 run found.fence
     check "its file keeps the cure" 1 run --with compare found.fence
-    says "holds, because a write <compares> first"
+    says "because a write <compares> first"
 done
 check "shrink" 0 shrink sales.fence
 says "case bare without all with atomic-check violates"

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "scenarios/language/reference.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"
 
@@ -68,6 +69,12 @@ TEST("every word of this version reads in its own example")
         snprintf(line, sizeof line, "%s%s", line_before(w), w->example);
         check_example(w, world_of(w, line));
     }
+}
+
+TEST("the lines that the field's other terms lead to can be read")
+{
+    for (const struct other_term *term = other_terms; term->terms != NULL; term++)
+        check_example(&(struct word){.name = term->terms, .example = term->example}, with_line(term->example));
 }
 
 TEST("every group of words has a name, and every word a group")

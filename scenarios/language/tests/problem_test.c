@@ -166,7 +166,7 @@ TEST("slips in steps are told where they stand")
         {"ping [3]", "1:7: the value in brackets must be a name or a text, as in [me]"},
         {"read ledgr", "1:6: unknown store 'ledgr'; did you mean 'ledger'?"},
         {"write ledger", "1:13: expected the value to write, found the end of the line"},
-        {"write ledger y", "1:14: unknown value 'y'; expected first, x, none or me"},
+        {"write ledger y", "1:14: unknown value 'y'; expected first, x, none or me (a text needs double quotes)"},
         {"write ledger ledger", "1:14: a program must read a stored value before it uses it, as in read ledger as x"},
         {"write ledger 1 if changed", "1:19: unknown word 'changed'; did you mean 'unchanged'?"},
         {"write ledger 1 token 2 for leader", "1:24: use either 'token' or 'for', not both"},
@@ -410,7 +410,8 @@ TEST("a variable has a value only below a line that sets it, or in a loop with o
         {"acquire leader within 1s as q\non timeout:\n  write ledger/x q.token", ""},
         {"let ledger = 5\nlet q = 1\nwrite ledger/x q", "1:5: 'ledger' is already declared as a store on line 4"},
         {"let q = wrong\nwrite ledger/x q",
-         "1:9: unknown value 'wrong'; expected first, x, q, none, me, monotonic, boottime or wall"},
+         "1:9: unknown value 'wrong'; expected first, x, q, none, me, monotonic, boottime or wall "
+         "(a text needs double quotes)"},
         {"let q = bootime\nwrite ledger/x q", "1:9: unknown value 'bootime'; did you mean 'boottime'?"},
     };
     CHECK_SLIPS(slips, step_problem);
