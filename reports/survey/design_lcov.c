@@ -18,6 +18,20 @@ void covered_test(struct text *t, const char *path)
 
 static bool can_be_named(const char *path) { return strcmp(path, "-") != 0 && strchr(path, '\n') == NULL; }
 
+/* genhtml 1.16 makes the names of its pages from the path, so a ".." in it would put them outside its folder. */
+static void add_source(struct text *t, const char *path)
+{
+    char place[PLACE_BYTES];
+    const char *on_disk = file_on_disk(path, place);
+    char *resolved = NULL;
+#ifndef __wasi__
+    if (strstr(on_disk, "../") != NULL)
+        resolved = realpath(on_disk, NULL);
+#endif
+    SAY(t, "\nSF:{}\n", resolved != NULL && can_be_named(resolved) ? (const char *)resolved : on_disk);
+    free(resolved);
+}
+
 /* --- what ran ---------------------------------------------------------------------------------------------------- */
 
 static uint32_t runs_reaching(const struct line_coverage *c, enum row row, enum probe probe, uint32_t line)
@@ -48,13 +62,12 @@ static void add_counts(struct text *t, const struct line_coverage *c, enum row r
 
 void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c)
 {
-    char place[PLACE_BYTES];
     for (uint32_t row = 0; row <= ROW_SEVERAL && can_be_named(k->l->file.path); row++) {
         if (!(c->rows >> row & 1))
             continue;
         text_add(t, "TN:");
         covered_test(t, row == ROW_NONE ? "no-fault" : row_words[row].id);
-        SAY(t, "\nSF:{}\n", file_on_disk(k->l->file.path, place));
+        add_source(t, k->l->file.path);
         add_counts(t, c, row);
         text_add(t, "end_of_record\n");
     }
@@ -69,16 +82,18 @@ static uint32_t tests_reaching(const struct line_coverage *c, enum probe probe, 
 }
 
 /* What no run reaches is left out, so that the tests can come to 100 %. Block 0 of a line has the two ways of its `if`,
- * and block 1 its outcomes. */
+ * and block 1 its outcomes. lcov 2 refuses a line that ran while none of its branches did, so such a line gets its
+ * ordinary outcome as block 2. */
 void design_tests_tracefile(struct text *t, const struct checked *k, const struct covered_design *c)
 {
-    char place[PLACE_BYTES];
     const struct covered_outcome *one = c->outcomes.list.row;
     uint32_t lines = 0, lines_hit = 0, branches = c->outcomes.list.n, branches_hit = c->outcomes.tested;
     if (!can_be_named(k->l->file.path))
         return;
-    SAY(t, "TN:your_tests\nSF:{}\n", file_on_disk(k->l->file.path, place));
+    text_add(t, "TN:your_tests");
+    add_source(t, k->l->file.path);
     for (uint32_t line = 1; line < LINES_MAX; line++) {
+        bool has_branch = false, has_taken_branch = false;
         for (uint32_t probe = 0; probe < PROBES; probe++) {
             const uint32_t tests = tests_reaching(&c->lines, probe, line);
             if (probe_run(&c->lines, probe, line) == NULL ||
@@ -92,10 +107,20 @@ void design_tests_tracefile(struct text *t, const struct checked *k, const struc
                 SAY(t, "BRDA:{},0,{},{}\n", line, probe - PROBE_TRUE, tests);
                 branches++;
                 branches_hit += tests > 0;
+                has_branch = true;
+                has_taken_branch |= tests > 0;
             }
         }
-        for (uint32_t n = 0; one < LIST_END(&c->outcomes.list) && one->at.line == line; one++)
+        for (uint32_t n = 0; one < LIST_END(&c->outcomes.list) && one->at.line == line; one++) {
             SAY(t, "BRDA:{},1,{},{}\n", line, n++, one->tests);
+            has_branch = true;
+            has_taken_branch |= one->tests > 0;
+        }
+        if (has_branch && !has_taken_branch && tests_reaching(&c->lines, PROBE_LINE, line) > 0) {
+            SAY(t, "BRDA:{},2,0,{}\n", line, tests_reaching(&c->lines, PROBE_LINE, line));
+            branches++;
+            branches_hit++;
+        }
     }
     SAY(t, "BRF:{}\nBRH:{}\nLF:{}\nLH:{}\nend_of_record\n", branches, branches_hit, lines, lines_hit);
 }
@@ -116,11 +141,13 @@ static uint32_t count_rows(uint32_t rows)
     return n;
 }
 
-/* Each kind of fault is a branch of the line. It is taken if the design survives that fault there. */
+/* Each kind of fault is a branch of the line. It is taken if the design survives that fault there. If it survives
+ * none, a last branch stands for the line's ordinary run, because lcov 2 refuses a line that ran and took no branch. */
 static void add_branches(struct text *t, uint32_t design, const struct line_facts *facts)
 {
     uint32_t found = 0, hit = 0;
-    for (const struct line_facts *f = facts; f < facts + LINES_MAX; f++)
+    for (const struct line_facts *f = facts; f < facts + LINES_MAX; f++) {
+        const uint32_t hit_before = hit;
         for (uint32_t row = 0; row < ROWS && f->ran != 0; row++) {
             bool open = f->open >> row & 1, survives = !open && !(f->harmful >> row & 1);
             if (f->tried >> row & 1)
@@ -128,12 +155,17 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
             found += f->tried >> row & 1;
             hit += f->tried >> row & survives;
         }
+        if (f->ran != 0 && f->tried != 0 && hit == hit_before) {
+            SAY(t, "BRDA:{},{},{},1\n", f - facts, design, (uint32_t)ROWS);
+            found++;
+            hit++;
+        }
+    }
     SAY(t, "BRF:{}\nBRH:{}\n", found, hit);
 }
 
 void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i)
 {
-    char place[PLACE_BYTES];
     if (!can_be_named(k->l->file.path) || !has_run(&k->design[i]))
         return;
     struct line_facts *facts = malloc(LINES_MAX * sizeof *facts);
@@ -146,7 +178,7 @@ void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i)
     uint32_t found = 0, hit = 0;
     text_add(t, "TN:");
     covered_test(t, text_c(&name));
-    SAY(t, "\nSF:{}\n", file_on_disk(k->l->file.path, place));
+    add_source(t, k->l->file.path);
     add_branches(t, i, facts);
     for (uint32_t line = 1; line < LINES_MAX; line++) {
         SAY(t, "[?DA:{},{}\n]", facts[line].is_step, line, count_rows(facts[line].ran));

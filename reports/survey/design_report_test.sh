@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # design_report_test.sh: `coverage FILE` says truly which lines run, and its page, text and tracefiles agree.
+# Slow: each report checks a design.
 . sim/tests/outside.sh
 
 cat >deposit.fence <<'END'

@@ -165,6 +165,20 @@ conda_into() { # FOLDER PACKAGE...
         >"$BUILD/log/micromamba" 2>&1 </dev/null || tail -n 3 "$BUILD/log/micromamba"
 }
 
+# conda-forge and Debian's stable release may both have lcov 1.16, and lcov 2 is far stricter. It is only unpacked,
+# with package lists of its own, so that nothing from Debian's unstable release gets into the system.
+unpack_newest_lcov() {
+    folder=$(cd "$BUILD" && pwd)/lcov-newest
+    [ ! -x "$folder/usr/bin/genhtml" ] && have apt-get || return 0
+    apt install -y libcapture-tiny-perl libdatetime-perl libtimedate-perl libjson-perl
+    mkdir -p "$folder/lists/partial"
+    echo 'deb http://deb.debian.org/debian unstable main' >"$folder/sources.list"
+    set -- -o "Dir::Etc::SourceList=$folder/sources.list" -o Dir::Etc::SourceParts=/dev/null \
+        -o "Dir::State::Lists=$folder/lists" -o "Dir::Cache=$folder"
+    (cd "$folder" && apt-get "$@" update && apt-get "$@" download lcov && dpkg -x lcov_*.deb .) >"$BUILD/log/lcov" 2>&1 ||
+        tail -n 3 "$BUILD/log/lcov"
+}
+
 advise() {
     case $(uname -s) in
     Darwin)
@@ -184,6 +198,7 @@ case " $* " in *" nightly "*)
     have actionlint || conda_into actionlint actionlint
     conda_into compilers gcc clang
     conda_into zig zig
+    conda_into lcov-conda lcov
     ;;
 esac
 look "$@"
@@ -214,6 +229,7 @@ unpack_servers
 # For sim/linux/tests/heavy_servers_test.sh and scenarios/real/bugs/bugs_test.sh.
 case " $* " in *" nightly "*)
     unpack_rabbitmq
+    unpack_newest_lcov
     for library in cron@1.1.0 cron@1.8.2; do npm_into "bugs/$library" $library; done
     for library in bullmq@5.52.2 bullmq@6.1.2 bullmq@6.3.13; do npm_into "bugs/$library" $library ioredis@5.11.1; done
     ;;
