@@ -84,7 +84,7 @@ enum {
 static const struct command commands[] = {
     {"new", "KIND", "print a starter scenario to adapt", "fencepost new redis-lock -o mine.fence",
      "fencepost new real -o mine.fence -- python3 worker.py",
-     "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, consumer-group, balance, transfer, "
+     "KIND is fencing, redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, consumer-group, balance, transfer, "
      "semaphore, outbox, idempotency-key, active-passive, heartbeat, election, paxos, raft or failover. Edit the file "
      "to match your system, then run it. `new real -- COMMAND` writes a file that runs your own program.",
      command_new, ON_NEW, 0},
@@ -667,9 +667,9 @@ static const struct option_word options_table[] = {
 static const struct tables tables = {
     .version = VERSION,
     .day = VERSION_DAY,
-    .about = "Fencepost simulates distributed locks, leases and job queues.\n"
+    .about = "Fencepost simulates distributed locks, leases, leaders and job queues.\n"
              "You describe your system in a short text file, called a scenario.\n"
-             "Fencepost runs it with pauses, crashes, lost messages and wrong clocks,\n"
+             "Fencepost runs it with GC pauses, crashes, partitions and clock skew,\n"
              "and shows what breaks. With --real it runs your own programs in the same way.\n"
              "It never connects to your servers.",
     .command = commands,
@@ -684,9 +684,10 @@ static void help_commands(struct text *t, bool all)
 {
     text_add(t, tables.about);
     text_add(t, "\n\nto begin\n"
-                "  $ fencepost new redis-lock -o mine.fence\n"
-                "  $ fencepost check mine.fence\n"
-                "  $ fencepost explain mine.fence\n"
+                "  $ fencepost new fencing -o mine.fence\n"
+                "  $ fencepost run mine.fence        # replay its faults\n"
+                "  $ fencepost fuzz mine.fence       # search for faults that break its fix\n"
+                "  $ fencepost coverage mine.fence   # see what its faults never test\n"
                 "\ncommands\n");
     for (const struct command *c = commands; c < commands + COMMANDS && (all || c->bit != ON_TRACE); c++) {
         text_add(t, c->bit == ON_TRACE ? "\nother commands\n" : "");

@@ -23,3 +23,5 @@ runs("readlink -f|stat -c|date -d|date [^;|]*%N|xargs -d|head -[nc] *-[0-9]|inst
 }
 /(^|[ {;])printf? [^(){};|']* (==|!=|<=?) / { breach("a comparison in the arguments of print needs parentheses") }
 /\$\(wc -[clw][^()]*\)" !?= / { breach("wc pads its number with blanks; compare with -eq") }
+
+/\$\{[A-Za-z_0-9]+:?[-=+?]([^}]*[^}$])?\{/ { breach("a brace within ${NAME:-...}, which bash 3.2 ends at the first }") }

@@ -95,6 +95,7 @@ bad sim/world.h 'has padding' \
 
 bad sim/a.sh 'basic regular' 'grep -q "a\\|b" x'
 bad sim/a.sh 'in sed' 'x=$(sed "s/a/&\\nb/" x)'
+bad sim/a.sh 'bash 3.2' 'n=${n:-$({ true; } 2>&1)}'
 bad sim/a.sh 'sed -i' 'sed -i s/a/b/ x'
 bad sim/a.sh 'coreutils' 'if timeout 5 x; then :; fi'
 bad sim/a.sh 'nproc' 'n=$(nproc)'

@@ -92,6 +92,7 @@ struct space {
     rule_set only_if_harm; /* rules whose findings count only with SEVERITY_HARM: see space_count_only_harm() */
     rule_set excusable;    /* those of them that a result may excuse, so that they count only once a run is over */
     rule_set seen;         /* the rules by which its runs so far did harm, or left work half done */
+    uint64_t stops;        /* why its runs so far gave no verdict: see run_stop() */
     enum settling settling;
     bool loops_change;     /* as in struct result_scope */
     struct run *ahead;     /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */

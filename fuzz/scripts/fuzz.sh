@@ -1,5 +1,6 @@
 #!/bin/sh
-# make fuzz: a libFuzzer target over so many inputs. From the environment:
+# make fuzz: a libFuzzer target over so many inputs. Without TARGET and SCENARIO, it first shows how libFuzzer finds the
+# split-brain of the starter `election`, and then fuzzes the parser. From the environment:
 #
 #   TARGET     language, or schedule (when there is a SCENARIO; any fuzz/targets/TARGET_fuzz.c)
 #   SCENARIO   the file that `schedule` plays
@@ -11,12 +12,14 @@
 #              instrumented, so that the simulator runs at its own speed and only what the target marks guides the
 #              search. `language` is sanitized unless told otherwise, any other target the other way round
 #   FRESH      yes: without what earlier runs kept
+#   V          1: also prints the finding's whole scenario, and what the target says of itself
 #
 # Status 0: nothing found; 1: a finding, as a shrunk scenario, or a crash, with its stack; 2: bad use;
 # 3: it cannot fuzz, because libFuzzer is missing or the build fails.
 . sim/scripts/steps.sh
 . fuzz/scripts/libfuzzer.sh
 
+is_chosen=${TARGET:-}${SCENARIO:-}
 TARGET=${TARGET:-$([ -n "${SCENARIO:-}" ] && echo schedule || echo language)}
 RUNS=${RUNS:-100000} SEED=${SEED:-1}
 FLAVOUR=${FLAVOUR:-$([ "$TARGET" = language ] && echo sanitized || echo states)}
@@ -24,6 +27,10 @@ FLAVOUR=${FLAVOUR:-$([ "$TARGET" = language ] && echo sanitized || echo states)}
 bad_use() { echo "make fuzz: $*" >&2; exit 2; }
 [ -f "fuzz/targets/${TARGET}_fuzz.c" ] || bad_use "there is no target '$TARGET': no fuzz/targets/${TARGET}_fuzz.c"
 case $RUNS$SEED in *[!0-9]*) bad_use "RUNS and SEED are numbers" ;; esac
+# libFuzzer reads both into 32 bits, and would silently take 4294967296 for 0.
+at_most() { awk -v n="$2" -v most="$3" 'BEGIN { exit n + 0 > most + 0 }' || bad_use "$1 can be at most $3, not $2"; }
+at_most RUNS "$RUNS" 2147483647
+at_most SEED "$SEED" 4294967295
 case $FLAVOUR in sanitized | states) ;; *) bad_use "FLAVOUR is 'sanitized' or 'states', not '$FLAVOUR'" ;; esac
 FENCEPOST_REDISCOVER=${REDISCOVER:-${FENCEPOST_REDISCOVER:-}}
 work=$BUILD/fuzz/$TARGET
@@ -51,7 +58,7 @@ fencepost() {
 build_program() {
     if [ -f "$BUILD/flags" ] && $MAKE -q -o "$BUILD/flags" BUILD="$BUILD" "$BUILD/fencepost" >/dev/null 2>&1; then return; fi
     echo "Building $BUILD/fencepost, which reads the scenario and shrinks a finding."
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD" "$BUILD/fencepost" || exit 3
+    make_with_progress -j"$JOBS" BUILD="$BUILD" "$BUILD/fencepost" || exit 3
 }
 
 # The program explains a mistake better than the target does. This sets $broken to the rule that the file's own run
@@ -89,7 +96,7 @@ explain_own_run() {
 
 # make_fuzzer VARIABLE=VALUE...
 make_fuzzer() {
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/fuzz/$FLAVOUR" CC=clang COLD_CFLAGS=-O0 LDFLAGS= "$@" "$fuzzer"
+    make_with_progress -j"$JOBS" BUILD="$BUILD/fuzz/$FLAVOUR" CC=clang COLD_CFLAGS=-O0 LDFLAGS="${LDFLAGS:-}" "$@" "$fuzzer"
 }
 
 build_fuzzer() {
@@ -102,7 +109,7 @@ build_fuzzer() {
         set -- CFLAGS='-O2 -g' FUZZ_CFLAGS="$FUZZED"
     fi
     if [ "$FLAVOUR" = states ] && [ -n "${SCENARIO:-}" ]; then
-        echo "Linking $fuzzer with libFuzzer."
+        [ -z "${V:-}" ] || echo "Linking $fuzzer with libFuzzer."
         make_fuzzer "$@" ENGINE_FROM="$BUILD" >"$BUILD/log/link_fuzzer" 2>&1 && return
         # This happens if they were made with a sanitizer, say, or with gcc's -flto.
         echo "clang cannot link the objects in $BUILD. The reason is in $BUILD/log/link_fuzzer."
@@ -118,7 +125,8 @@ prepare() {
     [ "${FRESH:-}" != yes ] || rm -rf "$work/corpus"
     mkdir -p "$work/corpus" "$work/found"
     BUILD="$BUILD/fuzz/seeds" CFLAGS=-O0 sh fuzz/scripts/fuzz_seeds.sh "$TARGET" "$work" || exit 3
-    echo "Fuzzing ${SCENARIO:-$TARGET}${FENCEPOST_FIND:+ for $FENCEPOST_FIND}: $RUNS inputs from seed $SEED, flavour $FLAVOUR. The log is $work/log."
+    echo "Fuzzing ${SCENARIO:-$TARGET}${FENCEPOST_CASE:+, case $FENCEPOST_CASE}${FENCEPOST_FIND:+, for $FENCEPOST_FIND}: up to $RUNS inputs from seed $SEED."
+    [ -z "${V:-}" ] || echo "The flavour is $FLAVOUR, and libFuzzer's log is $work/log."
 }
 
 # What clusters are told, too: "name = value" below [libfuzzer].
@@ -128,15 +136,21 @@ options=
 # A small quarantine: memory that was used before is in the cache. A reload would look at the clock.
 export ASAN_OPTIONS=quarantine_size_mb=16:$ASAN_OPTIONS
 
-# Copies libFuzzer's output to the log. It reports its count at each power of two, and those lines are the progress.
+# Copies libFuzzer's output to the log. It reports its count at each power of two, and with each input that it keeps.
+# The progress shows those lines, but at most one of the latter in each tenth of the run.
 log_and_show_progress() {
+    shown=0
     tee "$work/log" | while read -r count event rest; do
         case $count:$event in
+        \#*:NEW | \#*:REDUCE) [ $((${count#?} - shown)) -le $((RUNS / 10)) ] || event=pulse ;;
+        esac
+        case $count:$event in
         \#*:pulse | \#*:DONE)
-            kept=${rest#*corp: } speed=${rest#*exec/s: }
+            shown=${count#?} kept=${rest#*corp: } speed=${rest#*exec/s: }
             speed=", ${speed%% *} a second"
             echo "  ${count#?} of $RUNS inputs, ${kept%%/*} kept${speed#, 0 a second}"
             ;;
+        "$TARGET::case") [ -z "${V:-}" ] && [ "${rest#*candidate faults}" != "$rest" ] || echo "$count $event $rest" ;;
         "$TARGET::"*) echo "$count $event $rest" ;;
         esac
     done
@@ -159,7 +173,7 @@ search() {
         ;;
     esac
     if [ -n "${SCENARIO:-}" ] && grep -aq '^# end of the finding' "$work/log"; then
-        echo "Found after $(sed -n 's/^stat::number_of_executed_units: *//p' "$work/log") inputs: $input. Shrinking it."
+        echo "Found after $(sed -n 's/^stat::number_of_executed_units: *//p' "$work/log") inputs${V:+: $input}. Shrinking it."
         return 0
     fi
     tail -n 60 "$work/log"
@@ -174,14 +188,41 @@ shrink() {
 
 is_harmless() { grep -q 'split-brain: .* both led .*no data was harmed' "$work/$1.txt"; }
 
+name_other_cases() {
+    others=$("$BUILD/fencepost" run --json "$SCENARIO" 2>/dev/null | grep -o '{"case":"[^"]*' | sed 's/.*"//' |
+        grep -vxF -e "$FENCEPOST_CASE" | tr '\n' ' ')
+    [ -z "$others" ] || echo "No CASE was given, so this is about the case $FENCEPOST_CASE. The others: ${others% }."
+}
+
+# This finding is expected, so only the parser decides between the statuses 0 and 1.
+show_election() {
+    echo "Step 1 of 2: an election in which a node does not save its vote. libFuzzer should find two leaders."
+    set -- SCENARIO=scenarios/start/election.fence CASE=today FIND=split-brain REDISCOVER=all
+    finding=$BUILD/fuzz/schedule-election-today-rediscover-all/finding.txt
+    rm -f "$finding"
+    env "$@" TARGET= FLAVOUR= RUNS= SEED= FRESH=yes sh fuzz/scripts/fuzz.sh
+    status=$?
+    if grep -qs 'split-brain: ' "$finding"; then
+        printf '\nThat finding is as expected. For a file of your own, change this line:\n  make fuzz %s\n' "$*"
+    elif [ $status -eq 0 ]; then
+        echo "That is NOT as expected: this libFuzzer has missed the bug."
+    else
+        exit $status
+    fi
+    printf '\n%s\n' "Step 2 of 2: Fencepost's own parser, under sanitizers. Nothing should be found, and Ctrl-C skips it."
+    echo "On two cores, 100000 inputs take about two minutes, after a first build of about as long."
+}
+
 fuzzer= broken=
+[ -n "$is_chosen" ] || show_election
 if [ -n "${SCENARIO:-}" ]; then
+    given_case=$FENCEPOST_CASE
     build_program
     ask_program
+    [ -n "$given_case" ] || name_other_cases
 fi
 if [ -n "$broken" ]; then
-    advice=$(explain_own_run)
-    echo "$advice"
+    explain_own_run
     [ -n "$FENCEPOST_FIND" ] || exit 1
     # As with --find, the file's own run is the finding. Its input is the empty one.
     input=$work/found/empty
@@ -204,9 +245,13 @@ if is_harmless finding; then
     fi
 fi
 echo
-cat "$work/$shown.fence"
-echo
-cat "$work/$shown.txt"
-# The scenario has pushed the advice off the screen.
-[ -z "$broken" ] || printf '\n%s\n' "$advice"
+if [ -n "${V:-}" ]; then
+    cat "$work/$shown.fence"
+    echo
+    cat "$work/$shown.txt"
+else
+    grep -Ev '^  (minimal|window): |^To see why' "$work/$shown.txt"
+    grep -E '^(at|before|after) .*: ' "$work/$shown.fence" | grep -v ': expect ' | sed 's/^/  /'
+    echo "To see why, run: $BUILD/fencepost explain $work/$shown.fence"
+fi
 exit 1

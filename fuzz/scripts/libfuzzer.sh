@@ -6,9 +6,10 @@ need_libfuzzer() {
     mkdir -p "$BUILD/log"
     probe=$BUILD/log/libfuzzer
     echo 'int LLVMFuzzerTestOneInput(const char *data, unsigned long size) { return 0; }' >"$probe.c"
+    # shellcheck disable=SC2086 # LDFLAGS is a list of flags
     if ! have clang; then
         problem='there is no clang on the PATH'
-    elif ! clang -fsanitize="$1" -o "$probe" "$probe.c" >"$probe.err" 2>&1; then
+    elif ! clang -fsanitize="$1" ${LDFLAGS:-} -o "$probe" "$probe.c" >"$probe.err" 2>&1; then
         problem="$(command -v clang) has no libFuzzer (its message is in $probe.err)"
     else
         return 0

@@ -21,6 +21,8 @@ fuzzes "FIND without a scenario" 2 SCENARIO= FIND=split-brain
 fuzzes "a wrong rule is refused before the long build" 2 MAKE=true BUILD="$work/given" FIND=split-brian
 complains "did you mean 'split-brain'?"
 says_not libFuzzer
+fuzzes "a count that libFuzzer would take for 0 is refused" 2 RUNS=4294967296
+complains 'RUNS can be at most 2147483647'
 fuzzes "REDISCOVER without a scenario" 2 SCENARIO= REDISCOVER=all
 fuzzes "a wrong REDISCOVER is refused" 2 MAKE=true BUILD="$work/given" REDISCOVER=yes
 complains "takes 'kinds' or 'all', not 'yes'"
@@ -36,6 +38,8 @@ complains 'brew install llvm'
 says_not 'Nothing found'
 without_libfuzzer "and so does the language" 3 SCENARIO=
 complains 'has no libFuzzer'
+without_libfuzzer "a search that chooses a case names the others" 3 SCENARIO=scenarios/start/redis-lock.fence
+says 'about the case fenced. The others: today restarted.'
 
 starter=scenarios/start/election.fence
 without_libfuzzer "the file's own run needs no libFuzzer" 1 SCENARIO=$starter CASE=today
@@ -73,7 +77,9 @@ mkdir build
 echo 'another compiler' >build/flags
 example=$(sed -n 's/^    make fuzz //p' "$tree/scenarios/manual/fuzzing.md")
 # shellcheck disable=SC2086 # a list of variables
-fuzzes "the manual's example finds the unsaved vote" 1 $example
+fuzzes "the manual's example finds the unsaved vote" 1 $example LDFLAGS=-L/opt/llvm/lib
+holds build/fuzz/states/flags -L/opt/llvm/lib
+says_not 'in an array of'
 says 'both led in term'
 says ': crash n'
 says_not 'at 0s: cut n1 - n2'
@@ -104,7 +110,7 @@ fi
 
 for bug in unsaved-vote unsaved-term old-vote who-answers counted-twice half; do
     fuzzes "libFuzzer finds the bug $bug" 1 CASE=$bug FIND=split-brain RUNS=500000
-    says "case $bug violates one-leader-per-term"
+    says "case $bug: one-leader-per-term is broken"
     says 'both led in term'
     says_not 'deadly signal'
 done

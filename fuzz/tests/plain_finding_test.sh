@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # plain_finding_test.sh: the faults of a finding end if they can, and --time limits shrinking.
+# Slow: it shrinks several findings.
 . sim/tests/outside.sh
 
 check "an election bug needs no endless fault" 1 fuzz "$tree/scenarios/start/election.fence" --case today \

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # split_brain_test.sh: --find split-brain says who led at once, for how long, and whether that did harm.
+# Slow: it makes many searches.
 # shellcheck disable=SC2016
 . sim/tests/outside.sh
 
@@ -106,7 +107,7 @@ check "a run that holds tells of its two leaders" 0 run terms.fence --with store
 says 'the store refused the late write of main (store-token), but main and spare both led from 7.001s to 8.003s'
 awk '/takes over/ { print "  power-off main" } { print }' beat.fence >stonith.fence
 check "and of a node that was switched off" 0 run stonith.fence
-says 'holds, after spare switched main off at 7.001s'
+says 'after spare switched main off at 7.001s'
 check "rules speak of leaders and terms" 0 trace terms.fence
 says 'spare began to lead in term 2 at 7.001s, while main had led in term 1 since 0.000s'
 says 'main wrote disk/data in term 1 at 8.002s, after spare in term 2 at 7.003s'

@@ -3,6 +3,7 @@
 #
 # judged_test.sh: SAFE means that everything was judged: counters, unequal links, two leaders and each write.
 # And what is right raises no alarm.
+# Slow: it checks many designs.
 # shellcheck disable=SC2016 # backticks are part of the answers
 . sim/tests/outside.sh
 . "$tree/reports/check/designs.sh"

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # requirements_test.sh: `check` gives each requirement its state, and the lines that it advises do what it says.
+# Slow: it checks many designs.
 # shellcheck disable=SC2016 # backticks are part of the answers
 . sim/tests/outside.sh
 . "$tree/reports/check/designs.sh"

@@ -151,4 +151,7 @@ void looking_json_limits(struct text *t, const struct target *target);
 
 struct text bounds_text(struct space_bounds b); /* "14 possible faults of up to 1m" */
 
+/* "stopped early (WHY)", for a set of run_stop(). A search that was continued may not know why. */
+struct text stops_text(uint64_t stops);
+
 #endif

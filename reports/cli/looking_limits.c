@@ -129,3 +129,11 @@ void looking_json_limits(struct text *t, const struct target *target)
     caveats_json(t, &all);
     arena_free(&arena);
 }
+
+struct text stops_text(uint64_t stops)
+{
+    struct text t = {0};
+    for (uint64_t left = stops; left != 0; left &= left - 1)
+        SAY(&t, "[?; or ]{}", left != stops, run_stop_text(lowest_bit(left)));
+    return PHRASE("stopped [early ({})|at an error or a limit]", t);
+}

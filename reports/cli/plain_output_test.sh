@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # plain_output_test.sh: outputs can be read whole. Faults have sentences, and what most users need comes first.
+# Slow: it makes many searches.
 . sim/tests/outside.sh
 
 cat >late.fence <<'END'

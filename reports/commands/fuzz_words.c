@@ -69,12 +69,12 @@ static void add_covered(struct text *t, const struct looked *k)
         answer_add(ANSWER_REACHED, k->target.name, reached);
     }
     answer_add(ANSWER_NOT_CHECKED, k->target.name,
-               PHRASE("[?{#schedule|schedules} that stopped at an error or a limit]", s->errors > 0, s->errors));
+               PHRASE("[?{#schedule|schedules} that {}]", s->errors > 0, s->errors, stops_text(s->sp->stops)));
     answer_add(ANSWER_NOTE, k->target.name,
                PHRASE("[?no fault could be added, because nothing happens in this case. Give a node a program]",
                       s->calm_points == 0));
     if (s->errors > 0)
-        SAY(t, "  {#schedule|schedules} stopped at an error or a limit, and gave no verdict.\n", s->errors);
+        SAY(t, "  {#schedule|schedules} {}, and gave no verdict.\n", s->errors, stops_text(s->sp->stops));
     if (k->sweeps > 0)
         SAY(t, "  It also did [?all|a part] of what `exhaust --faults 1` does.\n", k->swept_all);
     looking_add_limits(t, &k->target);

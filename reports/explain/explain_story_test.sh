@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # explain_story_test.sh: the dates, beliefs and cures that `fencepost explain` tells of small, ordinary systems.
+# Slow: each explanation searches for a fix.
 . sim/tests/outside.sh
 
 scenario() { { printf 'fencepost 1\nscenario "story"\n' && cat; } >story.fence; }
@@ -230,7 +231,7 @@ says '(at 5s: pause worker-1 for 90s) was needed'
 begins start/queue keyed 'At 10.003s worker-1 crashed.' 'The case holds, because the receiver dropped'
 begins faults/verdict-on-a-finished-job by-job \
     'At 25.003s w1 paused for 8s, and at 31.002s a message (reaper -> jobs) was delayed by 5s.' 'At 36.004s job '
-begins seeds/j2-where-job-id by-job-id 'No fault happened, but' 'w1 and w2 worked at the same time on jobs/42'
+begins seeds/j2-where-job-id by-job-id 'No fault happened, but' 'w1 and w2 both had the job jobs/42'
 { cat "$tree/scenarios/start/redis-lock.fence" && echo 'at 1s: pause worker-2 for 1s'; } >story.fence
 story "a fault that was not needed is not blamed" today
 says "No fault was needed: worker-1's lease on redis ran out"

@@ -3,6 +3,7 @@
 #
 # explain_test.sh: `fencepost explain` from outside: what it says of every kind of end, that each command it prints can be
 # pasted into a shell and comes out as is said, and what it says of wrong input. Ends with "N passed, N failed".
+# Slow: each explanation searches for a fix.
 . sim/tests/outside.sh
 library=$tree/scenarios
 

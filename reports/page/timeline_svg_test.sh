@@ -5,8 +5,12 @@
 . sim/tests/outside.sh
 story=$tree/scenarios/start/redis-lock.fence
 
-check "scenarios/manual/timeline.svg is current (make bless renews it)" 0 report -o today --case today "$story"
-same today/redis-lock.svg "$tree/scenarios/manual/timeline.svg"
+# shellcheck disable=SC2016 # the backticks are Markdown
+sed -n '/^```fence lock.fence/,/^```$/p' "$tree"/README.md | grep -v '^```' >lock.fence
+check "the README's picture is that of its scenario (make bless renews it)" 0 report -o readme --case today lock.fence
+same readme/lock.svg "$tree/scenarios/manual/timeline.svg"
+
+check "a picture names the broken rule" 0 report -o today --case today "$story"
 holds today/redis-lock.svg '>violates no-stale-write<'
 holds today/redis-lock.svg '>still thinks so, wrongly<'
 holds_not today/redis-lock.svg '<script'

@@ -128,7 +128,7 @@ lcov_for_the_C() { or_note lcov lcov_by_scenario -t 'Code, by scenario' -o "$out
 
 # One tracefile, with a record for each scenario and source.
 the_lines_of_C() {
-    build_counted REST="$BUILD" "$BUILD/cover/$counted" && cover=$(cd "$BUILD/cover" && pwd -P) || return 1
+    cover=$(cd "$BUILD/cover" && pwd -P) || return 1
     depth=$(($(echo "$cover" | tr -dc / | wc -c)))
     # gcov wants the compiler's notes beside the counters.
     (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
@@ -158,6 +158,14 @@ if have gcov && can gcc --coverage; then
 else
     echo "skipped: the lines of C, because there is no gcc that counts them." >&2
 fi
+# The lines of C need a second build, and nobody should wait for that to read the reports.
+the_first_reports() { "$BUILD/fencepost" coverage -o "$out" -- "$DESIGNS" >/dev/null; }
+if [ -n "$code" ] && [ -n "${DESIGNS:-}" ] && [ "${FULL:-no}" = no ]; then
+    at_once the_first_reports || exit 1
+    echo "The report of $DESIGNS is ready: open $out/index.html"
+    echo "Now come lcov's pages, and the coverage of Fencepost's own C. That needs a second build, and about a minute."
+fi
+[ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || exit 1
 at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
 at_once the_reports ${lcov:+${code:+lcov_for_the_C}} || exit 1
 [ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1

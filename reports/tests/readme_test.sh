@@ -119,11 +119,23 @@ for page in scenarios/manual/[a-z]*.md; do
 done >"$work/actual"
 check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/actual"
 
-if [ -z "${FENCEPOST_SHALLOW:-}" ]; then
-    "$fencepost" check "$work/README.md/lock.fence" --case fenced 2>&1 | sed -n '1s/:.*//p' >"$work/actual"
-    echo SAFE >"$work/expected"
-    check README.md "its fix passes check" "$work/expected" "$work/actual"
-fi
+(
+    cd "$work/README.md" || exit
+    for command in explain fuzz coverage check 'check --case fenced'; do
+        # shellcheck disable=SC2086 # a command with its options
+        { "$fencepost" $command lock.fence 2>&1 || echo "$command failed" >&2; } | sed -n 1p | cut -c 1-45
+    done
+    cat lock.fence more-lines | "$fencepost" run --quiet -
+) >"$work/actual" 2>&1
+cat >"$work/expected" <<'END'
+At 1.000s w1 paused for 20s, and w1's lease o
+case fenced: nothing found in 100,000 schedul
+today: The file's own faults let an old holde
+NOT SAFE: in the design 'today', one pause of
+SAFE: no single fault does harm, though there
+1 scenario, 2 cases: all as expected
+END
+check README.md "each command answers for its first file, which takes the further lines" "$work/expected" "$work/actual"
 
 sed -n 's|^    \(build/fencepost .*mine\.fence[^#]*\).*|\1|p' README.md >"$work/commands"
 (cd "$work/README.md" && sh -e "$work/commands" || echo failed) 2>&1 |
@@ -158,21 +170,20 @@ sed -n '151p' README.md >"$work/actual"
 check README.md "it has at most 150 lines" "$work/nothing" "$work/actual"
 
 cat >"$work/expected" <<'END'
-A Redis lock of 30 seconds, and 40 seconds of work:
-   0s  worker-1 takes the lock.
-   0s  worker-1 starts 40s of work.
-  30s  The lock expires. worker-1 does not know, and works on.
-  31s  worker-2 takes the lock.
-  31s  worker-2 starts 5s of work.
-  36s  worker-2 writes "new".
-  40s  worker-1 writes "old" over "new".
+A lock with a lease of 10 seconds, and a GC pause:
+   0s  w1 takes the lock.
+   1s  w1 stops for a GC pause of 20s.
+  10s  The lock expires. w1 does not know.
+  10s  w2 takes the lock.
+  10s  w2 writes "new".
+  21s  w1 writes "old" over "new".
 The run violates the rule no-stale-write.
-With fencing tokens it holds, because the store refused the late write of worker-1.
+With fencing tokens it holds, because the store refused the late write of w1.
 
 The library:
-18 scenarios, 59 cases: all as expected
+19 scenarios, 65 cases: all as expected
 END
-sh scenarios/scripts/replay.sh "$fencepost" scenarios/start | head -n 13 >"$work/actual"
+sh scenarios/scripts/replay.sh "$fencepost" scenarios/start | head -n 12 >"$work/actual"
 check README.md "the story of make replay" "$work/expected" "$work/actual"
 
 # Each scenario that the tables of the seeds name is there.

@@ -1,5 +1,6 @@
 #!/bin/sh
 # No command harms a file of the user.
+# Slow: it gives many files to each command.
 . sim/tests/outside.sh
 write_writers
 

@@ -164,11 +164,16 @@ static void styled_line(struct text *t, int indent, enum style style, struct tex
     text_char(t, '\n');
 }
 
+/* The line above has said "holds" already. */
 static void reason_text(struct text *t, struct reason *reason, int indent)
 {
-    for (uint32_t i = reason->sentence.n == 0; i <= reason->n_notes; i++) {
+    if (reason->sentence.n > strlen("holds, ")) {
         text_repeat(t, ' ', (size_t)indent);
-        SAY(t, "[?note: ]{}\n", i > 0, i == 0 ? &reason->sentence : &reason->note[i - 1]);
+        SAY(t, "{}\n", text_c(&reason->sentence) + strlen("holds, "));
+    }
+    for (uint32_t i = 0; i < reason->n_notes; i++) {
+        text_repeat(t, ' ', (size_t)indent);
+        SAY(t, "note: {}\n", &reason->note[i]);
     }
 }
 

@@ -95,8 +95,8 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 {
     const struct model_plan *p = &r->c->model;
     bool job = is_job(p, o->resource) || is_queue_row(p, o->resource);
-    SAY(t, "{:name} and {:name} worked at the same time [?on|under] {:name} ", p->sim, o->first, o->second, job,
-        resource_name(p, o->resource));
+    SAY(t, "{:name} and {:name} [?both had the job|were both in the critical section of] {:name} ", p->sim, o->first,
+        o->second, job, resource_name(p, o->resource));
     SAY(t, "[?at {:time}|from {:time} to {:time}]", o->from == o->to, o->from, o->from, o->to);
 }
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # reason_test.sh: somebody who knows none of our words learns what `holds` rests on, and finds the failure of his system.
+# Slow: each explanation searches for a fix.
 # shellcheck disable=SC2016
 . sim/tests/outside.sh
 
@@ -21,25 +22,25 @@ w1, w2:
   release redis
 at 5s: pause w1 for 20s
 END
-sentence='holds, because w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 worked at the same time under redis from 30.006s to 60.003s'
+sentence='because w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 were both in the critical section of redis from 30.006s to 60.003s'
 
 check "run says what stopped the workers" 0 run own.fence
 says "$sentence"
 says 'note: w1 and w2 were both stopped early by lease-lost, and nothing was written'
 check "JSON has the same" 0 run --json own.fence
-says "\"reason\":\"$sentence\",\"rests_on\":[\"lease-check\"]"
+says "\"reason\":\"holds, $sentence\",\"rests_on\":[\"lease-check\"]"
 says '"at_once":[{"nodes":["w1","w2"],"resource":"redis","from_ns":30006000000,"to_ns":60003000000}]'
 check "explain has the same" 0 explain --json own.fence
 says "$sentence"
 check "the page has the same" 0 report -o pages own.fence
-holds pages/own.html "<li>$sentence"
+holds pages/own.html "<li>holds, $sentence"
 
 printf 'table audit\n  row 1 n 0\nnode reader\nreader: read audit/1 where n = 1\n' | cat own.fence - >reader.fence
 check "a program that only reads a table is not among those that wrote nothing" 0 run reader.fence
 says 'note: w1 and w2 were both stopped early by lease-lost, and nothing was written'
 
 check "without all, both work and the mail goes out twice" 0 run --without all own.fence
-says 'holds, but w1 and w2 worked at the same time under redis from 30.003s to 60.005s'
+says 'but w1 and w2 were both in the critical section of redis from 30.003s to 60.005s'
 says '"send mail" happened twice (w1 at 60.005s, w2 at 70.006s)'
 says 'write `effect "send mail" key "once"`'
 says_not 'nothing was written'
@@ -52,7 +53,7 @@ says 'the receiver dropped the repeated side effect of w2 (effect-key)'
 
 grep -Ev 'effect|pause' own.fence >calm.fence
 check "workers that take turns did not work at once" 0 run --set job=4s calm.fence
-says 'holds, because nothing went wrong in this run; `fencepost fuzz --set job=4s --case today calm.fence` searches'
+says 'because nothing went wrong in this run; `fencepost fuzz --set job=4s --case today calm.fence` searches'
 says_not 'note:'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\nnode a b\nuntil 5m\na: wait 1s\nb:\n  repeat every 1m: effect "tick"\n' >early.fence
@@ -110,9 +111,9 @@ for kind in redis-lock sql-lock etcd queue; do
     check "new $kind" 0 new $kind -o $kind.fence
 done
 check "the cure names its gate" 0 run redis-lock.fence
-says 'holds, because the store refused the late write of worker-1 (store-token)'
+says 'because the store refused the late write of worker-1 (store-token)'
 check "so does a line that the file marks" 0 run sql-lock.fence
-says 'holds, because a condition refused a step of worker-1 in line 24 (store-token)'
+says 'because a condition refused a step of worker-1 in line 24 (store-token)'
 check "an export shows no token of a lock without tokens" 0 trace --format perfetto redis-lock.fence:today
 says '"redis of worker-1"'
 check "explain names the cure that lasts" 0 explain --json redis-lock.fence

@@ -175,6 +175,9 @@ bool run_play_kept(struct run *r, const void *kept, const struct run_options *op
 /* Whether violation i makes the verdict: harm, a broken protocol, or a sign that the case names. */
 bool run_counts(const struct run *r, uint32_t i);
 bool run_has_error(const struct run *r); /* of the scenario. A full capacity is a limit, and no error */
+/* The error or limit at which the run has stopped, as one bit of a set; 0: none. */
+uint64_t run_stop(const struct run *r);
+const char *run_stop_text(uint32_t bit);
 
 /* The answer to question i, as an index into compiled.choices; NONE32: none, several, or it was not judged. */
 uint32_t run_answer(const struct run *r, uint32_t i);

@@ -3,5 +3,7 @@
 set -eu
 sh scenarios/scripts/golden.sh bless "$BUILD/fencepost"
 FENCEPOST_BLESS=1 "$BUILD/tests" "is what was blessed"
-"$BUILD/fencepost" report -o "$BUILD/story" --case today scenarios/start/redis-lock.fence
-cp "$BUILD/story/redis-lock.svg" scenarios/manual/timeline.svg
+# shellcheck disable=SC2016 # the backticks are Markdown
+sed -n '/^```fence lock.fence/,/^```$/p' README.md | grep -v '^```' >"$BUILD"/lock.fence
+"$BUILD/fencepost" report -o "$BUILD/story" --case today "$BUILD/lock.fence"
+cp "$BUILD/story/lock.svg" scenarios/manual/timeline.svg

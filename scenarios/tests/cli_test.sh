@@ -407,7 +407,7 @@ says '$ fencepost new'
 silent
 if grep -q '.\{81\}' out; then bad "is wider than a terminal"; else good; fi
 sed -n 's/^  [$] fencepost //p' out >begin
-sed 's/^check .*/& --case today --work 1%/; s/^explain .*/& --case fenced/' begin >quick
+sed 's/ *#.*//; s/^fuzz .*/& -n 500/; s/^coverage .*/& --case today/' begin >quick
 while read -r line; do
     # shellcheck disable=SC2086
     check "the way to begin works: $line" 0 $line

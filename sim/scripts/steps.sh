@@ -8,7 +8,7 @@
 
 BUILD=${BUILD:-build}
 MAKE=${MAKE:-make}
-JOBS=${JOBS:-$({ nproc || getconf _NPROCESSORS_ONLN || echo 2; } 2>/dev/null)}
+[ -n "${JOBS:-}" ] || JOBS=$({ nproc || getconf _NPROCESSORS_ONLN || echo 2; } 2>/dev/null)
 passed=0 failed=0 skipped=0
 
 # Flags of what several scripts build. Of all that -g says, what a sanitizer reports needs the lines.
@@ -44,9 +44,25 @@ postgres_folder() {
 # Debian's redis-server is a link to redis-check-rdb, and a system service. redis-tools has the program alone.
 redis_program() { command -v redis-server || command -v redis-check-rdb; }
 
+# make_with_progress ARGUMENT...: make, with a count in place of the name of each file.
+make_with_progress() {
+    { $MAKE -s --no-print-directory 'SAY=@echo "compiling $(words $(LIBRARY))";' "$@"; echo "status $?"; } | {
+        compiled=0
+        while read -r word rest && [ "$word" != status ]; do
+            if [ "$word" = compiling ]; then
+                compiled=$((compiled + 1))
+                [ $((compiled % 50)) -ne 0 ] || [ $compiled -gt "$rest" ] || echo "  compiled $compiled of at most $rest files" >&2
+            else
+                echo "$word $rest"
+            fi
+        done
+        [ "$word $rest" = 'status 0' ]
+    }
+}
+
 # build_counted TARGET...: builds below $BUILD/cover, which all coverage scripts share.
 build_counted() {
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 --coverage -DFENCEPOST_COVERAGE' LDFLAGS= "$@"
+    make_with_progress -j"$JOBS" BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 --coverage -DFENCEPOST_COVERAGE' LDFLAGS= "$@"
 }
 
 # Can compiler $1 build and run a program with the flags that follow?

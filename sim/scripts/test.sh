@@ -1,7 +1,7 @@
 #!/bin/sh
 # make test: the tests that need no more than a C compiler, and more where there is more. Each core takes the next one.
 #
-#   PART=plain       the default, at most 90 s of CPU: unit tests, the library, and the program from outside
+#   PART=plain       the default, about as long as the build: unit tests, the library, and the program from outside
 #   PART=slow        each SLOW_TEST, and each *_test.sh that has a line "# Slow: why."
 #   PART=sanitized   the unit tests and the library under sanitizers
 #   PART=all         these three
@@ -74,12 +74,13 @@ slow_mark='^# Slow: '
 list_plain() {
     tests '*_test.sh' | xargs grep -L "$slow_mark"
     tests '*_test.c' | rooms unit
-    printf '%s\n' library golden twice
+    printf '%s\n' library golden
 }
 
 list_slow() {
     tests '*_test.sh' | xargs grep -l "$slow_mark"
     tests '*_test.c' | xargs grep -l '^SLOW_TEST(' | rooms slow
+    echo twice
 }
 
 list_quick() {

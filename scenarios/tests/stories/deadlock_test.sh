@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # deadlock_test.sh: workers that wait for each other's lock are named, and such a design is never safe.
+# Slow: it plays many stories.
 . sim/tests/outside.sh
 
 # crosswise LOCK KEEP SECOND [WAIT]: w1 takes A and then B, and w2 the other way round. SECOND has X for the lock.

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # replicated_test.sh: every lock and queue of the library that has a server works on replicas, and under every server protocol.
+# Slow: it plays many stories.
 . sim/tests/outside.sh
 
 library=$tree/scenarios/protocols

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # transactions_test.sh: clear errors, searches and reports for transactions. verdicts_test.sh plays their stories.
+# Slow: it plays many stories.
 . sim/tests/outside.sh
 
 # wrong STEPS [LINES]: a file with these steps in a transaction, and these lines below table t, is an error.

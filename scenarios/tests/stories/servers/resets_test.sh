@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # resets_test.sh: resets, timeouts of side effects and lost memory are played, found, explained and warned of.
+# Slow: it plays many stories.
 # shellcheck source=sim/tests/outside.sh
 . sim/tests/outside.sh
 

@@ -1,0 +1,51 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# Each `make` line of the README does what its text says, in a fresh copy of the tree. CI itself runs `make test`.
+# Slow: it builds the program three times.
+# shellcheck source=/dev/null disable=SC2154,SC2034
+. sim/tests/outside.sh
+mkdir copy
+(cd "$tree" && tar cf - Makefile README.md fencepost.c fuzz model reports scenarios sim) | tar xf - -C copy
+
+# ends_with STATUS: runs the line in $name, without the variables of the make that runs this test.
+ends_with() {
+    (cd copy && env -i PATH="$PATH" HOME="$work" sh -c "$name") >out 2>&1 </dev/null
+    got=$?
+    if [ $got -eq "$1" ]; then good; else bad "status $got, not $1"; fi
+}
+
+sed -n 's/ *#.*//; s/^    \(make .*\)/\1/p' copy/README.md >lines
+while read -r name; do
+    case $name in
+    'make test') ;;
+    'make replay')
+        ends_with 0
+        says 'compiled 50 of'
+        says 'all as expected'
+        ;;
+    'make fuzz')
+        ends_with 0
+        says 'both led in term 1'
+        says 'That finding is as expected'
+        says 'Nothing found in 100000 inputs'
+        ;;
+    'make fuzz SCENARIO='*)
+        ends_with 2
+        says 'both led in term 1'
+        ;;
+    'make coverage')
+        ends_with 0
+        sed '/compiled /q' out >before-the-build
+        holds before-the-build 'is ready: open build/coverage/index.html'
+        is_there copy/build/coverage/designs/13-one-term-two-leaders.html
+        says_not 'lcov could not'
+        ;;
+    'make coverage SCENARIO='*)
+        ends_with 0
+        holds copy/build/coverage/index.html "$(sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' copy/README.md)"
+        ;;
+    *) bad "this test does not know what the README claims of it" ;;
+    esac
+done <lines
+conclude
