@@ -27,6 +27,7 @@
 #define SLOW_REQUESTS_MAX 3      /* in a row, that a slowness of any delay is made to meet */
 #define LENGTHS_MAX 256          /* the faults that are left over all count as the last of them */
 #define MACHINES_SPLIT 5         /* more machines are not split in every way: see menu_links.c */
+#define USUAL_DRIFT_PPB 500000
 #define FROZEN_MAX 4096
 #define OFFERS_MAX 16384
 #define OWN_ROOM 32 /* faults of another file that may be brought in beside the menu */

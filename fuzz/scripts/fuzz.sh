@@ -26,7 +26,7 @@ FLAVOUR=${FLAVOUR:-$([ "$TARGET" = language ] && echo sanitized || echo states)}
 
 bad_use() { echo "make fuzz: $*" >&2; exit 2; }
 [ -f "fuzz/targets/${TARGET}_fuzz.c" ] || bad_use "there is no target '$TARGET': no fuzz/targets/${TARGET}_fuzz.c"
-case $RUNS$SEED in *[!0-9]*) bad_use "RUNS and SEED are numbers" ;; esac
+case $RUNS$SEED in *[!0-9]*) bad_use "RUNS and SEED are numbers of digits only, such as 100000, not '$RUNS' and '$SEED'" ;; esac
 # libFuzzer reads both into 32 bits, and would silently take 4294967296 for 0.
 at_most() { awk -v n="$2" -v most="$3" 'BEGIN { exit n + 0 > most + 0 }' || bad_use "$1 can be at most $3, not $2"; }
 at_most RUNS "$RUNS" 2147483647
@@ -142,12 +142,13 @@ log_and_show_progress() {
     shown=0
     tee "$work/log" | while read -r count event rest; do
         case $count:$event in
-        \#*:NEW | \#*:REDUCE) [ $((${count#?} - shown)) -le $((RUNS / 10)) ] || event=pulse ;;
+        \#*:NEW | \#*:REDUCE) [ $((${count#?} - shown)) -le $((RUNS / 10 + 1000)) ] || event=pulse ;;
         esac
         case $count:$event in
         \#*:pulse | \#*:DONE)
             shown=${count#?} kept=${rest#*corp: } speed=${rest#*exec/s: }
             speed=", ${speed%% *} a second"
+            [ "$shown" -le "$RUNS" ] || continue # libFuzzer first plays all that earlier runs have kept
             echo "  ${count#?} of $RUNS inputs, ${kept%%/*} kept${speed#, 0 a second}"
             ;;
         "$TARGET::case") [ -z "${V:-}" ] && [ "${rest#*candidate faults}" != "$rest" ] || echo "$count $event $rest" ;;
@@ -224,6 +225,7 @@ fi
 if [ -n "$broken" ]; then
     explain_own_run
     [ -n "$FENCEPOST_FIND" ] || exit 1
+    echo "The finding below is that run, with the file's own faults and none besides."
     # As with --find, the file's own run is the finding. Its input is the empty one.
     input=$work/found/empty
     mkdir -p "$work/found" && : >"$input"

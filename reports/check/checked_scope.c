@@ -2,6 +2,7 @@
  *
  * checked_scope.c - what the answer of `fencepost check` does not cover: data, side effects, faults and takeovers.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "model/program/summary.h"
@@ -187,6 +188,21 @@ static bool has_open_links(const struct checked *k)
     return false;
 }
 
+/* Whether a fault of the file makes a clock drift faster than a search without `may` lines does. */
+static bool has_faster_drift(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    bool is_faster = false;
+    for (uint64_t left = d->c != NULL && d->c->n_mays == 0 ? d->cases : 0; left != 0; left &= left - 1) {
+        struct diags diags;
+        struct compiled *c = scenario_compile(d->written, lowest_bit(left), 0, 0, &diags);
+        for (uint32_t i = 0; c != NULL && i < c->sim.n_faults; i++)
+            is_faster |= c->sim.faults[i].kind == FAULT_DRIFT && llabs(c->sim.faults[i].amount) > USUAL_DRIFT_PPB;
+        compiled_free(c);
+    }
+    return is_faster;
+}
+
 /* A design with harm has no gap, because nobody looks for one. */
 static struct text dropped_without_faults(const struct design *d)
 {
@@ -245,6 +261,10 @@ struct scope_notes checked_scope_notes(const struct checked *k)
         "[?Not tried: a restore from a backup[?; a server that loses its disk][?; a server that answers late {} or "
         "more times in a row, and then recovers].]",
         harmless && left.has_state, !checked_has_row(k, ROW_DISK_LOST), slows, (uint32_t)SLOW_REQUESTS_MAX + 1);
+    SAY(&notes.not_tried,
+        "[?[? ]The rows of clocks are about a drift of up to 500ppm, and the file's own is faster. To search that, "
+        "write `may drift up to Nppm`.]",
+        has_faster_drift(k), notes.not_tried.n > 0);
     const struct lengths untried = untried_lengths(k);
     if (untried.most > 0)
         SAY(&notes.not_tried,

@@ -14,10 +14,13 @@
 
 out=${OUT:-$BUILD/coverage}
 work=${out%/}.work
-# A mistyped name must not cost the previous report.
+# A mistyped name or line must not cost the previous report.
 if [ -n "${SCENARIO:-}" ] && [ ! -e "$SCENARIO" ]; then
     echo "coverage: there is no file $SCENARIO" >&2
     exit 2
+fi
+if [ -f "${SCENARIO:-}" ] && "$BUILD/fencepost" run -q -- "$SCENARIO" 2>&1 >/dev/null | grep -q ': error: '; then
+    exec "$BUILD/fencepost" coverage -- "$SCENARIO"
 fi
 rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/index.tests" \
     "$out/index.lines" "$out/lcov-designs" "$work"

@@ -129,10 +129,15 @@ static struct usage usage_of(const struct line_words *l, const struct diag *d)
         if (l->word[i].begins_clause)
             head = i;
     }
-    const struct usage clause = usage_of_clause(l, head), term = find_term(l->word[at].text);
-    const bool is_own_option = clause.syntax != NULL && strstr(clause.syntax, l->word[at].text) != NULL;
-    if (term.example != NULL && !is_own_option && !l->is_indented && !d->is_about_name)
-        return term;
+    const struct usage clause = usage_of_clause(l, head);
+    const bool is_fault = find(faults, l->word[head].text).name != NULL;
+    /* A term says more of what was meant than a word such as `expect` does, and the last term says most. */
+    for (uint32_t i = l->n; i-- > at && !l->is_indented;) {
+        const struct usage term = find_term(l->word[i].text);
+        const bool is_own_option = clause.syntax != NULL && strstr(clause.syntax, l->word[i].text) != NULL;
+        if (term.example != NULL && !is_own_option)
+            return is_fault ? clause : term;
+    }
     return d->is_about_name && at != head ? (struct usage){0} : clause;
 }
 

@@ -27,6 +27,9 @@ at 1s: clock a +5s~wall w1 jumps +5s
 at 1s: drift a 5%~clock w1 drifts +100000ppm
 at 1s: partition a from b~partition w1 | w2
 at 1s: partition {a} {b}~partition w1 | w2
+at 1s: partition a -> db~cut w1 -> ledger
+at 1s: clock a skew +3s~wall w1 jumps +5s
+always: expect db/x.token never decreases~violates token-order
 after 5s: crash a~at TIME: FAULT
 may pause a for 5s~may pause [NAME...] [up to D]
 store other fenced~case fenced with store-token
