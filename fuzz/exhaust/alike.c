@@ -141,6 +141,9 @@ static bool moves_pattern(const struct renaming *swap, const struct pattern *p)
     for (uint32_t i = 0; i < p->n_fields; i++)
         if ((p->tag[i] == TAG_NAME || p->tag[i] == TAG_TEXT) && moves(swap, (name_id)p->value[i]))
             return true;
+    for (uint32_t i = 0; i < p->n_members; i++)
+        if (moves(swap, p->members[i]))
+            return true;
     return moves(swap, p->actor) || moves(swap, p->object);
 }
 

@@ -76,6 +76,7 @@ bool menu_does_something(const struct build *b, uint16_t process);
 void menu_cut(struct build *b);
 void menu_reset(struct build *b);
 void menu_partition(struct build *b);
+void menu_split_named(struct build *b);
 void menu_split_nodes(struct build *b); /* in the ways that menu_partition() leaves out */
 
 #endif

@@ -336,3 +336,21 @@ void menu_split_nodes(struct build *b)
     for (uint32_t i = first; i < b->offers.n && !menu_failed(b); i++)
         b->offers.row[i].last = 0;
 }
+
+/* `may partition a b c` also cuts off several of these machines together. menu_splits() has each alone. */
+void menu_split_named(struct build *b)
+{
+    uint64_t seen[512];
+    uint32_t n_seen = 0;
+    if (b->may == NULL || b->may->all || b->may->a.n > MACHINES_SPLIT || b->c->sim.n_machines > 64)
+        return;
+    for (uint32_t subset = 1; subset < 1U << b->may->a.n; subset++) {
+        uint64_t machines = 0;
+        for (uint32_t i = 0; i < b->may->a.n; i++)
+            if (subset >> i & 1)
+                machines |= machine_bit(b, b->c->sim.ids[b->may->a.first + i]);
+        if (!b->may->holding)
+            menu_split_bits(b, machines, false, seen, &n_seen);
+        menu_split_bits(b, machines, true, seen, &n_seen);
+    }
+}

@@ -127,6 +127,9 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_EXCUSED)
         return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_EXCUSED_DEADLINE));
+    if (doubt == DOUBT_MISREAD)
+        return PHRASE("{} is meant as its warning describes it",
+                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_MISREAD));
     if (doubt == DOUBT_ONE_RUN)
         return PHRASE("{} (not judged) need not hold under faults",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_OUTSIDE_RULE));

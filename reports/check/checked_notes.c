@@ -120,6 +120,7 @@ static void collect(const struct checked *k, uint32_t whys, struct text note[NOT
     note[NOTE_COST] = checked_cost(k);
     const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
     scenario_simplified(k->l->scenario, in_full ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
+    SAY(&note[NOTE_SIMPLIFIED], "[?[? ]{}]", k->o->verbose, note[NOTE_SIMPLIFIED].n > 0, MODEL_ASSUMPTIONS);
     SAY(&note[NOTE_NOBODY_ASKS],
         "[?nobody asks: when the lease ends, the other workers have stopped, or their claim no longer matches the row. "
         "If yours keep asking, raise their `within`, or let them loop.]",

@@ -29,9 +29,8 @@ struct text checked_gap(const struct design *d)
                       "as `[?always|at end]: expect {:shown} [?at most once|= VALUE]`, or a `rule`",
                       name, strchr(name, '"') != NULL, name, strchr(name, '"') != NULL);
     case GAP_FULL_MAILBOX: return reason_full_mailbox(name, d->cell[ROW_NONE].design.dropped, MAILBOX_DEFAULT, true);
-    case GAP_TOO_MANY_TURNS:
-        return PHRASE("the parts of a `wait for` or `alive` condition take turns at deciding it over 1,000 times, so a "
-                      "later change may have been missed. Use a schedule that repeats sooner");
+    case GAP_ALIVE_FAILS: return mishap_text(MISHAP_ALIVE_FAILS);
+    case GAP_TOO_MANY_TURNS: return mishap_text(MISHAP_TOO_MANY_TURNS);
     case GAP_ONE_WORKER:
         return PHRASE("only one worker asks for {:shown}, so nobody competes for it. Add a second worker", name);
     case GAP_NO_TAKEOVER:

@@ -2,6 +2,7 @@
  *
  * looking_limits.c - what a search says that it has left out: see looking.h.
  */
+#include "fuzz/search/untried.h"
 #include "reports/cli/looking.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
@@ -9,6 +10,7 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
+#define LIMITS_OF_MODEL (1U << CAVEAT_MISREAD | 1U << CAVEAT_UNTRIED_MAY | 1U << CAVEAT_LOG_IN_FLIGHT)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -28,6 +30,7 @@ static struct caveats caveats_of(struct text *t, struct arena *arena, const stru
         caveats_add_case(arena, &all, c);
     for (uint32_t i = 0; c != NULL && i < c->model.n_own_lines; i++)
         caveats_add_excused(arena, &all, &c->model.own_lines[i]);
+    caveats_add_untried(arena, &all, target->sp, c);
     t->failed |= c == NULL || arena->failed;
     compiled_free(c);
     return arena->failed ? (struct caveats){0} : all;
@@ -42,6 +45,7 @@ void looking_add_first_limits(struct text *t, const struct target *target, struc
     SAY(&limits, "[[?; ]{} [?were|was] not checked]", limits.n > 0, caveats_subjects(&all, UNCHECKED_LINES),
         caveats_count(&all, UNCHECKED_LINES) > 1);
     SAY(&limits, "[[?; ]the file ignores {}]", limits.n > 0, caveats_subjects(&all, 1U << CAVEAT_IGNORED_RULE));
+    SAY(&limits, "[[?; ]not judged: {}]", limits.n > 0, caveats_text(&all, LIMITS_OF_MODEL));
     SAY(&limits, "[[?; ]{}]", limits.n > 0, more);
     SAY(t, "[ ({})]", limits);
     arena_free(&arena);
@@ -99,12 +103,14 @@ void looking_add_limits(struct text *t, const struct target *target)
     struct arena arena = {0};
     const struct caveats all = caveats_of(t, &arena, target);
     answer_limits(target);
-    answer_add(ANSWER_NOT_CHECKED, target->name, caveats_text(&all, ~(UNCHECKED_LINES | 1U << CAVEAT_IGNORED_RULE)));
+    answer_add(ANSWER_NOT_CHECKED, target->name,
+               caveats_text(&all, ~(UNCHECKED_LINES | LIMITS_OF_MODEL | 1U << CAVEAT_IGNORED_RULE)));
     SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
         sp->said);
     SAY(t, "[? For longer ones, write `may ... up to`.]\n", sp->unbounded);
     SAY(t, "[  Each run ended by {}.\n]", end_words(sp));
     text_add(t, "  It did not reorder events that happen at the same instant.\n");
+    SAY(t, "  {}\n", MODEL_ASSUMPTIONS);
     SAY(t, "[?  Note: {}.\n]", sp->ahead != NULL, old_leader_note);
     SAY(t, "[  It did not check {}.\n]", caveats_text(&all, UINT32_MAX));
     if (caveats_count(&all, UNCHECKED_LINES) > 0)

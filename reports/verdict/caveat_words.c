@@ -53,3 +53,13 @@ void caveats_json(struct text *t, const struct caveats *all)
     }
     text_char(t, ']');
 }
+
+struct text mishap_text(uint32_t mishaps)
+{
+    if (mishaps & MISHAP_ALIVE_FAILS)
+        return PHRASE("an `alive` condition had a division by zero or an overflow, so its lease counted as over. Test "
+                      "the divisor first, as in `n != 0 and ...`");
+    return PHRASE("[?the parts of a `wait for` or `alive` condition take turns at deciding it over 1,000 times, so a "
+                  "later change may have been missed. Use a schedule that repeats sooner]",
+                  (mishaps & MISHAP_TOO_MANY_TURNS) != 0);
+}

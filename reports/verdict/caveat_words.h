@@ -13,4 +13,12 @@ struct text caveats_subjects(const struct caveats *all, uint32_t kinds); /* "lin
 struct text caveats_text(const struct caveats *all, uint32_t kinds);     /* the same for each kind, with its reason */
 void caveats_json(struct text *t, const struct caveats *all);
 
+/* Why these mishaps leave a run undecided; empty if they do not. */
+struct text mishap_text(uint32_t mishaps);
+
+/* What the model guarantees, and real machines do not. The manual's page safe.md says more. */
+#define MODEL_ASSUMPTIONS                                                                                          \
+    "The model assumes that one `save` is atomic, that a message arrives at most twice, and that a crash neither " \
+    "resets a clock nor loses a message that was already sent."
+
 #endif

@@ -15,6 +15,7 @@
 #include "reports/text/json.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/caveat_words.h"
 #include "reports/verdict/split_brain_words.h"
 #include "scenarios/facts/needed.h"
 
@@ -290,7 +291,8 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
                            const struct run *r)
 {
     struct text *t = &out->sentence;
-    SAY(t, "holds[, but {}]", reason_undecided(&stops->failover, r));
+    SAY(t, "holds[, but {}][, but this run is undecided: {}]", reason_undecided(&stops->failover, r),
+        mishap_text(query_mishaps(r->sim)));
     if (t->n > strlen("holds"))
         return;
     bool races_only = (out->gates & ~RACE_GATES) == 0;

@@ -49,13 +49,12 @@ static void take_thread(struct compile *c, struct header *h)
                  node->text);
     else if (strcmp(h->thread, MAIN_THREAD) == 0)
         complain(c, c->t, "'%.40s.main' is the main thread; write its steps below '%.40s:'", node->text, node->text);
-    else if (index == NONE32 || !(symbol_at(c, index)->kinds & SYM_NODE))
+    else if (index == NONE32 || !(symbol_at(c, index)->kinds & (SYM_NODE | SYM_GROUP)))
         symbol_unknown(c, node, node->text, SYM_NODE, "node");
     c->t += 3;
     if (c->bad)
         return;
-    name_used(c, node->text);
-    runner_add(c, index, h);
+    visit_name(c, node, SYM_NODE, "node", runner_add, h);
 }
 
 /* db.1, or db.1.THREAD */

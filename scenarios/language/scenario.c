@@ -88,6 +88,7 @@ static struct compiled *compile_case(const struct scenario *s, uint32_t i, struc
     const struct case_row *row = &s->cases.row[i];
     *out = (struct compiled){.name = row->name, .line = s->src.lines.row[row->line].number, .arena = arena};
     out->scenario = s;
+    out->misread_line = s->warnings.misread[i];
     out->own_gates = s->own_gates;
     c->s = s;
     c->case_index = i;

@@ -38,6 +38,8 @@ struct diags {
     uint32_t total; /* found */
     bool no_memory;
     struct diag row[DIAGS_MAX];
+    /* By case: the first line that a warning shows not to mean what it says; 0: none. That warning may not be kept. */
+    uint32_t misread[64];
 };
 
 /* --- what a case is expected to do ------------------------------------------------------- */
@@ -111,6 +113,7 @@ enum doubt {
     DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
+    DOUBT_MISREAD,  /* see CAVEAT_MISREAD. Nor has this */
     DOUBTS,
     NAMED_DOUBTS = DOUBT_UNJUDGED
 };
@@ -126,8 +129,9 @@ struct compiled {
     bool to_mend;  /* ... `until mended`: it may hold as well */
     uint32_t n_expected;
     struct expected_violation expected[VIOLATIONS_MAX];
-    rule_set signs;    /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */
-    rule_set required; /* those of them that stand behind `holds and`. A search adds to `signs`, but not here */
+    rule_set signs;        /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */
+    rule_set required;     /* those of them that stand behind `holds and`. A search adds to `signs`, but not here */
+    uint32_t misread_line; /* see struct diags */
     bool is_lesson;
     bool excuses_clock_steps; /* set by a search: see WITH_CLOCK_STEP */
     uint32_t n_expectations;

@@ -115,8 +115,10 @@ static void take_delay(struct compile *c, struct link_plan *link)
     link->range = range_of_line(c, link->delay_min, link->delay_max);
     if (take_word(c, "datagram"))
         link->datagram = 1;
-    else
-        take_word(c, "stream");
+    else if (take_word(c, "stream") && c->checks != NULL && c->sends.n > 0)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(c->t - 1),
+                  "'stream' keeps only the order of requests to services, and does nothing for 'send'; to keep the "
+                  "order of your messages, number them");
 }
 
 static void link_add(struct compile *c, const struct token *at, uint16_t from, uint16_t to, struct link_plan link)
@@ -238,8 +240,11 @@ static void top_test(struct compile *c)
     c->t++;
     if (c->t->kind != T_WORD || !word_among(c->t->text, "at before after start"))
         complain_expected(c, "'at', 'before', 'after' or 'start', as in test at 1s: pause w1 for 40s");
-    while (c->t->kind != T_END)
-        c->t++;
+    for (; c->t->kind != T_END; c->t++)
+        if (c->checks != NULL && token_is(c->t, "expect") && c->t[-1].kind == T_COLON)
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(c->t),
+                      "nothing judges an expectation in a 'test'; give these faults a case of their own, and begin its "
+                      "lines with [CASE]");
 }
 
 static void top_ask(struct compile *c) { compile_ask(c); }

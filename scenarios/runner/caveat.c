@@ -14,9 +14,15 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_EXCUSED_END] = {"excused-end", "{what} where a fault stops the work up to the end", DOUBTS},
     [CAVEAT_IGNORED_RULE] = {"ignored-rule", "{what} (by `ignore rule`)", DOUBTS},
     [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", DOUBTS},
+    [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
+    [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
+    [CAVEAT_LOG_IN_FLIGHT] =
+        {"log-in-flight",
+         "a crash of {what} that loses changes on their way to a standby (here a crash never loses what was sent)",
+         DOUBTS},
 };
 
-static void add(struct arena *arena, struct caveats *all, struct caveat c)
+void caveats_add(struct arena *arena, struct caveats *all, struct caveat c)
 {
     for (uint32_t i = 0; i < all->list.n && !arena->failed; i++) {
         const struct caveat *known = &all->list.row[i];
@@ -34,22 +40,33 @@ void caveats_add_case(struct arena *arena, struct caveats *all, const struct com
         const bool describes_one_run = e->names_case || c->is_lesson || c->model.language < 2;
         const enum caveat_kind kind = describes_one_run ? CAVEAT_OF_ONE_RUN : CAVEAT_OUTSIDE_RULE;
         if (e->when != EXPECT_ALWAYS)
-            add(arena, all, (struct caveat){.kind = kind, .line = e->line, .is_at_end = e->when == EXPECT_END});
+            caveats_add(arena, all, (struct caveat){.kind = kind, .line = e->line, .is_at_end = e->when == EXPECT_END});
     }
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (c->ignored_rules >> i & 1)
-            add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = invariant_table[i].name});
+            caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = invariant_table[i].name});
     for (uint32_t i = 0; i < NAMED_DOUBTS; i++)
         if (c->confirmed >> i & 1)
-            add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = doubt_rule_name[i]});
+            caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = doubt_rule_name[i]});
     for (uint32_t i = 0; i < c->n_ignored; i++)
-        add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_PLACE, .name = c->ignored[i]});
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_PLACE, .name = c->ignored[i]});
+    if (c->misread_line != 0)
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_MISREAD, .line = c->misread_line});
+    bool may_crash = c->n_mays == 0;
+    for (uint32_t i = 0; i < c->n_mays; i++)
+        may_crash |= c->mays[i].kind == FAULT_CRASH;
+    for (uint32_t i = 0; may_crash && i < c->model.n_replica_sets; i++) {
+        const struct replica_set *set = &c->model.replica_sets[i];
+        if (set->sync == 0 && set->n > 1)
+            caveats_add(arena, all,
+                        (struct caveat){.kind = CAVEAT_LOG_IN_FLIGHT, .name = c->sim.names->text[set->name]});
+    }
 }
 
 void caveats_add_excused(struct arena *arena, struct caveats *all, const struct own_line *l)
 {
     if (l->when == OWN_END)
-        add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_END, .line = l->line});
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_END, .line = l->line});
     else if (l->within > 0)
-        add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_DEADLINE, .line = l->line});
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_DEADLINE, .line = l->line});
 }

@@ -15,6 +15,9 @@ enum caveat_kind {
     CAVEAT_EXCUSED_END,
     CAVEAT_IGNORED_RULE,
     CAVEAT_IGNORED_PLACE,
+    CAVEAT_MISREAD,     /* a warning shows that the line does not mean what it says */
+    CAVEAT_UNTRIED_MAY, /* the search lacks some fault that the line allows */
+    CAVEAT_LOG_IN_FLIGHT,
     CAVEAT_KINDS
 };
 
@@ -35,8 +38,9 @@ struct caveats {
     LIST(struct caveat) list;
 };
 
-/* Both leave out what the list has already. The arena owns all. */
+/* These leave out what the list has already. The arena owns all. */
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c); /* what its text shows */
+void caveats_add(struct arena *arena, struct caveats *all, struct caveat c);
 void caveats_add_excused(struct arena *arena, struct caveats *all, const struct own_line *l);
 
 #endif

@@ -26,6 +26,20 @@ void complain(struct compile *c, const struct token *at, const char *format, ...
     diag_add(c->diags, token_place(at), "%s", text);
 }
 
+void warn_of_misreading(struct compile *c, const struct token *at, const char *format, ...)
+{
+    char text[sizeof((struct diag *)0)->text];
+    if (c->checks == NULL)
+        return;
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(at), "%s", text);
+    if (gates_same(c->off, c->s->cases.row[c->case_index].off))
+        diag_note_misread(c->checks->warnings, c->case_index, at->line);
+}
+
 static void token_describe(const struct token *t, char *out, size_t size)
 {
     if (t->kind == T_END)

@@ -428,6 +428,12 @@ static void visit_text(struct compile *c, const struct token *at, const char *te
         p->visit(c, index, p->context);
 }
 
+void visit_name(struct compile *c, const struct token *name, uint16_t kinds, const char *what, symbol_visit visit,
+                void *context)
+{
+    visit_text(c, name, name->text, &(struct paths){kinds, what, visit, context});
+}
+
 /* leader.* */
 static void visit_star(struct compile *c, const struct paths *p)
 {

@@ -319,7 +319,7 @@ TEST("slips in statements are told where they stand")
         {"update first jobs/42 set epoch 1",
          "1:18: 'first' searches a whole table; to change one row, leave it out, as in update jobs/..."},
         {"update first jobs set epoch 1", ""},
-        {"update jobs/42 set until wall + 30s", "1:26: read the clock into a variable first, as in let t = wall"},
+        {"update jobs/42 set until wall + 30s", ""},
         {"update jobs/42 set until now + row.epoch", "1:30: '+' cannot be used between a duration and a number"},
         {"update jobs/42 set epoch row.epohc", "1:30: unknown column 'epohc'; did you mean 'epoch'?"},
         {"update jobs/42 set owner mail epoch mail.token", ""},

@@ -199,24 +199,37 @@ static void add_fault_line(struct fault_lines *all, const struct scenario *s, co
     *LIST_ADD(&all->arena, &all->list) = (struct fault_line){line->number, first->column, test, text};
 }
 
+static void add_test(struct fault_lines *all, const struct scenario *s, const struct line *test, uint32_t number)
+{
+    add_fault_line(all, s, test, line_start(s, test) + 1, number);
+    for (const struct line *below = test + 1; below < s->src.lines.row + test->end; below++)
+        if (below->n > 0)
+            add_fault_line(all, s, below, line_start(s, below), number);
+}
+
 struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index)
 {
     const struct scenario *written = unexpanded(s);
     const struct line *row = written->src.lines.row;
     const struct gates_off off = s->cases.row[case_index].off;
     struct fault_lines all = {0};
+    uint32_t tests = 0;
     for (uint32_t i = 0; i < written->src.lines.n; i = next_user_line(written, i)) {
         if (!is_statement(written, &row[i]) || !line_kept(written, &row[i], case_index, off))
             continue;
         const struct token *first = line_start(written, &row[i]);
         if (strikes(written, &row[i]))
             add_fault_line(&all, written, &row[i], first, 0);
-        if (!token_is(first, "test"))
+        if (token_is(first, "test") && row[i].depth == 0)
+            add_test(&all, written, &row[i], ++tests);
+    }
+    /* Below a `for`, each round has its own test. */
+    for (const struct line *line = s->src.lines.row; s != written && line < LIST_END(&s->src.lines); line++) {
+        if (!is_statement(s, line) || !token_is(line_start(s, line), "test") || !line_kept(s, line, case_index, off))
             continue;
-        add_fault_line(&all, written, &row[i], first + 1, row[i].number);
-        for (uint32_t k = i + 1; k < row[i].end; k++)
-            if (row[k].n > 0)
-                add_fault_line(&all, written, &row[k], line_start(written, &row[k]), row[i].number);
+        const struct line *source = source_line(&written->src, line->number);
+        if (source->depth > 0 || token_is(line_start(written, source), "for"))
+            add_test(&all, s, line, ++tests);
     }
     return all;
 }

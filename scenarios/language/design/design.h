@@ -19,7 +19,7 @@ char *design_with_faults(const struct scenario *s, const char *case_name, const 
 /* A line with a fault, as `--only` takes it. */
 struct fault_line {
     uint32_t line, column;
-    uint32_t test; /* the line of the `test` that it is part of; 0: it strikes in the case's own run */
+    uint32_t test; /* which `test` it is part of, from 1; 0: it strikes in the case's own run */
     const char *text;
 };
 struct fault_lines {

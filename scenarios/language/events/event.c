@@ -179,6 +179,11 @@ void take_event(struct compile *c, bool before, struct event *out)
 {
     *out = (struct event){.plan = {.before = before, .object = NONE16, .ordinal = 1, .fault = NONE32}};
     const struct token *subject = c->t;
+    if (is_group(c, subject))
+        complain(
+            c, subject,
+            "this line waits for one node; for each of the group, put it below 'for n in %.40s:', and write n here",
+            subject->text);
     out->plan.actor = take_subject(c, &out->actor);
     const struct token *at = c->t;
     uint32_t verb = c->bad ? NONE32 : take_verb(c);

@@ -219,6 +219,35 @@ static bool at_field_name(const struct compile *c, const struct verb *verb)
     return false;
 }
 
+struct members {
+    LIST(name_id) names;
+};
+
+static void add_member(struct compile *c, uint32_t symbol, void *context)
+{
+    struct members *all = context;
+    const struct symbol *s = symbol_at(c, symbol);
+    *LIST_ADD(c->arena, &all->names) = s->name;
+    for (uint32_t i = 0; s->kinds & SYM_NODE && i < c->threads.n; i++)
+        if (c->threads.row[i].process == s->program && c->threads.row[i].name != s->name)
+            *LIST_ADD(c->arena, &all->names) = c->threads.row[i].name;
+}
+
+/* A group does what any thread of any of its members does. */
+static void take_actors(struct compile *c, struct pattern *p, uint32_t *symbol)
+{
+    struct members all = {0};
+    if (!is_group(c, c->t)) {
+        p->actor = take_subject(c, symbol);
+        return;
+    }
+    *symbol = symbol_find(c, c->t->text);
+    visit_name(c, c->t++, SYM_ACTOR, "node or service", add_member, &all);
+    p->actor = symbol_at(c, *symbol)->name;
+    p->members = all.names.row;
+    p->n_members = (uint16_t)all.names.n;
+}
+
 void take_pattern(struct compile *c, struct expectation *e)
 {
     struct pattern *p = &e->pattern;
@@ -228,7 +257,7 @@ void take_pattern(struct compile *c, struct expectation *e)
     p->object = NONE16;
     bool note = p->at >= 0 && take_symbol(c, T_LPAREN);
     const struct token *subject = c->t;
-    p->actor = take_subject(c, &symbol);
+    take_actors(c, p, &symbol);
     c->events.in_notes = p->at >= 0;
     uint32_t verb = c->bad ? NONE32 : take_verb(c);
     c->events.in_notes = false;

@@ -31,6 +31,19 @@ static void list_range(struct expander *x, struct scope in, const struct token *
             .kind = t->kind, .text = expander_text(x, "%s%0*lld", r.stem, r.width, (long long)i), .value = i};
 }
 
+static void drop_repeated(struct name_list *list, uint32_t first)
+{
+    uint32_t kept = first;
+    for (uint32_t i = first; i < list->names.n; i++) {
+        uint32_t same = first;
+        while (same < kept && strcmp(list->names.row[same].text, list->names.row[i].text) != 0)
+            same++;
+        if (same == kept)
+            list->names.row[kept++] = list->names.row[i];
+    }
+    list->names.n = kept;
+}
+
 /* NOLINTBEGIN(misc-no-recursion): list_group() bounds the depth */
 static void list_group(struct expander *x, struct scope in, const struct token *at, struct name_list *list)
 {
@@ -63,7 +76,10 @@ const struct token *list_names(struct expander *x, struct scope in, const struct
         for (uint32_t i = 0; i < b->value.n; i++)
             *LIST_ADD(x->arena, &list->names) = b->value.first[i];
     } else if (in.instance == NULL && group_line(x->user, t->text) != NULL) {
+        const uint32_t first = list->names.n;
         list_group(x, in, t, list);
+        if (expander_ok(x))
+            drop_repeated(list, first);
     } else {
         for (; t[1].kind == T_DOT && t[2].kind == T_WORD; t += 2)
             name.text = expander_text(x, "%s.%s", name.text, t[2].text);
@@ -124,6 +140,34 @@ static void put_rounds(struct expander *x, struct scope in, const struct line *l
     }
 }
 
+/* Whether the word names a value, or nothing that the file has anywhere else. */
+static bool is_no_list(const struct source *src, const struct token *name)
+{
+    bool is_known = false;
+    for (const struct token *t = src->tokens.row + 1; t < LIST_END(&src->tokens); t++) {
+        if (!token_is(t, name->text))
+            continue;
+        if (token_is(t - 1, "let") || token_is(t - 1, "as") || token_is(t - 1, "param"))
+            return true;
+        is_known |= !token_is(t - 1, "in");
+    }
+    return !is_known && strpbrk(name->text, "0123456789") == NULL; /* a range may declare it */
+}
+
+static void warn_of_one_round(struct expander *x, struct scope in, const struct token *name,
+                              const struct name_list *list)
+{
+    if (in.instance != NULL || list->names.n != 1 || name->kind != T_WORD || binding_find(in, name->text) != NULL ||
+        group_line(x->user, name->text) != NULL || !is_no_list(x->user, name))
+        return;
+    diag_warn(&x->s->warnings, DIAG_WARNING, token_place(name),
+              "'%.40s' is no group, so this loop makes one round, with that word itself; loop over a group or a range "
+              "such as 1..5, and use the entry at each index",
+              list->names.row[0].text);
+    for (uint32_t i = 0; i < CASES_MAX; i++)
+        diag_note_misread(&x->s->warnings, i, name->line);
+}
+
 void unroll(struct expander *x, struct scope in, const struct line *line, const struct token *t)
 {
     struct name_list list = {0};
@@ -134,6 +178,8 @@ void unroll(struct expander *x, struct scope in, const struct line *line, const 
         diag_add(x->diags, scope_place(x, in, &t[1]), "'%s' is a reserved word; choose another name", t[1].text);
     for (const struct token *name = &t[3]; expander_ok(x) && name < colon; name += name->kind == T_COMMA)
         name = list_names(x, in, name, &list);
-    if (expander_ok(x))
-        put_rounds(x, in, line, t, &list);
+    if (!expander_ok(x))
+        return;
+    warn_of_one_round(x, in, &t[3], &list);
+    put_rounds(x, in, line, t, &list);
 }

@@ -6,7 +6,7 @@
  *     or  <  and  <  not  <  = != < <= > >=  <  + -  <  * / %
  *
  * What may stand in one depends on where it stands: variables in programs; registers and locks in
- * expectations; registers in `require`, which reads them first; clocks in `let`; columns in statements.
+ * expectations; registers in `require`, which reads them first; clocks in programs; columns in statements.
  */
 #include <stdio.h>
 #include <string.h>
@@ -555,10 +555,15 @@ static struct expr primary_clock(struct compile *c)
     refuse_in_script(c, "the node's clocks (its own is 'now')");
     if (token_is(c->t, "lease-clock") && c->body.section == SECTION_NONE)
         complain(c, c->t, "only the steps of a custom lock can read 'lease-clock'; use 'monotonic' or 'boottime'");
-    if (!c->expr.in_let)
-        complain(c, c->t, "read the clock into a variable first, as in let t = %s", c->t->text);
+    if (c->expr.in_expectation || (c->body.program == NULL && c->body.section == SECTION_NONE))
+        complain(c, c->t, "only a node's own steps can read its '%s' clock", c->t->text);
+    if (c->sql.is_open && c->sql.plan.waits)
+        complain(c, c->t,
+                 "the server waits for this, and cannot read the node's clock; use its own, 'now', or a fixed time "
+                 "from let t = %s",
+                 c->t->text);
     c->t++;
-    return push_arg(c, EX_CLOCK, (uint16_t)clock, TYPE_NS);
+    return push_client(c, EX_CLOCK, (uint16_t)clock, TYPE_NS);
 }
 
 static struct expr primary_literal(struct compile *c, const struct token *literal)
@@ -580,7 +585,9 @@ static struct expr unknown_value(struct compile *c)
     if (c->t->kind == T_EQ && c->t[-1].kind == T_EQ)
         complain(c, c->t, "compare with a single '=', as in x = 1");
     if (at_word(c, "true") || at_word(c, "false"))
-        complain(c, c->t, "expected a value, found '%s'; use 1 for true, and 0 or none for false", c->t->text);
+        complain(c, c->t,
+                 "expected a value, found '%s'; use 1 for true and 0 for false, and compare them, as in if done = 1",
+                 c->t->text);
     const char *words[72 + COLUMNS_MAX];
     uint32_t n = 0;
     uint16_t table = c->expr.scans > 0                  ? c->expr.scanned[c->expr.scans - 1]

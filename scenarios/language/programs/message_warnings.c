@@ -94,16 +94,55 @@ static bool sends_field(const struct compile *c, const struct token *send, const
     return false;
 }
 
+/* The text in `VARIABLE.kind = "TEXT"`, if the line is an `if` that demands it, before the token `end`; else NULL. */
+static const char *kind_demanded(const struct token *t, const struct token *end, const char *variable)
+{
+    const char *kind = NULL;
+    if (!token_is(t, "if") && !(token_is(t, "else") && token_is(t + 1, "if")))
+        return NULL;
+    for (; t->kind != T_END && t->kind != T_COLON; t++) {
+        if (token_is(t, "or") || token_is(t, "not"))
+            return NULL;
+        const bool is_before = t->line < end->line || t->column < end->column;
+        if (is_before && token_is(t, variable) && t[1].kind == T_DOT && token_is(&t[2], "kind") && t[3].kind == T_EQ &&
+            t[4].kind == T_STRING)
+            kind = t[4].text;
+    }
+    return kind;
+}
+
+/* The kind that the conditions around this line give the message; NULL: it can have any. */
+static const char *kind_here(const struct compile *c, const struct token *variable)
+{
+    uint32_t depth = c->line->depth + 1U;
+    for (const struct line *line = c->line; line->n == 0 || line->depth > 0; line--) {
+        if (line->n == 0 || line->depth >= depth)
+            continue;
+        depth = line->depth;
+        const struct token *start = line_start(c->s, line), *receive = next_step(c, start, "receive");
+        if (receive != NULL && receive->line <= c->s->src.lines.row[line->end - 1].number)
+            return NULL;
+        const char *kind = kind_demanded(start, variable, variable->text);
+        if (kind != NULL)
+            return kind;
+    }
+    return NULL;
+}
+
 void warn_of_missing_field(struct compile *c, const struct token *variable, const struct token *field)
 {
     if (!wants_warnings(c, field))
         return;
+    const char *kind = kind_here(c, variable);
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "send")) != NULL;)
-        if (sends_field(c, step, field->text) && is_received_as(c, message_kind(step)->text, variable->text))
+        if (sends_field(c, step, field->text) && is_received_as(c, message_kind(step)->text, variable->text) &&
+            (kind == NULL || strcmp(kind, message_kind(step)->text) == 0))
             return;
-    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(field),
-              "%.40s.%.40s is always none, because no message that is received as '%.40s' has this field",
-              variable->text, field->text, variable->text);
+    warn_of_misreading(c, field,
+                       "%.40s.%.40s is always none, because no message that is received as '%.40s'%s has this field; "
+                       "add it to the 'send'",
+                       variable->text, field->text, variable->text,
+                       kind != NULL ? ", and has the kind that is tested here," : "");
 }
 
 void warn_of_unreceived(struct compile *c, const struct token *recipient, const struct token *kind)

@@ -303,9 +303,9 @@ void step_let(struct compile *c)
         i.var = take_variable(c);
     }
     need_symbol(c, T_EQ);
-    c->expr.in_let = c->expr.may_draw = true;
+    c->expr.may_draw = true;
     struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
-    c->expr.in_let = c->expr.may_draw = false;
+    c->expr.may_draw = false;
     i.expr = e.first;
     if (!c->bad && i.var < c->body.vars.n) {
         struct variable *v = &c->body.vars.row[i.var];

@@ -96,14 +96,13 @@ static struct expr take_table_cell(struct compile *c);
 /* The query at c->t, or in a script also a cell, as the value of a statement, which stays open. */
 static struct expr take_sent_query(struct compile *c)
 {
-    bool in_let = c->expr.in_let, in_require = c->expr.in_require;
-    c->expr.in_let = c->expr.in_require = false;
+    bool in_require = c->expr.in_require;
+    c->expr.in_require = false;
     bool is_cell = c->t[1].kind == T_SLASH;
     statement_start(c, table_at(c, &c->t[!is_cell]), false);
     struct expr e = is_cell ? take_table_cell(c) : take_query(c);
     c->sql.plan.value = e.first;
     add_op(c, EX_END, 0, 0);
-    c->expr.in_let = in_let;
     c->expr.in_require = in_require;
     return e;
 }

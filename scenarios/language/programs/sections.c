@@ -70,9 +70,7 @@ void step_hold(struct compile *c)
     if (c->bad)
         return;
     const struct token *at = c->t;
-    c->expr.in_let = true; /* a pause between a `let` and this step would make the grant too long */
     struct expr e = take_expr(c);
-    c->expr.in_let = false;
     if ((e.type != TYPE_NS && e.type != TYPE_ANY) || (e.constant && e.value <= 0))
         complain(c, at, "'hold for' needs a duration above 0s, with a unit, as in 10s");
     i.expr = e.first;

@@ -109,9 +109,7 @@ static void refuse_duration_as_due(struct compile *c, const struct token *due)
 void take_due(struct compile *c, struct instr *i)
 {
     const struct token *at = c->t;
-    c->expr.in_let = true;
     const struct expr due = take_expr(c);
-    c->expr.in_let = false;
     if (c->bad)
         return;
     if (due.constant && due.type == TYPE_NS)

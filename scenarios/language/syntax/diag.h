@@ -22,6 +22,7 @@ void diag_warn(struct diags *d, enum diag_level level, struct place at, const ch
 void diag_unknown(struct diags *d, struct place at, const char *what, const char *word, const char *const *words,
                   uint32_t n);
 
+void diag_note_misread(struct diags *d, uint32_t case_index, uint32_t line);
 void diag_is_about_name(struct diags *d, struct place at);
 
 /* Another text for one that is there. */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "scenarios/language/passes.h"
 #include "scenarios/language/reference.h"
 #include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/tests/reading.h"
@@ -38,7 +39,7 @@ static void check_example(const struct word *w, const char *text)
             test_failed(__FILE__, __LINE__, "%s: %s: %u: %s", w->name, w->example, d.row[i].line, d.row[i].text);
 }
 
-static bool is_header_word(const struct word *w)
+static bool stands_below_scenario(const struct word *w)
 {
     return strcmp(w->name, "source") == 0 || strcmp(w->name, "lesson") == 0 || strcmp(w->name, "decided-by") == 0 ||
            strcmp(w->name, "reach") == 0;
@@ -53,7 +54,7 @@ static const char *line_before(const struct word *w)
         return "lead\n";
     if (strcmp(w->name, "save") == 0)
         return "let my.term = 1\n";
-    return is_header_word(w) ? "scenario \"t\"\n  " : "";
+    return stands_below_scenario(w) ? "scenario \"t\"\n  " : "";
 }
 
 TEST("every word of this version reads in its own example")
@@ -61,7 +62,7 @@ TEST("every word of this version reads in its own example")
     uint32_t n;
     const struct word *words = words_all(&n);
     for (uint32_t i = 0; i < n; i++) {
-        char line[400];
+        char line[800];
         const struct word *w = &words[i];
         if (!w->built || strcmp(w->name, "fencepost") == 0 || strcmp(w->name, "use") == 0)
             continue;
@@ -69,6 +70,123 @@ TEST("every word of this version reads in its own example")
         snprintf(line, sizeof line, "%s%s", line_before(w), w->example);
         check_example(w, world_of(w, line));
     }
+}
+
+/* --- no option is read and then forgotten --- */
+
+static uint64_t add_bytes(uint64_t h, const void *bytes, size_t n)
+{
+    for (size_t i = 0; bytes != NULL && i < n; i++)
+        h = hash_step(h, ((const uint8_t *)bytes)[i]);
+    return h;
+}
+#define ADD_ROWS(rows, n) (h = add_bytes(h, (rows), (n) * sizeof *(rows)))
+#define ADD(member) ADD_ROWS(&(member), 1)
+
+/* It leaves out all texts, because a line's own text would differ whether or not its option is used. */
+static uint64_t add_plan(uint64_t h, const struct compiled *c)
+{
+    const struct model_plan *p = &c->model;
+    const struct sim_plan *sim = &c->sim;
+    ADD_ROWS(sim->machines, sim->n_machines), ADD_ROWS(sim->processes, sim->n_processes),
+        ADD_ROWS(sim->ids, sim->n_ids);
+    ADD_ROWS(sim->links, sim->n_links), ADD_ROWS(sim->faults, sim->n_faults), ADD_ROWS(sim->triggers, sim->n_triggers);
+    ADD_ROWS(p->locks, p->n_locks), ADD_ROWS(p->stores, p->n_stores), ADD_ROWS(p->registers, p->n_registers);
+    ADD_ROWS(p->queues, p->n_queues), ADD_ROWS(p->jobs, p->n_jobs), ADD_ROWS(p->tables, p->n_tables);
+    ADD_ROWS(p->cells, p->n_cells), ADD_ROWS(p->servers, p->n_servers), ADD_ROWS(p->replica_sets, p->n_replica_sets);
+    ADD_ROWS(p->code, p->n_code), ADD_ROWS(p->exprs, p->n_exprs), ADD_ROWS(p->handlers, p->n_handlers);
+    ADD_ROWS(p->opens, p->n_opens), ADD_ROWS(p->identity, sim->n_processes), ADD_ROWS(c->mays, c->n_mays);
+    ADD_ROWS(p->replicas, p->n_replicas), ADD_ROWS(p->clients, p->n_clients);
+    ADD(sim->link_default), ADD(sim->horizon), ADD(p->removed), ADD(p->lease_clock), ADD(p->token_mode);
+    ADD(p->count_mode), ADD(p->stated), ADD(c->violates), ADD(c->signs), ADD(c->lasts_until);
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->code[i].statement != NONE32)
+            ADD(p->statements[p->code[i].statement]);
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        ADD(c->expectations[i].negated), ADD(c->expectations[i].times), ADD(c->expectations[i].pattern.object);
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        ADD(p->own_lines[i].within);
+    return h;
+}
+
+/* 0: it does not compile. */
+static uint64_t plan_of(const struct word *w, const char *example)
+{
+    char line[800];
+    struct diags d;
+    const char *use = strstr(example, "lock mine custom") != NULL ? "\nw2.user: acquire mine" : "";
+    (void)snprintf(line, sizeof line, "%s%s%s", line_before(w), example, use);
+    const char *text = world_of(w, line);
+    struct scenario *s = scenario_read_loosely(text, strlen(text), &d);
+    uint64_t h = 0;
+    for (uint32_t i = 0; s != NULL && i < scenario_cases(s); i++) {
+        struct compiled *c = scenario_compile(s, i, 0, 0, &d);
+        h = c == NULL ? h : add_plan(h, c);
+        compiled_free(c);
+    }
+    scenario_free(s);
+    return h;
+}
+
+static bool is_in_syntax(const struct word *w, const char *word, size_t n)
+{
+    for (const char *at = w->syntax + 1; *at != '\0'; at++)
+        if (strchr(" [", at[-1]) != NULL && strncmp(at, word, n) == 0 && strchr(" ],:", at[n]) != NULL)
+            return true;
+    return word[0] == '#' || (strncmp(w->name, word, n) == 0 && strchr(" ", w->name[n]) != NULL);
+}
+
+static bool is_default(const char *option)
+{
+    static const char *const defaults[] = {
+        " holds",
+        " with store-token",  /* the world of these tests is in language 1 */
+        " as y",              /* a read always has a variable, and a plan has no names of variables */
+        " guarded by leader", /* that world has only this lock */
+        " owner none",
+        " async",
+    };
+    for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++)
+        if (strcmp(defaults[i], option) == 0)
+            return true;
+    return false;
+}
+
+/* An option is a word of the syntax, with the fewest further words that can be removed together with it. */
+static bool check_option(const struct word *w, const char *space, uint64_t whole)
+{
+    char shorter[800], option[200];
+    for (const char *end = space; *end == ' ';) {
+        end += 1 + strcspn(end + 1, " :\n");
+        (void)snprintf(shorter, sizeof shorter, "%.*s%s", (int)(space - w->example), w->example, end);
+        (void)snprintf(option, sizeof option, "%.*s", (int)(end - space), space);
+        const uint64_t without = plan_of(w, shorter);
+        if (without == whole && !is_default(option))
+            test_failed(__FILE__, __LINE__, "'%s' changes nothing in: %s", option, w->example);
+        if (without != 0)
+            return true;
+    }
+    return false;
+}
+
+TEST("removing any one option from an example changes its plan, unless the option is the default")
+{
+    uint32_t n, options = 0;
+    const struct word *words = words_all(&n);
+    for (const struct word *w = words; w < words + n; w++) {
+        const bool has_plan = strncmp(w->example, "protocol ", 9) != 0; /* nothing uses such an example */
+        const uint64_t whole = w->built && has_plan && word_shows_example(w) ? plan_of(w, w->example) : 0;
+        CHECK(whole == 0 || whole == plan_of(w, w->example));
+        for (const char *at = w->example; whole != 0 && *at != '\0'; at++) {
+            if (strncmp(at, "   # ", 5) == 0)
+                at += strcspn(at, "\n") - 1;
+            else if (*at == '"')
+                at = strchr(at + 1, '"');
+            else if (at[0] == ' ' && at[1] != ' ' && is_in_syntax(w, at + 1, strcspn(at + 1, " :\n")))
+                options += check_option(w, at, whole);
+        }
+    }
+    CHECK(options >= 100);
 }
 
 TEST("the lines that the field's other terms lead to can be read")

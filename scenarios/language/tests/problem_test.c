@@ -179,7 +179,7 @@ TEST("slips in steps are told where they stand")
         {"write ledger x - 1 = 2 = 3", "1:24: comparisons cannot be chained; write a < b and b < c"},
         {"write ledger 1s + 1", "1:17: '+' cannot be used between a duration and a number"},
         {"write ledger (x", "1:16: expected ')', found the end of the line"},
-        {"write ledger wall", "1:14: read the clock into a variable first, as in let t = wall"},
+        {"write ledger wall", ""},
         {"work", "1:5: expected a value, found the end of the line"},
         {"work 5", "1:6: expected a duration, as in 10s, found '5'"},
         {"work -5s", "1:6: a duration cannot be less than 0s"},
