@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * untried_test.c - a search tries whatever a `may` line allows, or says that it does not. The kinds and their options
- * come from fault_table. For each, a rule forbids the fault's event and its effect, and the search has to break that rule.
+ * come from fault_table. For each, a rule forbids the fault's event and its effect. The search has to break it.
  */
 #include "fuzz/search/untried.h"
 

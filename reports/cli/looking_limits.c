@@ -10,7 +10,8 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
-#define LIMITS_OF_MODEL (1U << CAVEAT_MISREAD | 1U << CAVEAT_UNTRIED_MAY | 1U << CAVEAT_LOG_IN_FLIGHT)
+#define LIMITS_OF_MODEL \
+    (1U << CAVEAT_MISREAD | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | 1U << CAVEAT_LOG_IN_FLIGHT)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "

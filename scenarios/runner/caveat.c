@@ -14,6 +14,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_EXCUSED_END] = {"excused-end", "{what} where a fault stops the work up to the end", DOUBTS},
     [CAVEAT_IGNORED_RULE] = {"ignored-rule", "{what} (by `ignore rule`)", DOUBTS},
     [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", DOUBTS},
+    [CAVEAT_ANY_MEMBER] = {"any-member",
+                           "{what} for each member of its group (one is enough there; for all, use `for`)", DOUBTS},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
@@ -52,6 +54,12 @@ void caveats_add_case(struct arena *arena, struct caveats *all, const struct com
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_PLACE, .name = c->ignored[i]});
     if (c->misread_line != 0)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_MISREAD, .line = c->misread_line});
+    for (const struct own_line *l = c->model.own_lines; l < c->model.own_lines + c->model.n_own_lines; l++)
+        for (uint32_t i = l->expr; l->when == OWN_END && c->model.exprs[i].code != EX_END; i++) {
+            const struct expr_op *op = &c->model.exprs[i];
+            if (op->code == EX_FACT && op[1].code != EX_NOT && c->model.facts[op->arg].pattern.n_members > 1)
+                caveats_add(arena, all, (struct caveat){.kind = CAVEAT_ANY_MEMBER, .line = l->line});
+        }
     bool may_crash = c->n_mays == 0;
     for (uint32_t i = 0; i < c->n_mays; i++)
         may_crash |= c->mays[i].kind == FAULT_CRASH;

@@ -53,6 +53,16 @@ check "a group has threads, events, and each member once" 0 run t.fence
 echo 'at end: expect not cluster decides' >>t.fence
 check "a group does what any of its threads does" 1 run t.fence
 
+scenario 'group g = a b' 'a: decide 1' 'b: wait 1s' 'at end: expect g decides' 'may pause'
+check "check says that one member of a group is enough" 0 check t.fence
+says 'line 6 for each member of its group'
+echo 'for n in g: at end: expect n decides' >>t.fence
+check "and a loop asks for all" 1 check t.fence
+
+scenario 'a: send b "x"' 'b: receive' 'at 0s: drop a -> b # 2'
+check "a number in a comment is no ordinal" 0 run t.fence
+complains 'write #2'
+
 scenario 'a, b:' '  let due = boottime + 5s' '  wait 1s' '  if boottime > due: expect 1 = 2' 'may pause'
 check "a condition reads a clock, and a search finds the pause that it needs" 1 exhaust --faults 1 t.fence
 complains 'at 500ms: pause a for 10s  (fails with every length in 4.501s'
@@ -71,6 +81,7 @@ done <<'END'
 if t > 5s: stop|with a duration
 if wall - t > 5s: stop|read the same clock for both
 if theirs + 1s < boottime: stop|another node's
+wait 10s * (9 / 10)|numbers are whole
 wait t + 1s|takes a duration
 wait t + 1s - boottime|
 if boottime - t > 10s / 2: stop|

@@ -595,6 +595,11 @@ void compile_fault(struct compile *c, ns at, const struct event *event)
         dispatch_fault(c);
     if (c->bad)
         return;
+    const char *comment = c->line->comment;
+    if (fault_hits(&c->events.fault, HITS_MESSAGE) && comment != NULL && strpbrk(comment, "123456789") != NULL &&
+        comment[strspn(comment, "# 0123456789")] == '\0')
+        warn_of_misreading(
+            c, c->t - 1, "a space after '#' makes a comment, so this hits the first message; for the second, write #2");
     *LIST_ADD(c->arena, &c->faults) = c->events.fault;
     if (event == NULL)
         return;

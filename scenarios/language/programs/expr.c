@@ -133,6 +133,9 @@ static struct expr fold_binary(struct compile *c, const struct token *at, enum e
     bool fits = fold(op, a.value, b.value, &value) && (type != TYPE_NS || (value <= NS_MAX && value >= -NS_MAX));
     if (!fits && !c->expr.is_decided)
         complain(c, at, "this number is too large");
+    if (fits && op == EX_DIV && value == 0 && a.value != 0 && at->origin == 0 && at[-1].kind == T_NUMBER &&
+        at[-1].origin == 0 && at[1].kind == T_NUMBER && a.value == at[-1].value)
+        warn_of_misreading(c, at, "numbers are whole, so this is 0; multiply first, as in ttl * 9 / 10");
     if (c->exprs.n < a.first + 2)
         return a;
     c->exprs.n = a.first;

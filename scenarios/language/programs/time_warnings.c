@@ -3,7 +3,7 @@
  * time_warnings.c - warns where a program mixes up durations and readings of clocks, or readings of different clocks.
  *
  * In a run they are all just numbers of nanoseconds. This is type inference, without regard to the order of the steps:
- * each variable, field of a message, store and column gets the set of all kinds of time that can flow into it. A warning
+ * each variable, field of a message, store and column gets all kinds of time that can flow into it. A warning
  * needs each side to have exactly one kind, so a value that is in doubt never causes one.
  */
 #include <stdio.h>

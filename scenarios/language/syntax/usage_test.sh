@@ -29,7 +29,7 @@ at 1s: partition a from b~partition w1 | w2
 at 1s: partition {a} {b}~partition w1 | w2
 at 1s: partition a -> db~cut w1 -> ledger
 at 1s: clock a skew +3s~wall w1 jumps +5s
-always: expect db/x.token never decreases~violates token-order
+always: expect db/x.token never decreases~built-in rule token-order
 after 5s: crash a~at TIME: FAULT
 may pause a for 5s~may pause [NAME...] [up to D]
 store other fenced~case fenced with store-token
