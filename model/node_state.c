@@ -51,8 +51,9 @@ uint64_t abstract_nodes(const struct m *m)
         if (p->clients[client].keeps_for != NONE16)
             continue;
         uint64_t h = m->kin[client];
+        const struct var_state *vars = &m->vars[first_shared(m, client)];
         for (uint32_t i = 0; i < p->n_shared; i++)
-            h = hash_step(h, abstract_value(m, client, i) << 8 | m->vars[first_shared(m, client) + i].tag);
+            h = hash_step(h, vars[i].tag == TAG_NONE ? TAG_NONE : abstract_value(m, client, i) << 8 | vars[i].tag);
         sum += hash_mix(h);
     }
     return sum;

@@ -9,7 +9,7 @@
 #define FENCEPOST_FUZZ_JOB_H
 
 #include "fuzz/check/check_part.h"
-#include "fuzz/schedules/worker.h"
+#include "fuzz/workers/worker.h"
 
 struct job {
     const struct design *d;

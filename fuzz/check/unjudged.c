@@ -11,6 +11,23 @@
  */
 #include "fuzz/check/check_part.h"
 
+struct mutant {
+    struct omission omission; /* first, so that the plan's pointer leads here */
+    const uint8_t *steps;     /* by instruction: it is left out */
+    uint32_t nth;             /* only this one of their executions, from 1; 0: all */
+    uint32_t seen; /* executions so far. It is no part of the world, so `nth` is only for runs without snapshots */
+};
+
+static struct mutant *mutant_of(const struct space *sp) { return (struct mutant *)sp->c.model.omission; }
+
+static bool mutant_omits(struct omission *self, uint32_t pc, uint16_t client, ns now)
+{
+    struct mutant *mutant = (struct mutant *)self;
+    (void)client;
+    (void)now;
+    return mutant->steps[pc] && (++mutant->seen == mutant->nth || mutant->nth == 0);
+}
+
 static uint64_t stated_rules(const struct answer *a)
 {
     uint64_t rules = 0;
@@ -28,7 +45,7 @@ static bool absence_is_noticed(struct space *sp, uint64_t wanted)
     struct explored found;
     for (uint32_t k = 0; k < sp->n_frozen; k++)
         frozen[k / 64] |= UINT64_C(1) << k % 64;
-    sp->c.model.omission->nth = 0;
+    mutant_of(sp)->nth = 0;
     explore(sp,
             &(struct explore_options){
                 .faults = 1, .wanted = wanted, .memory = STATE_BYTES, .work = GLANCE_WORK, .offers = frozen},
@@ -38,9 +55,8 @@ static bool absence_is_noticed(struct space *sp, uint64_t wanted)
 
 static bool play_without(struct player *p, uint32_t nth)
 {
-    struct omission *omission = p->sp->c.model.omission;
-    omission->nth = nth;
-    omission->seen = 0;
+    mutant_of(p->sp)->nth = nth;
+    mutant_of(p->sp)->seen = 0;
     return player_play(p, NULL);
 }
 
@@ -48,7 +64,7 @@ static bool each_absence_is_noticed(struct space *sp, uint32_t subject, uint64_t
 {
     struct player *p = player_new(sp, wanted);
     bool noticed = p != NULL && play_without(p, NONE32);
-    const uint32_t executions = sp->c.model.omission->seen;
+    const uint32_t executions = mutant_of(sp)->seen;
     const uint64_t whole = noticed ? result_subject_hash(sp->c.judge, p->run->sim, subject) : 0;
     for (uint32_t nth = 1; noticed && executions > 1 && nth <= executions && nth <= EXECUTIONS_TRIED; nth++)
         noticed = play_without(p, nth) && (p->found || result_subject_hash(sp->c.judge, p->run->sim, subject) == whole);
@@ -60,11 +76,11 @@ static void mutate(const struct design *d, struct answer *a, struct space *sp, u
 {
     struct model_plan *p = &sp->c.model;
     uint8_t *steps = arena_alloc(&a->arena, p->n_code + 1);
-    struct omission omission = {.steps = steps};
+    struct mutant mutant = {.omission = {mutant_omits}, .steps = steps};
     struct uncompared step;
     ASSERT(p->n_code == d->c->model.n_code);
     p->ran = arena_alloc(&a->arena, ran_bytes(p));
-    p->omission = &omission;
+    p->omission = &mutant.omission;
     sp->c.skips_history = true;
     for (struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged) && !a->arena.failed; u++) {
         if (u->kind == UNCOMPARED_EXPIRES)

@@ -10,6 +10,8 @@
 #   # finds: CASE...   each is found with all seeds but one
 #   # quiet: CASE...   these are correct, so nothing is found
 #   # rule: RULE       what a finding must break
+#
+# A fourth, `# options:`, adds to the command. The files in outages/ are models of public bug reports.
 . sim/tests/outside.sh
 
 chosen=$*
@@ -22,7 +24,11 @@ listed() { sed -n "s/^# $1: //p" "$file"; }
 is_chosen() { [ -z "$chosen" ] || echo " $chosen " | grep -qF " $1 "; }
 
 # search CASE SEED SCHEDULES. With --steps 1, no time goes into the proof that a finding is minimal.
-search() { "${FENCEPOST_FAST:-$fencepost}" fuzz "$file" --case "$1" --seed "$2" -n "$3" --steps 1 --json >out 2>err; }
+search() {
+    # shellcheck disable=SC2046 # the options are several words
+    "${FENCEPOST_FAST:-$fencepost}" fuzz "$file" --case "$1" --seed "$2" -n "$3" --steps 1 --json $(listed options) \
+        >out 2>err
+}
 
 # starter NAME: a copy without the faults that stage its mistakes, and with the three comments.
 starter() {
@@ -63,7 +69,7 @@ is_quiet() {
     if search "$1" 1 20000; then good; else bad "status $?"; fi
 }
 
-for file in "$tree"/fuzz/deep/*.fence starter-*.fence; do
+for file in "$tree"/fuzz/deep/*.fence "$tree"/fuzz/deep/outages/*.fence starter-*.fence; do
     name=${file##*/}
     for key in finds quiet rule; do
         [ -n "$(listed $key)" ] || bad "has no comment '# $key:'"

@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "fuzz/schedules/interrupt.h"
+#include "fuzz/workers/interrupt.h"
 #include "model/queries/own_rule.h"
 
 #define BORDER_WORK 200000

@@ -159,6 +159,7 @@ struct cure {
     uint32_t gate;
     uint32_t line;      /* its first step; 0: there is no such safeguard */
     uint32_t departure; /* the first record that it changes; 0: it saves a variable */
+    bool is_latest;     /* `departure` is instead the last record at which turning it on still helps */
 };
 
 /* --- all of it ------------------------------------------------------------------------------------ */

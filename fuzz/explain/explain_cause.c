@@ -2,9 +2,10 @@
  *
  * explain_cause.c - chooses the decisive step of a run whose nodes send messages (scenarios/facts/decisive.h).
  *
- * A safeguard of the file that cures the run knows best: the step is the first one that it changes. Times do not count
- * in that comparison, because a safeguard may take time. One that saves is the exception. It shifts all later steps,
- * and may cure a run by luck, so it is named only together with a value that a crash has lost.
+ * A safeguard of the file that cures the run knows best: the step is the last one at which it would still have helped
+ * (explain_switch.c). One that cannot be turned on during a run, such as a longer timeout, marks the first step that it
+ * changes, times aside. A safeguard that saves shifts all later steps, and may cure a run by luck, so it is named only
+ * together with a value that a crash has lost.
  */
 #include "fuzz/explain/explain_part.h"
 
@@ -55,38 +56,62 @@ static const struct record *first_change(const struct run *run, const struct run
     return first;
 }
 
-static bool has_line(const struct model_plan *p, uint32_t line)
-{
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->line == line)
-            return true;
-    return false;
-}
-
 /* The first step of a plan whose line the other plan lacks; NULL: none. */
 static const struct instr *extra_step(const struct model_plan *p, const struct model_plan *other)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (step_has_line(k) && k->origin == 0 && !has_line(other, k->line))
+        if (step_has_line(k) && k->origin == 0 && !plan_has_line(other, k->line))
             return k;
     return NULL;
 }
 
-/* Of several cures, the one that changes the run last is the most precise. */
-static void note_cure(struct explanation *x, uint32_t gate, const struct run *cured)
+/* The event by which a thread acts on what it did at this point: the next that others can see, unless it takes another
+ * message first. Then it is the message that it was handling. */
+static const struct record *event_at(const struct explanation *x, struct switch_point point)
 {
+    const struct record *handled = NULL;
+    for (const struct record *r = x->steps.record; r < x->steps.record + explain_chain_end(x); r++) {
+        if (r->actor != doer_name(&x->c->model, point.client))
+            continue;
+        if (r->verb == V_RECEIVED && r->at > point.at)
+            break;
+        if (r->verb == V_RECEIVED)
+            handled = r;
+        else if (r->at >= point.at && record_is_outward(r))
+            return r;
+    }
+    return handled;
+}
+
+static const struct record *first_departure(const struct run *run, const struct run *cured)
+{
+    const struct record *ours = first_change(run, cured), *theirs = first_change(cured, run);
+    if (ours == NULL || !record_is_outward(ours) || (theirs != NULL && theirs->at < ours->at))
+        return NULL;
+    return ours;
+}
+
+/* Of several cures, the one that changes the run last is the most precise. */
+static void note_cure(struct explaining *e, uint32_t gate, const struct run *cured)
+{
+    struct explanation *x = e->x;
     const struct instr *k = extra_step(&cured->c->model, &x->c->model);
     if (k != NULL && k->op == OP_SAVE) {
-        x->saving_cure = (struct cure){gate, k->line, 0};
+        x->saving_cure = (struct cure){.gate = gate, .line = k->line};
         return;
     }
     k = k != NULL ? k : extra_step(&x->c->model, &cured->c->model);
-    const struct record *ours = first_change(x->run, cured), *theirs = first_change(cured, x->run);
-    if (k == NULL || ours == NULL || !record_is_outward(ours) || (theirs != NULL && theirs->at < ours->at))
+    if (k == NULL)
         return;
-    const uint32_t record = (uint32_t)(ours - x->steps.record) + 1;
+    const struct switch_point point = explain_last_switch(e, gate, &cured->c->model);
+    const struct record *first = first_departure(x->run, cured);
+    const struct record *last = point.client == NONE16 ? NULL : event_at(x, point);
+    const struct record *marked = last != NULL ? last : first;
+    if (first != NULL && last != NULL && first->actor == last->actor && first->at == last->at)
+        marked = first; /* of several events at that moment, it is the one that the safeguard changes */
+    const uint32_t record = marked == NULL ? 0 : (uint32_t)(marked - x->steps.record) + 1;
     if (record > x->cure.departure && record <= explain_chain_end(x) && x->steps.step_of[record - 1] != 0)
-        x->cure = (struct cure){gate, k->line, record};
+        x->cure = (struct cure){gate, k->line, record, marked != first};
 }
 
 static bool has_cause(const struct explanation *x)
@@ -102,7 +127,7 @@ void explain_cures(struct explaining *e)
         if (g->gate < GATES || g->replay.end != REPLAY_HOLDS)
             continue;
         if (replay_open(e, &g->replay.change, 0, &cured))
-            note_cure(x, g->gate, cured.run);
+            note_cure(e, g->gate, cured.run);
         replay_close(&cured);
     }
 }

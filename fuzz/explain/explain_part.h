@@ -30,6 +30,15 @@ struct replay_open {
 };
 bool replay_open(struct explaining *e, const struct change *change, unsigned more, struct replay_open *out);
 void replay_close(struct replay_open *o);
+void replay_read_outcome(struct explanation *x, const struct run *r, struct replayed *out);
+
+/* explain_switch.c: the last moment at which turning a safeguard on still prevents the failure. */
+struct switch_point {
+    ns at;
+    uint16_t client; /* the thread that then came to a line of the safeguard; NONE16: no such moment was found */
+};
+struct switch_point explain_last_switch(struct explaining *e, uint32_t gate, const struct model_plan *cured);
+bool plan_has_line(const struct model_plan *p, uint32_t line);
 
 /* One gate, as a change. */
 static inline struct change change_gate(uint32_t without, uint32_t put_back)

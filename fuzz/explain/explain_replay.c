@@ -152,7 +152,7 @@ static bool same_always(const struct explanation *x, const struct run *r, uint32
     return x->c->expectations[x->invariant - RULES].line == r->c->expectations[expectation].line;
 }
 
-static void read_outcome(struct explanation *x, const struct run *r, struct replayed *out)
+void replay_read_outcome(struct explanation *x, const struct run *r, struct replayed *out)
 {
     out->end = r->verdict == VERDICT_ERROR ? REPLAY_NO_END : REPLAY_HOLDS;
     out->fault_lasts = r->end == END_HORIZON && sim_fault_lasts(r->sim);
@@ -183,7 +183,7 @@ static void replay(struct explaining *e, uint32_t case_index, const struct chang
     if (played && open.cut && open.run->end == END_STEPS) {
         out->end = REPLAY_LONG;
     } else if (played) {
-        read_outcome(e->x, open.run, out);
+        replay_read_outcome(e->x, open.run, out);
         out->node = out->node == NULL ? NULL : arena_text(&e->x->arena, out->node, strlen(out->node));
         out->same_trace = whole && open.run->digest == e->x->run->digest;
     }

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "fuzz/explain/trials.h"
-#include "fuzz/schedules/interrupt.h"
+#include "fuzz/workers/interrupt.h"
 
 struct looker {
     const struct gates_options *o;

@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "fuzz/schedules/interrupt.h"
+#include "fuzz/workers/interrupt.h"
 
 struct kept_result {
     struct kept_result *next;

@@ -6,7 +6,7 @@
 #define FENCEPOST_FUZZ_TRIALS_H
 
 #include "fuzz/explain/trial.h"
-#include "fuzz/schedules/worker.h"
+#include "fuzz/workers/worker.h"
 
 /* It begins as zeros but for `of`, `pool` and `asked`. */
 struct trials {

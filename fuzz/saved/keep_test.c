@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "fuzz/saved/keep.h"
 
-#include "fuzz/schedules/interrupt.h"
+#include "fuzz/workers/interrupt.h"
 #include "sim/tests/test.h"
 
 #include <errno.h>

@@ -8,6 +8,7 @@
 #include "fuzz/schedules/sample.h"
 
 #define KINDS_MAX 3
+#define FAILOVER_ONE_IN 4
 #define ALL_KINDS_ONE_IN 8 /* the other mixes have only the kinds with KIND_COMMON */
 
 enum { FIRST_MESSAGE_TYPE = POINT_TYPES / 2, RANGE_TYPE = POINT_TYPES - 1 };
@@ -76,10 +77,20 @@ static bool wall_clock_is_read(const struct model_plan *p)
     return false;
 }
 
+/* The time of a deadline begins again when a fault ends. */
+static ns last_end_for_deadlines(const struct space *sp)
+{
+    ns longest = 0;
+    for (uint32_t i = 0; i < sp->c.model.n_own_lines; i++)
+        if (sp->c.model.own_lines[i].within > longest && sp->c.model.own_lines[i].within < sp->c.sim.horizon)
+            longest = sp->c.model.own_lines[i].within;
+    return longest == 0 || sp->c.sim.horizon == NS_NEVER ? NS_NEVER : sp->c.sim.horizon - longest;
+}
+
 bool mixer_open(struct mixer *x, struct player *p)
 {
     const bool noted = p->note_points;
-    *x = (struct mixer){.sp = p->sp, .kinds = p->sp->kinds};
+    *x = (struct mixer){.sp = p->sp, .kinds = p->sp->kinds, .calm_from = last_end_for_deadlines(p->sp)};
     if (!wall_clock_is_read(&p->sp->c.model) && (x->kinds & ~kinds_with(KIND_STEPS_WALL)) != 0)
         x->kinds &= ~kinds_with(KIND_STEPS_WALL);
     collect_timers(x);
@@ -171,7 +182,7 @@ static struct mix_part draw_part(const struct mixer *x, uint64_t *h, uint32_t ki
 }
 
 /* Nodes that talk to each other mostly fail among themselves. `may` lines say what matters to the user. */
-static bool is_about_nodes(const struct space *sp) { return sp->c.model.n_sends > 0 && !sp->said; }
+static bool is_about_nodes(const struct space *sp) { return sp->c.model.n_sends > 0 && sp->c.n_mays == 0; }
 
 /* A lock fails when two faults end together, or one outlasts a lease by a little. Only mutate.h aims at that, so files
  * without messages between nodes get the wide mix more often. */
@@ -190,7 +201,10 @@ struct mix mix_of(const struct mixer *x, uint32_t number)
     struct mix mix = {.mixer = x};
     uint32_t kinds = x->kinds & ~kinds_with(KIND_TIMING);
     if (is_about_nodes(x->sp) && draw_below(&h, ALL_KINDS_ONE_IN) != 0) {
-        kinds &= kinds_with(KIND_COMMON);
+        uint32_t usual = kinds_with(KIND_COMMON);
+        for (uint32_t i = 0; i < x->sp->c.n_also; i++)
+            usual |= 1U << x->sp->c.mays[i].kind;
+        kinds &= usual;
         mix.spares_services = true;
     }
     for (uint32_t n = 1 + draw_below(&h, KINDS_MAX); mix.n < n && kinds != 0;) {
@@ -201,5 +215,9 @@ struct mix mix_of(const struct mixer *x, uint32_t number)
     for (kinds = x->kinds & kinds_with(KIND_TIMING); kinds != 0; kinds &= kinds - 1)
         mix.part[mix.n++] = (struct mix_part){.kind = (uint8_t)lowest_bit(kinds),
                                               .count = (uint8_t)(4U << draw_below(&h, 3))};
+    mix.calm_from = draw_below(&h, 4) != 0 ? x->calm_from : NS_NEVER;
+    mix.loses_node = x->sp->c.model.n_sends > 0 && (x->sp->c.model.leadership != 0 || x->calm_from != NS_NEVER) &&
+                     draw_below(&h, FAILOVER_ONE_IN) == 0;
+    mix.timer = draw_timer(x, &h);
     return mix;
 }

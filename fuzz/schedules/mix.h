@@ -9,7 +9,8 @@
  *     4 lost messages, of any kind
  *
  *  1. A mix has one to three kinds of fault, and also varies the ranges of the file. Each kind has its own time scale,
- *     which is a tenth of, once or three times one of the file's timers. All its faults end.
+ *     which is a tenth of, once or three times one of the file's timers. These faults end.
+ *     Some mixes also lose a node for good: see failover.h.
  *  2. A mix is a pure function of the case and its number, so a stored search needs to keep only that number.
  *  3. WIDE_MIX is no narrow mix. It stands for all kinds and lengths, as sample.h and mutate.h draw them.
  *
@@ -34,6 +35,7 @@ enum point_class { POINT_OF_STEP, POINT_OF_MESSAGE, POINT_OF_RANGE, POINT_CLASSE
 struct mixer {
     const struct space *sp;
     uint32_t kinds; /* bits of enum fault_kind: those of the menu that can change a run */
+    ns calm_from;   /* a deadline can still break if the faults end by then; NS_NEVER: there is none, or no `until` */
     uint32_t n_timers;
     ns timer[MIX_TIMERS];
     /* The fault-free run has so many points of each class and of each type, and so many types in each class. */
@@ -51,6 +53,9 @@ enum spread {
 struct mix {
     const struct mixer *mixer;
     bool spares_services; /* its faults strike only nodes, and the links between them */
+    bool loses_node;
+    ns timer;     /* about as long as a failover takes */
+    ns calm_from; /* its faults end by then, or never */
     uint32_t n;
     struct mix_part {
         uint8_t kind;    /* enum fault_kind */

@@ -19,6 +19,7 @@
 #ifndef FENCEPOST_FUZZ_SPACE_H
 #define FENCEPOST_FUZZ_SPACE_H
 
+#include "fuzz/schedules/losses.h"
 #include "scenarios/runner/judgement.h"
 #include "sim/types/arena.h"
 
@@ -89,7 +90,7 @@ struct space {
     uint16_t *process_of;  /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint8_t *retries;      /* by process: 1 if it may send more requests after one has timed out */
     uint32_t at_most;      /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
-    bool said;             /* there are `may` lines */
+    bool said;             /* `may` lines leave some of the default faults out */
     rule_set only_if_harm; /* rules whose findings count only with SEVERITY_HARM: see space_count_only_harm() */
     rule_set excusable;    /* those of them that a result may excuse, so that they count only once a run is over */
     rule_set seen;         /* the rules by which its runs so far did harm, or left work half done */

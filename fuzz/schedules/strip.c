@@ -61,7 +61,7 @@ static void allow_drift(struct stripping *z)
 
 static void strip(struct stripping *z, const struct compiled *c, enum strip_may may)
 {
-    bool kinds = may != STRIP_ALL && c->n_mays == 0;
+    bool kinds = may != STRIP_ALL && n_allowing(c) + c->n_nots == 0;
     for (uint32_t i = 0; i < c->sim.n_faults; i++) {
         const struct fault_plan *f = &c->sim.faults[i];
         if (kind_has(f->kind, KIND_STAYS) || (may == STRIP_LOOSE && f->at >= 0 && !fault_hits(f, HITS_MESSAGE)))

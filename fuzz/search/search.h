@@ -142,4 +142,7 @@ bool search_pass_over(struct search *s, struct culprit c);
 /* Looks for these violations from now on. */
 void search_want(struct search *s, uint64_t wanted);
 
+/* Call it when the space's limit of lost nodes has changed: the copies of runs were made under the old one. */
+void search_forget_copies(struct search *s);
+
 #endif

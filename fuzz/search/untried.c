@@ -60,8 +60,8 @@ static bool is_tried_in_full(const struct space *sp, const struct fault_plan *ma
 void caveats_add_untried(struct arena *arena, struct caveats *all, const struct space *sp,
                          const struct compiled *written)
 {
-    const struct compiled *lines = written != NULL && written->n_mays == sp->c.n_mays ? written : &sp->c;
-    for (uint32_t i = 0; i < sp->c.n_mays; i++)
+    const struct compiled *lines = written != NULL && n_allowing(written) == n_allowing(&sp->c) ? written : &sp->c;
+    for (uint32_t i = 0; i < n_allowing(&sp->c); i++)
         if (!is_tried_in_full(sp, &sp->c.mays[i]))
             caveats_add(arena, all, (struct caveat){.kind = CAVEAT_UNTRIED_MAY, .line = lines->mays[i].line});
 }

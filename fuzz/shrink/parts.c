@@ -5,7 +5,7 @@
 #include "fuzz/shrink/parts.h"
 
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/interrupt.h"
+#include "fuzz/workers/interrupt.h"
 
 #define PARTS_MAX 64
 

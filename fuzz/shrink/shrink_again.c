@@ -60,9 +60,11 @@ static void walk(struct shrinker *z, struct schedule *least)
         *least = at;
 }
 
+/* Hardly any bug needs more than four faults, so a schedule that still has more is worth a longer try. */
 static void limit_steps(struct shrinker *z)
 {
-    z->steps_until = z->o->steps == 0 ? UINT64_MAX : z->p->steps_played + shrink_brief_steps(z->o);
+    const uint64_t steps = shrink_brief_steps(z->o) * (shrink_faults(z) > 4 ? 4 : 1);
+    z->steps_until = z->o->steps == 0 ? UINT64_MAX : z->p->steps_played + steps;
 }
 
 bool shrink_again(struct shrinker *z)

@@ -379,7 +379,7 @@ static uint32_t run_steps(struct script *x)
         const struct instr *next = k + 1;
         if (m->p->ran != NULL)
             m->p->ran[k - m->p->code] |= RAN_STEP;
-        uint32_t error = step_is_omitted(m->p, (uint32_t)(k - m->p->code)) ? NO_ERROR : run_step(x, k, &next);
+        uint32_t error = step_is_omitted(m, x->client, (uint32_t)(k - m->p->code)) ? NO_ERROR : run_step(x, k, &next);
         for (uint32_t i = 0; x->late && i < step_sets(m->p, k).n; i++) /* the client's spare rows stay in use */
             client_variable(m, x->client, (uint16_t)(k->var + i))->resource = x->saved[k->var + i].resource;
         if (error != NO_ERROR)

@@ -192,7 +192,7 @@ static bool has_faster_drift(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
     bool is_faster = false;
-    for (uint64_t left = d->c != NULL && d->c->n_mays == 0 ? d->cases : 0; left != 0; left &= left - 1) {
+    for (uint64_t left = d->c != NULL && n_allowing(d->c) == 0 ? d->cases : 0; left != 0; left &= left - 1) {
         struct diags diags;
         struct compiled *c = scenario_compile(d->written, lowest_bit(left), 0, 0, &diags);
         for (uint32_t i = 0; c != NULL && i < c->sim.n_faults; i++)

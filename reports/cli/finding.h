@@ -73,4 +73,7 @@ void finding_unmake(struct finding_made *m);
  * in it. Returns STATUS_GOOD, or what went wrong. */
 int finding_put(const struct finding_told *f, struct text *said);
 
+/* Whether the rule asks that something gets done in time. */
+bool is_deadline(const struct model_plan *p, uint32_t rule);
+
 #endif

@@ -8,12 +8,12 @@
 
 #include "fuzz/saved/shard.h"
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/interrupt.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
 #include "fuzz/search/goal.h"
 #include "fuzz/search/search.h"
 #include "fuzz/shrink/shrink.h"
+#include "fuzz/workers/interrupt.h"
 #include "reports/cli/answer.h"
 #include "reports/cli/front.h"
 

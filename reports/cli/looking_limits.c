@@ -10,8 +10,9 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
-#define LIMITS_OF_MODEL \
-    (1U << CAVEAT_MISREAD | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | 1U << CAVEAT_LOG_IN_FLIGHT)
+#define LIMITS_OF_MODEL                                                                                    \
+    (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
+     1U << CAVEAT_LOG_IN_FLIGHT)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -86,8 +87,10 @@ static void answer_limits(const struct target *target)
     const struct space *sp = target->sp;
     const char *name = target->name;
     answer_add(ANSWER_TRIED, name,
-               PHRASE("[?the faults of the `may` lines|all kinds of fault but a lost disk][?, up to {:duration} long]",
-                      sp->said, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
+               PHRASE("[?the faults of the `may` lines|[?the default faults, and those of `may also`|all kinds of "
+                      "fault but a lost[?, slow or hanging] disk]][?, up to {:duration} long]",
+                      sp->said, sp->c.n_also > 0, sp->c.model.saves != 0, sp->said && sp->bounds.longest > 0,
+                      sp->bounds.longest));
     answer_add(ANSWER_TRIED, name, PHRASE("[runs up to {}]", end_words(sp)));
     answer_add(
         ANSWER_TRIED, name,
@@ -107,7 +110,7 @@ void looking_add_limits(struct text *t, const struct target *target)
     answer_add(ANSWER_NOT_CHECKED, target->name,
                caveats_text(&all, ~(UNCHECKED_LINES | LIMITS_OF_MODEL | 1U << CAVEAT_IGNORED_RULE)));
     SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
-        sp->said);
+        sp->said || sp->c.n_also > 0);
     SAY(t, "[? For longer ones, write `may ... up to`.]\n", sp->unbounded);
     SAY(t, "[  Each run ended by {}.\n]", end_words(sp));
     text_add(t, "  It did not reorder events that happen at the same instant.\n");

@@ -159,7 +159,11 @@ static struct text line_words_of_file(const struct outcome_file *file, uint32_t 
 static void add_cure(struct telling *k, struct text *t, const struct cure *cure)
 {
     const struct scenario *s = k->x->scenario;
-    if (cure->departure != 0)
+    if (cure->is_latest)
+        SAY(t,
+            " The step of {actor} at {at} is the last at which the safeguard {:shown} would have prevented the failure",
+            &k->x->c->sim, record_at(k, cure->departure), scenario_gate_name(s, cure->gate));
+    else if (cure->departure != 0)
         SAY(t,
             " The step of {actor} at {at} is the first that changes with the safeguard {:shown}, and then nothing "
             "breaks",

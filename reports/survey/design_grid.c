@@ -78,7 +78,7 @@ void design_grid_html(struct text *t, const struct covered_design *c, const char
         "the search could not say]</p>\n",
         design_worst(c->d) == CELL_HARM, open != 0);
     SAY(t, "[?<p class=\"place\">The file's <code>may</code> lines choose these faults. Others were not tried.</p>\n]",
-        c->d->c->n_mays > 0);
+        restricts_faults(c->d->c));
     SAY(t, "[?<p class=\"place\">It breaks with no fault at all, so the search ended there.</p>\n]</div>\n</div>\n",
         c->d->cell[ROW_NONE].kind == CELL_HARM);
 }

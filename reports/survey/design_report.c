@@ -231,7 +231,7 @@ struct text design_limits(const struct covered_design *c)
 {
     return PHRASE("[?Never runs: no single fault[? of the `may` lines] reaches it, with the file's start times.\n]"
                   "[?Not reached: the search did not finish, so some fault may still reach it.\n]",
-                  c->count[REACH_NEVER] > 0, c->d->c->n_mays > 0, c->count[REACH_UNKNOWN] > 0);
+                  c->count[REACH_NEVER] > 0, restricts_faults(c->d->c), c->count[REACH_UNKNOWN] > 0);
 }
 
 const struct reaching_run *probe_run(const struct line_coverage *c, enum probe probe, uint32_t line)

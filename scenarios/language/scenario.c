@@ -109,9 +109,16 @@ static struct compiled *compile_case(const struct scenario *s, uint32_t i, struc
 struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
                                   struct diags *diags)
 {
+    return scenario_compile_both_ways(s, i, without, put_back, 0, diags);
+}
+
+struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                            uint32_t both_ways, struct diags *diags)
+{
     ASSERT(i < s->cases.n);
     *diags = (struct diags){0};
     struct gates_off off = gates_turned(s->cases.row[i].off, without, put_back);
+    off.both_ways = both_ways;
     struct compiled *out = compile_case(s, i, off, NULL, diags);
     if (out != NULL) {
         out->without = without;

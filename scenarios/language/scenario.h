@@ -119,6 +119,16 @@ enum doubt {
 };
 extern const char *const doubt_rule_name[NAMED_DOUBTS];
 
+/* The lines `at most N of NAME... lost`. */
+#define LOSS_GROUPS_MAX 4
+struct loss_limit {
+    uint32_t n; /* 0: any nodes may be lost */
+    struct loss_group {
+        uint64_t machines; /* a bit each */
+        uint32_t most, line;
+    } group[LOSS_GROUPS_MAX];
+};
+
 struct compiled {
     struct sim_plan sim;
     struct model_plan model;
@@ -153,7 +163,11 @@ struct compiled {
     uint32_t confirmed;         /* bits DOUBT_x, from the same lines */
     ns lasts_until;             /* `until TIME exactly`; else 0 */
     struct result_judge *judge; /* NULL; or whoever has copied the case gave all its runs this one: see result.h */
-    uint32_t n_mays;
+    uint32_t n_mays;            /* plain `may` lines, which replace the default faults */
+    uint32_t n_also;            /* `may also` lines. They too stand in `mays`, for a case never has both */
+    uint32_t n_nots;
+    const struct fault_plan *nots; /* `may not` lines */
+    struct loss_limit losses;
     const struct fault_plan *mays; /* in file order */
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
     uint32_t without, put_back;    /* as scenario_compile() got them */
@@ -299,6 +313,11 @@ struct lesson_difference lesson_compare(const struct scenario *given, const stru
  * a capacity ...) go to diags. */
 struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
                                   struct diags *diags);
+/* The same with the lines of both sides of some gates, for a caller that leaves out one side while it plays. */
+struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                            uint32_t both_ways, struct diags *diags);
+static inline uint32_t n_allowing(const struct compiled *c) { return c->n_mays + c->n_also; }
+static inline bool restricts_faults(const struct compiled *c) { return c->n_mays + c->n_nots > 0; }
 void compiled_free(struct compiled *c);
 
 /* Another fault in a line of the file that holds one, for the cases of that line: --fault LINE=FAULT. */

@@ -10,7 +10,7 @@
 static bool case_keeps(const struct compiled *c, const struct protocol *p, const struct line *line)
 {
     const struct scenario *s = c->scenario;
-    const struct gates_off off = {c->model.off_for_some, c->model.off_for_all};
+    const struct gates_off off = {.any = c->model.off_for_some, .all = c->model.off_for_all};
     for (const struct line *copy = s->src.lines.row; copy < LIST_END(&s->src.lines); copy++) {
         const struct token *start = source_start(&s->src, copy);
         struct protocol_place place = scenario_protocol_at(s, start->origin);

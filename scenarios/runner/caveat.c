@@ -16,6 +16,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", DOUBTS},
     [CAVEAT_ANY_MEMBER] = {"any-member",
                            "{what} for each member of its group (one is enough there; for all, use `for`)", DOUBTS},
+    [CAVEAT_LOSS_LIMIT] = {"loss-limit", "the loss of more nodes than in {what}", DOUBTS},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
@@ -60,6 +61,8 @@ void caveats_add_case(struct arena *arena, struct caveats *all, const struct com
             if (op->code == EX_FACT && op[1].code != EX_NOT && c->model.facts[op->arg].pattern.n_members > 1)
                 caveats_add(arena, all, (struct caveat){.kind = CAVEAT_ANY_MEMBER, .line = l->line});
         }
+    for (uint32_t i = 0; i < c->losses.n; i++)
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_LOSS_LIMIT, .line = c->losses.group[i].line});
     bool may_crash = c->n_mays == 0;
     for (uint32_t i = 0; i < c->n_mays; i++)
         may_crash |= c->mays[i].kind == FAULT_CRASH;

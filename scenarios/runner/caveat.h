@@ -19,6 +19,7 @@ enum caveat_kind {
     CAVEAT_UNTRIED_MAY, /* the search lacks some fault that the line allows */
     CAVEAT_LOG_IN_FLIGHT,
     CAVEAT_ANY_MEMBER, /* an `at end` line about the event of a group, which a reader may take to mean all members */
+    CAVEAT_LOSS_LIMIT,
     CAVEAT_KINDS
 };
 

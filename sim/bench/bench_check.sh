@@ -1,6 +1,6 @@
 #!/bin/sh
 # make bench-check OLD=FOLDER: CPU times beside those of another clone, which is built already. The two take turns.
-# PART chooses one of starters, loops, leaders, queues and fuzz.
+# PART chooses one of starters, loops, leaders, queues, fuzz and findings.
 set -eu
 old=${OLD:?name the other clone, as in OLD=../released}
 
@@ -95,13 +95,38 @@ d4-renewals-lost stop-on-loss
 END
 }
 
-for part in ${PART:-starters loops leaders queues fuzz}; do
+# Prints the seconds until five seeds have a shrunk finding, and the median of their faults.
+find_and_shrink() { # PROGRAM STARTER CASE
+    found=$BUILD/bench-found.fence
+    for seed in 1 2 3 4 5; do
+        rm -f "$found"
+        seconds=$(cpu "$1" fuzz "$old/scenarios/start/$2.fence" --case "$3" --rediscover all --seed $seed -j 1 -o "$found")
+        if [ -f "$found" ]; then
+            echo "$(grep -E '^(at|after|before) ' "$found" | grep -cv stretch) $seconds"
+        else
+            echo "inf $seconds"
+        fi
+    done | sort -g | awk '{ sum += $2 } NR == 3 { median = $1 } END { print sum, median }'
+}
+
+findings() {
+    for bug in paxos:today paxos:same-ballot paxos:old-promise paxos:last-value paxos:no-raise raft:today raft:any-log; do
+        before=$(find_and_shrink "$old/build/fencepost" "${bug%:*}" "${bug#*:}")
+        now=$(find_and_shrink "$BUILD/fencepost" "${bug%:*}" "${bug#*:}")
+        echo "$bug ${before% *} ${now% *} faults: ${before#* }, ${now#* }"
+    done | table 'five shrunk findings, seconds'
+    set -- fuzz "$old/scenarios/start/raft.fence" --case raft --rediscover all -j 1 -n 30000
+    echo "raft $(cpu "$old/build/fencepost" "$@") $(cpu "$BUILD/fencepost" "$@")" | table '30,000 schedules, seconds'
+}
+
+for part in ${PART:-starters loops leaders queues fuzz findings}; do
     case $part in
     starters) starters ;;
     loops) loops ;;
     leaders) leaders ;;
     queues) queues ;;
     fuzz) fuzz ;;
-    *) echo "PART is starters, loops, leaders, queues or fuzz, not '$part'" >&2 && exit 2 ;;
+    findings) findings ;;
+    *) echo "PART is starters, loops, leaders, queues, fuzz or findings, not '$part'" >&2 && exit 2 ;;
     esac
 done

@@ -59,7 +59,8 @@ void compile_ignore(struct compile *c);
 
 /* may.c */
 void compile_may(struct compile *c);
-void compile_at_most(struct compile *c); /* `most N faults`, behind `at` */
+void compile_at_most(struct compile *c); /* `most N faults` or `most N of NAME... lost`, behind `at` */
+void finish_mays(struct compile *c);
 
 /* ask.c */
 void compile_ask(struct compile *c);

@@ -410,7 +410,9 @@ static bool take_ordinal(struct compile *c)
 void take_targets(struct compile *c, struct fault_plan *f)
 {
     switch ((enum fault_target)fault_table[f->kind].hits) {
-    case HITS_PROCESSES: f->a = take_processes(c, "node or service"); break;
+    case HITS_PROCESSES:
+        f->a = kind_has(f->kind, KIND_DISK) ? take_nodes(c) : take_processes(c, "node or service");
+        break;
     case HITS_SERVICES: f->a = take_services(c); break;
     case HITS_MACHINES: f->a = take_machines(c); break;
     case HITS_EFFECT: f->a = take_nodes(c); break;

@@ -115,19 +115,109 @@ void compile_may(struct compile *c)
         MAY_WORDS(X)
 #undef X
     };
-    c->t++;
+    const struct token *at = c->t++;
+    const bool adds = take_word(c, "also"), removes = !adds && take_word(c, "not");
     c->events.may = (struct fault_plan){.line = c->line->number};
     ids_fit(c);
+    if (!removes && c->mays.n > 0 && adds != c->events.has_also)
+        complain(c, at,
+                 "'may also' adds to the default faults, and a plain 'may' replaces them; write 'also' both here and "
+                 "in line %u, or in neither",
+                 c->mays.row[0].line);
     if (!c->bad)
         dispatch_word(c, rows, sizeof rows / sizeof *rows, "fault that may happen");
     statement_end(c);
-    if (!c->bad)
+    if (removes && c->events.may.amount != 0)
+        complain(c, at, "'may not' takes no 'up to'; to bound a fault, list all faults in plain 'may' lines");
+    if (removes && kind_has(c->events.may.kind, KIND_SIDES) && !c->events.may.all)
+        complain(c, at, "'may not partition' takes no names; remove them");
+    if (c->bad)
+        return;
+    c->events.has_also |= adds;
+    if (removes)
+        *LIST_ADD(c->arena, &c->events.nots) = c->events.may;
+    else
         *LIST_ADD(c->arena, &c->mays) = c->events.may;
+}
+
+/* Whether a `may not` line takes away all that this line allows. */
+static bool is_removed(const struct compile *c, const struct fault_plan *may)
+{
+    for (const struct fault_plan *no = c->events.nots.row; no < LIST_END(&c->events.nots); no++) {
+        bool covers = !may->all && may->b.n == 0;
+        for (uint32_t i = 0; covers && i < may->a.n; i++)
+            covers = ids_hold(&c->out->sim, no->a, c->ids.row[may->a.first + i]);
+        if (strcmp(fault_table[no->kind].may, fault_table[may->kind].may) == 0 && (no->all || covers) &&
+            no->losing == LOSING_VOLATILE && !no->holding)
+            return true;
+    }
+    return false;
+}
+
+void finish_mays(struct compile *c)
+{
+    c->out->mays = c->mays.row;
+    if (c->events.has_also)
+        c->out->n_also = c->mays.n;
+    else
+        c->out->n_mays = c->mays.n;
+    c->out->nots = c->events.nots.row;
+    c->out->n_nots = c->events.nots.n;
+    bool any_is_left = c->events.nots.n == 0 || c->arena->failed;
+    for (uint32_t i = 0; i < c->mays.n && !any_is_left; i++)
+        any_is_left = !is_removed(c, &c->mays.row[i]);
+    for (uint32_t kind = 0; c->out->n_mays == 0 && kind < FAULTS && !any_is_left; kind++)
+        any_is_left = fault_table[kind].may != NULL && !kind_has(kind, KIND_ON_REQUEST) &&
+                      !is_removed(c, &(struct fault_plan){.kind = (uint8_t)kind, .all = 1});
+    if (!any_is_left)
+        diag_add(c->diags, token_place(line_start(c->s, source_line(&c->s->src, LIST_END(&c->events.nots)[-1].line))),
+                 "this 'may not' leaves no fault for a search to try; remove it, or allow another fault");
+}
+
+/* `lost` is no reserved word, so the names are read from a copy of the line that ends before it. */
+static struct ids take_lost_names(struct compile *c)
+{
+    size_t n = 0;
+    while (c->t[n].kind != T_END)
+        n++;
+    struct token *names = arena_alloc(c->arena, (n + 1) * sizeof *names);
+    if (n < 2 || !token_is(&c->t[n - 1], "lost") || names == NULL) {
+        complain(c, &c->t[n], "expected a group or several nodes, and then 'lost'");
+        return (struct ids){0, 0};
+    }
+    memcpy(names, c->t, (n - 1) * sizeof *names);
+    names[n - 1] = c->t[n];
+    c->t = names;
+    return take_machines(c);
+}
+
+static void take_loss_limit(struct compile *c)
+{
+    struct loss_limit *limit = &c->out->losses;
+    const struct token *count = c->t;
+    struct loss_group group = {.most = (uint32_t)take_count(c, 0, NODES_MAX, "a number of nodes"),
+                               .line = c->line->number};
+    need_word(c, "of");
+    const struct ids names = take_lost_names(c);
+    statement_end(c);
+    if (group.most > names.n)
+        complain(c, count, "this is more than the %u that the line names; write %u or less", names.n, names.n);
+    if (c->machines.n > 64 || limit->n == LOSS_GROUPS_MAX)
+        complain(c, count, "a case with 'lost' can have at most 64 machines, and %d such lines", LOSS_GROUPS_MAX);
+    if (c->bad || c->arena->failed)
+        return;
+    for (uint32_t i = 0; i < names.n; i++)
+        group.machines |= UINT64_C(1) << c->processes.row[c->ids.row[names.first + i]].machine;
+    limit->group[limit->n++] = group;
 }
 
 void compile_at_most(struct compile *c)
 {
     const struct token *at = c->t++;
+    if (c->t->kind != T_END && token_is(&c->t[1], "of")) {
+        take_loss_limit(c);
+        return;
+    }
     int64_t n = take_count(c, 1, AT_MOST_MAX, "a number of faults");
     if (!take_word(c, "fault"))
         need_word(c, "faults");

@@ -290,7 +290,7 @@ struct setup {
 static bool keeps(const struct expander *x, struct setup setup, const struct line *line)
 {
     return line->n > 0 && !token_is(line_start(x->s, line), "job") &&
-           line_kept(x->s, line, setup.case_index, (struct gates_off){setup.removed, setup.removed});
+           line_kept(x->s, line, setup.case_index, (struct gates_off){.any = setup.removed, .all = setup.removed});
 }
 
 static void add_instance(struct expander *x, struct instance from, struct setup setup)

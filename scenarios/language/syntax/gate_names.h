@@ -18,12 +18,13 @@ _Static_assert(GATES_MAX < 32, "a set of gates is a uint32_t");
 
 /* Which gates are off, a bit each. The two differ where a lock or queue lacks a gate that the case does not name. */
 struct gates_off {
-    uint32_t any; /* for at least one service */
-    uint32_t all; /* for every service */
+    uint32_t any;       /* for at least one service */
+    uint32_t all;       /* for every service */
+    uint32_t both_ways; /* the lines with [gate] are kept, and those with [-gate] too */
 };
 static inline struct gates_off gates_turned(struct gates_off off, uint32_t without, uint32_t put_back)
 {
-    return (struct gates_off){(off.any & ~put_back) | without, (off.all & ~put_back) | without};
+    return (struct gates_off){.any = (off.any & ~put_back) | without, .all = (off.all & ~put_back) | without};
 }
 static inline struct gates_off gate_flipped(struct gates_off off, uint32_t gate)
 {

@@ -43,8 +43,10 @@ bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_
     while (t->kind == T_OPEN) {
         bool any = false, minus = false;
         for (t++; t->kind != T_CLOSE && t->kind != T_END; t++) {
+            const uint32_t removed = t->origin != 0 ? of_protocol : off.any;
             if (t->kind == T_WORD)
-                any |= prefix_holds(t, minus, case_index, t->origin != 0 ? of_protocol : off.any);
+                any |= prefix_holds(t, minus, case_index, removed) ||
+                       prefix_holds(t, minus, case_index, removed ^ off.both_ways);
             minus = t->kind == T_MINUS;
         }
         if (!any)
@@ -372,8 +374,8 @@ static void read_case(struct scenario *s, struct line *line, struct diags *d)
                                  .count_mode = NONE16};
         t = read_clauses(s, row, t + 1, d);
         row->with &= ~row->without;
-        row->off = gates_turned((struct gates_off){gates_off_by_default(s), gates_off_by_default(s)}, row->without,
-                                row->with);
+        row->off = gates_turned((struct gates_off){.any = gates_off_by_default(s), .all = gates_off_by_default(s)},
+                                row->without, row->with);
         row->result = (uint32_t)(t - s->src.tokens.row);
         const struct token *last = line_token(s, line, line->n - 1);
         row->to_mend = token_is(t, "violates") && token_is(last, "mended") && token_is(last - 1, "until");

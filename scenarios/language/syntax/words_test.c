@@ -95,7 +95,8 @@ static uint64_t add_plan(uint64_t h, const struct compiled *c)
     ADD_ROWS(p->queues, p->n_queues), ADD_ROWS(p->jobs, p->n_jobs), ADD_ROWS(p->tables, p->n_tables);
     ADD_ROWS(p->cells, p->n_cells), ADD_ROWS(p->servers, p->n_servers), ADD_ROWS(p->replica_sets, p->n_replica_sets);
     ADD_ROWS(p->code, p->n_code), ADD_ROWS(p->exprs, p->n_exprs), ADD_ROWS(p->handlers, p->n_handlers);
-    ADD_ROWS(p->opens, p->n_opens), ADD_ROWS(p->identity, sim->n_processes), ADD_ROWS(c->mays, c->n_mays);
+    ADD_ROWS(p->opens, p->n_opens), ADD_ROWS(p->identity, sim->n_processes), ADD_ROWS(c->mays, n_allowing(c)),
+        ADD_ROWS(c->nots, c->n_nots), ADD(c->n_also);
     ADD_ROWS(p->replicas, p->n_replicas), ADD_ROWS(p->clients, p->n_clients);
     ADD(sim->link_default), ADD(sim->horizon), ADD(p->removed), ADD(p->lease_clock), ADD(p->token_mode);
     ADD(p->count_mode), ADD(p->stated), ADD(c->violates), ADD(c->signs), ADD(c->lasts_until);

@@ -2,7 +2,7 @@
  *
  * interrupt.c - see interrupt.h.
  */
-#include "fuzz/schedules/interrupt.h"
+#include "fuzz/workers/interrupt.h"
 
 #include <stddef.h>
 

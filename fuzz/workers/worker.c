@@ -2,7 +2,7 @@
  *
  * worker.c - see worker.h.
  */
-#include "fuzz/schedules/worker.h"
+#include "fuzz/workers/worker.h"
 
 #include <errno.h>
 #include <poll.h>

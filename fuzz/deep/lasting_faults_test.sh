@@ -1,0 +1,71 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# `at most N of ... lost`, `may also`, `may not` and disks that hang; and the step that `explain` marks in an outage.
+. sim/tests/outside.sh
+
+# beats LINE...: w leads while it hears beats, and so as long as one of a and b is left.
+beats() {
+    printf '%s\n' 'fencepost 2' 'node a b w' 'group pair = a b' 'until 8s' 'pair:' \
+        '  repeat every 500ms: send w "beat"' 'w:' '  repeat:' '    receive "beat" within 1s' '    on timeout:' \
+        '      resign' '      continue' '    lead' 'rule hears "w hears somebody"' \
+        '  always within 3s: expect w holds leadership' "$@" >s.fence
+}
+
+beats 'may crash pair'
+check "a deadline that breaks only with two nodes lost says so" 1 fuzz s.fence -n 2000
+complains 'only with 2 nodes lost for good'
+complains 'at most 1 of a b w lost'
+beats 'may crash pair' 'at most 1 of pair lost'
+check "the limit removes that finding" 0 fuzz s.fence -n 2000
+beats 'at most 1 of pair lost'
+check "with all kinds of fault too, for w is not named and so stays up" 0 fuzz s.fence -n 3000
+beats 'may crash pair' 'at most 2 of a b lost'
+check "a limit of two keeps it" 1 fuzz s.fence -n 2000
+beats 'may crash pair' 'may cut'
+check "without a limit, the finding loses the fewest nodes" 1 fuzz s.fence
+holds_not err 'nodes lost for good'
+
+beats 'at most 3 of pair lost'
+check "a count above its group is refused" 2 run s.fence
+complains 's.fence:16:9'
+complains 'write 2 or less'
+beats 'may crash' 'may also pause'
+check "may also beside a plain may is refused" 2 run s.fence
+complains 's.fence:17:'
+complains "write 'also' both here and in line 16"
+beats 'may crash a' 'may not crash'
+check "may not must leave a fault" 2 run s.fence
+complains 'leaves no fault'
+
+# saver LINE...: a decides 1 at its first start, and the same after a restart unless its disk was wiped.
+saver() {
+    printf '%s\n' 'fencepost 2' 'node a' 'until 5s' 'a:' '  if my.x = none: let my.x = unique' '  save my.x' \
+        '  decide my.x' '  wait 4s' "$@" >s.fence
+}
+
+saver
+check "the default faults wipe no disk" 0 fuzz s.fence -n 1000
+saver 'may also crash a losing everything'
+check "may also adds that" 1 fuzz s.fence -n 1000
+saver 'may also crash a losing everything' 'at most 0 of a lost'
+check "a wiped node is lost" 0 fuzz s.fence -n 1000
+check "also for exhaust" 0 exhaust s.fence --faults 1
+saver
+grep -v save s.fence >forgets.fence
+check "a node that saves nothing fails after a crash" 1 fuzz forgets.fence -n 1000
+echo 'may not crash' >>forgets.fence
+check "may not takes that fault away" 0 fuzz forgets.fence -n 1000
+
+saver 'a.other:' '  wait 1s' '  lead' 'at 0s: hang-disk a for 2s' 'at 1500ms: expect a holds leadership' \
+    'at 1500ms: expect not a decides' 'at 2500ms: expect a decides'
+check "a save waits for a disk that hangs, while other threads go on" 0 run s.fence
+saver 'at 0s: slow-disk a by 700ms' 'at 600ms: expect not a decides' 'at 800ms: expect a decides'
+check "a slow disk delays a save" 0 run s.fence
+
+check "explain marks the step that wiped the log" 0 explain "$tree/fuzz/deep/outages/snapshot-suffix.fence" \
+    --case staged --json
+says 'after \"snapshot\"'
+says 'is the last at which the safeguard keep-suffix would have prevented the failure'
+
+conclude
