@@ -13,7 +13,7 @@ lint_c() {
     [ -z "${FENCEPOST_SHALLOW:-}" ] || nodes=1000
     headers=$(new -name '*.h' | paste -sd '|' -)
     new -name '*.c' | xargs -P "$JOBS" -I FILE_NAME clang-tidy --quiet --header-filter="$headers" FILE_NAME -- \
-        -std=c11 -I. -D_POSIX_C_SOURCE=200809L -D_FILE_OFFSET_BITS=64 -fno-caret-diagnostics \
+        -std=c11 -I. -Imodel/native -D_POSIX_C_SOURCE=200809L -D_XOPEN_SOURCE=700 -D_FILE_OFFSET_BITS=64 -fno-caret-diagnostics \
         -Xclang -analyzer-config -Xclang max-nodes=$nodes
 }
 

@@ -37,7 +37,8 @@ links() (
     into=$BUILD/portable/$1
     export ZIG_GLOBAL_CACHE_DIR="$into/cache" ZIG_LOCAL_CACHE_DIR="$into/cache"
     $MAKE -s -j"$JOBS" SAY=@ BUILD="$into" CC="$zig cc -target $1" CFLAGS='-O0 -g0 -fno-sanitize=undefined' LDFLAGS= \
-        COUNT_ALLOCATIONS= all "$into/tests" drivers
+        COUNT_ALLOCATIONS= AR=llvm-ar NM=llvm-nm OBJCOPY=llvm-objcopy all "$into/tests" drivers &&
+        $zig cc -target "$1" -Imodel/native model/native/examples/election.c "$into/libfencepost.a" -o "$into/election"
 )
 
 emulator() { # prints the command that runs programs for $1

@@ -52,7 +52,7 @@ function room(path) {
     if (path ~ /^reports\//) return 4
     return 5
 }
-function is_pure(path) { return room(path) < 2 && path !~ /^sim\/linux\// }
+function is_pure(path) { return room(path) < 2 && path !~ /^(sim\/linux|model\/native)\// }
 function folder(path) { sub(/[^\/]*$/, "", path); return path }
 # Its place in the maps; 0: it is in none. A map may name a single header.
 function rank(path) { return path in place ? place[path] : folder(path) in place ? place[folder(path)] : 0 }
@@ -69,6 +69,8 @@ function allowed(group) {
     if (FILENAME ~ /_test\.c$/ || FILENAME ~ /^sim\/tests\/test\.[ch]$/ || FILENAME ~ /^sim\/linux\/tests\// || FILENAME ~ /^fuzz\/targets\/(driver|.*_(fuzz|seeds))\.c$/) return 1
     if (FILENAME ~ /^sim\/linux\//)  # it stands between programs and this machine
         return group != "never" && group != "float"
+    if (FILENAME ~ /^model\/native\//)  # it runs the code of the user; guard.c needs pthread_atfork() and a timer
+        return group == "alloc" || group == "stdio" || (FILENAME ~ /guard\.c$/ && group != "float")
     if (group == "alloc")  # before a run, and between runs: sim_new, the loader, a search; base.c has abort()
         return FILENAME == "sim/world.c" || FILENAME == "sim/base.c" || FILENAME == "sim/types/arena.c" || FILENAME ~ /^(scenarios|fuzz|reports)\// || FILENAME == "fencepost.c"
     if (group == "stdio")  # below the front door only those who read or keep files

@@ -33,6 +33,11 @@ EMBED_FILE(embedded_completion_bash, "commands/completion.bash");
 EMBED_FILE(embedded_completion_zsh, "commands/completion.zsh");
 EMBED_FILE(embedded_completion_fish, "commands/completion.fish");
 
+/* The files of `fencepost new c-election`. */
+EMBED_FILE(embedded_node_source, "../model/native/examples/election.c");
+EMBED_FILE(embedded_node_scenario, "../model/native/examples/election.fence");
+EMBED_FILE(embedded_node_makefile, "../model/native/examples/node.mk");
+
 /* The files of `fencepost editors`, with gaps for the words. */
 EMBED_FILE(embedded_vim_compiler, "editors/vim_compiler.vim");
 EMBED_FILE(embedded_vim_ftdetect, "editors/vim_ftdetect.vim");

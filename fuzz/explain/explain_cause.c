@@ -65,20 +65,26 @@ static const struct instr *extra_step(const struct model_plan *p, const struct m
     return NULL;
 }
 
-/* The event by which a thread acts on what it did at this point: the next that others can see, unless it takes another
- * message first. Then it is the message that it was handling. */
+/* The event by which a thread acts on what it did at this point: the next that others can see, before its next
+ * `receive`. Without one, it is the message that the thread was handling. */
 static const struct record *event_at(const struct explanation *x, struct switch_point point)
 {
+    const struct steps *s = &x->steps;
     const struct record *handled = NULL;
-    for (const struct record *r = x->steps.record; r < x->steps.record + explain_chain_end(x); r++) {
-        if (r->actor != doer_name(&x->c->model, point.client))
+    bool has_passed = false;
+    for (uint32_t i = 1, receives = 0; i <= s->list.n && receives <= point.receives; i++) {
+        const struct executed *step = step_at(s, i);
+        if (step->client == point.client && step->k->op == OP_RECEIVE)
+            receives++;
+        if (step->client != point.client || receives != point.receives)
             continue;
-        if (r->verb == V_RECEIVED && r->at > point.at)
-            break;
-        if (r->verb == V_RECEIVED)
-            handled = r;
-        else if (r->at >= point.at && record_is_outward(r))
-            return r;
+        has_passed |= step->began > point.at || (step->began == point.at && step->k->line >= point.line);
+        for (uint32_t r = step->first; r < step->end && r < s->n_records; r++) {
+            if (s->step_of[r] == i && s->record[r].verb == V_RECEIVED)
+                handled = &s->record[r];
+            else if (s->step_of[r] == i && has_passed && record_is_outward(&s->record[r]))
+                return &s->record[r];
+        }
     }
     return handled;
 }
@@ -107,7 +113,8 @@ static void note_cure(struct explaining *e, uint32_t gate, const struct run *cur
     const struct record *first = first_departure(x->run, cured);
     const struct record *last = point.client == NONE16 ? NULL : event_at(x, point);
     const struct record *marked = last != NULL ? last : first;
-    if (first != NULL && last != NULL && first->actor == last->actor && first->at == last->at)
+    if (first != NULL && last != NULL && first > last && record_is_outward(last) && first->actor == last->actor &&
+        first->at == last->at)
         marked = first; /* of several events at that moment, it is the one that the safeguard changes */
     const uint32_t record = marked == NULL ? 0 : (uint32_t)(marked - x->steps.record) + 1;
     if (record > x->cure.departure && record <= explain_chain_end(x) && x->steps.step_of[record - 1] != 0)

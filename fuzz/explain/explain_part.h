@@ -35,7 +35,8 @@ void replay_read_outcome(struct explanation *x, const struct run *r, struct repl
 /* explain_switch.c: the last moment at which turning a safeguard on still prevents the failure. */
 struct switch_point {
     ns at;
-    uint16_t client; /* the thread that then came to a line of the safeguard; NONE16: no such moment was found */
+    uint32_t receives, line; /* its thread had begun so many `receive` steps */
+    uint16_t client; /* the thread that then came to this line of the safeguard; NONE16: no such moment was found */
 };
 struct switch_point explain_last_switch(struct explaining *e, uint32_t gate, const struct model_plan *cured);
 bool plan_has_line(const struct model_plan *p, uint32_t line);

@@ -8,15 +8,25 @@
  */
 #include "fuzz/explain/explain_part.h"
 
+#include <string.h>
+
 #define SWITCH_EVENTS 2000000 /* of all runs together: a few tenths of a second */
 
 enum side { ON_BOTH_SIDES, ONLY_FAILING, ONLY_CURED };
 
+/* A visit is a thread's passing the lines of the safeguard at one time, between two `receive` steps. Visits are
+ * numbered from 1, and each takes only one side. */
 struct switching {
     struct omission omission; /* first, so that the plan's pointer leads here */
-    uint8_t *side;            /* by instruction */
-    ns on_from;
-    struct switch_point last_visit; /* before on_from */
+    const struct model_plan *plan;
+    uint8_t *side; /* by instruction */
+    struct visitor {
+        uint32_t receives, visit; /* visit 0: none since its last `receive` */
+        ns visited_at;
+    } * thread;
+    ns broke_at;
+    uint32_t visits, on_from;
+    struct switch_point turned_on;
 };
 
 bool plan_has_line(const struct model_plan *p, uint32_t line)
@@ -30,18 +40,26 @@ bool plan_has_line(const struct model_plan *p, uint32_t line)
 static bool omits_other_side(struct omission *self, uint32_t pc, uint16_t client, ns now)
 {
     struct switching *s = (struct switching *)self;
-    if (now >= s->on_from)
-        return s->side[pc] == ONLY_FAILING;
-    if (s->side[pc] != ON_BOTH_SIDES)
-        s->last_visit = (struct switch_point){now, client};
-    return s->side[pc] == ONLY_CURED;
+    struct visitor *thread = &s->thread[client];
+    if (s->side[pc] != ON_BOTH_SIDES && (thread->visit == 0 || thread->visited_at != now)) {
+        thread->visit = now > s->broke_at ? NONE32 : ++s->visits;
+        thread->visited_at = now;
+        if (thread->visit == s->on_from)
+            s->turned_on = (struct switch_point){now, thread->receives, s->plan->code[pc].line, client};
+    }
+    if (s->side[pc] == (thread->visit >= s->on_from ? ONLY_FAILING : ONLY_CURED))
+        return true;
+    if (s->plan->code[pc].op == OP_RECEIVE)
+        *thread = (struct visitor){.receives = thread->receives + 1};
+    return false;
 }
 
-static struct replayed play_switched(struct explaining *e, struct run *run, struct switching *s, ns on_from)
+static struct replayed play_switched(struct explaining *e, struct run *run, struct switching *s, uint32_t on_from)
 {
     struct replayed outcome = {0};
     s->on_from = on_from;
-    s->last_visit.client = NONE16;
+    s->visits = 0;
+    memset(s->thread, 0, s->plan->n_clients * sizeof *s->thread);
     if (run_play(run, &(struct run_options){0}))
         replay_read_outcome(e->x, run, &outcome);
     else
@@ -51,16 +69,18 @@ static struct replayed play_switched(struct explaining *e, struct run *run, stru
 
 static struct switch_point go_back(struct explaining *e, struct run *run, struct switching *s)
 {
-    const struct switch_point none = {0, NONE16};
+    const struct switch_point none = {.client = NONE16};
     struct replayed original = {0};
     replay_read_outcome(e->x, e->x->run, &original);
-    const struct replayed too_late = play_switched(e, run, s, original.at + 1);
+    s->broke_at = original.at;
+    const struct replayed too_late = play_switched(e, run, s, NONE32);
     if (too_late.end != REPLAY_SAME || too_late.at != original.at) /* the sides differ in more than their steps */
         return none;
-    for (uint64_t events = 0; s->last_visit.client != NONE16 && events < SWITCH_EVENTS; events += run->events) {
-        const struct switch_point visit = s->last_visit;
-        if (play_switched(e, run, s, visit.at).end == REPLAY_HOLDS)
-            return visit;
+    uint64_t events = 0;
+    for (uint32_t visit = s->visits; visit > 0 && events < SWITCH_EVENTS; visit--) {
+        if (play_switched(e, run, s, visit).end == REPLAY_HOLDS)
+            return s->turned_on;
+        events += run->events;
     }
     return none;
 }
@@ -68,13 +88,17 @@ static struct switch_point go_back(struct explaining *e, struct run *run, struct
 struct switch_point explain_last_switch(struct explaining *e, uint32_t gate, const struct model_plan *cured)
 {
     struct explanation *x = e->x;
-    struct switch_point found = {0, NONE16};
+    struct switch_point found = {.client = NONE16};
     struct diags diags;
+    if (plan_is_opaque(cured)) /* the safeguard acts inside the C code */
+        return found;
     struct compiled *c = scenario_compile_both_ways(x->c->scenario, x->case_index, x->base.without, x->base.put_back,
                                                     1U << gate, &diags);
     if (c == NULL)
         return found;
     struct switching s = {.omission = {omits_other_side}, .side = arena_alloc(&x->arena, c->model.n_code + 1)};
+    s.plan = &c->model;
+    s.thread = arena_alloc(&x->arena, (c->model.n_clients + 1) * sizeof *s.thread);
     c->signs |= x->signs;
     c->model.omission = &s.omission;
     c->model.ran = arena_alloc(&x->arena, ran_bytes(&c->model));

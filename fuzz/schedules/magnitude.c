@@ -49,11 +49,11 @@ void add_duration(ns *list, uint32_t *n, uint32_t most, ns d)
 
 static void add_lease(struct build *b, ns lease) { add_duration(b->lease, &b->n_leases, 8, lease); }
 
-/* Durations that stand in statements on tables are leases: `until now + 30s`. */
+/* Durations that stand in statements on tables are leases: `until now + 30s`. So are the timeouts of C code. */
 static void collect_row_leases(struct build *b)
 {
     const struct model_plan *p = &b->c->model;
-    for (uint32_t i = 0; p->n_tables > 0 && i < p->n_exprs; i++)
+    for (uint32_t i = 0; (p->n_tables > 0 || p->native != NULL) && i < p->n_exprs; i++)
         if (p->exprs[i].code == EX_CONST && p->exprs[i].tag == TAG_NS && p->exprs[i].imm >= NS_PER_MS)
             add_lease(b, p->exprs[i].imm);
 }

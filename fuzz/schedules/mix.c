@@ -16,20 +16,6 @@ _Static_assert(2 * VERBS <= FIRST_MESSAGE_TYPE, "each verb has a type before it,
 
 /* --- points ------------------------------------------------------------------------------------------- */
 
-enum point_class class_of_point(const struct choice_point *p)
-{
-    if (p->kind == CHOICE_MESSAGE)
-        return POINT_OF_MESSAGE;
-    return p->kind == CHOICE_RANGE ? POINT_OF_RANGE : POINT_OF_STEP;
-}
-
-enum point_class class_of_kind(uint32_t kind)
-{
-    if (fault_table[kind].hits == HITS_MESSAGE)
-        return POINT_OF_MESSAGE;
-    return kind == FAULT_STRETCH_STEP ? POINT_OF_RANGE : POINT_OF_STEP;
-}
-
 /* In a file with very many names, two kinds of message may share a type. That only changes how often they are hit. */
 uint32_t type_of_point(const struct choice_point *p)
 {

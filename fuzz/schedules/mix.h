@@ -76,8 +76,18 @@ uint32_t mixer_useful(const struct mixer *mixer, uint32_t kinds);
 uint32_t mix_draw_number(const struct mixer *mixer, uint64_t h);
 struct mix mix_of(const struct mixer *mixer, uint32_t number); /* not of WIDE_MIX */
 
-enum point_class class_of_point(const struct choice_point *p);
-enum point_class class_of_kind(uint32_t kind);
+static inline enum point_class class_of_point(const struct choice_point *p)
+{
+    if (p->kind == CHOICE_MESSAGE)
+        return POINT_OF_MESSAGE;
+    return p->kind == CHOICE_RANGE ? POINT_OF_RANGE : POINT_OF_STEP;
+}
+static inline enum point_class class_of_kind(uint32_t kind)
+{
+    if (fault_table[kind].hits == HITS_MESSAGE)
+        return POINT_OF_MESSAGE;
+    return kind == FAULT_STRETCH_STEP ? POINT_OF_RANGE : POINT_OF_STEP;
+}
 uint32_t type_of_point(const struct choice_point *p);
 
 /* mix_play.c */

@@ -108,6 +108,7 @@ static inline bool step_has_due(const struct instr *k)
 {
     return (k->op == OP_LEAD || k->op == OP_RECEIVE) && k->due_expr != NONE32;
 }
+static inline bool step_syncs(const struct instr *k) { return k->op == OP_SAVE || k->op == OP_NATIVE; }
 static inline bool step_raises(const struct instr *k) { return k->op == OP_REQUIRE && k->raises > 0; }
 static inline bool step_is_jump(const struct instr *k, enum jump_mode mode)
 {

@@ -12,9 +12,10 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
 }
 
 const struct rule rule_assertion = {
-    .hears = HEARS({V_FINDS_FALSE, check}),
-    .result = "{node} found the condition of an `expect` false[ in line {step_line}]",
-    .says = SAYS({ANY_VERB, ANY_VERB,
+    .hears = HEARS({V_FINDS_FALSE, check}, {V_DIES, check}),
+    .result = "{node} [{died}|found the condition of an `expect` false[ in line {step_line}]]",
+    .says = SAYS({V_DIES, ANY_VERB, "{actor} died at {at}[ {death}]"},
+                 {ANY_VERB, ANY_VERB,
                   "{actor} expected [`{condition}`|a condition][ in line {step_line}], which was false at {at}"
                   "[: {variables}]"}),
 };

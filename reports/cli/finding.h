@@ -19,6 +19,7 @@ struct finding_told {
     bool looks_on;                   /* if it does no harm, a short search for harm follows */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
+    const char *death;       /* of the first node in C that dies, or NULL */
     enum severity severity;  /* of its run, once that has settled */
     uint64_t looked_on;      /* the schedules of that search */
     bool has_harm_beside;    /* it found some, which does not take this finding's place */

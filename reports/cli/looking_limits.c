@@ -86,11 +86,12 @@ static void answer_limits(const struct target *target)
 {
     const struct space *sp = target->sp;
     const char *name = target->name;
-    answer_add(ANSWER_TRIED, name,
-               PHRASE("[?the faults of the `may` lines|[?the default faults, and those of `may also`|all kinds of "
-                      "fault but a lost[?, slow or hanging] disk]][?, up to {:duration} long]",
-                      sp->said, sp->c.n_also > 0, sp->c.model.saves != 0, sp->said && sp->bounds.longest > 0,
-                      sp->bounds.longest));
+    answer_add(
+        ANSWER_TRIED, name,
+        PHRASE("[?the faults of the `may` lines|[?the default faults, and those of `may also`|all kinds of "
+               "fault but a lost[?, slow or hanging] disk]][?, less those of `may not`][?, up to {:duration} long]",
+               sp->said && (sp->c.n_mays > 0 || sp->c.n_nots == 0), sp->c.n_also > 0, sp->c.model.saves != 0,
+               sp->c.n_nots > 0, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
     answer_add(ANSWER_TRIED, name, PHRASE("[runs up to {}]", end_words(sp)));
     answer_add(
         ANSWER_TRIED, name,

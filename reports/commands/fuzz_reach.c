@@ -83,9 +83,10 @@ struct text fuzz_reach_text(const struct search *s)
     if (can_have_split_brain(p))
         SAY(&t, "[?{:grouped}|none] of {:grouped} run[?s] changed the {}; ", s->covered.handovers > 0,
             s->covered.handovers, s->covered.runs, s->covered.runs != 1, holder_word(p));
-    if (p->decisions > 0)
+    if (p->decisions > 0 && (!plan_is_opaque(p) || s->covered.decided > 0 || s->covered.handovers == 0))
         add_decisions(&t, s);
-    SAY(&t, "[?every line ran|line[?s] ]", unrun.n == 0, unrun.n > 1);
+    SAY(&t, "[?[?only lcov can tell which lines of C ran|every line ran]|line[?s] ]", unrun.n == 0, plan_is_opaque(p),
+        unrun.n > 1);
     for (uint32_t i = 0; i < unrun.n && i < LINES_TOLD; i++)
         SAY(&t, "[?[? and |, ]]{}", i > 0, i + 1 == unrun.n, unrun.line[i]);
     SAY(&t, "[? and {} more][? never ran]", unrun.n > LINES_TOLD, unrun.n - LINES_TOLD, unrun.n > 0);

@@ -112,7 +112,7 @@ static struct text next_step(const struct looked *k)
     if (looking_stopped())
         return PHRASE("run it again[?, and it goes on from here]", k->keep != NULL);
     return PHRASE("raise [?--time|--schedules][?, or search systematically with `fencepost exhaust`]", k->timed_out,
-                  !k->o->look.reaches);
+                  !k->o->look.reaches && !plan_is_opaque(&k->search->sp->c.model));
 }
 
 static void add_nothing(struct text *t, const struct looked *k)
@@ -123,6 +123,9 @@ static void add_nothing(struct text *t, const struct looked *k)
     add_findings(&verdict, k);
     if (!k->o->look.reaches)
         looking_add_first_limits(&verdict, &k->target, (struct text){0});
+    const struct native_plan *native = k->search->sp->c.model.native;
+    if (native != NULL && fuzz_findings(k) == 0 && k->search->covered.ran[native->pc] & RAN_DEATH)
+        text_add(&verdict, ", but in some the C code died; to see that, use --find assertion");
     SAY(t, "case {:shown}: {}\n", k->target.name, &verdict);
     answer_add(ANSWER_VERDICT, k->target.name, verdict);
     answer_add(ANSWER_NEXT, k->target.name, next_step(k));

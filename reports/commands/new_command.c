@@ -3,10 +3,13 @@
  * new_command.c - `fencepost new KIND`: a first file to adapt. The files are those of scenarios/start.
  */
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "reports/cli/front.h"
 #include "reports/embedded.h"
 #include "reports/real/real_commands.h"
+#include "reports/text/template.h"
 
 #define KINDS_MAX 32
 
@@ -36,8 +39,43 @@ static int complain_kind(const struct options *o)
     return STATUS_WRONG;
 }
 
+static int write_node_in_c(const struct options *o)
+{
+    const struct embedded_file files[] = {
+        {"election.c", (const char *)embedded_node_source, embedded_node_source_n},
+        {"election.fence", (const char *)embedded_node_scenario, embedded_node_scenario_n},
+        {"Makefile", (const char *)embedded_node_makefile, embedded_node_makefile_n}};
+    enum { FILES = sizeof files / sizeof *files };
+    const char *folder = o->output != NULL ? o->output : ".";
+    struct text path[FILES];
+    int status = STATUS_GOOD;
+    (void)mkdir(folder, 0777); /* if that fails, so does the first file */
+    for (size_t i = 0; i < FILES; i++) {
+        path[i] = PHRASE("{}/{}", folder, files[i].name);
+        if (status == STATUS_GOOD && access(text_c(&path[i]), F_OK) == 0) {
+            front_complain("%s exists already; name a new folder with -o", text_c(&path[i]));
+            status = STATUS_WRONG;
+        }
+    }
+    for (size_t i = 0; i < FILES; i++) {
+        if (status == STATUS_GOOD)
+            status = front_write_new(text_c(&path[i]), files[i].text, files[i].n);
+        text_free(&path[i]);
+    }
+    struct text t = PHRASE("Wrote election.c, election.fence and Makefile. Next[, in {:shown}]:\n"
+                           "    cc election.c $(pkg-config --cflags --libs fencepost) -o my-sim\n"
+                           "    ./my-sim fuzz election.fence --find split-brain -o found.fence\n",
+                           o->output != NULL ? o->output : "");
+    if (status == STATUS_GOOD)
+        status = front_put(&t);
+    text_free(&t);
+    return status;
+}
+
 int command_new(const struct options *o)
 {
+    if (o->n_operands == 1 && strcmp(o->operand[0], "c-election") == 0)
+        return write_node_in_c(o);
     const struct embedded_file *file = NULL;
     for (uint32_t i = 0; i < starters_n && o->n_operands == 1; i++)
         if (strcmp(starters[i].name, o->operand[0]) == 0)

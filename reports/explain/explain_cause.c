@@ -132,6 +132,8 @@ static void add_quorums(struct telling *k, struct text *t, const struct decisive
 
 static void add_trigger(struct telling *k, struct text *t, const struct decisive *d)
 {
+    if (record_at(k, d->record)->verb == V_RECEIVED)
+        return;
     if (d->own.n > 0)
         SAY(t, ", {}", quorum_words(k, &d->own));
     else if (d->message != 0)

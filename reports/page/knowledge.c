@@ -138,5 +138,6 @@ void knowledge_make(struct knowledge *k, const struct timeline *t)
     bool explains = t->h.plan->n_sends > 0 && outcome_verdict(t->h.run) == VERDICT_VIOLATES;
     if (!(explains && from_explanation(k, t)) && sets_my_variable(t->h.plan))
         from_steps(k, t);
+    knowledge_native(k, t);
     knowledge_clocks(k, t);
 }

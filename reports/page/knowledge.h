@@ -58,6 +58,7 @@ void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge 
 
 /* Ends the row's last stretch and begins this one, unless it says the same. */
 void known_add(struct arena *arena, struct known_row *row, struct known value);
+void knowledge_native(struct knowledge *k, const struct timeline *t);
 void knowledge_clocks(struct knowledge *k, const struct timeline *t);
 
 struct explanation;

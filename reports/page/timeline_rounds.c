@@ -58,7 +58,7 @@ static bool is_deed(const struct record *r)
 {
     return r->verb == V_EFFECTS || r->verb == V_REPEATS || r->verb == V_COMMITS || r->verb == V_REMOVES ||
            r->verb == V_ENDS || r->verb == V_STOPS || r->verb == V_DISCARDS || r->verb == V_DECIDES ||
-           r->verb == V_FINDS_FALSE;
+           r->verb == V_FINDS_FALSE || r->verb == V_DIES;
 }
 
 static void find_what_matters(struct folding *k)

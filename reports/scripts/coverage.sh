@@ -4,6 +4,7 @@
 #   make coverage SCENARIO=PATH   only the report of that file or folder, and lcov's pages for each of its designs
 #   make coverage                 the reports of the lessons. For them and some seeds also the runs, and what they cover of
 #                                 the safeguards, the faults, the searches and the simulator's C
+#   make coverage NODE=FILE.c SCENARIO=PATH   lcov's pages of a node in C, below build/node-coverage
 #   make coverage FULL=yes        the reports of the real systems, and the rest for the whole library. It takes very long
 #
 # SCENARIOS names other files or folders, and DESIGNS one for the reports. Two runs write the same bytes.
@@ -11,6 +12,11 @@
 . sim/scripts/steps.sh
 . fuzz/scripts/searched.sh
 . reports/scripts/at_once.sh
+
+if [ -n "${NODE:-}" ] && [ "${NODE%.c}" != "$NODE" ]; then # npm sets NODE too
+    exec $MAKE -s -f model/native/examples/node.mk coverage OUT="${OUT:-$BUILD/node-coverage}" \
+        SCENARIO="${SCENARIO:-${NODE%.c}.fence}" FENCEPOST_FLAGS="-Imodel/native $BUILD/libfencepost.a"
+fi
 
 out=${OUT:-$BUILD/coverage}
 work=${out%/}.work

@@ -28,6 +28,7 @@ $MAKE -s -j"$JOBS" SAY=@ BUILD="$work" CFLAGS="$(flags CFLAGS)" CPPFLAGS="$(flag
     COLD_CFLAGS=-O1 DESTDIR="$root" prefix=/usr install
 
 strip --remove-section=.comment --remove-section=.note "$root/usr/bin/fencepost"
+strip -D --strip-debug --remove-section=.comment "$root/usr/lib/libfencepost.a"
 gzip -9n "$share/man/man1/fencepost.1"
 mv "$share/zsh/site-functions" "$share/zsh/vendor-completions"
 # Debian's policy for Vim wants an addon in a folder of its own, linked in as a package.

@@ -14,6 +14,9 @@ man=$TO_ROOT${TO_MAN:?}/man1/fencepost.1
 bash=$data/bash-completion/completions/fencepost
 zsh=$data/zsh/site-functions/_fencepost
 fish=$data/fish/vendor_completions.d/fencepost.fish
+archive=$TO_ROOT${TO_LIB:?}/libfencepost.a
+pc=$TO_ROOT$TO_LIB/pkgconfig/fencepost.pc
+header=$TO_ROOT${TO_INCLUDE:?}/fencepost.h
 vim=$data/vim/vimfiles
 vim_kinds='compiler ftdetect ftplugin syntax'
 vscode=$data/fencepost/vscode
@@ -69,7 +72,7 @@ remove_data() {
     for file in LICENSE README.md playground.html $old_pages; do rm -f "$doc/$file"; done
     [ ! -L "$doc/scenarios" ] || rm "$doc/scenarios"
     for kind in $vim_kinds; do rm -f "$vim/$kind/fence.vim"; done
-    rm -rf "$data/fencepost/scenarios" "$vscode"
+    rm -rf "$data/fencepost/scenarios" "$data/fencepost/c-nodes" "$vscode"
     rmdir "$doc/.github" "$doc/fuzz" "$doc/reports" "$doc/sim" 2>/dev/null || : # files of others may be in them
 }
 
@@ -98,6 +101,16 @@ END
     [ "$doc" != "$data/doc/fencepost" ] || target=../../fencepost/scenarios
     [ -e "$doc/scenarios" ] || ln -s "$target" "$doc/scenarios"
 
+    # A command line that names only the older folders, such as bindir, may have no right to write below the prefix.
+    if [ -f "$BUILD/libfencepost.a" ] && mkdir -p "${pc%/*}" 2>/dev/null && [ -w "${pc%/*}" ]; then
+        put "$archive" cat "$BUILD/libfencepost.a"
+        put "$header" cat model/native/fencepost.h
+        put "$pc" sh model/scripts/pkg_config.sh "$(absolute "$TO_INCLUDE")" "$(absolute "$TO_LIB")"
+    else
+        echo "libfencepost.a is not installed. Only nodes in C need it; it takes objcopy, and a libdir to write to." >&2
+    fi
+    for file in model/native/examples/*; do put "$data/fencepost/c-nodes/${file##*/}" cat "$file"; done
+
     put "$man" built manual "$library"
     put "$bash" built completion bash
     put "$zsh" built completion zsh
@@ -112,7 +125,7 @@ END
 }
 
 uninstall_all() {
-    rm -f "$bin/fencepost" "$man" "$bash" "$zsh" "$fish"
+    rm -f "$bin/fencepost" "$man" "$bash" "$zsh" "$fish" "$archive" "$header" "$pc"
     remove_data
     rmdir "$doc" "$data/fencepost" 2>/dev/null || :
 }

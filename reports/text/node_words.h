@@ -12,6 +12,8 @@
 bool node_words(struct text *t, const struct model_plan *p, const struct record *r);
 /* "term 2, index 7": what a `sends` carries. It is empty for other events. */
 struct text message_fields(const struct model_plan *p, const struct record *r);
+/* The line that a node in C logs, or how it dies. message_fields() gives that too. */
+struct text native_words(const struct model_plan *p, const struct record *r);
 /* Of a `finds-false` event: its condition, and the values in it, as in `x = 3, my.term = 1`. Empty for other events. */
 struct text false_condition(const struct sim_plan *plan, const struct record *r);
 struct text false_variables(const struct model_plan *p, const struct record *r);

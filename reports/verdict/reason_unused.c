@@ -35,7 +35,12 @@ static bool has_verb(const struct run *r, uint16_t verb)
 }
 
 bool reason_nobody_led(const struct run *r) { return r->model.leadership != 0 && !has_verb(r, V_TAKES_LEAD); }
-bool reason_nobody_decided(const struct run *r) { return r->model.decisions > 0 && !has_verb(r, V_DECIDES); }
+/* C code that leads need not be meant to decide. */
+bool reason_nobody_decided(const struct run *r)
+{
+    return r->model.decisions > 0 && !has_verb(r, V_DECIDES) &&
+           !(plan_is_opaque(&r->model) && has_verb(r, V_TAKES_LEAD));
+}
 
 static bool line_has_event(const struct run *r, uint32_t line)
 {

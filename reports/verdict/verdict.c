@@ -187,6 +187,10 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "[?{}]", r->line != 0, r->line);
     else if (strcmp(word, "condition") == 0)
         SAY(t, "{}", false_condition(f->plan, r));
+    else if (strcmp(word, "died") == 0)
+        SAY(t, "[?died in its C code]", r->verb == V_DIES);
+    else if (strcmp(word, "death") == 0)
+        SAY(t, "{}", f->run == NULL ? (struct text){0} : native_words(&f->run->model, r));
     else if (strcmp(word, "variables") == 0)
         SAY(t, "{}", f->run == NULL ? (struct text){0} : false_variables(&f->run->model, r));
     else

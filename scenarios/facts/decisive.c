@@ -418,6 +418,8 @@ struct decisive decisive_in_run(const struct slice *k, const struct violation *v
 struct decisive decisive_at(const struct slice *k, const struct violation *v, uint32_t record)
 {
     const struct steps *s = k->s;
+    if (step_record(s, record)->verb == V_RECEIVED)
+        return (struct decisive){.kind = DECISIVE_DEPARTURE, .record = record, .message = slice_sending_of(s, record)};
     const struct quorum own = quorum_of(s, record);
     const uint32_t step = s->step_of[record - 1];
     struct decisive d = miscounted(s, &own);

@@ -16,6 +16,8 @@ void slice_follow_silence(struct slice *k, uint32_t renewal, uint32_t expiry, ui
 /* Whether an instruction uses a variable that another assigns. */
 bool slice_uses_result(const struct model_plan *p, const struct instr *user, const struct instr *assigner);
 
+void slice_follow_native(struct slice *k, uint16_t client, uint32_t record, uint32_t distance); /* slice_native.c */
+
 /* slice_nodes.c */
 void slice_follow_node(struct slice *k, struct slice_member step);
 void slice_follow_message(struct slice *k, struct slice_member received);

@@ -92,7 +92,7 @@ static bool is_shared_read(const struct compile *c, const char *name)
 
 static void warn_of_unread_shared(struct compile *c, const char *name)
 {
-    if (is_shared_read(c, name))
+    if (is_shared_read(c, name) || plan_is_opaque(&c->out->model))
         return;
     for (const struct token *t = c->s->src.tokens.row; t < LIST_END(&c->s->src.tokens); t++) {
         if (!token_is(t, "let") || !token_is(&t[1], "my") || t[2].kind != T_DOT || !token_is(&t[3], name))

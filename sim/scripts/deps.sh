@@ -32,6 +32,9 @@ wants_test() {
     can_wasm || want lld wasi-libc "$(runtime_package -wasm32)"
     have lcov || want lcov
     have python3 || { have zip && have unzip; } || want zip unzip
+    have pkg-config || want pkgconf
+    have c++ || want g++
+    [ -f /usr/include/raft.h ] || want libraft-dev
     have mandoc || want mandoc
     have groff || want groff-base
     have man || want man-db
@@ -64,6 +67,7 @@ wants_ci() {
     have python3 || want python3
     have chromium || have chromium-browser || have google-chrome || want chromium
     have npm || want npm
+    have gdb || want gdb
     have valgrind || want valgrind
     have clang-format || want clang-format
 }
@@ -75,6 +79,7 @@ wants_nightly() {
     have qemu-s390x || want qemu-user
     have dpkg-shlibdeps || want dpkg-dev
     have patroni || want python3-etcd patroni # its service starts only if it has been configured
+    have llvm-objcopy || want llvm
     have lintian || want lintian
     [ -x /usr/sbin/mariadbd ] || want mariadb-server-core
     have mariadb || want mariadb-client-core

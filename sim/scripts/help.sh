@@ -20,7 +20,7 @@ if [ "${ALL:-no}" != yes ]; then
 fi
 cat <<END
 
-make install          also takes bindir, datadir, mandir, docdir, DESTDIR, PLAYGROUND=no
+make install          also takes bindir, libdir, includedir, datadir, mandir, docdir, DESTDIR, PLAYGROUND=no
 make installcheck     run the installed library with the installed program
 make check            test the built program, in about two minutes
 make test PART=all    add the slow tests and the sanitizers
@@ -43,6 +43,7 @@ make shortcuts        break each shortcut of the search, and check that the test
 make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)
 make bench-instructions  count instructions with callgrind; bench-fuzz: the speed of libFuzzer
 make bench-check      check and fuzz beside another clone: OLD=FOLDER
+make bench-native     nodes in C, beside a plain random loop
 make bench-real       a run of real programs, beside the same programs outside the engine; and in a large project
 make bench-peers      install ns-3, SystemC and Spin with apt, and compare their speed with ours; ONLY=paxos: five bugs, beside Spin
 make top              the ten longest functions

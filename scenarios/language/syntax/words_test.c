@@ -28,14 +28,14 @@ static const char *world_of(const struct word *w, const char *line)
     return text;
 }
 
-/* Problems of an example may only be that it declares a name that nothing uses. */
+/* Problems of an example may only be that it declares a name that nothing uses, or needs a node in C. */
 static void check_example(const struct word *w, const char *text)
 {
     struct diags d;
     struct scenario *s = scenario_parse(text, strlen(text), "test.fence", NULL, 0, &d);
     scenario_free(s);
     for (uint32_t i = 0; i < d.n; i++)
-        if (strstr(d.row[i].text, "is never used") == NULL)
+        if (strstr(d.row[i].text, "is never used") == NULL && strstr(d.row[i].text, "your own C code") == NULL)
             test_failed(__FILE__, __LINE__, "%s: %s: %u: %s", w->name, w->example, d.row[i].line, d.row[i].text);
 }
 
@@ -96,7 +96,7 @@ static uint64_t add_plan(uint64_t h, const struct compiled *c)
     ADD_ROWS(p->cells, p->n_cells), ADD_ROWS(p->servers, p->n_servers), ADD_ROWS(p->replica_sets, p->n_replica_sets);
     ADD_ROWS(p->code, p->n_code), ADD_ROWS(p->exprs, p->n_exprs), ADD_ROWS(p->handlers, p->n_handlers);
     ADD_ROWS(p->opens, p->n_opens), ADD_ROWS(p->identity, sim->n_processes), ADD_ROWS(c->mays, n_allowing(c)),
-        ADD_ROWS(c->nots, c->n_nots), ADD(c->n_also);
+        ADD_ROWS(c->nots, c->n_nots), ADD(c->n_also), ADD(c->n_nots);
     ADD_ROWS(p->replicas, p->n_replicas), ADD_ROWS(p->clients, p->n_clients);
     ADD(sim->link_default), ADD(sim->horizon), ADD(p->removed), ADD(p->lease_clock), ADD(p->token_mode);
     ADD(p->count_mode), ADD(p->stated), ADD(c->violates), ADD(c->signs), ADD(c->lasts_until);

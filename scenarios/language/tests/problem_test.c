@@ -257,7 +257,8 @@ TEST("slips in faults and triggers are told where they stand")
          "heals, loses, holds, delays, duplicates, reorders, slows, recovers, jumps, drifts, slews, restores, resets "
          "..."},
         {"may explode w1", "1:5: unknown fault that may happen 'explode'; expected pause, suspend, crash, partition, "
-                           "cut, delay, reorder, drop, duplicate, reset, timeout, slow, step or drift"},
+                           "cut, delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
+                           "step or drift"},
         {"may drift up to 5s", "1:17: expected a rate, as in +200ppm, found '5s'"},
         {"at most three faults", "1:9: expected a number of faults, found 'three'"},
         {"at 5s:\n  heal", "1:1: this statement takes no indented lines; continue on the same line after ':'"},

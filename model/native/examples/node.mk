@@ -1,0 +1,43 @@
+# Builds and tests a node in C. For other files: make NODE='a.c b.c' SCENARIO=mine.fence
+#
+#   make fuzz        searches on all cores, and writes a finding to found.fence
+#   make coverage    names the lines that only faults reach, and those that nothing reached. It needs lcov
+#   make libfuzzer   searches with libFuzzer, which the coverage of your code guides. It needs clang
+NODE ?= election.c
+SCENARIO ?= election.fence
+CFLAGS ?= -O2 -g
+RUNS ?= 20000
+OUT ?= coverage
+FENCEPOST_FLAGS ?= $(shell pkg-config --cflags --libs fencepost)
+SOURCES = $(NODE) $(FENCEPOST_FLAGS) $(LDLIBS)
+CHOSEN = $(SCENARIO) $(CASE:%=--case %)
+SETTINGS = FENCEPOST_SCENARIO=$(SCENARIO) FENCEPOST_CASE=$(CASE) FENCEPOST_FIND=$(FIND)
+
+my-sim: $(NODE)
+	$(CC) $(CFLAGS) $(SOURCES) -o $@
+
+fuzz: my-sim
+	./my-sim fuzz $(CHOSEN) $(FIND:%=--find %) -o found.fence
+
+libfuzzer: my-sim
+	clang $(CFLAGS) -fsanitize=fuzzer $(SOURCES) -o my-fuzzer
+	@rm -f found.input && mkdir -p corpus && $(SETTINGS) FENCEPOST_SEEDS=corpus ./my-fuzzer
+	$(SETTINGS) ./my-fuzzer -runs=$(RUNS) -seed=1 -verbosity=0 -exact_artifact_path=found.input corpus || \
+	    { [ ! -f found.input ] || ./my-sim shrink $(CHOSEN) $(FIND:%=--find %) found.input -o found.fence; false; }
+
+# Status 1 is a finding. A search ends at its first one, so it reaches most in a case that holds.
+coverage:
+	@mkdir -p $(OUT)/counts && rm -f $(OUT)/counts/*.gc*
+	$(CC) $(CFLAGS) -O0 --coverage $(SOURCES) -o $(OUT)/counts/sim
+	@$(OUT)/counts/sim run $(CHOSEN) >/dev/null || [ $$? -eq 1 ]
+	@lcov -q -c -d $(OUT)/counts -t run -o $(OUT)/run.info && rm $(OUT)/counts/*.gcda
+	@$(OUT)/counts/sim fuzz $(CHOSEN) -j 1 -n $(RUNS) -o $(OUT)/found.fence || [ $$? -eq 1 ]
+	@lcov -q -c -d $(OUT)/counts -t fuzz -o $(OUT)/fuzz.info
+	@genhtml -q --show-details -o $(OUT) $(OUT)/run.info $(OUT)/fuzz.info
+	@awk -F '[:,]' '/^SF:/ { file = substr($$0, 4) } \
+	    /^DA:/ && NR == FNR { ran[file, $$2] = $$3 > 0 } \
+	    /^DA:/ && NR > FNR && !ran[file, $$2] { print file ":" $$2 ": " ($$3 > 0 ? "only faults reach" : "nothing reached") " this line" }' \
+	    $(OUT)/run.info $(OUT)/fuzz.info | tee $(OUT)/lines.txt
+	@echo "Open $(OUT)/index.html"
+
+.PHONY: fuzz libfuzzer coverage

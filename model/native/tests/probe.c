@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * probe.c - a node for the tests, in the part of C that is also C++. The scenario's my.act chooses what it does.
+ * It misbehaves only after a restart, so that a search has to find that.
+ */
+#include <assert.h>
+#include <fencepost.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum act {
+    SEGFAULT = 1,
+    ASSERTS,
+    LOOPS,
+    EXITS,
+    RECURSES,
+    OVERRUNS,
+    OVERFLOWS,
+    BAD_NODE,
+    SPINS,
+    USES_GLOBAL,
+    TWO_BUGS,
+    DIES_IN_STOP,
+    SYNCS,
+    LEASES,
+    WRITES
+};
+
+struct node {
+    int me, act, starts;
+};
+
+int sim_step(int depth); /* the library has such a name too */
+int sim_step(int depth)  /* NOLINT(misc-no-recursion) */
+{
+    volatile char room[100] = {1};
+    return depth < 0 ? 0 : sim_step(depth + 1) + room[depth % 100];
+}
+
+/* NOLINTBEGIN(clang-analyzer-*) */
+static void misbehave(struct node *n)
+{
+    static int calls;
+    int *volatile nowhere = NULL;
+    volatile int large = INT_MAX;
+    switch (n->act) {
+    case SEGFAULT: *nowhere = 1; break;
+    case ASSERTS: assert(n->starts == 1); break;
+    case LOOPS:
+        while (large != 0) {
+        }
+        break;
+    case EXITS: exit(0);
+    case RECURSES: large = sim_step(0); break;
+    case OVERRUNS: large = n[1].me; break;
+    case OVERFLOWS: large = large + 1; break;
+    case BAD_NODE: fencepost_send(7, 0, NULL, 0); break;
+    case SPINS:
+        while (fencepost_wall() > 0) {
+        }
+        break;
+    case USES_GLOBAL:
+        calls++;
+        fencepost_send(0, 0, &calls, sizeof calls);
+        break;
+    case TWO_BUGS:
+        assert(n->starts != 2);
+        assert(n->starts != 3);
+        break;
+    default: break;
+    }
+}
+/* NOLINTEND(clang-analyzer-*) */
+
+static void *start(int me, int nodes, const void *disk, size_t size)
+{
+    struct node *n = (struct node *)calloc(1, sizeof *n);
+    n->me = me;
+    n->act = (int)fencepost_get("act", 0);
+    if (size > 0)
+        memcpy(&n->starts, disk, sizeof n->starts);
+    fencepost_log("<b>start</b> %d of %d nodes, id %llx", ++n->starts, nodes, (unsigned long long)fencepost_random());
+    fencepost_disk_write(0, &n->starts, sizeof n->starts);
+    if (n->act == SYNCS)
+        fencepost_disk_sync_async();
+    else
+        fencepost_disk_sync();
+    fencepost_set_timer(3, 100 * FENCEPOST_MS + 1000 * FENCEPOST_MS * me);
+    fencepost_set_timer(4, 0);
+    fencepost_cancel_timer(4);
+    return n;
+}
+
+static void on_timer(void *state, int timer)
+{
+    struct node *n = (struct node *)state;
+    assert(timer == 3);
+    if (n->starts > 1)
+        misbehave(n);
+    if (n->act == LEASES || n->act == WRITES)
+        fencepost_lead_for(n->me + 1, 900 * FENCEPOST_MS);
+    if (n->act == WRITES)
+        fencepost_yield(10 + n->me);
+}
+
+static void on_message(void *state, int from, int kind, const void *bytes, size_t size) {}
+static void on_synced(void *state) { fencepost_log("synced"); }
+static void on_resumed(void *state) { fencepost_log("refused %d", (int)fencepost_get("refused", 0)); }
+
+static void stop(void *state)
+{
+    const struct node *n = (struct node *)state;
+    assert(n->act != DIES_IN_STOP || n->starts == 1);
+    free(state);
+}
+
+void fencepost_setup(struct fencepost_node *node)
+{
+    node->start = start;
+    node->stop = stop;
+    node->timer = on_timer;
+    node->message = on_message;
+    node->synced = on_synced;
+    node->resumed = on_resumed;
+    node->has_terms = true;
+    fencepost_declare_message(0, "note");
+    fencepost_declare_timeout(900 * FENCEPOST_MS, 900 * FENCEPOST_MS);
+}

@@ -1,0 +1,65 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# Nodes in C with C++, sanitizers, gdb, lcov, libFuzzer and libraft.
+# Slow: it links many programs, and waits for an endless loop.
+. sim/tests/outside.sh
+# shellcheck source=model/native/tests/building.sh
+. "$tree/model/native/tests/building.sh"
+probe_c=$tree/model/native/tests/probe.c examples=$tree/model/native/examples
+
+has() { command -v "$1" >/dev/null || { skip "there is no $1" && false; }; }
+
+name="the library exports only its own names"
+nm -g --defined-only "$PKG_CONFIG_PATH/libfencepost.a" |
+    awk 'NF == 3 && $3 !~ /^_?(main$|fencepost_|LLVMFuzzer|__)/' >out
+prints_nothing
+
+if has c++; then
+    build c++ -x c++ "$probe_c" -x none
+    dies LOOPS 'did not return'
+    dies RECURSES 'stack overflow'
+    dies SPINS 'at most 100000 calls'
+fi
+for compiler in gcc clang; do
+    has $compiler || continue
+    build $compiler -g -fsanitize=address,undefined "$probe_c"
+    dies OVERRUNS 'heap-buffer-overflow'
+    dies OVERFLOWS 'signed integer overflow'
+done
+
+"$plain" new c-election >out
+build "${CC:-cc}" -g election.c
+check "fuzz writes a finding" 1 fuzz election.fence --find split-brain -o found.fence
+if has gdb; then
+    check "it has the same digest under gdb" 0 run --json found.fence
+    gdb -batch -nx -ex 'tbreak on_message' -ex 'run run --json found.fence >debugged' -ex continue ./sim >err 2>&1
+    complains 'Temporary breakpoint 1, on_message'
+    same out debugged
+fi
+if has lcov; then
+    name="make coverage names the lines that only faults reach, and those that nothing reached"
+    MAKEFLAGS='' make -s coverage CASE=fixed RUNS=2000 >out 2>err
+    says "election.c:$(sed -n '/memcpy(&n->saved/=' election.c): only faults reach this line"
+    says 'nothing reached this line'
+    is_there coverage/index.html
+fi
+if has clang; then
+    name="libFuzzer finds the split-brain"
+    rm found.fence
+    MAKEFLAGS='' make -s libfuzzer FIND=split-brain RUNS=500000 >out 2>err
+    check "and its finding replays" 0 run found.fence
+    says one-leader-per-term
+fi
+name=libraft
+case $(pkg-config --modversion raft 2>err) in
+0.15.*)
+    build "${CC:-cc}" -O2 "$examples/libraft.c" -lraft
+    check "libraft holds without faults, and loses an entry with them" 0 run "$examples/libraft.fence" \
+        "$examples/lost-entry.fence"
+    samples || check "a search finds that" 1 fuzz "$examples/libraft.fence" --find agreement -o found.fence
+    ;;
+*) skip "there is no libraft 0.15" ;;
+esac
+
+conclude

@@ -1,0 +1,68 @@
+#!/bin/sh
+# make bench-native: nodes in C in Fencepost, and in a plain random loop (peers/random_loop.c). CPU time on one core.
+# Each time is the median of five seeds. LIBRAFT=yes adds libraft, and takes minutes.
+set -eu
+examples=model/native/examples
+work=$BUILD/bench-native
+mkdir -p "$work"
+
+build() { # SOURCE LIBRARY...
+    $CC -O2 -Imodel/native "$@" "$BUILD/libfencepost.a" -o "$work/sim"
+    $CC -O2 -Imodel/native sim/bench/peers/random_loop.c "$@" -o "$work/loop"
+}
+
+# Prints the milliseconds and the status of a command. Only bash's `time` is exact enough.
+cpu() {
+    bash -c 'TIMEFORMAT="%3U %3S"; time { "$@" >/dev/null 2>&1; } 2>/dev/null; echo $?' bash "$@" 2>&1 |
+        awk 'NR == 1 { ms = ($1 + $2) * 1000 } END { print ms, $1 }'
+}
+
+ours() { cpu "$work/sim" fuzz "$work/s.fence" --case "$case" --find "$rule" -j 1 -n "$1" --seed "$2"; }
+loop() { cpu "$work/loop" "$1" "$2" "$nodes" "$until"; }
+
+# The loop cannot shrink. So this finds out which schedule fails, and then times the search up to the one before.
+unshrunk() {
+    status=0
+    "$work/sim" fuzz "$work/s.fence" --case "$case" --find "$rule" -n "$1" --seed "$2" --steps 1 --json \
+        >"$work/answer" 2>/dev/null || status=$?
+    before=$(grep -o '"schedules":[0-9]*' "$work/answer" | awk -F : 'NR == 1 { print ($2 > 1 ? $2 - 1 : 1) }')
+    echo "$(ours "$before" "$2" | cut -d ' ' -f 1) $status"
+}
+
+median() { # ours|unshrunk|loop RUNS
+    for seed in 1 2 3 4 5; do "$1" "$2" $seed; done | sort -n |
+        awk 'NR == 3 { ms = $1 } $2 == 1 || $2 > 128 { found++ } END { printf "%6d ms, %d of 5", ms, found }'
+}
+rate() { "$1" "$2" 1 | awk -v n="$2" '{ print $2 ? "status " $2 : int(n * 1000 / $1) " a second" }'; }
+row() { printf '%-36s %20s %20s %20s\n' "$@"; }
+
+election() { # NODES SED-SCRIPT
+    nodes=$1 until=1000 case=fixed rule=one-leader-per-term
+    sed "$2" $examples/election.c >"$work/node.c"
+    sed "s/n0 n1 n2/$(seq -f 'n%g' -s ' ' 0 $((nodes - 1)))/" $examples/election.fence >"$work/s.fence"
+    build "$work/node.c"
+}
+
+planted() { # NAME NODES SED-SCRIPT
+    election "$2" "$3"
+    row "$1" "$(median unshrunk 200000)" "$(median loop 2000000)" "$(median ours 200000)"
+}
+
+row '' Fencepost 'the loop' 'Fencepost, shrunk'
+election 3 ''
+row 'schedules of the correct election' "$(rate ours 100000)" "$(rate loop 100000)"
+planted 'a voter does not sync' 3 's/fencepost_get("sync-vote", 0)/0/'
+planted 'a candidate does not sync' 3 '/^    fencepost_disk_sync/d'
+planted 'a restart forgets the vote' 3 's/n->saved.term, n->saved.voted/n->saved.term, NOBODY/'
+planted 'an old vote counts' 3 's/term < n->saved.term/(& \&\& kind != VOTE)/
+    s/fencepost_lead(term)/fencepost_lead(n->saved.term)/'
+planted 'a vote counts twice' 5 '/n->voters |=/d'
+planted 'the votes of a lost election count' 5 's/n->votes = 1;/n->votes += n->votes == 0;/'
+
+[ "${LIBRAFT:-no}" = yes ] || exit 0
+nodes=3 until=10000 case=today rule=one-leader-per-term
+cp $examples/libraft.fence "$work/s.fence"
+build $examples/libraft.c -lraft
+row 'schedules of libraft' "$(rate ours 1000)" "$(rate loop 1000)"
+rule=agreement
+row 'the lost entry of libraft' "$(median unshrunk 100000)" "$(median loop 300000)"
