@@ -19,9 +19,9 @@ EMBED_PAGE(embedded_check_css, "check/check.css");
 EMBED_PAGE(embedded_index_js, "site/index.js");
 EMBED_PAGE(embedded_lesson_css, "site/lesson.css");
 EMBED_PAGE(embedded_survey_css, "survey/survey.css");
-EMBED_PAGE(embedded_design_css, "survey/design.css");
-EMBED_PAGE(embedded_coverage_css, "coverage/coverage.css");
-EMBED_PAGE(embedded_covered_lines_js, "coverage/covered_lines.js");
+EMBED_PAGE(embedded_design_css, "coverage/design.css");
+EMBED_PAGE(embedded_coverage_css, "counts/coverage.css");
+EMBED_PAGE(embedded_covered_lines_js, "counts/covered_lines.js");
 
 /* Lessons as they were handed out earlier. Solutions to them are still graded, so they never change. Those of language
  * 1 have the names of today's, and the .key files beside them are the released answers, for the tests. */

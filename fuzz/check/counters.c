@@ -9,7 +9,7 @@
  */
 #include <stdlib.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 
 #define PROBE_WORK (UINT64_C(2) * GLANCE_WORK) /* to find the faults that move a counter */
 #define FOLLOW_WORK (UINT64_C(16) * GLANCE_WORK)

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/player.h"
 #include "model/program/summary.h"
 #include "scenarios/runner/encoding.h"

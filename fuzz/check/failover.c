@@ -8,7 +8,7 @@
  */
 #include <stdlib.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/player.h"
 #include "model/program/graph.h"
 #include "model/program/summary.h"

@@ -8,7 +8,7 @@
 #ifndef FENCEPOST_FUZZ_JOB_H
 #define FENCEPOST_FUZZ_JOB_H
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/workers/worker.h"
 
 struct job {

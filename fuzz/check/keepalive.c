@@ -12,7 +12,7 @@
  * A cut that holds messages lasts only up to `near`: TCP does not repeat a message for hours.
  * A `may` line with a longer `up to` switches it off.
  */
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/menu.h"
 
 static bool has_length(const struct offer *o)

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/sample.h"
 
 #define PROCESSES_SEEN 64 /* see query_at_line() */

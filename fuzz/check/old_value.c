@@ -8,7 +8,7 @@
  */
 #include <string.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/sample.h"
 
 enum { WRITES_TRIED = 4 };

@@ -2,7 +2,7 @@
  *
  * reached.c - which handlers and branches the runs of a search came to, and which requirements they put to the test.
  */
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "model/program/graph.h"
 #include "model/program/summary.h"
 

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "model/program/summary.h"
 #include "model/tables/statement.h"
 

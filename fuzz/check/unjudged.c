@@ -9,7 +9,7 @@
  * "At least once" also holds if only the first of two mails is sent. So each single execution is taken out of the run
  * without faults too. Then a requirement must break, unless the place ends the same without it.
  */
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 
 struct mutant {
     struct omission omission; /* first, so that the plan's pointer leads here */

@@ -12,7 +12,7 @@
  */
 #include <stdio.h>
 
-#include "fuzz/check/check_part.h"
+#include "fuzz/check/cell_search.h"
 #include "fuzz/explain/trial.h"
 #include "model/program/summary.h"
 #include "model/queries/query.h"

@@ -46,7 +46,7 @@ static bool finds_answer(struct checked *k, uint32_t case_index, uint64_t events
 }
 
 void checked_advice(struct text *t, const struct loaded *l, const struct options *o, const struct compiled *c,
-                    const struct text *otherwise)
+                    const struct text *otherwise, bool (*is_acceptable)(const struct loaded *, const struct fix_told *))
 {
     uint32_t case_index = (uint32_t)scenario_case_find(l->scenario, c->name);
     struct loaded as_read = *l;
@@ -56,6 +56,14 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     if (k == NULL)
         return;
     bool answered = finds_answer(k, case_index, events_allowed(&c->model));
+    if (answered && k->fix.text != NULL && !is_acceptable(&as_read, &k->fix.told)) {
+        SAY(t,
+            "\nNo fix is shown, because this lesson is to be fixed by changing only line {}. To test yours: fencepost "
+            "run --grade {:shell}\n",
+            scenario_change(as_read.scenario), l->file.path);
+        checked_free(k);
+        return;
+    }
     if (!answered || k->fix.text == NULL)
         SAY(t, "{}", otherwise);
     text_char(t, '\n');

@@ -77,4 +77,6 @@ int finding_put(const struct finding_told *f, struct text *said);
 /* Whether the rule asks that something gets done in time. */
 bool is_deadline(const struct model_plan *p, uint32_t rule);
 
+const char *finding_death(const struct run *r); /* of its first node in C that dies; NULL: none does, or r is NULL */
+
 #endif

@@ -7,9 +7,9 @@
  */
 #include "reports/cli/looking.h"
 #include "reports/commands/grade_command.h"
-#include "reports/coverage/coverage.h"
-#include "reports/coverage/covered_lines.h"
-#include "reports/survey/design_report.h"
+#include "reports/counts/coverage.h"
+#include "reports/counts/covered_lines.h"
+#include "reports/coverage/design_report.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
 

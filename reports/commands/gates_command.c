@@ -4,7 +4,7 @@
  */
 #include "fuzz/explain/gates.h"
 #include "reports/cli/looking.h"
-#include "reports/coverage/search_report.h"
+#include "reports/counts/search_report.h"
 #include "reports/text/json.h"
 #include "sim/types/arena.h"
 

@@ -4,7 +4,7 @@
  * one came. With -o it is a page, which has the gates table and its survival curves too.
  */
 #include "reports/cli/looking.h"
-#include "reports/coverage/search_report.h"
+#include "reports/counts/search_report.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

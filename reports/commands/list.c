@@ -6,7 +6,7 @@
 
 #include "fuzz/schedules/split_brain.h"
 #include "reports/cli/front.h"
-#include "reports/coverage/coverage.h"
+#include "reports/counts/coverage.h"
 
 #include "reports/embedded.h"
 #include "reports/text/template.h"

@@ -140,7 +140,7 @@ static void put_gates(struct text *t)
 static void put_invariants(struct text *t)
 {
     text_add(t, ".Ss Rules\n");
-    roff_prose(t, "Every run is checked against these rules. A failure or a broken protocol rule decides the verdict. "
+    roff_prose(t, "Every run is checked against these rules. A failure or a broken promise decides the verdict. "
                   "A warning shows a risk, and counts only if the case or `--find` names it. `--find split-brain` "
                   "means single-grant, one-leader-per-term, single-primary, single-holder and single-actor together.");
     text_add(t, ".Bl -tag -width Ds\n");

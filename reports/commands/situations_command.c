@@ -5,7 +5,7 @@
  * With -o it is a page. Its links lead to where `fencepost report` puts the pages of the same files, in the same
  * folder.
  */
-#include "reports/coverage/coverage.h"
+#include "reports/counts/coverage.h"
 
 static int complain_contradiction(const struct covered *c)
 {

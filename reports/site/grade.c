@@ -8,11 +8,15 @@
  *   3. Where the line is the case's own, it takes away no gate that it did not, and takes none away in another manner.
  *   4. The case holds, everything that is expected of it is true, and none of what the lesson says that it breaks does.
  *   5. The same is true of each hidden run (hidden_run.h), with the student's line in it.
+ *   6. A short search, with a fixed seed and the lesson's `may` lines, does not bring the lesson's failure back.
  *
  * What the file itself says of its case is no proof: (4) asks the run, by the lesson's own words.
  */
 #include "reports/site/grade.h"
 
+#include "fuzz/schedules/found.h"
+#include "fuzz/search/goal.h"
+#include "fuzz/search/search.h"
 #include "reports/embedded.h"
 #include "reports/page/page.h"
 #include "reports/site/hidden_run.h"
@@ -74,14 +78,31 @@ static void tell_difference(struct text *t, const struct scenario *given, const 
 
 /* --- the cases that stay --------------------------------------------------------------------------------------- */
 
+/* Where the lesson has one decision, an index in the student's line does not make several of it. */
+static void decide_like(const struct compiled *given, struct compiled *c)
+{
+    struct instr *code = (struct instr *)c->model.code; /* this plan is the grader's own */
+    for (uint32_t pc = 0; given->model.decisions == 1 && pc < c->model.n_code; pc++)
+        if (code[pc].op == OP_DECIDE)
+            code[pc].token_expr = NONE32;
+}
+
+/* The lesson says what is judged, whatever the student's line says. Wrong results count too. */
+static void judge_like(const struct compiled *given, struct compiled *c)
+{
+    c->signs |= given->signs | (threshold_rules(given, THRESHOLD_GRADER) & RULES_OF_RESULTS);
+    decide_like(given, c);
+}
+
 /* Runs a case that was handed in; NULL: *status says why, or it does not compile, which was told. */
-static struct run *play(const struct loaded *l, const char *name, rule_set signs, struct compiled **c, int *status)
+static struct run *play(const struct loaded *l, const char *name, const struct compiled *like, struct compiled **c,
+                        int *status)
 {
     const struct run_options plain = {.plain = true};
     int32_t i = scenario_case_find(l->scenario, name);
     *c = i < 0 ? NULL : front_compile(l, (uint32_t)i, 0, 0, status);
-    if (*c != NULL)
-        (*c)->signs |= signs;
+    if (*c != NULL && like != NULL)
+        judge_like(like, *c);
     struct run *r = *c == NULL ? NULL : run_case(*c, &plain);
     if (*c != NULL && r == NULL)
         *status = front_worse(*status, front_no_memory());
@@ -111,7 +132,7 @@ static int compare_case(struct graded *g, const struct scenario *given, uint32_t
     const char *name = scenario_case_name(given, i);
     if (!given_digest(given, i, &wanted))
         return front_no_memory();
-    struct run *r = play(handed_in, name, 0, &c, &status);
+    struct run *r = play(handed_in, name, NULL, &c, &status);
     if (r != NULL && r->digest != wanted) {
         g->grade = GRADE_OTHER_RUN;
         SAY(&g->why, "case {:shown} runs differently now; your line must apply only to case {:shown}", name,
@@ -155,12 +176,6 @@ static bool names(const struct compiled *given, uint32_t invariant)
         if (given->expected[k].invariant == invariant)
             return true;
     return false;
-}
-
-/* What the grader counts beyond the verdict of `run`. */
-static rule_set signs_of_grader(const struct compiled *given)
-{
-    return threshold_rules(given, THRESHOLD_GRADER) & RULES_OF_RESULTS;
 }
 
 /* The first violation that fails the lesson; NONE32: there is none. */
@@ -225,7 +240,7 @@ static int judge_case(struct graded *g, const struct scenario *given, const stru
     ASSERT(wanted != NULL || diags.no_memory);
     if (wanted == NULL)
         return front_no_memory();
-    struct run *r = play(handed_in, scenario_case_name(given, i), signs_of_grader(wanted), &c, &status);
+    struct run *r = play(handed_in, scenario_case_name(given, i), wanted, &c, &status);
     if (r != NULL)
         judge_visible_run(g, wanted, handed_in, r);
     run_free(r);
@@ -270,7 +285,7 @@ static int judge_hidden_run(struct graded *g, const struct compiled *wanted, str
     int32_t i = s == NULL ? -1 : scenario_case_find(s, wanted->name);
     struct compiled *c = i < 0 ? NULL : scenario_compile(s, (uint32_t)i, 0, 0, &diags);
     if (c != NULL)
-        c->signs |= signs_of_grader(wanted);
+        judge_like(wanted, c);
     struct run *r = c == NULL ? NULL : run_case(c, NULL);
     bool no_memory = c == NULL ? diags.no_memory : r == NULL;
     if (r == NULL || !r->as_expected || first_broken(wanted, r) != NONE32) {
@@ -281,6 +296,47 @@ static int judge_hidden_run(struct graded *g, const struct compiled *wanted, str
     run_free(r);
     compiled_free(c);
     scenario_free(s);
+    return no_memory ? front_no_memory() : STATUS_GOOD;
+}
+
+enum { SEARCH_SEED = 1, SEARCH_SCHEDULES = 1500, SEARCH_MEMORY = 16 << 20 };
+
+static int judge_by_search(struct graded *g, const struct compiled *wanted, const char *answer, bool has_own_faults)
+{
+    static struct diags diags;
+    struct search_options how = {.seed = SEARCH_SEED,
+                                 .schedules = SEARCH_SCHEDULES,
+                                 .memory = SEARCH_MEMORY,
+                                 .arms = PORTFOLIO,
+                                 .workers = 1,
+                                 .narrow = true};
+    const struct goal goal = {.rules = RULE_BIT(wanted->expected[0].invariant)};
+    struct text source = {0};
+    struct space *sp = NULL;
+    struct search *search = NULL;
+    hidden_search_source(&source, wanted->scenario, answer, has_own_faults);
+    struct scenario *s = scenario_parse_loosely(text_c(&source), source.n, "search", NULL, 0, file_read_used, &diags);
+    const int32_t i = s == NULL ? -1 : scenario_case_find(s, wanted->name);
+    enum round_end end = ROUND_DONE;
+    if (i >= 0 && goal_open(&goal, s, (uint32_t)i, 0, 0, &diags, &sp, &how.wanted) == SPACE_OK) {
+        decide_like(wanted, &sp->c);
+        search = search_new(sp, &how);
+        end = search == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
+    }
+    while (end == ROUND_MORE)
+        end = search_round(search);
+    if (end == ROUND_FOUND) {
+        g->grade = GRADE_NOT_MENDED;
+        g->hidden = true;
+        SAY(&g->why,
+            "your line works in the lesson's own run, but other faults that its `may` lines allow still break {}",
+            culprit_name(sp, search->finding.culprit));
+    }
+    const bool no_memory = source.failed || diags.no_memory || end == ROUND_NO_MEMORY;
+    search_free(search);
+    space_free(sp);
+    scenario_free(s);
+    text_free(&source);
     return no_memory ? front_no_memory() : STATUS_GOOD;
 }
 
@@ -304,6 +360,9 @@ static int judge_hidden_runs(struct graded *g, const struct handout *today, stru
             status = judge_hidden_run(g, wanted, &h);
         }
     }
+    for (int own = 0; own <= 1 && status == STATUS_GOOD && !g->hidden && wanted->n_mays > 0 && wanted->n_expected > 0;
+         own++)
+        status = judge_by_search(g, wanted, text_c(answer), own == 1);
     hidden_run_free(&h);
     compiled_free(wanted);
     return status;

@@ -5,6 +5,7 @@
 #include "reports/site/hidden_run.h"
 
 #include "reports/embedded.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/tree.h"
 
 #define RUN "run "
@@ -38,13 +39,15 @@ struct copy {
     struct text *out;
     const struct scenario *lesson;
     const char *answer;
-    uint32_t next; /* index of a line */
+    const char *left_out; /* the first words of lines at the margin */
+    uint32_t next;        /* index of a line */
 };
 
-static bool is_about_own_run(const struct scenario *lesson, const struct line *line)
+static bool is_left_out(const struct copy *c, const struct line *line)
 {
-    const struct token *t = line_start(lesson, line);
-    return line->depth == 0 && (token_is(t, "ask") || token_is(t, "may") || line_expects(t));
+    const struct token *t = line_start(c->lesson, line);
+    return line->depth == 0 && t->kind == T_WORD && !token_is(&t[1], "most") &&
+           (word_among(t->text, c->left_out) || line_expects(t));
 }
 
 /* Copies lines up to the one that is `wanted`, and skips that. False: there is none, and all are copied. */
@@ -63,7 +66,7 @@ static bool copy_until(struct copy *c, const char *wanted)
                 add_line(c->out, answer, line_length(answer));
             }
             c->next = line->end;
-        } else if (is_about_own_run(c->lesson, line)) {
+        } else if (is_left_out(c, line)) {
             c->next = line->end;
         } else if (wanted != NULL && line_length(wanted) == n && memcmp(wanted, text, n) == 0) {
             return true;
@@ -76,7 +79,7 @@ static bool copy_until(struct copy *c, const char *wanted)
 
 bool hidden_run_next(struct hidden_run *h, const char **runs, const struct scenario *lesson, const char *answer)
 {
-    struct copy c = {.out = &h->source, .lesson = unexpanded(lesson), .answer = answer};
+    struct copy c = {.out = &h->source, .lesson = unexpanded(lesson), .answer = answer, .left_out = "ask may"};
     const char *line = *runs;
     while (!ends_run(line))
         line = line_after(line);
@@ -99,6 +102,12 @@ bool hidden_run_next(struct hidden_run *h, const char **runs, const struct scena
     (void)copy_until(&c, NULL);
     *runs = line;
     return true;
+}
+
+void hidden_search_source(struct text *out, const struct scenario *lesson, const char *answer, bool has_own_faults)
+{
+    struct copy c = {out, unexpanded(lesson), answer, has_own_faults ? "ask" : "ask at before after", 0};
+    (void)copy_until(&c, NULL);
 }
 
 void hidden_run_free(struct hidden_run *h)

@@ -31,5 +31,7 @@ const char *hidden_runs_of(const char *lesson);
  * with a newline. False: no run is left. h is zero at first, and to be freed after the last call. */
 bool hidden_run_next(struct hidden_run *h, const char **runs, const struct scenario *lesson, const char *answer);
 void hidden_run_free(struct hidden_run *h);
+/* The lesson with that answer, for a search: it keeps its `may` lines. */
+void hidden_search_source(struct text *out, const struct scenario *lesson, const char *answer, bool has_own_faults);
 
 #endif

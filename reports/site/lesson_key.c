@@ -74,6 +74,22 @@ static void replace_line(struct mended *m, const struct loaded *l)
     text_bytes(&m->source, line + n, l->file.n - (size_t)(line + n - l->bytes));
 }
 
+bool lesson_with_line(struct mended *m, const struct loaded *l, const char *path, const struct options *o,
+                      struct diags *diags)
+{
+    replace_line(m, l);
+    *diags = (struct diags){.no_memory = m->source.failed};
+    if (!m->source.failed)
+        m->l.scenario = scenario_parse_using(m->source.bytes, m->source.n, path, o->setting, o->n_settings,
+                                             file_read_used, diags);
+    m->l.file = l->file;
+    m->l.file.scenario = m->l.scenario;
+    m->l.file.source = m->l.bytes = m->source.bytes;
+    m->l.file.n = m->source.n;
+    m->l.file.path = path;
+    return m->l.scenario != NULL;
+}
+
 /* Plays the mended case. A key that mends nothing is as wrong as an expectation that fails. */
 static int play_mended(struct mended *m, const struct loaded *l, const struct options *o, const char *path)
 {
@@ -81,13 +97,7 @@ static int play_mended(struct mended *m, const struct loaded *l, const struct op
     int status = STATUS_GOOD;
     struct text name = {0};
     lesson_beside(&name, path, ".key");
-    m->l.scenario = scenario_parse_using(m->source.bytes, m->source.n, text_c(&name), o->setting, o->n_settings,
-                                         file_read_used, &diags);
-    m->l.file = l->file;
-    m->l.file.scenario = m->l.scenario;
-    m->l.file.source = m->l.bytes = m->source.bytes;
-    m->l.file.n = m->source.n;
-    m->l.file.path = text_c(&name);
+    (void)lesson_with_line(m, l, text_c(&name), o, &diags);
     if (m->l.scenario == NULL && !diags.no_memory) /* one line for one: the numbers are those of the scenario */
         front_complain("%s: with this line in the place of line %u of %s:", text_c(&name),
                        (unsigned)scenario_change(l->scenario), path);
@@ -112,10 +122,9 @@ int lesson_mend(struct mended *m, const struct loaded *l, const struct options *
     if (key == NULL)
         return status;
     take_key(&m->line, key, n);
-    replace_line(m, l);
     free(key);
     (void)text_c(&m->line); /* ends it */
-    if (m->line.failed || m->source.failed)
+    if (m->line.failed)
         return front_no_memory();
     return play_mended(m, l, o, path);
 }

@@ -24,5 +24,8 @@ struct mended {
 /* l needs a case to mend. m is zero at first, and to be freed in any case. Returns a status. */
 int lesson_mend(struct mended *m, const struct loaded *l, const struct options *o, const char *path);
 void mended_free(struct mended *m);
+/* Reads the lesson into m->l, with m->line as its line to change. False: diags says why not. */
+bool lesson_with_line(struct mended *m, const struct loaded *l, const char *path, const struct options *o,
+                      struct diags *diags);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "fuzz/check/check.h"
 #include "scenarios/embedded.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/tree.h"
 #include "scenarios/runner/encoding.h"
 
@@ -177,6 +178,9 @@ static bool is_ungraded(const struct stripping *x, uint32_t i)
 {
     const struct source *s = &x->solution;
     if (token_is(first_token(s, i), "source") && first_token(s, i)[1].kind == T_STRING)
+        return true;
+    if (s->lines.row[i].depth == 1 && first_token(s, i)->kind == T_WORD &&
+        word_among(first_token(s, i)->text, "lesson decided-by reach"))
         return true;
     if (begins_with(s, i, "case"))
         return names_added_case(x, statement(s, i) + 1);

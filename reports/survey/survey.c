@@ -10,9 +10,9 @@
 
 #include "reports/cli/json_errors.h"
 #include "reports/cli/looking.h"
+#include "reports/coverage/design_report.h"
 #include "reports/site/lesson_key.h"
 #include "reports/site/report.h"
-#include "reports/survey/design_report.h"
 #include "reports/survey/survey_part.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
@@ -155,19 +155,27 @@ static uint64_t cases_of(const struct survey *s, const struct scenario *file)
     return s->ends_only ? 1 | UINT64_C(1) << (scenario_cases(file) - 1) : ALL_CASES;
 }
 
-static int write_page(struct survey *s, struct survey_file *f, const struct checked *k)
+/* Counts the outcomes, and with --output writes their page. */
+static int cover_file(struct survey *s, struct survey_file *f, const struct checked *k)
 {
     struct text name = PHRASE("[?answers/]designs/{}", f->fix.n > 0, f->page), back = {0};
     report_link(&back, text_c(&name), f->fix.n > 0 ? "answers/index.html" : "index.html");
     struct design_report *r = name.failed || back.failed ? NULL : design_report_new(k);
-    show_file(s, "writing the pages of");
-    int status = r == NULL ? front_no_memory() : design_report_write_row(r, text_c(&name), text_c(&back));
+    int status = r == NULL ? front_no_memory() : STATUS_GOOD;
+    if (r != NULL && s->o->output != NULL) {
+        show_file(s, "writing the pages of");
+        status = design_report_write_row(r, text_c(&name), text_c(&back));
+    }
+    if (r != NULL && f->fix.n == 0 && s->ends_only) {
+        f->tested = r->design[k->shown].outcomes.tested;
+        f->outcomes = r->design[k->shown].outcomes.list.n;
+    }
     if (r != NULL && f->fix.n == 0)
         f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, &k->name[k->shown], design_headline(&r->design[k->shown]),
                           design_exercise(&r->design[k->shown]));
     if (r != NULL)
         design_report_free(r);
-    if (f->fix.n == 0)
+    if (f->fix.n == 0 && s->o->output != NULL)
         design_lines_info(&s->info, k);
     text_free(&name);
     text_free(&back);
@@ -188,7 +196,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     int status = checked_choose(k, cases);
     if (status == STATUS_GOOD) {
         checked_work_out(k, false);
-        status = s->o->output != NULL ? write_page(s, f, k) : STATUS_GOOD;
+        status = s->o->output != NULL || (s->ends_only && f->fix.n == 0) ? cover_file(s, f, k) : STATUS_GOOD;
         survey_keep_designs(f, k);
         s->stopped = k->stopped;
         if (s->o->format == FORMAT_JSON)

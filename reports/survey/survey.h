@@ -13,23 +13,9 @@
 #define FENCEPOST_REPORTS_SURVEY_H
 
 #include "reports/check/checked.h"
+#include "reports/coverage/design_report.h"
 #include "reports/site/grade.h"
 #include "reports/text/folder.h"
-
-#define TRACEFILE_NAME "lines.info"
-#define SURVEY_BODY "<body class=\"survey\">" /* by this, a page is known to be one of these */
-
-/* design_page.c. Writes the page `name` and its runs below k->o->output. k needs `lines`. Returns a status. */
-int design_page_write(const struct checked *k, const char *name);
-void survey_begin_page(struct text *t, const char *title);
-void survey_end_page(struct text *t);
-
-/* design_lcov.c */
-void design_lines_info(struct text *t, const struct checked *k); /* a record for each design */
-/* What something is called as a test in a tracefile: letters, digits and '_'. */
-void covered_test(struct text *t, const char *path);
-
-/* --- many files ---------------------------------------------------------------------------------------------- */
 
 /* What a cell of the overview says. The first four are the answers of `check`. */
 enum survey_standing {
@@ -65,7 +51,8 @@ struct survey_file {
     struct text why; /* it was not checked */
     uint32_t n;      /* its worst design, and its best if that is better */
     struct survey_design design[2];
-    struct text lines; /* the headline of its report; only with --output */
+    struct text lines;         /* the headline of its report; only with --output */
+    uint32_t tested, outcomes; /* only for `coverage` */
     bool missing;
     bool refused;   /* it is missing, or has errors */
     bool recurs;    /* other folders have a file of this name */

@@ -53,6 +53,17 @@ struct text overview_words(const struct overview_cell *cell)
     return PHRASE("[?fixed, ]{}", is_only_fixed(cell), standing_looks[cell->standing].words);
 }
 
+struct text overview_tested(const struct overview_row *row, bool is_class)
+{
+    uint32_t tested = 0, outcomes = 0;
+    for (uint32_t i = 0; i < (is_class ? row->n : 1); i++)
+        if (row->cell[i].file != NULL) {
+            tested += row->cell[i].file->tested;
+            outcomes += row->cell[i].file->outcomes;
+        }
+    return PHRASE("[?{} of {#outcome|outcomes} tested]", outcomes > 0, tested, outcomes);
+}
+
 static struct text why_not_checked(const struct survey_file *f)
 {
     const struct text *why = &f->why;

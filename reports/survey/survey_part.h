@@ -55,6 +55,7 @@ void overview_free(struct overview *v);
 struct text overview_summary(const struct overview_table *table);
 struct text overview_head(const struct overview_table *table, uint32_t column);
 struct text overview_words(const struct overview_cell *cell);
+struct text overview_tested(const struct overview_row *row, bool is_class); /* of a file, or of all of a student's */
 struct text overview_note(const struct overview_cell *cell);
 struct text overview_remarks(const struct overview_table *table); /* of a class: a line for each irregular file */
 struct text overview_legend(const struct overview *v, const struct survey *s); /* a line for each word that it uses */

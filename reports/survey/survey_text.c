@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "reports/survey/design_report.h"
+#include "reports/coverage/design_report.h"
 #include "reports/survey/survey_part.h"
 #include "reports/text/markdown.h"
 #include "reports/text/template.h"
@@ -134,6 +134,10 @@ static void add_row(const struct printer *p, const struct overview_row *row)
         else
             add_field(p, PHRASE("-"), STYLE_PLAIN, p->width[column]);
     }
+    struct text tested = overview_tested(row, p->table->is_class);
+    if (tested.n > 0 && p->to == p->table->n_columns)
+        add_field(p, PHRASE("{}", &tested), STYLE_PLAIN, sizeof "10 of 20 outcomes tested" - 1);
+    text_free(&tested);
     if (!p->table->is_class)
         add_field(p, overview_note(row->cell), STYLE_PLAIN, 0);
     end_row(p);

@@ -88,7 +88,8 @@ exists() { # page
     done
     grep -oE '(^    |`)make [a-z-]+( [a-z-]+=?)?' "$1" | sed 's/.*make //' | tr ' ' '\n' | grep -v = | LC_ALL=C sort -u |
         while read -r target; do
-            MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 || echo "there is no make $target"
+            MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 || grep -q "^$target:" model/native/examples/node.mk ||
+                echo "there is no make $target"
         done
 }
 

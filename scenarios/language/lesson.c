@@ -62,7 +62,7 @@ static void find_change(struct scenario *s, struct diags *d)
         if (lines[i].n == 0 || lines[i].bad || !stands_for_it_alone(s, &lines[i]))
             continue;
         const struct token *t = line_start(s, &lines[i]);
-        if (is_of_the_class(t))
+        if (is_of_the_class(t) || (i > s->change && i < lines[s->change].end))
             continue;
         if (s->change != s->cases.row[s->to_mend].line)
             diag_add(
@@ -169,11 +169,19 @@ static bool may_replace(const struct scenario *given, const struct line *a, cons
     return a->depth == b->depth && b->n > n && same_tokens(line_token(given, a, 0), line_token(other, b, 0), n);
 }
 
-/* One statement on several lines. A block of steps is more than one. */
+/* One statement on several lines, such as an `if` with its one step below it. A block of several steps is more. */
 static bool is_continued(const struct scenario *s, uint32_t i)
 {
-    const struct line *line = &s->src.lines.row[i];
-    return next_line(s, i + 1) < line->end && line_token(s, line, line->n - 1)->kind != T_COLON;
+    const struct line *lines = s->src.lines.row;
+    const uint32_t end = lines[i].end;
+    if (next_line(s, i + 1) >= end)
+        return false;
+    while (line_token(s, &lines[i], lines[i].n - 1)->kind == T_COLON && next_line(s, i + 1) < end) {
+        i = next_line(s, i + 1);
+        if (next_line(s, lines[i].end) < end)
+            return false;
+    }
+    return true;
 }
 
 struct lesson_difference lesson_compare(const struct scenario *given, const struct scenario *handed_in)

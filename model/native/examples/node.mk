@@ -11,7 +11,8 @@ OUT ?= coverage
 FENCEPOST_FLAGS ?= $(shell pkg-config --cflags --libs fencepost)
 SOURCES = $(NODE) $(FENCEPOST_FLAGS) $(LDLIBS)
 CHOSEN = $(SCENARIO) $(CASE:%=--case %)
-SETTINGS = FENCEPOST_SCENARIO=$(SCENARIO) FENCEPOST_CASE=$(CASE) FENCEPOST_FIND=$(FIND)
+ONE_CASE = $(or $(CASE),$(shell awk '$$1 == "case" && !/violates/ { print $$2; exit }' $(SCENARIO)),today)
+SETTINGS = FENCEPOST_SCENARIO=$(SCENARIO) FENCEPOST_CASE=$(ONE_CASE) FENCEPOST_FIND=$(FIND)
 
 my-sim: $(NODE)
 	$(CC) $(CFLAGS) $(SOURCES) -o $@
@@ -23,7 +24,7 @@ libfuzzer: my-sim
 	clang $(CFLAGS) -fsanitize=fuzzer $(SOURCES) -o my-fuzzer
 	@rm -f found.input && mkdir -p corpus && $(SETTINGS) FENCEPOST_SEEDS=corpus ./my-fuzzer
 	$(SETTINGS) ./my-fuzzer -runs=$(RUNS) -seed=1 -verbosity=0 -exact_artifact_path=found.input corpus || \
-	    { [ ! -f found.input ] || ./my-sim shrink $(CHOSEN) $(FIND:%=--find %) found.input -o found.fence; false; }
+	    { [ ! -f found.input ] || ./my-sim shrink $(SCENARIO) --case $(ONE_CASE) $(FIND:%=--find %) found.input -o found.fence; false; }
 
 # Status 1 is a finding. A search ends at its first one, so it reaches most in a case that holds.
 coverage:
@@ -40,4 +41,5 @@ coverage:
 	    $(OUT)/run.info $(OUT)/fuzz.info | tee $(OUT)/lines.txt
 	@echo "Open $(OUT)/index.html"
 
-.PHONY: fuzz libfuzzer coverage
+# NODE may name other files than last time, so my-sim is always built anew.
+.PHONY: my-sim fuzz libfuzzer coverage

@@ -81,4 +81,13 @@ check "a fenced store refuses the write of an old leader" 0 run w.fence
 check "and the node learns that" 0 trace w.fence --case fenced
 says 'a prints (refused 1)'
 
+build "${CC:-cc}" -DHAS_TERMS=false "$tree/model/native/tests/probe.c"
+probe LEASES
+check "without terms, two leaders are a failure also without --find" 1 fuzz s.fence -o found.fence
+complains single-primary
+complains '/sim explain found.fence'
+probe SEGFAULT 'at 10ms: crash a for 10ms'
+check "a death under the file's own faults is told too" 1 fuzz s.fence
+complains 'a segmentation fault'
+
 conclude

@@ -9,6 +9,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#ifndef HAS_TERMS
+#define HAS_TERMS true
+#endif
+
 enum act {
     SEGFAULT = 1,
     ASSERTS,
@@ -99,7 +103,7 @@ static void on_timer(void *state, int timer)
     if (n->starts > 1)
         misbehave(n);
     if (n->act == LEASES || n->act == WRITES)
-        fencepost_lead_for(n->me + 1, 900 * FENCEPOST_MS);
+        fencepost_lead_for(HAS_TERMS ? n->me + 1 : 0, 900 * FENCEPOST_MS);
     if (n->act == WRITES)
         fencepost_yield(10 + n->me);
 }
@@ -123,7 +127,7 @@ void fencepost_setup(struct fencepost_node *node)
     node->message = on_message;
     node->synced = on_synced;
     node->resumed = on_resumed;
-    node->has_terms = true;
+    node->has_terms = HAS_TERMS;
     fencepost_declare_message(0, "note");
     fencepost_declare_timeout(900 * FENCEPOST_MS, 900 * FENCEPOST_MS);
 }

@@ -32,7 +32,7 @@ static uint64_t locks_taken(const struct model_plan *p, const struct instr *k)
 {
     if (k->origin != 0 || step_is_script(p, k))
         return 0;
-    return k->op == OP_LEAD ? UINT64_C(1) << k->lock : step_asks_for(p, k);
+    return k->op == OP_LEAD || k->op == OP_NATIVE ? UINT64_C(1) << k->lock : step_asks_for(p, k);
 }
 
 static uint64_t jobs_claimed(const struct model_plan *p, const struct instr *k)

@@ -1,0 +1,445 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcome_coverage.c - see outcome_coverage.h.
+ *
+ * Outcomes are read from a trace, which the runs of a sweep do not keep. So this is a small search of its own. It plays
+ * the runs that the table and the coverage of lines have found, and then single faults with round lengths.
+ */
+#include "fuzz/coverage/outcome_coverage.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/cell_search.h"
+
+#define ROW_EVENTS (GLANCE_WORK / 16)
+#define OCCURRENCES 2 /* of each decision point */
+
+struct outcome_search {
+    const struct design *d;
+    struct outcome_coverage *out;
+    struct outcomes calm, seen; /* in any run, even if no replay has shown it */
+    bool no_memory;
+};
+
+/* --- replays ----------------------------------------------------------------------------------------------------- */
+
+struct replayed {
+    struct cell_run x;
+    struct outcomes outcomes;
+    struct line_set breaks;     /* every line at which a rule breaks, also if another is blamed */
+    struct line_outcome blamed; /* line 0: it does no harm, or at no line */
+};
+
+/* False: the faults do not fit the design. out->x is to be freed in any case. */
+static bool replay(struct outcome_search *s, const struct check_cell *faults, struct replayed *out)
+{
+    struct arena arena = {0};
+    struct steps steps;
+    struct cell_run *x = &out->x;
+    out->blamed = (struct line_outcome){0};
+    design_replay(s->d, faults, x);
+    if (x->r == NULL || !(x->r->options & SIM_KEEP_TRACE) || x->r->end == END_FULL)
+        return false;
+    const bool does_harm = cell_run_kind(x) == CELL_HARM || cell_run_kind(x) == CELL_HALF_DONE;
+    const bool read = steps_record(&steps, x->r, &(struct run_options){0}, &arena) &&
+                      outcomes_of_run(&steps, &out->outcomes);
+    if (read && does_harm)
+        out->blamed = outcome_to_blame(&steps, &out->outcomes, &s->calm,
+                                       x->harm == NONE32 ? NULL : &x->r->violation[x->harm]);
+    out->breaks = (struct line_set){0};
+    for (uint32_t i = 0; read && i < x->r->n_violations; i++)
+        if (run_counts(x->r, i))
+            line_set_put(&out->breaks, line_of_violation(&steps, &x->r->violation[i]), true);
+    if (out->blamed.line != 0)
+        out->outcomes.of_line[out->blamed.line] |= (uint16_t)(1U << out->blamed.outcome);
+    s->no_memory |= !read;
+    arena_free(&arena);
+    return read;
+}
+
+static struct covered_outcome *listed(struct outcome_search *s, struct line_outcome at, enum row row,
+                                      const struct check_cell *faults)
+{
+    struct outcome_coverage *c = s->out;
+    for (struct covered_outcome *known = c->list.row; known < LIST_END(&c->list); known++)
+        if (known->at.line == at.line && known->at.outcome == at.outcome)
+            return known;
+    struct covered_outcome *added = LIST_ADD(&c->arena, &c->list);
+    *added = (struct covered_outcome){.at = at, .row = row, .faults = *faults};
+    return added;
+}
+
+static void mark_harm(struct covered_outcome *one, const struct cell_run *x, enum row row,
+                      const struct check_cell *faults)
+{
+    const uint32_t broken = x->harm != NONE32 ? x->harm : x->lesser;
+    one->does_harm = true;
+    one->row = row;
+    one->faults = *faults;
+    one->faults.kind = cell_run_kind(x);
+    (void)snprintf(one->faults.rule, sizeof one->faults.rule, "%s",
+                   x->always_false    ? "always"
+                   : broken == NONE32 ? "error"
+                                      : rule_of(&x->c->model, x->r->violation[broken].invariant)->name);
+}
+
+static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,
+                     bool is_test)
+{
+    for (const struct covered_outcome *one = s->out->list.row; one < LIST_END(&s->out->list); one++)
+        if (one->at.outcome == OUTCOME_BREAKS && line_set_has(&run->breaks, one->at.line))
+            run->outcomes.of_line[one->at.line] |= 1U << OUTCOME_BREAKS;
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
+        s->seen.of_line[line] |= run->outcomes.of_line[line];
+        for (uint32_t outcome = 0; run->outcomes.of_line[line] >> outcome != 0; outcome++) {
+            if (!outcomes_have(&run->outcomes, line, outcome))
+                continue;
+            struct covered_outcome *one = listed(s, (struct line_outcome){line, outcome}, row, faults);
+            one->tests += is_test;
+            if (run->blamed.line == line && run->blamed.outcome == outcome && !one->does_harm)
+                mark_harm(one, &run->x, row, faults);
+        }
+    }
+}
+
+static void try_faults(struct outcome_search *s, enum row row, const struct check_cell *faults, bool is_test)
+{
+    struct replayed run;
+    if (replay(s, faults, &run))
+        take_run(s, &run, row, faults, is_test);
+    cell_run_free(&run.x);
+}
+
+/* --- the tests --------------------------------------------------------------------------------------------------- */
+
+/* The index of a cell's line among the faults of its run; they stand at the end of its text. NONE32: it is no fault. */
+static uint32_t fault_of_line(const struct cell_run *x, const struct check_cell *faults, uint32_t i)
+{
+    uint32_t last = 0;
+    for (size_t at = 0; at < x->length; at++)
+        last += x->text[at] == '\n';
+    for (uint32_t k = 0; k < x->c->sim.n_faults; k++)
+        if (x->c->sim.faults[k].line == last + 1 - faults->n_lines + i)
+            return k;
+    return NONE32;
+}
+
+static bool strikes(const struct cell_run *x, uint32_t fault)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(x->r->sim, &n);
+    for (uint32_t i = 0; i < n; i++)
+        if (trace[i].line == x->c->sim.faults[fault].line)
+            return true;
+    return kind_has(x->c->sim.faults[fault].kind, KIND_TIMING);
+}
+
+static void note_idle(struct outcome_search *s, const struct fault_line *line, enum idle_because why)
+{
+    *LIST_ADD(&s->out->arena, &s->out->idle) = (struct idle_fault){line->line, line->column, why, ""};
+}
+
+static void check_syntax(struct outcome_search *s, const struct fault_line *line)
+{
+    static struct diags diags;
+    struct check_cell alone = {0};
+    cell_add_line(&alone, line->text);
+    struct cell_run x = design_with_lines(s->d, &alone, &diags);
+    x.c = x.scenario == NULL ? NULL : scenario_compile(x.scenario, s->d->case_index, 0, 0, &diags);
+    const bool reads = x.c != NULL;
+    cell_run_free(&x);
+    s->no_memory |= diags.no_memory;
+    if (reads || diags.n == 0)
+        return;
+    const size_t filter = strlen("[] ") + strlen(scenario_case_name(s->d->written, s->d->case_index));
+    struct idle_fault *idle = LIST_ADD(&s->out->arena, &s->out->idle);
+    *idle = (struct idle_fault){line->line, line->column, IDLE_UNREADABLE, ""};
+    if (diags.row[0].column > filter)
+        idle->column += diags.row[0].column - 1 - (uint32_t)filter;
+    (void)append_text(idle->problem, sizeof idle->problem, 0, diags.row[0].text);
+}
+
+static enum idle_because why_idle(struct outcome_search *s, const struct fault_line *line, const struct fault_plan *f)
+{
+    struct check_cell alone = {0};
+    struct cell_run x;
+    cell_add_line(&alone, line->text);
+    design_replay(s->d, &alone, &x);
+    const bool strikes_alone = x.r != NULL && x.c->sim.n_faults > 0 && strikes(&x, 0);
+    cell_run_free(&x);
+    if (strikes_alone)
+        return IDLE_CROWDED;
+    if (fault_hits(f, HITS_MESSAGE) && f->at >= 0)
+        return IDLE_NO_MESSAGE;
+    return f->at < 0 ? IDLE_NO_EVENT : IDLE_NO_MOMENT;
+}
+
+/* The line that sends the request after which this trigger fires. 0: it fires at another kind of event. */
+static uint32_t request_line_of(const struct cell_run *x, const struct trigger_plan *t)
+{
+    const struct model_plan *p = &x->c->model;
+    uint32_t n, seen = 0;
+    const struct record *trace = sim_trace(x->r->sim, &n);
+    for (const struct record *r = trace; !t->before && r < trace + n; r++) {
+        if (r->verb != t->verb || r->actor != t->actor || (t->object != NONE16 && !t->parts && r->object != t->object))
+            continue;
+        if (++seen < t->ordinal)
+            continue;
+        for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+            if (k->line == r->line && step_is(k, IS_REQUEST) && op_of(k)->verb == r->verb)
+                return r->line;
+        break;
+    }
+    return 0;
+}
+
+static bool is_short_stop(const struct model_plan *p, const struct fault_plan *f)
+{
+    bool is_short = (f->kind == FAULT_PAUSE || f->kind == FAULT_SUSPEND) && n_declared_leases(p) > 0;
+    for (uint32_t i = 0; i < n_declared_leases(p); i++)
+        is_short &= f->duration < declared_lease(p, i);
+    return is_short;
+}
+
+static void note_test(struct outcome_search *s, uint32_t line, const struct replayed *run)
+{
+    const struct sim_plan *plan = &run->x.c->sim;
+    for (uint32_t i = 0; i < s->out->tests.n; i++)
+        if (s->out->tests.row[i].line == line) /* several cases can have it */
+            return;
+    struct played_test *test = LIST_ADD(&s->out->arena, &s->out->tests);
+    *test = (struct played_test){.line = line};
+    for (uint32_t i = 0; i < LINES_MAX; i++)
+        test->news.of_line[i] = run->outcomes.of_line[i] & (uint16_t)~s->calm.of_line[i];
+    for (uint32_t i = 0; i < plan->n_triggers && test->request_line == 0; i++) {
+        test->request_line = request_line_of(&run->x, &plan->triggers[i]);
+        (void)trigger_text(plan, &plan->triggers[i], test->trigger, sizeof test->trigger);
+    }
+    for (uint32_t i = 0; i < plan->n_faults; i++)
+        if (is_short_stop(&run->x.c->model, &plan->faults[i]) && strikes(&run->x, i))
+            test->short_stop = plan->faults[i].duration;
+}
+
+/* The n lines are those of one run. */
+static void try_test(struct outcome_search *s, const struct fault_line *lines, uint32_t n,
+                     const struct check_cell *faults)
+{
+    const uint32_t known = s->out->idle.n;
+    struct replayed run;
+    s->out->has_test_lines |= lines->test != 0;
+    for (uint32_t i = 0; i < n && lines->test != 0; i++)
+        check_syntax(s, &lines[i]);
+    if (s->out->idle.n > known)
+        return;
+    const bool played = replay(s, faults, &run);
+    for (uint32_t i = 0; played && i < faults->n_lines; i++) {
+        const uint32_t fault = fault_of_line(&run.x, faults, i);
+        if (fault != NONE32 && !strikes(&run.x, fault))
+            note_idle(s, &lines[i], why_idle(s, &lines[i], &run.x.c->sim.faults[fault]));
+    }
+    if (played && lines->test != 0) {
+        take_run(s, &run, ROW_OWN_FAULTS, faults, true);
+        note_test(s, lines->line, &run);
+        if (s->out->idle.n == known && memcmp(&run.outcomes, &s->calm, sizeof s->calm) == 0)
+            note_idle(s, lines, IDLE_NO_NEWS);
+    }
+    cell_run_free(&run.x);
+}
+
+static void try_tests(struct outcome_search *s)
+{
+    const struct design *d = s->d;
+    for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
+        if (!(d->cases >> i & 1))
+            continue;
+        struct design_tests tests = design_tests(d, i);
+        if (tests.n > 0 && tests.run[0].first->test == 0)
+            try_faults(s, ROW_OWN_FAULTS, &(struct check_cell){.own_faults = true, .own_case = i}, true);
+        for (uint32_t k = 0; k < tests.n; k++)
+            try_test(s, tests.run[k].first, tests.run[k].faults.n_lines, &tests.run[k].faults);
+        s->no_memory |= tests.lines.arena.failed;
+        arena_free(&tests.lines.arena);
+    }
+}
+
+/* --- single faults ----------------------------------------------------------------------------------------------- */
+
+struct prober {
+    struct space *sp;
+    struct player *player; /* it has played the run without faults, and kept its points */
+    struct player *writer; /* of fault lines */
+    struct run *run;
+    struct step fault;
+};
+
+static uint32_t choose(void *context, const struct choice_point *point, struct strike *strikes_here)
+{
+    const struct prober *x = context;
+    strikes_here[0] = step_strike(x->fault);
+    return point->address == x->fault.address;
+}
+
+/* Whether the run with x->fault has an outcome that no other had. */
+static bool has_news(struct outcome_search *s, struct prober *x)
+{
+    const struct run_options options = {.choose = choose, .context = x};
+    struct arena arena = {0};
+    struct steps steps;
+    struct outcomes got;
+    bool any = false;
+    const bool read = run_play(x->run, &options) && x->run->verdict != VERDICT_ERROR &&
+                      steps_record(&steps, x->run, &options, &arena) && outcomes_of_run(&steps, &got);
+    for (uint32_t line = 1; read && line < LINES_MAX; line++) {
+        any |= (got.of_line[line] & ~s->seen.of_line[line]) != 0;
+        s->seen.of_line[line] |= got.of_line[line];
+    }
+    arena_free(&arena);
+    return any;
+}
+
+/* A fault matters most to those who act at its point. Of its lengths, the short and the long ones differ most. */
+static bool is_worth_trying(const struct space *sp, const struct choice_point *point, uint32_t k)
+{
+    const struct offer *o = &sp->offers[k];
+    const struct family *family = &sp->families[o->family];
+    const uint16_t actor = sp->process_of[point->actor],
+                   peer = point->peer == NONE16 ? NONE16 : sp->process_of[point->peer];
+    const bool is_near = o->at_message || o->victim == NONE16 || o->victim == actor || o->victim == peer ||
+                         o->peer == actor;
+    return is_near && space_offers(sp, point, k) && (k == family->first || k + 3 >= family->first + family->n);
+}
+
+/* A replay ends at `until`, and excuses no fault. So only a search can say that a fault breaks one of these rules. */
+#define RULES_FOR_SEARCH \
+    (RULES_OF_FILE | RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_NO_LOST_ACK) | RULE_BIT(INV_NO_LOCK_FOREVER))
+
+static rule_set rules_not_to_blame(struct outcome_search *s, struct prober *x)
+{
+    x->writer->wanted = RULES_FOR_SEARCH & player_verdict(x->sp);
+    s->no_memory |= !player_play(x->writer, &(struct schedule){1, {x->fault}});
+    return x->writer->found ? 0 : x->writer->wanted;
+}
+
+/* A prime stride spreads the tries over all points and faults, in case the work ends early. */
+static void search_row(struct outcome_search *s, struct prober *x, enum row row)
+{
+    const uint64_t stride = 1000003, n = (uint64_t)x->player->n_points * x->sp->n_frozen;
+    uint64_t events = 0;
+    for (uint64_t i = 0; i < n && events < ROW_EVENTS && !s->no_memory; i++) {
+        const uint32_t k = (uint32_t)(i * stride % n % x->sp->n_frozen);
+        const struct choice_point *point = &x->player->points[i * stride % n / x->sp->n_frozen].p;
+        if (!is_worth_trying(x->sp, point, k) || row_of(x->sp, k) != row)
+            continue;
+        x->fault = (struct step){point->address, x->sp->own + k, 0, 0};
+        const bool is_new = has_news(s, x);
+        events += x->run->events + 1;
+        if (!is_new)
+            continue;
+        struct check_cell faults = {0};
+        take_lines(&(struct sweeping){.sp = x->sp, .player = x->writer, .cell = &faults},
+                   &(struct schedule){1, {x->fault}});
+        faults.unjudged = rules_not_to_blame(s, x);
+        try_faults(s, row, &faults, false);
+    }
+}
+
+static void try_single_faults(struct outcome_search *s)
+{
+    static struct diags diags;
+    struct prober x = {0};
+    if (space_new(s->d->bare, s->d->case_index, 0, 0, 0, &diags, &x.sp) != SPACE_OK)
+        return;
+    x.sp->c.skips_history = true;
+    x.sp->settling = SETTLES_FINDINGS;
+    x.sp->loops_change = result_scope(s->d->judge)->loops_change;
+    x.player = player_new(x.sp, 0);
+    x.writer = player_new(x.sp, 0);
+    x.run = space_run(x.sp, run_new(&x.sp->c, SIM_SHORT_TRACE));
+    s->no_memory |= x.player == NULL || x.writer == NULL || x.run == NULL;
+    if (!s->no_memory) {
+        x.player->note_points = true;
+        s->no_memory |= !player_play(x.player, NULL);
+        uint32_t n = 0;
+        for (uint32_t i = 0; i < x.player->n_points; i++)
+            if (x.player->points[i].p.occurrence <= OCCURRENCES)
+                x.player->points[n++] = x.player->points[i];
+        x.player->n_points = n;
+    }
+    for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS && !s->no_memory && s->d->o->goes_on(s->d->o->context);
+         row++)
+        search_row(s, &x, row);
+    run_free(x.run);
+    player_free(x.writer);
+    player_free(x.player);
+    space_free(x.sp);
+}
+
+/* --- all of it --------------------------------------------------------------------------------------------------- */
+
+static void try_harmful_runs(struct outcome_search *s)
+{
+    const struct design *d = s->d;
+    for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++)
+        if (r->state == REQUIREMENT_BROKEN && r->row != ROW_OWN_FAULTS)
+            try_faults(s, r->row, r->example, false);
+    for (uint32_t row = ROW_NONE + 1; row <= ROW_SEVERAL; row++)
+        if (row != ROW_OWN_FAULTS && d->cell[row].kind > CELL_SAFE && d->cell[row].faults > 0 &&
+            d->cell[row].n_lines > 0)
+            try_faults(s, row, &d->cell[row], false);
+}
+
+static bool uses_ignored_store(const struct compiled *c, uint32_t line)
+{
+    const struct model_plan *p = &c->model;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        for (uint32_t i = 0; k->line == line && step_is(k, ON_REGISTER) && i < c->n_ignored; i++)
+            if (strcmp(c->ignored[i], p->sim->names->text[step_server_name(p, k)]) == 0)
+                return true;
+    return false;
+}
+
+/* The rules still watch such a store, so what does harm there stays. */
+static void leave_out_ignored_stores(const struct compiled *c, struct outcome_coverage *out)
+{
+    uint32_t n = 0;
+    for (const struct covered_outcome *one = out->list.row; one < LIST_END(&out->list); one++)
+        if (one->does_harm || one->at.outcome < OUTCOME_SUCCEEDS || !uses_ignored_store(c, one->at.line))
+            out->list.row[n++] = *one;
+    out->list.n = n;
+}
+
+static int by_line(const void *a, const void *b)
+{
+    const struct line_outcome x = ((const struct covered_outcome *)a)->at, y = ((const struct covered_outcome *)b)->at;
+    return x.line != y.line ? (int)x.line - (int)y.line : (int)x.outcome - (int)y.outcome;
+}
+
+bool outcome_coverage_work_out(const struct design *d, const struct line_coverage *lines, struct outcome_coverage *out)
+{
+    struct outcome_search s = {.d = d, .out = out};
+    struct replayed calm;
+    *out = (struct outcome_coverage){0};
+    const bool plays = replay(&s, &(struct check_cell){0}, &calm);
+    if (plays) {
+        take_run(&s, &calm, ROW_NONE, &(struct check_cell){0}, true);
+        s.calm = calm.outcomes;
+        try_single_faults(&s);
+        try_harmful_runs(&s);
+        for (uint32_t i = 0; i < lines->n_runs; i++) {
+            struct check_cell faults = lines->run[i].faults;
+            faults.unjudged |= RULES_FOR_SEARCH;
+            if (lines->run[i].row != ROW_OWN_FAULTS)
+                try_faults(&s, lines->run[i].row, &faults, false);
+        }
+        try_tests(&s);
+    }
+    cell_run_free(&calm.x);
+    leave_out_ignored_stores(d->c, out);
+    if (out->list.n > 0 && !out->arena.failed)
+        qsort(out->list.row, out->list.n, sizeof *out->list.row, by_line);
+    for (const struct covered_outcome *one = out->list.row; one < LIST_END(&out->list); one++)
+        out->tested += one->tests > 0;
+    return !s.no_memory && !out->arena.failed;
+}

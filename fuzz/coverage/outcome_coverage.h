@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcome_coverage.h - the outcomes that some run of a design has, and those that the file's own tests have.
+ *
+ * The *tests* of a design are its run without faults, the runs of its cases, and its `test` lines. An outcome counts
+ * only if a replay of its fault lines has it, so the tests can always reach all of them.
+ */
+#ifndef FENCEPOST_FUZZ_OUTCOME_COVERAGE_H
+#define FENCEPOST_FUZZ_OUTCOME_COVERAGE_H
+
+#include "fuzz/coverage/line_coverage.h"
+#include "fuzz/coverage/outcomes.h"
+
+struct covered_outcome {
+    struct line_outcome at;
+    uint32_t tests; /* that have it */
+    bool does_harm; /* then `faults` is a run in which it does, and names the rule */
+    enum row row;
+    struct check_cell faults; /* for design_replay() */
+};
+
+enum idle_because {
+    IDLE_UNREADABLE, /* see `problem` */
+    IDLE_NO_EVENT,   /* the event that it waits for never happens */
+    IDLE_NO_MESSAGE,
+    IDLE_NO_MOMENT, /* the run is over by then, or its victim is down */
+    IDLE_CROWDED,   /* it strikes only without the other faults of its run */
+    IDLE_NO_NEWS    /* of a whole test: all lines end as without faults */
+};
+
+/* A fault of the file that tests nothing. */
+struct idle_fault {
+    uint32_t line, column;
+    enum idle_because why;
+    char problem[256];
+};
+
+/* What one `test` line did. */
+struct played_test {
+    uint32_t line;
+    struct outcomes news;  /* that the run without faults lacks */
+    uint32_t request_line; /* a fault strikes when this line has just sent its request; 0: none does */
+    char trigger[80];      /* of that fault */
+    ns short_stop;         /* a node stops for so long, which is less than any lease; 0: none does */
+};
+
+struct outcome_coverage {
+    struct arena arena;
+    LIST(struct covered_outcome) list; /* by line, and then by outcome */
+    LIST(struct idle_fault) idle;
+    LIST(struct played_test) tests;
+    bool has_test_lines;
+    uint32_t tested; /* outcomes */
+};
+
+/* The design has its answer, and `lines` is worked out. False: no memory. The arena is to be freed in any case. */
+bool outcome_coverage_work_out(const struct design *d, const struct line_coverage *lines, struct outcome_coverage *out);
+
+#endif

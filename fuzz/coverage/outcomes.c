@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcomes.c - reads the outcomes of a run from its trace and its executed steps.
+ */
+#include "fuzz/coverage/outcomes.h"
+
+#include "model/judge/ledger_trace.h"
+#include "model/plan/inner.h"
+
+struct reader {
+    const struct steps *s;
+    const struct model_plan *p;
+    struct outcomes *out;
+    struct arena arena;
+};
+
+/* The steps of a custom lock and of a server's protocol stand on no line of the user's programs. */
+static bool is_users(const struct model_plan *p, const struct executed *step)
+{
+    return step_has_line(step->k) && step->k->line < LINES_MAX && !(step->k->flags & STEP_IN_SECTION) &&
+           !p->clients[step->client].background;
+}
+
+static const struct executed *users_step(const struct steps *s, uint32_t step)
+{
+    if (step != 0 && step_at(s, step)->caller != 0)
+        step = step_at(s, step)->caller;
+    return step != 0 && is_users(s->p, step_at(s, step)) ? step_at(s, step) : NULL;
+}
+
+/* step may be NULL. */
+static void note(struct reader *x, const struct executed *step, enum outcome outcome)
+{
+    if (step != NULL)
+        x->out->of_line[step->k->line] |= (uint16_t)(1U << outcome);
+}
+
+static bool takes_effect(uint16_t verb)
+{
+    return verb == V_COMMITS || verb == V_REMOVES || verb == V_SETS || verb == V_ADDS || verb == V_ERASES ||
+           verb == V_APPLIES || verb == V_FINISHES || verb == V_FREES || verb == V_EFFECTS || verb == V_LEADS;
+}
+
+/* --- answers ----------------------------------------------------------------------------------------------------- */
+
+static enum outcome outcome_of_error(const struct model_plan *p, name_id error, bool has_happened)
+{
+    if (error == p->error_name[ERR_TIMEOUT] || error == p->error_name[ERR_UNREACHABLE])
+        return has_happened ? OUTCOME_HAPPENS_UNANSWERED : OUTCOME_NO_ANSWER;
+    return error == p->error_name[ERR_LEASE_LOST] ? OUTCOME_INTERRUPTED : OUTCOME_REFUSED;
+}
+
+/* A queue's protocol makes several instructions of one line, and handles some failures itself. */
+static bool ends_its_line(const struct model_plan *p, const struct executed *step)
+{
+    return step->k->step_end == 0 || step->next == NULL || step->next >= &p->code[step->k->step_end] ||
+           step->next->step_end != step->k->step_end;
+}
+
+static bool has_outcomes(const struct instr *k)
+{
+    return k->step_end != 0 || k->op == OP_LEAD || step_is(k, IS_REQUEST | IS_CONDITION | HAS_SIDE_EFFECT);
+}
+
+static void read_answers(struct reader *x)
+{
+    const struct steps *s = x->s;
+    uint8_t *happened = arena_alloc(&x->arena, s->list.n + 1);
+    if (happened == NULL)
+        return;
+    for (uint32_t i = 0; i < s->n_records; i++)
+        if (!is_of_leadership(x->p, &s->record[i])) /* a leader that dies of a timeout gives up its lead in that step */
+            happened[s->step_of[i]] |= takes_effect(s->record[i].verb);
+    for (uint32_t i = 0; i < s->n_records; i++) {
+        const struct executed *step = s->record[i].verb == V_FAILED ? users_step(s, s->step_of[i]) : NULL;
+        if (step != NULL && ends_its_line(x->p, step))
+            note(x, step, outcome_of_error(x->p, s->record[i].object, happened[s->step_of[i]]));
+    }
+    for (const struct executed *step = s->list.row; step < LIST_END(&s->list); step++)
+        if (is_users(x->p, step) && has_outcomes(step->k) && !step->failed && step->next != NULL &&
+            ends_its_line(x->p, step))
+            note(x, step, OUTCOME_SUCCEEDS);
+}
+
+static void read_branches(struct reader *x)
+{
+    for (const struct executed *step = x->s->list.row; step < LIST_END(&x->s->list); step++)
+        if (is_users(x->p, step) && step_is_if(step->k) && step->k->origin == 0 && step->next != NULL && !step->failed)
+            note(x, step, step->next == step->k + 1 ? OUTCOME_TRUE : OUTCOME_FALSE);
+}
+
+/* --- leases and side effects ------------------------------------------------------------------------------------- */
+
+static bool is_same_resource(const struct model_plan *p, const struct record *a, const struct record *b)
+{
+    const struct value one = record_field(p->sim, a, "of"), other = record_field(p->sim, b, "of");
+    return a->actor == b->actor && one.tag == other.tag && one.v == other.v;
+}
+
+static bool is_shared(const struct model_plan *p, name_id resource)
+{
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        if (p->locks[i].name == resource)
+            return p->locks[i].permits > 1 || p->locks[i].shares;
+    return false;
+}
+
+/* The node that had this lock, job or lead before, and has not let go of it. NONE16: there is none. */
+static name_id overtaken_by(const struct steps *s, const struct record *grant)
+{
+    bool is_over = false;
+    for (const struct record *r = grant; r-- > s->record;) {
+        if (!ledger_is_transfer(r->verb) || !is_same_resource(s->p, r, grant))
+            continue;
+        if (r->verb == V_FREES || r->verb == V_FINISHES)
+            return NONE16;
+        if (r->verb == V_GRANTS)
+            return r->object != grant->object && (is_over || !is_shared(s->p, r->actor)) ? r->object : NONE16;
+        is_over = true;
+    }
+    return NONE16;
+}
+
+static bool ends_lease(const struct record *r)
+{
+    return r->verb == V_RETURNS || r->verb == V_FORCES || (r->verb == V_LAPSES && !record_has(r, LAPSES_VOTER));
+}
+
+static name_id node_of(const struct model_plan *p, const struct executed *step)
+{
+    return p->sim->processes[process_of_client(p, step->client)].name;
+}
+
+static bool is_repeat(const struct steps *s, const struct record *effect)
+{
+    for (const struct record *r = s->record; r < effect; r++) {
+        bool same = r->verb == V_EFFECTS;
+        for (uint32_t i = EFFECTS_VALUE; i <= EFFECTS_JOB && same; i++)
+            same = r->tag[i] == effect->tag[i] && r->field[i] == effect->field[i];
+        if (same)
+            return true;
+    }
+    return false;
+}
+
+static void read_leases(struct reader *x)
+{
+    const struct steps *s = x->s;
+    uint8_t *is_over = arena_alloc(&x->arena, x->p->sim->names->n); /* by the name of a node: its last lease is */
+    for (const struct record *r = s->record; is_over != NULL && r < s->record + s->n_records; r++) {
+        const struct executed *step = users_step(s, s->step_of[r - s->record]);
+        const bool acts = step != NULL && step_is(step->k, CHANGES_DATA | ENDS_GRANT) && !step_is(step->k, GETS_GRANT);
+        if (acts && is_over[node_of(x->p, step)] &&
+            (takes_effect(r->verb) || r->verb == V_REFUSES || r->verb == V_REPEATS))
+            note(x, step, OUTCOME_AFTER_LEASE);
+        if (r->verb == V_REPEATS || (r->verb == V_EFFECTS && is_repeat(s, r)))
+            note(x, step, r->verb == V_REPEATS ? OUTCOME_REPEAT_IGNORED : OUTCOME_REPEATS);
+        const name_id overtaken = r->verb == V_GRANTS ? overtaken_by(s, r) : NONE16;
+        if (overtaken != NONE16) {
+            note(x, step, OUTCOME_TAKES_OVER);
+            is_over[overtaken] = 1;
+        }
+        if (r->object != NONE16 && (r->verb == V_GRANTS || r->verb == V_EXTENDS || ends_lease(r)))
+            is_over[r->object] = ends_lease(r);
+        if (r->verb == V_RESTARTS)
+            is_over[r->actor] = 0;
+    }
+}
+
+/* --- crashes ----------------------------------------------------------------------------------------------------- */
+
+/* The last write or side effect of a thread, if the thread still had steps to take when the crash came. */
+static const struct executed *last_change_before(const struct steps *s, uint16_t client, uint32_t crash)
+{
+    const struct executed *step = NULL;
+    for (const struct executed *other = s->list.row; other < LIST_END(&s->list) && other->first <= crash; other++)
+        if (other->client == client)
+            step = other;
+    if (step == NULL || step->end <= crash || step_ends_thread(step->k))
+        return NULL;
+    while (step != NULL &&
+           !(is_users(s->p, step) && step_changes_user_data(s->p, step->k) && step->next != NULL && !step->failed))
+        step = step->before == 0 ? NULL : step_at(s, step->before);
+    return step;
+}
+
+static void read_crashes(struct reader *x)
+{
+    const struct steps *s = x->s;
+    for (uint32_t i = 0; i < s->n_records; i++)
+        for (uint16_t client = 0; s->record[i].verb == V_CRASHES && client < (uint16_t)x->p->n_clients; client++)
+            if (x->p->sim->processes[process_of_client(x->p, client)].name == s->record[i].actor)
+                note(x, last_change_before(s, client, i), OUTCOME_CRASH_FOLLOWS);
+}
+
+/* --- `my.` variables --------------------------------------------------------------------------------------------- */
+
+struct my_variable {
+    const struct executed *unsaved; /* the step that set its value, if no `save` has kept that */
+    const struct executed *lost;    /* such a step before the last restart, after which the node had sent a message */
+    bool is_told, is_saved, is_restored;
+};
+
+struct node_reader {
+    struct reader *x;
+    const struct executed *step;
+    struct my_variable *variable; /* of the step's process */
+};
+
+static void on_read(void *context, struct var_span read)
+{
+    struct node_reader *n = context;
+    struct my_variable *v = &n->variable[read.shared ? read.first : 0];
+    if (!read.shared)
+        return;
+    if (n->step->k->op == OP_SAVE) {
+        *v = (struct my_variable){.is_saved = true};
+        return;
+    }
+    note(n->x, v->lost, OUTCOME_FORGOTTEN);
+    note(n->x, v->is_restored && v->lost == NULL ? n->step : NULL, OUTCOME_READS_SAVED);
+    v->lost = NULL;
+    v->is_restored = false;
+}
+
+/* After a restart, a variable that nobody saved is `none`, and many programs then set it to 0. */
+static bool sets_a_default(const struct steps *s, const struct executed *step)
+{
+    struct value v;
+    return !step_sets_entries(step->k) && step_value(s, step, 0, &v) &&
+           (v.tag == TAG_NONE || (v.tag == TAG_INT && v.v == 0));
+}
+
+static void read_variables(struct reader *x)
+{
+    const struct model_plan *p = x->p;
+    struct my_variable *all = arena_alloc(&x->arena, (p->sim->n_processes * p->n_shared + 1) * sizeof *all);
+    for (const struct executed *step = x->s->list.row; all != NULL && step < LIST_END(&x->s->list); step++) {
+        const uint16_t process = process_of_client(p, step->client);
+        struct node_reader n = {x, step, &all[process * p->n_shared]};
+        const bool starts = step->before == 0 &&
+                            p->clients[step->client].thread == p->sim->processes[process].first_thread;
+        for (struct my_variable *v = n.variable; starts && v < n.variable + p->n_shared; v++)
+            *v = (struct my_variable){
+                .lost = v->is_told ? v->unsaved : v->lost, .is_saved = v->is_saved, .is_restored = v->is_saved};
+        const bool sent = step->k->op == OP_SEND && step->acted != 0; /* a crash can come before the step ends */
+        if (!is_users(p, step) || (step->next == NULL && !sent))
+            continue;
+        step_reads(p, step->k, on_read, &n);
+        for (struct my_variable *v = n.variable; step->k->op == OP_SEND && v < n.variable + p->n_shared; v++)
+            v->is_told = v->unsaved != NULL;
+        const struct var_span set = step_sets(p, step->k);
+        if (set.shared && set.n > 0)
+            n.variable[set.first] = (struct my_variable){.unsaved = sets_a_default(x->s, step) ? NULL : step,
+                                                         .is_saved = n.variable[set.first].is_saved};
+    }
+}
+
+bool outcomes_of_run(const struct steps *s, struct outcomes *out)
+{
+    struct reader x = {.s = s, .p = s->p, .out = out};
+    *out = (struct outcomes){0};
+    read_answers(&x);
+    read_branches(&x);
+    read_leases(&x);
+    read_crashes(&x);
+    if (s->p->n_shared > 0)
+        read_variables(&x);
+    const bool failed = x.arena.failed;
+    arena_free(&x.arena);
+    return !failed;
+}
+
+/* --- where it went wrong ----------------------------------------------------------------------------------------- */
+
+/* Of all lines, or of one. calm may be NULL; what it has does not count. */
+static struct line_outcome gravest(const struct outcomes *got, const struct outcomes *calm, uint32_t only,
+                                   enum outcome least)
+{
+    for (uint32_t outcome = OUTCOME_BREAKS; outcome-- > least;)
+        for (uint32_t line = only > 0 ? only : 1; line < (only > 0 ? only + 1 : LINES_MAX); line++)
+            if (outcomes_have(got, line, outcome) && (calm == NULL || !outcomes_have(calm, line, outcome)))
+                return (struct line_outcome){line, outcome};
+    return (struct line_outcome){0};
+}
+
+static uint32_t line_of_record(const struct steps *s, uint32_t record)
+{
+    const struct executed *step = record == 0 || record > s->n_records ? NULL : users_step(s, s->step_of[record - 1]);
+    return step == NULL ? 0 : step->k->line;
+}
+
+/* A rule of the file or a wrong result breaks at no step. A lost write goes wrong where it was acknowledged. */
+uint32_t line_of_violation(const struct steps *s, const struct violation *v)
+{
+    if (v == NULL || v->invariant >= INVARIANTS || RULES_OF_RESULTS >> v->invariant & 1)
+        return 0;
+    const uint32_t line = line_of_record(s, v->record), earlier = line_of_record(s, v->other);
+    return line == 0 || (v->invariant == INV_NO_LOST_ACK && earlier != 0) ? earlier : line;
+}
+
+struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,
+                                     const struct violation *v)
+{
+    const uint32_t line = line_of_violation(s, v);
+    struct line_outcome blamed = gravest(got, calm, 0, OUTCOME_FORGOTTEN);
+    if (blamed.line == 0 && line != 0)
+        blamed = gravest(got, NULL, line, OUTCOME_AFTER_LEASE);
+    if (blamed.line == 0 && line != 0)
+        return (struct line_outcome){line, OUTCOME_BREAKS};
+    if (blamed.line == 0)
+        blamed = gravest(got, calm, 0, OUTCOME_REFUSED);
+    return blamed.line != 0 ? blamed : gravest(got, NULL, 0, OUTCOME_TAKES_OVER);
+}

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcomes.h - how each line of a program ended in one run.
+ *
+ * In a distributed program most lines run without any fault. What differs is how they end: a write can succeed, be
+ * refused, time out with or without having happened, or land after its lease has ended. These are its branches.
+ */
+#ifndef FENCEPOST_FUZZ_OUTCOMES_H
+#define FENCEPOST_FUZZ_OUTCOMES_H
+
+#include "fuzz/check/cell.h"
+#include "scenarios/facts/steps.h"
+
+/* Where several could be the cause of some harm, a later one is taken to be. */
+enum outcome {
+    OUTCOME_TRUE, /* this and the next are the branches of an `if` */
+    OUTCOME_FALSE,
+    OUTCOME_SUCCEEDS,
+    OUTCOME_READS_SAVED, /* it reads a `my.` variable that was saved before a restart */
+    OUTCOME_REPEAT_IGNORED,
+    OUTCOME_REFUSED,
+    OUTCOME_INTERRUPTED, /* by `lease-lost` */
+    OUTCOME_TAKES_OVER,  /* from a holder or leader that has not let go */
+    OUTCOME_NO_ANSWER,   /* and it has not happened */
+    OUTCOME_HAPPENS_UNANSWERED,
+    OUTCOME_CRASH_FOLLOWS, /* before the next write or side effect of its thread */
+    OUTCOME_AFTER_LEASE,
+    OUTCOME_REPEATS,
+    OUTCOME_FORGOTTEN, /* a crash loses the `my.` variable that it has set, after the node has told others */
+    OUTCOME_BREAKS,    /* it breaks a requirement, with none of the outcomes above */
+    OUTCOMES
+};
+
+struct outcomes {
+    uint16_t of_line[LINES_MAX]; /* a bit for each */
+};
+_Static_assert(OUTCOMES <= 16, "struct outcomes has a bit for each");
+
+static inline bool outcomes_have(const struct outcomes *all, uint32_t line, enum outcome outcome)
+{
+    return all->of_line[line] >> outcome & 1;
+}
+
+struct line_outcome {
+    uint32_t line; /* 0: none */
+    enum outcome outcome;
+};
+
+/* All but OUTCOME_BREAKS. False: no memory. */
+bool outcomes_of_run(const struct steps *s, struct outcomes *out);
+uint32_t line_of_violation(const struct steps *s, const struct violation *v); /* 0: none */
+/* Where a run with these outcomes went wrong. v may be NULL. calm: the outcomes of the run without faults. */
+struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,
+                                     const struct violation *v);
+
+#endif

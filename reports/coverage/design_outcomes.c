@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design_outcomes.c - the outcomes of a design's lines in words, and the faults of the file that test nothing.
+ */
+#include <string.h>
+
+#include "model/program/summary.h"
+#include "reports/coverage/design_report.h"
+#include "reports/text/template.h"
+
+static bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->line == line && !(k->flags & STEP_IN_SECTION) && step_is(k, properties))
+            return true;
+    return false;
+}
+
+struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one)
+{
+    const struct model_plan *p = &c->d->c->model;
+    const bool receives = line_has_op(p, one->at.line, OP_RECEIVE), leads = c->d->has_leaders;
+    switch (one->at.outcome) {
+    case OUTCOME_TRUE: return PHRASE("finds its condition true");
+    case OUTCOME_FALSE: return PHRASE("finds its condition false");
+    case OUTCOME_SUCCEEDS: return PHRASE("[?gets a message|succeeds]", receives);
+    case OUTCOME_READS_SAVED: return PHRASE("reads a saved value after a restart");
+    case OUTCOME_REPEAT_IGNORED: return PHRASE("is a repeat that the receiver ignores");
+    case OUTCOME_REFUSED: return PHRASE("is refused");
+    case OUTCOME_INTERRUPTED: return PHRASE("is stopped because the lease is lost");
+    case OUTCOME_TAKES_OVER:
+        return PHRASE("takes over from a [?leader that still leads|holder that has not let go]", leads);
+    case OUTCOME_NO_ANSWER:
+        if (receives)
+            return PHRASE("times out");
+        return PHRASE("gets no answer[?, and has not happened]",
+                      line_does(p, one->at.line, CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE));
+    case OUTCOME_HAPPENS_UNANSWERED: return PHRASE("gets no answer, although it has happened");
+    case OUTCOME_CRASH_FOLLOWS: return PHRASE("succeeds, and then its worker crashes");
+    case OUTCOME_AFTER_LEASE: return PHRASE("runs after [?another leader has taken over|the lease has ended]", leads);
+    case OUTCOME_REPEATS: return PHRASE("repeats its side effect");
+    case OUTCOME_FORGOTTEN: return PHRASE("sets a value that a crash then loses");
+    case OUTCOME_BREAKS:
+    case OUTCOMES: break;
+    }
+    if (strcmp(one->faults.rule, "no-lost-ack") == 0)
+        return PHRASE("is acknowledged just before its server fails");
+    return PHRASE("conflicts with what another node has done");
+}
+
+struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one)
+{
+    if (!one->does_harm)
+        return (struct text){0};
+    if (one->at.outcome == OUTCOME_REPEATS) /* "repeat a side effect" would only say it again */
+        return PHRASE("break a requirement");
+    return cell_harm_phrase(c->d, &one->faults);
+}
+
+/* A `test` begins with a fault, so the lines of the timing come last. */
+struct text outcome_test(const struct covered_outcome *one)
+{
+    struct text t = {0};
+    for (uint32_t i = one->faults.n_timing; i < one->faults.n_lines + one->faults.n_timing; i++)
+        SAY(&t, "[?\n  |test ]{:shown}", t.n > 0, (const char *)one->faults.line[i % one->faults.n_lines]);
+    return t;
+}
+
+/* NULL: there is none. */
+static const struct covered_outcome *first_untested_harm(const struct outcome_coverage *all)
+{
+    for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++)
+        if (one->tests == 0 && one->does_harm)
+            return one;
+    return NULL;
+}
+
+struct text design_headline(const struct covered_design *c)
+{
+    const struct outcome_coverage *all = &c->outcomes;
+    const struct covered_outcome *worst = first_untested_harm(all);
+    if (all->list.n == 0)
+        return design_lines_summary(c);
+    struct text t = PHRASE("Your tests reach [?all|{} of] {#outcome|outcomes}.", all->tested == all->list.n,
+                           all->tested, all->list.n);
+    if (worst != NULL)
+        SAY(&t, " No test covers this: line {} {}. That can {}.", worst->at.line, outcome_text(c, worst),
+            outcome_harm(c, worst));
+    for (const struct covered_outcome *one = all->list.row; worst == NULL && one < LIST_END(&all->list); one++)
+        if (one->does_harm) {
+            worst = one;
+            SAY(&t, " In one test, line {} {}. That can {}.", one->at.line, outcome_text(c, one), outcome_harm(c, one));
+        }
+    return t;
+}
+
+static const char *idle_reason(const struct idle_fault *f)
+{
+    switch (f->why) {
+    case IDLE_UNREADABLE: break;
+    case IDLE_NO_EVENT:
+        return "this fault never strikes, because its event never happens. `fencepost trace` shows the events";
+    case IDLE_NO_MESSAGE: return "this fault never strikes, because no such message is sent from that time on";
+    case IDLE_NO_MOMENT: return "this fault never strikes, because the run is over by then";
+    case IDLE_CROWDED:
+        return "this fault never strikes, because the other faults of its run get in the way. Put it on a `test` line "
+               "of its own";
+    case IDLE_NO_NEWS:
+        return "this test strikes, but every line ends as it does without faults. Try another moment, or a longer "
+               "fault";
+    }
+    return f->problem;
+}
+
+struct text idle_faults_text(const struct checked *k, const struct covered_design *c, bool errors)
+{
+    const struct idle_fault *all = c->outcomes.idle.row;
+    struct text t = {0};
+    for (uint32_t i = 0; i < c->outcomes.idle.n; i++) {
+        bool is_new = (all[i].why == IDLE_UNREADABLE) == errors; /* several cases can have the same line */
+        for (uint32_t before = 0; before < i; before++)
+            is_new &= all[before].line != all[i].line;
+        SAY(&t, "[?{:shown}:{}:{}: [?error: ]{:shown}\n]", is_new, k->l->file.path, all[i].line, all[i].column, errors,
+            idle_reason(&all[i]));
+    }
+    return t;
+}
+
+static void add_outcome(struct text *t, const struct checked *k, const struct covered_design *c,
+                        const struct covered_outcome *one)
+{
+    const bool is_tested = one->tests > 0;
+    text_style(t, one->does_harm ? STYLE_BOLD : STYLE_PLAIN);
+    SAY(t, "         {:<12}{}", is_tested ? "tested" : "NOT TESTED", outcome_text(c, one));
+    if (!is_tested && one->row == ROW_NONE)
+        text_add(t, " (with other timing)");
+    else if (!is_tested)
+        SAY(t, " ([?under several faults|when {}])", one->row == ROW_SEVERAL, row_title(one->row));
+    SAY(t, "[. That can {}]", outcome_harm(c, one));
+    text_style(t, STYLE_PLAIN);
+    text_char(t, '\n');
+    struct text test = k->o->verbose ? outcome_test(one) : (struct text){0};
+    for (const char *at = text_c(&test); *at != '\0'; at += strspn(at, "\n")) {
+        text_add(t, "                       ");
+        text_bytes(t, at, strcspn(at, "\n"));
+        text_char(t, '\n');
+        at += strcspn(at, "\n");
+    }
+    text_done(t, &test);
+}
+
+/* What a test has reached, and why it may have just missed an outcome that is still untested. */
+static void add_test(struct text *t, const struct covered_design *c, const struct played_test *test)
+{
+    struct text reached = {0};
+    bool misses_answer = false, misses_expiry = false, has_expiry = false;
+    for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++) {
+        const bool is_reached = outcomes_have(&test->news, one->at.line, one->at.outcome);
+        const bool needs_expiry = one->at.outcome == OUTCOME_AFTER_LEASE || one->at.outcome == OUTCOME_TAKES_OVER;
+        SAY(&reached, "[?[?; ]line {} {}]", is_reached, reached.n > 0, one->at.line, outcome_text(c, one));
+        misses_answer |= one->tests == 0 && one->at.line == test->request_line;
+        misses_expiry |= one->tests == 0 && needs_expiry;
+        has_expiry |= is_reached && needs_expiry;
+    }
+    SAY(t, "The test in line {} reaches[: {}| nothing new].\n", test->line, reached);
+    if (misses_answer)
+        SAY(t,
+            "  `{:shown}` is the sending of the request of line {}, and not its commit or its answer. "
+            "`fencepost trace` shows the events around it.\n",
+            (const char *)test->trigger, test->request_line);
+    if (misses_expiry && !has_expiry && test->short_stop > 0)
+        SAY(t, "  Its node stops for {:duration}, which is shorter than the lease.\n", test->short_stop);
+}
+
+/* Only a file without tests gets an example, and a harmless one, because finding the faults is the exercise. */
+void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c)
+{
+    const struct outcome_coverage *all = &c->outcomes;
+    const struct covered_outcome *example = NULL;
+    for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++) {
+        if (one == all->list.row || one[-1].at.line != one->at.line) {
+            struct text code = source_code(k, one->at.line);
+            SAY(t, "{:>5}  {:shown}\n", one->at.line, text_c(&code) + strspn(text_c(&code), " \t"));
+            text_done(t, &code);
+        }
+        add_outcome(t, k, c, one);
+        if (example == NULL && !all->has_test_lines && one->tests == 0 && !one->does_harm && one->faults.n_lines == 1)
+            example = one;
+    }
+    SAY(t, "[?\n]", all->list.n > 0);
+    for (uint32_t i = 0; i < all->tests.n; i++)
+        add_test(t, c, &all->tests.row[i]);
+    SAY(t, "{}", idle_faults_text(k, c, false));
+    if (example != NULL)
+        SAY(t, "Add a `test` line for each outcome. For example, this one tests that line {} {}: `{}`.\n",
+            example->at.line, outcome_text(c, example), outcome_test(example));
+    else if (all->tested < all->list.n)
+        text_add(t, "Add a `test` line for each outcome: the word `test`, and then a fault. `fencepost list faults` "
+                    "shows their forms.\n");
+}

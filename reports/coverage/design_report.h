@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design_report.h - the coverage of one file's designs: as a page, as text, and for lcov.
+ *
+ *     PAGE.html                the report
+ *     PAGE.runs/               the runs that it links to
+ *     PAGE.tests/N-NAME.info   the tracefile of what the tests of its Nth design reach; a branch is an outcome
+ *     PAGE.lcov/N-NAME.info    the tracefile of what each kind of fault reaches
+ *     ... /N-NAME.txt          the words for either, which a tracefile has no place for
+ */
+#ifndef FENCEPOST_REPORTS_DESIGN_REPORT_H
+#define FENCEPOST_REPORTS_DESIGN_REPORT_H
+
+#include "fuzz/coverage/outcome_coverage.h"
+#include "fuzz/coverage/requirement_grid.h"
+#include "reports/check/checked.h"
+#include "reports/text/folder.h"
+
+struct covered_design {
+    const struct design *d;
+    const struct text *name;
+    struct line_coverage lines;
+    struct outcome_coverage outcomes;
+    struct requirement_grid grid;
+    uint32_t count[REACHES]; /* of its lines */
+};
+
+struct design_report {
+    const struct checked *k;
+    struct covered_design design[DESIGNS_MAX];
+    struct covered_design fix;         /* of `check`; it has no lines */
+    struct design *fixed;              /* its design with an answer; NULL: it is not shown */
+    const struct covered_design *cure; /* of design[k->shown]; NULL: it needs none, or none is known */
+};
+
+/* design_report.c. k is worked out. NULL: no memory. */
+struct design_report *design_report_new(const struct checked *k);
+void design_report_free(struct design_report *r);
+void design_report_text(struct text *t, const struct design_report *r);
+struct text design_lines_summary(const struct covered_design *c); /* the lines that run, and the requirements */
+struct text design_exercise(const struct covered_design *c);      /* the lines that are left to test; may be empty */
+struct text design_own_harm(const struct design_report *r);       /* what the file's own faults do; may be empty */
+struct text design_cure(const struct design_report *r);           /* may be empty */
+struct text design_limits(const struct covered_design *c); /* what "never" and "not reached" mean; may be empty */
+/* The run to show for it: the shortest to write, and then the most ordinary. NULL: it was not reached. */
+const struct reaching_run *probe_run(const struct line_coverage *c, enum probe probe, uint32_t line);
+struct text probe_words(const struct line_coverage *c, enum probe probe, uint32_t line);
+/* Whether the line runs, but no run takes this branch of it. The other branches are outcomes. */
+bool branch_is_unreached(const struct line_coverage *c, enum probe probe, uint32_t line);
+struct text source_code(const struct checked *k, uint32_t line); /* without its comment */
+static inline const char *row_title(enum row row) { return row == ROW_NONE ? "no fault" : row_words[row].title; }
+
+/* design_outcomes.c */
+struct text design_headline(const struct covered_design *c);
+struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one); /* after "line 7" */
+struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one); /* after "can"; or empty */
+struct text outcome_test(const struct covered_outcome *one);                                 /* its `test` lines */
+/* A line for each fault that tests nothing, or else for each `test` line that does not read. */
+struct text idle_faults_text(const struct checked *k, const struct covered_design *c, bool errors);
+void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c);
+
+/* design_page.c. As design_page_write(), but the page begins with the coverage. footer: HTML; NULL: none. */
+int design_report_write(const struct design_report *r, const char *name, const struct text *footer);
+/* The same for one of many files. back: a link to their table. */
+int design_report_write_row(const struct design_report *r, const char *name, const char *back);
+
+/* design_lines.c. pictures: the HTML of each run of c->lines that probe_run() can give, and then of each outcome. */
+void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,
+                       const struct text *pictures);
+/* design_grid.c */
+void design_grid_html(struct text *t, const struct covered_design *c, const char *role);
+/* design_lcov.c. They add nothing if no tracefile can name the file. */
+void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c);
+void design_tests_tracefile(struct text *t, const struct checked *k, const struct covered_design *c);
+void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i);
+
+#define TRACEFILE_NAME "lines.info"
+#define SURVEY_BODY "<body class=\"survey\">" /* by this, a page is known to be one of these */
+
+/* design_page.c. Writes the page `name` and its runs below k->o->output. k needs `lines`. Returns a status. */
+int design_page_write(const struct checked *k, const char *name);
+void survey_begin_page(struct text *t, const char *title);
+void survey_end_page(struct text *t);
+
+/* design_lcov.c */
+void design_lines_info(struct text *t, const struct checked *k); /* a record for each design */
+/* What something is called as a test in a tracefile: letters, digits and '_'. */
+void covered_test(struct text *t, const char *path);
+
+#endif

@@ -1,0 +1,84 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# outcomes_test.sh: each outcome that `coverage` lists happens under its fault, and `test` lines can reach them all.
+# Slow: it works out the table of every lesson twice.
+# shellcheck disable=SC2016 # backticks are part of the answers
+. sim/tests/outside.sh
+
+for lesson in "$tree"/scenarios/lessons/*.fence; do
+    if samples; then
+        case ${lesson##*/} in 01-* | 06-* | 09-* | 13-*) ;; *) continue ;; esac
+    fi
+    cp "$lesson" lesson.fence
+    check "the outcomes of ${lesson##*/}" 0 coverage lesson.fence --case yours --verbose -j 1
+    says 'NOT TESTED'
+    says '. That can '
+    name="each fault of ${lesson##*/} leads to its outcome in the trace"
+    if ! command -v python3 >/dev/null; then
+        skip "python3 is missing"
+    elif python3 -B "$tree/reports/coverage/outcomes_seen.py" "$fencepost" lesson.fence <out >err 2>&1; then
+        good
+    else
+        bad "it does not"
+    fi
+    sed -n 's/^ \{23\}//p' out >>lesson.fence
+    check "the faults of ${lesson##*/} as tests reach every outcome" 0 coverage lesson.fence --case yours -j 1
+    says 'Your tests reach all'
+    check "those tests change no run" 0 run lesson.fence
+    cp "$lesson" "${lesson##*/}"
+    "$fencepost" run --grade "${lesson##*/}" >graded 2>&1
+    cp lesson.fence "${lesson##*/}"
+    "$fencepost" run --grade "${lesson##*/}" >out 2>&1
+    name="those tests change no grade"
+    same graded out
+done
+
+cat >base.fence <<'END'
+fencepost 2
+lock l central ttl 3s
+store db
+node a b
+a, b:
+  acquire l
+  write db/x me
+  on timeout: go on
+  release l
+may pause a b up to 6s
+may drop
+END
+with() { { cat base.fence && printf '%s\n' "$@"; } >design.fence; }
+
+with 'test before a writes db/x: pause a for 5s'
+check "a test reaches the outcome that does harm" 0 coverage design.fence -o pages -j 1
+says 'In one test, line 7 runs after the lease has ended'
+holds pages/index.html 'class="row wrong"><span>7</span>'
+name='the tracefile of the tests has a branch for each outcome, and no count for what only other faults reach'
+outcomes=$(sed -n 's/^Your tests reach \([0-9]*\) of \([0-9]*\) .*/\1 \2/p' out)
+branches=$(awk -F '[:,]' '$1 == "BRDA" && $3 == 1 { n++; hit += $5 > 0 } END { print hit, n }' pages/index.tests/*.info)
+if [ "$outcomes" = "$branches" ]; then good; else bad "$branches, not $outcomes"; fi
+holds pages/index.tests/1-*.info 'DA:8,0'
+holds pages/index.lcov/1-*.info 'TN:message_lost'
+
+with 'test before a writes db/x #2: pause a for 5s'
+check "a test whose event never happens" 0 coverage design.fence -j 1
+says 'design.fence:12:6: this fault never strikes, because its event never happens'
+with 'test at 1m: drop a -> db'
+check "a test that meets no message" 0 coverage design.fence -j 1
+says 'no such message is sent'
+with 'test at 0s: pause b for 1s'
+check "a test that changes nothing" 0 coverage design.fence -j 1
+says 'every line ends as it does without faults'
+with 'at 0s: crash a' 'before a writes db/x: pause a for 5s'
+check "a fault that another gets in the way of" 0 coverage design.fence -j 1
+says 'design.fence:13:1: this fault never strikes, because the other faults of its run get in the way'
+with 'test at 0s: pause b for 1s' '  at 1s: puase a for 5s'
+check "an error in a test" 2 coverage design.fence -j 1
+complains "design.fence:13:10: error: unknown"
+complains "did you mean 'pause'"
+with 'test pause a'
+check "a test without a moment" 2 run design.fence
+complains 'design.fence:12:6: error: expected'
+printf '%s\n' 'fencepost 2' 'store db' 'node test' 'test:' '  write db/x 1' 'test at 0s: pause test for 1s' >design.fence
+check "a node may be called test" 0 run design.fence
+conclude
