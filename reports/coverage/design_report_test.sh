@@ -137,8 +137,8 @@ a, b:
 may pause a b up to 6s
 END
 check "a branch that needs a fault is part of the exercise" 0 coverage branch.fence -o branch -j 1
-says 'true when a worker pauses'
-says 'No test runs the other branch of line 12.'
+says 'NOT TESTED  finds its condition true (when a worker pauses)'
+says 'tested      finds its condition false'
 name='the cure names the declaration that it changes, and no prediction'
 is "$(grep -o 'With line [0-9]*' branch/index.html)" 'With line 5'
 

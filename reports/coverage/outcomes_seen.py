@@ -54,6 +54,8 @@ def main() -> int:
     missing = 0
     for line, outcome, faults in outcomes(sys.stdin.read().splitlines()):
         only = [word for fault in faults or ["none"] for word in ("--only", fault)]
+        if outcome.startswith("finds its condition"):
+            continue  # an `if` makes no event
         if not faults and not outcome.startswith("succeeds"):
             continue  # the file's own faults lead to it
         command = [sys.argv[1], "trace", sys.argv[2] + ":yours", "--format", "jsonl", "--notes", *only]

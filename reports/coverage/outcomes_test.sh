@@ -49,6 +49,23 @@ may drop
 END
 with() { { cat base.fence && printf '%s\n' "$@"; } >design.fence; }
 
+with
+check "a file without tests gets an example" 0 coverage design.fence -j 1
+says 'For example'
+with 'test after a writes db/x: pause a for 6s' 'test before a writes db/x: pause a for 1s'
+check "a file with tests gets none, but learns what they reached and why they missed" 0 coverage design.fence -j 1
+says_not 'For example'
+says 'The test in line 12 reaches: line 6 takes over'
+says '`after a writes db/x` is the sending of the request of line 7, and not its commit'
+says 'The test in line 13 reaches nothing new'
+says 'stops for 1s, which is shorter than the lease'
+tested=$(sed -n '1s/.*reach \([0-9]* of [0-9]* outcomes\).*/\1/p' out)
+check "the overview has the same count" 0 coverage design.fence base.fence -j 1
+says "${tested:-no count} tested"
+with 'ignore db' 'ignore rule no-stale-write'
+check "an ignored store has no outcomes" 0 coverage design.fence -j 1
+says_not 'write db/x'
+
 with 'test before a writes db/x: pause a for 5s'
 check "a test reaches the outcome that does harm" 0 coverage design.fence -o pages -j 1
 says 'In one test, line 7 runs after the lease has ended'

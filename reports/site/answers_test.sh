@@ -144,6 +144,18 @@ hidden 'if m.index >= 2: decide my.log[1]' 'nobody crashes'
 hidden 'if my.term != 3: decide my.log[1]' 'terms are higher'
 hidden 'if me = "n3" or m.index = last: decide my.log[1]' 'changed places'
 wrong 'if my.log[1] = my.term: decide my.log[1]'
+wrong 'if m.index >= 1: decide my.log[1] at my.term'
+right 'if my.log[m.index] = my.term: decide my.log[1] at 1'
+right 'if my.log[m.index] = my.term:
+        decide my.log[1]'
+right 'if my.log[m.index] = my.term:
+        [yours] decide my.log[1]'
+wrong 'if my.log[m.index] = my.term:
+        decide my.log[1]
+        resign' 'wrong line changed'
+# No hidden run has n3 store the old entry in term 3, but a search does.
+graded 1 'not fixed' 'if my.log[m.index] = my.term or (my.term = 3 and m.from = "n3"): decide my.log[1]'
+says 'lines allow still break agreement'
 
 for key in "$lessons"/*.key; do
     lesson=$(basename "$key" | cut -c1-2)
@@ -153,8 +165,19 @@ for key in "$lessons"/*.key; do
     check "the key of lesson $lesson is graded as fixed" 0 run --grade "$file"
     check_long "it passes the class check without a condition" 0 check -j 1 --strict=safe --case yours "$file"
     if head -n 1 out | grep -q '^SAFE: '; then good; else bad "$(head -n 1 out)"; fi
-    check "it survives several faults of its may lines" 0 fuzz -j 1 -n 3000 --case yours "$file"
+    if [ "$lesson" = 15 ]; then set -- --find agreement; else set --; fi
+    check "it survives several faults of its may lines" 0 fuzz -j 1 -n 3000 --case yours "$@" "$file"
 done
+check "lesson 15 has no heartbeats, so after several lost messages an old leader never steps down" 1 \
+    fuzz -j 1 -n 30000 --steps 1 --case yours 15-*.fence
+says 'violates right-result'
+
+check "explain does not print a fix that the grader would fail" 0 explain --case yours "$lessons"/02-*.fence
+says 'changing only line 31'
+says_not 'if unchanged'
+check "it prints one that passes" 0 explain --case yours "$lessons"/08-*.fence
+lesson=08
+right "$(sed -n '/^Fix:/{n;s/^ *//;s/ *(line.*//;p;}' out)"
 
 wider() { { cat "$1"-*.fence && echo "$2"; } >wider.fence; }
 wider 03 "[yours] may step wall db"
