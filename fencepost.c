@@ -648,6 +648,7 @@ static const struct option_word options_table[] = {
      ON_COVERAGE, STRING(code)},
     {"--see", 0, "LINK=WORDS", "add a link to the index page (repeatable)", ON_REPORT | ON_COVERAGE,
      .take = take_see_also},
+    {"--students", 0, NULL, "write only the lessons and their files, without answers", ON_REPORT, FLAG(students)},
     {"--words", 0, "FILE", "add a Markdown file as a page (repeatable)", ON_REPORT, .take = take_words},
     {"--json", 0, NULL, "print the result as one line of JSON", ON_SITUATIONS, JSON_ACTION},
     {"--real", 0, NULL, "let the files that are named here start real programs, with `runs`", ON_REAL, FLAG(real),

@@ -99,6 +99,7 @@ struct options {
     uint32_t n_links;
     const char *words[WORDS_PAGES_MAX]; /* report: files that become pages */
     uint32_t n_words;
+    bool students;               /* report: the edition without answers */
     bool real;                   /* files with `runs` that the command line names may start their programs */
     const char *user;            /* that those run as */
     uint32_t repeat;             /* run --real */

@@ -125,9 +125,15 @@ static bool judge(struct report *p, const struct loaded *l, struct judged *judge
 static int write_page(struct report *p, const struct loaded *l, const char *name, const struct decision *decision,
                       const struct judged *judged)
 {
-    struct text up = {0}, t = {0};
+    struct text up = {0}, handout = {0}, t = {0};
+    struct loaded shown = *l;
+    if (p->o->students) { /* the page's commands must name the file that they get */
+        lesson_handout_name(&handout, name);
+        shown.file.path = text_c(&handout);
+    }
     report_link(&up, name, "index.html");
-    int status = report_page(&t, l, p->o, judged, decision, text_c(&up), false);
+    int status = report_page(&t, &shown, p->o, judged, decision, text_c(&up), false);
+    text_done(&t, &handout);
     text_done(&t, &up);
     if (status == STATUS_GOOD)
         status = front_write(p->o->output, name, &t);
@@ -171,7 +177,7 @@ static int report_scenario(struct report *p, const struct loaded *l, const char 
     good = good && decision.how != DECIDED_PROBLEM;
     if (good && status < STATUS_BROKEN)
         status = front_worse(status, write_page(p, l, name, &decision, &judged));
-    if (good && status < STATUS_BROKEN)
+    if (good && status < STATUS_BROKEN && !p->o->students) /* the picture tells what they are to predict */
         status = front_worse(status, write_picture(p, l, name, judged.pictured));
     return status;
 }
@@ -182,7 +188,7 @@ static int report_file(struct report *p, const char *root, const char *path)
     int status = front_load(&l, path, p->o);
     if (status != STATUS_GOOD)
         return status;
-    if (count_wanted(p, l.scenario) > 0) {
+    if (count_wanted(p, l.scenario) > 0 && (!p->o->students || scenario_to_mend(l.scenario) >= 0)) {
         const char *name = folder_name(&p->names, root, path);
         p->found = true;
         status = name == NULL ? front_no_memory() : report_scenario(p, &l, name);
@@ -213,7 +219,9 @@ static int report_operand(struct report *p, const char *operand)
 /* What else there is, on top of the list: lessons first, then pages of words, then what --see names. */
 static void add_links(struct report *p)
 {
-    p->index.lessons = p->lessons.n;
+    p->index.students = p->o->students;
+    for (uint32_t i = 0; i < p->lessons.n; i++)
+        index_lesson(&p->index, &p->lessons.row[i]);
     for (uint32_t i = 0; i < p->o->n_words; i++)
         index_also(&p->index, p->words[i].name, text_c(&p->words[i].title));
     for (uint32_t i = 0; i < p->o->n_links; i++)
@@ -244,6 +252,14 @@ int command_report(const struct options *o)
         front_complain("report takes a folder to write to: fencepost report -o DIR FILE...");
         return STATUS_WRONG;
     }
+    if (o->students && o->n_cases > 0) {
+        front_complain("--students and --case do not work together");
+        return STATUS_WRONG;
+    }
+    if (o->students && access(o->output, F_OK) == 0) { /* it may hold answers, or the lessons themselves */
+        front_complain("--students needs a new folder, and %s exists", o->output);
+        return STATUS_WRONG;
+    }
     if (!folder_take(&p.names, "index.html") || !folder_take(&p.names, LESSON_LIST))
         status = front_no_memory();
     if (status == STATUS_GOOD)
@@ -257,6 +273,10 @@ int command_report(const struct options *o)
         status = front_worse(status, report_operand(&p, o->operand[i]));
     if (o->n_cases > 0 && !p.found && status == STATUS_GOOD) {
         front_complain("no file has a case '%s'", o->case_name[0]);
+        status = STATUS_WRONG;
+    }
+    if (o->students && !p.found && status == STATUS_GOOD) {
+        front_complain("--students needs a lesson, and no file has a case with `until mended`");
         status = STATUS_WRONG;
     }
     if (status < STATUS_BROKEN)

@@ -96,5 +96,7 @@ const char *page_rounds(const struct folded_rounds *s);
 bool page_hides_fix(const struct scenario *s);
 const char *page_lesson(const struct scenario *s); /* NULL: it has none, or it is hidden */
 int32_t page_decided_by(const struct scenario *s); /* negative: likewise */
+/* Adds the file as plain text, with an empty line for each that is hidden. */
+void page_source(struct text *t, const struct outcome_file *file);
 
 #endif

@@ -155,7 +155,7 @@ TEST("without scripts a page says title, lesson, verdicts and every event of eve
         "<tr id=r0-0><td>0.000s<td>w1<td>asks for leader\n",
         " class=bad><td>13.005s<td>ledger<td>stores &quot;from w1&quot; for w1 (token 1)\n",
         "ledger<td>rejects the request of w1 (token 1): stale-token\n",
-        "# stop-the-world GC: its clocks run on\n"};
+        "# stop-the-world GC: its clocks run on</span>\n"};
     struct text page = make_page(played_example, "f1.fence", 2000);
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
         if (strstr(text_c(&page), parts[i]) == NULL)

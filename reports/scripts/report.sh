@@ -2,11 +2,20 @@
 # make report: writes the site to build/site. Its pages link only to each other, so they work from a folder or from any
 # address. SCENARIOS: files or folders. DESIGNS: those for the overview; by default the lessons, and with FULL=yes
 # the real systems, which take many minutes. OUT: another folder to write to. PLAYGROUND=no leaves the playground out.
+# STUDENTS=yes writes only the lessons, without answers, to build/students.
 # shellcheck disable=SC2086 # SCENARIOS is a list of paths
 set -eu
 . sim/scripts/steps.sh
 . reports/scripts/at_once.sh
 SCENARIOS=${SCENARIOS:-scenarios}
+if [ "${STUDENTS:-no}" != no ]; then
+    [ "$SCENARIOS" != scenarios ] || SCENARIOS=scenarios/lessons
+    out=${OUT:-$BUILD/students}
+    rm -rf "$out"
+    "$BUILD/fencepost" report --students -o "$out" $SCENARIOS
+    echo "$out/index.html"
+    exit
+fi
 if [ "$SCENARIOS" = scenarios ] && [ -z "${DESIGNS:-}" ]; then
     DESIGNS=scenarios/lessons
     [ "${FULL:-no}" = no ] || DESIGNS=scenarios/systems

@@ -183,6 +183,7 @@ void index_free(struct index *x)
         text_free(&x->row[i].link);
     }
     text_free(&x->story);
+    text_free(&x->lesson_links);
     free(x->row);
     text_free(&x->verdicts);
     text_free(&x->gates);
@@ -250,7 +251,7 @@ static void put_head(struct text *t, const struct index *x)
         "<details id=\"list\"[? open]><summary>The list, by folder</summary>\n"
         "<form id=\"filters\" hidden></form>\n"
         "<p id=\"shown\" role=\"status\"></p>\n",
-        x->incidents == 0 || x->unexpected > 0);
+        (x->incidents == 0 && !x->students) || x->unexpected > 0);
 }
 
 static void put_section(struct text *t, const char *name, size_t n)

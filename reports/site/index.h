@@ -24,7 +24,8 @@ struct index {
     uint32_t cases, unexpected; /* of those added */
     struct text also;           /* links to other pages; see index_also() */
     uint32_t lessons, incidents, story_rank;
-    struct text story;
+    struct text story, lesson_links;
+    bool students; /* the report has no answers */
     bool failed;
     /* of the scenario that is being added */
     uint32_t its_cases, its_unexpected, its_failures;
@@ -44,6 +45,8 @@ void index_free(struct index *x);
 /* index_front.c: offers a run as the picture on top; the best one is kept. */
 void index_story(struct index *x, const struct scenario *s, const struct run *r, const char *name);
 const char *index_incident_of(const struct scenario *s);
+struct lesson_row;
+void index_lesson(struct index *x, const struct lesson_row *lesson);
 void index_front(struct text *t, const struct index *x);
 
 /* What system a scenario's source speaks of: the repositories that it names, else what stands behind `INC-nn: ` up to

@@ -11,6 +11,12 @@
   const list = document.getElementById("list"), find = document.getElementById("find");
   const rows = [...document.querySelectorAll("tbody tr")];
 
+  /* What each page of runs is found by: its row in the list, and for a lesson also its title and introduction. */
+  const pageOf = e => e.dataset.run || e.querySelector("a").getAttribute("href");
+  const about = new Map(rows.map(row => [pageOf(row), row.textContent]));
+  for (const item of document.querySelectorAll("[data-run]"))
+    about.set(pageOf(item), [about.get(pageOf(item)), item.textContent, item.lastChild.content.textContent].join(" "));
+
   function element(name, parent, text) {
     const e = parent.appendChild(document.createElement(name));
     if (text !== undefined) e.textContent = text;
@@ -44,7 +50,7 @@
 
   function fits(row) {
     const words = form.elements.words.value.toLowerCase().split(/\s+/);
-    const text = row.textContent.toLowerCase();
+    const text = about.get(pageOf(row)).toLowerCase();
     return words.every(w => text.includes(w)) &&
       FILTERS.every(([key]) => form.elements[key].value === "" || values(row, key).includes(form.elements[key].value));
   }
@@ -77,19 +83,18 @@
     filter();
   }
 
-  /* An incident is found by its system and by all that its row in the list says. */
+  /* An incident is also found by its system. */
   function findIncidents() {
     const words = find.value.toLowerCase().split(/\s+/);
-    const about = new Map(rows.map(row => [row.querySelector("a").href, row.textContent]));
     for (const system of document.querySelectorAll(".systems section")) {
       for (const item of system.querySelectorAll("li")) {
-        const text = (system.firstChild.textContent + " " + about.get(item.firstChild.href)).toLowerCase();
+        const text = (system.firstChild.textContent + " " + about.get(pageOf(item))).toLowerCase();
         item.hidden = !words.every(w => text.includes(w));
       }
       system.hidden = !system.querySelector("li:not([hidden])");
     }
     const any = document.querySelector(".systems section:not([hidden])");
-    document.getElementById("found").textContent = any ? "" : "No incident matches. Try fewer words.";
+    document.getElementById("found").textContent = any ? "" : "Nothing matches. Try fewer words.";
   }
 
   if (find) {

@@ -67,15 +67,24 @@ void index_story(struct index *x, const struct scenario *s, const struct run *r,
     x->failed = x->failed || t->failed;
 }
 
+/* index.js searches the template, which a browser does not show. */
+void index_lesson(struct index *x, const struct lesson_row *lesson)
+{
+    SAY(&x->lesson_links, "<li data-run=\"{:link}\"><a href=\"{:link}\">{:html}</a><template>{}</template></li>\n",
+        lesson->run, lesson->name[LESSON_READ], &lesson->title, &lesson->topics);
+    x->lessons++;
+    x->failed = x->failed || x->lesson_links.failed;
+}
+
 static void put_ways(struct text *t, const struct index *x)
 {
     text_add(t, "<nav class=\"ways\">\n<div><b>Try your own lock</b><code>fencepost new redis-lock &gt; my.fence</code>"
                 "<code>fencepost check my.fence</code></div>\n");
     if (x->lessons > 0)
         SAY(t,
-            "<a href=\"{}\"><b>Start with lesson 1</b>{#lesson|lessons} with worksheets and answers. Predict the "
+            "<a href=\"{}\"><b>Start with lesson 1</b>{#lesson|lessons} with worksheets[? and answers]. Predict the "
             "failure, then fix it.</a>\n",
-            LESSON_LIST, x->lessons);
+            LESSON_LIST, x->lessons, !x->students);
     if (x->incidents > 0)
         SAY(t,
             "<a href=\"#incidents\"><b>Find your failure</b>{#incident|incidents} from bug reports, post-mortems and "
@@ -106,12 +115,14 @@ void index_front(struct text *t, const struct index *x)
     if (x->also.n > 0)
         SAY(t, "<nav class=\"ways also\" aria-label=\"More pages\">\n{}</nav>\n", &x->also);
     text_add(t, "</header>\n<main>\n");
-    if (x->incidents == 0)
+    if (x->incidents == 0 && x->lessons == 0)
         return;
-    text_add(t, "<h2 id=\"incidents\">What happened to others</h2>\n<input id=\"find\" type=\"search\" hidden "
-                "aria-label=\"Search the incidents\" placeholder=\"Search: Redis, clock, twice ...\">\n"
-                "<p id=\"found\" role=\"status\"></p>\n<div class=\"systems\">\n");
+    SAY(t,
+        "<h2 id=\"incidents\">[?What happened to others|Find a lesson]</h2>\n<input id=\"find\" type=\"search\" hidden "
+        "aria-label=\"Search the incidents and lessons\" placeholder=\"Search: Redis, clock, Raft ...\">\n"
+        "<p id=\"found\" role=\"status\"></p>\n<div class=\"systems\">\n",
+        x->incidents > 0);
     for (size_t i = 0; i < SYSTEMS; i++)
         put_system(t, x, systems[i].name);
-    text_add(t, "</div>\n");
+    SAY(t, "[<section class=\"lessons\"><h3>Lessons</h3><ul>\n{}</ul></section>\n]</div>\n", &x->lesson_links);
 }

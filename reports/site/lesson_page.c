@@ -5,6 +5,7 @@
 #include "reports/site/lesson_page.h"
 
 #include "reports/page/page.h"
+#include "reports/text/code.h"
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
 #include "reports/text/template.h"
@@ -72,7 +73,8 @@ static void put_command(struct text *t, const struct lesson_page *x, const char 
 static void put_copy(struct text *t, const struct lesson_page *x)
 {
     char place[PLACE_BYTES];
-    SAY(t, "cp [?-- ]{:html} mine.fence\n", x->path[0] == '-', PHRASE("{:shell}", file_on_disk(x->path, place)));
+    SAY(t, "cp [?-- ]{:html} mine.fence\n", x->path[0] == '-',
+        PHRASE("{:shell}", x->students ? x->path : file_on_disk(x->path, place)));
 }
 
 /* The line of the file without its indentation. */
@@ -93,17 +95,6 @@ static void put_gates(struct text *t, const struct lesson_page *x)
         page_clause(x->before->c));
 }
 
-static void put_line(struct text *t, const char *line, size_t n, bool marked)
-{
-    size_t indent = 0;
-    while (indent < n && line[indent] == ' ')
-        indent++;
-    text_bytes(t, line, indent);
-    text_add(t, marked ? "<mark>" : "");
-    html_bytes(t, line + indent, n - indent);
-    text_add(t, marked ? "</mark>\n" : "\n");
-}
-
 /* What exists, what each node does, and what goes wrong: not what comes of it. */
 static void put_file(struct text *t, const struct lesson_page *x)
 {
@@ -119,7 +110,7 @@ static void put_file(struct text *t, const struct lesson_page *x)
             continue;
         if (n > 0) {
             text_add(t, blank && any ? "\n" : "");
-            put_line(t, line, n, i == scenario_change(s));
+            code_html_row(t, line, n, i, i == scenario_change(s));
         }
         blank = n == 0;
         any = any || n > 0;
@@ -240,6 +231,8 @@ static void put_run(struct text *t, const struct lesson_page *x)
 {
     struct text trace = PHRASE("trace --case {:shell}", x->before->c->name);
     put_heading(t, x, "Run");
+    if (x->students)
+        SAY(t, "<p>Save <a href=\"{:link}\" download>{:html}</a>, and run this in its folder:</p>\n", x->path, x->path);
     text_add(t, "<pre>");
     put_command(t, x, "run");
     put_command(t, x, text_c(&trace));
@@ -255,7 +248,7 @@ static void put_change(struct text *t, const struct lesson_page *x)
     const char *line = bare_line(x, scenario_change(x->file->scenario), &n);
     put_heading(t, x, "Change one line");
     text_add(t, "<pre>");
-    put_line(t, line, n, true);
+    code_html_row(t, line, n, scenario_change(x->file->scenario), true);
     SAY(t, "</pre>\n<p>This is line {}. Copy the file, change only this line, and check your fix:</p>\n<pre>",
         scenario_change(x->file->scenario));
     put_copy(t, x);
@@ -265,8 +258,10 @@ static void put_change(struct text *t, const struct lesson_page *x)
 static void put_reach(struct text *t, const struct lesson_page *x)
 {
     struct text words = {0};
-    if (scenario_reach(x->file->scenario) == NULL)
+    if (scenario_reach(x->file->scenario) == NULL) {
+        put_section(t, x, "<h2>Go further</h2>\n", "Reach", "");
         return;
+    }
     text_add(t, "<h2>Go further</h2>\n");
     if (!put_section(t, x, "", "Reach", ""))
         SAY(t, "<p>{:html}</p>\n", scenario_reach_words(x->file->scenario));
@@ -287,7 +282,8 @@ void lesson_page_read(struct text *t, const struct lesson_page *x)
     put_run(t, x);
     put_change(t, x);
     put_blank_table(t, x);
-    put_table(t, x, "<details><summary>Reveal the table</summary>\n", "</details>\n", false);
+    if (!x->students)
+        put_table(t, x, "<details><summary>Reveal the table</summary>\n", "</details>\n", false);
     put_reach(t, x);
     put_source(t, x);
     text_add(t, "</details>\n</article>\n");
@@ -376,8 +372,8 @@ void lesson_page_answers(struct text *t, const struct lesson_page *x)
         size_t n;
         const char *line = bare_line(x, scenario_change(x->file->scenario), &n);
         text_add(t, "<h2>The fix</h2>\n<pre>");
-        put_line(t, line, n, false);
-        put_line(t, x->key, strlen(x->key), true);
+        code_html_row(t, line, n, scenario_change(x->file->scenario), false);
+        code_html_row(t, x->key, strlen(x->key), scenario_change(x->file->scenario), true);
         text_add(t, "</pre>\n<p>The framed line replaces the one above it. The grader also accepts other lines that "
                     "work.</p>\n");
     }

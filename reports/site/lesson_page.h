@@ -23,6 +23,7 @@ struct lesson_page {
     const char *title;           /* that of the words, because the scenario's own may tell the outcome */
     const char *run, *worksheet; /* names of the pages, in the folder of this one */
     const struct checked *table; /* of the case to mend, before the fix and with it; NULL: it has none */
+    bool students;               /* the file stands beside the page, and the table is not revealed */
 };
 
 #define LESSON_PROJECTOR "#predict=1&amp;projector=1" /* after the name of a run's page */

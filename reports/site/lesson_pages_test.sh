@@ -5,6 +5,9 @@
 # Slow: it writes the pages of all lessons.
 . sim/tests/outside.sh
 
+uncoloured() { sed -E 's/<\/?span[^>]*>//g' "$@"; }
+holds_code() { uncoloured "$1" >code && holds code "$2"; }
+
 cp -R "$tree/scenarios/lessons" lessons
 check "the lessons" 0 report -o pages lessons
 silent
@@ -15,13 +18,13 @@ name="the list has them in the order of their names"
 grep -o 'href="[0-9]*-[a-z-]*-lesson.html' pages/lessons.html >out
 if [ "$(wc -l <out)" -eq 15 ] && sort -c out; then good; else bad "$(cat out)"; fi
 page=pages/02-seventy-nine-seconds-lesson.html
-holds $page '<mark>[yours]    ping wal</mark>'
+holds_code $page '<mark>[yours]    ping wal</mark>'
 holds $page '<a href="02-seventy-nine-seconds.html#predict=1">'
 holds $page 'fencepost fuzz --reach cut:renewal lessons/02-seventy-nine-seconds.fence'
 holds $page 'Next: <a href="03-whose-timestamp-lesson.html">'
 name="what a student gets tells no expectation and no answer"
 for page in pages/*-lesson.html pages/*-worksheet.html; do
-    grep -nE ': expect |^case |^ask ' "$page" >out
+    uncoloured "$page" | grep -nE ': expect |^case |^ask ' >out
     if [ ! -s out ]; then good; else bad "$page: $(cat out)"; fi
 done
 sheet=pages/02-seventy-nine-seconds-worksheet.html
@@ -31,7 +34,7 @@ if grep -q '<td>80\.0' $sheet; then bad "tells what happens at 80 s"; else good;
 answers=pages/02-seventy-nine-seconds-answers.html
 holds $answers '<td>80.002s<td>wal stores 150 for rs-a (token 1)'
 holds $answers '<td>150<td>100'
-holds $answers '<mark>[yours] fence wal</mark>'
+holds_code $answers '<mark>[yours] fence wal</mark>'
 name="no page of a lesson has a script, and every link leads somewhere"
 if grep -lF '<script' pages/*-lesson.html pages/*-worksheet.html pages/*-answers.html pages/lessons.html >out; then
     bad "$(cat out)"
@@ -65,14 +68,14 @@ for file in lessons/*.fence; do
     page=pages/$(basename "$file" .fence)
     moral=$(sed -n "s/'/\\&#39;/g; s/^  lesson \"\\(.*\\)\"/\\1/p" "$file")
     holds "$page-answers.html" "$moral"
-    cat "$page.html" "$page-lesson.html" "$page-worksheet.html" pages/index.html >given
+    uncoloured "$page.html" "$page-lesson.html" "$page-worksheet.html" pages/index.html >given
     for words in "$moral" 'would have stopped' 'Prevented by <b>' '  decided-by '; do holds_not given "$words"; done
 done
 for fix in 01:store-token 07:unchanged 08:'key shard' 11:'sync all' 12:power-off; do
-    cat pages/"${fix%:*}"-*-lesson.html pages/"${fix%:*}"-*-worksheet.html >given
+    uncoloured pages/"${fix%:*}"-*-lesson.html pages/"${fix%:*}"-*-worksheet.html >given
     holds_not given "${fix#*:}"
 done
-cat pages/13-*-leaders.html pages/13-*-lesson.html pages/13-*-worksheet.html pages/index.html >given
+uncoloured pages/13-*-leaders.html pages/13-*-lesson.html pages/13-*-worksheet.html pages/index.html >given
 # shellcheck disable=SC2016 # the backticks are text
 for words in 'save my' '`save`' 'not saved'; do holds_not given "$words"; done
 # In these two, the line to change names the safeguard, and the lesson's page has to show that line.

@@ -7,6 +7,7 @@
 #include "reports/cli/looking.h"
 #include "reports/embedded.h"
 #include "reports/export/export.h"
+#include "reports/page/page.h"
 #include "reports/site/lesson_key.h"
 #include "reports/site/lesson_page.h"
 #include "reports/site/report.h"
@@ -36,6 +37,25 @@ static const char *in_folder(const char *name)
 {
     const char *last = strrchr(name, '/');
     return last == NULL ? name : last + 1;
+}
+
+void lesson_handout_name(struct text *t, const char *run)
+{
+    text_bytes(t, in_folder(run), strlen(in_folder(run)) - strlen("html"));
+    text_add(t, "fence");
+}
+
+static int write_handout(const struct lesson_report *x, const struct loaded *l, const char *run)
+{
+    struct text name = PHRASE("{}/", x->o->output), t = {0};
+    text_bytes(&name, run, (size_t)(in_folder(run) - run));
+    lesson_handout_name(&name, run);
+    page_source(&t, &l->file);
+    const char *file = text_c(&name);
+    int status = name.failed || t.failed ? front_no_memory() : front_write_new(file, t.bytes, t.n);
+    text_free(&name);
+    text_free(&t);
+    return status;
 }
 
 /* Room for one more row, which counts once its lesson has run; NULL: no memory. */
@@ -96,22 +116,26 @@ static void put_entry(struct lesson_row *row, const struct lesson_page *page, co
     lesson_page_link(t, run, LESSON_PROJECTOR, "Projector view");
     text_add(t, DOT);
     lesson_page_link(t, row->name[LESSON_WORKSHEET], "", "Worksheet");
-    text_add(t, DOT);
-    lesson_page_link(t, row->name[LESSON_ANSWERS], "", "Answers");
+    if (!page->students) {
+        text_add(t, DOT);
+        lesson_page_link(t, row->name[LESSON_ANSWERS], "", "Answers");
+    }
     text_add(t, "</p>\n");
 }
 
 /* All of its pages, from runs that were played. */
 static int draw(struct lesson_row *row, const struct loaded *l, const struct run *before, const struct mended *m,
-                const struct checked *table, const char *run)
+                const struct checked *table, const char *run, bool students)
 {
+    struct text handout = {0};
+    lesson_handout_name(&handout, run);
     char *words;
     size_t n;
     int status = lesson_read_beside(l->file.path, ".md", &words, &n);
     if (words == NULL || !prose_title(&row->title, words, n))
         text_add(&row->title, scenario_title(l->scenario));
     struct lesson_page page = {.file = &l->file,
-                               .path = export_path(l->file.path),
+                               .path = students ? text_c(&handout) : export_path(l->file.path),
                                .before = before,
                                .mended = m->run,
                                .key = m->run == NULL ? NULL : m->line.bytes,
@@ -120,11 +144,15 @@ static int draw(struct lesson_row *row, const struct loaded *l, const struct run
                                .title = text_c(&row->title),
                                .run = in_folder(run),
                                .worksheet = in_folder(row->name[LESSON_WORKSHEET]),
-                               .table = table};
+                               .table = table,
+                               .students = students};
     lesson_page_read(&row->article[LESSON_READ], &page);
     lesson_page_worksheet(&row->article[LESSON_WORKSHEET], &page);
     lesson_page_answers(&row->article[LESSON_ANSWERS], &page);
     put_entry(row, &page, run);
+    prose_add(&row->topics, page.words, page.n_words, NULL);
+    lesson_page_about(&row->topics, &page);
+    text_done(&row->title, &handout);
     free(words);
     return row->title.failed ? front_no_memory() : status;
 }
@@ -170,10 +198,13 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
     struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &c, &status) : NULL;
     if (before != NULL) {
         x->n++;
+        row->run = run;
         struct checked *table = table_of(l, x->o, &m, &status);
-        status = front_worse(status, draw(row, l, before, &m, table, run));
+        status = front_worse(status, draw(row, l, before, &m, table, run, x->o->students));
         checked_free(table);
         status = front_worse(status, read_course(x, path));
+        if (x->o->students)
+            status = front_worse(status, write_handout(x, l, run));
     }
     run_free(before);
     compiled_free(c);
@@ -267,17 +298,25 @@ static int write_terms(struct lesson_report *x)
     return end_page(&t, x, x->terms_name);
 }
 
+static void put_for_teacher(struct text *t, const struct lesson_report *x, const char *worksheets, const char *answers)
+{
+    SAY(t,
+        "<p>Teachers can print <a href=\"{:link}\">all worksheets</a> and <a href=\"{:link}\">all answers with "
+        "teaching notes</a>. To grade solutions, run <code>fencepost run --grade FOLDER</code>.</p>\n",
+        worksheets, answers);
+    append(t, &x->plan);
+}
+
 static int write_list(const struct lesson_report *x, const char *worksheets, const char *answers)
 {
     struct text t = {0};
     begin_page(&t, x, LESSON_LIST, "Lessons");
     text_add(&t, "<h1>Lessons</h1>\n<p>In each lesson you predict what a small system will do, watch the run, and fix "
-                 "it by changing one line.</p>\n<p>Teachers can print ");
-    lesson_page_link(&t, worksheets, "", "all worksheets");
-    text_add(&t, " and ");
-    lesson_page_link(&t, answers, "", "all answers with teaching notes");
-    text_add(&t, ". To grade solutions, run <code>fencepost run --grade FOLDER</code>.</p>\n");
-    append(&t, &x->plan);
+                 "it by changing one line.</p>\n");
+    if (x->o->students)
+        SAY(&t, "<p>You can print <a href=\"{:link}\">all worksheets</a>.</p>\n", worksheets);
+    else
+        put_for_teacher(&t, x, worksheets, answers);
     for (uint32_t i = 0; i < x->n; i++)
         append(&t, &x->row[i].entry);
     return end_page(&t, x, LESSON_LIST);
@@ -295,10 +334,11 @@ int lesson_report_end(struct lesson_report *x)
     int status = x->terms.n > 0 ? write_terms(x) : STATUS_GOOD;
     for (uint32_t i = 0; i < x->n; i++)
         for (int part = 0; part < LESSON_PARTS && status == STATUS_GOOD; part++)
-            status = write_one(x, i, part);
+            if (part != LESSON_ANSWERS || !x->o->students)
+                status = write_one(x, i, part);
     if (status == STATUS_GOOD)
         status = write_together(x, LESSON_WORKSHEET, worksheets, "All worksheets");
-    if (status == STATUS_GOOD)
+    if (status == STATUS_GOOD && !x->o->students)
         status = write_together(x, LESSON_ANSWERS, answers, "All answers");
     return status == STATUS_GOOD ? write_list(x, worksheets, answers) : status;
 }
@@ -307,6 +347,7 @@ void lesson_report_free(struct lesson_report *x)
 {
     for (uint32_t i = 0; i < x->n; i++) {
         text_free(&x->row[i].title);
+        text_free(&x->row[i].topics);
         text_free(&x->row[i].entry);
         for (int part = 0; part < LESSON_PARTS; part++)
             text_free(&x->row[i].article[part]);

@@ -17,7 +17,9 @@ enum lesson_part { LESSON_READ, LESSON_WORKSHEET, LESSON_ANSWERS, LESSON_PARTS }
 
 struct lesson_row {
     const char *name[LESSON_PARTS]; /* of its pages, relative to the folder; borrowed of folder_names */
+    const char *run;                /* likewise, of the page of its runs */
     struct text title;
+    struct text topics;                /* as HTML: what a search finds it by */
     struct text entry;                 /* in the list */
     struct text article[LESSON_PARTS]; /* written when all lessons are known */
 };
@@ -35,7 +37,9 @@ struct lesson_report {
  * its runs. */
 int lesson_report_add(struct lesson_report *x, const struct loaded *l, const char *root, const char *path,
                       const char *run);
-/* Writes the pages of each lesson, all worksheets, all answers, the terms and the list. */
+/* Adds the name of the file that students get, without a folder. It stands beside the page `run`. */
+void lesson_handout_name(struct text *t, const char *run);
+/* Writes the pages of each lesson, all worksheets, the terms, the list, and for a teacher the answers. */
 int lesson_report_end(struct lesson_report *x);
 void lesson_report_free(struct lesson_report *x);
 

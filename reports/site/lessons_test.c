@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * lessons_test.c - every lesson has what a class needs: two questions, a line to change and how it is mended, a
- * situation to reach, and words that go with them.
+ * further exercise, and words that go with them.
  */
 #include "reports/embedded.h"
 
@@ -67,7 +67,7 @@ static void check_asks(const struct compiled *c, const char *lesson)
         test_failed(lesson, (int)c->line, "nothing is expected of case %s once it is mended", c->name);
 }
 
-TEST("each lesson has two cases, happened and yours, two questions in both, and a situation to reach")
+TEST("each lesson has two cases, happened and yours, two questions in both, and a source")
 {
     for (uint32_t i = 0; i < lessons_n; i++) {
         struct scenario *s = read_lesson(i);
@@ -77,7 +77,7 @@ TEST("each lesson has two cases, happened and yours, two questions in both, and 
             continue;
         CHECK_STR(scenario_case_name(s, 0), "happened");
         CHECK_STR(scenario_case_name(s, 1), "yours");
-        CHECK(scenario_reach(s) != NULL && scenario_source(s) != NULL && scenario_lesson(s) != NULL);
+        CHECK(scenario_source(s) != NULL && scenario_lesson(s) != NULL);
         for (uint32_t k = 0; k < 2; k++) {
             struct compiled *c = scenario_compile(s, k, 0, 0, &d);
             CHECK(c != NULL);
@@ -129,6 +129,9 @@ TEST("the words of a lesson have its number, its steps, the reasons and a note f
         CHECK(words != NULL && strncmp(words, title, strlen(title)) == 0);
         for (size_t k = 0; words != NULL && k < sizeof headings / sizeof *headings; k++)
             check_section(lessons[i].name, words, headings[k]);
+        struct scenario *s = read_lesson(i);
+        CHECK(s != NULL && words != NULL && (scenario_reach(s) != NULL) == (strstr(words, "his search") != NULL));
+        scenario_free(s);
         free(words);
     }
 }

@@ -5,6 +5,9 @@
 # stays. Ends with "N passed, N failed".
 # Slow: it writes the pages of the library.
 . sim/tests/outside.sh
+
+uncoloured() { sed -E 's/<\/?span[^>]*>//g' "$@"; }
+holds_code() { uncoloured "$1" >code && holds code "$2"; }
 library=$tree/scenarios
 
 says_nothing() { if [ ! -s err ] && [ ! -s out ]; then good; else bad "says something"; fi; }
@@ -76,13 +79,13 @@ check "a lesson with nothing beside it" 0 report -o bare own
 holds bare/deep/x-lesson.html '<h1>&lt;b&gt;mine</h1>'
 holds bare/deep/x-lesson.html '<a href="../lessons.html">'
 holds bare/deep/x-lesson.html 'fencepost trace --case a own/deep/x.fence'
-holds bare/deep/x-lesson.html '<mark>[yours] write s 1 token 1</mark>'
+holds_code bare/deep/x-lesson.html '<mark>[yours] write s 1 token 1</mark>'
 if grep -q '<th scope="col">With the fix' bare/deep/x-answers.html; then bad "says how it is mended"; else good; fi
 echo '[yours] write s 1 token 2' >own/deep/x.key
 printf 'What <i>happened</i>.\n' >own/deep/x.md
 check "with words and a key" 0 report -o told own
 holds told/deep/x-lesson.html '<p>What &lt;i&gt;happened&lt;/i&gt;.</p>'
-holds told/deep/x-answers.html '<mark>[yours] write s 1 token 2</mark>'
+holds_code told/deep/x-answers.html '<mark>[yours] write s 1 token 2</mark>'
 echo '[yours] write s 1 token 0' >own/deep/x.key
 check "a key that mends nothing" 1 report -o false own
 complains 'own/deep/x.key: this line does not fix case yours'

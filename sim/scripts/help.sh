@@ -33,6 +33,7 @@ make playground-test  test the playground in chromium
 make tidy             directions of includes, banned calls, padding, layout, GNU-only forms in scripts
 make portable         one digest with every compiler and machine at hand; links for macOS and FreeBSD
 make conformance      stories on real servers and on the model: STORIES=3000, FAILOVERS=30, SEED=1
+make report STUDENTS=yes  the lessons to hand out, without answers: $BUILD/students/index.html
 make coverage FULL=yes  the whole library, in place of the lessons; report takes it too
 make coverage-tests   what our own tests reach of sim/ and model/, against a bound
 make fuzz             fuzz/scripts/fuzz.sh lists its other variables
