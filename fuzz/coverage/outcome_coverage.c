@@ -187,8 +187,10 @@ static uint32_t request_line_of(const struct cell_run *x, const struct trigger_p
             continue;
         if (++seen < t->ordinal)
             continue;
+        /* Of a thread's own events, only the sending can also have a fault before it. */
+        const bool is_sending = record_thread(p, r) != NONE16 && p->sim->verbs[r->verb].flags & VERB_BEFORE;
         for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-            if (k->line == r->line && step_is(k, IS_REQUEST) && op_of(k)->verb == r->verb)
+            if (k->line == r->line && step_is(k, IS_REQUEST) && is_sending)
                 return r->line;
         break;
     }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "reports/coverage/design_report.h"
+#include "reports/text/code.h"
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 
@@ -26,7 +27,9 @@ static void add_code(struct text *t, const struct listing *l, uint32_t line)
 {
     struct text code = source_code(l->k, line);
     const size_t indent = indent_of(&code);
-    SAY(t, "<span>{}</span><code style=\"--indent:{}\">{:html}</code>", line, indent, text_c(&code) + indent);
+    SAY(t, "<span>{}</span><code style=\"--indent:{}\">", line, indent);
+    code_html(t, text_c(&code) + indent, code.n - indent);
+    text_add(t, "</code>");
     text_done(t, &code);
 }
 

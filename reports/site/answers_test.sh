@@ -153,8 +153,11 @@ right 'if my.log[m.index] = my.term:
 wrong 'if my.log[m.index] = my.term:
         decide my.log[1]
         resign' 'wrong line changed'
-# No hidden run has n3 store the old entry in term 3, but a search does.
-graded 1 'not fixed' 'if my.log[m.index] = my.term or (my.term = 3 and m.from = "n3"): decide my.log[1]'
+right 'if my.log[m.index] = my.term or (my.term = 3 and m.from = "n3"): decide my.log[1]'
+
+# In no hidden run does a promise come as late as this. The search delays one.
+lesson=14
+graded 1 'not fixed' 'if m.accepted > highest and wall % 1s < 100ms: let proposal = m.value'
 says 'lines allow still break agreement'
 
 for key in "$lessons"/*.key; do
