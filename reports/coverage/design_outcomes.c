@@ -196,5 +196,5 @@ void design_outcomes_text(struct text *t, const struct checked *k, const struct 
             example->at.line, outcome_text(c, example), outcome_test(example));
     else if (all->tested < all->list.n)
         text_add(t, "Add a `test` line for each outcome: the word `test`, and then a fault. `fencepost list faults` "
-                    "shows their forms.\n");
+                    "names them. A second fault goes on the next line, indented.\n");
 }

@@ -155,9 +155,10 @@ wrong 'if my.log[m.index] = my.term:
         resign' 'wrong line changed'
 right 'if my.log[m.index] = my.term or (my.term = 3 and m.from = "n3"): decide my.log[1]'
 
-# In no hidden run does a promise come as late as this. The search delays one.
 lesson=14
-graded 1 'not fixed' 'if m.accepted > highest and wall % 1s < 100ms: let proposal = m.value'
+hidden 'if m.accepted > 0 and (highest = 0 or m.accepted = ballot - 1): let proposal = m.value' 'leaves a gap'
+# In the hidden runs, each promise comes just after a whole second. The search delays one by less.
+graded 1 'not fixed' 'if m.accepted > highest and wall / 1ms % 1000 < 100: let proposal = m.value'
 says 'lines allow still break agreement'
 
 for key in "$lessons"/*.key; do
