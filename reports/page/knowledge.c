@@ -12,6 +12,14 @@
 
 #include <string.h>
 
+static uint32_t count_decided(const struct known *v)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < v->entries.n; i++)
+        n += v->entries.row[i].decided;
+    return n;
+}
+
 void known_add(struct arena *arena, struct known_row *row, struct known value)
 {
     if (row->values.n == 0) {
@@ -20,7 +28,7 @@ void known_add(struct arena *arena, struct known_row *row, struct known value)
         return;
     }
     struct known *last = &row->values.row[row->values.n - 1];
-    if (value.lost == NULL && strcmp(last->words, value.words) == 0)
+    if (value.lost == NULL && strcmp(last->words, value.words) == 0 && count_decided(last) == count_decided(&value))
         return;
     /* A value that lasts no time matters only if a crash loses it. */
     if (last->from == value.from && last->lost == NULL && value.lost == NULL) {

@@ -8,6 +8,7 @@
  *
  * A node has a row for each `my.` variable that changes. In a run that fails it also has one for each other variable
  * that it keeps from one message to the next, if `explain` tells an assignment to it. Names play no part in the choice.
+ * A variable whose indexes are all numbers is a log, and has a box for each entry.
  * A machine has a row for a clock only if that clock is wrong at some time.
  *
  * The trace has no variables, so the run is played again (steps.h). A run that cannot be repeated has only clocks.
@@ -17,13 +18,27 @@
 
 #include "reports/page/timeline.h"
 
+/* One box of a log. */
+struct known_entry {
+    int64_t index;
+    struct value value;
+    const char *words; /* they name the index only if the box's place does not tell it */
+    uint32_t colour;   /* equal values have the same one */
+    bool decided;      /* some node has decided this value at this index */
+    bool replaces;     /* the index had another value just before */
+    bool overwrites;   /* the index has had another value that was decided */
+};
+enum { ENTRY_COLOURS = 6 }; /* the classes h0 to h5 */
+
 /* What a variable holds, or how a clock is wrong, for a stretch of time. */
 struct known {
     ns from, to;
     const char *words, *brief; /* "": no value, or the clock is right */
-    const char *lost;          /* a crash begins this stretch, and took this value; NULL: none does */
-    const char *replaced;      /* the entries whose indexes now have other values; "" or NULL: none */
-    bool decisive;             /* that loss led to the decisive step */
+    const char *lost;     /* a crash begins this stretch, and the failure depends on the loss of this value; or NULL */
+    const char *replaced; /* the entries whose indexes now have other values; "" or NULL: none */
+    bool decisive;        /* that loss led to the decisive step */
+    LIST(struct known_entry) entries; /* of a log, by index */
+    const char *note;                 /* who overwrote which decided value; or NULL */
 };
 
 struct known_row {
@@ -36,9 +51,10 @@ struct known_row {
 struct knowledge {
     struct arena arena;
     LIST(struct known_row) rows;
-    uint8_t *part;      /* [record]: enum record_part; NULL: no failure is explained */
-    uint32_t decisive;  /* the record that `explain` names; 0: it names none */
-    const char *reason; /* that step and its circumstances, which never name a fix */
+    uint8_t *part;         /* [record]: enum record_part; NULL: no failure is explained */
+    uint32_t decisive;     /* the record that `explain` names; 0: it names none */
+    const char *reason;    /* that step and its circumstances, which never name a fix */
+    const char *overwrite; /* a sentence about the first decided entry that is overwritten; or NULL */
     bool made;
 };
 

@@ -39,7 +39,9 @@ holds_not h/election.svg 'decisive'
 
 check "a crash that takes the disk loses a saved vote too" 0 \
     report -o d --case raft --only 'at 1100ms: crash n3 for 200ms losing everything' "$start/election.fence"
-holds d/election.html '"text":"the crash lost voted = n1"'
+holds d/election.html '"to":1100000000,"a":-1,"b":-1,"text":"voted = n1"'
+name="a loss that does no harm has no words"
+holds_not d/election.html 'the crash lost'
 
 sed 's/my\.voted/my.zz/g' "$start/election.fence" >renamed.fence
 check "names play no part in the choice" 0 report -o r --case today renamed.fence
@@ -54,11 +56,23 @@ holds p/paxos.svg '>decides 4437...<'
 
 check "Figure 8 shows the three logs, and the committed entry that is replaced" 0 \
     report -o f --case today "$start/raft.fence"
-row_is f/raft.svg n1 log '[1]=1 | [1]=1 [2]=4'
-row_is f/raft.svg n2 log '[1]=1 | [1]=2 replaces [1]=1'
-row_is f/raft.svg n3 log '[1]=2 | [1]=2 [2]=6'
+row_is f/raft.svg n1 log '1 | 1 | 4 | 1 | 4'
+row_is f/raft.svg n2 log '1 | 1 | 2 | 2 | n3 overwrote 1'
+row_is f/raft.svg n3 log '2 | 2 | 6 | 2 | 6'
 holds f/raft.svg 'The decisive step: n1 decides 1 for index 1, after counting'
 holds_not f/raft.svg 'lost'
+
+check "a decision without an index marks its entry too" 0 report -o g --case happened "$lessons"/1[25]-*.fence
+holds g/15-*.svg '>n1 decided log[1] = 1. Then n3 overwrote it with 2 at n2.<'
+holds g/15-*.svg 'class="entry h0 decided"'
+holds g/15-*.svg '>decides 1'
+holds g/15-*lost.html '"entries":[["1",0,1,0,0],["3",2,0,0,0]]'
+holds g/15-*lost.html '"entries":[["2",1,0,1,1]],"note":"n3 overwrote 1"'
+holds_not g/15-*lost.html '"kind":"forgot"'
+
+name="an ignored store is drawn only if the failure concerns it"
+holds_not g/15-*.svg '>first<'
+holds g/12-*.svg '>disk<'
 
 check "a lesson shows the loss, and does not name its fix" 0 report -o l --case happened "$lessons"/13-*.fence
 holds l/13-*.svg '>the crash lost voted = 1<'
@@ -94,9 +108,39 @@ at 0s: clock a drifts +100ppm
 END
 check "a crash goes back to the saved value, a text stays text, and a row of too many changes is left out" 0 \
     report -o o own.fence
-holds o/own.html '"text":"the crash lost n = 2, now 1"'
+holds o/own.html '"to":3000000000,"a":-1,"b":-1,"text":"n = 2"'
+row_is o/own.svg a n '1 | 2 | 1'
 holds o/own.html '"text":"wall clock: runs fast by 100ppm"'
 holds o/own.svg '&lt;&amp;&gt;'
 holds_not o/own.svg '>busy<'
+
+cat >boxes.fence <<'END'
+fencepost 2
+scenario "Boxes"
+case calm holds
+node a b
+a:
+  wait 1s
+  let my.slot[5] = 7
+  let my.slot[1] = 8
+  let my.seen[me] = 1
+  wait 1s
+  let my.slot[1] = 9
+  save my.slot
+b:
+  let my.n = 1
+  save my.n
+at 1s: hang-disk a for 3s
+at 1s: slow-disk b by 800ms for 3s
+END
+check "boxes are in the order of their numbers, and only a decided entry is replaced in red" 0 report -o b boxes.fence
+row_is b/boxes.svg a slot '8 | [5]=7 | 9 | [5]=7'
+row_is b/boxes.svg a seen '[a]=1'
+holds b/boxes.svg 'class="replaces"'
+holds_not b/boxes.svg 'class="replaces alarm"'
+
+name="the faults of a disk are named"
+holds b/boxes.svg '>disk hangs for 3s<'
+holds b/boxes.svg '>disk is slow by 800ms for 3s<'
 
 conclude

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * knowledge_variables.c - the rows of variables: it follows the assignments, saves and crashes of each node.
+ * knowledge_variables.c - the rows of variables: it follows the assignments, saves, decisions and crashes of each node.
  */
 #include "reports/page/knowledge.h"
 
 #include "fuzz/explain/explain.h"
 #include "reports/text/template.h"
+#include "reports/verdict/outcome.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,7 +21,15 @@ struct track {
     uint16_t client;           /* that has set it first */
     uint32_t start, now, disk; /* the assignments that gave it its value at time 0, in memory, and on disk */
     uint32_t earlier;          /* `now`, as it was before the instant of the latest assignment */
+    LIST(int64_t) overwritten; /* the indexes at which it has replaced a decided entry */
+    const char *note;          /* about the last of these */
     bool changes, told, shown;
+};
+
+struct decided_entry {
+    const char *variable;
+    struct value index, value;
+    name_id node;
 };
 
 struct tracker {
@@ -31,6 +40,8 @@ struct tracker {
     const char **names; /* [instruction]; NULL: not yet asked */
     LIST(const char *) told;
     LIST(struct track) tracks;
+    LIST(struct decided_entry) decided;
+    LIST(struct value) coloured; /* the values in logs, as they first appear */
 };
 
 const char *assigned_name(const struct compiled *c, const struct instr *k, struct arena *arena)
@@ -162,6 +173,112 @@ static const char *value_words(struct tracker *w, const struct track *one, uint3
     return text_to_arena(&t, &w->k->arena);
 }
 
+/* --- logs -------------------------------------------------------------------------------------------------- */
+
+static bool is_log(const struct steps *s, uint32_t assignment)
+{
+    struct value index, value;
+    if (assignment == 0 || !step_sets_entries(step_at(s, assignment)->k))
+        return false;
+    for (uint32_t i = 0; entry_of(s, assignment, i, &index, &value); i++)
+        if (index.tag != TAG_INT)
+            return false;
+    return true;
+}
+
+/* NULL: no node has decided this entry so far. */
+static const struct decided_entry *decision_of(const struct tracker *w, const struct track *one, struct value index,
+                                               struct value value)
+{
+    for (const struct decided_entry *d = w->decided.row; d < LIST_END(&w->decided); d++)
+        if (is_same(d->index, index) && is_same(d->value, value) && strcmp(d->variable, one->row.name) == 0)
+            return d;
+    return NULL;
+}
+
+static uint32_t colour_of(struct tracker *w, struct value value)
+{
+    uint32_t i = 0;
+    while (i < w->coloured.n && !is_same(w->coloured.row[i], value))
+        i++;
+    if (i == w->coloured.n)
+        *LIST_ADD(&w->k->arena, &w->coloured) = value;
+    return i % ENTRY_COLOURS;
+}
+
+static int entry_order(const void *left, const void *right)
+{
+    const struct known_entry *a = left, *b = right;
+    return (a->index > b->index) - (a->index < b->index);
+}
+
+static void add_entries(struct tracker *w, const struct track *one, struct known *v)
+{
+    const uint32_t earlier = step_at(w->s, one->now)->ended == v->from ? one->earlier : 0;
+    struct value index, value;
+    for (uint32_t i = 0; entry_of(w->s, one->now, i, &index, &value); i++) {
+        if (is_same(entry_at(w->s, one->start, index), value))
+            continue;
+        const struct value was = entry_at(w->s, earlier, index);
+        struct known_entry e = {.index = index.v, .value = value, .colour = colour_of(w, value)};
+        e.decided = decision_of(w, one, index, value) != NULL;
+        e.replaces = was.tag != TAG_NONE && !is_same(was, value);
+        for (uint32_t k = 0; k < one->overwritten.n; k++)
+            e.overwrites |= one->overwritten.row[k] == index.v;
+        if (e.overwrites)
+            v->note = one->note;
+        *LIST_ADD(&w->k->arena, &v->entries) = e;
+    }
+    if (v->entries.n > 0)
+        qsort(v->entries.row, v->entries.n, sizeof *v->entries.row, entry_order);
+    for (struct known_entry *e = v->entries.row; e < LIST_END(&v->entries); e++) {
+        const int64_t expected = e == v->entries.row ? 1 : e[-1].index + 1;
+        struct text words = PHRASE("[?\\[{}\\]=]{}", w->s->p->sim, e->index != expected, e->index, e->value);
+        e->words = text_to_arena(&words, &w->k->arena);
+    }
+}
+
+/* The writer is the sender of the message that the node is handling, or else the node itself. */
+static void find_overwrites(struct tracker *w, struct track *one)
+{
+    const struct steps *s = w->s;
+    struct value index, was;
+    for (uint32_t i = 0; entry_of(s, one->earlier, i, &index, &was); i++) {
+        const struct value now = entry_at(s, one->now, index);
+        const struct decided_entry *d = decision_of(w, one, index, was);
+        if (d == NULL || now.tag == TAG_NONE || is_same(now, was))
+            continue;
+        const uint32_t receipt = receipt_of(s, receive_before(s, one->now));
+        const name_id node = node_of_client(s->p, one->client);
+        *LIST_ADD(&w->k->arena, &one->overwritten) = index.v;
+        const name_id writer = receipt == 0 ? node : field_name(step_record(s, receipt), RECEIVED_FROM);
+        struct text note = PHRASE("{:name} overwrote {}", s->p->sim, writer, was);
+        one->note = text_to_arena(&note, &w->k->arena);
+        if (w->k->overwrite != NULL)
+            continue;
+        struct text words = PHRASE("{:name} decided {}\\[{}\\] = {}. ", s->p->sim, d->node, d->variable, index, was);
+        SAY(&words, "Then {:name} overwrote it with {} at {:name}.", s->p->sim, writer, now, node);
+        w->k->overwrite = text_to_arena(&words, &w->k->arena);
+    }
+}
+
+/* The index of the entry that a decision took from this log: the one that it names, or the only one with its value. */
+static struct value decided_index(const struct steps *s, const struct track *one, const struct record *r)
+{
+    struct value index, value, found = {.tag = TAG_NONE};
+    uint32_t n = 0;
+    for (uint32_t i = 0; entry_of(s, one->now, i, &index, &value); i++) {
+        if (!is_same(value, field_value(r, DECIDES_VALUE)))
+            continue;
+        if (is_same(index, field_value(r, DECIDES_INDEX)))
+            return index;
+        found = n++ == 0 ? index : (struct value){.tag = TAG_NONE};
+    }
+    return found;
+}
+
+/* --- following the run ------------------------------------------------------------------------------------- */
+
 static const char *replaced_words(struct tracker *w, const struct track *one)
 {
     struct text t = {0};
@@ -176,10 +293,13 @@ static const char *replaced_words(struct tracker *w, const struct track *one)
 
 static struct known value_now(struct tracker *w, const struct track *one, ns at)
 {
-    return (struct known){.from = at,
-                          .to = w->t->h.run->end_ns,
-                          .words = value_words(w, one, one->now, false),
-                          .brief = value_words(w, one, one->now, true)};
+    struct known v = {.from = at,
+                      .to = w->t->h.run->end_ns,
+                      .words = value_words(w, one, one->now, false),
+                      .brief = value_words(w, one, one->now, true)};
+    if (is_log(w->s, one->now))
+        add_entries(w, one, &v);
+    return v;
 }
 
 static void assign(struct tracker *w, uint32_t number)
@@ -193,6 +313,8 @@ static void assign(struct tracker *w, uint32_t number)
     one->now = number;
     if (step->ended == 0 && one->start == 0)
         one->start = number;
+    if (is_log(w->s, number))
+        find_overwrites(w, one);
     struct known value = value_now(w, one, step->ended);
     if (step_sets_entries(step->k))
         value.replaced = replaced_words(w, one);
@@ -208,6 +330,36 @@ static void save(struct tracker *w, uint32_t number)
             one->disk = one->now;
 }
 
+/* From now on, the entry is marked in every log that has it. */
+static void decide(struct tracker *w, uint32_t record)
+{
+    const struct record *r = step_record(w->s, record);
+    const uint32_t step = w->s->step_of[record - 1], before = w->decided.n;
+    for (const struct track *one = w->tracks.row; step != 0 && one < LIST_END(&w->tracks); one++) {
+        if (one->row.lane != history_lane(&w->t->h, r) || !is_log(w->s, one->now) ||
+            !step_reads_variable(w->s, step, one->variable))
+            continue;
+        const struct decided_entry d = {one->row.name, decided_index(w->s, one, r), field_value(r, DECIDES_VALUE),
+                                        r->actor};
+        if (d.index.tag != TAG_NONE && decision_of(w, one, d.index, d.value) == NULL)
+            *LIST_ADD(&w->k->arena, &w->decided) = d;
+    }
+    for (struct track *one = w->tracks.row; w->decided.n > before && one < LIST_END(&w->tracks); one++)
+        if (is_log(w->s, one->now))
+            known_add(&w->k->arena, &one->row, value_now(w, one, r->at));
+}
+
+/* A failure that has no explanation may depend on any loss. */
+static bool depends_on_loss(const struct tracker *w, uint32_t assignment, uint32_t record)
+{
+    if (w->x == NULL)
+        return outcome_verdict(w->t->h.run) == VERDICT_VIOLATES;
+    for (uint32_t i = 0; i < w->x->n_links; i++)
+        if (w->x->link[i].step == assignment && w->x->link[i].crash == record)
+            return true;
+    return false;
+}
+
 static void crash(struct tracker *w, uint32_t record)
 {
     const struct record *r = step_record(w->s, record);
@@ -220,10 +372,12 @@ static void crash(struct tracker *w, uint32_t record)
         one->now = one->disk;
         struct known value = value_now(w, one, r->at);
         const char *was = value_words(w, one, held, false);
-        if (*was != '\0' && strcmp(was, value.words) != 0)
-            value.lost = was;
         value.decisive = w->x != NULL && w->x->decisive.kind == DECISIVE_LOST && w->x->decisive.crash == record &&
                          w->x->decisive.assignment == held;
+        if (*was != '\0' && strcmp(was, value.words) != 0 && (value.decisive || depends_on_loss(w, held, record))) {
+            value.lost = was;
+            value.entries.n = 0; /* the words of the loss take the place of the boxes */
+        }
         known_add(&w->k->arena, &one->row, value);
     }
 }
@@ -240,6 +394,8 @@ static void follow(struct tracker *w)
         }
         if (record <= s->n_records && step_record(s, record)->verb == V_CRASHES)
             crash(w, record);
+        if (record <= s->n_records && step_record(s, record)->verb == V_DECIDES)
+            decide(w, record);
     }
 }
 

@@ -20,6 +20,8 @@
  * "brief" words and "relied" (a client heard of it) in place of an event. A partition of nodes has the "sides" of
  * all lanes, from 1. A bar of the kind "knows", "forgot" or "clock" is a stretch of the variable or clock that it
  * is "of", and its "value" has two shorter texts. "decisive" is the event that `explain` names, and "reason" says why.
+ * A stretch of a log has "entries":[[words,colour,decided,replaces,overwrites],..] and may have a "note". These
+ * and the case's "overwrite" are as in knowledge.h.
  */
 #include "model/plan/inner.h"
 #include "reports/page/knowledge.h"
@@ -298,6 +300,16 @@ static void rounds(const struct data *d, const struct folded_rounds *s)
     text_char(d->t, '}');
 }
 
+static void entries(const struct data *d, const struct known *v)
+{
+    open(d, "entries");
+    for (const struct known_entry *e = v->entries.row; e < LIST_END(&v->entries); e++)
+        JSON_ARRAY(d->t, e->words, e->colour, (int)e->decided, (int)e->replaces, (int)e->overwrites);
+    close(d);
+    if (v->note != NULL)
+        JSON_FIELDS(d->t, "note", v->note);
+}
+
 static void known_bar(const struct data *d, const struct known_row *row, const struct known *v)
 {
     const struct record *records = d->line->h.records;
@@ -319,6 +331,8 @@ static void known_bar(const struct data *d, const struct known_row *row, const s
     else
         JSON_ITEMS(d->t, v->words, v->brief);
     close(d);
+    if (v->entries.n > 0)
+        entries(d, v);
     text_char(d->t, '}');
 }
 
@@ -394,6 +408,8 @@ void page_data_case(struct text *t, const struct outcome_file *f, const struct t
         JSON_FIELDS(t, "watchers", PAGE_WATCHERS);
     if (window_index(w, known->decisive) >= 0)
         JSON_FIELDS(t, "decisive", window_index(w, known->decisive), "reason", known->reason);
+    if (known->overwrite != NULL)
+        JSON_FIELDS(t, "overwrite", known->overwrite);
     machines_and_lanes(&d);
     what_happened(&d);
     text_char(t, '}');

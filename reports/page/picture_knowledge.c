@@ -55,12 +55,18 @@ static uint8_t part_of(const struct picture *p, uint32_t record)
     const struct knowledge *k = p->knowledge;
     if (record == k->decisive)
         return PART_EVIDENCE + 1;
-    if (history_record(&p->line.h, record)->verb == V_DECIDES && (k->part == NULL || k->part[record] != PART_NONE))
+    if (history_record(&p->line.h, record)->verb == V_DECIDES)
         return PART_EVIDENCE;
     return k->part == NULL ? PART_TOLD : k->part[record];
 }
 
-/* Of the steps of a node at one instant, such as the messages of a broadcast, the one that matters most is named. */
+static bool is_decision(const struct picture *p, const struct caption *c)
+{
+    return history_record(&p->line.h, c->record)->verb == V_DECIDES;
+}
+
+/* Of the steps of a node at one instant, such as the messages of a broadcast, the one that matters most is named.
+ * A decision never gives way. */
 static void add_caption(struct picture *p, uint32_t record)
 {
     const struct record *r = history_record(&p->line.h, record);
@@ -71,7 +77,7 @@ static void add_caption(struct picture *p, uint32_t record)
     for (uint32_t i = p->captions.n; same == NULL && i-- > 0 && p->captions.row[i].at == c.at;)
         if (p->captions.row[i].lane == c.lane)
             same = &p->captions.row[i];
-    if (same == NULL)
+    if (same == NULL || (least(c.part, same->part) >= PART_EVIDENCE && (is_decision(p, &c) || is_decision(p, same))))
         *LIST_ADD(&p->line.h.arena, &p->captions) = c;
     else if (c.part > same->part)
         *same = c;
@@ -130,6 +136,9 @@ static void put_caption(struct picture *p, const struct caption *c)
             picture_label(p, (struct box){left, y, left + width, y, BY_WORDS}, look, words))
             return;
     }
+    const struct box dot = {x - 5, p->lane_y[c->lane] - 5, x + 5, p->lane_y[c->lane] + 5, BY_WORDS};
+    if (is_decision(p, c))
+        (void)picture_beside(p, dot, look, caption_text(p, c, WORDINGS - 1), false);
 }
 
 void picture_put_captions(struct picture *p, uint8_t lowest, uint8_t highest)
@@ -149,14 +158,89 @@ static void put_star(struct picture *p, int x, int y)
     picture_take(p, (struct box){x - 9, y - 9, x + 9, y + 5, BY_WORDS});
 }
 
-/* Breaks the sentence about the decisive step into lines, and returns their number. y 0: it only counts them. */
-int picture_put_reason(struct picture *p, int y)
+void picture_put_steps(struct picture *p)
+{
+    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++) {
+        const int x = picture_x(p, c->at), y = p->lane_y[c->lane];
+        if (y == 0 || !picture_shows(p, c->at, c->at))
+            continue;
+        if (c->record == p->knowledge->decisive)
+            put_star(p, picture_fails_at(p, c->at, c->lane) ? x - 19 : x, y);
+        else if (is_decision(p, c) && !picture_fails_at(p, c->at, c->lane))
+            picture_put(p->t, "<circle class=\"solid\" cx=\"%\" cy=\"%\" r=\"3\"/>\n", (int[]){x, y});
+    }
+}
+
+/* --- logs -------------------------------------------------------------------------------------------------- */
+
+enum { ENTRY_PADDING = 9, LOG_GAP = 12 };
+
+static const char *entry_text(struct picture *p, const struct known_entry *e)
+{
+    return shortened(p, PHRASE("{}", e->words));
+}
+
+static int entry_width(struct picture *p, const struct known_entry *e)
+{
+    return picture_width(entry_text(p, e), "name") + ENTRY_PADDING;
+}
+
+static int log_width(struct picture *p, const struct known *v)
+{
+    int width = LOG_GAP;
+    for (uint32_t i = 0; i < v->entries.n; i++)
+        width += entry_width(p, &v->entries.row[i]);
+    return width;
+}
+
+static void put_entry(struct picture *p, const struct known_entry *e, int x, int y, int width)
+{
+    static const char place[] = " x=\"%\" y=\"%\" width=\"%\" height=\"%\"/>\n";
+    const int box[] = {x, y, most(1, width - 2), KNOWN - 2}, spare = box[2] - (entry_width(p, e) - ENTRY_PADDING);
+    text_add(p->t, "<rect class=\"ground\"");
+    picture_put(p->t, place, box);
+    SAY(p->t, "<rect class=\"entry h{}[? decided]\"", e->colour, e->decided);
+    picture_put(p->t, place, box);
+    if (e->replaces || e->overwrites) {
+        SAY(p->t, "<rect class=\"replaces[? alarm]\"", e->overwrites);
+        picture_put(p->t, place, (int[]){x - 1, y - 1, box[2] + 2, KNOWN});
+    }
+    if (spare >= 0 && *e->words != '\0')
+        picture_text(p, x + (spare + 1) / 2, y + KNOWN - 5, e->decided ? "decided" : "", entry_text(p, e));
+}
+
+/* Boxes that lack room get narrower, and at last lose their words. */
+static void put_log(struct picture *p, const struct known *v, int x, int end, int y)
+{
+    const int whole = log_width(p, v), room = least(whole, end - x);
+    for (const struct known_entry *e = v->entries.row; room > 0 && e < LIST_END(&v->entries); e++) {
+        const int width = entry_width(p, e) * room / whole;
+        put_entry(p, e, x, y, width);
+        x += width;
+    }
+    if (v->note != NULL)
+        (void)picture_label(p, (struct box){x + 4, 0, end, y + KNOWN - 5, BY_WORDS}, "alarm halo",
+                            shortened(p, PHRASE("{}", v->note)));
+}
+
+void picture_put_logs(struct picture *p)
+{
+    for (uint32_t i = 0; i < p->knowledge->rows.n; i++) {
+        const struct known_row *row = &p->knowledge->rows.row[i];
+        for (const struct known *v = row->values.row; p->row_y[i] != 0 && v < LIST_END(&row->values); v++)
+            if (v->entries.n > 0 && picture_shows(p, v->from, v->to))
+                put_log(p, v, picture_x(p, v->from), v + 1 == LIST_END(&row->values) ? p->right : picture_x(p, v->to),
+                        p->row_y[i]);
+    }
+}
+
+/* --- the legend -------------------------------------------------------------------------------------------- */
+
+/* Breaks a sentence into lines, after the `lines` that the legend has. Returns how many it has then. */
+static int put_sentence(struct picture *p, int y, int lines, struct text sentence)
 {
     enum { INDENT = MARGIN + 24 };
-    int lines = 0;
-    if (p->knowledge->decisive == 0)
-        return 0;
-    for (const char *at = shortened(p, PHRASE("The decisive step: {}.", p->knowledge->reason)); *at != '\0'; lines++) {
+    for (const char *at = shortened(p, sentence); *at != '\0'; lines++) {
         const char *line = "";
         for (size_t n = 0; at[n] != '\0';) {
             n += 1 + strcspn(at + n + 1, " ");
@@ -172,22 +256,44 @@ int picture_put_reason(struct picture *p, int y)
         at += strlen(line);
         at += *at == ' ';
     }
-    if (y != 0)
-        put_star(p, MARGIN + 9, y - 5);
     return lines;
 }
 
-void picture_put_steps(struct picture *p)
+/* Whether some box of the picture has the marks of this one. */
+static bool has_entry_like(const struct picture *p, const struct known_entry *like)
 {
-    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++) {
-        const int x = picture_x(p, c->at), y = p->lane_y[c->lane];
-        if (y == 0 || !picture_shows(p, c->at, c->at))
+    for (const struct known_row *row = p->knowledge->rows.row; row < LIST_END(&p->knowledge->rows); row++)
+        for (const struct known *v = row->values.row; v < LIST_END(&row->values) && v->from <= p->until; v++)
+            for (const struct known_entry *e = v->entries.row; e < LIST_END(&v->entries); e++)
+                if (e->decided >= like->decided && e->replaces >= like->replaces && e->overwrites == like->overwrites)
+                    return true;
+    return false;
+}
+
+int picture_put_legend(struct picture *p, int y)
+{
+    const struct {
+        struct known_entry box;
+        const char *meaning;
+    } keys[] = {
+        {{.words = ""}, "An entry, coloured by its value. Index 1 is at the left."},
+        {{.words = "", .decided = true}, "A node has decided (committed) this entry."},
+        {{.words = "", .replaces = true}, "This entry replaces another."},
+        {{.words = "", .overwrites = true, .colour = 1}, p->knowledge->overwrite},
+    };
+    int lines = 0;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        if (!has_entry_like(p, &keys[i].box))
             continue;
-        if (c->record == p->knowledge->decisive)
-            put_star(p, picture_fails_at(p, c->at, c->lane) ? x - 19 : x, y);
-        else if (history_record(&p->line.h, c->record)->verb == V_DECIDES && !picture_fails_at(p, c->at, c->lane))
-            picture_put(p->t, "<circle class=\"solid\" cx=\"%\" cy=\"%\" r=\"3\"/>\n", (int[]){x, y});
+        if (y != 0)
+            put_entry(p, &keys[i].box, MARGIN + 1, y + lines * CAPTION - (KNOWN - 5), KNOWN);
+        lines = put_sentence(p, y, lines, PHRASE("{}", keys[i].meaning));
     }
+    if (p->knowledge->decisive == 0)
+        return lines;
+    if (y != 0)
+        put_star(p, MARGIN + 9, y + lines * CAPTION - 5);
+    return put_sentence(p, y, lines, PHRASE("The decisive step: {}.", p->knowledge->reason));
 }
 
 /* --- rows -------------------------------------------------------------------------------------------------- */
@@ -212,12 +318,20 @@ static const char *known_look(const struct known_row *row, const struct known *v
 
 static int known_width(struct picture *p, const struct known_row *row, const struct known *v, int brevity)
 {
+    if (v->entries.n > 0)
+        return log_width(p, v);
     return picture_width(known_text(p, row, v, brevity), known_look(row, v)) + 8;
 }
 
 static void put_known(struct picture *p, const struct known_row *row, const struct known *v, struct box at)
 {
     const char *look = known_look(row, v);
+    if (v->entries.n > 0) { /* a line says how long the boxes stay as they are */
+        picture_put(p->t, "<path class=\"rule dashed\" d=\"M% %H%\"/>\n",
+                    (int[]){at.left, (at.top + at.bottom) / 2, at.right});
+        picture_take(p, at);
+        return;
+    }
     SAY(p->t, "<rect class=\"known[? dashed] {}\"", v->lost != NULL, *look != '\0' ? look : picture_hue(p, row->lane));
     picture_put(p->t, " x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"2\"/>\n",
                 (int[]){at.left, at.top, at.right - at.left, at.bottom - at.top});

@@ -246,7 +246,7 @@ static ns end_of_story(const struct picture *p)
         if (pin->kind == PIN_FAILURE && pin->at > end)
             end = pin->at;
     for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
-        if (f->at > end && !flight_is_of_nodes(t, f))
+        if (f->at > end && !flight_is_of_nodes(t, f) && !is_hidden(p, f->from) && !is_hidden(p, f->to))
             return NS_NEVER;
     return end > 0 && end < t->h.run->end_ns ? end : NS_NEVER;
 }
@@ -575,7 +575,7 @@ static void lay_lanes(struct picture *p)
                 y = lay_lane(p, i, y);
         }
     p->bottom = y;
-    p->height = y + picture_put_reason(p, 0) * CAPTION + MARGIN + 6;
+    p->height = y + picture_put_legend(p, 0) * CAPTION + MARGIN + 6;
 }
 
 void picture_lay(struct picture *p, int width)

@@ -103,9 +103,10 @@ int picture_spread(struct picture *p, int room);
 void picture_find_captions(struct picture *p);
 void picture_knowledge_needs(struct picture *p, int level, struct needs *out);
 void picture_put_rows(struct picture *p);
+void picture_put_logs(struct picture *p);
 void picture_put_steps(struct picture *p);
 void picture_put_captions(struct picture *p, uint8_t lowest, uint8_t highest); /* those with such a part */
-int picture_put_reason(struct picture *p, int y);
+int picture_put_legend(struct picture *p, int y); /* returns the number of its lines; y 0: it only counts them */
 
 /* picture_words.c */
 /* Adds markup with the next number in the place of each '%'. */

@@ -6,8 +6,10 @@
 
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/outcome.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define X(id, name) name,
 const char *const bar_kind_name[SPANS_DRAWN] = {SPAN_TABLE(X)};
@@ -201,8 +203,38 @@ static bool has_bars(const struct timeline *t, uint32_t lane)
     return false;
 }
 
+static bool is_ignored(const struct compiled *c, name_id place)
+{
+    for (uint32_t i = 0; i < c->n_ignored; i++)
+        if (strcmp(c->ignored[i], line_name(&c->sim, place)) == 0)
+            return true;
+    return false;
+}
+
+static bool is_ignored_store(const struct compiled *c, const struct store_plan *store)
+{
+    bool all_keys = store->registers > 0;
+    for (uint32_t i = 0; i < store->registers; i++)
+        all_keys = all_keys && is_ignored(c, c->model.registers[store->first_register + i].name);
+    return all_keys || is_ignored(c, store->name);
+}
+
+/* A requirement that the file states may read any store. */
+static bool may_concern_failure(const struct timeline *t, uint32_t lane)
+{
+    const struct run *r = t->h.run;
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (r->role[i] != ROLE_WARNING &&
+            (r->violation[i].invariant >= INVARIANTS || history_name(&t->h, r->violation[i].resource)->lane == lane))
+            return true;
+    return outcome_verdict(r) != r->verdict;
+}
+
 static bool is_left_out(const struct timeline *t, uint32_t lane)
 {
+    if (t->h.lanes[lane].kind == LANE_STORE)
+        return is_ignored_store(t->h.run->c, &t->h.plan->stores[t->h.lanes[lane].index]) &&
+               !may_concern_failure(t, lane) && !goes_wrong_at(t, lane);
     if (lane_is_of_leaders(t, &t->h.lanes[lane]))
         return !has_bars(t, lane) && !goes_wrong_at(t, lane);
     if (timeline_is_watcher(t, lane))

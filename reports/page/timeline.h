@@ -67,7 +67,7 @@ struct folded_rounds {
 enum lane_role {
     SHOWN_AS_IT_IS,
     SHOWN_AS_SERVER, /* a protocol's table, as one bar that names the holder */
-    SHOWN_NOT        /* a table or node that only a protocol uses, and where nothing goes wrong */
+    SHOWN_NOT        /* nothing goes wrong there, and only a protocol uses it or the file ignores it */
 };
 
 struct timeline {

@@ -35,10 +35,15 @@ const char timeline_styles[] =
     ".timeline .soft{color:#56616c}.timeline .alarm{color:#b3134f;font-weight:700}\n"
     ".timeline .fault{color:#6d3d9c;font-weight:700}\n"
     ".timeline .h0{color:#1f6fb2}.timeline .h1{color:#b06a00}.timeline .h2{color:#0b7d74}.timeline .h3{color:#6a7300}\n"
+    ".timeline .h4{color:#5a55c8}.timeline .h5{color:#8a5a3c}\n"
+    ".timeline .entry{fill:currentColor;fill-opacity:.22;stroke:currentColor}.timeline .decided{fill-opacity:1}\n"
+    ".timeline text.decided{fill:var(--ground,#fff);font-weight:700}\n"
+    ".timeline .replaces{fill:none;stroke:currentColor;stroke-width:2.5}\n"
     "@media screen and (prefers-color-scheme:dark){\n"
     ".timeline{color:#e7eaed;--ground:#1b2025}\n"
     ".timeline .soft{color:#a9b3bd}.timeline .alarm{color:#ff7fa9}.timeline .fault{color:#d0b0f0}\n"
     ".timeline .h0{color:#6cb4f0}.timeline .h1{color:#f0b04e}.timeline .h2{color:#4fc7bb}.timeline .h3{color:#bdc84a}\n"
+    ".timeline .h4{color:#a5a1f5}.timeline .h5{color:#d6a07d}\n"
     "}\n</style>\n";
 
 static void shape(const struct picture *p, const char *tag, const char *kind, const char *colour)
@@ -452,6 +457,8 @@ static struct text pin_words(const struct picture *p, const struct pin *pin, boo
     case V_JUMPS: return PHRASE("clock [?jumps ][?+]{by}", sim, r, full, r->field[JUMPS_BY] > 0);
     case V_DRIFTS: return PHRASE("clock drifts[ {ppm}ppm]", sim, r);
     case V_SLEWS: return PHRASE("clock slews [?+]{by}", sim, r, r->field[SLEWS_BY] > 0);
+    case V_DISK_HANGS: return PHRASE("disk hangs[?[ for {for}]]", sim, r, full);
+    case V_DISK_SLOWS: return PHRASE("disk is slow[? by {by}[ for {for}]]", sim, r, full);
     case V_RESTORES: return PHRASE("restored from a backup");
     case V_RESETS: return PHRASE("[?connection ]reset", full);
     case V_STALLS: return PHRASE("no answer");
@@ -542,6 +549,7 @@ static void put_shapes(struct picture *p)
     for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if (has_arrow(p, f))
             put_arrow(p, f);
+    picture_put_logs(p); /* on top of the arrows, which would hide a small box */
     picture_put_steps(p);
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
         if (pin->kind != PIN_NOTE && has_pin(p, pin))
@@ -563,7 +571,7 @@ static void put_words(struct picture *p)
     struct text note = PHRASE("[{} ]Time is not to scale.", omission(p));
     picture_text(p, MARGIN, p->height - 8, "soft", text_c(&note));
     text_done(p->t, &note);
-    (void)picture_put_reason(p, p->bottom + 10);
+    (void)picture_put_legend(p, p->bottom + 10);
     picture_put_captions(p, PART_TOLD, PART_EVIDENCE + 1);
     name_pins(p, PIN_FAILURE);
     name_pins(p, PIN_GONE);

@@ -88,7 +88,7 @@ LAYOUT = """(() => {
   const rect = e => e.getBoundingClientRect();
   setCase(Math.max(0, data.cases.findIndex(isBad)));
   const p = panels[0], {x: left, y: top} = rect(p.svg);
-  for (const text of p.svg.querySelectorAll("text:not(.unknown, .sign-text)")) {
+  for (const text of p.svg.querySelectorAll("text:not(.unknown, .sign-text, .entry text)")) {
     const r = rect(text).toJSON();
     const inside = (x, y) => x > r.left + 2 && x < r.right - 2 && y > r.top + 2 && y < r.bottom - 2;
     const through = ({ends: [x1, y1, x2, y2]}) => {

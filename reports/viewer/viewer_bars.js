@@ -126,10 +126,30 @@ function nameHand(p, row, bar, group, hue) {
   drawBarText(p, row, bar, p.inView(from), endOf(p, to), { class: "in-bar halo " + hue });
 }
 
+/* A box for each entry, on top of the arrows. Boxes that lack room get narrower, and at last lose their words. */
+function drawLog(p, row, bar) {
+  const end = endOf(p, bar.to, bar.b), c0 = row.at, c1 = c0 + row.size, c = (c0 + c1) / 2;
+  const lengths = bar.entries.map(([words]) => widthOf(words, 12, 600));
+  let a = p.inView(bar.from);
+  const share = Math.min(1, (end - a) / lengths.reduce((sum, w) => sum + w + 10, 10));
+  stroke(p, p.svg, a, c, end, c, { class: "ruler still" });
+  bar.entries.forEach(([words, colour, decided, replaces, overwrites], i) => {
+    const w = (lengths[i] + 10) * share - 2, [x, y] = p.geo.xy(a + w / 2, c);
+    const g = drawn(p.late, "g", { class: "entry h" + colour + (decided ? " decided" : "") });
+    const transform = p.down && lengths[i] > row.size ? `rotate(90 ${x} ${y})` : undefined;
+    box(p, g, a, a + w, c0, c1, {});
+    if (replaces || overwrites) box(p, g, a - 1, a + w + 1, c0 - 1, c1 + 1, { class: overwrites ? "overwrites" : "replaces" });
+    if (w >= lengths[i]) label(g, x, y + 4, words, { "text-anchor": "middle", transform });
+    a += w + 2;
+  });
+  if (bar.note) labelAlong(p, a + 4, end, c, bar.note, 12, { class: "overwriter halo" });
+}
+
 function drawRow(p, row) {
   for (const g of row.groups) {
     if (!visible(p, g.from, g.to)) continue;
     if (IN_HAND.has(g.bars[0].kind)) drawHand(p, row, g);
+    else if (g.bars[0].entries) drawLog(p, row, g.bars[0]);
     else drawHeldBar(p, row, g.bars[0]);
   }
 }

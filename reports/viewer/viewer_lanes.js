@@ -108,7 +108,7 @@ function fillLane(run, lane) {
   const sorts = [b => ROLES.has(b.kind), b => b.kind === "disk", b => !ON_LINE.has(b.kind) && !ROLES.has(b.kind) && b.kind !== "disk"];
   lane.rows = folded ? thinRows(run, lane) : sorts.flatMap(is => packed(groupsOf(bars.filter(is))));
   const knownRow = of => ({ of, named: true, groups: groupsOf(known.filter(b => b.of === of)) });
-  if (!folded) lane.rows.unshift(...resourcesOf(known).map(knownRow));
+  if (!folded) lane.rows.push(...resourcesOf(known).map(knownRow));
   lane.wrongClock = known.some(b => b.kind === "clock");
   lane.onLine = folded ? [] : bars.filter(b => ON_LINE.has(b.kind));
   lane.below = lane.kind === "store" || lane.kind === "table" || lane.kind === "replica";

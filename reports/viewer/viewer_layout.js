@@ -28,8 +28,8 @@ function geometryOf(scale, view, factor, vertical, start, tail) {
   };
 }
 
-function layRows(lane, at) {
-  for (const row of lane.rows) {
+function layRows(rows, at) {
+  for (const row of rows) {
     row.at = at;
     row.size = row.thin ? THIN - 2 : BAR;
     at += row.thin ? THIN : ROW;
@@ -37,10 +37,12 @@ function layRows(lane, at) {
   return at;
 }
 
+/* Variables stand below their node, as in the overview. They leave a line free for the names of its steps. */
 function layLane(lane, c, clocks, air) {
+  const below = lane.rows.filter(row => lane.below || row.named), above = lane.rows.filter(row => !below.includes(row));
   lane.from = c;
-  lane.line = lane.below ? c + 17 + (lane.kind === "replica" ? 10 : air) : layRows(lane, c + 9) + 13;
-  const end = lane.below && lane.rows.length ? layRows(lane, lane.line + 17) + 2 : lane.line + LINE_ROOM - 13 + air;
+  lane.line = lane.below ? c + 17 + (lane.kind === "replica" ? 10 : air) : layRows(above, c + 9) + 13;
+  const end = below.length ? layRows(below, lane.line + (lane.below ? 17 : 28)) + 2 : lane.line + LINE_ROOM - 13 + air;
   lane.rulers = clocks && lane.clocks ? end + 4 : 0;
   lane.to = end + (lane.rulers ? CLOCK_ROOM : 4);
   return lane.to;
@@ -70,8 +72,8 @@ function layDown(pic, width) {
     lane.from = c;
     lane.to = c += each;
     const size = Math.min(17, (each - 34) / Math.max(1, lane.rows.length) - 3);
-    lane.rows.forEach((row, i) => Object.assign(row, { at: lane.from + 5 + i * (size + 3), size: Math.max(2, size) }));
-    lane.line = lane.from + 5 + lane.rows.length * (size + 3) + 14;
+    lane.rows.forEach((row, i) => Object.assign(row, { at: lane.from + 5 + i * (size + 3) + (row.named ? 28 : 0), size: Math.max(2, size) }));
+    lane.line = lane.from + 5 + lane.rows.filter(row => !row.named).length * (size + 3) + 14;
     lane.rulers = 0;
   });
   pic.net.forEach((row, i) => Object.assign(row, { at: TIME_COLUMN + 2 + i * 14 }));

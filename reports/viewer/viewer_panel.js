@@ -79,6 +79,7 @@ function drawAll(p, notes) {
   drawPoints(p, notes);
   for (const f of p.flags) placeFlag(p, f);
   if (look.hide) takeLine(p, ...p.geo.xy(p.inView(p.run.end), 0), ...p.geo.xy(p.inView(p.run.end), p.lanesTo));
+  p.run.events.forEach((e, i) => nameStep(p, i));
   drawLosses(p);
   drawOmitted(p);
   drawNet(p);

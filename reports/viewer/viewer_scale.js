@@ -43,14 +43,24 @@ function lengthOf(gap, unit) {
   return STRETCH * (1 + Math.log2(1 + gap / unit));
 }
 
+/* The least length of the stretch that begins at an instant: the boxes of a log and the name of a decision need room. */
+function needsOf(runs) {
+  const needs = new Map(), need = (at, length) => needs.set(at, Math.max(length, needs.get(at) || 0));
+  for (const run of runs) {
+    for (const b of run.bars) if (b.entries) need(b.from, 2 * STRETCH * (1 + b.entries.length));
+    for (const e of run.events) if (e[2] === "decides") need(e[0], 12 * STRETCH);
+  }
+  return needs;
+}
+
 /* One scale over all the runs given, so that they can stand under one playhead. */
 function scaleOf(runs, even) {
   const unit = unitOf(runs), times = sortedOnce([].concat(...runs.map(instantsOf)));
-  const places = new Float64Array(times.length);
+  const places = new Float64Array(times.length), needs = needsOf(runs);
   const whole = times[times.length - 1] - times[0] || 1;
   for (let i = 1; i < times.length; i++) {
-    const gap = times[i] - times[i - 1];
-    places[i] = even ? 1000 * (times[i] - times[0]) / whole : places[i - 1] + lengthOf(gap, unit);
+    const gap = times[i] - times[i - 1], length = Math.max(lengthOf(gap, unit), needs.get(times[i - 1]) || 0);
+    places[i] = even ? 1000 * (times[i] - times[0]) / whole : places[i - 1] + length;
   }
   return { unit, even, times, places, omitted: runs.flatMap(run => run.omitted), length: places[places.length - 1] || 1 };
 }

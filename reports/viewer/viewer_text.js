@@ -321,7 +321,14 @@ function isOwn(run, act) {
     b.from <= act.from && b.to >= act.to);
 }
 
+const hasEntry = is => run => run.bars.some(b => b.entries?.some(is));
+const ENTRY_KEY = { x: 9, y: 1, width: 12, height: 12 };
+
 const LEGEND = [
+  ["entry", "an entry, coloured by value; index 1 is first", hasEntry(() => true), ["rect", ENTRY_KEY]],
+  ["entry decided", "decided (committed)", hasEntry(([, , decided]) => decided), ["rect", ENTRY_KEY]],
+  ["entry", "replaces another entry", hasEntry(([, , , replaces, overwrites]) => replaces && !overwrites), ["rect", { class: "replaces", ...ENTRY_KEY }]],
+  ["entry", "has overwritten a decided entry", hasEntry(([, , , , overwrites]) => overwrites), ["rect", { class: "overwrites", ...ENTRY_KEY }]],
   ["held", "holds the lock or job", r => r.bars.some(b => b.kind === "holds" || b.kind === "believes" || b.kind === "attempt"),
     ["rect", { class: "bar h0", x: 1, y: 2, width: 28, height: 10, rx: 3 }]],
   ["false", "thinks it holds it, but does not", r => r.bars.some(b => b.lapsed || (b.truth && falseParts(b).length)),
@@ -365,6 +372,7 @@ function fillLegend(e, runs, scale) {
     drawn(g, tag, at);
     item.appendChild(document.createTextNode(text));
   }
+  if (runs.length === 1 && runs[0].overwrite && !look.hide) made(e, "span", { class: "overwriter" }, runs[0].overwrite);
 }
 
 /* --- tips ------------------------------------------------------------------------------------ */
