@@ -88,7 +88,7 @@ static const struct command commands[] = {
      "semaphore, outbox, idempotency-key, active-passive, heartbeat, election, paxos, raft or failover. Edit the file "
      "to match your system, then run it. `new real -- COMMAND` writes a file that runs your own program. "
      "`new c-election` writes a node in C, its scenario and a Makefile, into this folder or that of -o.",
-     command_new, ON_NEW, 0},
+     NATIVE(command_new), ON_NEW, 0},
     {"check", "FILE...", "try each single fault, and find the fix", "fencepost check mine.fence",
      "fencepost check mine.fence --vary ttl=10s,30s,1m",
      "For each case and each kind of fault, it tries one fault at every moment and of every length. It also measures "
@@ -130,15 +130,15 @@ static const struct command commands[] = {
     {"diff", "A B", "show where two runs first differ, and why",
      "fencepost diff paused.fence --case checked --case fenced", NULL,
      "A and B are files, or FILE:CASE. To compare two cases of one file, give the file once and name both cases.",
-     command_diff, ON_DIFF, 1},
+     NATIVE(command_diff), ON_DIFF, 1},
     {"exhaust", "FILE", "try every combination of a few faults", "fencepost exhaust leader.fence --faults 2", NULL,
      "A schedule is a sequence of faults. The result says whether the search was complete, and within which bounds.",
-     command_exhaust, ON_EXHAUST, 1},
+     NATIVE(command_exhaust), ON_EXHAUST, 1},
     {"shrink", "FILE [INPUT]", "reduce a failure to the smallest scenario",
      "fencepost shrink broken.fence > smallest.fence", "fencepost shrink leader.fence crash-0a1b2c > broken.fence",
      "It shrinks the failing case of FILE. With INPUT, it shrinks a failure from a libFuzzer input or a `fuzz --shard` "
      "result.",
-     command_shrink, ON_SHRINK, 1},
+     NATIVE(command_shrink), ON_SHRINK, 1},
     {"gates", "FILE...", "turn off each safeguard and see what breaks",
      "fencepost gates scenarios/seeds/f1-paused-leader.fence", NULL,
      "It shows how soon a search finds each failure, and whether another safeguard prevents it too. Some failures "
@@ -163,7 +163,7 @@ static const struct command commands[] = {
     {"upgrade", "FILE...", "rewrite files of language 1 in language 2", "fencepost upgrade mine.fence", NULL,
      "Each case keeps its safeguards and its run, and the file keeps its comments and layout. A file whose result "
      "would change is left as it is, and a message says why.",
-     command_upgrade, ON_UPGRADE, 1},
+     NATIVE(command_upgrade), ON_UPGRADE, 1},
     {"editors", "-o DIR", "write support for Vim and VS Code", "fencepost editors -o editors", NULL,
      "DIR/vim is a package for Vim and Neovim. It colours .fence files, and :make jumps to their errors. DIR/vscode is "
      "an extension that colours them in VS Code.",

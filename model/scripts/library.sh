@@ -11,8 +11,15 @@ part=$archive.part.a names=$archive.names
 trap 'rm -f "$part" "$names" "$archive.o"' EXIT
 rm -f "$part"
 
+# The program itself must build with any toolchain.
+leave_out() {
+    echo "libfencepost.a is left out, because $1. Only nodes in C need it." >&2
+    rm -f "$archive"
+    exit 0
+}
+
 # A cross compiler knows where its own tools are.
-tool() { $CC -print-prog-name="$1" 2>/dev/null || echo "$1"; }
+tool() { $CC -print-prog-name="$1" 2>/dev/null | grep . || echo "$1"; }
 objcopy=${OBJCOPY:-$(tool objcopy)}
 
 if command -v "$objcopy" >/dev/null; then
@@ -24,15 +31,15 @@ if command -v "$objcopy" >/dev/null; then
             sub(/^_?/, "&fencepost__", name)
             print $3, name
         }' >"$names"
-    "$objcopy" --redefine-syms="$names" "$part"
+    { [ -s "$names" ] && "$objcopy" --redefine-syms="$names" "$part"; } || leave_out "objcopy cannot read these objects"
 elif [ "$(uname -s)" = Darwin ]; then
     # Apple has no objcopy, but its linker can hide names. With main() in the same object, libFuzzer cannot link it.
     printf '%s\n' _main '_fencepost_*' '___?san_*' '___ubsan_*' >"$names"
-    $CC -r -nostdlib -Wl,-exported_symbols_list,"$names" -o "$archive.o" "$main" "$@"
+    $CC -r -nostdlib -Wl,-exported_symbols_list,"$names" -o "$archive.o" "$main" "$@" ||
+        leave_out "the linker cannot join these objects"
     $AR qcs "$part" "$archive.o"
 else
-    echo "There is no objcopy here, so libfencepost.a is left out. Only nodes in C need it." >&2
-    exit 0
+    leave_out "there is no objcopy here"
 fi
 mv "$part" "$archive"
 folder=$(cd "${archive%/*}" && pwd)

@@ -59,9 +59,9 @@ says 'The test in line 12 reaches: line 6 takes over'
 says '`after a writes db/x` is the sending of the request of line 7, and not its commit'
 says 'The test in line 13 reaches nothing new'
 says 'stops for 1s, which is shorter than the lease'
-tested=$(sed -n '1s/.*reach \([0-9]* of [0-9]* outcomes\).*/\1/p' out)
+tested=$(sed -n '1s/.*reach \([0-9]* of [0-9]*\) outcomes.*/\1/p' out)
 check "the overview has the same count" 0 coverage design.fence base.fence -j 1
-says "${tested:-no count} tested"
+says "  ${tested:-no count}  "
 with 'ignore db' 'ignore rule no-stale-write'
 check "an ignored store has no outcomes" 0 coverage design.fence -j 1
 says_not 'write db/x'

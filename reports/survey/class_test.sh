@@ -12,7 +12,7 @@ printf 'fencepost 2\nlok l\n' >class/broken/lock.fence
 cp "$tree/sim/bench/designs/majority-leader.fence" class/slow/lock.fence
 # row_says STUDENT WORDS
 row_says() {
-    grep "^<tr><th scope=\"row\">$1</th>" pages/index.html >row
+    grep "^<tr><th scope=\"row\">$1[ <]" pages/index.html >row
     holds row "$2"
 }
 # details_say STUDENT WORDS

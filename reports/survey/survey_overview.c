@@ -61,7 +61,7 @@ struct text overview_tested(const struct overview_row *row, bool is_class)
             tested += row->cell[i].file->tested;
             outcomes += row->cell[i].file->outcomes;
         }
-    return PHRASE("[?{} of {#outcome|outcomes} tested]", outcomes > 0, tested, outcomes);
+    return PHRASE("[?{} of {}]", outcomes > 0, tested, outcomes);
 }
 
 static struct text why_not_checked(const struct survey_file *f)
@@ -219,6 +219,7 @@ static bool add_to_class(struct overview *v, const struct survey_file *f)
 bool overview_make(struct overview *v, const struct survey *s)
 {
     *v = (struct overview){.students.is_class = true};
+    v->students.counts_outcomes = v->files.counts_outcomes = s->ends_only;
     const bool is_class = choose_columns(&v->students, s);
     for (const struct survey_file *f = s->file; f < s->file + s->n; f++) {
         const bool added = is_class && is_of_student(f) ? add_to_class(v, f) : add_to_files(&v->files, f);

@@ -86,7 +86,7 @@ static void add_row(const struct overview_page *p, const struct overview_table *
         SAY(p->t, "{:html}", row->file->student);
     else
         add_file_name(p, row->file);
-    SAY(p->t, "[ <small class=\"tested\">{}</small>]</th>", overview_tested(row, table->is_class));
+    SAY(p->t, "[ <small class=\"tested\">{} outcomes tested</small>]</th>", overview_tested(row, table->is_class));
     for (uint32_t column = 0; column < table->n_columns; column++)
         if (column < row->n)
             add_cell(p, table, column, &row->cell[column]);

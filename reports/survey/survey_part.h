@@ -27,6 +27,7 @@ struct overview_row {
 };
 
 struct overview_table {
+    bool counts_outcomes;
     bool is_class;
     uint32_t n_columns;
     const struct survey_file *task[OVERVIEW_COLUMNS_MAX]; /* of a class: a file of each column */

@@ -249,7 +249,7 @@ cp "$tree"/scenarios/lessons/0[46]-* course
 check "a lesson has a cell before its fix, and one after it" 0 coverage course -o taught
 says '2 files: 2 not safe. After the fix: 2 safe.'
 says 'The report: taught/index.html'
-row_is '06-release-is-a-write not safe safe two holders without any fault'
+row_is '06-release-is-a-write not safe safe 15 of 28 two holders without any fault'
 holds taught/index.html '>To release is to write</a>'
 holds_not taught/index.html 'primary'
 name='only the pages for the teacher have the fix'
@@ -260,11 +260,11 @@ if grep -rlF -e "$fix" -e answers/ taught | grep -v '^taught/answers/'; then bad
 if grep -rlE 'only if it is still yours|would have stopped|Prevented by' taught/designs; then bad 'these hint at it'; else good; fi
 cp course/06-*.key two/ada
 check "a key in a student's folder is not their solution" 0 coverage two/*/06-*.fence
-row_is 'ada not safe'
+row_is 'ada not safe 15 of 28'
 says_not 'fter the fix'
 
 check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
-row_is 'unsafe not safe undecided lost update when a worker pauses'
+row_is 'unsafe not safe undecided 8 of 9 lost update when a worker pauses'
 says_not 'what the safeguards decided'
 holds cov/index.html '<h1>Which designs are safe?</h1>'
 holds cov/index.html 'href="protocol.html"'

@@ -101,12 +101,19 @@ static void measure(struct printer *p)
         p->label_width = LABEL_WIDTH_MAX;
 }
 
+#define TESTED "outcomes tested"
+
+/* `check` counts no outcomes. The column follows the last of the tasks. */
+static bool shows_tested(const struct printer *p) { return p->table->counts_outcomes && p->to == p->table->n_columns; }
+
 static void add_heads(const struct printer *p)
 {
     const bool is_class = p->table->is_class;
     add_field(p, PHRASE("[?student|file]", is_class), STYLE_PLAIN, p->label_width);
     for (uint32_t column = p->from; column < p->to; column++)
         add_field(p, overview_head(p->table, column), STYLE_PLAIN, p->width[column]);
+    if (shows_tested(p))
+        add_field(p, PHRASE(TESTED), STYLE_PLAIN, sizeof TESTED);
     if (!is_class)
         add_field(p, PHRASE("why[?, before the fix]", p->to > 1), STYLE_PLAIN, 0);
     end_row(p);
@@ -134,10 +141,8 @@ static void add_row(const struct printer *p, const struct overview_row *row)
         else
             add_field(p, PHRASE("-"), STYLE_PLAIN, p->width[column]);
     }
-    struct text tested = overview_tested(row, p->table->is_class);
-    if (tested.n > 0 && p->to == p->table->n_columns)
-        add_field(p, PHRASE("{}", &tested), STYLE_PLAIN, sizeof "10 of 20 outcomes tested" - 1);
-    text_free(&tested);
+    if (shows_tested(p))
+        add_field(p, PHRASE("[{}|-]", overview_tested(row, p->table->is_class)), STYLE_PLAIN, sizeof TESTED);
     if (!p->table->is_class)
         add_field(p, overview_note(row->cell), STYLE_PLAIN, 0);
     end_row(p);

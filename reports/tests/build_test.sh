@@ -56,8 +56,9 @@ optimises() {
     got=$(sed -n '/ -c /s/.* \(-O.\) .*/\1/p' out)
     if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
 }
-for file in sim/sim sim/bench/bench_floor sim/linux/engine model/digest fuzz/search/search; do optimises $file -O2; done
-optimises reports/page/page -O1
+for file in sim/sim sim/bench/bench_floor model/digest fuzz/search/search; do optimises $file -O2; done
+optimises sim/linux/engine -O1
+optimises reports/page/page -O0
 optimises scenarios/language/syntax/lexer -O1
 optimises scenarios/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os

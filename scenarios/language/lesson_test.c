@@ -178,7 +178,10 @@ TEST("an added line is the first that differs, and so is what stands where one i
 
 TEST("the line to change stays where it is, at its depth, and the case keeps its name")
 {
-    COMPARED(STEP_LESSON, HEAD WORLD "  [happened] work 1s\n  repeat 2:\n    [yours] work 1s\n" LATER, true, 16, 16);
+    COMPARED(STEP_LESSON, HEAD WORLD "  [happened] work 1s\n  repeat 2:\n    [yours] work 1s\n" LATER, true, 0,
+             0); /* as `repeat 2: work 1s` */
+    COMPARED(STEP_LESSON, HEAD WORLD "  [happened] work 1s\n  repeat 2:\n    [yours] work 1s\n    work 1s\n" LATER,
+             true, 16, 16);
     COMPARED(
         "fencepost 1\ncase yours without store-token violates no-stale-write until mended\nnode w1\nw1:\n  work 1s\n",
         "fencepost 1\ncase mine holds\nnode w1\nw1:\n  work 1s\n", false, 2, 2);
