@@ -21,6 +21,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "reports/commands/grade_command.h"
+
 /* Test points: of each case, and of what is wrong with a file as a whole. */
 static bool is_points(const struct options *o) { return o->format == FORMAT_TAP || o->format == FORMAT_JUNIT; }
 
@@ -491,7 +493,7 @@ static bool is_text_only(const struct options *o)
 
 int command_run(const struct options *o)
 {
-    if (o->grade)
+    if (HAS_FOLDERS && o->grade)
         return command_grade(o);
     struct files files = {0};
     struct totals totals = {.points.format = o->format};

@@ -49,7 +49,7 @@ void page_begin(struct page *p, const struct outcome_file *file, uint32_t most);
 /* Adds a case that was played; case_index is its place in the scenario. */
 void page_case(struct page *p, const struct run *r, uint32_t case_index);
 /* How large it is so far, without styles and viewer. */
-size_t page_bytes(const struct page *p);
+size_t page_bytes(struct page *p);
 /* The whole page; afterwards only page_free() may be called. */
 void page_end(struct page *p, struct text *out);
 void page_free(struct page *p);

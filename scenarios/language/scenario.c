@@ -154,6 +154,20 @@ static void check_case(struct scenario *s, uint32_t i, struct gates_off off, str
     compiled_free(out);
 }
 
+/* A fault of the first case may strike something that is gone once a gate is turned. `--without` leaves it out then. */
+static bool are_about_own_faults(const struct scenario *s, const struct diags *d)
+{
+    for (uint32_t i = 0; i < d->n; i++) {
+        const struct line *line = source_line(&s->src, d->row[i].line);
+        if (line == NULL || line->depth > 0 || !line_kept(s, line, 0, s->cases.row[0].off))
+            return false;
+        const struct token *t = line_start(s, line);
+        if (!(token_is(t, "at") || token_is(t, "before") || token_is(t, "after")) || line_expects(t))
+            return false;
+    }
+    return !d->no_memory;
+}
+
 /* A line that no case keeps may be one for `--without`: it is checked with its gates turned. */
 static void check_turned(struct scenario *s, struct checks *checks, struct diags *d)
 {
@@ -167,9 +181,12 @@ static void check_turned(struct scenario *s, struct checks *checks, struct diags
                 if (token_is(t, scenario_gate_name(s, g)))
                     gates |= UINT32_C(1) << g;
     }
-    for (uint32_t g = 0; g < GATES_MAX && d->total == 0; g++)
+    for (uint32_t g = 0; g < GATES_MAX && d->total == 0; g++) {
         if (gates >> g & 1)
             check_case(s, 0, gate_flipped(s->cases.row[0].off, g), checks, d);
+        if (d->total > 0 && are_about_own_faults(s, d))
+            d->n = d->total = 0;
+    }
 }
 
 static void check_unused(struct scenario *s, const struct checks *checks, struct diags *d)
