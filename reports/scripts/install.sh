@@ -14,6 +14,7 @@ man=$TO_ROOT${TO_MAN:?}/man1/fencepost.1
 bash=$data/bash-completion/completions/fencepost
 zsh=$data/zsh/site-functions/_fencepost
 fish=$data/fish/vendor_completions.d/fencepost.fish
+built_archive=${BUILD:?}/libfencepost.a
 archive=$TO_ROOT${TO_LIB:?}/libfencepost.a
 pc=$TO_ROOT$TO_LIB/pkgconfig/fencepost.pc
 header=$TO_ROOT${TO_INCLUDE:?}/fencepost.h
@@ -102,8 +103,8 @@ END
     [ -e "$doc/scenarios" ] || ln -s "$target" "$doc/scenarios"
 
     # A command line that names only the older folders, such as bindir, may have no right to write below the prefix.
-    if [ -f "$BUILD/libfencepost.a" ] && mkdir -p "${pc%/*}" 2>/dev/null && [ -w "${pc%/*}" ]; then
-        put "$archive" cat "$BUILD/libfencepost.a"
+    if [ -f "$built_archive" ] && mkdir -p "${pc%/*}" 2>/dev/null && [ -w "${pc%/*}" ]; then
+        put "$archive" cat "$built_archive"
         put "$header" cat model/native/fencepost.h
         put "$pc" sh model/scripts/pkg_config.sh "$(absolute "$TO_INCLUDE")" "$(absolute "$TO_LIB")"
     else

@@ -231,6 +231,7 @@ static void end_callback(struct node *n)
 
 /* --- time, and the state machine --------------------------------------------------------------------- */
 
+/* NOLINTBEGIN(misc-unused-parameters): libraft sets these signatures */
 static int io_init(struct raft_io *io, raft_id id, const char *own_address) { return 0; }
 static void io_close(struct raft_io *io, raft_io_close_cb closed) { ((struct node *)io->impl)->closed = closed; }
 static raft_time io_time(struct raft_io *io) { return (raft_time)(fencepost_monotonic() / FENCEPOST_MS); }
@@ -259,6 +260,7 @@ static int apply(struct raft_fsm *fsm, const struct raft_buffer *command, void *
 }
 
 static void on_applied(struct raft_apply *request, int status, void *result) { free(request); }
+/* NOLINTEND(misc-unused-parameters) */
 
 /* --- the node ---------------------------------------------------------------------------------------- */
 

@@ -108,9 +108,11 @@ static void on_timer(void *state, int timer)
         fencepost_yield(10 + n->me);
 }
 
+/* NOLINTBEGIN(misc-unused-parameters): the header sets these signatures */
 static void on_message(void *state, int from, int kind, const void *bytes, size_t size) {}
 static void on_synced(void *state) { fencepost_log("synced"); }
 static void on_resumed(void *state) { fencepost_log("refused %d", (int)fencepost_get("refused", 0)); }
+/* NOLINTEND(misc-unused-parameters) */
 
 static void stop(void *state)
 {

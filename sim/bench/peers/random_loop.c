@@ -48,6 +48,7 @@ static void agree(int64_t *known, int64_t value)
     *known = value;
 }
 
+/* NOLINTBEGIN(misc-unused-parameters): the header sets these signatures */
 void fencepost_declare_message(int kind, const char *name) {}
 void fencepost_declare_field(int kind, const char *name, size_t offset, size_t size) {}
 void fencepost_declare_variable(const char *name) {}
@@ -62,6 +63,7 @@ void fencepost_set_timer(int timer, int64_t after) { current->due = run.now + af
 void fencepost_lead(int64_t term) { agree(&run.leader[term % INDEXES], current - node + 1); }
 void fencepost_decide(int64_t index, int64_t value) { agree(&run.decided[index % INDEXES], value); }
 void fencepost_disk_sync_async(void) { current->syncs_owed++; }
+/* NOLINTEND(misc-unused-parameters) */
 
 void fencepost_disk_sync(void)
 {
