@@ -32,7 +32,7 @@ holds inner/index.tests/1-today.info "SF:$(pwd -P)/fencing.fence"
 
 for genhtml in "$(command -v genhtml)" "$built/lcov-conda/bin/genhtml" "$built/lcov-newest/usr/bin/genhtml"; do
     [ -x "$genhtml" ] || continue
-    export PERL5LIB="${genhtml%/bin/*}/lib/lcov"
+    export PERL5LIB="${genhtml%/bin/*}/share/perl5"
     version=$("$genhtml" --version)
     echo "$version"
     while read -r info; do
