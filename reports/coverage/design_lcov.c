@@ -34,11 +34,12 @@ static void add_source(struct text *t, const char *path)
 
 /* --- what ran ---------------------------------------------------------------------------------------------------- */
 
+/* row ROWS: of all rows. */
 static uint32_t runs_reaching(const struct line_coverage *c, enum row row, enum probe probe, uint32_t line)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < c->n_runs; i++)
-        n += c->run[i].row == row && line_set_has(&c->run[i].reached.at[probe], line);
+        n += (c->run[i].row == row || row == ROWS) && line_set_has(&c->run[i].reached.at[probe], line);
     return n;
 }
 
@@ -60,17 +61,28 @@ static void add_counts(struct text *t, const struct line_coverage *c, enum row r
         found[PROBE_LINE], hit[PROBE_LINE]);
 }
 
+static void add_record(struct text *t, const struct checked *k, const struct line_coverage *c, enum row row,
+                       const char *test)
+{
+    text_add(t, "TN:");
+    covered_test(t, test);
+    add_source(t, k->l->file.path);
+    add_counts(t, c, row);
+    text_add(t, "end_of_record\n");
+}
+
+/* lcov 2.5 calls a file corrupt if a later test takes a branch that the first did not. So where there are branches, the
+ * first test stands for all runs. */
 void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c)
 {
-    for (uint32_t row = 0; row <= ROW_SEVERAL && can_be_named(k->l->file.path); row++) {
-        if (!(c->rows >> row & 1))
-            continue;
-        text_add(t, "TN:");
-        covered_test(t, row == ROW_NONE ? "no-fault" : row_words[row].id);
-        add_source(t, k->l->file.path);
-        add_counts(t, c, row);
-        text_add(t, "end_of_record\n");
-    }
+    static const struct line_set no_line;
+    if (!can_be_named(k->l->file.path))
+        return;
+    if (memcmp(&c->all.at[PROBE_TRUE], &no_line, sizeof no_line) != 0)
+        add_record(t, k, c, ROWS, "all-runs");
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (c->rows >> row & 1)
+            add_record(t, k, c, row, row == ROW_NONE ? "no-fault" : row_words[row].id);
 }
 
 /* --- what the tests reach ---------------------------------------------------------------------------------------- */

@@ -33,7 +33,7 @@ holds inner/index.tests/1-today.info "SF:$(pwd -P)/fencing.fence"
 for genhtml in "$(command -v genhtml)" "$built/lcov-conda/bin/genhtml" "$built/lcov-newest/usr/bin/genhtml"; do
     [ -x "$genhtml" ] || continue
     export PERL5LIB="${genhtml%/bin/*}/share/perl5"
-    version=$("$genhtml" --version)
+    version="$genhtml ($("$genhtml" --version 2>/dev/null))"
     echo "$version"
     while read -r info; do
         name="$version reads $info"
