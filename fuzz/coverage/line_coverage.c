@@ -408,6 +408,8 @@ enum reach line_coverage_reach(const struct line_coverage *c, enum probe probe, 
 const struct reaching_run *line_coverage_run(const struct line_coverage *c, enum row row, enum probe probe,
                                              uint32_t line)
 {
+    if (!line_set_has(&c->all.at[probe], line))
+        return NULL;
     for (uint32_t i = 0; i < c->n_runs; i++)
         if (c->run[i].row == row && line_set_has(&c->run[i].reached.at[probe], line))
             return &c->run[i];

@@ -107,6 +107,7 @@ static void actor_ready(struct m *m, uint32_t index)
 void replicas_prepare(struct m *m, void *scratch)
 {
     const struct model_plan *p = m->p;
+    *m->replicas.log = (struct log){0};
     m->replicas.held = scratch;
     m->replicas.before = (uint8_t *)(m->replicas.held + records_held_most(p));
     m->replicas.views = (void *)(m->replicas.before + m->replicas.data_bytes);
