@@ -211,7 +211,7 @@ show_election() {
         exit $status
     fi
     printf '\n%s\n' "Step 2 of 2: Fencepost's own parser, under sanitizers. Nothing should be found, and Ctrl-C skips it."
-    echo "On two cores, 100000 inputs take about five minutes, after a first build of two. RUNS=10000 is quicker."
+    echo "100000 inputs take up to 20 minutes, after a first build of two. For a minute of it, add RUNS=5000."
 }
 
 fuzzer= broken=
