@@ -15,7 +15,7 @@ bash=$data/bash-completion/completions/fencepost
 zsh=$data/zsh/site-functions/_fencepost
 fish=$data/fish/vendor_completions.d/fencepost.fish
 built_archive=${BUILD:?}/libfencepost.a
-archive=$TO_ROOT${TO_LIB:?}/libfencepost.a
+archive=$TO_ROOT${TO_LIB?}/libfencepost.a
 pc=$TO_ROOT$TO_LIB/pkgconfig/fencepost.pc
 header=$TO_ROOT${TO_INCLUDE:?}/fencepost.h
 vim=$data/vim/vimfiles
@@ -102,13 +102,12 @@ END
     [ "$doc" != "$data/doc/fencepost" ] || target=../../fencepost/scenarios
     [ -e "$doc/scenarios" ] || ln -s "$target" "$doc/scenarios"
 
-    # A command line that names only the older folders, such as bindir, may have no right to write below the prefix.
-    if [ -f "$built_archive" ] && mkdir -p "${pc%/*}" 2>/dev/null && [ -w "${pc%/*}" ]; then
+    if [ -f "$built_archive" ] && [ -n "$TO_LIB" ]; then
         put "$archive" cat "$built_archive"
         put "$header" cat model/native/fencepost.h
         put "$pc" sh model/scripts/pkg_config.sh "$(absolute "$TO_INCLUDE")" "$(absolute "$TO_LIB")"
     else
-        echo "libfencepost.a is not installed. Only nodes in C need it; it takes objcopy, and a libdir to write to." >&2
+        echo "libfencepost.a is not installed. Only nodes in C need it; it takes objcopy, libdir and includedir." >&2
     fi
     for file in model/native/examples/*; do put "$data/fencepost/c-nodes/${file##*/}" cat "$file"; done
 
@@ -126,7 +125,8 @@ END
 }
 
 uninstall_all() {
-    rm -f "$bin/fencepost" "$man" "$bash" "$zsh" "$fish" "$archive" "$header" "$pc"
+    rm -f "$bin/fencepost" "$man" "$bash" "$zsh" "$fish"
+    [ -z "$TO_LIB" ] || rm -f "$archive" "$header" "$pc"
     remove_data
     rmdir "$doc" "$data/fencepost" 2>/dev/null || :
 }

@@ -33,7 +33,8 @@ says "all as expected"
 fencepost=$odd/bin/fencepost
 check "a file of the library is found from any folder" 0 trace --case fenced scenarios/seeds/f1-paused-leader.fence
 check "installed lessons have their solutions" 0 report -o pages scenarios/lessons/04-blind-to-sleep.fence
-holds pages/04-blind-to-sleep-answers.html "$(cat "$tree"/scenarios/lessons/04-*.key)"
+sed 's/<[^>]*>//g' pages/04-blind-to-sleep-answers.html >answers
+holds answers "$(cat "$tree"/scenarios/lessons/04-*.key)"
 holds pages/04-blind-to-sleep-lesson.html "cp &#39;$work/"
 mkdir scenarios
 check "the user's own folder hides the whole library" 2 run scenarios/seeds
@@ -54,6 +55,12 @@ makes 0 uninstall "$@"
 is_there "x/d oc/notes"
 rm "x/d oc/notes"
 is_empty x
+
+makes 0 install prefix="$work/c"
+name="a node in C builds against what is installed"
+c/bin/fencepost new c-election -o node >out
+PKG_CONFIG_PATH=$work/c/lib/pkgconfig MAKEFLAGS='' "${MAKE:-make}" -C node fuzz >out 2>err
+complains 'one-leader-per-term is broken'
 
 # Pages of version 0.1, and a playground that would no longer match the program.
 write_old_pages() {
