@@ -93,12 +93,13 @@ static uint64_t digest_at(struct run *r, const struct run_options *options, ns a
 
 static struct compiled *compiles_text(const char *text)
 {
+    static struct scenario *s; /* it owns the rules of the plan, so it lives until the next call */
     struct diags d = {0};
-    struct scenario *s = scenario_parse(text, strlen(text), "found", NULL, 0, &d);
+    scenario_free(s);
+    s = scenario_parse(text, strlen(text), "found", NULL, 0, &d);
     struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
     if (c == NULL)
         test_failed(__FILE__, __LINE__, "%u: %s in\n%s", d.row[0].line, d.row[0].text, text);
-    scenario_free(s);
     return c;
 }
 
