@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # sampled_properties_test.sh: stale writes are reported, all commands agree on harm, and bystanders change nothing.
+# Slow: it checks and searches each of its examples.
 . sim/tests/outside.sh
 # shellcheck source=fuzz/tests/properties/properties.sh
 . "$tree/fuzz/tests/properties/properties.sh"
