@@ -68,4 +68,38 @@ check "explain marks the step that wiped the log" 0 explain "$tree/fuzz/deep/out
 says 'after \"snapshot\"'
 says 'is the last at which the safeguard keep-suffix would have prevented the failure'
 
+check "and quotes the line of the thread that it marks" 0 explain "$tree/fuzz/deep/outages/disk-stall.fence" --case staged
+says 'line 85:'
+
+# copier LINE...: w needs its disk and the stores a and b to go on writing. z is a bystander.
+copier() {
+    printf '%s\n' 'fencepost 2' 'store a' 'store b' 'node w z' 'until 30s' 'rule goes-on "work goes on"' \
+        '  every 10s: expect w writes b' 'z: wait 5s' 'w:' '  repeat every 1s:' '    let my.x = 1' '    save my.x' \
+        '    read a as x' '    on timeout: continue' '    on unreachable: continue' '    write b my.x' \
+        '    on timeout: continue' '    on unreachable: continue' "$@" >s.fence
+}
+
+for may in 'may' 'may also'; do
+    copier "$may crash a"
+    check "'$may crash' of a server asks that its loss be survived" 1 exhaust s.fence --faults 1
+done
+copier 'may crash a' 'at most 1 of a b lost' 'at 1s: crash z'
+check "the file's own loss of a bystander leaves the limit to the search" 1 exhaust s.fence --faults 1
+copier 'may crash a' 'at most 1 of w a b lost' 'at 1s: slow-disk w by 1ms'
+check "so does a slight slowness in the file" 1 exhaust s.fence --faults 1
+for fault in hang-disk slow-disk cut; do
+    copier "may $fault" 'at most 1 of w lost'
+    check "no deadline applies once $fault has stopped the only worker" 0 fuzz s.fence -n 500
+done
+copier 'at 900ms: slow-disk w by 15s for 200ms'
+check "a deadline waits for a save that outlasts the slowness" 0 run s.fence
+copier 'may crash a b up to 1s' 'may not crash a'
+check "what may not removes is not reported as untried" 0 exhaust s.fence --faults 1
+says_not 'some of the faults'
+copier 'case one' 'case two' 'may hang-disk z'
+check "the fault of a disk that nobody uses gives no plain SAFE" 1 check --strict=safe s.fence
+complains 'this fault does nothing'
+beats 'may crash b' 'at most 1 of pair lost' 'at 100ms: cut b - w' 'at 200ms: heal' 'at 2s: cut a - w'
+check "a cut after the last heal counts as a loss" 0 fuzz s.fence -n 300
+
 conclude

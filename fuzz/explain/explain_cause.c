@@ -118,7 +118,7 @@ static void note_cure(struct explaining *e, uint32_t gate, const struct run *cur
         marked = first; /* of several events at that moment, it is the one that the safeguard changes */
     const uint32_t record = marked == NULL ? 0 : (uint32_t)(marked - x->steps.record) + 1;
     if (record > x->cure.departure && record <= explain_chain_end(x) && x->steps.step_of[record - 1] != 0)
-        x->cure = (struct cure){gate, k->line, record, marked != first};
+        x->cure = (struct cure){gate, marked != first ? point.line : k->line, record, marked != first};
 }
 
 static bool has_cause(const struct explanation *x)

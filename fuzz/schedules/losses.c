@@ -6,11 +6,6 @@
 
 #define COUNTED_MAX 8 /* the search for a cover takes twice as long with each further node */
 
-static uint64_t machine_bit(const struct sim_plan *plan, uint32_t process)
-{
-    return UINT64_C(1) << plan->processes[process].machine;
-}
-
 void losses_add(struct losses *all, const struct sim_plan *plan, const struct fault_plan *f)
 {
     ASSERT(plan->n_machines <= LOSS_MACHINES_MAX);
@@ -30,15 +25,27 @@ void losses_add(struct losses *all, const struct sim_plan *plan, const struct fa
         }
 }
 
-struct losses losses_of_file(const struct sim_plan *plan, uint32_t n_faults)
+/* If either line is timed by an event, their order is not known here. The link then counts as healed. */
+static bool is_healed(const struct sim_plan *plan, uint32_t n_faults, const struct fault_plan *f)
+{
+    for (const struct fault_plan *heal = plan->faults; heal < plan->faults + n_faults; heal++)
+        if (heal->kind == FAULT_HEAL && fault_hits(f, HITS_LINKS) && (heal->at < 0 || heal->at >= f->at))
+            return true;
+    return false;
+}
+
+struct losses losses_of_file(const struct sim_plan *plan, uint32_t n_faults, const struct loss_limit *limit)
 {
     struct losses all = {0};
-    bool heals = false;
-    for (uint32_t i = 0; i < n_faults; i++)
-        heals |= plan->faults[i].kind == FAULT_HEAL;
-    for (uint32_t i = 0; i < n_faults; i++)
-        if (!heals || !fault_hits(&plan->faults[i], HITS_LINKS))
-            losses_add(&all, plan, &plan->faults[i]);
+    for (uint32_t i = 0; i < n_faults; i++) {
+        const struct fault_plan *f = &plan->faults[i];
+        if (!fault_is_loss(f) || fault_table[f->kind].sizes & SIZE_AMOUNT || is_healed(plan, n_faults, f))
+            continue;
+        struct losses more = all;
+        losses_add(&more, plan, f);
+        if (limit == NULL || losses_fit(&more, limit))
+            all = more;
+    }
     return all;
 }
 

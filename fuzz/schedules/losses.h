@@ -19,6 +19,12 @@ struct losses {
     uint64_t cut_from[LOSS_MACHINES_MAX];
 };
 
+static inline uint64_t machine_bit(const struct sim_plan *plan, uint32_t process)
+{
+    return UINT64_C(1) << plan->processes[process].machine;
+}
+
+/* A search can make a slowness so great that it stops a node. */
 static inline bool fault_is_loss(const struct fault_plan *f)
 {
     return f->losing == LOSING_EVERYTHING || (f->duration == NS_NEVER && fault_table[f->kind].sizes & SIZE_LENGTH);
@@ -26,7 +32,9 @@ static inline bool fault_is_loss(const struct fault_plan *f)
 
 /* The plan has at most LOSS_MACHINES_MAX machines. A fault that is no loss adds nothing. */
 void losses_add(struct losses *all, const struct sim_plan *plan, const struct fault_plan *f);
-struct losses losses_of_file(const struct sim_plan *plan, uint32_t n_faults); /* by its first so many faults */
+/* By its first so many faults. It leaves out a slowness, which may be slight. It also leaves out what does not fit the
+ * limit, if there is one, or else a search could lose no node at all. */
+struct losses losses_of_file(const struct sim_plan *plan, uint32_t n_faults, const struct loss_limit *limit);
 bool losses_fit(const struct losses *all, const struct loss_limit *limit);
 struct loss_limit loss_limit_for_all(uint32_t most);
 uint32_t losses_count(const struct losses *all); /* up to 8 */

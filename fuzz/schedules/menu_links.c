@@ -11,6 +11,7 @@
  */
 #include <stdio.h>
 
+#include "fuzz/schedules/losses.h"
 #include "fuzz/schedules/menu.h"
 #include "model/plan/within.h"
 #include "model/program/summary.h"
@@ -259,22 +260,17 @@ static void menu_quorum_splits(struct build *b, bool holding, uint64_t *seen, ui
         }
 }
 
-static uint64_t machine_bit(const struct build *b, uint32_t process)
-{
-    return UINT64_C(1) << b->c->sim.processes[process].machine;
-}
-
 /* A primary that is cut off does harm only if it keeps some client. */
 static void menu_primary_splits(struct build *b, bool holding, uint64_t *seen, uint32_t *n)
 {
     const struct model_plan *p = &b->c->model;
     for (uint32_t i = 0; i < p->n_replica_sets; i++) {
-        uint64_t primary = machine_bit(b, process_of_replica(p, p->replica_sets[i].first)), workers = 0;
+        uint64_t primary = machine_bit(&b->c->sim, process_of_replica(p, p->replica_sets[i].first)), workers = 0;
         for (uint32_t k = 0; k < b->c->sim.n_processes; k++) {
             if (!is_worker(p, k))
                 continue;
-            menu_split_bits(b, primary | machine_bit(b, k), holding, seen, n);
-            workers |= machine_bit(b, k);
+            menu_split_bits(b, primary | machine_bit(&b->c->sim, k), holding, seen, n);
+            workers |= machine_bit(&b->c->sim, k);
         }
         menu_split_bits(b, primary | workers, holding, seen, n);
     }
@@ -348,7 +344,7 @@ void menu_split_named(struct build *b)
         uint64_t machines = 0;
         for (uint32_t i = 0; i < b->may->a.n; i++)
             if (subset >> i & 1)
-                machines |= machine_bit(b, b->c->sim.ids[b->may->a.first + i]);
+                machines |= machine_bit(&b->c->sim, b->c->sim.ids[b->may->a.first + i]);
         if (!b->may->holding)
             menu_split_bits(b, machines, false, seen, &n_seen);
         menu_split_bits(b, machines, true, seen, &n_seen);

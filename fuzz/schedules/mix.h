@@ -10,7 +10,7 @@
  *
  *  1. A mix has one to three kinds of fault, and also varies the ranges of the file. Each kind has its own time scale,
  *     which is a tenth of, once or three times one of the file's timers. These faults end.
- *     Some mixes also lose a node for good: see failover.h.
+ *     Some mixes also lose a node for good: see leader_loss.h.
  *  2. A mix is a pure function of the case and its number, so a stored search needs to keep only that number.
  *  3. WIDE_MIX is no narrow mix. It stands for all kinds and lengths, as sample.h and mutate.h draw them.
  *

@@ -18,6 +18,7 @@ struct stripping {
     char line[MAY_MAX][LINE_BYTES];
     uint32_t n_lines;
     int64_t drift_ppb; /* the fastest */
+    const char *may;   /* "may also" beside a `may not`, which could otherwise leave no fault */
 };
 
 static void drop_line(struct stripping *z, uint32_t line)
@@ -44,7 +45,8 @@ static void allow(struct stripping *z, const struct fault_plan *f)
     if (row->sizes & SIZE_RATE) {
         z->drift_ppb = llabs(f->amount) > z->drift_ppb ? llabs(f->amount) : z->drift_ppb;
     } else if (row->may != NULL) {
-        (void)snprintf(text, sizeof text, "may %s%s%s", row->may, losing_text[f->losing], f->holding ? " holding" : "");
+        (void)snprintf(text, sizeof text, "%s %s%s%s", z->may, row->may, losing_text[f->losing],
+                       f->holding ? " holding" : "");
         add_line(z, text);
     }
 }
@@ -55,13 +57,14 @@ static void allow_drift(struct stripping *z)
     char text[LINE_BYTES];
     if (z->drift_ppb == 0)
         return;
-    (void)snprintf(text, sizeof text, "may drift up to %lldppm", (long long)((z->drift_ppb + 999) / 1000));
+    (void)snprintf(text, sizeof text, "%s drift up to %lldppm", z->may, (long long)((z->drift_ppb + 999) / 1000));
     add_line(z, text);
 }
 
 static void strip(struct stripping *z, const struct compiled *c, enum strip_may may)
 {
-    bool kinds = may != STRIP_ALL && n_allowing(c) + c->n_nots == 0;
+    bool kinds = may != STRIP_ALL && n_allowing(c) == 0;
+    z->may = c->n_nots > 0 ? "may also" : "may";
     for (uint32_t i = 0; i < c->sim.n_faults; i++) {
         const struct fault_plan *f = &c->sim.faults[i];
         if (kind_has(f->kind, KIND_STAYS) || (may == STRIP_LOOSE && f->at >= 0 && !fault_hits(f, HITS_MESSAGE)))

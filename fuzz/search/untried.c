@@ -40,11 +40,21 @@ static bool is_offered(const struct space *sp, const struct fault_plan *may, uin
     return false;
 }
 
+static bool is_ruled_out(const struct compiled *c, const struct fault_plan *may, uint16_t process)
+{
+    for (uint32_t i = 0; i < c->n_nots; i++)
+        if (c->nots[i].kind == may->kind && (c->nots[i].all || ids_hold(&c->sim, c->nots[i].a, process)))
+            return true;
+    return false;
+}
+
 static bool all_are_offered(const struct space *sp, const struct fault_plan *may, struct ids processes)
 {
-    for (uint32_t i = 0; i < processes.n; i++)
-        if (!is_offered(sp, may, sp->c.sim.ids[processes.first + i]))
+    for (uint32_t i = 0; i < processes.n; i++) {
+        const uint16_t process = sp->c.sim.ids[processes.first + i];
+        if (!is_offered(sp, may, process) && !is_ruled_out(&sp->c, may, process))
             return false;
+    }
     return true;
 }
 

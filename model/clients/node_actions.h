@@ -13,7 +13,7 @@ void client_soon(struct m *m, uint16_t client);       /* the same step goes on i
 void client_next(struct m *m, uint16_t client);       /* the step is done: on to the next */
 void client_end(struct m *m, uint16_t client);        /* the program is over */
 void client_leave_step(struct m *m, uint16_t client); /* stops its timers, and no longer waits for its call */
-void client_limit_at(struct m *m, uint16_t client, enum clock_kind clock, ns deadline); /* the same, with its end */
+void client_limit_at(struct m *m, uint16_t client, enum clock_kind clock, ns deadline); /* the step ends then */
 /* A new value that was made from no read. */
 void client_set(struct m *m, uint16_t client, uint16_t var, struct var_state value);
 

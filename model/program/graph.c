@@ -86,3 +86,14 @@ bool worklist_take(struct worklist *w, uint32_t *pc)
     *pc = w->todo[--w->n_todo];
     return true;
 }
+
+bool program_syncs(const struct model_plan *p, uint32_t client)
+{
+    if (p->clients[client].keeps_for != NONE16)
+        return false;
+    const struct ids code = program_code(p, client);
+    for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+        if (step_syncs(&p->code[pc]))
+            return true;
+    return false;
+}

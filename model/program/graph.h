@@ -82,4 +82,6 @@ void worklist_add(struct worklist *w, uint32_t pc);              /* NONE32 is ig
 void worklist_add_successors(struct worklist *w, const struct instr *code, uint32_t pc);
 bool worklist_take(struct worklist *w, uint32_t *pc); /* false: none is left */
 
+bool program_syncs(const struct model_plan *p, uint32_t client); /* some step of it waits for the node's disk */
+
 #endif

@@ -43,7 +43,7 @@ void looking_add_first_limits(struct text *t, const struct target *target, struc
     struct arena arena = {0};
     const struct caveats all = caveats_of(t, &arena, target);
     struct text limits = PHRASE("[?faults[? without `up to`] last up to {:duration}]", target->sp->unbounded,
-                                target->sp->said, target->sp->longest);
+                                target->sp->said || target->sp->c.n_also > 0, target->sp->longest);
     SAY(&limits, "[[?; ]{} [?were|was] not checked]", limits.n > 0, caveats_subjects(&all, UNCHECKED_LINES),
         caveats_count(&all, UNCHECKED_LINES) > 1);
     SAY(&limits, "[[?; ]the file ignores {}]", limits.n > 0, caveats_subjects(&all, 1U << CAVEAT_IGNORED_RULE));

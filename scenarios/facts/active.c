@@ -71,6 +71,8 @@ void active_record(struct active *a, const struct record *r)
     case V_PARTITIONS: closes(a, ACTIVE_PARTITION, r); break;
     case V_CUTS: closes(a, ACTIVE_CUT, r); break;
     case V_HEALS: heals(a, r); break;
+    case V_DISK_HANGS: works_until(a, ACTIVE_SLOW, later(r->at, r, DISK_HANGS_FOR)); break;
+    case V_DISK_SLOWS:
     case V_SLOWS: works_until(a, ACTIVE_SLOW, later(r->at, r, 1)); break;
     case V_RESETS:
     case V_STALLS:

@@ -61,7 +61,8 @@ enum outage {
     OUTAGE_UNASKED = 1, /* it never ends, and no `may` line asked for that */
     OUTAGE_ANY = 2,
     OUTAGE_BLOCKS = 4, /* it is no crash of a worker, so work that is under way may only be held up */
-    OUTAGE_NAMED = 8   /* a `may` line names whom it hits */
+    OUTAGE_NAMED = 8,  /* a `may` line names whom it hits, or `at most ... lost` names a server */
+    OUTAGE_OF_DISK = 16
 };
 
 /* A fault of the file, or of a search's menu. A `may` line is the harshest fault that it allows: its `amount` is what

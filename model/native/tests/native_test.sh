@@ -45,6 +45,9 @@ check "shrinking keeps the assert that needs two crashes" 0 shrink s.fence -o fo
 check "and does not slip to the one that needs one" 0 run found.fence
 says 'starts != 3'
 
+probe DIES_AFTER_SYNC 'case c violates assertion' 'at 10ms: crash a for 10ms' 'at 50ms: hang-disk a'
+check "a death counts although the run ends while the node waits for its disk" 0 run s.fence
+
 probe USES_GLOBAL 'at 10ms: crash a for 10ms'
 check "a global variable is found" 2 run s.fence
 complains 'step 1 was fencepost_send, which in a replay gets other bytes'

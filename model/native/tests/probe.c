@@ -25,6 +25,7 @@ enum act {
     SPINS,
     USES_GLOBAL,
     TWO_BUGS,
+    DIES_AFTER_SYNC,
     DIES_IN_STOP,
     SYNCS,
     LEASES,
@@ -68,6 +69,7 @@ static void misbehave(struct node *n)
         calls++;
         fencepost_send(0, 0, &calls, sizeof calls);
         break;
+    case DIES_AFTER_SYNC: fencepost_disk_sync(); abort();
     case TWO_BUGS:
         assert(n->starts != 2);
         assert(n->starts != 3);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * failover.c - see failover.h.
+ * leader_loss.c - see leader_loss.h.
  */
-#include "fuzz/schedules/failover.h"
+#include "fuzz/schedules/leader_loss.h"
 
 #include "fuzz/schedules/sample.h"
 
@@ -14,7 +14,7 @@ static uint32_t next_below(struct leader_loss *f, uint32_t n)
     return sample_below(f->h, n);
 }
 
-struct leader_loss failover_begin(const struct player *p, const struct mix *mix, uint64_t seed)
+struct leader_loss leader_loss_begin(const struct player *p, const struct mix *mix, uint64_t seed)
 {
     struct leader_loss f = {.player = p, .h = seed, .timer = mix->timer, .begins = NS_NEVER, .victim = NONE16};
     if (!mix->loses_node)
@@ -73,7 +73,7 @@ static bool run_same_program(const struct model_plan *p, uint16_t one, uint16_t 
                p->clients[p->actor_of[p->sim->processes[other].first_thread].client].code;
 }
 
-struct strike failover_draw(struct leader_loss *f, const struct choice_point *p)
+struct strike leader_loss_draw(struct leader_loss *f, const struct choice_point *p)
 {
     const struct model_plan *plan = &f->player->sp->c.model;
     if (f->victim == NONE16)

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * failover.h - the part of a mix that loses one node for good, mostly the leader.
+ * leader_loss.h - the part of a mix that loses one node for good, mostly the leader.
  *
  * From a random time on, some of that node's next few messages are held for as long as it takes to elect another
  * leader. Then the node stops, or loses its links to the nodes that run the same program, while its clients still reach
  * it. Faults that are drawn one by one almost never come together like that.
  */
-#ifndef FENCEPOST_FUZZ_FAILOVER_H
-#define FENCEPOST_FUZZ_FAILOVER_H
+#ifndef FENCEPOST_FUZZ_LEADER_LOSS_H
+#define FENCEPOST_FUZZ_LEADER_LOSS_H
 
 #include "fuzz/schedules/mix.h"
 
@@ -22,7 +22,7 @@ struct leader_loss {
     bool cuts;
 };
 
-struct leader_loss failover_begin(const struct player *p, const struct mix *mix, uint64_t seed);
-struct strike failover_draw(struct leader_loss *f, const struct choice_point *p); /* for points from `begins` on */
+struct leader_loss leader_loss_begin(const struct player *p, const struct mix *mix, uint64_t seed);
+struct strike leader_loss_draw(struct leader_loss *f, const struct choice_point *p); /* for points from `begins` on */
 
 #endif
