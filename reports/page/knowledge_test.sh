@@ -143,4 +143,25 @@ name="the faults of a disk are named"
 holds b/boxes.svg '>disk hangs for 3s<'
 holds b/boxes.svg '>disk is slow by 800ms for 3s<'
 
+cat >own.fence <<'END'
+fencepost 2
+case c violates agreement
+node a b
+a:
+  let my.log[1] = 5
+  wait 1s
+  decide my.log[1]
+  receive "hello" as m
+  let my.log[1] = 6
+  wait 1s
+  decide my.log[1]
+b:
+  wait 2s
+  send a "hello"
+END
+check "a sender is not blamed for a value that it did not send" 0 report -o own own.fence
+holds own/own.svg 'a overwrote 5'
+name="an entry that is set at time 0 has a box"
+row_is own/own.svg a log '5 | 5 | 6 | a overwrote 5 | 6 | a overwrote 5'
+
 conclude

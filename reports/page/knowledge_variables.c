@@ -149,7 +149,12 @@ static struct value entry_at(const struct steps *s, uint32_t assignment, struct 
     return (struct value){.tag = TAG_NONE};
 }
 
-/* An entry that is as it was at time 0 is left out, such as the one before the first of a log. */
+/* An entry that still has its value of time 0 is left out, unless it is a numbered entry of a log. */
+static bool is_only_initial(const struct steps *s, const struct track *one, struct value index, struct value value)
+{
+    return (index.tag != TAG_INT || index.v < 1) && is_same(entry_at(s, one->start, index), value);
+}
+
 static const char *value_words(struct tracker *w, const struct track *one, uint32_t assignment, bool brief)
 {
     const struct steps *s = w->s;
@@ -163,7 +168,7 @@ static const char *value_words(struct tracker *w, const struct track *one, uint3
         return text_to_arena(&t, &w->k->arena);
     }
     for (uint32_t i = 0; entry_of(s, assignment, i, &index, &value); i++) {
-        if (is_same(entry_at(s, one->start, index), value))
+        if (is_only_initial(s, one, index, value))
             continue;
         if (brief)
             SAY(&t, "[?,]{}", s->p->sim, t.n > 0, value);
@@ -217,7 +222,7 @@ static void add_entries(struct tracker *w, const struct track *one, struct known
     const uint32_t earlier = step_at(w->s, one->now)->ended == v->from ? one->earlier : 0;
     struct value index, value;
     for (uint32_t i = 0; entry_of(w->s, one->now, i, &index, &value); i++) {
-        if (is_same(entry_at(w->s, one->start, index), value))
+        if (is_only_initial(w->s, one, index, value))
             continue;
         const struct value was = entry_at(w->s, earlier, index);
         struct known_entry e = {.index = index.v, .value = value, .colour = colour_of(w, value)};
@@ -238,7 +243,20 @@ static void add_entries(struct tracker *w, const struct track *one, struct known
     }
 }
 
-/* The writer is the sender of the message that the node is handling, or else the node itself. */
+/* The record of the message from which this assignment takes its value; 0: it reads none. */
+static uint32_t receipt_read_by(const struct steps *s, uint32_t assignment)
+{
+    const uint32_t receive = receive_before(s, assignment), expr = step_at(s, assignment)->k->expr;
+    if (receive == 0 || expr == NONE32)
+        return 0;
+    const struct var_span message = step_sets(s->p, step_at(s, receive)->k);
+    for (const struct expr_op *op = &s->p->exprs[expr]; op->code != EX_END; op++)
+        if (op->code == EX_VAR && op->arg >= message.first && op->arg < message.first + message.n)
+            return receipt_of(s, receive);
+    return 0;
+}
+
+/* The writer is the sender of the new value, or else the node itself. */
 static void find_overwrites(struct tracker *w, struct track *one)
 {
     const struct steps *s = w->s;
@@ -248,7 +266,7 @@ static void find_overwrites(struct tracker *w, struct track *one)
         const struct decided_entry *d = decision_of(w, one, index, was);
         if (d == NULL || now.tag == TAG_NONE || is_same(now, was))
             continue;
-        const uint32_t receipt = receipt_of(s, receive_before(s, one->now));
+        const uint32_t receipt = receipt_read_by(s, one->now);
         const name_id node = node_of_client(s->p, one->client);
         *LIST_ADD(&w->k->arena, &one->overwritten) = index.v;
         const name_id writer = receipt == 0 ? node : field_name(step_record(s, receipt), RECEIVED_FROM);
