@@ -322,6 +322,10 @@ static int judge_by_search(struct graded *g, const struct compiled *wanted, cons
         decide_like(wanted, &sp->c);
         search = search_new(sp, &how);
         end = search == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
+    } else {
+        g->grade = GRADE_NOT_MENDED;
+        g->hidden = true;
+        SAY(&g->why, "your line works in the lesson's own run, but the search for other faults cannot read it");
     }
     while (end == ROUND_MORE)
         end = search_round(search);

@@ -302,4 +302,10 @@ awk '{ print } /^ +\[yours\]/ { print "        where owner = me" }' "$tree"/scen
     >continued/06-release-is-a-write.fence
 check "the line to change may go on below" 0 run --grade continued/06-release-is-a-write.fence
 
+for answer in 'if m.accepted > 0 and (highest = 0 or m.accepted = highest + 1): let proposal = m.value' \
+    'if m.accepted > 0 and proposal != "coffee" or m.accepted > 0 and me = "p2": let proposal = m.value'; do
+    sed "s/^\(  *\[yours\]\).*/\1 $answer/" "$tree"/scenarios/lessons/14-*.fence >continued/14-chosen-twice.fence
+    check "an answer that suits only some ballots or values fails" 1 run --grade continued/14-chosen-twice.fence
+done
+
 conclude
