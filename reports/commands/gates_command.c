@@ -152,6 +152,8 @@ static void add_table(struct text *t, const struct tabled *k)
         g->faults, bounds_text(g->bounds));
     if (g->none.what == LOOKED_IMPOSSIBLE)
         text_add(t, ".\n  With every safeguard off, the case cannot run");
+    else if (g->none.what == LOOKED_SAMPLES)
+        text_add(t, ".\n  With every safeguard off, no sample failed");
     else if (g->none.what != LOOKED_NOT)
         SAY(t, ".\n  With every safeguard off, [{}|[?no other rule|nothing]] breaks",
             breaks(&g->none) ? g->none.invariant : NULL, g->n_fallen > 0);
@@ -418,6 +420,7 @@ static int put_legend(bool unsafe)
              "  covered     A rule breaks only when a safeguard under `covered by` is off too.\n"
              "  not needed  Nothing breaks without it.\n"
              "  not seen    No sample failed, but the exhaustive search did not finish. Raise --steps or --memory.\n"
+             "              Nodes in C are only sampled: raise -n.\n"
              "  part of it  The case cannot run without it.\n"
              "  schedules   The median search found the failure after this many schedules (>: it did not).\n"
              "  faults      The failure needs this many faults (?: fewer may be enough).\n"

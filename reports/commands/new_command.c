@@ -17,16 +17,16 @@ static int complain_kind(const struct options *o)
 {
     const char *names[KINDS_MAX], *near = NULL, *word = o->n_operands == 1 ? o->operand[0] : NULL;
     struct text all = {0};
-    ASSERT(starters_n <= KINDS_MAX);
-    for (uint32_t i = 0; i < starters_n; i++) {
-        names[i] = starters[i].name;
-        text_add(&all, i == 0 ? "" : i + 1 < starters_n ? ", " : " or ");
+    ASSERT(starters_n < KINDS_MAX);
+    for (uint32_t i = 0; i <= starters_n; i++) {
+        names[i] = i < starters_n ? starters[i].name : "c-election";
+        text_add(&all, i == 0 ? "" : i < starters_n ? ", " : " or ");
         text_add(&all, names[i]);
         if (word != NULL && word[0] != '\0' && near == NULL && strstr(names[i], word) != NULL)
             near = names[i];
     }
     if (word != NULL && near == NULL)
-        near = nearest_word(word, strlen(word), names, starters_n);
+        near = nearest_word(word, strlen(word), names, starters_n + 1);
     if (word != NULL && strcmp(word, "real") == 0)
         front_complain("new real takes the command of your program, as in: fencepost new real -- python3 worker.py");
     else if (word == NULL)

@@ -11,7 +11,7 @@ SCENARIOS=${SCENARIOS:-scenarios}
 if [ "${STUDENTS:-no}" != no ]; then
     [ "$SCENARIOS" != scenarios ] || SCENARIOS=scenarios/lessons
     out=${OUT:-$BUILD/students}
-    rm -rf "$out"
+    [ -n "${OUT:-}" ] || rm -rf "$out"
     "$BUILD/fencepost" report --students -o "$out" $SCENARIOS
     echo "$out/index.html"
     exit

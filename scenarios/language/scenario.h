@@ -113,7 +113,7 @@ enum doubt {
     DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
-    DOUBT_MISREAD,  /* see CAVEAT_MISREAD. Nor has this */
+    DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */
     DOUBTS,
     NAMED_DOUBTS = DOUBT_UNJUDGED
 };

@@ -107,4 +107,20 @@ for command in check fuzz exhaust; do
     head -n 1 out >first
     holds first 'some of the faults of line 8'
 done
+scenario 'store db' 'a, b:' '  write db/[me] monotonic' '  read db/[me] as s' '  if monotonic - s > 5s: stop'
+check "a reading under a computed key may be the node's own" 0 run t.fence
+silent
+scenario 'store db' 'b: wait 1s' 'a:' '  write db/t monotonic' '  write db/d 0s' '  read db/d as d' '  wait d' \
+    '  read db/t as t' '  if monotonic < t: stop'
+check "each key has its own kind of time, and one that no other node uses stays the node's own" 0 run t.fence
+silent
+scenario 'store db' 'a, b:' '  write db/t monotonic' '  read db/t as t' '  if monotonic < t: stop'
+check "a key that two nodes use gets the warning" 0 run t.fence
+complains "another node's"
+for end in '#1  # 3' '# 2024'; do
+    scenario 'a: send b "x"' 'b:' '  receive within 1s' '  on timeout: stop' "at 0s: drop a -> b $end"
+    check "'$end' is no misspelt ordinal" 0 run t.fence
+    silent
+done
+
 conclude

@@ -327,6 +327,8 @@ ns take_signed_duration(struct compile *c)
 int64_t take_ppb(struct compile *c)
 {
     int64_t sign = take_sign(c);
+    if (!c->bad && c->t->kind == T_NUMBER && c->t[1].kind == T_PERCENT && c->t->value <= 50)
+        complain(c, c->t, "a rate is in parts per million; write %+dppm", (int)(sign * c->t->value * 10000));
     const struct token *t = take_literal(c, T_PPM, "a rate, as in +200ppm");
     return t == NULL ? 0 : sign * t->value;
 }

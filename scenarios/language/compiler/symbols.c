@@ -505,10 +505,12 @@ void take_paths(struct compile *c, uint16_t kinds, const char *what, symbol_visi
         snprintf(expected, sizeof expected, "the name of a %s", what);
         complain_expected(c, expected);
     }
-    bool first = true;
-    while (!c->bad && c->t->kind == T_WORD && !word_reserved(c->t->text) && (first || may_be_name(c))) {
+    bool must_be_name = true;
+    while (!c->bad && c->t->kind == T_WORD && !word_reserved(c->t->text) && (must_be_name || may_be_name(c))) {
         take_one_path(c, &p);
-        first = false;
+        must_be_name = !c->bad && c->t->kind == T_COMMA && c->t[1].kind == T_WORD && !word_reserved(c->t[1].text);
+        if (must_be_name)
+            c->t++;
     }
 }
 

@@ -6,6 +6,7 @@
  * a node's, its program, and its service too if that has the node's name; a service's, the service; a
  * quorum's, all its voters. A name that only `at` introduces stands for every service on that machine.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/language/events/events.h"
@@ -242,9 +243,12 @@ static void fault_clock(struct compile *c)
     else if (take_word(c, "slews"))
         take_slew(c);
     else if (c->t->kind == T_WORD)
-        complain_unknown(c, c->t, "word after 'clock'", words, 2);
+        complain_unknown(c, c->t, "change of a clock", words, 2);
     else
         complain_expected(c, "'drifts' or 'slews'");
+    if (!c->bad && c->events.fault.kind == FAULT_DRIFT && at_word(c, "for"))
+        complain(c, c->t, "a drift takes no 'for'; to end it, add a later line with 'clock %.40s drifts +0ppm'",
+                 name_text(c, c->events.fault.text));
 }
 
 #define RESTORES_MAX 16u /* each has a copy of the services' data in every snapshot */
@@ -581,6 +585,19 @@ static void dispatch_fault(struct compile *c)
     statement_end(c);
 }
 
+/* `# 2`, in a line without an ordinal. */
+static bool comment_looks_like_ordinal(const struct compile *c)
+{
+    const char *comment = c->line->comment;
+    for (uint32_t i = 0; i < c->line->n; i++)
+        if (line_token(c->s, c->line, i)->kind == T_ORDINAL)
+            return false;
+    if (comment == NULL || comment[strspn(comment, "# 0123456789")] != '\0')
+        return false;
+    const long number = strtol(comment + strspn(comment, "# "), NULL, 10);
+    return number > 1 && number < 100;
+}
+
 void compile_fault(struct compile *c, ns at, const struct event *event)
 {
     ids_fit(c);
@@ -597,9 +614,7 @@ void compile_fault(struct compile *c, ns at, const struct event *event)
         dispatch_fault(c);
     if (c->bad)
         return;
-    const char *comment = c->line->comment;
-    if (fault_hits(&c->events.fault, HITS_MESSAGE) && comment != NULL && strpbrk(comment, "123456789") != NULL &&
-        comment[strspn(comment, "# 0123456789")] == '\0')
+    if (fault_hits(&c->events.fault, HITS_MESSAGE) && comment_looks_like_ordinal(c))
         warn_of_misreading(
             c, c->t - 1, "a space after '#' makes a comment, so this hits the first message; for the second, write #2");
     *LIST_ADD(c->arena, &c->faults) = c->events.fault;

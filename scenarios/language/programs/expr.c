@@ -15,6 +15,7 @@
 #include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/programs/programs.h"
 #include "scenarios/language/programs/programs_part.h"
+#include "scenarios/language/syntax/hints.h"
 
 static const char *const type_names[] = {"a value",     "none",    "a number", "a duration", "a text",
                                          "a condition", "a grant", "a job",    "a batch",    "a row"};
@@ -632,8 +633,16 @@ static struct expr unknown_value(struct compile *c)
         complain_expected(c, "a value");
         return expr_none();
     }
+    const uint32_t symbol = symbol_find(c, c->t->text);
+    if (symbol != NONE32 && symbol_at(c, symbol)->kinds & SYM_LOCK) {
+        complain(c, c->t, "a lock is no value; an expectation can say 'NODE holds %.40s', or compare 'token %.40s'",
+                 c->t->text, c->t->text);
+        return expr_none();
+    }
     complain_unknown(c, c->t, "value", words, n);
-    if (row < c->diags->n && !c->diags->row[row].is_about_name && c->t->text[0] > '9')
+    const char *near = nearest_word(c->t->text, strlen(c->t->text), words, n);
+    if (row < c->diags->n && (near == NULL || word_among(near, "none me")) && c->t->text[0] > '9' &&
+        c->t[1].kind != T_DOT && c->t[1].kind != T_LPAREN)
         diag_append(&c->diags->row[row], "a text needs double quotes");
     return expr_none();
 }

@@ -3,7 +3,7 @@
  * time_warnings.c - warns where a program mixes up durations and readings of clocks, or readings of different clocks.
  *
  * In a run they are all just numbers of nanoseconds. This is type inference, without regard to the order of the steps:
- * each variable, field of a message, store and column gets all kinds of time that can flow into it. A warning
+ * each variable, field of a message, key of a store and column gets all kinds of time that can flow into it. A warning
  * needs each side to have exactly one kind, so a value that is in doubt never causes one.
  */
 #include <stdio.h>
@@ -27,7 +27,7 @@ enum time_kind {
 struct inference {
     struct compile *c;
     const struct model_plan *p;
-    uint8_t *vars, *shared, *stores, *columns;
+    uint8_t *vars, *shared, *registers, *columns;
     uint8_t (*fields)[MESSAGE_FIELDS_MAX]; /* by send */
     bool grew, warns;
     /* Of the step under way. */
@@ -215,6 +215,32 @@ static uint8_t stored(const struct inference *x, uint8_t kinds)
     return is_alone || kinds == TIME_FOREIGN ? kinds : passed_on(kinds);
 }
 
+static bool is_used_by_another_node(const struct inference *x, uint32_t reg)
+{
+    for (uint32_t client = 0; client < x->p->n_clients; client++) {
+        if (x->p->clients[client].keeps_for != NONE16 ||
+            process_of_client(x->p, client) == process_of_client(x->p, x->client))
+            continue;
+        const struct ids code = program_code(x->p, client);
+        for (const struct instr *k = &x->p->code[code.first]; k < x->p->code + code.first + code.n; k++)
+            if (step_is(k, ON_REGISTER) && k->name_expr == NONE32 && k->reg == reg)
+                return true;
+    }
+    return false;
+}
+
+/* A computed key may be any key of its store. */
+static void infer_write(struct inference *x, uint8_t kinds)
+{
+    if (x->k->name_expr == NONE32) {
+        add(x, &x->registers[x->k->reg], is_used_by_another_node(x, x->k->reg) ? stored(x, kinds) : kinds);
+        return;
+    }
+    for (uint32_t i = 0; i < x->p->n_registers; i++)
+        if (x->p->registers[i].store == x->k->store)
+            add(x, &x->registers[i], TIME_UNKNOWN);
+}
+
 static void infer_statement(struct inference *x)
 {
     const struct statement_plan *s = &x->p->statements[x->k->statement];
@@ -266,9 +292,9 @@ static void infer_step(struct inference *x)
     else if (k->op == OP_RECEIVE)
         infer_receive(x);
     else if (step_writes_register(k))
-        add(x, &x->stores[step_store(x->p, k)], stored(x, kinds));
-    else if (set.n > 0 && step_is(k, ON_REGISTER))
-        add(x, variable(x, set.first, false), x->stores[step_store(x->p, k)]);
+        infer_write(x, kinds);
+    else if (set.n > 0 && step_is(k, ON_REGISTER) && k->name_expr == NONE32)
+        add(x, variable(x, set.first, false), x->registers[k->reg]);
     else if (set.n > 0)
         add(x, variable(x, set.first, set.shared), step_is(k, COMPUTES) ? kinds : TIME_UNKNOWN);
 }
@@ -293,7 +319,7 @@ void warn_of_mixed_times(struct compile *c)
                           .p = p,
                           .vars = arena_alloc(c->arena, p->n_vars + 1),
                           .shared = arena_alloc(c->arena, p->sim->n_processes * p->n_shared + 1),
-                          .stores = arena_alloc(c->arena, p->n_stores + 1),
+                          .registers = arena_alloc(c->arena, p->n_registers + 1),
                           .columns = arena_alloc(c->arena, p->n_columns + 1),
                           .fields = arena_alloc(c->arena, (p->n_sends + 1) * sizeof *x.fields)};
     if (c->arena->failed)

@@ -93,7 +93,7 @@ static const struct {
     {{"step"}, "ignore", "an 'ignore' line begins at the left margin"},
     {{"rule", "warning"}, "half-done", "did you mean 'whole-work'? That is the warning about half-done work"},
     {{"rule"}, "wrong wrong-result", "did you mean 'right-result'?"},
-    {{"word after 'clock'"},
+    {{"change of a clock"},
      "skew skews jump jumps step steps offset",
      "skew by a jump is written 'wall NAME jumps +5s'"},
     {{"verb"}, "locks", "did you mean 'acquires'?"},

@@ -30,6 +30,15 @@ at 1s: partition {a} {b}~partition w1 | w2
 at 1s: partition a -> db~cut w1 -> ledger
 at 1s: clock a skew +3s~wall w1 jumps +5s
 always: expect db/x.token never decreases~built-in rule token-order
+at 1s: clock a drifts +5ppm for 3s~clock a drifts +0ppm
+always: expect l.holder = a~NODE holds l
+at 1s: pause a, for 3s~pause NAME... [for D]
+  write db/y done~a text needs double quotes
+at 1s: clock a drifts -10%~write -100000ppm
+at end: expect db/x exists~!= none
+at end: expect l is free~no leader among
+always: expect holders(l) <= 1~single-holder
+never: db/x = 1~always: expect not (
 after 5s: crash a~at TIME: FAULT
 may pause a for 5s~may pause [NAME...] [up to D]
 store other fenced~case fenced with store-token
@@ -40,6 +49,13 @@ test: drop a -> b~test before w1 writes
 invariant: db/x = 1~always: expect
 assert db/x = 1~at end: expect
 END
+
+with_line central 'at 1ms: pause a b for 3s'
+check "names in a fault" 0 trace t.fence
+mv out plain
+with_line central 'at 1ms: pause a, b for 3s'
+check "commas between them change nothing" 0 trace t.fence
+same plain out
 
 with_line central 'node idle'
 check "an unused name is no matter of syntax" 2 run t.fence

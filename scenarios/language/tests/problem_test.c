@@ -240,7 +240,7 @@ TEST("slips in faults and triggers are told where they stand")
         {"at 5s: delay w1 -> ledger", "1:26: expected 'by', found the end of the line"},
         {"at 5s: drop w1 - ledger", "1:16: expected '->', found '-'"},
         {"at 5s: wall w1 jumps 1", "1:22: expected a duration, as in +3s or -1h, found '1'"},
-        {"at 5s: clock w1 drift +5ppm", "1:17: unknown word after 'clock' 'drift'; did you mean 'drifts'?"},
+        {"at 5s: clock w1 drift +5ppm", "1:17: unknown change of a clock 'drift'; did you mean 'drifts'?"},
         {"at 5s: clock w1 slews +6m over 10m", "1:23: a clock can slew by at most half of the time after 'over'"},
         {"at 5s: slow w1 by 3s", "1:13: unknown service 'w1'; expected leader, leader.1, leader.2, leader.3 or ledger"},
         {"at 5s: timers first", "1:8: 'timers first' must follow 'after NAME resumes:'"},
