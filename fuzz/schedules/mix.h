@@ -93,7 +93,7 @@ uint32_t type_of_point(const struct choice_point *p);
 /* mix_play.c */
 
 /* Plays a run with faults of the mix; the player's `made` has them afterwards. With a parent it plays a mutation: most
- * of the parent's faults stay, and are in *kept, and the mix adds fewer than usual. False: no memory. */
+ * of the parent's faults stay, and are in *kept, and the mix adds its own. False: no memory. */
 bool mix_play(struct player *p, const struct mix *mix, const struct schedule *parent, uint64_t seed,
               struct schedule *kept);
 
