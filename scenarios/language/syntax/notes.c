@@ -62,7 +62,7 @@ bool scenario_is_finding(const struct scenario *s)
 {
     s = unexpanded(s);
     for (uint32_t i = 0; i < s->src.lines.n; i++)
-        if (line_notes_finding(s, i))
+        if (s->src.lines.row[i].n == 0 && line_notes_finding(s, i))
             return true;
     return false;
 }
