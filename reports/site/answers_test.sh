@@ -128,7 +128,8 @@ wrong 'stop'
 lesson=14
 hidden 'if m.accepted > highest and m.from = "a2": let proposal = m.value' 'another acceptor'
 hidden 'if m.accepted > highest and m.from != "a1": let proposal = m.value' 'another acceptor'
-hidden 'if m.accepted > highest and m.accepted < 3: let proposal = m.value' 'ballots are higher'
+hidden 'if m.accepted > highest and m.accepted < 3: let proposal = m.value' 'have gaps'
+hidden 'if m.accepted > highest and m.accepted < 10: let proposal = m.value' 'ballots are higher'
 right 'if m.value != none and m.accepted >= highest: let proposal = m.value'
 hidden 'let proposal = "tea"' 'wants something else'
 hidden 'if m.accepted > 0: let proposal = m.value' 'two different values'
@@ -156,7 +157,7 @@ wrong 'if my.log[m.index] = my.term:
 right 'if my.log[m.index] = my.term or (my.term = 3 and m.from = "n3"): decide my.log[1]'
 
 lesson=14
-hidden 'if m.accepted > 0 and (highest = 0 or m.accepted = ballot - 1): let proposal = m.value' 'leaves a gap'
+hidden 'if m.accepted > 0 and (highest = 0 or m.accepted = ballot - 1): let proposal = m.value' 'have gaps'
 # In the hidden runs, each promise comes just after a whole second. The search delays one by less.
 graded 1 'not fixed' 'if m.accepted > highest and wall / 1ms % 1000 < 100: let proposal = m.value'
 says 'lines allow still break agreement'

@@ -6,7 +6,6 @@
  * a node's, its program, and its service too if that has the node's name; a service's, the service; a
  * quorum's, all its voters. A name that only `at` introduces stands for every service on that machine.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/language/events/events.h"
@@ -594,8 +593,8 @@ static bool comment_looks_like_ordinal(const struct compile *c)
             return false;
     if (comment == NULL || comment[strspn(comment, "# 0123456789")] != '\0')
         return false;
-    const long number = strtol(comment + strspn(comment, "# "), NULL, 10);
-    return number > 1 && number < 100;
+    const size_t digits = strspn(comment + strspn(comment, "# "), "0123456789");
+    return digits == 1 || digits == 2;
 }
 
 void compile_fault(struct compile *c, ns at, const struct event *event)
