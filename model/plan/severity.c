@@ -42,7 +42,8 @@ const struct severity_row severity_table[INVARIANTS] = {
 const struct circumstance_row circumstance_table[CIRCUMSTANCES] = {
     {"lock without data",
      "No node writes or has a side effect while it holds this lock, so keeping others out is all that the lock is for. "
-     "Taking, renewing or releasing a lock in a table is no such write, even if it also notes the time"},
+     "Taking, renewing or releasing a lock in a table is no such write, even if it also notes the time. "
+     "`ignore rule single-holder` also accepts the broken promises of such a lock"},
     {"semaphore", "The lock has two permits or more. It is there to limit the work, whatever the data ends as"},
     {"leaders", "The rule broke between nodes that `lead`. Leaders of different terms may overlap"},
     {"checked token", "A store compares the tokens of this lock, so a wrong token lets a late write through"},

@@ -6,9 +6,13 @@
 
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
 
-static uint32_t circumstances_of_case(const struct compiled *c, uint32_t rule)
+/* Adds those of the case to those of the lock. The promises of a lock without data matter only because they keep a
+ * second holder out, so they are no harm in a file that accepts one. */
+static uint32_t circumstances_in_case(const struct compiled *c, uint32_t rule, uint32_t of_lock)
 {
-    uint32_t circumstances = 0;
+    uint32_t circumstances = of_lock;
+    if (c->ignored_rules >> INV_SINGLE_HOLDER & 1 && severity_under(rule, 0) == SEVERITY_BROKEN_PROMISE)
+        circumstances &= ~(uint32_t)OF_LOCK_WITHOUT_DATA;
     if (c->is_lesson)
         circumstances |= IN_LESSON;
     if (c->model.language >= 2)
@@ -30,8 +34,8 @@ static bool has_stepped_clock(const struct run *r)
 static uint32_t circumstances_of(const struct run *r, const struct violation *v, bool has_result)
 {
     const struct severity_row *row = &severity_table[v->invariant];
-    uint32_t circumstances = circumstances_of_case(r->c, v->invariant) |
-                             circumstances_of_lock(&r->model.roster, query_resource_of(r->sim, v));
+    uint32_t circumstances = circumstances_in_case(
+        r->c, v->invariant, circumstances_of_lock(&r->model.roster, query_resource_of(r->sim, v)));
     if (has_result && (r->result.excused | r->result.unproved) >> v->invariant & 1)
         circumstances |= WITH_ONLY_RESULT;
     if (row->excused_by & WITH_CLOCK_STEP && r->c->excuses_clock_steps && has_stepped_clock(r))
@@ -119,9 +123,8 @@ rule_set threshold_rules(const struct compiled *c, enum threshold t)
     for (uint32_t i = 0; row->by_severity && i < n_grantable(&c->model); i++)
         of_locks |= circumstances_of_lock(&c->model.roster, i);
     for (uint32_t i = 0; i < n_rules(&c->model); i++) {
-        const bool counts = row->by_severity
-                                ? severity_under(i, of_locks | circumstances_of_case(c, i)) == SEVERITY_HARM
-                                : rule_of(&c->model, i)->kind != INV_SIGN || c->signs >> i & 1;
+        const bool counts = row->by_severity ? severity_under(i, circumstances_in_case(c, i, of_locks)) == SEVERITY_HARM
+                                             : rule_of(&c->model, i)->kind != INV_SIGN || c->signs >> i & 1;
         if (counts)
             rules |= RULE_BIT(i);
     }
