@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # `at most N of ... lost`, `may also`, `may not` and disks that hang; and the step that `explain` marks in an outage.
+# Slow: it makes some twenty searches.
 . sim/tests/outside.sh
 
 # beats LINE...: w leads while it hears beats, and so as long as one of a and b is left.
