@@ -103,4 +103,14 @@ complains 'this fault does nothing'
 beats 'may crash b' 'at most 1 of pair lost' 'at 100ms: cut b - w' 'at 200ms: heal' 'at 2s: cut a - w'
 check "a cut after the last heal counts as a loss" 0 fuzz s.fence -n 300
 
+for fault in hang-disk slow-disk; do
+    printf '%s\n' 'fencepost 2' 'store b' 'node w' 'until 10s' 'w:' '  repeat every 500ms:' '    let my.x = 1' \
+        '    save my.x' '    write b my.x' "may $fault" >s.fence
+    check "work that $fault holds up is no wrong result" 0 check s.fence
+    check "nor for fuzz" 0 fuzz s.fence -n 500
+    printf '%s\n' 'fencepost 2' 'lock l central ttl 5s' 'store db' 'node a b' 'a, b:' '  acquire l' '  read db as x' \
+        '  let my.x = me' '  save my.x' '  write db my.x' '  release l' "may $fault" >s.fence
+    check "but a stale write after $fault is harm" 1 check s.fence
+done
+
 conclude

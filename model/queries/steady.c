@@ -49,7 +49,8 @@ bool steady_locks_are_held(struct sim *s)
     for (uint16_t thread = 0; thread < (uint16_t)p->sim->n_threads; thread++) {
         uint32_t faults = CONDITION_PAUSED | CONDITION_SUSPENDED | CONDITION_SLOW;
         faults |= is_worker(p, p->sim->threads[thread].process) ? 0 : CONDITION_DOWN;
-        if (sim_condition(s, thread) & faults || thread_clock(s, thread, CLOCK_WALL) != wall)
+        if (sim_condition(s, thread) & faults || thread_clock(s, thread, CLOCK_WALL) != wall ||
+            sim_disk_is_unusable(s, p->sim->threads[thread].process))
             return false;
     }
     return true;

@@ -135,20 +135,13 @@ static bool reaches_its_servers(const struct m *m, uint16_t client, bool any_ser
     return (any_server && some) || (all && (counted == 0 || votes > 0));
 }
 
-/* A search can make a disk so slow that it is of no use. A slowness that the file states may be slight. */
-static bool lacks_its_disk(const struct m *m, uint16_t client)
-{
-    const uint16_t process = client_process(m, client);
-    const bool is_too_slow = sim_sync_time(m->s, process) > m->p->sim->sync_ns && sim_outages(m->s) & OUTAGE_OF_DISK;
-    return (is_too_slow || sim_disk_hangs(m->s, process)) && program_syncs(m->p, client);
-}
-
 static bool is_cut_off(const struct m *m, uint16_t client, bool any_server)
 {
     uint16_t process = client_process(m, client), keeper = m->p->clients[client].keeper;
     bool runs = sim_thread_runs(m->s, client_thread(m, client)) &&
                 (keeper == NONE16 || sim_thread_runs(m->s, client_thread(m, keeper)));
-    return !(runs || starts_again(m, process)) || sim_held_up(m->s, process) || lacks_its_disk(m, client) ||
+    return !(runs || starts_again(m, process)) || sim_held_up(m->s, process) ||
+           (sim_disk_is_unusable(m->s, process) && program_syncs(m->p, client)) ||
            !reaches_its_servers(m, client, any_server);
 }
 

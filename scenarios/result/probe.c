@@ -323,6 +323,8 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
         bool missed = !j->is_worker[process] && !(but_lost_replicas && is_replica_or_its_programs(p, process));
         if (condition & (CONDITION_PAUSED | CONDITION_SUSPENDED | CONDITION_SLOW | (missed ? CONDITION_DOWN : 0)))
             return true;
+        if (sim_disk_is_unusable(s, (uint16_t)process))
+            return true;
     }
     return sim_closures(s) > 0 || message_is_late(j, s);
 }
