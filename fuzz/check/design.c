@@ -194,11 +194,9 @@ uint64_t design_lesser(const struct design *d, const struct compiled *c)
 /* Of several findings, a cell shows the harm that it names or else the first, and half-done work before two holders. */
 static void choose_findings(const struct check_cell *cell, uint64_t harms, uint64_t lesser, struct cell_run *out)
 {
-    struct judgement j;
-    judge_run(out->r, &j);
-    out->harms = j.harms & harms;
+    out->harms = out->r->judgement.harms & harms;
     for (uint32_t i = 0; i < out->r->n_violations; i++) {
-        const struct run_finding *f = &j.finding[i];
+        const struct run_finding *f = &out->r->judgement.finding[i];
         if (f->severity == SEVERITY_HARM) {
             if (harms >> f->rule & 1 &&
                 (out->harm == NONE32 || strcmp(judged_rule_name(out->c, f->rule), cell->rule) == 0))
@@ -251,13 +249,11 @@ enum severity cell_severity(const struct design *d, const struct check_cell *cel
         return SEVERITY_HARM;
     if (cell->kind != CELL_TWO_HOLDERS)
         return cell->kind == CELL_HALF_DONE ? SEVERITY_HALF_DONE : SEVERITY_NONE;
-    struct judgement j = {.severity = SEVERITY_BROKEN_PROMISE};
     struct cell_run x;
     design_replay(d, cell, &x);
-    if (x.r != NULL)
-        judge_run(x.r, &j);
+    const bool is_warning = x.r != NULL && x.r->judgement.severity == SEVERITY_WARNING;
     cell_run_free(&x);
-    return j.severity == SEVERITY_WARNING ? SEVERITY_WARNING : SEVERITY_BROKEN_PROMISE;
+    return is_warning ? SEVERITY_WARNING : SEVERITY_BROKEN_PROMISE;
 }
 
 enum severity design_severity(const struct design *d)

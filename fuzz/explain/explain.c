@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
+#include "scenarios/runner/judgement.h"
 
 /* --- what is explained ------------------------------------------------------------------------- */
 
@@ -130,12 +131,12 @@ static bool play(struct explaining *e, const struct scenario *s, struct diags *d
     x->c = scenario_compile(s, x->case_index, x->base.without, x->base.put_back, diags);
     if (x->c == NULL)
         return false;
-    x->run = run_case(x->c, &options);
+    x->run = run_judged(x->c, &options);
     uint32_t rule = x->run == NULL ? NONE32 : result_rule(x->run->result.kind);
     if (rule != NONE32 && (rule == INV_RIGHT_RESULT || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
         x->c->signs |= x->signs = RULE_BIT(rule);
         run_free(x->run);
-        x->run = run_case(x->c, &options);
+        x->run = run_judged(x->c, &options);
     }
     e->no_memory = x->run == NULL || !steps_record(&x->steps, x->run, &options, &x->arena);
     for (uint32_t i = 0; !e->no_memory && i < x->run->n_violations; i++)

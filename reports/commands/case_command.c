@@ -69,7 +69,7 @@ static int play(struct played *p, const char *operand, const char *name, bool wi
     if (p->c == NULL)
         return status;
     const struct run_options how = {.plain = p->without == 0 && o->put_back == 0 && o->n_revisions == 0};
-    p->r = run_case(p->c, &how);
+    p->r = run_judged(p->c, &how);
     return p->r == NULL ? front_no_memory() : STATUS_GOOD;
 }
 

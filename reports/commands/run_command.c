@@ -136,8 +136,9 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
             text_clear(l->why);
         return status;
     }
-    const struct run_options how = {.plain = !front_changes(o), .more = o->points ? SIM_POINTS : 0};
-    struct run *r = run_case_however_long(c, &how);
+    const struct run_options how = {
+        .plain = !front_changes(o), .more = o->points ? SIM_POINTS : 0, .may_lose_trace = true};
+    struct run *r = run_judged(c, &how);
     if (r == NULL) {
         compiled_free(c);
         return front_no_memory();

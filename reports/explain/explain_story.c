@@ -208,7 +208,7 @@ void tell_story(struct telling *k, struct reason *reason)
     case EXPLAINED_EXPECTATION: add_miss(t, x, &x->run->misses[x->index]); break;
     case EXPLAINED_END: text_add(t, "The run stopped at an error or a limit, so it has no verdict"); break;
     case EXPLAINED_HOLDS:
-        SAY(t, "[The case breaks no rule that it counts, but {}. It|The case] {}", &reason->uncounted,
+        SAY(t, "[The case breaks no rule that it counts, but {}. It|The case] {}", reason_uncounted(k->x->run),
             &reason->sentence);
         break;
     }

@@ -104,7 +104,7 @@ uint32_t export_centre(const struct exported *x)
 {
     const struct run *r = x->r;
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (r->role[i] != ROLE_WARNING)
+        if (violation_is_failure(r, i))
             return r->violation[i].record - 1;
     return r->n_violations > 0 ? r->violation[0].record - 1 : NONE32;
 }
@@ -123,7 +123,7 @@ struct text export_marks(const struct exported *x, uint32_t record)
     for (uint32_t i = 0; i < x->r->n_violations; i++) {
         if (x->r->violation[i].record != record + 1)
             continue;
-        SAY(&t, "[? and ][?warning|violates] {}", t.n > 0, x->r->role[i] == ROLE_WARNING,
+        SAY(&t, "[? and ][?warning|violates] {}", t.n > 0, !violation_is_failure(x->r, i),
             rule_of(x->model, x->r->violation[i].invariant)->name);
     }
     return t;

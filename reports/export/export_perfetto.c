@@ -221,7 +221,7 @@ static void put_violation(struct sheet *s, uint32_t k)
     verdict_sentence(&sentence, s->x->r, v);
     struct text *t = begin(s, "i", s->x->lane[v->record - 1], v->at);
     JSON_FIELDS(t, "s", "g", "cat", "violation", "name",
-                PHRASE("[?warning|VIOLATION] {}", s->x->r->role[k] == ROLE_WARNING, rule));
+                PHRASE("[?warning|VIOLATION] {}", !violation_is_failure(s->x->r, k), rule));
     json_open(t, "args", '{');
     JSON_FIELDS(t, "text", sentence);
     text_char(t, '}');

@@ -52,7 +52,7 @@ static struct text sentences(const struct outcome_file *f, const struct run *r)
     static const char *const role[] = {"", "not expected: ", "and then ", "warning "};
     struct text list = {0};
     for (uint32_t i = 0; i < r->n_violations; i++)
-        SAY(&list, "<li class=\"[?sign|broken]\">{}{:html}</li>\n", r->role[i] == ROLE_WARNING, role[r->role[i]],
+        SAY(&list, "<li class=\"[?sign|broken]\">{}{:html}</li>\n", !violation_is_failure(r, i), role[r->role[i]],
             outcome_violation(r, i));
     struct reason reason;
     reason_make(&reason, f, r);
@@ -67,7 +67,7 @@ static struct text sentences(const struct outcome_file *f, const struct run *r)
 static bool breaks(const struct run *r, uint32_t record)
 {
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (r->violation[i].record == record && r->role[i] != ROLE_WARNING)
+        if (r->violation[i].record == record && violation_is_failure(r, i))
             return true;
     return false;
 }

@@ -191,7 +191,7 @@ static void find_failures(struct picture *p)
     if (first != NONE32)
         pin_failure(p, &r->violation[first], r->violation[first].at);
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (r->role[i] != ROLE_WARNING)
+        if (violation_is_failure(r, i))
             pin_failure(p, &r->violation[i], r->violation[i].at);
     if (outcome_verdict(r) != r->verdict)
         pin_failure(p, NULL, outcome_false_always(r)->at);

@@ -7,6 +7,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/outcome.h"
+#include "scenarios/runner/judgement.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -153,7 +154,7 @@ static bool goes_wrong_at(const struct timeline *t, uint32_t lane)
     const struct history *h = &t->h;
     for (uint32_t i = 0; i < h->run->n_violations; i++) {
         uint32_t number = h->run->violation[i].record;
-        if (h->run->role[i] != ROLE_WARNING && number > 0 && history_lane(h, &h->records[number - 1]) == lane)
+        if (violation_is_failure(h->run, i) && number > 0 && history_lane(h, &h->records[number - 1]) == lane)
             return true;
     }
     for (uint32_t i = 0; i < h->n_records; i++)
@@ -224,7 +225,7 @@ static bool may_concern_failure(const struct timeline *t, uint32_t lane)
 {
     const struct run *r = t->h.run;
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (r->role[i] != ROLE_WARNING &&
+        if (violation_is_failure(r, i) &&
             (r->violation[i].invariant >= INVARIANTS || history_name(&t->h, r->violation[i].resource)->lane == lane))
             return true;
     return outcome_verdict(r) != r->verdict;

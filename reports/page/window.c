@@ -9,6 +9,7 @@
 
 #include "model/plan/inner.h"
 #include "reports/page/timeline.h"
+#include "scenarios/runner/judgement.h"
 
 /* The first violation that counts; a sign is better than nothing. NULL: nothing broke. */
 static const struct violation *centre(const struct run *r)
@@ -16,8 +17,8 @@ static const struct violation *centre(const struct run *r)
     const struct violation *best = NULL;
     for (uint32_t i = 0; i < r->n_violations; i++) {
         const struct violation *v = &r->violation[i];
-        bool sign = r->role[i] == ROLE_WARNING;
-        if (best == NULL || (!sign && r->role[best - r->violation] == ROLE_WARNING))
+        bool sign = !violation_is_failure(r, i);
+        if (best == NULL || (!sign && !violation_is_failure(r, (uint32_t)(best - r->violation))))
             best = v;
     }
     return best;

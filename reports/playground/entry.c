@@ -104,7 +104,7 @@ static void add_verdict(struct text *t, const struct outcome_file *f, const stru
 
 static void add_case(struct text *t, const struct outcome_file *f, const struct compiled *c, struct tally *tally)
 {
-    struct run *r = run_case(c, NULL);
+    struct run *r = run_judged(c, NULL);
     if (r != NULL && tally_add(tally, r)) {
         JSON_BEGIN(t, "name", c->name, "line", c->line);
         add_verdict(t, f, r);
@@ -156,7 +156,7 @@ static void try_value(struct text *t, struct outcome_file f, const char *case_na
     struct scenario *s = scenario_parse_using(f.source, f.n, f.path, &setting, 1, refuse_file, &diags);
     int32_t i = s == NULL ? -1 : scenario_case_find(s, case_name);
     struct compiled *c = i < 0 ? NULL : scenario_compile(s, (uint32_t)i, 0, 0, &diags);
-    struct run *r = c == NULL ? NULL : run_case(c, NULL);
+    struct run *r = c == NULL ? NULL : run_judged(c, NULL);
     f.scenario = s;
     JSON_BEGIN(t, "value", setting.value);
     if (r != NULL)

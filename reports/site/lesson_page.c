@@ -353,7 +353,7 @@ static void put_violations(struct text *t, const struct run *r)
 {
     text_add(t, "<ul>\n");
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        if (r->role[i] == ROLE_WARNING)
+        if (!violation_is_failure(r, i))
             continue;
         struct text s = {0};
         verdict_sentence(&s, r, &r->violation[i]);

@@ -21,7 +21,7 @@ struct run *report_play(const struct loaded *l, uint32_t i, struct compiled **c,
 {
     const struct run_options plain = {.plain = true};
     *c = front_compile(l, i, 0, 0, status);
-    struct run *r = *c == NULL ? NULL : run_case(*c, &plain);
+    struct run *r = *c == NULL ? NULL : run_judged(*c, &plain);
     if (*c != NULL && r == NULL)
         *status = front_worse(*status, front_no_memory());
     return r;

@@ -254,8 +254,7 @@ const char *lesser_severity_words(enum severity severity)
     return severity == SEVERITY_HALF_DONE ? "work half done; " : "no harm seen; ";
 }
 
-static void case_line(struct text *t, const struct outcome_file *f, const struct run *r, uint32_t head,
-                      const struct reason *reason)
+static void case_line(struct text *t, const struct outcome_file *f, const struct run *r, uint32_t head)
 {
     uint32_t misses = count_misses(r);
     bool bad = !r->as_expected;
@@ -269,7 +268,7 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
         text_add(t, "  ");
         outcome_error(t, f, r);
     } else if (head != NONE32) {
-        SAY(t, "  {}{}", lesser_severity_words(reason->severity), outcome_violation(r, head));
+        SAY(t, "  {}{}", lesser_severity_words(r->judgement.severity), outcome_violation(r, head));
         if (bad && misses > 0 && r->role[head] == ROLE_EXPECTED)
             SAY(t, "; the case predicts that, but {#expectation|expectations} failed", misses);
     } else if (outcome_verdict(r) != r->verdict) {
@@ -279,7 +278,7 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
     } else if (r->n_unanswered > 0) {
         SAY(t, "  {#question|questions} without one answer", r->n_unanswered);
     }
-    SAY(t, "[[?, and|  but] {}]", bad && misses + r->n_unanswered > 0, &reason->uncounted);
+    SAY(t, "[[?, and|  but] {}]", bad && misses + r->n_unanswered > 0, reason_uncounted(r));
     text_char(t, '\n');
 }
 
@@ -299,7 +298,7 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
     int indent = INDENT + f->name_width;
     struct reason reason;
     reason_make(&reason, f, r);
-    case_line(t, f, r, head, &reason);
+    case_line(t, f, r, head);
     outcome_error_line(t, f, r, INDENT + 4);
     if (r->verdict != VERDICT_ERROR)
         missing_violations(t, r, indent);

@@ -194,9 +194,8 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
     out->failed = out->failed || diags.no_memory || (c != NULL && again == NULL);
     if (again != NULL && again->verdict == VERDICT_VIOLATES)
         stops->decisive |= bit;
-    for (uint32_t i = 0; again != NULL && stops->decisive & bit && i < again->n_violations; i++)
-        if (usual_harms() >> again->violation[i].invariant & 1)
-            stops->harmful |= bit;
+    if (again != NULL && stops->decisive & bit && again->judgement.damage & ~ALWAYS_WANTED)
+        stops->harmful |= bit;
     if (stops->decisive & bit || (stops->gate[gate].did != NULL && (again == NULL || again->digest != r->digest)))
         out->gates |= bit;
     run_free(again);
@@ -368,7 +367,6 @@ void reason_done(struct text *t, struct reason *reason)
 {
     t->failed = t->failed || reason->failed;
     text_done(t, &reason->sentence);
-    text_done(t, &reason->uncounted);
     for (uint32_t i = 0; i < reason->n_notes; i++)
         text_done(t, &reason->note[i]);
 }
@@ -393,7 +391,7 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
 {
     struct reason reason;
     reason_make(&reason, f, r);
-    text_key_text(t, "severity", severity_name[reason.severity]);
+    text_key_text(t, "severity", severity_name[r->judgement.severity]);
     text_key_text(t, "reason", reason.sentence.n > 0 ? text_c(&reason.sentence) : NULL);
     text_add(t, ",\"rests_on\":[");
     for (uint32_t g = 0; g < GATES_MAX; g++) {

@@ -20,9 +20,7 @@ struct overlap {
 
 struct reason {
     struct text sentence; /* "holds, because ..."; empty for any other verdict */
-    enum severity severity;
-    struct text uncounted; /* "it does harm: ...", if the run holds although it does, or leaves work half done */
-    uint32_t gates;        /* that it rests on, a bit each */
+    uint32_t gates;       /* that it rests on, a bit each */
     uint32_t n_overlaps, n_notes;
     struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
     struct text note[NOTES_MAX];
@@ -43,9 +41,10 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 /* reason_harm.c: notes on harm that no rule counts, for a run that holds. */
 void reason_note_harm(struct reason *out, const struct run *r);
 
-/* reason_result.c: the severity; a wrong result of a run that holds, or a right one of a run that broke a rule. */
+/* reason_result.c: a wrong result of a run that holds, or a right one of a run that broke a rule. */
 void reason_note_result(struct reason *out, const struct run *r);
-void reason_note_deadlock(struct reason *out, const struct run *r); /* that part alone; also for a run at a limit */
+/* "it does harm: ...", if the run holds although it does, or leaves work half done. Else it is empty. */
+struct text reason_uncounted(const struct run *r);
 
 /* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
 void reason_add_note(struct reason *out, struct text words); /* frees the words; without room it is left out */

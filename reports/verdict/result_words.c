@@ -143,9 +143,7 @@ struct text result_ignore_advice(const struct run *r)
     const struct result_verdict *v = &r->result;
     struct subject subject;
     bool differs = (v->kind == RESULT_WRONG || v->kind == RESULT_HALF_DONE) && v->only_difference;
-    struct judgement j;
-    judge_run(r, &j);
-    if ((j.harms | v->excused) & ~(RULES_OF_RESULTS | ALWAYS_WANTED))
+    if ((r->judgement.harms | v->excused) & ~(RULES_OF_RESULTS | ALWAYS_WANTED))
         return (struct text){0};
     if (v->by_handler)
         return PHRASE("A failure handler led to this ending. If it is a proper one, write an `at end` line that says "

@@ -35,7 +35,7 @@ static const struct violation *gravest_split(const struct run *r)
 static const struct violation *first_harm(const struct run *r)
 {
     for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
-        if ((usual_harms() | RULES_OF_RESULTS) >> v->invariant & 1)
+        if ((r->judgement.damage | RULES_OF_RESULTS) >> v->invariant & 1)
             return v;
     return NULL;
 }

@@ -4,6 +4,8 @@
  */
 #include "scenarios/runner/judgement.h"
 
+#include <stdlib.h>
+
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
 
 /* Adds those of the case to those of the lock. The promises of a lock without data matter only because they keep a
@@ -46,7 +48,8 @@ static uint32_t circumstances_of(const struct run *r, const struct violation *v,
 static void add(struct judgement *j, uint32_t rule, uint32_t violation, ns at, uint32_t circumstances)
 {
     const enum severity severity = severity_under(rule, circumstances);
-    j->finding[j->n++] = (struct run_finding){rule, violation, at, severity, circumstances};
+    j->finding[j->n++] = (struct run_finding){rule, violation, at, severity, circumstances, true};
+    j->damage |= RULE_BIT(rule) & usual_harms();
     if (severity > j->severity)
         j->severity = severity;
     if (severity == SEVERITY_HARM)
@@ -66,7 +69,7 @@ static ns first_false_always(const struct run *r)
 static void judge(const struct run *r, const struct violation *v, uint32_t n, bool has_result, struct judgement *out)
 {
     out->severity = SEVERITY_NONE;
-    out->harms = out->n = 0;
+    out->harms = out->damage = out->n = 0;
     for (uint32_t i = 0; i < n; i++)
         add(out, v[i].invariant, i, v[i].at, v[i].invariant < INVARIANTS ? circumstances_of(r, &v[i], has_result) : 0);
     const uint32_t of_result = has_result ? result_rule(r->result.kind) : NONE32;
@@ -78,7 +81,12 @@ static void judge(const struct run *r, const struct violation *v, uint32_t n, bo
         add(out, RULE_ERROR, NONE32, sim_now(r->sim), 0);
 }
 
-void judge_run(const struct run *r, struct judgement *out) { judge(r, r->violation, r->n_violations, true, out); }
+void judge_run(struct run *r)
+{
+    judge(r, r->violation, r->n_violations, true, &r->judgement);
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        r->judgement.finding[i].is_failure = run_counts(r, i);
+}
 
 void judge_run_so_far(const struct run *r, bool has_result, struct judgement *out)
 {
@@ -100,6 +108,56 @@ const char *judged_rule_name(const struct compiled *c, uint32_t rule)
     if (rule < RULES)
         return rule_of(&c->model, rule)->name;
     return rule == RULE_ERROR ? "error" : "always";
+}
+
+/* --- the whole judgement --------------------------------------------------------------------------------------- */
+
+/* Renewals can keep a deadlocked run going up to a limit, and then it has no result. So it is ended earlier. */
+static bool judge_deadlock(struct run *r)
+{
+    if (r->end == END_FAILED || n_grantable(&r->model) < 2 || r->broken_at_end & RULES_OF_RESULTS)
+        return true;
+    r->shortened = malloc(sizeof *r->shortened);
+    if (r->shortened == NULL)
+        return false;
+    *r->shortened = *r->c;
+    r->shortened->model.sim = &r->shortened->sim;
+    if (r->verdict == VERDICT_ERROR)
+        r->shortened->sim.horizon = r->end_ns / 2;
+    r->compared = run_with_result(r->shortened);
+    if (r->compared == NULL)
+        return false;
+    if (r->compared->result.n_deadlocked > 0) {
+        r->judgement.severity = SEVERITY_HARM;
+    } else {
+        run_free(r->compared);
+        r->compared = NULL;
+    }
+    return true;
+}
+
+/* Comparing a result takes further runs. They are saved where no result can change the severity. False: no memory. */
+static bool judge_result(struct run *r)
+{
+    const rule_set certain = (usual_harms() | RULE_BIT(INV_NO_LOCK_FOREVER)) & ~rules_excused_by(WITH_ONLY_RESULT);
+    if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE) || r->judgement.harms & certain & ~ALWAYS_WANTED)
+        return judge_deadlock(r);
+    if (r->judge != NULL)
+        return true;
+    r->compared = run_with_result(r->c);
+    if (r->compared != NULL && r->compared->n_violations == r->n_violations) /* nodes in C may not repeat a run */
+        r->judgement = r->compared->judgement;
+    return r->compared != NULL;
+}
+
+struct run *run_judged(const struct compiled *c, const struct run_options *options)
+{
+    struct run *r = options != NULL && options->may_lose_trace ? run_case_however_long(c, options)
+                                                               : run_case(c, options);
+    if (r == NULL || judge_result(r))
+        return r;
+    run_free(r);
+    return NULL;
 }
 
 /* --- what makes a command fail --------------------------------------------------------------------------------- */

@@ -18,23 +18,15 @@ enum { RULE_ERROR = 62, RULE_ALWAYS = 63 };
 #define ERRORS_WANTED RULE_BIT(RULE_ERROR)
 #define RULES_OF_FILE (RULE_BIT(RULES) - RULE_BIT(INVARIANTS))
 
-struct run_finding {
-    uint32_t rule;
-    uint32_t violation; /* an index into the run's; NONE32: it has none */
-    ns at;
-    enum severity severity;
-    uint32_t circumstances; /* those that have raised or excused it */
-};
+/* Plays the case, and gives the run its whole judgement. That may take further runs, to compare its result. Every run
+ * that a view shows comes from here. NULL: no memory. */
+struct run *run_judged(const struct compiled *c, const struct run_options *options);
+/* The run whose `result` the judgement of r rests on. */
+static inline const struct run *run_of_result(const struct run *r) { return r->compared != NULL ? r->compared : r; }
+static inline bool violation_is_failure(const struct run *r, uint32_t i) { return r->judgement.finding[i].is_failure; }
 
-struct judgement {
-    enum severity severity; /* the worst of all */
-    rule_set harms;         /* the rules whose findings are harm */
-    uint32_t n;
-    struct run_finding finding[RULES + 3]; /* the violations in their order, the result, an `always`, an error */
-};
-
-/* The run has finished. If it has no judge of results, no result is wrong and none excuses a rule. */
-void judge_run(const struct run *r, struct judgement *out);
+/* For run_finish(). If the run has no judge of results, no result is wrong and none excuses a rule. */
+void judge_run(struct run *r);
 /* The same for a run that a search is playing. has_result: run_judge_result() has just judged it. */
 void judge_run_so_far(const struct run *r, bool has_result, struct judgement *out);
 /* The first finding with the run's severity. NULL: there is none. */

@@ -31,6 +31,7 @@
 #include "scenarios/result/result.h"
 #include "scenarios/runner/breach.h"
 #include "scenarios/runner/expect.h"
+#include "scenarios/runner/findings.h"
 #include "scenarios/runner/idle.h"
 
 enum verdict { VERDICT_HOLDS, VERDICT_VIOLATES, VERDICT_ERROR };
@@ -66,6 +67,7 @@ struct run_options {
     void *context;                               /* of both */
     void (*begun)(void *context, struct sim *s); /* at time 0, before any event. NULL: nobody */
     bool may_repeat;                             /* `begun` resets the context, so the run can be played again */
+    bool may_lose_trace;                         /* for run_judged(): see run_case_however_long() */
 };
 
 struct run {
@@ -104,6 +106,9 @@ struct run {
     uint32_t broken_by[VIOLATIONS_MAX]; /* expected violation i: 1 + the violation that it names, 0: it did not break */
     struct evidence evidence[OWN_RULES_MAX]; /* for each rule of the file that broke */
     struct result_verdict result;
+    struct judgement judgement;
+    struct run *compared;       /* owned: the same run with its result judged, if run_judged() needed one */
+    struct compiled *shortened; /* owned: the case of that run, if it has one of its own */
     uint32_t n_undecided;
     struct undecided undecided[UNDECIDED_MAX]; /* only of a run that came to its own end */
     uint32_t n_misses;
