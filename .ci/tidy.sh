@@ -145,6 +145,9 @@ length($0) > 120 { breach("longer than 120 columns") }
     if (!is_test(FILENAME) && stands_alone(FILENAME) && word("struct (sim|model_plan|instr)") &&
         !(FILENAME == "scenarios/history/history.h" && text ~ /\*plan;/))  # a pointer that only its readers follow
         breach("it has only a roster and events, but names the kernel or a program")
+    if (FILENAME ~ /^reports\// && !is_test(FILENAME) && (call("usual_harms|judge_run|run_with_result|severity_under") ||
+        (text ~ /ROLE_|(r|run)->role\[/ && FILENAME !~ /(verdict\/outcome|export_jsonl)\.c$/)))
+        breach("a view reads the judgement from run_judged(), and does not decide again")
     if (call("alloca")) breach("alloca")
     if ((call("[a-z]*printf|f?puts|f?putc|putchar|perror|fopen|fread|fwrite|fclose|fflush|scanf|[fs]scanf|gets") || word("FILE|stdout|stderr|stdin")) && !allowed("stdio"))
         breach("stdio")

@@ -103,6 +103,8 @@ bad sim/a.sh 'an option' 'x | head -n -1'
 bad sim/a.awk 'parentheses' '{ print a == 1 ? b : c }'
 bad sim/a.sh 'wc pads' '[ "$(wc -l <x)" = 1 ]'
 
+bad reports/a.c 'does not decide again' 'int x = usual_harms();'
+bad reports/a.c 'does not decide again' 'int x = ROLE_WARNING;'
 bad model/judge/a.c 'only a roster' '#include "sim/sim.h"'
 bad model/judge/a.c 'only a roster' 'struct model_plan *p;'
 

@@ -28,7 +28,7 @@ static bool mutant_omits(struct omission *self, uint32_t pc, uint16_t client, ns
     return mutant->steps[pc] && (++mutant->seen == mutant->nth || mutant->nth == 0);
 }
 
-static uint64_t stated_rules(const struct answer *a)
+static uint64_t rules_listed_as_stated(const struct answer *a)
 {
     uint64_t rules = 0;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
@@ -102,7 +102,7 @@ static void try_mutants(const struct design *d, struct answer *a)
     if (space_new(d->bare, d->case_index, 0, 0, RULES_OF_RESULTS, &diags, &written) != SPACE_OK)
         return;
     if (timed_open(&t, d, written, &(struct arrival){0}) == SPACE_OK)
-        mutate(d, a, t.sp, stated_rules(a) & ~t.lines.unjudged);
+        mutate(d, a, t.sp, rules_listed_as_stated(a) & ~t.lines.unjudged);
     timed_close(&t, written);
     space_free(written);
 }
@@ -153,7 +153,7 @@ static void list_ends_of_jobs(const struct design *d, struct answer *a)
 void find_unjudged_changes(const struct design *d, struct answer *a)
 {
     list_uncompared(d, a);
-    if (a->unjudged.n > 0 && stated_rules(a) != 0)
+    if (a->unjudged.n > 0 && rules_listed_as_stated(a) != 0)
         try_mutants(d, a);
     uint32_t n = 0;
     for (uint32_t i = 0; i < a->unjudged.n; i++)

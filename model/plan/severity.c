@@ -4,7 +4,8 @@
  */
 #include "model/plan/severity.h"
 
-const char *const severity_name[SEVERITIES] = {"none", "warning", "broken-promise", "half-done", "harm"};
+const char *const severity_name[SEVERITIES] = {"none",      "warning",      "broken-promise",
+                                               "half-done", "not-compared", "harm"};
 
 const struct severity_row severity_table[INVARIANTS] = {
     [INV_NO_STALE_WRITE] = {SEVERITY_HARM, 0, WITH_ONLY_RESULT},

@@ -14,6 +14,7 @@ enum severity {
     SEVERITY_WARNING,
     SEVERITY_BROKEN_PROMISE,
     SEVERITY_HALF_DONE,
+    SEVERITY_NOT_COMPARED, /* harm, unless the result is right, and that could be neither proved nor refuted */
     SEVERITY_HARM,
     SEVERITIES
 };

@@ -182,8 +182,9 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
     struct text again = status == STATUS_FAILED ? cell_command(k, d, cell) : (struct text){0};
     struct text detail = PHRASE("{}\n[{}\n][?{}\n]", cell_text(d, row), &message, cell_has_shortest_cut(d, row),
                                 (const char *)real_cut_note);
-    test_points_add(points, &(struct test_point){k->l->file.path, text_c(&test), status, text_c(&message),
-                                                 text_c(&detail), again.n > 0 ? text_c(&again) : NULL});
+    test_points_add(points,
+                    &(struct test_point){k->l->file.path, text_c(&test), status, text_c(&message), text_c(&detail),
+                                         again.n > 0 ? text_c(&again) : NULL, .severity = cell_severity(d, cell)});
     text_done(&points->body, &test);
     text_done(&points->body, &message);
     text_done(&points->body, &detail);
@@ -202,9 +203,9 @@ static void add_requirements_point(struct test_points *points, const struct chec
     struct text test = PHRASE("{}: requirements", &k->name[i]);
     struct text message = status == STATUS_FAILED ? PHRASE("it is safe only if {}", doubts_text(d))
                                                   : requirements_open(d);
-    test_points_add(points,
-                    &(struct test_point){k->l->file.path, text_c(&test),
-                                         status == STATUS_FAILED ? status : STATUS_WRONG, text_c(&message), "", NULL});
+    test_points_add(points, &(struct test_point){k->l->file.path, text_c(&test),
+                                                 status == STATUS_FAILED ? status : STATUS_WRONG, text_c(&message), "",
+                                                 NULL, .severity = SEVERITY_NONE});
     text_done(&points->body, &test);
     text_done(&points->body, &message);
 }

@@ -31,19 +31,22 @@ static bool is_points(const struct options *o) { return o->format == FORMAT_TAP 
 static void again_command(struct text *t, const struct options *o, const char *path, const char *case_name)
 {
     /* a report of tests may be read elsewhere */
-    front_add_command(t, is_points(o) ? "fencepost" : o->program, "run", o, case_name, path);
+    front_add_command(t, is_points(o) ? "fencepost" : o->program, o->strict != STRICT_NOT ? "run --strict" : "run", o,
+                      case_name, path);
 }
 
 /* --- run -------------------------------------------------------------------------------------------- */
 
 struct totals {
     uint64_t scenarios, cases;
-    uint64_t unexpected, broken; /* cases not as expected; with an error, which is status 2 */
-    uint64_t changed;            /* cases of lessons that only added faults keep from being as expected */
-    uint64_t undecided, wrong;   /* files whose `decided-by` does not decide; with errors, which is status 2 */
-    bool found;                  /* some file has the case of --case */
-    bool refused;                /* a file lacks a gate that the command line names: the command ends */
-    struct test_points points;   /* with --format tap or junit */
+    uint64_t unexpected, broken;      /* cases not as expected; with an error, which is status 2 */
+    uint64_t changed;                 /* cases of lessons that only added faults keep from being as expected */
+    uint64_t undecided, wrong;        /* files whose `decided-by` does not decide; with errors, which is status 2 */
+    uint64_t harmful;                 /* cases that hold, but do harm */
+    uint64_t unpredicted, not_judged; /* other cases that are as they predict, and that --strict does not pass */
+    bool found;                       /* some file has the case of --case */
+    bool refused;                     /* a file lacks a gate that the command line names: the command ends */
+    struct test_points points;        /* with --format tap or junit */
 };
 
 /* What is said of a file beside its cases. */
@@ -85,28 +88,44 @@ static void in_short(struct text *t, const char *lines)
     (void)one_line(t, lines);
 }
 
-/* What is wrong stands in `detail`, of which the first line says it in short. name NULL: the file as a whole. */
-static void add_point(struct totals *totals, const struct options *o, const char *file, const char *path,
-                      const char *name, int status, struct text *detail)
+/* What is wrong stands in `detail`, of which the first line says it in short. */
+static void add_point(struct totals *totals, const struct options *o, const char *path, struct test_point point,
+                      struct text *detail)
 {
     struct text again = {0}, message = {0};
-    again_command(&again, o, path, name);
+    again_command(&again, o, path, point.name);
     in_short(&message, text_c(detail));
-    const struct test_point point = {file, name, status, text_c(&message), text_c(detail), text_c(&again)};
+    SAY(&message, "[; `--strict` does not pass it, because {}]", point.message);
+    point.message = text_c(&message);
+    point.detail = text_c(detail);
+    point.again = text_c(&again);
     test_points_add(&totals->points, &point);
     totals->points.body.failed = totals->points.body.failed || detail->failed;
     text_done(&totals->points.body, &again);
     text_done(&totals->points.body, &message);
 }
 
-static void add_case_point(struct totals *totals, const struct options *o, const struct loaded *l, const char *path,
-                           const struct run *r)
+/* Whether even a quiet report tells of the case. */
+static bool is_remarkable(const struct outcome_file *f, const struct run *r)
 {
-    struct text detail = {0};
-    if (!r->as_expected)
-        outcome_case(&detail, &l->file, r, NULL);
-    add_point(totals, o, l->file.path, path, r->c->name, front_status_of(r), &detail);
+    return !r->as_expected || f->tells_strict ||
+           (outcome_verdict(r) == VERDICT_HOLDS && r->judgement.severity >= SEVERITY_HALF_DONE);
+}
+
+static void add_case_point(struct totals *totals, const struct options *o, const struct outcome_file *f,
+                           const char *path, const struct run *r)
+{
+    struct text detail = {0}, why = PHRASE("[?{}]", f->tells_strict, outcome_strict(r));
+    struct test_point point = {f->path, r->c->name, front_status_of(r), text_c(&why),
+                               .severity = r->judgement.severity};
+    if (f->tells_strict && o->strict != STRICT_NOT)
+        point.status = STATUS_FAILED;
+    point.warns = point.status == STATUS_GOOD && is_remarkable(f, r);
+    if (is_remarkable(f, r))
+        outcome_case(&detail, f, r, NULL);
+    add_point(totals, o, path, point, &detail);
     text_done(&totals->points.body, &detail);
+    text_done(&totals->points.body, &why);
 }
 
 /* --- one case ----------------------------------------------------------------------------------------- */
@@ -131,7 +150,8 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     if (c == NULL) {
         aside->wrong = true;
         if (is_points(o) && status == STATUS_WRONG)
-            add_point(totals, o, l->file.path, aside->path, scenario_case_name(l->scenario, i), status, l->why);
+            add_point(totals, o, aside->path,
+                      (struct test_point){l->file.path, scenario_case_name(l->scenario, i), .status = status}, l->why);
         if (is_points(o))
             text_clear(l->why);
         return status;
@@ -144,24 +164,29 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
         return front_no_memory();
     }
     bool changed = !r->as_expected && added_faults_explain(&aside->added, r, &status);
+    const enum strict_result strictly = r->as_expected ? strict_result(r) : STRICTLY_TRUE;
     r->as_expected |= changed;
+    if (o->strict != STRICT_NOT && strictly == STRICTLY_FALSE)
+        r->as_expected = false;
     struct text again = {0};
     again_command(&again, o, l->file.path, c->name);
     struct text search = {0};
     struct outcome_file file = l->file;
     file.warnings = o->warnings;
     front_add_command(&search, "fencepost", "fuzz", o, c->name, l->file.path);
-    file.search = o->n_revisions + o->n_only == 0 ? text_c(&search) : NULL; /* a search takes neither */
+    if (o->n_revisions + o->n_only == 0 && !is_points(o)) /* a search takes neither */
+        file.search = text_c(&search);
+    file.tells_strict = strictly != STRICTLY_TRUE;
     if (o->points)
         trace_points(t, &l->file, r);
     if (is_points(o)) {
-        add_case_point(totals, o, l, aside->path, r);
+        add_case_point(totals, o, &file, aside->path, r);
     } else if (o->format == FORMAT_JSON) {
         text_comma(t);
         description_object(t, &file, r);
     } else if (changed && !(o->quiet || o->points)) {
         changed_case(t, l, r, aside->added.line);
-    } else if (!r->as_expected || !(o->quiet || o->points)) {
+    } else if (!r->as_expected || (!o->points && (!o->quiet || is_remarkable(&file, r)))) {
         outcome_case(t, &file, r, text_c(&again));
     }
     text_done(t, &search);
@@ -171,6 +196,9 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     aside->holds |= outcome_verdict(r) == VERDICT_HOLDS;
     totals->cases++;
     totals->changed += changed;
+    totals->harmful += outcome_verdict(r) == VERDICT_HOLDS && r->judgement.severity == SEVERITY_HARM;
+    totals->unpredicted += outcome_verdict(r) != VERDICT_HOLDS && strictly == STRICTLY_FALSE;
+    totals->not_judged += strictly == STRICTLY_NOT_JUDGED;
     totals->unexpected += status == STATUS_FAILED;
     totals->broken += status == STATUS_WRONG;
     run_free(r);
@@ -326,7 +354,8 @@ static int run_points(struct loaded *l, const struct options *o, struct text *t,
     l->file.path = export_path(l->file.path);
     int status = run_cases(l, o, t, &aside, totals);
     if (status < STATUS_BROKEN && (aside.reason.n > 0 || l->why->n > 0))
-        add_point(totals, o, l->file.path, aside.path, NULL, status, aside.reason.n > 0 ? &aside.errors : l->why);
+        add_point(totals, o, aside.path, (struct test_point){l->file.path, .status = status},
+                  aside.reason.n > 0 ? &aside.errors : l->why);
     test_points_end_file(&totals->points, l->file.path);
     return put_errors(&aside, status);
 }
@@ -390,7 +419,7 @@ static int run_file(const char *path, const struct options *o, struct text *t, s
     if (status != STATUS_GOOD) {
         totals->wrong++;
         if (is_points(o) && status == STATUS_WRONG)
-            add_point(totals, o, export_path(path), path, NULL, status, &why);
+            add_point(totals, o, path, (struct test_point){export_path(path), .status = status}, &why);
         test_points_end_file(&totals->points, export_path(path));
         text_free(&why);
         if (o->format == FORMAT_JSON && !o->dry && status == STATUS_WRONG) {
@@ -438,6 +467,9 @@ static void summary(struct text *t, const struct options *o, const struct totals
     summand(t, start, totals->wrong, " file with errors", " files with errors");
     if (t->n == start)
         text_add(t, o->dry ? "no errors" : "all as expected");
+    SAY(t, "[?; {} held but did harm]", totals->harmful > 0, totals->harmful);
+    SAY(t, "[?; {} also broke a line of the file]", totals->unpredicted > 0, totals->unpredicted);
+    SAY(t, "[?; {} not fully judged]", totals->not_judged > 0, totals->not_judged);
     text_char(t, '\n');
 }
 
@@ -494,6 +526,10 @@ static bool is_text_only(const struct options *o)
 
 int command_run(const struct options *o)
 {
+    if (o->strict != STRICT_NOT && (o->grade || o->dry)) {
+        front_complain("--strict does not work with %s. Leave one of them out", o->grade ? "--grade" : "--dry");
+        return STATUS_WRONG;
+    }
     if (HAS_FOLDERS && o->grade)
         return command_grade(o);
     struct files files = {0};
@@ -527,5 +563,5 @@ int command_run(const struct options *o)
     test_points_free(&totals.points);
     text_free(&t);
     files_free(&files);
-    return status;
+    return status == STATUS_GOOD && o->strict != STRICT_NOT && totals.not_judged > 0 ? STATUS_UNDONE : status;
 }

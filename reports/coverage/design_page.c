@@ -118,7 +118,9 @@ static void draw(struct text *t, struct text heading, const struct check_cell *f
     timeline_svg(t, x->r, width);
     timeline_svg(t, x->r, SVG_NARROW);
     text_add(t, "<figcaption>");
-    if (x->r->verdict == VERDICT_HOLDS && !x->always_false) {
+    if (outcome_verdict(x->r) == VERDICT_HOLDS && x->r->judgement.severity >= SEVERITY_HALF_DONE) {
+        SAY(t, "In this run, {:html}.", reason_uncounted(x->r));
+    } else if (x->r->verdict == VERDICT_HOLDS && !x->always_false) {
         struct reason reason;
         reason_make(&reason, file, x->r);
         SAY(t, "No rule is broken.[ This run {:html}.]", &reason.sentence);

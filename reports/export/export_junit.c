@@ -60,7 +60,7 @@ static void counts(struct text *t, uint64_t n, uint64_t failed, uint64_t wrong)
 static void trouble(struct text *t, const struct test_point *point)
 {
     const char *element = point->status == STATUS_WRONG ? "error" : "failure";
-    SAY(t, ">\n      <{}", element);
+    SAY(t, "      <{}", element);
     attribute(t, "message", point->message);
     attribute(t, "type", element);
     text_char(t, '>');
@@ -70,7 +70,7 @@ static void trouble(struct text *t, const struct test_point *point)
         escaped(t, point->again, strlen(point->again));
         text_char(t, '\n');
     }
-    SAY(t, "</{}>\n    </testcase>\n", element);
+    SAY(t, "</{}>\n", element);
 }
 
 void junit_case(struct text *t, const struct test_point *point)
@@ -80,10 +80,17 @@ void junit_case(struct text *t, const struct test_point *point)
     attribute(&raw, "classname", point->file);
     attribute(&raw, "name", point->name != NULL ? point->name : "the file as a whole");
     number(&raw, "time", 0);
-    if (point->status == STATUS_GOOD)
-        text_add(&raw, "/>\n");
-    else
-        trouble(&raw, point);
+    struct text inner = {0}, output = PHRASE("[?severity: {}\n][?[{}]]", point->severity != SEVERITY_NONE,
+                                             severity_name[point->severity], point->warns, point->detail);
+    if (point->status != STATUS_GOOD)
+        trouble(&inner, point);
+    if (output.n > 0) {
+        text_add(&inner, "      <system-out>");
+        escaped(&inner, output.bytes, output.n);
+        text_add(&inner, "</system-out>\n");
+    }
+    text_done(&inner, &output);
+    SAY(&raw, "[>\n{}    </testcase>|/>]\n", inner);
     export_plain(t, &raw);
 }
 

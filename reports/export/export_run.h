@@ -11,14 +11,16 @@
 #include "reports/export/format.h"
 #include "reports/verdict/outcome.h"
 
-/* All texts are borrowed. Where it is good, nothing but file and name matters. */
+/* All texts are borrowed. Where it is good, its message and detail are shown only if it warns. */
 struct test_point {
     const char *file;
-    const char *name;    /* the case; NULL: the file as a whole */
-    int status;          /* STATUS_GOOD, STATUS_FAILED or STATUS_WRONG */
-    const char *message; /* what is wrong, on one line */
-    const char *detail;  /* all of it: lines, each with its end */
-    const char *again;   /* the command that shows it again */
+    const char *name;       /* the case; NULL: the file as a whole */
+    int status;             /* STATUS_GOOD, STATUS_FAILED or STATUS_WRONG */
+    const char *message;    /* what is wrong, on one line */
+    const char *detail;     /* all of it: lines, each with its end */
+    const char *again;      /* the command that shows it again */
+    enum severity severity; /* of its run */
+    bool warns;
 };
 
 struct test_points {

@@ -69,6 +69,10 @@ void tap_point(struct text *t, const struct test_point *point, uint64_t n)
         block(&raw, "detail", point->detail);
         text_add(&raw, "  ...\n");
     }
+    if (point->severity != SEVERITY_NONE)
+        SAY(&raw, "# severity: {}\n", severity_name[point->severity]);
+    if (point->warns)
+        SAY(&raw, "[# {:shown}\n]", point->message);
     export_plain(t, &raw);
 }
 

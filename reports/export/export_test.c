@@ -19,7 +19,7 @@ static struct text exported(const char *scenario, const char *name, enum format 
     struct played_case p = played(scenario, name, 0);
     struct text t = {0};
     if (p.run != NULL) {
-        struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, true, NULL};
+        struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, true, false, NULL};
         trace_export(&t, &f, p.run, format, false, (struct story){0});
     }
     played_free(&p);
@@ -221,7 +221,7 @@ static const char odd_clocks[] =
 
 static void check_clocks(struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, true, NULL};
+    struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, true, false, NULL};
     struct exported x;
     CHECK(export_open(&x, &f, p->run));
     for (uint16_t m = 0; m < x.sim->n_machines; m++)
@@ -286,10 +286,16 @@ TEST("an absolute path is cut to its last part")
 
 static struct text points(enum format format)
 {
-    const struct test_point good = {"a.fence", "calm", STATUS_GOOD, "", "", ""};
-    const struct test_point bad = {"a #1.fence", "x", STATUS_FAILED, "not \"so\"", "  one\n\nt<w>o & \x02\n",
-                                   "again #"};
-    const struct test_point wrong = {"b.fence", NULL, STATUS_WRONG, "no", "no", "run b.fence"};
+    const struct test_point good = {"a.fence", "calm", STATUS_GOOD, "", "", "", .severity = SEVERITY_NONE};
+    const struct test_point bad = {"a #1.fence",
+                                   "x",
+                                   STATUS_FAILED,
+                                   "not \"so\"",
+                                   "  one\n\nt<w>o & \x02\n",
+                                   "again #",
+                                   .severity = SEVERITY_NONE};
+    const struct test_point wrong = {
+        "b.fence", NULL, STATUS_WRONG, "no", "no", "run b.fence", .severity = SEVERITY_NONE};
     struct test_points p = {.format = format};
     struct text t = {0};
     test_points_add(&p, &good);

@@ -26,7 +26,7 @@ static void marks(struct text *t, const struct run *r, uint32_t record, size_t i
             continue;
         text_repeat(t, ' ', indent);
         text_style(t, !violation_is_failure(r, i) ? STYLE_DIM : STYLE_BAD);
-        SAY(t, "{}{}", word[r->role[i]], outcome_violation(r, i));
+        SAY(t, "{}{}", word[outcome_emphasis(r, i)], outcome_violation(r, i));
         text_style(t, STYLE_PLAIN);
         text_char(t, '\n');
     }
@@ -45,8 +45,9 @@ static void foot(struct text *t, const struct outcome_file *f, const struct run 
 {
     SAY(t, "\nverdict {}[ {}]", verdict_name[outcome_verdict(r)], outcome_always(r));
     for (uint32_t i = 0, n = 0; r->verdict == VERDICT_VIOLATES && i < r->n_violations; i++)
-        if (violation_is_failure(r, i))
+        if (run_counts(r, i))
             SAY(t, "[? and] {}", n++ > 0, rule_of(&r->c->model, r->violation[i].invariant)->name);
+    SAY(t, "[ ({})]", outcome_judgement(r));
     if (r->verdict == VERDICT_ERROR) {
         text_add(t, ": ");
         outcome_error(t, f, r);

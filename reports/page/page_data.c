@@ -73,13 +73,14 @@ static void verdict(const struct data *d, const struct outcome_file *f, const ch
     close(d);
     page_expects(&expects, d->r->c);
     JSON_FIELDS(d->t, "clause", page_clause(d->r->c), "expects", expects, "decided", decided);
+    JSON_FIELDS(d->t, "judgement", outcome_judgement(d->r));
     if (outcome_verdict(d->r) != d->r->verdict) /* the viewer takes this in place of the run's */
         JSON_FIELDS(d->t, "verdict", verdict_name[outcome_verdict(d->r)]);
     open(d, "broken");
     for (uint32_t i = 0; i < d->r->n_violations; i++) {
         const struct violation *v = &d->r->violation[i];
         int32_t event = window_index(d->w, v->record), other = window_index(d->w, v->other);
-        JSON_OBJECT(d->t, "role", role[d->r->role[i]], "event", event, "other", other);
+        JSON_OBJECT(d->t, "role", role[outcome_emphasis(d->r, i)], "event", event, "other", other);
     }
     close(d);
 }

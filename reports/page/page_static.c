@@ -15,11 +15,11 @@ void page_static_summary(struct text *t, const struct run *r, uint32_t number)
 {
     uint32_t head = outcome_headline(r);
     SAY(t, "<tr><th scope=\"row\"><a href=\"#case{}\">{:html}</a></th>", number, r->c->name);
-    SAY(t, "<td>{:html}</td><td>{}</td>", page_clause(r->c), verdict_name[outcome_verdict(r)]);
+    SAY(t, "<td>{:html}</td><td>{}</td>", page_clause(r->c), outcome_verdict_words(r));
     SAY(t, "<td[? class=\"bad\"]>{}</td><td>", !r->as_expected, outcome_as_expected(r));
     if (head != NONE32)
         SAY(t, "{:html}", outcome_violation(r, head));
-    SAY(t, "{:html}", outcome_always(r));
+    SAY(t, "{:html}{:html}", outcome_always(r), reason_uncounted(r));
     text_add(t, "</td></tr>\n");
 }
 
@@ -52,8 +52,8 @@ static struct text sentences(const struct outcome_file *f, const struct run *r)
     static const char *const role[] = {"", "not expected: ", "and then ", "warning "};
     struct text list = {0};
     for (uint32_t i = 0; i < r->n_violations; i++)
-        SAY(&list, "<li class=\"[?sign|broken]\">{}{:html}</li>\n", !violation_is_failure(r, i), role[r->role[i]],
-            outcome_violation(r, i));
+        SAY(&list, "<li class=\"[?sign|broken]\">{}{:html}</li>\n", !violation_is_failure(r, i),
+            role[outcome_emphasis(r, i)], outcome_violation(r, i));
     struct reason reason;
     reason_make(&reason, f, r);
     SAY(&list, "[<li>{:html}</li>\n]", &reason.sentence);
@@ -117,7 +117,7 @@ void page_static_section(struct text *t, const struct outcome_file *f, const str
                          const struct window *w, uint32_t number)
 {
     const struct run *r = line->h.run;
-    SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[outcome_verdict(r)],
+    SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, outcome_verdict_words(r),
         outcome_as_expected(r));
     SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", page_clause(r->c), sentences(f, r));
     events(t, line, w, number);

@@ -9,6 +9,7 @@
 #include "reports/text/html.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
 
 #include <stdlib.h>
@@ -609,10 +610,7 @@ void timeline_caption(struct text *t, const struct run *r)
     if (i != NONE32) {
         verdict_sentence(&words, r, &r->violation[i]);
     } else {
-        text_add(&words, "Case ");
-        text_add(&words, r->c->name);
-        text_add(&words, ": ");
-        text_add(&words, verdict_name[outcome_verdict(r)]);
+        SAY(&words, "Case {}: {}[, but {}]", r->c->name, verdict_name[outcome_verdict(r)], reason_uncounted(r));
     }
     html_text(t, text_c(&words));
     text_char(t, '.');

@@ -17,6 +17,7 @@
 
 #include "reports/page/page.h"
 #include "reports/text/json.h"
+#include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
 #include "scenarios/language/syntax/tree.h"
 
@@ -98,6 +99,8 @@ static void add_verdict(struct text *t, const struct outcome_file *f, const stru
     if (head != NONE32)
         verdict_sentence(&sentence, r, &r->violation[head]);
     outcome_error(&sentence, f, r);
+    SAY(&sentence, "[but {}]", reason_uncounted(r));
+    JSON_FIELDS(t, "severity", severity_name[r->judgement.severity]);
     JSON_FIELDS(t, "verdict", verdict_name[outcome_verdict(r)], "sentence", sentence);
     JSON_FIELDS(t, "rule", head == NONE32 ? "" : scenario_rule_name(f->scenario, r->violation[head].invariant));
 }

@@ -181,8 +181,8 @@ static int take_file(struct real_file *f, const struct real_command *c)
         status = play_file(f, c);
     bool has_points = f->o->format == FORMAT_JUNIT || f->o->format == FORMAT_TAP;
     if (has_points && f->points.n == points)
-        test_points_add(&f->points,
-                        &(struct test_point){f->path, NULL, STATUS_WRONG, "it could not be played", "", NULL});
+        test_points_add(&f->points, &(struct test_point){f->path, NULL, STATUS_WRONG, "it could not be played", "",
+                                                         NULL, .severity = SEVERITY_NONE});
     test_points_end_file(&f->points, f->path);
     real_plan_free(f->plan);
     f->plan = NULL;

@@ -47,7 +47,8 @@ int real_command_run(struct real_file *f)
     } else if (f->o->format != FORMAT_TEXT) {
         struct text outcome = real_outcome(t), again = real_again(f, "run", t);
         test_points_add(&f->points, &(struct test_point){f->path, "run", status > STATUS_FAILED ? STATUS_WRONG : status,
-                                                         text_c(&outcome), text_c(&told), text_c(&again)});
+                                                         text_c(&outcome), text_c(&told), text_c(&again),
+                                                         .severity = SEVERITY_NONE});
         text_done(&f->out, &outcome);
         text_done(&f->out, &again);
     } else if (status != STATUS_GOOD || !f->o->quiet) {

@@ -258,7 +258,7 @@ static void add_test_point(struct real_file *f, const char *name, int status, st
         again = real_again(f, "run", t);
     }
     test_points_add(&f->points, &(struct test_point){f->path, name, status, text_c(&message), text_c(&detail),
-                                                     t ? text_c(&again) : NULL});
+                                                     t ? text_c(&again) : NULL, .severity = SEVERITY_NONE});
     text_done(&f->out, &message);
     text_done(&f->out, &detail);
     text_done(&f->out, &again);

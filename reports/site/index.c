@@ -83,7 +83,7 @@ static void broken(struct index *x, const struct run *r)
 {
     const char *before = " ";
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        if (r->role[i] > ROLE_UNEXPECTED)
+        if (outcome_emphasis(r, i) > SHOWN_AS_UNEXPECTED || !run_counts(r, i))
             continue;
         const char *name = rule_of(&r->c->model, r->violation[i].invariant)->name;
         SAY(&x->verdicts, "{}{}", before, name);
@@ -97,6 +97,7 @@ void index_case(struct index *x, const struct run *r)
     SAY(&x->verdicts, "<li>{:html}: {}", r->c->name, verdict_name[outcome_verdict(r)]);
     list_item(&x->words, verdict_name[outcome_verdict(r)]);
     broken(x, r);
+    SAY(&x->verdicts, "[ ({})]", outcome_judgement(r));
     text_add(&x->verdicts, r->as_expected ? "</li>" : " <b class=\"bad\">NOT as expected</b></li>");
     if (!r->as_expected)
         list_item(&x->words, "not as expected");

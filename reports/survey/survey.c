@@ -246,8 +246,8 @@ static void note_error(struct survey *s, struct survey_file *f, struct text *jso
         json_errors_add(json, f->path);
         text_add(json, "}\n");
     } else if (s->o->format == FORMAT_JUNIT) {
-        test_points_add(&s->points,
-                        &(struct test_point){f->path, "the file", STATUS_WRONG, "it has errors", why, NULL});
+        test_points_add(&s->points, &(struct test_point){f->path, "the file", STATUS_WRONG, "it has errors", why, NULL,
+                                                         .severity = SEVERITY_NONE});
         test_points_end_file(&s->points, f->path);
     }
 }

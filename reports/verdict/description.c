@@ -103,6 +103,12 @@ void description_fields(struct text *t, const struct outcome_file *f, const stru
         if (outcome_miss_counts(r, &r->misses[i]))
             add_miss(t, f, r, &r->misses[i]);
     text_char(t, ']');
+    if (run_unjudged_line(r, 0) != NONE32) {
+        json_open(t, "lines_not_judged", '[');
+        for (uint32_t line = 0; (line = run_unjudged_line(r, line)) != NONE32;)
+            JSON_ITEMS(t, line);
+        text_char(t, ']');
+    }
     if (scenario_asks(f->scenario))
         add_asks(t, r);
     if (r->verdict == VERDICT_ERROR || r->n_unanswered > 0)

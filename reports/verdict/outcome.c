@@ -131,6 +131,35 @@ struct text outcome_always(const struct run *r)
     return t;
 }
 
+struct text outcome_judgement(const struct run *r)
+{
+    static const char *const words[SEVERITIES] = {[SEVERITY_HALF_DONE] = "leaves work half done",
+                                                  [SEVERITY_NOT_COMPARED] = "its result was not compared",
+                                                  [SEVERITY_HARM] = "does harm"};
+    const enum verdict verdict = outcome_verdict(r);
+    const enum severity severity = r->judgement.severity;
+    if (verdict == VERDICT_VIOLATES && severity < SEVERITY_HALF_DONE)
+        return PHRASE("no harm seen");
+    return PHRASE("[?{}]", verdict != VERDICT_VIOLATES || severity != SEVERITY_HARM,
+                  words[severity] != NULL && verdict != VERDICT_ERROR ? words[severity] : "");
+}
+
+struct text outcome_verdict_words(const struct run *r)
+{
+    return PHRASE("{}[, [?but ]{}]", verdict_name[outcome_verdict(r)], outcome_verdict(r) == VERDICT_HOLDS,
+                  outcome_judgement(r));
+}
+
+enum emphasis outcome_emphasis(const struct run *r, uint32_t i)
+{
+    if (!violation_is_failure(r, i))
+        return SHOWN_AS_WARNING;
+    if (r->role[i] == ROLE_UNEXPECTED)
+        return SHOWN_AS_UNEXPECTED;
+    const bool follows = r->role[i] == ROLE_AND_THEN || (r->role[i] == ROLE_WARNING && r->verdict != VERDICT_HOLDS);
+    return follows ? SHOWN_AS_FURTHER : SHOWN_AS_FAILURE;
+}
+
 uint32_t outcome_headline(const struct run *r)
 {
     static const enum role order[] = {ROLE_EXPECTED, ROLE_UNEXPECTED};
@@ -181,9 +210,9 @@ static void more_violations(struct text *t, const struct run *r, uint32_t head, 
 {
     static const char *const word[] = {"and", "not expected:", "and then", "warning"};
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (i != head && (r->role[i] != ROLE_WARNING || warnings))
+        if (i != head && (run_counts(r, i) || warnings))
             styled_line(t, indent, r->role[i] == ROLE_UNEXPECTED ? STYLE_BAD : STYLE_DIM,
-                        PHRASE("{} {}", word[r->role[i]], outcome_violation(r, i)));
+                        PHRASE("{} {}", word[outcome_emphasis(r, i)], outcome_violation(r, i)));
 }
 
 const char *outcome_open_why(const struct undecided *u)
@@ -251,6 +280,8 @@ const char *lesser_severity_words(enum severity severity)
 {
     if (severity == SEVERITY_HARM || severity == SEVERITY_NONE)
         return "";
+    if (severity == SEVERITY_NOT_COMPARED)
+        return "not compared; ";
     return severity == SEVERITY_HALF_DONE ? "work half done; " : "no harm seen; ";
 }
 
@@ -292,6 +323,20 @@ static void misses_text(struct text *t, const struct outcome_file *f, const stru
         SAY(t, "    and {} more\n", n - MISSES_SHOWN);
 }
 
+struct text outcome_strict(const struct run *r)
+{
+    const enum strict_result result = strict_result(r);
+    const uint32_t line = run_unjudged_line(r, 0);
+    if (result == STRICTLY_NOT_JUDGED)
+        return PHRASE("[?line {} was never judged|its result was not compared]", line != NONE32, line);
+    if (result == STRICTLY_TRUE)
+        return (struct text){0};
+    if (!r->c->violates || r->mended)
+        return PHRASE("it does harm");
+    return PHRASE("it breaks {}, which the case does not predict",
+                  judged_rule_name(r->c, lowest_bit(r->judgement.harms & strict_rules(r->c))));
+}
+
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again)
 {
     uint32_t head = r->verdict == VERDICT_ERROR ? NONE32 : outcome_headline(r);
@@ -309,6 +354,9 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
         reason_text(t, &reason, indent);
     reason_done(t, &reason);
     undecided_text(t, r, indent);
+    if (f->tells_strict)
+        styled_line(t, indent, STYLE_PLAIN,
+                    PHRASE("`--strict` does not pass this case, because {}", outcome_strict(r)));
     misses_text(t, f, r);
     asks_text(t, f, r);
     if (!r->as_expected)

@@ -19,7 +19,7 @@ enum status {
     STATUS_FAILED = 1, /* a case is not as it says, two runs differ, a run hit its event limit */
     STATUS_WRONG = 2,  /* the command line or a scenario is wrong */
     STATUS_BROKEN = 3, /* the machine failed: output cannot be written, no memory */
-    STATUS_UNDONE = 4  /* an exhaustive search ended before it was complete */
+    STATUS_UNDONE = 4  /* a search ended before it could say, or something was not judged */
 };
 
 struct outcome_file {
@@ -30,6 +30,7 @@ struct outcome_file {
     int name_width;     /* of the longest case name */
     bool quiet;         /* what is as it should be is not said */
     bool warnings;      /* signs that the case does not name are said too */
+    bool tells_strict;  /* the case is as it predicts, but `--strict` does not pass it */
     const char *search; /* the command that searches the case; NULL: only its name is said */
 };
 
@@ -47,6 +48,13 @@ bool outcome_miss_counts(const struct run *r, const struct miss *m);
 const struct miss *outcome_false_always(const struct run *r);
 /* The verdict that people read. A false `always` line violates, although JSON and the `case` line go by rules alone. */
 enum verdict outcome_verdict(const struct run *r);
+/* What the severity adds to that verdict: "does harm", "no harm seen". Empty: the verdict says it all. */
+struct text outcome_judgement(const struct run *r);
+struct text outcome_verdict_words(const struct run *r); /* both together: "holds, but does harm" */
+struct text outcome_strict(const struct run *r);        /* why `--strict` does not pass the case; empty: it does */
+/* How a view shows violation i: by its finding, and by what the case predicts. */
+enum emphasis { SHOWN_AS_FAILURE, SHOWN_AS_UNEXPECTED, SHOWN_AS_FURTHER, SHOWN_AS_WARNING };
+enum emphasis outcome_emphasis(const struct run *r, uint32_t i);
 /* "the `always` of line 16: stock/lamp.left was -1 at 4.002s"; empty unless that alone makes the verdict. */
 struct text outcome_always(const struct run *r);
 /* What stands before a broken rule whose run did no harm, as in "no harm seen; ". Empty for harm. */

@@ -10,7 +10,7 @@
 
 static struct outcome_file file_of(const struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, true, NULL};
+    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, true, false, NULL};
     return f;
 }
 

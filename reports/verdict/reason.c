@@ -331,7 +331,8 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     if (r->verdict == VERDICT_ERROR)
         return;
     if (!(r->options & SIM_KEEP_TRACE)) {
-        SAY(&out->sentence, "holds; the run is too long to keep its trace, so no reason is given");
+        SAY(&out->sentence,
+            "holds; the run is too long to keep its trace, so no reason is given, and its result is not compared");
         return;
     }
     reason_read_trace(out, r);

@@ -13,6 +13,8 @@ struct text reason_uncounted(const struct run *r)
         return (struct text){0};
     if (f->severity == SEVERITY_HALF_DONE)
         return PHRASE("it leaves work half done");
+    if (f->severity == SEVERITY_NOT_COMPARED)
+        return PHRASE("its result was not compared");
     if (f->violation == NONE32)
         return PHRASE("it does harm: {}", run_of_result(r)->result.kind == RESULT_WRONG
                                               ? "a wrong result"
@@ -30,6 +32,8 @@ void reason_note_result(struct reason *out, const struct run *r)
     const bool is_explained = j->harms & j->damage & ~(RULES_OF_RESULTS | ALWAYS_WANTED);
     if (judged->result.kind >= RESULT_HALF_DONE && (judged->result.n_deadlocked > 0 || !is_explained))
         reason_add_note(out, result_note(judged));
+    if (j->severity == SEVERITY_NOT_COMPARED)
+        reason_add_note(out, PHRASE("{}", WHY_NOT_COMPARED));
     if (judged->result.excused != 0)
         reason_add_note(out, PHRASE("{}", HARMED_NO_DATA));
 }

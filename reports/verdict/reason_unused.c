@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * reason_unused.c - notes on what a file says and a run did not use: messages that a full mailbox dropped, a `lead`
- * or `decide` that nobody reached, and a fault that met no message.
+ * or `decide` that nobody reached, and a fault that hit nothing.
  */
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -42,14 +42,56 @@ bool reason_nobody_decided(const struct run *r)
            !(plan_is_opaque(&r->model) && has_verb(r, V_TAKES_LEAD));
 }
 
-static bool line_has_event(const struct run *r, uint32_t line)
+/* Whether the program of this thread had ended before an event, and did nothing more. */
+static bool ended_before(const struct run *r, name_id thread, const struct record *event)
 {
     uint32_t n;
     const struct record *records = sim_trace(r->sim, &n);
-    for (uint32_t i = 0; i < n; i++)
-        if (records[i].line == line)
-            return true;
-    return false;
+    while (n > 0 && (records[n - 1].actor != thread || records[n - 1].verb < V_RECEIVES))
+        n--;
+    return n > 0 && records[n - 1].verb == V_ENDS && &records[n - 1] < event;
+}
+
+/* A pause of a node disturbs only its programs. Any other fault may reach all, and what they have left behind. */
+static bool came_too_late(const struct run *r, const struct fault_plan *f, const struct record *begins)
+{
+    const struct model_plan *p = &r->model;
+    uint32_t n, victims = 0;
+    const struct record *records = sim_trace(r->sim, &n);
+    bool all = f->kind != FAULT_RESTORE && f->losing < LOSING_EVERYTHING,
+         all_victims = f->kind == FAULT_PAUSE && f->a.n == 1;
+    for (const struct record *e = begins; e < records + n && all; e++)
+        all = e->verb < V_RECEIVES;
+    for (uint32_t i = 0; i < p->n_clients && (all || all_victims); i++) {
+        const struct thread_plan *thread = &p->sim->threads[p->clients[i].thread];
+        const bool is_over = p->clients[i].keeps_for != NONE16 || ended_before(r, thread->name, begins);
+        all &= is_over || p->clients[i].background;
+        if (all_victims && thread->process == p->sim->ids[f->a.first]) {
+            all_victims = is_over && p->clients[i].keeps_for == NONE16;
+            victims++;
+        }
+    }
+    return all || (all_victims && victims > 0);
+}
+
+/* A template for the fault's time. NULL: it may have hit something. */
+static const char *why_unmet(const struct run *r, const struct fault_plan *f)
+{
+    uint32_t n;
+    const struct record *e = sim_trace(r->sim, &n), *end = e + n;
+    while (e < end && e->line != f->line)
+        e++;
+    if (fault_hits(f, HITS_MESSAGE))
+        return e == end ? "no such message was sent from {:time} on" : NULL;
+    if (e == end)
+        return f->at > r->end_ns ? "the run had ended before {:time}" : NULL;
+    if (came_too_late(r, f, e))
+        return "the work that it could disturb was over before {:time}";
+    if (!fault_hits(f, HITS_LINKS) || r->model.n_tables + r->model.n_replicas > 0) /* these notice an idle link too */
+        return NULL;
+    while (e < end && e->verb != V_LOSES && e->verb != V_HOLDS)
+        e++;
+    return e == end || e->at - f->at > f->duration ? "no message met a link that it closed at {:time}" : NULL;
 }
 
 /* A fault that waits for an event is left out: if the event never comes, that is an error of its own. */
@@ -57,12 +99,13 @@ static void note_unmet_faults(struct reason *out, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
     uint32_t told = 0;
-    for (uint32_t i = 0; i < plan->n_faults && told < FAULTS_TOLD; i++) {
-        const struct fault_plan *f = &plan->faults[i];
-        if (!fault_hits(f, HITS_MESSAGE) || kind_has(f->kind, KIND_TIMING) || f->at < 0 || line_has_event(r, f->line))
+    for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults && told < FAULTS_TOLD; f++) {
+        const bool is_dated = f->at >= 0 && !kind_has(f->kind, KIND_TIMING) && fault_table[f->kind].may != NULL;
+        const char *why = is_dated ? why_unmet(r, f) : NULL;
+        if (why == NULL)
             continue;
-        reason_add_note(out, PHRASE("the `{}` in line {} did nothing, because no such message was sent from {:time} on",
-                                    fault_table[f->kind].may, f->line, f->at));
+        reason_add_note(out, PHRASE("the `{}` in line {} did nothing, because {}", fault_table[f->kind].may, f->line,
+                                    PHRASE(why, f->at)));
         told++;
     }
 }

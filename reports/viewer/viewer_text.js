@@ -47,13 +47,13 @@ function brokenNames(run) {
 }
 
 function verdictText(run) {
+  if (run.verdict === "holds") return run.judgement ? "! holds, but " + run.judgement : "\u2713 holds";
   const names = brokenNames(run);
-  if (names.length) return "\u2717 violates " + shortList(names);
-  return run.verdict === "holds" ? "\u2713 holds" : "\u2717 " + run.verdict;
+  return "\u2717 " + (names.length ? "violates " + shortList(names) : run.verdict) + (run.judgement ? ", " + run.judgement : "");
 }
 
 function isBad(run) {
-  return run.verdict !== "holds";
+  return run.verdict !== "holds" || run.judgement !== "";
 }
 
 function fillVerdict(e, run, hide) {
@@ -154,7 +154,7 @@ function sayBroken(e, s) {
 function sayWhole(e, run) {
   const first = run.said.find(s => s.role !== "warning");
   if (first) sayBroken(e, first);
-  else made(e, "b", {}, run.verdict === "holds" ? "\u2713 It " + run.reason + ". " : verdictText(run) + ". ");
+  else made(e, "b", {}, !isBad(run) ? "\u2713 It " + run.reason + ". " : verdictText(run) + ". ");
   for (const note of run.notes) made(e, "div", { class: "warning" }, "Note: " + note + ".");
   made(e, "span", { class: "soft" }, (run.window ? omittedText(run) : "The whole run is shown.") + " Step through it with the arrows, or drag the slider.");
 }

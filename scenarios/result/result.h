@@ -84,6 +84,7 @@ struct result_verdict {
     enum result_kind kind;
     rule_set excused;  /* see WITH_ONLY_RESULT: the rules that broke, but left the only result that is possible */
     rule_set unproved; /* the same for rules that may have done so, where there are too many starts to tell */
+    bool may_be_wrong; /* there are too many workers to compare, and a number exceeds that of the run without faults */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */

@@ -449,15 +449,39 @@ static void find_excuse(struct result_judge *j, struct sim *s, struct cast cast,
     }
 }
 
-/* Without reference runs. A late write may be harmless if it left the usual text, or a sum that lost no update. */
+static bool all_workers_ran_once(const struct result_judge *j, struct sim *s)
+{
+    for (uint16_t process = 0; process < (uint16_t)j->c->sim.n_processes; process++) {
+        if (!j->is_worker[process])
+            continue;
+        const struct worker_starts w = query_starts(s, process);
+        if (!sim_process_up(s, process) || sim_start_count(s, process) != 1 || w.gave_up || w.goes_on ||
+            (w.flags & (START_BEGUN | START_STOPPED)) != START_BEGUN)
+            return false;
+    }
+    return true;
+}
+
+/* Without reference runs. A late write may be harmless if it left the usual value. Another number may be a sum that
+ * lost no update, unless the workers did the same work as without faults. */
 static bool may_be_excused(const struct result_judge *j, struct sim *s)
 {
     struct result_pair pair;
-    bool lost_update = broken_rules(s) >> INV_NO_LOST_UPDATE & 1;
-    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);)
-        if (pair.a.tag == TAG_INT ? lost_update : result_pair_differs(&pair))
+    const bool lost_update = broken_rules(s) >> INV_NO_LOST_UPDATE & 1;
+    const uint64_t final = all_workers_ran_once(j, s) ? query_overwritten(s) : 0;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);) {
+        if (pair.a.tag == TAG_INT && lost_update)
             return false;
+        if (result_pair_differs(&pair) && (pair.a.tag != TAG_INT || bits_of_place(&j->c->model, pair.place) & final))
+            return false;
+    }
     return j->scope.workers > RESULT_WORKERS_MAX && !(query_overwritten(s) & j->left_out_data);
+}
+
+static bool exceeds_calm_result(const struct result_judge *j)
+{
+    struct reference calm = {.result = j->calm};
+    return something_happened_too_often(j, &(struct references){.list = {.row = &calm, .n = 1}, .n_whole = 1});
 }
 
 /* No result shows what a lock around such effects protects. If there was only one, no two can have met. */
@@ -543,6 +567,8 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_UNJUDGED;
     if (v->kind == RESULT_NOT_COMPARED && may_be_excused(j, s))
         v->unproved = broken_rules(s) & j->scope.excusable;
+    if (v->kind == RESULT_NOT_COMPARED && j->scope.workers > RESULT_WORKERS_MAX)
+        v->may_be_wrong = exceeds_calm_result(j);
     return !j->arena.failed;
 }
 

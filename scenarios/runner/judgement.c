@@ -6,6 +6,8 @@
 
 #include <stdlib.h>
 
+#include "model/program/summary.h"
+
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
 
 /* Adds those of the case to those of the lock. The promises of a lock without data matter only because they keep a
@@ -32,28 +34,36 @@ static bool has_stepped_clock(const struct run *r)
     return false;
 }
 
-/* With too many workers to compare, an excuse that is not proved counts. The result then leaves `check` undecided. */
 static uint32_t circumstances_of(const struct run *r, const struct violation *v, bool has_result)
 {
     const struct severity_row *row = &severity_table[v->invariant];
     uint32_t circumstances = circumstances_in_case(
         r->c, v->invariant, circumstances_of_lock(&r->model.roster, query_resource_of(r->sim, v)));
-    if (has_result && (r->result.excused | r->result.unproved) >> v->invariant & 1)
+    if (has_result && r->result.excused >> v->invariant & 1)
         circumstances |= WITH_ONLY_RESULT;
     if (row->excused_by & WITH_CLOCK_STEP && r->c->excuses_clock_steps && has_stepped_clock(r))
         circumstances |= WITH_CLOCK_STEP;
     return circumstances & (row->raised_by | row->excused_by);
 }
 
-static void add(struct judgement *j, uint32_t rule, uint32_t violation, ns at, uint32_t circumstances)
+/* is_open: only a comparison that could not be made would tell whether it is harm. */
+static void add(struct judgement *j, struct run_finding f, bool is_open)
 {
-    const enum severity severity = severity_under(rule, circumstances);
-    j->finding[j->n++] = (struct run_finding){rule, violation, at, severity, circumstances, true};
-    j->damage |= RULE_BIT(rule) & usual_harms();
-    if (severity > j->severity)
-        j->severity = severity;
-    if (severity == SEVERITY_HARM)
-        j->harms |= RULE_BIT(rule);
+    f.severity = severity_under(f.rule, f.circumstances);
+    if (is_open && f.severity == SEVERITY_HARM)
+        f.severity = SEVERITY_NOT_COMPARED;
+    f.is_failure |= f.severity >= SEVERITY_HALF_DONE;
+    j->finding[j->n++] = f;
+    j->damage |= RULE_BIT(f.rule) & usual_harms();
+    if (f.severity > j->severity)
+        j->severity = f.severity;
+    if (f.severity == SEVERITY_HARM)
+        j->harms |= RULE_BIT(f.rule);
+}
+
+static struct run_finding finding_at(uint32_t rule, ns at)
+{
+    return (struct run_finding){.rule = rule, .violation = NONE32, .at = at};
 }
 
 static ns first_false_always(const struct run *r)
@@ -70,23 +80,25 @@ static void judge(const struct run *r, const struct violation *v, uint32_t n, bo
 {
     out->severity = SEVERITY_NONE;
     out->harms = out->damage = out->n = 0;
-    for (uint32_t i = 0; i < n; i++)
-        add(out, v[i].invariant, i, v[i].at, v[i].invariant < INVARIANTS ? circumstances_of(r, &v[i], has_result) : 0);
+    for (uint32_t i = 0; i < n; i++) {
+        struct run_finding f = {.rule = v[i].invariant, .violation = i, .at = v[i].at};
+        f.is_failure = r->counted >> f.rule & 1;
+        if (f.rule < INVARIANTS)
+            f.circumstances = circumstances_of(r, &v[i], has_result);
+        add(out, f, has_result && r->result.unproved >> f.rule & 1);
+    }
     const uint32_t of_result = has_result ? result_rule(r->result.kind) : NONE32;
     if (of_result != NONE32 && !((r->c->signs | r->model.hidden_rules) >> of_result & 1)) /* a sign has a violation */
-        add(out, of_result, NONE32, sim_now(r->sim), 0);
+        add(out, finding_at(of_result, sim_now(r->sim)), false);
+    if (has_result && r->result.may_be_wrong)
+        add(out, finding_at(INV_RIGHT_RESULT, sim_now(r->sim)), true);
     if (r->c->n_expectations > 0 && first_false_always(r) != NS_NEVER)
-        add(out, RULE_ALWAYS, NONE32, first_false_always(r), 0);
+        add(out, finding_at(RULE_ALWAYS, first_false_always(r)), false);
     if (run_has_error(r))
-        add(out, RULE_ERROR, NONE32, sim_now(r->sim), 0);
+        add(out, finding_at(RULE_ERROR, sim_now(r->sim)), false);
 }
 
-void judge_run(struct run *r)
-{
-    judge(r, r->violation, r->n_violations, true, &r->judgement);
-    for (uint32_t i = 0; i < r->n_violations; i++)
-        r->judgement.finding[i].is_failure = run_counts(r, i);
-}
+void judge_run(struct run *r) { judge(r, r->violation, r->n_violations, true, &r->judgement); }
 
 void judge_run_so_far(const struct run *r, bool has_result, struct judgement *out)
 {
@@ -127,11 +139,11 @@ static bool judge_deadlock(struct run *r)
     r->compared = run_with_result(r->shortened);
     if (r->compared == NULL)
         return false;
-    if (r->compared->result.n_deadlocked > 0) {
-        r->judgement.severity = SEVERITY_HARM;
-    } else {
+    if (r->compared->result.n_deadlocked == 0) {
         run_free(r->compared);
         r->compared = NULL;
+    } else if (r->compared->judgement.harms & ~r->judgement.harms & RULE_BIT(INV_RIGHT_RESULT)) {
+        add(&r->judgement, finding_at(INV_RIGHT_RESULT, r->compared->end_ns), false);
     }
     return true;
 }
@@ -140,10 +152,10 @@ static bool judge_deadlock(struct run *r)
 static bool judge_result(struct run *r)
 {
     const rule_set certain = (usual_harms() | RULE_BIT(INV_NO_LOCK_FOREVER)) & ~rules_excused_by(WITH_ONLY_RESULT);
+    if (r->judge != NULL && r->verdict != VERDICT_ERROR)
+        return true;
     if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE) || r->judgement.harms & certain & ~ALWAYS_WANTED)
         return judge_deadlock(r);
-    if (r->judge != NULL)
-        return true;
     r->compared = run_with_result(r->c);
     if (r->compared != NULL && r->compared->n_violations == r->n_violations) /* nodes in C may not repeat a run */
         r->judgement = r->compared->judgement;
@@ -158,6 +170,37 @@ struct run *run_judged(const struct compiled *c, const struct run_options *optio
         return r;
     run_free(r);
     return NULL;
+}
+
+static bool needs_occasion(const struct own_line *l) { return l->when != OWN_ALWAYS || l->within > 0; }
+
+/* An `expect` step may stand in a branch that is meant never to run, so one that has run does for all. */
+uint32_t next_unjudged_line(const struct model_plan *p, const uint8_t *ran, rule_set rules, uint32_t after)
+{
+    uint32_t next = NONE32;
+    for (uint32_t pc = 0; rules & ~p->hidden_rules & RULE_BIT(INV_ASSERTION) && pc < p->n_code; pc++) {
+        const struct instr *k = &p->code[pc];
+        if (k->op == OP_EXPECT && ran[pc] != 0) {
+            next = NONE32;
+            break;
+        }
+        if (k->op == OP_EXPECT && k->line > after && k->line < next)
+            next = k->line;
+    }
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+        const struct own_line *l = &p->own_lines[i];
+        if (rules >> l->rule & 1 && needs_occasion(l) && !(ran[ran_trigger(p, i)] & RAN_JUDGED) && l->line > after &&
+            l->line < next)
+            next = l->line;
+    }
+    return next;
+}
+
+uint32_t run_unjudged_line(const struct run *r, uint32_t after)
+{
+    if (r->verdict == VERDICT_ERROR)
+        return NONE32;
+    return next_unjudged_line(&r->model, r->model.ran, ~r->judgement.harms, after);
 }
 
 /* --- what makes a command fail --------------------------------------------------------------------------------- */
@@ -199,3 +242,38 @@ rule_set signs_among(rule_set rules)
 }
 
 rule_set usual_harms(void) { return rules_usually(SEVERITY_HARM) | RULES_OF_FILE | ALWAYS_WANTED; }
+
+rule_set stated_rules(const struct compiled *c)
+{
+    rule_set rules = plan_states(&c->model) & ~c->model.hidden_rules;
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++)
+        rules |= RULE_BIT(c->model.own_lines[i].rule);
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        if (c->expectations[i].when == EXPECT_ALWAYS)
+            rules |= ALWAYS_WANTED;
+    return rules;
+}
+
+rule_set strict_rules(const struct compiled *c)
+{
+    if (!c->violates)
+        return threshold_rules(c, THRESHOLD_HARM);
+    rule_set rules = stated_rules(c);
+    for (uint32_t i = 0; i < c->n_expected; i++)
+        rules &= ~RULE_BIT(c->expected[i].invariant);
+    return rules;
+}
+
+/* The lines of a case that says `until mended` are about its mended form, which has to hold. */
+enum strict_result strict_result(const struct run *r)
+{
+    const struct judgement *j = &r->judgement;
+    if (r->c->to_mend && !r->mended)
+        return STRICTLY_TRUE;
+    if (j->harms & (r->mended ? UINT64_MAX : strict_rules(r->c)))
+        return STRICTLY_FALSE;
+    const bool is_open = j->severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE);
+    if ((is_open && r->verdict == VERDICT_HOLDS) || run_unjudged_line(r, 0) != NONE32)
+        return STRICTLY_NOT_JUDGED;
+    return STRICTLY_TRUE;
+}

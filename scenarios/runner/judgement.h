@@ -33,11 +33,17 @@ void judge_run_so_far(const struct run *r, bool has_result, struct judgement *ou
 const struct run_finding *worst_finding(const struct judgement *j);
 const char *judged_rule_name(const struct compiled *c, uint32_t rule);
 
+/* The first line of these rules of the user's, beyond the line `after`, that no run has judged. ran: the plan's `ran`
+ * after those runs. NONE32: there is none. */
+uint32_t next_unjudged_line(const struct model_plan *p, const uint8_t *ran, rule_set rules, uint32_t after);
+uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one run of run_judged() */
+
 enum threshold {
     THRESHOLD_RUN, /* `run` and `gates` */
     THRESHOLD_GRADER,
     THRESHOLD_SEARCH, /* `fuzz`, `exhaust`, `shrink` and libFuzzer, without --find */
-    THRESHOLD_HARM,   /* `check`, `coverage` and `--find harm`. Only findings with SEVERITY_HARM count */
+    THRESHOLD_HARM,   /* `check`, `coverage` and `--find harm`. Only findings with SEVERITY_HARM count, and one with
+ * SEVERITY_NOT_COMPARED leaves the answer undecided */
     THRESHOLDS
 };
 /* `check --strict` also fails on half-done work, or on that and on two holders. */
@@ -48,5 +54,11 @@ rule_set threshold_rules(const struct compiled *c, enum threshold t);
 rule_set signs_among(rule_set rules);
 /* What is harm without any circumstance. A search prefers to show these. */
 rule_set usual_harms(void);
+rule_set stated_rules(const struct compiled *c); /* those that judge lines which the user wrote */
+
+/* For `--strict` of `run`, `fuzz` and `exhaust`: the rules whose harm fails the case, beside its threshold. */
+rule_set strict_rules(const struct compiled *c);
+enum strict_result { STRICTLY_TRUE, STRICTLY_FALSE, STRICTLY_NOT_JUDGED };
+enum strict_result strict_result(const struct run *r);
 
 #endif

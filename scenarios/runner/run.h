@@ -76,6 +76,7 @@ struct run {
     struct sim *sim;
     unsigned options; /* of the sim: SIM_x */
     struct jury *jury;
+    uint8_t *ran; /* owned: the `ran` of its plan, if the case has none and the run is no part of a search */
     struct result_judge *judge; /* NULL: its result is not judged. It is its own, unless the case has one */
     ns lasts_until;             /* it goes on until then, also if nothing keeps it going; 0: it does not */
     rule_set counted;           /* the rules that make its verdict */
