@@ -344,7 +344,7 @@ static void say_case(struct text *l, const struct search *s)
     lines_rest(l, s->sp->c.name);
     lines_line(l);
     lines_word(l, "wanted");
-    lines_hash(l, saved_rules_key(s->o.wanted));
+    lines_hash(l, saved_rules_key(s->o.wanted & ~s->sp->unkeyed));
     lines_u64(l, s->o.note_all);
     lines_u64(l, s->player->level);
     lines_line(l);
@@ -508,7 +508,7 @@ static enum keep_result check_case(const struct keep *k, struct reading *r, cons
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
     uint64_t rules = reading_hash(r), warned = UINT64_C(1) << INV_NO_LOCK_FOREVER; /* a warning before the upgrade */
-    uint64_t then = k->old_judge ? s->o.wanted & ~RIGHT_RESULT_WANTED : s->o.wanted;
+    uint64_t then = (k->old_judge ? s->o.wanted & ~RIGHT_RESULT_WANTED : s->o.wanted) & ~s->sp->unkeyed;
     bool wanted = rules == saved_rules_key(then) ||
                   (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(then & ~warned));
     wanted = reading_u64(r, 1) == s->o.note_all && wanted;

@@ -197,7 +197,7 @@ enum shard_result shard_begin(struct shard *r, const struct search *s, const cha
                         .scenario = scenario.text,
                         .meaning = scenario.meaning,
                         .key = s->sp->key,
-                        .wanted = saved_rules_key(s->o.wanted),
+                        .wanted = saved_rules_key(s->o.wanted & ~s->sp->unkeyed),
                         .seed = s->o.seed,
                         .samples = samples,
                         .title = escaped(title, false),

@@ -61,6 +61,9 @@ enum settling {
     SETTLES_ALL
 };
 
+#define SEEN_NOT_COMPARED (UINT64_C(1) << 60)
+_Static_assert(RULES <= 60, "that bit is no rule's");
+
 struct space {
     struct compiled *whole;    /* as compiled; owned */
     uint32_t gates_asked;      /* by the runs in this space so far: see gate_acts() */
@@ -93,8 +96,10 @@ struct space {
     bool said;             /* `may` lines leave some of the default faults out */
     rule_set only_if_harm; /* rules whose findings count only with SEVERITY_HARM: see space_count_only_harm() */
     rule_set excusable;    /* those of them that a result may excuse, so that they count only once a run is over */
-    rule_set seen;         /* the rules by which its runs so far did harm, or left work half done */
-    uint64_t stops;        /* why its runs so far gave no verdict: see run_stop() */
+    rule_set seen;         /* the rules by which its runs so far did harm, or left work half done; SEEN_NOT_COMPARED */
+    bool counts_not_compared; /* a finding with SEVERITY_NOT_COMPARED counts as one with harm does */
+    rule_set unkeyed; /* rules that released versions did not look for here, so stored searches leave them out */
+    uint64_t stops;   /* why its runs so far gave no verdict: see run_stop() */
     enum settling settling;
     bool loops_change;     /* as in struct result_scope */
     struct run *ahead;     /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */

@@ -7,6 +7,9 @@
 #include <string.h>
 
 #include "fuzz/schedules/split_brain.h"
+#include "model/judge/linear.h"
+#include "model/judge/rule.h"
+#include "model/program/summary.h"
 
 bool goal_add(struct goal *g, const struct model_plan *p, const char *name)
 {
@@ -22,14 +25,42 @@ bool goal_add(struct goal *g, const struct model_plan *p, const char *name)
     return true;
 }
 
-/* `linearizable` needs the whole history of each run, so the searches of `check` leave it out. 0: see the problems. */
-static rule_set harms_of_case(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                              struct diags *diags)
+static bool can_break(const struct compiled *c, uint32_t rule)
 {
-    struct compiled *c = scenario_compile(s, case_index, without, put_back, diags);
-    const rule_set harms = c == NULL ? 0 : threshold_rules(c, THRESHOLD_HARM) & ~RULE_BIT(INV_LINEARIZABLE);
+    const struct model_plan *p = &c->model;
+    switch (rule) {
+    case INV_LINEARIZABLE: return linear_bytes(&p->roster, NULL, 0) > 0;
+    case INV_EFFECT_ONCE: return plan_does(p, HAS_SIDE_EFFECT);
+    case INV_AGREEMENT:
+    case INV_ASSERTION: return stated_rules(c) >> rule & 1;
+    case INV_SINGLE_PRIMARY: return p->n_replicas > 0 || p->leadership != 0;
+    case INV_NO_LOST_UPDATE: return plan_does(p, READS_DATA) && plan_does(p, CHANGES_DATA);
+    case INV_NO_STALE_WRITE:
+    case INV_NO_ZOMBIE_WRITE: return rule_applies(&p->roster, rule) && plan_does(p, CHANGES_DATA);
+    case INV_TOKEN_ORDER:
+    case INV_OWNER_RELEASES:
+    case INV_OWNER_EXTENDS:
+    case INV_SINGLE_HOLDER:
+    case INV_SINGLE_ACTOR: return n_resources(p) > 0;
+    default: return rule < INVARIANTS ? rule_applies(&p->roster, rule) : stated_rules(c) >> rule & 1;
+    }
+}
+
+rule_set goal_unbreakable(const struct goal *g, const struct compiled *c)
+{
+    rule_set rules = asks_for_split_brain(g->rules) ? g->rules & ~SPLIT_BRAIN_RULES : g->rules;
+    for (uint32_t rule = 0; rule < n_rules(&c->model); rule++)
+        if (can_break(c, rule))
+            rules &= ~RULE_BIT(rule);
+    return rules;
+}
+
+/* It frees the case. */
+static rule_set harms_of_case(const struct goal *g, struct compiled *c)
+{
+    const rule_set harms = g->harm ? threshold_rules(c, THRESHOLD_HARM) : strict_rules(c);
     compiled_free(c);
-    return harms;
+    return g->merges_states ? harms & ~RULE_BIT(INV_LINEARIZABLE) : harms;
 }
 
 /* Only a judge of results knows whether a loop could go on to change data. False: no memory. */
@@ -43,35 +74,41 @@ static bool find_changing_loops(struct space *sp)
 }
 
 /* False: no memory. */
-static bool prepare(const struct goal *g, struct space *sp, rule_set harms)
+static bool prepare(const struct goal *g, struct space *sp, rule_set only_if_harm)
 {
     sp->settling = SETTLES_FINDINGS;
-    space_count_only_harm(sp, harms & ~g->rules);
+    space_count_only_harm(sp, only_if_harm);
+    sp->unkeyed = only_if_harm & RULE_BIT(INV_LINEARIZABLE);
     if (sp->c.judge == NULL && g->rules & RULES_OF_FILE && !find_changing_loops(sp))
         return false;
     if (asks_for_split_brain(g->rules) && !(g->signs & OVERLAP_RULES) && !split_brain_excuse_old_leaders(sp))
         return false;
-    sp->c.skips_history = g->harm && !(g->rules >> INV_LINEARIZABLE & 1);
-    return !g->harm || space_settle_all(sp);
+    sp->c.skips_history = g->harm && g->merges_states && !(g->rules >> INV_LINEARIZABLE & 1);
+    return !(g->harm || g->strict) || space_settle_all(sp);
 }
 
 enum space_problem goal_open(const struct goal *g, const struct scenario *s, uint32_t case_index, uint32_t without,
                              uint32_t put_back, struct diags *diags, struct space **out, uint64_t *wanted)
 {
     const bool is_plain = g->rules == 0 && !g->harm && !g->situations;
-    const rule_set harms = g->harm ? harms_of_case(s, case_index, without, put_back, diags) : 0;
-    if (g->harm && harms == 0)
-        return diags->no_memory ? SPACE_NO_MEMORY : SPACE_PROBLEM;
+    rule_set harms = 0;
+    if (g->harm || g->strict) {
+        struct compiled *c = scenario_compile(s, case_index, without, put_back, diags);
+        if (c == NULL)
+            return diags->no_memory ? SPACE_NO_MEMORY : SPACE_PROBLEM;
+        harms = harms_of_case(g, c);
+    }
     rule_set signs = g->signs | signs_among(g->rules) | (harms & OVERLAP_RULES);
-    if (is_plain || g->harm)
+    if (is_plain || harms & RIGHT_RESULT_WANTED)
         signs |= RIGHT_RESULT_WANTED;
     const enum space_problem problem = space_new(s, case_index, without, put_back, signs, diags, out);
     if (problem != SPACE_OK)
         return problem;
     struct space *sp = *out;
-    *wanted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) : g->rules | harms;
-    *wanted &= ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
-    if (prepare(g, sp, harms))
+    const rule_set watched_for_harm = harms & OVERLAP_RULES & ~(g->signs | sp->whole->signs);
+    const rule_set counted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) & ~watched_for_harm : g->rules;
+    *wanted = (counted | harms) & ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
+    if (prepare(g, sp, harms & ~counted))
         return SPACE_OK;
     space_free(sp);
     *out = NULL;

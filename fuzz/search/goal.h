@@ -11,14 +11,19 @@
 
 /* All zeros: what THRESHOLD_SEARCH counts. */
 struct goal {
-    rule_set rules;  /* that --find names. They count whatever their severity is */
-    rule_set signs;  /* warnings that count as if the case named them. One of OVERLAP_RULES counts every overlap */
-    bool harm;       /* --find harm: the question of `check` */
-    bool situations; /* it looks for those, and for no rule */
+    rule_set rules;     /* that --find names. They count whatever their severity is */
+    rule_set signs;     /* warnings that count as if the case named them. One of OVERLAP_RULES counts every overlap */
+    bool harm;          /* --find harm: the question of `check` */
+    bool strict;        /* --strict: the harm of strict_rules() counts too */
+    bool merges_states; /* the search keeps no history, so its harm leaves out `linearizable` */
+    bool situations;    /* it looks for those, and for no rule */
 };
 
 /* Adds what one value of --find stands for. A rule of the file may be called `harm`. False: it is unknown. */
 bool goal_add(struct goal *g, const struct model_plan *p, const char *name);
+
+/* The rules that --find names one by one, and that nothing in the case can break. */
+rule_set goal_unbreakable(const struct goal *g, const struct compiled *c);
 
 /* As space_new(). *wanted is what its players are to look for. */
 enum space_problem goal_open(const struct goal *g, const struct scenario *s, uint32_t case_index, uint32_t without,

@@ -26,6 +26,8 @@ bool ordinary_calm(struct player *p, struct culprit *culprit)
     return good;
 }
 
+#define ANY_ODDNESS (3 * RANKS - 1) /* above all that oddness() gives */
+
 /* Lower is better. */
 static uint32_t oddness(const struct space *sp, const struct schedule *s, struct culprit c)
 {
@@ -59,7 +61,7 @@ static bool look_for(const struct player *p, const struct shrink_options *o, uin
     for (uint32_t k = 0; k < p->sp->n_offers; k++) {
         enum rank rank = space_rank(p->sp, p->sp->own + k);
         offers[k / 64] |= (uint64_t)(rank <= odd % RANKS) << k % 64;
-        any |= rank == odd % RANKS;
+        any |= rank == odd % RANKS || odd == ANY_ODDNESS;
     }
     *out = (struct explored){.end = EXPLORE_COMPLETE};
     if (any && look.wanted != 0 && !shrink_is_late(o))
@@ -152,5 +154,32 @@ bool ordinary_split_brain(struct player *p, const struct shrink_options *o, uint
     /* The scenario file of a finding may end at the first violation that the player looks for. */
     p->sp->needs_harm = good && p->found;
     p->wanted = p->sp->needs_harm ? culprit_bit(*culprit) : wanted;
+    return good;
+}
+
+bool stated_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
+                  struct culprit *culprit, ns *at)
+{
+    const rule_set wanted = p->wanted, stated = wanted & stated_rules(&p->sp->c);
+    if (stated == 0 || !(culprit_bit(*culprit) & RULES_MAYBE_ASSUMED))
+        return true;
+    struct shrink_options rough = *o;
+    struct explored better = {.found = false};
+    struct shrunk *z = malloc(sizeof *z);
+    rough.rough = true;
+    bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
+    p->wanted = stated;
+    good = good && player_play(p, &z->schedule);
+    if (good && !p->found)
+        good = look_for(p, o, ANY_ODDNESS, faults > 0 ? 1 : 0, &better) &&
+               (better.found || sample_harm(p, faults, &rough, z, &better));
+    if (good && better.found) {
+        *schedule = better.schedule;
+        *culprit = better.culprit;
+        *at = better.at;
+    } else {
+        p->wanted = wanted;
+    }
+    free(z);
     return good;
 }

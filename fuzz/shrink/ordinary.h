@@ -22,4 +22,10 @@ bool ordinary_split_brain(struct player *p, const struct shrink_options *o, uint
 /* For a case that breaks with no added fault: if that run has a failure, *culprit becomes it. False: no memory. */
 bool ordinary_calm(struct player *p, struct culprit *culprit);
 
+/* A finding from an assumed requirement must not hide one that the user stated. So unless its run breaks one too, a
+ * short search looks for that, with up to so many faults. What it finds takes the finding's place, and the player then
+ * wants only such findings. False: no memory. */
+bool stated_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
+                  struct culprit *culprit, ns *at);
+
 #endif

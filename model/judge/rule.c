@@ -34,6 +34,8 @@ static uint32_t parts_of(const struct roster *p)
 
 static bool applies(const struct rule *row, uint32_t parts) { return row->needs == 0 || (row->needs & parts) != 0; }
 
+bool rule_applies(const struct roster *p, uint32_t rule) { return applies(rule_table[rule], parts_of(p)); }
+
 /* Lists the judged rules and the shared memory in the order in which they hear an event. Returns how many. */
 static uint32_t rows_in_order(const struct roster *p, const struct rule **rows)
 {

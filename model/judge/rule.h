@@ -59,6 +59,7 @@ struct rule {         /* NULL: nothing to do */
 INVARIANT_TABLE(X)
 #undef X
 extern const struct rule *const rule_table[INVARIANTS];
+bool rule_applies(const struct roster *p, uint32_t rule); /* the plan has something that the rule `needs` */
 
 /* The parts of the shared memory listen as rules do. */
 extern const struct rule memory_of_jobs, memory_of_grants, memory_of_votes, memory_of_stores, memory_of_tables,

@@ -51,6 +51,8 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
 void finding_add_words(struct text *t, const struct finding_told *f);
 /* The faults with their windows, what came of the run, and for an error what `run` says of it. */
 void finding_add_details(struct text *t, const struct finding_told *f);
+/* Puts unsearched_text() at the end of the first line, and frees it. */
+void finding_add_unsearched(struct text *said, struct text names);
 /* What to do with its file. path NULL: it went to standard output. */
 void finding_add_next(struct text *t, const struct finding_told *f, const char *path);
 
@@ -71,8 +73,11 @@ void finding_unmake(struct finding_made *m);
 
 /* Makes the file, tells of it, and writes it where it goes. said: the words behind "case NAME: ", or none, and
  * finding_add_words() has them; with --json an object that was begun, to which "finding":{...} is added, with the file
- * in it. Returns STATUS_GOOD, or what went wrong. */
+ * in it. Returns STATUS_GOOD, or what went wrong, or STATUS_UNDONE if the finding counts only as harm and was not compared. */
 int finding_put(const struct finding_told *f, struct text *said);
+
+/* The same for a search: it returns the status of the case. A finding that was not compared leaves 4 for the end. */
+int finding_put_searched(const struct finding_told *f, struct text *said);
 
 /* Whether the rule asks that something gets done in time. */
 bool is_deadline(const struct model_plan *p, uint32_t rule);

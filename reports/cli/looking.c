@@ -333,7 +333,11 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         t->scenario = t->stripped;
         t->case_index = 0;
     }
-    t->goal = (struct goal){.signs = o->look.signs, .harm = o->look.harm, .situations = o->look.reaches};
+    t->goal = (struct goal){.signs = o->look.signs,
+                            .harm = o->look.harm,
+                            .strict = o->strict != STRICT_NOT,
+                            .merges_states = o->look.merges_states,
+                            .situations = o->look.reaches};
     int status = STATUS_GOOD;
     if (o->look.find != 0) {
         struct compiled *c = scenario_compile(t->scenario, t->case_index, front_without(o, t->scenario),
@@ -418,10 +422,31 @@ int target_cases(const struct loaded *l, const struct options *o, bool *which, u
     return STATUS_WRONG;
 }
 
-bool looking_goes_on(const struct options *o, int status)
+int search_cases(struct loaded *l, const struct options *o, bool *which, case_search search, void *context)
 {
-    return status == STATUS_FAILED &&
-           (o->look.keep_going || o->look.shards > 0 || (o->format == FORMAT_JSON && o->output == NULL));
+    const bool goes_on = o->look.keep_going || o->look.shards > 0 || (o->format == FORMAT_JSON && o->output == NULL);
+    struct options each = *o;
+    int worst = STATUS_GOOD;
+    each.look.unsearched = goes_on ? NULL : which;
+    for (uint32_t i = 0; i < TARGETS_MAX && !looking_stopped(); i++) {
+        if (!which[i])
+            continue;
+        which[i] = false;
+        const int status = search(l, i, &each, context);
+        worst = front_worse(worst, status);
+        if (status != STATUS_GOOD && status != STATUS_UNDONE && !(status == STATUS_FAILED && goes_on))
+            break;
+    }
+    return worst;
+}
+
+struct text unsearched_text(const struct target *t, const struct options *o)
+{
+    struct text names = {0};
+    for (uint32_t i = 0; o->look.unsearched != NULL && i < TARGETS_MAX; i++)
+        if (o->look.unsearched[i])
+            SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(t->l->scenario, i));
+    return names;
 }
 
 void looking_add_options(struct text *t, const struct options *o)
@@ -444,6 +469,7 @@ void looking_add_options(struct text *t, const struct options *o)
     for (uint32_t i = 0; i < SITUATION_CELLS; i++)
         if (situation_has(&o->look.reach, i))
             SAY(t, " --reach {}", situation_name(i));
+    SAY(t, "[? --strict]", o->strict != STRICT_NOT);
     if (o->look.rediscover > 0)
         SAY(t, " --rediscover {}", rediscover_name[o->look.rediscover - 1]);
     for (int i = 0; i < ARMS; i++)

@@ -48,6 +48,8 @@ void looking_progress_keep(void);
 
 /* --- one case to search ----------------------------------------------------------------------- */
 
+#define TARGETS_MAX 1024
+
 struct target {
     struct loaded *l;
     const struct scenario *scenario; /* the file's, or the stripped one */
@@ -57,7 +59,8 @@ struct target {
     struct space *sp;
     struct goal goal;
     uint64_t wanted;
-    bool is_resumed; /* an earlier command played a part of the search, so the space has not seen those runs */
+    const uint8_t *ran; /* the plan's `ran`, after the runs of its search. NULL: they have not noted it */
+    bool is_resumed;    /* an earlier command played a part of the search, so the space has not seen those runs */
     uint32_t without, put_back; /* gates, as the command line turns them */
     uint32_t own_faults;        /* of the file, before they were stripped */
 };
@@ -76,8 +79,11 @@ void target_close(struct target *t);
 int target_cases(const struct loaded *l, const struct options *o, bool *which, uint32_t n);
 /* The case as the user's file has it, also under --rediscover. The caller frees it. NULL: no memory. */
 struct compiled *target_as_written(const struct target *t);
-/* On to the next case behind one that is broken: where that is not the one file that there is room for. */
-bool looking_goes_on(const struct options *o, int status);
+/* Searches those cases in turn, and returns the worst status. It stops at a finding if only one file can be written. */
+typedef int (*case_search)(struct loaded *l, uint32_t case_index, const struct options *o, void *context);
+int search_cases(struct loaded *l, const struct options *o, bool *which, case_search search, void *context);
+/* The names of the cases that a finding in this one leaves unsearched. */
+struct text unsearched_text(const struct target *t, const struct options *o);
 
 /* Whether target_cases() has any to name. */
 bool target_any_holds(const struct loaded *l, const struct options *o);
@@ -104,6 +110,11 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
 int looking_tell(const struct options *o, struct text *t);
 void looking_tell_aside(const struct options *o);
 int looking_tell_all(const struct options *o);
+/* What the command exits with, unless something has failed it: 1 wins over 4. */
+void looking_leave_status(enum status status);
+int looking_exit_status(int status);
+/* A file that looking_tell_all() writes, unless another result has been written by then. */
+void write_result_file_last(const char *text, size_t length);
 /* Complains of an --output that could not be written, before anything is searched. */
 int looking_check_output(const struct options *o);
 /* To standard output, or whole or not at all to the file of -o; if that fails, to standard output, unless JSON has it
@@ -147,6 +158,7 @@ void looking_add_seen(struct text *t, const struct target *target, const struct 
 void looking_add_first_limits(struct text *t, const struct target *target, struct text more);
 /* The lines that say which faults a search could add, and what it leaves out. The short answer gets them too. */
 void looking_add_limits(struct text *t, const struct target *target);
+bool looking_left_unjudged(const struct target *target); /* a line of the user's, or a rule that --find names */
 void looking_json_limits(struct text *t, const struct target *target);
 
 struct text bounds_text(struct space_bounds b); /* "14 possible faults of up to 1m" */

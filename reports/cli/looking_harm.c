@@ -9,6 +9,7 @@
 #include "reports/cli/finding.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/result_words.h"
 
 #define SECOND_SHARE 64          /* the second search gets this part of the first one's events, */
 #define SECOND_STEPS_LEAST 50000 /* and at least so many */
@@ -75,6 +76,7 @@ int search_for_harm(struct harm_search *h, const struct target *first, const str
     struct options how = *o;
     how.look.find = how.look.signs = 0;
     how.look.harm = true;
+    how.look.merges_states |= !(h->rules >> INV_LINEARIZABLE & 1) || first->wanted >> INV_LINEARIZABLE & 1;
     const int status = target_open(&h->target, first->l, (uint32_t)scenario_case_find(first->l->scenario, first->name),
                                    &how);
     if (status != STATUS_GOOD)
@@ -108,11 +110,32 @@ static rule_set uncertain_rules(const struct space *sp)
     return rules_excused_by(WITH_ONLY_RESULT) | (space_cuts_runs(sp) ? judged_at_end : 0);
 }
 
+/* No search judges a line that is about the file's own run, so --strict plays that run. Empty: all are true. */
+static struct text false_line_words(const struct target *target)
+{
+    struct run *r = run_case(target->sp->whole, NULL);
+    struct text words = {.failed = r == NULL};
+    if (r != NULL && r->n_misses > 0)
+        SAY(&words, "line {} is false in the file's own run; `fencepost run` shows why",
+            r->c->expectations[r->misses[0].expectation].line);
+    run_free(r);
+    return words;
+}
+
 struct uncounted looking_seen(const struct target *target, const struct options *o, uint32_t faults, uint64_t steps)
 {
     const struct space *sp = target->sp;
     if (o->look.reaches)
         return (struct uncounted){SEVERITY_NONE, {0}};
+    if (target->goal.strict && !front_changes(o) && target->stripped == NULL) {
+        const struct uncounted line = {SEVERITY_NONE, false_line_words(target)};
+        if (line.words.n > 0 || line.words.failed) {
+            looking_leave_status(STATUS_FAILED);
+            return line;
+        }
+    }
+    if (target->goal.strict && looking_left_unjudged(target))
+        looking_leave_status(STATUS_UNDONE);
     const rule_set uncounted = threshold_rules(&sp->c, THRESHOLD_HARM) & ~target->wanted & ~sp->c.model.hidden_rules;
     const rule_set unwatched = o->look.find == 0 || target->is_resumed ? uncounted : 0;
     const rule_set suspected = sp->seen & uncounted;
@@ -136,6 +159,11 @@ struct uncounted looking_seen(const struct target *target, const struct options 
         seen.severity = SEVERITY_HARM;
         SAY(&seen.words, "harm: in some runs, {}. This search does not count that; `--find harm` does",
             broken_words(sp, harms));
+    } else if (others & SEEN_NOT_COMPARED) {
+        seen.severity = SEVERITY_NOT_COMPARED;
+        SAY(&seen.words, "not compared: some runs break a rule or repeat work; {}", WHY_NOT_COMPARED);
+        if (target->goal.harm || target->goal.strict)
+            looking_leave_status(STATUS_UNDONE);
     } else if (others & WHOLE_WORK_WANTED & ~target->wanted) {
         seen.severity = SEVERITY_HALF_DONE;
         SAY(&seen.words, "some runs leave work half done. This search does not count that; `--find whole-work` does");

@@ -10,9 +10,10 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
+#define UNJUDGED (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED)
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
-     1U << CAVEAT_LOG_IN_FLIGHT)
+     1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | UNJUDGED)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -23,19 +24,48 @@ struct text bounds_text(struct space_bounds b)
     return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
 }
 
+/* c: the case as it is written, which has the same steps and rules as the one that was searched. */
+static void add_unjudged(struct arena *arena, struct caveats *all, const struct target *target,
+                         const struct compiled *c)
+{
+    const struct space *sp = target->sp;
+    for (rule_set left = goal_unbreakable(&target->goal, c); left != 0; left &= left - 1)
+        caveats_add(arena, all, (struct caveat){CAVEAT_CANNOT_BREAK, .name = judged_rule_name(c, lowest_bit(left))});
+    if (target->ran != NULL && ran_mishaps(&c->model) == ran_mishaps(&sp->c.model))
+        for (uint32_t line = 0;
+             (line = next_unjudged_line(&c->model, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
+            caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line});
+    const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;
+    if (scope != NULL && scope->has_places && scope->workers > RESULT_WORKERS_MAX)
+        caveats_add(arena, all, (struct caveat){CAVEAT_NOT_COMPARED, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
+}
+
 /* Its runs do not note which lines they have excused, so these are all that a fault can excuse. */
 static struct caveats caveats_of(struct text *t, struct arena *arena, const struct target *target)
 {
     struct caveats all = {0};
     struct compiled *c = target_as_written(target);
-    if (c != NULL)
+    if (c != NULL) {
         caveats_add_case(arena, &all, c);
+        add_unjudged(arena, &all, target, c);
+    }
     for (uint32_t i = 0; c != NULL && i < c->model.n_own_lines; i++)
         caveats_add_excused(arena, &all, &c->model.own_lines[i]);
     caveats_add_untried(arena, &all, target->sp, c);
     t->failed |= c == NULL || arena->failed;
     compiled_free(c);
     return arena->failed ? (struct caveats){0} : all;
+}
+
+bool looking_left_unjudged(const struct target *target)
+{
+    struct arena arena = {0};
+    struct text memory = {0};
+    const struct caveats all = caveats_of(&memory, &arena, target);
+    const bool asks_for_result = target->goal.harm || target->goal.rules & RULES_OF_RESULTS;
+    const uint32_t n = caveats_count(&all, asks_for_result ? UNJUDGED | 1U << CAVEAT_NOT_COMPARED : UNJUDGED);
+    arena_free(&arena);
+    return n > 0 || memory.failed;
 }
 
 void looking_add_first_limits(struct text *t, const struct target *target, struct text more)

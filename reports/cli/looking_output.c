@@ -142,10 +142,38 @@ void looking_tell_aside(const struct options *o)
     (void)front_put_complaint(&told);
 }
 
+static enum status left_status;
+static struct text last_file;
+
+void looking_leave_status(enum status status)
+{
+    if (left_status != STATUS_FAILED)
+        left_status = status;
+}
+
+int looking_exit_status(int status)
+{
+    const int left = (int)left_status;
+    left_status = STATUS_GOOD;
+    return status == STATUS_GOOD ? left : status;
+}
+
+void write_result_file_last(const char *text, size_t length)
+{
+    if (last_file.n == 0)
+        text_bytes(&last_file, text, length);
+}
+
 int looking_tell_all(const struct options *o)
 {
+    int status = last_file.failed ? front_no_memory() : STATUS_GOOD;
+    if (last_file.n > 0 && !last_file.failed) {
+        looking_tell_aside(o);
+        status = write_result_file(o, last_file.bytes, last_file.n);
+    }
+    text_free(&last_file);
     take_answer(o);
-    int status = front_put(&told);
+    status = front_worse(status, front_put(&told));
     text_free(&told);
     return status;
 }
@@ -157,6 +185,7 @@ int write_result_file(const struct options *o, const char *text, size_t length)
     struct text t = {0};
     int status = STATUS_GOOD;
     text_bytes(&t, text, length);
+    text_free(&last_file);
     int error = o->output == NULL || t.failed ? 0 : write_output(o->output, &t);
     if (error != 0) {
         front_complain("%s: %s%s", o->output, strerror(error),

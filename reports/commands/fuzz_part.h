@@ -74,8 +74,8 @@ int fuzz_state_note_own(struct looked *k);
 
 /* --- parts of a search (fuzz_shards.c) ---------------------------------------------------------------- */
 
-/* Searches a case, and adds what it has to all. */
-int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struct shards *all);
+/* Searches a case, and adds what it has to `all`, a struct shards. */
+int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, void *all);
 int fuzz_shards_put(const struct options *o, const struct shards *all);
 /* --merge. */
 int fuzz_merge(const struct options *o);

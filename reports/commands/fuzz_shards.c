@@ -57,7 +57,7 @@ static int answer_limits(const struct looked *k, bool has_findings)
     return status;
 }
 
-int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struct shards *all)
+int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, void *all)
 {
     struct looked k = {.o = o};
     struct shard r = {0};
@@ -81,6 +81,7 @@ int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struc
             result = shard_begin(&r, k.search, scenario_title(k.target.scenario), scenario, o->look.schedules);
         if (result == SHARD_OK)
             result = shard_play(&r, k.search, looking_stopped, &k.end);
+        k.target.ran = k.search->covered.ran;
         const bool has_findings = r.n_findings > 0;
         if (result == SHARD_OK)
             result = shards_add(all, &r);

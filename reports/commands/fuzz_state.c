@@ -80,6 +80,7 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
     } else if (made.text != NULL && (!k->o->look.keep_going || k->o->verbose || k->o->format == FORMAT_JSON)) {
         answer_follows_finding(); /* with --keep-going, the short answer names all findings in its verdicts */
         finding_add_words(&said, &made.of);
+        finding_add_unsearched(&said, unsearched_text(&k->target, k->o));
         finding_add_details(&said, &made.of);
         SAY(&said, "  saved as {:shown}\n", k->keep->path);
         if (!k->o->verbose)

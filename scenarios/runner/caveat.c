@@ -17,6 +17,9 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_ANY_MEMBER] = {"any-member",
                            "{what} for each member of its group (one is enough there; for all, use `for`)", DOUBTS},
     [CAVEAT_LOSS_LIMIT] = {"loss-limit", "the loss of more nodes than in {what}", DOUBTS},
+    [CAVEAT_CANNOT_BREAK] = {"cannot-break", "{what}, which nothing in this file can break", DOUBTS},
+    [CAVEAT_NEVER_JUDGED] = {"never-judged", "{what}, which no run put to the test", DOUBTS},
+    [CAVEAT_NOT_COMPARED] = {"not-compared", "{what}, as the results of over five workers are not compared", DOUBTS},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =

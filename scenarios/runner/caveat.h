@@ -20,6 +20,9 @@ enum caveat_kind {
     CAVEAT_LOG_IN_FLIGHT,
     CAVEAT_ANY_MEMBER, /* an `at end` line about the event of a group, which a reader may take to mean all members */
     CAVEAT_LOSS_LIMIT,
+    CAVEAT_CANNOT_BREAK, /* a rule that --find names */
+    CAVEAT_NEVER_JUDGED,
+    CAVEAT_NOT_COMPARED,
     CAVEAT_KINDS
 };
 

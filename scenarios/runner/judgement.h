@@ -18,6 +18,9 @@ enum { RULE_ERROR = 62, RULE_ALWAYS = 63 };
 #define ERRORS_WANTED RULE_BIT(RULE_ERROR)
 #define RULES_OF_FILE (RULE_BIT(RULES) - RULE_BIT(INVARIANTS))
 
+/* The file need not have asked for these. For no-stale-write, it is the lock of a write that may be assumed. */
+#define RULES_MAYBE_ASSUMED (RULES_OF_RESULTS | RULE_BIT(INV_NO_LOST_UPDATE) | RULE_BIT(INV_NO_STALE_WRITE))
+
 /* Plays the case, and gives the run its whole judgement. That may take further runs, to compare its result. Every run
  * that a view shows comes from here. NULL: no memory. */
 struct run *run_judged(const struct compiled *c, const struct run_options *options);
