@@ -249,7 +249,8 @@ static inline ns space_written_end(const struct space *sp)
 ns space_longest_fault(const struct space *sp);
 /* The user's rules that this run without faults breaks because it went on past `end`. They need the file's own end. */
 rule_set rules_tied_to_end(const struct run *calm, ns end);
-/* Gives the space a later end and SETTLES_ALL, unless a rule is tied to the file's own. False: no memory. */
+/* Gives the space a later end and SETTLES_ALL. Rules that are tied to the file's own end keep that. False: no
+ * memory. */
 bool space_settle_all(struct space *sp);
 
 /* Whether the culprit of the player's last run is gone once that run has settled. */

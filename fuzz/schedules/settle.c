@@ -8,6 +8,7 @@
  * lasts, and the menu stays the same, so stored schedules keep their meaning.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/player.h"
@@ -94,14 +95,32 @@ void settler_free(struct settler *s)
     free(s);
 }
 
+/* False: no memory. */
+static bool keep_written_end(struct space *sp, const struct settler *s)
+{
+    const struct run *calm = s->player->run;
+    sp->c.model.tied_end = space_written_end(sp);
+    sp->c.model.tied_rules = s->tied & ~ALWAYS_WANTED;
+    if (!(s->tied & ALWAYS_WANTED))
+        return true;
+    struct expectation *all = arena_alloc(&sp->arena, sp->c.n_expectations * sizeof *all);
+    if (all == NULL)
+        return false;
+    sp->c.expectations = memcpy(all, sp->c.expectations, sp->c.n_expectations * sizeof *all);
+    for (uint32_t i = 0; i < calm->n_misses; i++)
+        all[calm->misses[i].expectation].is_tied = calm->misses[i].at > sp->c.model.tied_end;
+    return true;
+}
+
 bool space_settle_all(struct space *sp)
 {
     if (!space_cuts_runs(sp))
         return true;
     struct player *p = player_new(sp, 0);
     const struct settler *s = p == NULL ? NULL : settler_of(p);
-    const bool good = s != NULL && !p->failed;
-    if (good && s->tied == 0) {
+    bool good = s != NULL && !p->failed;
+    if (good && s->tied != UINT64_MAX) {
+        good = keep_written_end(sp, s);
         const uint64_t steps = sp->sample_steps + 2 * s->player->run->events;
         sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
         sp->settling = SETTLES_ALL;

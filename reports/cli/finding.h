@@ -73,7 +73,8 @@ void finding_unmake(struct finding_made *m);
 
 /* Makes the file, tells of it, and writes it where it goes. said: the words behind "case NAME: ", or none, and
  * finding_add_words() has them; with --json an object that was begun, to which "finding":{...} is added, with the file
- * in it. Returns STATUS_GOOD, or what went wrong, or STATUS_UNDONE if the finding counts only as harm and was not compared. */
+ * in it. Returns STATUS_GOOD, or what went wrong, or STATUS_UNDONE if the finding counts only as harm and was not
+ * compared. */
 int finding_put(const struct finding_told *f, struct text *said);
 
 /* The same for a search: it returns the status of the case. A finding that was not compared leaves 4 for the end. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "scenarios/tests/played.h"
 
+#include "scenarios/runner/judgement.h"
 #include "sim/tests/test.h"
 
 #include <string.h>
@@ -62,7 +63,7 @@ struct played_case played(const char *text, const char *case_name, uint32_t with
         return p;
     }
     const struct run_options options = {.plain = without == 0};
-    p.run = run_case(p.compiled, &options);
+    p.run = run_judged(p.compiled, &options);
     CHECK(p.run != NULL);
     return p;
 }
