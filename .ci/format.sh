@@ -1,3 +1,3 @@
 #!/bin/sh
 # make format: lays out all C files.
-find fencepost.c sim model scenarios fuzz reports -name '*.[ch]' ! -path '*/peers/*' -exec clang-format -i {} +
+find fencepost.c sim model scenarios fuzz reports -name '*.[ch]' ! -path '*/peers/*' ! -path '*/released/*' -exec clang-format -i {} +

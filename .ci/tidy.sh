@@ -28,7 +28,7 @@ for name in *; do
     esac
 done
 
-sources=$(find sim model scenarios fuzz reports fencepost.c -name '*.[ch]' ! -path '*/peers/*' 2>/dev/null | LC_ALL=C sort)
+sources=$(find sim model scenarios fuzz reports fencepost.c -name '*.[ch]' ! -path '*/peers/*' ! -path '*/released/*' 2>/dev/null | LC_ALL=C sort)
 
 # --- rooms ------------------------------------------------------------------------------
 

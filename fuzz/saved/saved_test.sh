@@ -120,6 +120,26 @@ is_there until/fenced.at-end.fence.old
 check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
 says 'before w1 writes ledger: pause w1 for 12s'
 
+take fa435d09
+check "findings of fa435d09 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+says "after 153 schedules; $all"
+set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
+check "an unfinished search of fa435d09 keeps its counts" 0 "$@" -n 1
+says '"schedules":64,'
+check "it goes on" 0 "$@" -n 200
+says '"schedules":200,'
+set -- disks.fence --case open --find harm
+check "a search of fa435d09 for harm keeps its finding" 1 fuzz "$@" -j 1 -n 1 -k --state harm
+says 'after 35 schedules; 1 finding in harm: no-stale-write by w1'
+for file in findings/*.fence harm/*.fence; do same "$file" "$released/$file"; done
+check "its shard names the same fault of a disk" 0 shrink "$@" disks-2.shard --as-is
+says 'after w1 acquires leader: hang-disk w1 for 23.26s'
+check "that shard, made again" 1 fuzz "$@" -j 1 -n 600 --shard 2/2 -o again.shard
+for file in disks-2.shard again.shard; do
+    check "$file merges with the first shard of fa435d09" 1 fuzz --merge disks-1.shard $file
+    says 'range 0 600'
+done
+
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed_lines '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
 

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * fencepost.h - runs your own node, in C or C++, inside the simulator.
+ *
+ *     cc my_node.c $(pkg-config --cflags --libs fencepost) -o my-sim
+ *     ./my-sim fuzz cluster.fence --find split-brain
+ *
+ * You define fencepost_setup(). The library supplies main(), with the commands of `fencepost`.
+ *
+ *  1. All nodes share one process. Keep the state of a node behind the pointer that `start` returns.
+ *  2. Use no real clock, file, socket, thread or random number, and print with fencepost_log().
+ *  3. A callback takes no time. What it asks for happens afterwards, in the order of its calls, and a fault can come
+ *     between any two of them.
+ *
+ * Times are nanoseconds. Nodes count from 0. Bytes that you pass are copied. Bytes that you get are aligned for any
+ * type, and valid until the callback returns. Later versions only add functions, and members at the end of the struct.
+ */
+#ifndef FENCEPOST_H
+#define FENCEPOST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+#define FENCEPOST_API_VERSION 1
+#define FENCEPOST_MS INT64_C(1000000)
+
+/* --- setup ------------------------------------------------------------------------------------------- */
+
+/* The library owns this struct, and fills it with zeros. Only `start` and `stop` are always needed. */
+struct fencepost_node {
+    /* At first, and after each crash. `disk` has what was synced. Returns the state of the node. */
+    void *(*start)(int me, int nodes, const void *disk, size_t size);
+    /* Frees the state, at a crash and at the end of a run. Here the calls below have no effect. */
+    void (*stop)(void *state);
+    void (*message)(void *state, int from, int kind, const void *bytes, size_t size);
+    void (*timer)(void *state, int timer);
+    void (*synced)(void *state);  /* once for each fencepost_disk_sync_async(), in their order */
+    void (*resumed)(void *state); /* optional: the steps after a fencepost_yield() have ended */
+    /* True: an old leader may overlap with one of a higher term, as in Raft. False: two leaders are a failure. */
+    bool has_terms;
+};
+
+/* You define this. It is called once, and only it may call the fencepost_declare functions. */
+void fencepost_setup(struct fencepost_node *node);
+
+/* Names have small letters, digits and hyphens. A kind of message is a number from 0 to 63. */
+void fencepost_declare_message(int kind, const char *name);
+/* Traces show this signed integer of 1, 2, 4 or 8 bytes with each such message. A kind has up to 4 fields. */
+void fencepost_declare_field(int kind, const char *name, size_t offset, size_t size);
+/* For fencepost_show(). Up to 32. */
+void fencepost_declare_variable(const char *name);
+/* A timeout or a lease of your protocol, which tells the fuzzer how long its faults should be. For a fixed one, pass
+ * the same time twice. Declare 1 to 8. */
+void fencepost_declare_timeout(int64_t least, int64_t most);
+
+/* --- network, time and disk -------------------------------------------------------------------------- */
+
+/* A datagram of up to 1 MiB. It may be lost, late or duplicated. Set all of its bytes, also any padding. */
+void fencepost_send(int to, int kind, const void *bytes, size_t size);
+
+/* Timers are numbered from 0 to 31, run on the monotonic clock, and fire once. Setting one again replaces it. */
+void fencepost_set_timer(int timer, int64_t after);
+void fencepost_cancel_timer(int timer);
+
+int64_t fencepost_monotonic(void); /* it stops while the machine is suspended */
+int64_t fencepost_boottime(void);  /* it does not */
+int64_t fencepost_wall(void);      /* it can step forward and back. All three can drift */
+
+/* A time from a range that fencepost_declare_timeout() got. The fuzzer varies it. */
+int64_t fencepost_random_time(int64_t least, int64_t most);
+/* For ids: it differs between nodes, calls and restarts. The fuzzer does not vary it. */
+uint64_t fencepost_random(void);
+
+/* The disk is one file of up to 16 MiB. A crash loses the writes that no finished sync has covered. */
+void fencepost_disk_write(size_t offset, const void *bytes, size_t size);
+void fencepost_disk_sync(void);       /* like fsync(): what you ask for next waits for it */
+void fencepost_disk_sync_async(void); /* the node goes on, and gets `synced` later */
+
+/* --- what the rules judge ---------------------------------------------------------------------------- */
+
+/* The node leads until it resigns or crashes. Without `has_terms`, pass 0. */
+void fencepost_lead(int64_t term);
+/* The same under a lease: it also ends after this time on the boottime clock, even in a paused node. */
+void fencepost_lead_for(int64_t term, int64_t lease);
+void fencepost_resign(void);
+/* The rule `agreement` breaks if two decisions for one index differ. */
+void fencepost_decide(int64_t index, int64_t value);
+
+/* --- the scenario and its reader --------------------------------------------------------------------- */
+
+/* Ends the scenario's step `native as NAME` with this value, so that its next steps can write to a fenced store. The
+ * node waits until the scenario's loop comes back to `native`. */
+void fencepost_yield(int64_t value);
+/* The number or duration in the scenario's variable my.NAME. If it holds none, returns `otherwise`. */
+int64_t fencepost_get(const char *name, int64_t otherwise);
+/* Sets my.NAME. Explanations show these variables, and they guide the fuzzer: show terms, roles and indexes. */
+void fencepost_show(const char *name, int64_t value);
+/* Adds a line to the trace. It is cut at 255 bytes. */
+#ifdef __GNUC__
+__attribute__((format(printf, 1, 2)))
+#endif
+void fencepost_log(const char *format, ...);
+
+#ifdef __cplusplus
+}
+#endif
+#endif

@@ -1,0 +1,34 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# A released node in C links with today's library, with its own header or today's, and its runs stay the same.
+. sim/tests/outside.sh
+# shellcheck source=model/native/tests/building.sh
+. "$tree/model/native/tests/building.sh"
+released=$tree/fuzz/tests/released/fa435d09/native
+
+for headers in "$released" "$tree/model/native"; do
+    build "${CC:-cc}" -Wall -Wextra -Werror -I"$headers" "$released/election.c"
+    check "the election of fa435d09 has the same runs" 0 run --json "$released/election.fence"
+    says '"digest":"d1:0cac7e26c891a0ac"'
+    says '"digest":"d1:8c28fb6652d4b6d4"'
+    check "its finding replays" 0 run --json "$released/found.fence"
+    says '"digest":"d1:f278ab69823c19dc"'
+    says '"severity":"harm"'
+done
+
+cp -R "$released/saved" "$released/election.fence" .
+check "its saved search keeps its finding" 1 fuzz election.fence --case today --find split-brain -j 1 -n 1 -k --state saved
+says 'after 199 schedules; 1 finding in saved: one-leader-per-term by n2'
+
+# The election does not call every function. C refuses a second declaration with another type.
+grep -E '^[a-z].* fencepost_[a-z_]+\(' "$released/fencepost.h" >declarations
+{
+    echo '#include <fencepost.h>'
+    echo 'void (*functions[])(void) = {'
+    sed 's/^[^(]* \(fencepost_[a-z_]*\)(.*/(void (*)(void))\1,/' declarations
+    echo '};'
+    cat declarations
+} >functions.c
+build "${CC:-cc}" functions.c "$released/election.c"
+conclude
