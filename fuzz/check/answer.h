@@ -41,7 +41,7 @@ struct requirement {
     enum requirement_topic topic;
     enum requirement_state state;
     uint64_t wanted;      /* its bit, as in player.h */
-    const char *rule;     /* as a cell names it */
+    const char *rule;     /* its name */
     const char *name;     /* of the lock, queue, server, store, table or side effect; NULL: none, or several */
     const char *sentence; /* of real programs; else NULL */
     uint32_t line;        /* that states it; else 0 */

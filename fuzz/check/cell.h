@@ -172,7 +172,7 @@ struct cell_writes {
 struct check_cell {
     enum finding_kind kind;
     enum open_because why;
-    char rule[72];          /* that broke */
+    rule_set rule_bit;      /* of the one rule that it reports; 0: none */
     uint32_t faults;        /* that it took */
     uint64_t harmless_runs; /* each stands for an interval of lengths or of starts */
     bool said;              /* `may` lines choose the faults */

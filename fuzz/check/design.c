@@ -198,8 +198,7 @@ static void choose_findings(const struct check_cell *cell, uint64_t harms, uint6
     for (uint32_t i = 0; i < out->r->n_violations; i++) {
         const struct run_finding *f = &out->r->judgement.finding[i];
         if (f->severity == SEVERITY_HARM) {
-            if (harms >> f->rule & 1 &&
-                (out->harm == NONE32 || strcmp(judged_rule_name(out->c, f->rule), cell->rule) == 0))
+            if (harms >> f->rule & 1 && (out->harm == NONE32 || RULE_BIT(f->rule) == cell->rule_bit))
                 out->harm = i;
         } else if ((lesser | harms) >> f->rule & 1 && (out->lesser == NONE32 || f->severity == SEVERITY_HALF_DONE)) {
             out->lesser = i;

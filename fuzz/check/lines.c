@@ -43,7 +43,7 @@ static void keep_latest(struct sweeping *w)
     (void)window_of(w);
     take_lines(w, &w->x.schedule);
     w->cell = cell;
-    if (late.n_lines == late.n_timing + 1 && strcmp(culprit_name(w->sp, w->x.culprit), cell->rule) == 0)
+    if (late.n_lines == late.n_timing + 1 && reported_rule_bit(w->x.culprit) == cell->rule_bit)
         memcpy(cell->by_line.latest, late.line[late.n_timing], sizeof cell->by_line.latest);
 }
 

@@ -212,7 +212,7 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
         /* A replay knows no excuse for a fault that never ends. So only the search can say that it loses a job,
          * or breaks a rule of the file. */
         const char *name = rule_of(&x.c->model, rule)->name;
-        bool counts = (rule < INVARIANTS && rule != INV_NO_LOST_JOB) || strcmp(name, cell->rule) == 0 ||
+        bool counts = (rule < INVARIANTS && rule != INV_NO_LOST_JOB) || RULE_BIT(rule) == cell->rule_bit ||
                       (strcmp(name, END_RULE) == 0 && all_faults_have_ended(&x));
         if ((x.harms >> rule & 1 && counts && cell->kind == CELL_HARM) ||
             (rule == INV_WHOLE_WORK && cell->kind == CELL_HALF_DONE))

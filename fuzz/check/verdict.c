@@ -2,9 +2,6 @@
  *
  * verdict.c - the verdict on a design, from its cells and its requirements. Words, JSON and the exit status read it.
  */
-#include <stdio.h>
-#include <string.h>
-
 #include "fuzz/check/check.h"
 
 static enum finding_kind worst_before(const struct design *d, enum row end)
@@ -29,7 +26,7 @@ enum finding_kind design_worst_single(const struct design *d)
 bool design_has_error(const struct design *d)
 {
     const struct check_cell *plain = &d->cell[ROW_NONE];
-    return plain->kind == CELL_HARM && plain->n_lines == 0 && strcmp(plain->rule, "error") == 0;
+    return plain->kind == CELL_HARM && plain->n_lines == 0 && plain->rule_bit == ERRORS_WANTED;
 }
 
 enum row design_worst_row(const struct design *d)
@@ -80,7 +77,8 @@ struct design_verdict design_verdict(const struct design *d, enum strictness str
     struct design_verdict v = {.row = row, .cell = d->cell[row]};
     if (r != NULL && (r->example->kind == v.cell.kind || r->example->kind == CELL_HARM) && !design_has_error(d)) {
         v = (struct design_verdict){.row = r->row, .cell = *r->example, .broken = r};
-        (void)snprintf(v.cell.rule, sizeof v.cell.rule, "%s", r->rule);
+        if (!v.cell.sample.is_real)
+            v.cell.rule_bit = r->wanted;
     }
     v.fails = cell_fails(strict, &v.cell);
     v.kind = kind_of(d, &v);

@@ -7,7 +7,6 @@
  */
 #include "fuzz/coverage/outcome_coverage.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -79,10 +78,12 @@ static void mark_harm(struct covered_outcome *one, const struct cell_run *x, enu
     one->row = row;
     one->faults = *faults;
     one->faults.kind = cell_run_kind(x);
-    (void)snprintf(one->faults.rule, sizeof one->faults.rule, "%s",
-                   x->always_false    ? "always"
-                   : broken == NONE32 ? "error"
-                                      : rule_of(&x->c->model, x->r->violation[broken].invariant)->name);
+    if (x->always_false)
+        one->faults.rule_bit = ALWAYS_WANTED;
+    else if (broken == NONE32)
+        one->faults.rule_bit = ERRORS_WANTED;
+    else
+        one->faults.rule_bit = RULE_BIT(x->r->violation[broken].invariant);
 }
 
 static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,

@@ -6,13 +6,17 @@
 
 #include <stdlib.h>
 
-/* The table has its words by rule. */
-static const char *rule_of_cell(const struct real_promise *p)
-{
-    if (p->harm == HARM_LOST_UPDATE)
-        return invariant_table[INV_NO_LOST_UPDATE].name;
-    return p->harm == HARM_WRONG_RESULT ? invariant_table[INV_RIGHT_RESULT].name : p->rule;
-}
+/* The table has its words by the rules of models. */
+static const enum invariant nearest_rule[] = {
+    [HARM_STALL] = INV_NO_LOCK_FOREVER,
+    [HARM_TWO_PRIMARIES] = INV_SINGLE_PRIMARY,
+    [HARM_TWO_LEADERS] = INV_ONE_LEADER_PER_TERM,
+    [HARM_TWO_HOLDERS] = INV_SINGLE_HOLDER,
+    [HARM_TWICE] = INV_EFFECT_ONCE,
+    [HARM_LOST_JOB] = INV_NO_LOST_JOB,
+    [HARM_LOST_UPDATE] = INV_NO_LOST_UPDATE,
+    [HARM_WRONG_RESULT] = INV_RIGHT_RESULT,
+};
 
 static void fill_example(struct real_finding *f, const struct check_cell *of_row)
 {
@@ -21,7 +25,7 @@ static void fill_example(struct real_finding *f, const struct check_cell *of_row
     f->cell = *of_row;
     f->cell.kind = CELL_HARM;
     f->cell.lengths.all = f->cell.lengths.window = window;
-    (void)append_text(f->cell.rule, sizeof f->cell.rule, 0, rule_of_cell(&plan->rules->promise[f->promise]));
+    f->cell.rule_bit = RULE_BIT(nearest_rule[plan->rules->promise[f->promise].harm]);
     for (uint32_t i = 0; i < plan->n_faults && i < CELL_LINES; i++)
         (void)append_text(f->cell.line[f->cell.n_lines++], CELL_LINE_BYTES, 0, plan->fault[i].written);
 }

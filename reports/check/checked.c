@@ -69,64 +69,68 @@ const char *checked_row_title(const struct checked *k, enum row row)
 
 /* The last row is for a rule of the file. */
 static const struct harm_words {
-    const char *rule, *word, *harm, *does;
+    uint32_t rule;
+    const char *word, *harm, *does;
 } harm_words[] = {
-    {"no-stale-write", "STALE", "stale write", "let an old holder overwrite newer data"},
-    {"no-lost-update", "LOST", "lost update", "lose an update"},
-    {"no-lost-ack", "LOST", "lost write", "lose a write that was acknowledged"},
-    {"no-lost-job", "LOST", "lost job", "lose a job"},
-    {"owner-completes", "STALE", "job ended without a claim", "let somebody end a job without a current claim"},
-    {"final-stays-final", "STALE", "finished job changes", "change a job that was finished"},
-    {"effect-once", "TWICE", "repeated effect", "repeat a side effect"},
-    {"no-lock-forever", "STUCK", "stuck lock", "leave a lock taken for ever"},
-    {"token-order", "OLD TOKEN", "old token", "give out an old token again, so that the store cannot tell who is late"},
-    {"single-grant", "TWO HOLDERS", "two holders", "give the lock to two at once"},
-    {"no-early-regrant", "BROKEN", "early regrant", "give the lock to another before the holder's lease is over"},
-    {"single-holder", "TWO HOLDERS", "two holders", "make two believe that they hold the lock"},
-    {"single-actor", "TWO HOLDERS", "two holders", "let two work under the lock at once"},
-    {"single-primary", "TWO PRIMARIES", "two primaries", "let two primaries confirm writes"},
-    {"one-leader-per-term", "TWO LEADERS", "two leaders in a term", "make two leaders in one term"},
-    {"agreement", "DISAGREE", "two decisions differ", "lead to two different decisions"},
-    {"assertion", "BROKEN", "false `expect` step", "make an `expect` step false"},
-    {"owner-releases", "BROKEN", "wrong release", "let an old holder release another's lock"},
-    {"owner-extends", "BROKEN", "wrong renewal", "let an old holder renew a lease that another holds"},
-    {"right-result", "WRONG", "wrong result", "lead to a wrong result"},
-    {"whole-work", "HALF DONE", "half-done work", "leave work half done"},
-    {"always", "BROKEN", "false `always` line", "make an `always` line false"},
-    {"error", "ERROR", "error", "stop a program with an error"},
-    {NULL, "BROKEN", NULL, NULL},
+    {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old holder overwrite newer data"},
+    {INV_NO_LOST_UPDATE, "LOST", "lost update", "lose an update"},
+    {INV_NO_LOST_ACK, "LOST", "lost write", "lose a write that was acknowledged"},
+    {INV_NO_LOST_JOB, "LOST", "lost job", "lose a job"},
+    {INV_OWNER_COMPLETES, "STALE", "job ended without a claim", "let somebody end a job without a current claim"},
+    {INV_FINAL_STAYS_FINAL, "STALE", "finished job changes", "change a job that was finished"},
+    {INV_EFFECT_ONCE, "TWICE", "repeated effect", "repeat a side effect"},
+    {INV_NO_LOCK_FOREVER, "STUCK", "stuck lock", "leave a lock taken for ever"},
+    {INV_TOKEN_ORDER, "OLD TOKEN", "old token",
+     "give out an old token again, so that the store cannot tell who is late"},
+    {INV_SINGLE_GRANT, "TWO HOLDERS", "two holders", "give the lock to two at once"},
+    {INV_NO_EARLY_REGRANT, "BROKEN", "early regrant", "give the lock to another before the holder's lease is over"},
+    {INV_SINGLE_HOLDER, "TWO HOLDERS", "two holders", "make two believe that they hold the lock"},
+    {INV_SINGLE_ACTOR, "TWO HOLDERS", "two holders", "let two work under the lock at once"},
+    {INV_SINGLE_PRIMARY, "TWO PRIMARIES", "two primaries", "let two primaries confirm writes"},
+    {INV_ONE_LEADER_PER_TERM, "TWO LEADERS", "two leaders in a term", "make two leaders in one term"},
+    {INV_AGREEMENT, "DISAGREE", "two decisions differ", "lead to two different decisions"},
+    {INV_ASSERTION, "BROKEN", "false `expect` step", "make an `expect` step false"},
+    {INV_OWNER_RELEASES, "BROKEN", "wrong release", "let an old holder release another's lock"},
+    {INV_OWNER_EXTENDS, "BROKEN", "wrong renewal", "let an old holder renew a lease that another holds"},
+    {INV_RIGHT_RESULT, "WRONG", "wrong result", "lead to a wrong result"},
+    {INV_WHOLE_WORK, "HALF DONE", "half-done work", "leave work half done"},
+    {RULE_ALWAYS, "BROKEN", "false `always` line", "make an `always` line false"},
+    {RULE_ERROR, "ERROR", "error", "stop a program with an error"},
+    {NONE32, "BROKEN", NULL, NULL},
 };
 
 static const struct harm_words leaders_words[] = {
-    {"single-primary", "TWO LEADERS", "two leaders", "make two leaders act at once"},
-    {"no-stale-write", "STALE", "stale write", "let an old leader overwrite newer data"},
+    {INV_SINGLE_PRIMARY, "TWO LEADERS", "two leaders", "make two leaders act at once"},
+    {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old leader overwrite newer data"},
 };
 
-/* A file may have its own rule called `agreement` or `assertion`. Real programs have no plan. */
-static bool replaces_rule_of_step(const struct design *d, const char *name)
+const char *cell_rule_name(const struct design *d, const struct check_cell *cell)
 {
-    const bool is_of_step = strcmp(name, "agreement") == 0 || strcmp(name, "assertion") == 0;
-    return is_of_step && d->c != NULL && rule_named(&d->c->model, name) >= INVARIANTS;
+    if (cell->rule_bit == 0)
+        return "";
+    const uint32_t rule = lowest_bit(cell->rule_bit);
+    if (cell->sample.is_real) /* real programs have no plan */
+        return invariant_table[rule].name;
+    return rule < RULES ? scenario_rule_name(d->written, rule) : judged_rule_name(d->c, rule);
 }
 
 static const struct harm_words *words_of(const struct design *d, const struct check_cell *cell)
 {
-    static const struct harm_words stall = {"progress", "NEVER WORKS AGAIN", "never works again", NULL};
-    if (cell->sample.is_real && strcmp(cell->rule, stall.rule) == 0)
+    static const struct harm_words stall = {INV_NO_LOCK_FOREVER, "NEVER WORKS AGAIN", "never works again", NULL};
+    if (cell->sample.is_real && cell->rule_bit == RULE_BIT(stall.rule))
         return &stall;
     for (uint32_t i = 0; i < sizeof leaders_words / sizeof *leaders_words && d->has_leaders; i++)
-        if (strcmp(leaders_words[i].rule, cell->rule) == 0)
+        if (cell->rule_bit == RULE_BIT(leaders_words[i].rule))
             return &leaders_words[i];
     const struct harm_words *w = harm_words;
-    const bool is_own = replaces_rule_of_step(d, cell->rule);
-    while (w->rule != NULL && (is_own || strcmp(w->rule, cell->rule) != 0))
+    while (w->rule != NONE32 && cell->rule_bit != RULE_BIT(w->rule))
         w++;
     return w;
 }
 
 struct text cell_harm_phrase(const struct design *d, const struct check_cell *cell)
 {
-    return PHRASE("[{}|break the rule '{:shown}']", words_of(d, cell)->does, cell->rule);
+    return PHRASE("[{}|break the rule '{:shown}']", words_of(d, cell)->does, cell_rule_name(d, cell));
 }
 
 bool design_has_holders(const struct design *d)
@@ -270,7 +274,7 @@ struct text cell_text(const struct design *d, enum row row)
 
 struct text cell_harm_words(const struct design *d, const struct check_cell *cell)
 {
-    return PHRASE("[{}|breaks {:shown}]", words_of(d, cell)->harm, (const char *)cell->rule);
+    return PHRASE("[{}|breaks {:shown}]", words_of(d, cell)->harm, cell_rule_name(d, cell));
 }
 
 struct text cell_words(const struct design *d, enum row row)
@@ -319,7 +323,7 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_DEATH] = "the process that searched it died",
     };
     for (const struct design *d = k->design; d < k->design + k->n && cell->why == OPEN_BY_ENDLESS; d++)
-        if (strcmp(d->cell[ROW_NONE].rule, "error") == 0)
+        if (d->cell[ROW_NONE].rule_bit == ERRORS_WANTED)
             return "the run without faults ends with an error";
     if (cell->why == OPEN_BY_WORK && k->o->work != 100) /* percent */
         return "there are too many runs to try with this --work; raise it, or bound the faults with `may ... up to`";
@@ -332,8 +336,8 @@ struct text cell_story(const struct checked *k, const struct design *d, const st
     struct text t = {0};
     design_replay(d, cell, &x);
     uint32_t broken = cell->kind == CELL_HARM ? x.harm : x.lesser;
-    bool of_always = x.always_false && strcmp(cell->rule, "always") == 0;
-    if (broken != NONE32 && !of_always && !(x.fails && strcmp(cell->rule, "error") == 0))
+    bool of_always = x.always_false && cell->rule_bit == ALWAYS_WANTED;
+    if (broken != NONE32 && !of_always && !(x.fails && cell->rule_bit == ERRORS_WANTED))
         t = outcome_violation(x.r, broken);
     else if (x.fails && !of_always)
         outcome_error(&t, &k->l->file, x.r);
@@ -386,7 +390,7 @@ static bool is_first_of_its_rule(const struct checked *k, uint32_t n)
     const struct check_cell *cell = &k->design[n / ROWS].cell[n % ROWS];
     for (uint32_t i = 0; i < n; i++) {
         const struct check_cell *earlier = &k->design[i / ROWS].cell[i % ROWS];
-        if (earlier->kind == CELL_HARM && strcmp(earlier->rule, cell->rule) == 0)
+        if (earlier->kind == CELL_HARM && earlier->rule_bit == cell->rule_bit)
             return false;
     }
     return cell->kind == CELL_HARM;
@@ -474,7 +478,7 @@ struct text checked_headline(const struct checked *k)
     else
         add_safe_line(&t, k, cell);
     if (d->answer != NULL && d->answer->reached.mishaps & MISHAP_FOREIGN_RELEASE &&
-        (cell->kind != CELL_HARM || strcmp(cell->rule, "owner-releases") != 0))
+        (cell->kind != CELL_HARM || cell->rule_bit != RULE_BIT(INV_OWNER_RELEASES)))
         SAY(&t, " A worker can [?also |]release the lock that another holds.", cell->kind == CELL_HARM);
     SAY(&t, "[ {}]", repeat_without_faults(d));
     if (design_worst(d) < CELL_UNDECIDED)

@@ -29,7 +29,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         JSON_FIELDS(t, "why", cell_why(k, cell), "harmless_runs", cell->harmless_runs, "harmless_up_to_ns",
                     cell->lengths.harmless_up_to);
     if (cell->kind == CELL_HARM || cell_is_lesser(cell->kind))
-        JSON_FIELDS(t, "rule", (const char *)cell->rule, "severity", severity_name[cell_severity(d, cell)]);
+        JSON_FIELDS(t, "rule", cell_rule_name(d, cell), "severity", severity_name[cell_severity(d, cell)]);
     if (cell->kind >= CELL_TWO_HOLDERS && row == ROW_OWN_FAULTS)
         JSON_FIELDS(t, "case", scenario_case_name(d->written, cell->own_case));
     if (cell->kind != CELL_HARM)

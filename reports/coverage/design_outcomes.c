@@ -43,7 +43,7 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_BREAKS:
     case OUTCOMES: break;
     }
-    if (strcmp(one->faults.rule, "no-lost-ack") == 0)
+    if (one->faults.rule_bit == RULE_BIT(INV_NO_LOST_ACK))
         return PHRASE("is acknowledged just before its server fails");
     return PHRASE("conflicts with what another node has done");
 }
