@@ -169,12 +169,13 @@ void lost_ack_digest(const struct judge *j, ns now, const struct renaming *as, s
 void lost_ack_at_end(struct judge *j, ns now, bool idle);
 uint32_t lost_ack_undecided(const struct judge *j, uint32_t set);
 
-/* The registers and cells in which a stale write or a lost update has happened: bit i % 64 for place i, where the cells
+/* The registers and cells in which a stale write or a lost update has happened: bit i for place i, where the cells
  * follow the registers. */
 uint64_t *judge_overwritten(const struct judge *j);
 static inline void note_overwritten(const struct judge *j, const struct inv_register *place)
 {
-    *judge_overwritten(j) |= UINT64_C(1) << (place - j->m.registers) % 64;
+    const size_t i = (size_t)(place - j->m.registers);
+    judge_overwritten(j)[i / 64] |= UINT64_C(1) << i % 64;
 }
 
 /* Whether effect-once knows this effect by its key. If not, it goes by the job. */

@@ -8,11 +8,9 @@
  */
 #include "model/judge/rule.h"
 
-static size_t bytes(const struct roster *p)
-{
-    (void)p;
-    return sizeof(uint64_t);
-}
+static uint32_t n_words(const struct roster *p) { return (p->n_registers + p->n_cells) / 64 + 1; }
+
+static size_t bytes(const struct roster *p) { return n_words(p) * sizeof(uint64_t); }
 
 uint64_t *judge_overwritten(const struct judge *j) { return j->own[INV_RIGHT_RESULT]; }
 
@@ -20,8 +18,9 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
 {
     (void)now;
     (void)as;
-    if (j->gauging->searching && *judge_overwritten(j) != 0)
-        feed(h, FEED_RULE + INV_RIGHT_RESULT, 0, *judge_overwritten(j));
+    for (uint32_t i = 0; j->gauging->searching && i < n_words(j->p); i++)
+        if (judge_overwritten(j)[i] != 0)
+            feed(h, FEED_RULE + INV_RIGHT_RESULT, i, judge_overwritten(j)[i]);
 }
 
 const struct rule rule_right_result = {

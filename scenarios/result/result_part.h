@@ -231,7 +231,7 @@ struct result_judge {
     uint8_t *step_kind;                  /* by instruction: steps that write the same count together */
     uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */
     LIST(uint64_t) asks;                 /* what each step that waits for a lock asks for */
-    uint64_t left_out_data;              /* as query_overwritten() has its bits */
+    LIST(uint32_t) left_out_data;        /* places, as query_overwritten() numbers them */
     uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
     uint64_t endless;                    /* those in which some place is LEFT_UNSETTLED */
     ns longest_jump;                     /* of a wall clock */

@@ -347,17 +347,26 @@ static rule_set broken_rules(struct sim *s)
     return broke;
 }
 
-/* As query_overwritten() has them. */
-static uint64_t bits_of_place(const struct model_plan *p, struct result_place place)
+static bool was_overwritten(const struct model_plan *p, struct sim *s, struct result_place place)
 {
-    uint64_t bits = place.kind == PLACE_KEY ? UINT64_C(1) << place.index % 64 : 0;
-    if (place.kind == PLACE_KEY || place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
-        return bits;
+    if (place.kind == PLACE_KEY)
+        return query_overwritten(s, place.index);
+    if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
+        return false;
     const struct table_plan *t = &p->tables[place.index];
+    const bool any_column = place.kind == PLACE_ROW || place.kind == PLACE_ROWS;
     for (uint32_t i = 0; i < (uint32_t)t->rows * t->columns; i++)
-        if (place.kind == PLACE_ROW || place.kind == PLACE_ROWS || i % t->columns == place.column)
-            bits |= UINT64_C(1) << (p->n_registers + t->first_cell + i) % 64;
-    return bits;
+        if ((any_column || i % t->columns == place.column) && query_overwritten(s, p->n_registers + t->first_cell + i))
+            return true;
+    return false;
+}
+
+static bool overwrote_left_out_data(const struct result_judge *j, struct sim *s)
+{
+    for (uint32_t i = 0; i < j->left_out_data.n; i++)
+        if (query_overwritten(s, j->left_out_data.row[i]))
+            return true;
+    return false;
 }
 
 /* Where a rule that can be excused has broken. A rule tells only its first violation, but each overwritten place. */
@@ -372,7 +381,7 @@ static uint64_t components_to_excuse(const struct result_judge *j, struct sim *s
             if (p->sim->processes[process].name == v[i].node)
                 components |= component_of(p, process);
     for (const struct result_entry *e = j->got.entry; e < j->got.entry + j->got.n; e++)
-        if (component_of_place(j, e->place) & ~components && bits_of_place(p, e->place) & query_overwritten(s))
+        if (component_of_place(j, e->place) & ~components && was_overwritten(p, s, e->place))
             components |= component_of_place(j, e->place);
     return components != 0 ? components : UINT64_MAX;
 }
@@ -409,7 +418,7 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &all->list.row[0].result, &i, &k, &pair);)
         if (result_pair_differs(&pair) && !is_accepted_repeat(j, &pair) &&
             component_of_place(j, pair.place) & components &&
-            (finished || bits_of_place(&j->c->model, pair.place) & query_overwritten(s)))
+            (finished || was_overwritten(&j->c->model, s, pair.place)))
             return false;
     return true;
 }
@@ -420,7 +429,7 @@ static rule_set excuse(struct result_judge *j, struct sim *s, const struct start
 {
     const rule_set broke = broken_rules(s);
     uint32_t optional = 0;
-    if ((broke & j->scope.excusable) == 0 || query_overwritten(s) & j->left_out_data)
+    if ((broke & j->scope.excusable) == 0 || overwrote_left_out_data(j, s))
         return 0;
     for (uint32_t i = 0; i < starts->n && broke == RULE_BIT(INV_TOKEN_ORDER); i++)
         optional |= (uint32_t)starts->start[i].optional << i;
@@ -468,14 +477,15 @@ static bool may_be_excused(const struct result_judge *j, struct sim *s)
 {
     struct result_pair pair;
     const bool lost_update = broken_rules(s) >> INV_NO_LOST_UPDATE & 1;
-    const uint64_t final = all_workers_ran_once(j, s) ? query_overwritten(s) : 0;
+    const bool same_work = all_workers_ran_once(j, s);
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);) {
         if (pair.a.tag == TAG_INT && lost_update)
             return false;
-        if (result_pair_differs(&pair) && (pair.a.tag != TAG_INT || bits_of_place(&j->c->model, pair.place) & final))
+        if (result_pair_differs(&pair) &&
+            (pair.a.tag != TAG_INT || (same_work && was_overwritten(&j->c->model, s, pair.place))))
             return false;
     }
-    return j->scope.workers > RESULT_WORKERS_MAX && !(query_overwritten(s) & j->left_out_data);
+    return j->scope.workers > RESULT_WORKERS_MAX && !overwrote_left_out_data(j, s);
 }
 
 static bool exceeds_calm_result(const struct result_judge *j)
