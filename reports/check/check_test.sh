@@ -139,6 +139,9 @@ begins 'NOT SAFE with any of these values of lease'
 says '--set lease=10s'
 check "an unknown name" 2 check balance.fence --vary tll=10s
 complains "did you mean 'ttl'?"
+printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a:' '  work 1s' '  write db/x 1' >step.fence
+check "a word of the file that is no param or option cannot be varied" 2 check step.fence --vary work=1s,10s
+complains 'the file has no param, lock or queue with that name'
 for wrong in ttl ttl= =5s 'ttl=5s,,6s' 'ttl=5s margin 1s' ttl=soon; do
     check "--vary $wrong" 2 check balance.fence --vary "$wrong"
 done

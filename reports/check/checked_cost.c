@@ -111,11 +111,12 @@ static bool retry_helps(const struct design *d, struct loop loop, const char *va
     static struct diags diags;
     struct design slower = {0};
     size_t n;
-    char *text = design_with_option(d->written, "retry", value, &n);
+    bool is_set;
+    char *text = design_with_option(d->written, d->case_index, (struct setting){"retry", value}, &n, &is_set);
     struct scenario *s = text == NULL ? NULL
                                       : scenario_parse_loosely(text, n, d->o->file, d->o->settings, d->o->n_settings,
                                                                file_read_used, &diags);
-    bool helps = s != NULL && design_open(&slower, d->o, s, d->case_index, &diags) &&
+    bool helps = is_set && s != NULL && design_open(&slower, d->o, s, d->case_index, &diags) &&
                  busiest_loop(&slower).rounds < loop.rounds / 2;
     design_close(&slower);
     scenario_free(s);

@@ -271,7 +271,8 @@ static bool replace_option(struct rewrite *w, const struct line *line, const cha
     return t->kind != T_END;
 }
 
-char *design_with_option(const struct scenario *s, const char *option, const char *value, size_t *length)
+char *design_with_option(const struct scenario *s, uint32_t case_index, struct setting option, size_t *length,
+                         bool *is_set)
 {
     struct rewrite w = {.s = unexpanded(s)};
     const struct token *first_end = NULL;
@@ -282,14 +283,16 @@ char *design_with_option(const struct scenario *s, const char *option, const cha
             continue;
         const struct token *t = line_start(w.s, line);
         bool grants = line->depth == 0 && (token_is(t, "lock") || token_is(t, "queue"));
+        bool is_kept = line_kept(w.s, line, case_index, s->cases.row[case_index].off);
         if (line->depth == 0)
-            in_service = (grants || token_is(t, "server")) && !line_is_program(w.s, line);
+            in_service = is_kept && (grants || token_is(t, "server")) && !line_is_program(w.s, line);
         if (in_service && grants && first_end == NULL)
             first_end = line_token(w.s, line, line->n - 1);
-        if (in_service && line->depth <= 1 && !token_is(t, "to"))
-            stated |= replace_option(&w, line, option, value);
+        if (in_service && is_kept && line->depth <= 1 && !token_is(t, "to"))
+            stated |= replace_option(&w, line, option.name, option.value);
     }
     if (!stated && first_end != NULL)
-        rewrite_at(&w, first_end->line, first_end->column + first_end->length, 0, " %s %s", option, value);
+        rewrite_at(&w, first_end->line, first_end->column + first_end->length, 0, " %s %s", option.name, option.value);
+    *is_set = stated || first_end != NULL;
     return rewrite_end(&w, length);
 }

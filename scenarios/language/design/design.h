@@ -33,8 +33,9 @@ bool design_has_leaders(const struct scenario *s);
 bool design_has_replicas(const struct scenario *s);
 
 /* The file with this value for an option of its locks, queues and servers. If no line states the option, the first lock
- * or queue gets it. */
-char *design_with_option(const struct scenario *s, const char *option, const char *value, size_t *length);
+ * or queue gets it. Only the lines of this case count. *is_set: whether any of them got the value. */
+char *design_with_option(const struct scenario *s, uint32_t case_index, struct setting option, size_t *length,
+                         bool *is_set);
 bool design_has_param(const struct scenario *s, const char *name);
 
 /* --- fixes (design_fix.c) ---------------------------------------------------------------------------------- */
