@@ -125,6 +125,17 @@ hinted() {
     complains "$1"
 }
 
+resigns='wait 1s\nlead\nwait 1s\nresign\nwait 10s'
+for line in 'at 5s: expect a leads' 'at end: expect a leads' 'rule r "r"\n  at end: expect a leads'; do
+    steps "leads is still true after the node has resigned" 0 "$resigns" "$line"
+    complains "'leads' means 'has begun to lead'"
+    warns_once
+done
+for line in 'at 5s: expect a takes-lead' 'at 0s: expect not a holds leadership\nwithin 2s: expect a leads' \
+    'rule r "r"\n  after a leads within 2s: expect a resigns'; do
+    unwarned "the event is clearly meant: $line" "$resigns" "$line"
+done
+
 for step in 'update first t set n 2' 'update t/x set n 2' 'read t/x'; do
     steps "a refused $step leaves none" 0 "read t/x as j\n$step where n = 9 as j\non refused: go on\nupdate j set n 3" \
         'at end: expect t/x.n = 1'

@@ -248,6 +248,19 @@ static void take_actors(struct compile *c, struct pattern *p, uint32_t *symbol)
     p->n_members = (uint16_t)all.names.n;
 }
 
+/* Like every verb, `leads` is an event, but it reads like a state. With a time or a deadline, the event is meant. */
+static void warn_of_past_leader(struct compile *c, const struct expectation *e, const struct token *verb)
+{
+    const struct own_line *rule = c->events.own_line;
+    const bool is_trigger = c->t->kind == T_COLON || at_word(c, "within");
+    const bool has_deadline = rule != NULL ? rule->within > 0 : e->when == EXPECT_WITHIN;
+    if (c->bad || c->checks == NULL || is_trigger || has_deadline || e->pattern.at >= 0)
+        return;
+    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(verb),
+              "'leads' means 'has begun to lead', even if that has ended; write 'NODE holds leadership' for the "
+              "present, or 'takes-lead' for the event");
+}
+
 void take_pattern(struct compile *c, struct expectation *e)
 {
     struct pattern *p = &e->pattern;
@@ -259,6 +272,7 @@ void take_pattern(struct compile *c, struct expectation *e)
     const struct token *subject = c->t;
     take_actors(c, p, &symbol);
     c->events.in_notes = p->at >= 0;
+    const struct token *verb_word = c->t;
     uint32_t verb = c->bad ? NONE32 : take_verb(c);
     c->events.in_notes = false;
     check_subject(c, subject, symbol, verb);
@@ -272,6 +286,8 @@ void take_pattern(struct compile *c, struct expectation *e)
     take_fields(c, p);
     take_tail(c, p);
     p->object_programs = programs_of(c, p->object);
+    if (verb == V_TAKES_LEAD && token_is(verb_word, "leads"))
+        warn_of_past_leader(c, e, verb_word);
     if (note)
         need_symbol(c, T_RPAREN);
 }
