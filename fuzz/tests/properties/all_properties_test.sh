@@ -7,6 +7,7 @@
 # shellcheck source=fuzz/tests/properties/properties.sh
 . "$tree/fuzz/tests/properties/properties.sh"
 
+property views 200
 property fencing 5000
 property agreement 1000
 property bystanders 1000

@@ -7,6 +7,7 @@
 # shellcheck source=fuzz/tests/properties/properties.sh
 . "$tree/fuzz/tests/properties/properties.sh"
 
+property views 10
 property fencing 60
 property agreement 2
 property bystanders 2
