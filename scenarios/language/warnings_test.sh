@@ -125,7 +125,7 @@ hinted() {
     complains "$1"
 }
 
-resigns='wait 1s\nlead\nwait 1s\nresign\nwait 10s'
+resigns='wait 1s\nlead\nupdate t/x set n 2\nwait 1s\nresign\nwait 10s'
 for line in 'at 5s: expect a leads' 'at end: expect a leads' 'rule r "r"\n  at end: expect a leads'; do
     steps "leads is still true after the node has resigned" 0 "$resigns" "$line"
     complains "'leads' means 'has begun to lead'"
