@@ -12,10 +12,14 @@ TREE = Path(__file__).resolve().parents[3]
 seen = Counter()
 
 
+def execute(command, text, *options):
+    Path("design.fence").write_text(text)
+    return subprocess.run([FENCEPOST, command, "design.fence", *options], capture_output=True, text=True)
+
+
 def ask(command, text, *options):
     """The JSON answers of a command for a scenario."""
-    Path("design.fence").write_text(text)
-    done = subprocess.run([FENCEPOST, command, "design.fence", "--json", *options], capture_output=True, text=True)
+    done = execute(command, text, "--json", *options)
     answers = [json.loads(line) for line in done.stdout.splitlines()]
     if done.returncode == 3 or done.returncode < 0 or not answers or "errors" in answers[0]:
         return [{"problem": f"{command} exits with {done.returncode}: {done.stderr or done.stdout}"}]

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# sampled_properties_test.sh: stale writes are reported, all commands agree on harm, and bystanders change nothing.
+# sampled_properties_test.sh: each property test of this folder, with a few examples.
 # Slow: it checks and searches each of its examples.
 . sim/tests/outside.sh
 # shellcheck source=fuzz/tests/properties/properties.sh
@@ -11,4 +11,6 @@ property views 10
 property fencing 60
 property agreement 2
 property bystanders 2
+property vary 1
+property additions 1
 conclude
