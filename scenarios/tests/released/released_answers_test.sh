@@ -1,11 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# `run`, `fuzz` and `check` answer as they did at 4dfad4c6, unless changed_answers.txt gives a reason.
+# `run`, `fuzz` and `check` answer as they did in the releases, unless changed_answers.txt gives a reason.
 # Slow: it searches the labelled designs, the starters and the lessons.
-release=scenarios/tests/released/4dfad4c6
+released=scenarios/tests/released
 
-cut -d' ' -f1 "$release/answers.txt" | uniq |
+cut -d' ' -f1 "$released"/*/answers.txt | uniq |
     xargs python3 scenarios/tests/released/answers.py "${BUILD:-build}/fencepost" |
     awk -F ' = ' '
         /^#/ || NF < 2 { next }
@@ -22,4 +22,4 @@ cut -d' ' -f1 "$release/answers.txt" | uniq |
             }
             printf "%d passed, %d failed\n", passed, failed
             exit failed > 0
-        }' "$release/answers.txt" "$release/changed_answers.txt" today=1 -
+        }' "$released"/*/answers.txt "$released"/*/changed_answers.txt today=1 -
