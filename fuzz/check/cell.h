@@ -85,10 +85,11 @@ struct search_reach {
     struct line_set changes;  /* writes and side effects */
     struct line_set excused;  /* requirements that were false, and did not count because of a fault */
     struct endings endings;
-    uint64_t leaders; /* bit i % 64: process i has led */
-    uint64_t late;    /* bit i % 64: result_late_subject() has given i */
-    bool counts;      /* a number that is compared has had three values or more */
-    uint8_t mishaps;  /* bits of enum mishap */
+    struct assumed_lock left_out; /* one example: see query_left_out() */
+    uint64_t leaders;             /* bit i % 64: process i has led */
+    uint64_t late;                /* bit i % 64: result_late_subject() has given i */
+    bool counts;                  /* a number that is compared has had three values or more */
+    uint8_t mishaps;              /* bits of enum mishap */
 };
 void reached_join(struct search_reach *all, const struct search_reach *more);
 

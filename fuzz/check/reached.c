@@ -2,6 +2,8 @@
  *
  * reached.c - which handlers and branches the runs of a search came to, and which requirements they put to the test.
  */
+#include <string.h>
+
 #include "fuzz/check/cell_search.h"
 #include "model/program/graph.h"
 #include "model/program/summary.h"
@@ -98,6 +100,8 @@ void reached_note(const struct compiled *c, struct search_reach *out)
     for (uint32_t i = 0; p->differences != NULL && i < n_differences(p); i++)
         out->counts |= p->differences[i].least < p->differences[i].most &&
                        p->differences[i].most - p->differences[i].least >= 2;
+    if (!lock_is_assumed(out->left_out))
+        memcpy(&out->left_out, &p->ran[ran_left_out(p)], sizeof out->left_out);
     out->mishaps |= p->ran[ran_mishaps(p)];
     if (c->judge != NULL)
         endings_join(&out->endings, result_endings(c->judge));
@@ -112,6 +116,8 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
         all->changes.bits[i] |= more->changes.bits[i];
     }
     endings_join(&all->endings, &more->endings);
+    if (!lock_is_assumed(all->left_out))
+        all->left_out = more->left_out;
     all->leaders |= more->leaders;
     all->late |= more->late;
     all->counts |= more->counts;

@@ -29,7 +29,7 @@ static const struct instr *next_deed(const struct model_plan *p, uint32_t pc)
         bool sure = pc >= joined; /* no branch leads past it */
         if (sure && k->op == OP_EFFECT)
             return k;
-        if (sure && write == NULL && step_changes_user_data(p, k))
+        if (sure && write == NULL && step_changes_user_data(p, k) && !k->for_none)
             write = k;
         if (sure && k->op == OP_JUMP)
             pc = k->jump - 1;

@@ -122,9 +122,9 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     shared_count_sign(m, c, k);
     if (step_joins_transaction(m->p, k))
         transaction_sends(m, client, call);
-    if (statement_writes_under_grant(m->p, k))
-        write_under_all(m, c, NONE16);
-    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN)
+    if (step_has_for(k) || statement_writes_under_grant(m->p, k))
+        write_under_step(m, c, k, k->for_lock);
+    if (k->op != OP_GET && !k->for_none && m->p->tables[k->table].kind == TABLE_PLAIN)
         act_begin(m, client, client, client_rows_held(m, client));
     if (row != NONE16) {
         c->about = row_resource(m->p, row);

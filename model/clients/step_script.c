@@ -296,7 +296,9 @@ static uint16_t inner_call(const struct script *x, const struct instr *k, uint16
         c->about = row_resource(m->p, row);
         speak_for_row(x, c);
     }
-    if (statement_writes_under_grant(m->p, k))
+    if (k->for_lock != NONE16)
+        write_under_grant_of(m, c, &m->calls[x->call], k->for_lock);
+    else if (!k->for_none && statement_writes_under_grant(m->p, k))
         sign_write(x, c);
     return call;
 }

@@ -64,6 +64,8 @@ static bool write_token(struct m *m, uint16_t client, const struct instr *k, uin
     *a = (struct authority){-1, NONE16, NONE16, NONE16, 0};
     if (k->flags & WRITE_TOKEN_EXPR)
         return explicit_token(m, client, k, store, a);
+    if (k->for_none)
+        return true;
     bool named = k->for_lock != NONE16 || k->for_var != NONE16;
     uint16_t resource = named ? client_for(m, client, k) : holding_latest(m, client);
     uint16_t owner = resource == NONE16 ? NONE16 : holding_owner(m, client, resource);
@@ -87,10 +89,7 @@ static void authorise(struct call *c, const struct authority *a)
 
 static void add_grants(struct m *m, struct call *c, const struct instr *k, const struct authority *a)
 {
-    if (k->for_lock != NONE16 || k->for_var != NONE16)
-        write_under(m, c, a->under);
-    else
-        write_under_all(m, c, a->under);
+    write_under_step(m, c, k, a->under);
     uint16_t issuer = a->under;
     if (issuer == NONE16 && m->p->leadership != 0) /* a plain number can be a term */
         issuer = (uint16_t)(m->p->leadership - 1);

@@ -41,9 +41,11 @@ struct invariant_state {
     uint32_t broke_by, spare;
     rule_set broke;
     rule_set together[INVARIANTS]; /* by rule: the rules that broke with its violation */
+    struct assumed_lock assumed;   /* by the violation of no-stale-write */
+    struct assumed_lock left_out;  /* with this, no-stale-write would have broken. Only reports read these two */
     struct violation violations[RULES];
 };
-_Static_assert(sizeof(struct invariant_state) == 88 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
+_Static_assert(sizeof(struct invariant_state) == 112 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
                "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */
@@ -159,20 +161,22 @@ struct inv_writer {
     uint64_t held; /* a bit for each resource that its writer held */
     uint32_t record;
     uint32_t grant : 30;
-    uint32_t guarded : 1;    /* some holder has written there before its release */
-    uint32_t with_token : 1; /* see WRITE_WITH_ITS_TOKEN */
+    uint32_t guarded : 1;         /* some holder has written there before its release */
+    uint32_t with_token : 1;      /* see WRITE_WITH_ITS_TOKEN */
+    uint32_t assumed_line, spare; /* as in struct assumed_lock */
 };
-_Static_assert(sizeof(struct inv_writer) == 16, "struct inv_writer has no padding");
+_Static_assert(sizeof(struct inv_writer) == 24, "struct inv_writer has no padding");
 
 /* For one place with data and one thread. A thread that takes no lock may turn out not to write for its node. */
 struct inv_thread_writes {
-    uint64_t for_node;        /* a bit for each resource whose inv_writer is a write of this thread for its node */
-    struct violation pending; /* its first stale write there that depends on such a thread */
-    uint16_t rival;           /* 1 + the client whose value that overwrote, or 1 + itself; 0: nothing is pending */
-    uint16_t place;           /* as `reg` of struct judge_name */
-    uint32_t unguarded;       /* 1: it has written there while its node held nothing */
+    uint64_t for_node;           /* a bit for each resource whose inv_writer is a write of this thread for its node */
+    struct violation pending;    /* its first stale write there that depends on such a thread */
+    uint16_t rival;              /* 1 + the client whose value that overwrote, or 1 + itself; 0: nothing is pending */
+    uint16_t place;              /* as `reg` of struct judge_name */
+    uint32_t unguarded, spare;   /* 1: it has written there without a grant */
+    struct assumed_lock assumed; /* by `pending` */
 };
-_Static_assert(sizeof(struct inv_thread_writes) == 40, "struct inv_thread_writes has no padding");
+_Static_assert(sizeof(struct inv_thread_writes) == 56, "struct inv_thread_writes has no padding");
 
 struct inv_replica {
     struct log_point head;
@@ -197,16 +201,17 @@ struct invariant_memory {
     struct inv_job *jobs;           /* the same, without the locks */
     struct inv_asker *askers;       /* [n_clients] */
     uint16_t *crashed;              /* [n_clients]: the latest start of its process that has crashed */
-    struct inv_writer *writers;     /* [n_data][n_grantable] */
+    struct inv_writer *writers;     /* [n_places][n_grantable] */
     uint64_t *writers_hash; /* they are many and seldom change, so their part of the digest is kept up to date */
     struct inv_write_grant {
         uint32_t grant, traits;
     } * write_grants;                        /* [n_grantable]: those of the write that is being told; else zeros */
-    struct inv_thread_writes *thread_writes; /* [n_data][n_clients], if some thread acts for its node */
+    struct inv_thread_writes *thread_writes; /* [n_places][n_clients], if some thread acts for its node */
     struct inv_replica *replicas;
     struct log_point *forks; /* [set][terms] */
     uint8_t *own;            /* what the rules keep for themselves, one after the other */
     uint32_t n_data;         /* see judge_data_count() */
+    uint32_t n_places;       /* n_data, or twice that if grant_order.c judges each place twice */
     uint32_t n_grantable;
 };
 

@@ -21,10 +21,11 @@ uint32_t judge_lay_out(const struct roster *p, void *base, struct invariant_memo
     m->askers = take(&room, p->n_clients, sizeof *m->askers);
     m->n_data = judge_data_count(p);
     m->n_grantable = n_grantable(p);
-    m->writers = take(&room, m->n_data * m->n_grantable, sizeof *m->writers);
+    m->n_places = p->usage.acts_for_node == NULL ? m->n_data : 2 * m->n_data;
+    m->writers = take(&room, m->n_places * m->n_grantable, sizeof *m->writers);
     m->writers_hash = take(&room, 1, sizeof *m->writers_hash);
     m->write_grants = take(&room, m->n_grantable, sizeof *m->write_grants);
-    m->thread_writes = take(&room, p->usage.acts_for_node == NULL ? 0 : m->n_data * p->n_clients,
+    m->thread_writes = take(&room, p->usage.acts_for_node == NULL ? 0 : m->n_places * p->n_clients,
                             sizeof *m->thread_writes);
     m->crashed = take(&room, p->n_clients, sizeof *m->crashed);
     m->replicas = take(&room, p->n_replicas, sizeof *m->replicas);

@@ -71,6 +71,7 @@ struct instr {
         uint16_t other_replica; /* 1 + that replica; 0: expr names it */
         uint16_t sync;          /* as a replica_set has it */
     };
+    bool for_none; /* `for none`: the write is under no lock or job */
     uint32_t statement;
     uint32_t expr; /* index of its first struct expr_op; the last is EX_END */
     union {
@@ -103,6 +104,10 @@ static inline bool step_is_all(const struct instr *k, uint32_t properties)
 
 static inline bool step_writes_rows(const struct instr *k) { return step_is_all(k, ON_ROW | WRITES_DATA); }
 static inline bool step_writes_register(const struct instr *k) { return step_is_all(k, ON_REGISTER | WRITES_DATA); }
+static inline bool step_has_for(const struct instr *k)
+{
+    return k->for_lock != NONE16 || k->for_var != NONE16 || k->for_none;
+}
 static inline bool step_has_range(const struct instr *k) { return step_is(k, HAS_RANGE) && k->range > 0; }
 static inline bool step_has_due(const struct instr *k)
 {

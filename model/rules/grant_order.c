@@ -9,17 +9,23 @@
  * A write is not stale if it builds on the newer value, if it changes nothing, if the server computes it from `now`,
  * or if holders write that place only after their release.
  *
- * A thread that takes no lock acts for its node, except on keys that it also writes while its node holds nothing.
- * Such a write may still come, so a violation that depends on that thread is reported at the end of the run.
+ * A thread that takes no lock acts for those of its node that it is linked to, except on keys that it also writes
+ * before their first grant. Such a write may still come, after a restart or a delay, so a violation that depends on
+ * that thread is reported at the end of the run.
+ *
+ * The link may be missing only in the model. So a second copy of each place is judged as if such threads acted for all
+ * that their node holds. What is stale only there breaks no rule, and is reported as left out.
  */
 #include "model/judge/rule.h"
 
 /* The sets have a bit for each resource. */
 struct write {
-    uint16_t data, client;
+    uint32_t data; /* from n_data on: the second copy */
+    uint16_t client;
     bool for_node;
     uint64_t under;          /* what it belongs to */
     uint64_t held;           /* the same, without a grant that was released */
+    uint64_t assumed;        /* what the file does not say that it belongs to */
     uint64_t with_token;     /* whose token it carries */
     uint64_t earlier, later; /* how its grant compares with the latest that has written there */
 };
@@ -84,8 +90,10 @@ static void note_thread(struct judge *j, const struct write *x, uint32_t resourc
         threads_of(j, x->data)[x->client].for_node |= UINT64_C(1) << resource;
 }
 
-static void report(struct judge *j, const struct violation *v, uint16_t place)
+static void report(struct judge *j, const struct violation *v, uint16_t place, struct assumed_lock assumed)
 {
+    if (!(j->m.state->broken >> INV_NO_STALE_WRITE & 1))
+        j->m.state->assumed = assumed;
     note_overwritten(j, &j->m.registers[place]);
     violated(j, INV_NO_STALE_WRITE, &(struct record){.at = v->at}, v->record, v->other, v->node, v->resource);
 }
@@ -94,9 +102,13 @@ void grant_order_at_end(struct judge *j, ns now, bool idle)
 {
     (void)now;
     (void)idle;
-    for (uint32_t i = 0; i < j->m.n_data * n_threads(j); i++)
-        if (j->m.thread_writes[i].rival != 0)
-            report(j, &j->m.thread_writes[i].pending, j->m.thread_writes[i].place);
+    for (uint32_t i = 0; i < j->m.n_places * n_threads(j); i++) {
+        const struct inv_thread_writes *t = &j->m.thread_writes[i];
+        if (t->rival != 0 && i < j->m.n_data * n_threads(j))
+            report(j, &t->pending, t->place, t->assumed);
+        else if (t->rival != 0 && !((j->m.state->broken | j->p->hidden_rules) >> INV_NO_STALE_WRITE & 1))
+            j->m.state->left_out = t->assumed;
+    }
 }
 
 /* --- one write ------------------------------------------------------------------------------------------------- */
@@ -109,10 +121,12 @@ COLD static void note_stale(struct judge *j, const struct record *r, const struc
                                 .other = writers_of(j, x->data)[resource].record,
                                 .node = judge_process(j, r->actor),
                                 .resource = j->m.state->service};
-    if (!x->for_node && rival == NONE16) {
+    const struct assumed_lock assumed = {
+        {x->assumed >> resource & 1 ? r->line : 0, writers_of(j, x->data)[resource].assumed_line}, resource};
+    if (!x->for_node && rival == NONE16 && x->data < j->m.n_data) {
         struct invariant_state *state = j->m.state;
         const bool is_first = !(state->broken >> INV_NO_STALE_WRITE & 1);
-        report(j, &v, place);
+        report(j, &v, place, assumed);
         /* A case that predicts a wrong token need not name the write that this token lets through. */
         if (is_first && x->with_token != 0 && state->broken >> INV_TOKEN_ORDER & 1)
             state->together[INV_NO_STALE_WRITE] |= state->broken;
@@ -123,6 +137,7 @@ COLD static void note_stale(struct judge *j, const struct record *r, const struc
         return;
     own->pending = v;
     own->place = place;
+    own->assumed = assumed;
     own->rival = (uint16_t)(1 + (rival == NONE16 ? x->client : rival));
     j->end_matters = true;
 }
@@ -158,11 +173,27 @@ static void judge_under(struct judge *j, const struct record *r, const struct wr
         next.record = j->m.state->latest;
         next.grant = j->m.write_grants[resource].grant & 0x3fffffff;
         next.with_token = x->with_token >> resource & 1;
+        if (next.grant != w->grant || w->assumed_line != 0)
+            next.assumed_line = x->assumed >> resource & 1 ? r->line : 0;
         note_thread(j, x, resource, next.grant != w->grant);
     } else if (next.guarded && r->field[OVERWRITES_BLIND]) {
         note_stale(j, r, x, resource);
     }
     set_writer(j, w, next);
+}
+
+/* Judges the write as if it had only these of its grants. */
+static void judge_write(struct judge *j, const struct record *r, struct write x, uint64_t grants)
+{
+    x.under &= grants;
+    x.held &= grants;
+    if (x.for_node && x.under == 0)
+        forget_thread(j, x.data, x.client);
+    if (x.for_node && threads_of(j, x.data)[x.client].unguarded)
+        return;
+    compare_grants(j, &x);
+    for (uint64_t left = x.under; left != 0; left &= left - 1)
+        judge_under(j, r, &x, lowest_bit(left));
 }
 
 void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
@@ -174,7 +205,7 @@ void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
     if (x.data == NONE16) /* a note on the grant, which the statement sets beside its data */
         return;
     if (!record_has(r, OVERWRITES_UNDER)) {
-        if (x.for_node)
+        for (; x.for_node && x.data < j->m.n_places; x.data += j->m.n_data)
             forget_thread(j, x.data, x.client);
         return;
     }
@@ -192,21 +223,32 @@ void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
         if (told.traits & WRITE_WITH_ITS_TOKEN)
             x.with_token |= UINT64_C(1) << i;
     }
-    compare_grants(j, &x);
-    for (uint64_t left = x.under; left != 0; left &= left - 1) {
-        if (!x.for_node || !threads_of(j, x.data)[x.client].unguarded)
-            judge_under(j, r, &x, lowest_bit(left));
-        j->m.write_grants[lowest_bit(left)] = (struct inv_write_grant){0};
+    uint64_t own = x.under, linked = 0;
+    if (n_threads(j) > 0 && j->p->usage.acts_for_node[x.client]) {
+        own = x.for_node ? 0 : UINT64_C(1) << resource;
+        linked = j->p->usage.linked[x.client];
     }
+    if (!line_has(j->p, r->line, LINE_HAS_FOR))
+        x.assumed = ~(own & (x.held | x.with_token));
+    judge_write(j, r, x, own | linked);
+    if (n_threads(j) > 0) {
+        x.data += j->m.n_data;
+        x.assumed = ~own;
+        judge_write(j, r, x, own | x.held);
+    }
+    for (uint64_t left = x.under; left != 0; left &= left - 1)
+        j->m.write_grants[lowest_bit(left)] = (struct inv_write_grant){0};
 }
 
 void inv_forget_writers(struct judge *j, name_id cell)
 {
-    const uint16_t data = j->names[cell].data;
-    for (uint32_t i = 0; data != NONE16 && i < j->m.n_grantable; i++)
-        set_writer(j, &writers_of(j, data)[i], (struct inv_writer){0});
-    for (uint32_t i = 0; data != NONE16 && i < n_threads(j); i++)
-        threads_of(j, data)[i].for_node = threads_of(j, data)[i].unguarded = 0;
+    const uint16_t first = j->names[cell].data;
+    for (uint32_t data = first; first != NONE16 && data < j->m.n_places; data += j->m.n_data) {
+        for (uint32_t i = 0; i < j->m.n_grantable; i++)
+            set_writer(j, &writers_of(j, data)[i], (struct inv_writer){0});
+        for (uint32_t i = 0; i < n_threads(j); i++)
+            threads_of(j, data)[i].for_node = threads_of(j, data)[i].unguarded = 0;
+    }
 }
 
 static name_id thread_name(const struct judge *j, const struct renaming *as, uint32_t client)
@@ -218,7 +260,7 @@ void grant_order_digest(const struct judge *j, const struct renaming *as, struct
 {
     const uint32_t threads = n_threads(j);
     feed(h, FEED_WRITER, 0, *j->m.writers_hash);
-    for (uint32_t i = 0; threads > 0 && i < j->m.n_data * threads; i++) {
+    for (uint32_t i = 0; threads > 0 && i < j->m.n_places * threads; i++) {
         const struct inv_thread_writes *t = &j->m.thread_writes[i];
         const uint32_t rival = t->rival == 0 ? 0 : 1U + thread_name(j, as, t->rival - 1U);
         if (t->for_node != 0 || rival != 0 || t->unguarded)

@@ -10,7 +10,7 @@
 
 static bool is_released(const struct holding *g) { return !g->held && !g->handed; }
 
-void write_under(struct m *m, struct call *k, uint16_t resource)
+static void write_under(struct m *m, struct call *k, uint16_t resource)
 {
     uint16_t owner = resource == NONE16 ? k->client : holding_owner(m, k->client, resource);
     uint32_t order = 0;
@@ -55,6 +55,27 @@ static void add_held_by(struct m *m, struct call *k, uint16_t client)
     }
 }
 
+/* A linked thread keeps a released grant for as long as the thread that took it does. */
+static void add_released_by_node(struct m *m, struct call *k)
+{
+    const struct holding *latest = NULL;
+    uint16_t resource = NONE16;
+    for (uint64_t left = m->p->usage.linked[k->client]; left != 0; left &= left - 1) {
+        const uint16_t i = lowest_bit(left), owner = holding_owner(m, k->client, i);
+        if (owner == NONE16 || holding_is_one_of_many(m, owner, i))
+            continue;
+        const struct holding *g = holding_of(m, owner, i);
+        if (g->is_outer && is_released(g))
+            write_add_grant(m, k, i, g->grant, WRITE_AFTER_RELEASE);
+        if (latest == NULL || g->order > latest->order) {
+            latest = g;
+            resource = i;
+        }
+    }
+    if (latest != NULL && is_released(latest))
+        write_add_grant(m, k, resource, latest->grant, WRITE_AFTER_RELEASE);
+}
+
 void write_under_all(struct m *m, struct call *k, uint16_t resource)
 {
     write_under(m, k, resource);
@@ -67,6 +88,25 @@ void write_under_all(struct m *m, struct call *k, uint16_t resource)
     for (uint16_t other = 0; other < (uint16_t)m->p->n_clients; other++)
         if (client_process(m, other) == client_process(m, k->client))
             add_held_by(m, k, other);
+    add_released_by_node(m, k);
+}
+
+void write_under_step(struct m *m, struct call *k, const struct instr *step, uint16_t resource)
+{
+    if (!step_has_for(step))
+        write_under_all(m, k, resource);
+    else if (!step->for_none)
+        write_under(m, k, resource);
+}
+
+void write_under_grant_of(struct m *m, struct call *k, const struct call *script, uint16_t lock)
+{
+    if (script->grant != 0 && script->under == lock)
+        write_add_grant(m, k, lock, script->grant, script->traits);
+    else if (script->traits & WRITE_UNDER_SEVERAL)
+        write_add_grant(m, k, lock, carried_grants(m, script)[lock].grant, carried_grants(m, script)[lock].traits);
+    if (k->grant == 0)
+        write_under(m, k, lock);
 }
 
 void write_note_token(struct m *m, struct call *k, uint16_t resource)

@@ -5,6 +5,7 @@
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
+#include "reports/verdict/verdict.h"
 
 /* The place of this subject that a run without faults changes. NULL: it is not doubtful. */
 static const struct result_entry *repeated_place(const struct design *d, uint32_t i)
@@ -103,6 +104,8 @@ struct text doubts_of_fix(const struct design *fixed)
         SAY(&t, "But {}.", late_text(fixed, reached.late));
     if (doubts >> DOUBT_SKIPPED & 1)
         SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, &reached.endings));
+    if (lock_is_assumed(reached.left_out))
+        SAY(&t, "[? ]An {}.", t.n > 0, assumed_lock_text(&fixed->c->model, reached.left_out, LEFT_OUT_WORDS));
     return t;
 }
 
@@ -122,6 +125,8 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return skipped_text(d, &d->answer->reached.endings);
     if (doubt == DOUBT_LATE)
         return late_text(d, d->answer->reached.late);
+    if (doubt == DOUBT_UNLINKED)
+        return assumed_lock_text(p, d->answer->reached.left_out, "{writes} not under {lock}");
     if (doubt == DOUBT_UNJUDGED)
         return unjudged_text(d);
     if (doubt == DOUBT_EXCUSED)
@@ -254,6 +259,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                     "If a line is only about the run of one case, begin it with `\\[{}\\]`.",
                     d->c->name));
     unjudged_advice(t, k, each);
+    if (design_doubts(d) >> DOUBT_UNLINKED & 1)
+        each(t, k, assumed_lock_text(&d->c->model, d->answer->reached.left_out, "An " LEFT_OUT_WORDS "."));
     for (uint32_t i = 0; i < NAMED_DOUBTS; i++) {
         if (!(design_doubts(d) >> i & 1))
             continue;

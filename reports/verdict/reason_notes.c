@@ -12,11 +12,12 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
+#include "reports/verdict/verdict.h"
 
 #define NAMES_MAX 4
 #define OVERLAPS_TOLD 3
 #define EFFECTS_TOLD 3
-_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 4 <= NOTES_MAX, "every note has room");
+_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 5 <= NOTES_MAX, "every note has room");
 
 /* A thread's work under one grant: from the beginning of its first step to the end of its last. */
 struct work {
@@ -398,6 +399,8 @@ static void read_all(struct reading *k)
     note_empty_variable(k);
     note_effects(k);
     note_no_token(k);
+    if (lock_is_assumed(query_left_out(k->r->sim)))
+        *new_note(k) = assumed_lock_text(k->p, query_left_out(k->r->sim), "an " LEFT_OUT_WORDS);
     if (holds)
         note_early_end(k);
     else

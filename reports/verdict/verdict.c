@@ -232,6 +232,35 @@ void verdict_words(struct text *t, const struct sim_plan *plan, const struct vio
     tell(t, &(struct facts){plan, v, a, b, NULL});
 }
 
+struct text assumed_lock_text(const struct model_plan *p, struct assumed_lock a, const char *words)
+{
+    const bool is_sorted = a.line[0] < a.line[1];
+    const uint32_t first = a.line[!is_sorted], last = a.line[is_sorted];
+    const name_id lock = resource_name(p, a.resource);
+    bool can_name = is_lock(p, a.resource) && !is_leadership(p, a.resource);
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if ((k->line == first || k->line == last) && k->flags & WRITE_TOKEN_EXPR)
+            can_name = false;
+    return PHRASE(words,
+                  NAMED("writes", PHRASE("the [?writes in lines {} and {} are|write in line {} is]",
+                                         first != 0 && first != last, first, last, last)),
+                  NAMED("lock", PHRASE("{:name}", p->sim, lock)),
+                  NAMED("for", PHRASE("[?for {:name}]", p->sim, can_name, lock)));
+}
+
+static void tell_assumption(struct text *t, const struct run *r, const struct record *write)
+{
+    const struct model_plan *p = &r->model;
+    if (lock_is_assumed(query_assumed(r->sim)))
+        SAY(t, "; {}",
+            assumed_lock_text(
+                p, query_assumed(r->sim),
+                "this assumes that {writes} under {lock}: [if so, add `{for}` there; ]if not, add `for none`"));
+    else if (line_has(&p->roster, write->line, LINE_TESTS_OLD_VALUE) &&
+             !line_has(&p->roster, write->line, LINE_HAS_FOR))
+        SAY(t, "; if the `where` in line {} makes a late write harmless, add `for none` there", write->line);
+}
+
 void verdict_sentence(struct text *t, const struct run *r, const struct violation *v)
 {
     uint32_t n;
@@ -248,4 +277,6 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
     }
     uint32_t other = explain_conflict(r, v);
     tell(t, &(struct facts){&r->c->sim, v, &records[v->record - 1], other > 0 ? &records[other - 1] : NULL, r});
+    if (v->invariant == INV_NO_STALE_WRITE)
+        tell_assumption(t, r, &records[v->record - 1]);
 }

@@ -23,6 +23,12 @@ static void find_lines(const struct model_plan *p, struct arena *arena, struct p
             lines[k->line] |= LINE_POWER_OFF;
         if (step_writes_register(k) && k->flags & WRITE_IF_UNCHANGED)
             lines[k->line] |= LINE_IF_UNCHANGED;
+        if (step_has_for(k) && step_is(k, WRITES_DATA))
+            lines[k->line] |= LINE_HAS_FOR;
+        const struct statement_plan *update = k->op == OP_UPDATE ? &p->statements[k->statement] : NULL;
+        for (uint32_t set = 0; update != NULL && k->origin == 0 && set < update->sets.n; set++)
+            if (expr_reads_column(p, update->where, p->sets[update->sets.first + set].column))
+                lines[k->line] |= LINE_TESTS_OLD_VALUE;
     }
     for (uint32_t i = 0; i < p->n_clients; i++)
         if (p->clients[i].background && p->clients[i].keeps_for == NONE16)

@@ -115,6 +115,7 @@ enum doubt {
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
     DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */
+    DOUBT_UNLINKED, /* a write would be stale if its thread acted for its node's lock. `for none` confirms it */
     DOUBTS,
     NAMED_DOUBTS = DOUBT_UNJUDGED
 };

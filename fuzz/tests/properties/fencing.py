@@ -3,6 +3,7 @@
 
 In each generated design, a gets the lock or job first, and b gets it later. Each writes its name into one key.
 A long pause holds the write of a back until b has written. So the construction alone says whether a write is stale.
+It is not if it says `for none`, or if it comes from a thread that hears nothing from the holder and names no lock.
 An `at end` line confirms that the run went as constructed.
 """
 import random
@@ -54,22 +55,23 @@ STORES = {
 
 
 def design(rng):
-    """Its text, the key, and whether the store checks the guard's growing token."""
+    """Its text, the key, and what a late write is: "fenced", "stale", or "outside" the lock."""
     guard, store = rng.choice(GUARDS), rng.choice([*STORES, *["fenced store"] * 5])
     second = rng.choice(["none", "none", "inner", "outer", "released", "two inner"])
     by_thread = rng.random() < 0.3
     declare, write = STORES[store]
-    tokens = [""]
+    is_linked = not by_thread or rng.random() < 0.6
+    tokens = ["", "", " for none"] + [f" for {guard.name}"] * bool(guard.name)
     if store.endswith("store"):
-        tokens += [" token 1"] + [f" for {guard.name}"] * bool(guard.name)
+        tokens += [" token 1"]
         tokens += [f" token {guard.token}"] * bool(guard.token and not by_thread)
     token = rng.choice(tokens)
     if token == "":  # it carries the token that its thread got last. All threads of a leader have its term
         sends_token = guard.token == "t" if by_thread else "inner" not in second
     else:
-        sends_token = token != " token 1"
+        sends_token = token not in (" token 1", " for none")
     work = ["wait 1s", *write[:-1], write[-1] + token]
-    body = ['send [me] "go"', 'receive "done"'] if by_thread else work
+    body = [*['send [me] "go"'] * is_linked, 'receive "done"'] if by_thread else work
     body = {"inner": ["acquire m/[me]", *body, "release m/[me]"],
             "two inner": ["acquire m/[me]", "acquire n/[me]", *body],
             "released": ["acquire m/[me]", "release m/[me]", *body]}.get(second, body)
@@ -82,10 +84,13 @@ def design(rng):
     lines = ["fencepost 2", "case today" + " with store-token" * (store == "fenced store"), guard.declare, declare,
              "node a b", "until 2m", "a, b:", *("  " + step for step in main)]
     if by_thread:
-        lines += ["a.job, b.job:", *("  " + step for step in ['receive "go"', *work, 'send [me] "done"'])]
+        start = 'receive "go"' if is_linked else 'if me = "b": wait 40s'
+        lines += ["a.job, b.job:", *("  " + step for step in [start, *work, 'send [me] "done"'])]
     lines += [f"lock {name} central ttl 1h" for name in "mn" if f"acquire {name}/[me]" in main]
     is_fenced = store == "fenced store" and sends_token and guard.token is not None
-    return "\n".join(lines) + "\n", "data/x" if store.endswith("store") else "data/x.v", is_fenced
+    is_outside = token == " for none" or not (is_linked or token == " for l" or guard.release == ["resign"])
+    kind = "fenced" if is_fenced else "outside" if is_outside else "stale"
+    return "\n".join(lines) + "\n", "data/x" if store.endswith("store") else "data/x.v", kind
 
 
 def reports_stale_write(text):
@@ -97,16 +102,17 @@ def reports_stale_write(text):
 
 
 for seed in range(SEED, SEED + COUNT):
-    text, key, is_fenced = design(random.Random(seed))
+    text, key, kind = design(random.Random(seed))
+    is_fenced = kind == "fenced"
     in_time = f"{text}at 500ms: pause a for 1s\n[today] at end: expect {key} != none\n"
     expect(not reports_stale_write(in_time), f"seed {seed}: no lease expires, so no write is stale", in_time)
     late = (f'{text}at 500ms: pause a for 1m\n[today] at 1m: expect {key} = "b"\n'
             f'[today] at end: expect {key} = "{"b" if is_fenced else "a"}"\n')
-    seen["fenced" if is_fenced else "stale"] += 1
-    expect(reports_stale_write(late) is not is_fenced, f"seed {seed}: stale if and only if a overwrote b", late)
+    seen[kind] += 1
+    expect(reports_stale_write(late) is (kind == "stale"), f"seed {seed}: the late write is {kind}", late)
     if is_fenced:
         racing = text.replace("wait 30s", "wait 5s") + "may pause a b\nmay delay\n"
         answer = ask("fuzz", racing, "--find", "no-stale-write", "-n", "500", "-j", "1", "--seed", str(seed))[0]
         expect(answer.get("end") == "nothing found", f"seed {seed}: no pause or delay gets past the token",
                answer.get("finding", {}).get("scenario", answer))
-conclude("fenced", "stale")
+conclude("fenced", "outside", "stale")

@@ -111,7 +111,7 @@ static const struct token *find_limit(struct compile *c, const struct token *ste
 {
     bool among_columns = token_is(step, "update") || token_is(step, "insert");
     for (const struct token *t = step + 1; t->kind != T_END; t++) {
-        among_columns = among_columns && !token_is(t, "where") && !token_is(t, "as");
+        among_columns = among_columns && !token_is(t, "where") && !token_is(t, "as") && !token_is(t, "for");
         if (token_is(t, "within") && limit_end(t) != NULL && !(among_columns && is_column(c, t)))
             return t;
     }

@@ -269,7 +269,7 @@ static bool is_query(const struct token *t)
         column_reserved(t[1].text))
         return false;
     return token_is(&t[2], "where") || token_is(&t[2], "as") || is_or_update(&t[2]) || t[2].kind == T_PLUS ||
-           t[2].kind == T_END;
+           token_is(&t[2], "for") || t[2].kind == T_END;
 }
 
 /* To the last word of `count TABLE [where]`. */
@@ -516,7 +516,7 @@ void declare_table(struct compile *c)
 bool is_order_down(const struct token *t)
 {
     return token_is(t, "by") && t[1].kind == T_WORD && token_is(&t[2], "down") &&
-           (t[3].kind == T_END || token_is(&t[3], "as") || token_is(&t[3], "where"));
+           (t[3].kind == T_END || token_is(&t[3], "as") || token_is(&t[3], "where") || token_is(&t[3], "for"));
 }
 
 /* COL EXPR ...; named: by a statement that only sets them, so that somebody has to read them. */

@@ -332,7 +332,7 @@ TEST("slips in statements are told where they stand")
         {"insert jobs/42 epoch 1", ""},
         {"insert ledger/b epoch 1", "1:8: unknown table 'ledger'; expected jobs"},
         {"delete jobs/42 where", "1:21: expected a value, found the end of the line"},
-        {"delete jobs/42 for mail", "1:16: unknown word here 'for'; expected as, where or by"},
+        {"delete jobs/42 for mail", "1:20: unknown lock 'mail'; expected leader"},
         {"delete jbos/42", "1:8: unknown store or table 'jbos'; did you mean 'jobs'?"},
         {"read jbos/42 as r", "1:6: unknown store or table 'jbos'; did you mean 'jobs'?"},
         {"read jobs as r", "1:11: expected '/' and the key of a row, found 'as'"},

@@ -154,9 +154,25 @@ static void edit_for_update(struct fixing *f, uint32_t i)
     add_below(f, i, "for", "update");
 }
 
+/* The lock of another thread that a write in this line acts for, without sending its token. NULL: there is none. */
+static const char *linked_lock(const struct model_plan *p, uint32_t line)
+{
+    for (uint32_t i = 0; p->usage.acts_for_node != NULL && i < p->n_clients; i++) {
+        const uint32_t lock = p->usage.linked[i] == 0 ? NONE16 : lowest_bit(p->usage.linked[i]);
+        for (const struct instr *k = &p->code[p->clients[i].code], *end = &p->code[program_end(p, i)]; k < end; k++)
+            if (k->line == line && step_writes_register(k) && !step_has_for(k) && k->token_expr == NONE32 &&
+                is_lock(p, lock) && !is_leadership(p, lock))
+                return p->sim->names->text[p->locks[lock].name];
+    }
+    return NULL;
+}
+
 /* Of the locks without a token, only Redis can be given one. */
 static void edit_token(struct fixing *f, uint32_t i)
 {
+    const char *lock = linked_lock(&f->c->model, line_at(f, i)->number);
+    if (lock != NULL)
+        add_below(f, i, "for", lock);
     if (is_kept(f, i) && line_at(f, i)->depth == 0 && token_is(start_at(f, i), "lock") &&
         find_word(f, i, "redis-nx") != NULL && find_word(f, i, "fencing") == NULL)
         add_below(f, i, "fencing", "counter");

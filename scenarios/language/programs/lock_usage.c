@@ -2,12 +2,13 @@
  *
  * lock_usage.c - see lock_usage.h.
  *
- * A forward data-flow analysis finds the locks that a thread may hold at each of its steps. The text does not show how
+ * A forward data-flow analysis finds the locks and jobs that a thread may hold at each step. The text does not show how
  * two threads interleave, so a step counts as under every lock that another thread of its node takes.
  * The leadership is a lock like the others. A job always protects data, because its own state is data.
  */
 #include "scenarios/language/programs/lock_usage.h"
 
+#include "model/program/access.h"
 #include "model/program/graph.h"
 #include "model/tables/row_data.h"
 #include "model/tables/statement.h"
@@ -35,24 +36,31 @@ static uint64_t locks_taken(const struct model_plan *p, const struct instr *k)
     return k->op == OP_LEAD || k->op == OP_NATIVE ? UINT64_C(1) << k->lock : step_asks_for(p, k);
 }
 
-static uint64_t jobs_claimed(const struct model_plan *p, const struct instr *k)
+static uint64_t jobs_of(const struct model_plan *p, uint16_t queue) /* NONE16: of all queues */
 {
     uint64_t jobs = 0;
-    if (step_is_script(p, k) || !step_claims_job(p, k))
-        return 0;
-    if (k->op != OP_CLAIM)
-        return statement_rows(p, k);
     for (uint32_t job = 0; job < p->n_jobs; job++)
-        if (p->jobs[job].queue == k->queue)
+        if (queue == NONE16 || p->jobs[job].queue == queue)
             jobs |= UINT64_C(1) << job_resource(p, job);
     return jobs;
 }
 
-static uint64_t locks_released(const struct model_plan *p, const struct instr *k)
+static uint64_t jobs_claimed(const struct model_plan *p, const struct instr *k)
+{
+    if (step_is_script(p, k) || !step_claims_job(p, k))
+        return 0;
+    return k->op == OP_CLAIM ? jobs_of(p, k->queue) : statement_rows(p, k);
+}
+
+static uint64_t grants_ended(const struct model_plan *p, const struct instr *k)
 {
     if (k->op == OP_RELEASE || (k->op == OP_RESIGN && p->leadership != 0))
         return UINT64_C(1) << k->lock;
-    return is_on_table(p, k, TABLE_LOCK) && statement_gives_up(p, k) ? statement_rows(p, k) : 0;
+    if (step_is(k, ENDS_GRANT)) /* the text does not show which job that is */
+        return jobs_of(p, NONE16);
+    return (is_on_table(p, k, TABLE_LOCK) || is_on_table(p, k, TABLE_QUEUE)) && statement_gives_up(p, k)
+               ? statement_rows(p, k)
+               : 0;
 }
 
 /* Returns whether that added something. */
@@ -76,7 +84,7 @@ static bool join_handlers(const struct model_plan *p, struct held *before, struc
 static bool propagate(const struct model_plan *p, uint32_t client, uint32_t pc, struct held *before)
 {
     const struct instr *k = &p->code[pc];
-    const uint64_t released = locks_released(p, k), taken = locks_taken(p, k);
+    const uint64_t released = grants_ended(p, k), taken = locks_taken(p, k) | jobs_claimed(p, k);
     struct held after = {(before[pc].once & ~released) | before[pc].twice, before[pc].twice & ~released};
     bool grows = join_handlers(p, before, k->handlers, after);
     grows |= join_handlers(p, before, p->clients[client].handlers, after);
@@ -136,7 +144,7 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
             continue;
         const uint64_t held = before[pc].once | (k->for_lock == NONE16 ? 0 : UINT64_C(1) << k->for_lock);
         u.changes = true;
-        u.writes |= step_is(k, WRITES_DATA);
+        u.writes |= step_is(k, WRITES_DATA) && !k->for_none;
         u.at_changes |= held;
         if (step_writes_register(k)) {
             u.writes_stores = true;
@@ -146,6 +154,46 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
     return u;
 }
 
+static bool overlap(struct ids a, struct ids b) { return a.first < b.first + b.n && b.first < a.first + a.n; }
+
+static void clear_if_read(void *context, struct var_span read)
+{
+    struct var_span *unread = context;
+    if (read.shared && overlap((struct ids){read.first, read.n}, (struct ids){unread->first, unread->n}))
+        unread->n = 0;
+}
+
+/* Whether one step of this process may read the message, key, row or `my.` variable that another writes. */
+static bool reads_from(const struct model_plan *p, uint32_t process, const struct instr *r, const struct instr *w)
+{
+    if (w->op == OP_SEND)
+        return r->op == OP_RECEIVE && (r->text == NONE16 || r->text == w->text) &&
+               (w->process == process || w->name_expr != NONE32);
+    if (step_writes_register(w))
+        return r->op == OP_READ && overlap(step_registers(p, r), step_registers(p, w));
+    if (step_writes_rows(w) && !step_is_script(p, w))
+        return r->op == OP_GET && r->table == w->table && (r->row == w->row || r->row == NONE16 || w->row == NONE16);
+    struct var_span unread = step_sets(p, w);
+    if (!unread.shared || r->op == OP_SAVE)
+        return false;
+    step_reads(p, r, clear_if_read, &unread);
+    return unread.n == 0;
+}
+
+/* The resources under which the taker may write something that the reader reads. */
+static uint64_t links_between(const struct model_plan *p, uint32_t reader, uint32_t taker, const struct held *before)
+{
+    const struct ids reads = program_code(p, reader), writes = program_code(p, taker);
+    uint64_t linked = 0;
+    for (const struct instr *w = p->code + writes.first; w < p->code + writes.first + writes.n; w++) {
+        const uint64_t held = before[w - p->code].once | locks_taken(p, w) | jobs_claimed(p, w);
+        for (uint32_t pc = reads.first; pc < reads.first + reads.n && (held & ~linked) != 0; pc++)
+            if (is_of_user(w) && reads_from(p, process_of_client(p, reader), &p->code[pc], w))
+                linked |= held;
+    }
+    return linked;
+}
+
 void find_lock_usage(const struct model_plan *p, struct arena *arena, struct program_usage *u)
 {
     if (n_grantable(p) == 0)
@@ -153,6 +201,7 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
     struct held *before = arena_alloc(arena, (p->n_code + 1) * sizeof *before);
     struct thread_usage *threads = arena_alloc(arena, (p->n_clients + 1) * sizeof *threads);
     bool *acts_for_node = arena_alloc(arena, (p->n_clients + 1) * sizeof *acts_for_node);
+    uint64_t *linked = arena_alloc(arena, (p->n_clients + 1) * sizeof *linked);
     uint64_t taken = 0, with_data = 0;
     if (arena->failed)
         return;
@@ -171,10 +220,14 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
             with_data |= threads[k].takes;
             if (own->writes_stores)
                 u->held_at_stores |= threads[k].takes | threads[k].jobs;
-            acts_for_node[i] |= own->writes && !own->takes_exclusive && threads[k].takes_exclusive;
+            if (own->writes && !own->takes_exclusive && threads[k].takes_exclusive) {
+                acts_for_node[i] = true;
+                linked[i] |= links_between(p, i, k, before);
+            }
         }
         if (acts_for_node[i])
             u->acts_for_node = acts_for_node;
     }
+    u->linked = linked;
     u->locks_without_data = taken & ~with_data;
 }

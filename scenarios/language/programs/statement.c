@@ -109,7 +109,7 @@ static void take_sets(struct compile *c)
     do
         take_set(c);
     while (!c->bad && c->t->kind == T_WORD && !is_session_clause(c, c->t) && !at_word(c, "where") &&
-           !at_word(c, "as") && !is_order_down(c->t) && !is_or_update(c->t));
+           !at_word(c, "as") && !at_word(c, "for") && !is_order_down(c->t) && !is_or_update(c->t));
 }
 
 static void warn_of_bare_key(struct compile *c, const struct token *key)
@@ -219,16 +219,17 @@ static bool take_option(struct compile *c, struct instr *i)
     else if (i->var == NONE16 && take_word(c, "as"))
         i->var = take_variable(c);
     else
-        return take_locking(c, i) || (i->op != OP_INSERT && take_order(c, i));
+        return (i->op == OP_GET ? take_locking(c, i) : take_lock_of_write(c, i)) ||
+               (i->op != OP_INSERT && take_order(c, i));
     return true;
 }
 
 static void take_options(struct compile *c, struct instr *i)
 {
-    static const char *const words[] = {"as", "where", "by"};
+    static const char *const words[] = {"as", "where", "for", "by"};
     while (!c->bad && c->t->kind != T_END)
         if (!take_option(c, i))
-            no_option(c, words, i->op == OP_INSERT ? 2 : 3);
+            no_option(c, words, i->op == OP_INSERT ? 3 : 4);
 }
 
 void take_rest(struct compile *c, struct instr *i)
@@ -310,6 +311,8 @@ static void take_or_update(struct compile *c, struct instr *insert)
     inserts.captures = c->statements.row[update.statement].captures;
     insert->statement = c->statements.n;
     insert->var = update.var;
+    insert->for_lock = update.for_lock;
+    insert->for_none = update.for_none;
     *LIST_ADD(c->arena, &c->statements) = inserts;
     struct instr jump = instr_none(OP_JUMP);
     jump.jump = c->code.n + 2;

@@ -42,6 +42,8 @@ static void complain_held(struct compile *c, const struct variable *v, const cha
 static void take_acts_for(struct compile *c, struct instr *i, bool writes)
 {
     const struct token *at = c->t;
+    if (at_word(c, "none"))
+        complain(c, at, "only 'write', 'update', 'insert' and 'delete' take 'for none'; name a lock or job here");
     i->for_var = take_held(c, 1u << TYPE_JOB | 1u << TYPE_ROW, "a job");
     if (i->for_var == NONE16 && c->locks.n == 0 && c->queues.n + c->tables.n > 0)
         complain_no_variable(c);
@@ -49,6 +51,21 @@ static void take_acts_for(struct compile *c, struct instr *i, bool writes)
         i->for_lock = take_own_lock(c);
     else if (!c->bad && writes && c->body.vars.row[i->for_var].type == TYPE_ROW)
         complain(c, at, "a row is not a token; name the column that holds one, as in token %.40s.epoch", at->text);
+}
+
+bool take_lock_of_write(struct compile *c, struct instr *i)
+{
+    if (i->for_none || !take_word(c, "for"))
+        return false;
+    if (step_has_for(i) && (at_word(c, "none") || step_is(i, ON_ROW)))
+        complain(c, c->t - 1, "'for' appears twice; remove one");
+    else if (step_is(i, WRITES_DATA) && take_word(c, "none"))
+        i->for_none = true;
+    else if (step_is(i, ON_ROW))
+        i->for_lock = take_own_lock(c);
+    else
+        take_acts_for(c, i, true);
+    return true;
 }
 
 /* `token EXPR` and `for LOCK`, in any order; false: neither is next. */
@@ -64,9 +81,7 @@ static bool take_authority(struct compile *c, struct instr *i)
             complain(c, at + 1, "a token cannot be negative");
         i->token_expr = e.first;
         i->flags |= WRITE_TOKEN_EXPR;
-    } else if (take_word(c, "for")) {
-        take_acts_for(c, i, true);
-    } else {
+    } else if (!take_lock_of_write(c, i)) {
         return false;
     }
     if ((i->for_lock != NONE16 || i->for_var != NONE16) && i->token_expr != NONE32)
