@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "model/tables/statement.h"
 #include "reports/text/template.h"
 #include "scenarios/runner/judgement.h"
 
@@ -138,6 +139,18 @@ struct text result_note(const struct run *r)
                   result_sentence(r));
 }
 
+/* Such a column of a lock's row changes with each takeover, which may be just what it is for. */
+static bool only_claims_set(const struct model_plan *p, struct result_place place)
+{
+    if (place.kind != PLACE_CELL || p->tables[place.index].kind != TABLE_LOCK)
+        return false;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_UPDATE && k->table == place.index && statement_sets(p, k, place.column) != NONE32 &&
+            !statement_claims(p, k))
+            return false;
+    return true;
+}
+
 struct text result_ignore_advice(const struct run *r)
 {
     const struct result_verdict *v = &r->result;
@@ -151,7 +164,7 @@ struct text result_ignore_advice(const struct run *r)
     if ((!differs || v->differs.place.kind == PLACE_JOB) && v->kind != RESULT_LATE_EFFECT)
         return (struct text){0};
     struct subject other;
-    bool is_only_data = true;
+    bool is_only_data = !only_claims_set(&r->c->model, v->differs.place);
     result_subject(r->judge, result_subject_of(r->judge, v->differs.place), &subject);
     for (uint32_t i = 0; i < result_subjects(r->judge); i++) {
         result_subject(r->judge, i, &other);
