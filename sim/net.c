@@ -314,21 +314,22 @@ void sim_conn_give_up(struct sim *s, uint16_t conn)
         sim_conn_break(s, conn);
 }
 
-ns sim_last_arrival(const struct sim *s)
+ns sim_last_arrival(const struct sim *s, uint64_t processes)
 {
     ns last = s->world->now;
     for (uint32_t i = 0; i < s->world->queue_n; i++)
-        if (s->events[key_slot(s->queue.keys[i])].type == EVENT_MESSAGE && s->queue.keys[i].at > last)
+        if (s->events[key_slot(s->queue.keys[i])].type == EVENT_MESSAGE && s->queue.keys[i].at > last &&
+            processes & process_bit(process_of(s, s->events[key_slot(s->queue.keys[i])].target)))
             last = s->queue.keys[i].at;
     return last;
 }
 
-bool sim_held_up(const struct sim *s, uint16_t process)
+bool sim_held_up(const struct sim *s, uint64_t processes)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++) {
         const struct event *e = &s->events[key_slot(s->queue.keys[i])];
-        if (e->marks & MARK_LATE && (process == NONE16 || process_of(s, e->target) == process ||
-                                     process_of(s, s->messages[e->subject].from) == process))
+        if (e->marks & MARK_LATE && processes & (process_bit(process_of(s, e->target)) |
+                                                 process_bit(process_of(s, s->messages[e->subject].from))))
             return true;
     }
     return false;

@@ -31,14 +31,14 @@ struct invariant_state {
     ns longest;    /* the longest lease that a grant gave; those of the plan are not counted here */
     uint32_t n_violations;
     uint16_t closed; /* 1 + the text of a closed link that only `heal` will open; 0: none */
-    uint8_t lasting; /* a pause, suspension or slowness without an end has begun */
-    uint8_t over;    /* invariants_end() has spoken */
+    uint16_t over;   /* invariants_end() has spoken */
     ns lined_up_at;  /* when a queue put a worker in line that it may still call in the same instant; 0: none */
     uint32_t latest; /* the latest write or refusal: the record that an aside is about */
     name_id service; /* whose record that was */
     uint16_t speaks; /* enum speaks, of the latest statement on a row */
     ns broke_at;     /* the latest breach of any rule, also a repeated one: when, by whom, and of which rules */
-    uint32_t broke_by, spare;
+    uint32_t broke_by;
+    uint32_t lasting; /* a bit a component: a pause, suspension or slowness without an end has begun there */
     rule_set broke;
     rule_set together[INVARIANTS]; /* by rule: the rules that broke with its violation */
     struct assumed_lock assumed;   /* by the violation of no-stale-write */
@@ -327,6 +327,7 @@ bool judge_is_down(const struct judge *j,
                    uint32_t resource); /* whoever grants it has crashed; a quorum: its majority */
 /* True time up to which the service keeps what it has for somebody whom it called; 0: it called nobody. */
 ns judge_offered_until(const struct judge *j, uint32_t resource);
+bool judge_fault_lasts(const struct judge *j, uint32_t client); /* one without an end, which may hold it up */
 name_id judge_client_node(const struct judge *j, uint32_t client);
 ns judge_longest_lease(const struct judge *j); /* of locks and queues, and what was seen of rows */
 void judge_lease_seen(struct judge *j, const struct record *r, ns lease);

@@ -116,3 +116,11 @@ uint16_t step_service(const struct model_plan *p, const struct instr *k)
            : k->lock != NONE16  ? p->locks[k->lock].service
                                 : NONE16;
 }
+
+uint32_t step_services(const struct model_plan *p, const struct instr *k)
+{
+    if (step_service(p, k) == NONE16)
+        return 0;
+    const uint16_t lock = lock_of_service(p, step_service(p, k));
+    return lock != NONE16 && p->locks[lock].voters > 0 ? p->locks[lock].voters : 1;
+}

@@ -55,5 +55,6 @@ name_id step_server_name(const struct model_plan *p, const struct instr *k);
 bool step_changes_user_data(const struct model_plan *p, const struct instr *k);
 /* The service that it asks. NONE16: it sends no request, or only a ping. */
 uint16_t step_service(const struct model_plan *p, const struct instr *k);
+uint32_t step_services(const struct model_plan *p, const struct instr *k); /* how many it asks, from that one on */
 
 #endif

@@ -33,8 +33,10 @@ static void unite_by_step(const struct forest *f, uint16_t process, const struct
     const struct model_plan *p = f->p;
     const uint16_t service = step_service(p, k);
     const bool is_message = k->op == OP_SEND || k->op == OP_RECEIVE;
-    if (service != NONE16)
-        unite(f, process, p->sim->threads[p->services[service].thread].process);
+    for (uint32_t i = 0; i < step_services(p, k); i++)
+        unite(f, process, p->sim->threads[p->services[service + i].thread].process);
+    for (uint32_t i = 0; k->op == OP_PING && k->name_expr != NONE32 && p->n_replicas == 0 && i < f->names; i++)
+        unite(f, process, i);
     if (k->lock != NONE16)
         unite(f, process, f->names + p->locks[k->lock].name);
     if (k->process != NONE16)
@@ -70,4 +72,13 @@ const uint16_t *find_components(const struct model_plan *p, struct arena *arena)
     for (uint32_t i = 0; i < sim->n_processes; i++)
         component[i] = root_of(&f, i) == i ? n++ : component[root_of(&f, i)];
     return component;
+}
+
+uint64_t processes_in(const struct model_plan *p, uint64_t components)
+{
+    uint64_t processes = 0;
+    for (uint32_t i = 0; i < p->sim->n_processes; i++)
+        if (component_of(p, i) & components)
+            processes |= process_bit(i);
+    return processes;
 }

@@ -24,5 +24,10 @@ static inline uint64_t component_of_client(const struct model_plan *p, uint32_t 
 {
     return component_of(p, process_of_client(p, client));
 }
+uint64_t processes_in(const struct model_plan *p, uint64_t components);
+static inline bool client_is_among(const struct model_plan *p, uint32_t client, uint64_t processes)
+{
+    return (processes & process_bit(process_of_client(p, client))) != 0;
+}
 
 #endif

@@ -40,7 +40,7 @@ bool steady_locks_are_held(struct sim *s)
 {
     const struct model_plan *p = m_of(s)->p;
     const struct judge *j = &scratch_of(s)->judge;
-    if (sim_faults_outstanding(s) || sim_closures(s) > 0 || sim_held_up(s, NONE16) || sim_drifts(s))
+    if (sim_faults_outstanding(s) || sim_closures(s) > 0 || sim_held_up(s, ALL_PROCESSES) || sim_drifts(s))
         return false;
     for (const struct inv_lock *l = j->m.locks; l < j->m.locks + p->n_locks; l++)
         if (judge_free(l) || l->ends_at - sim_next_at(s) <= judge_longest_lease(j) / LEASE_SPARE_PART)

@@ -49,21 +49,22 @@ static bool starts_again(const struct m *m, uint16_t process)
     return false;
 }
 
-static bool a_job_is_free(const struct judge *j)
+static bool a_job_is_free(const struct m *m, const struct judge *j, uint64_t cone)
 {
     for (uint16_t i = (uint16_t)j->p->n_locks; i < (uint16_t)n_grantable(j->p); i++)
         if (judge_is_job(j, i) && judge_phase(j, i) == INV_OPEN && judge_free(&j->m.locks[i]) &&
-            !judge_job(j, i)->erased && judge_job(j, i)->asked_record == 0)
+            !judge_job(j, i)->erased && judge_job(j, i)->asked_record == 0 &&
+            cone & process_bit(service_process(m, service_of_resource(j->p, i))))
             return true;
     return false;
 }
 
-bool no_worker_is_left(const struct m *m, const struct judge *j)
+bool no_worker_is_left(const struct m *m, const struct judge *j, uint64_t cone)
 {
     for (uint16_t i = 0; i < m->p->n_clients; i++)
         if (takes_jobs(m->p, i) && (m->clients[i].stage != STAGE_ENDED || starts_again(m, client_process(m, i))))
             return false;
-    return a_job_is_free(j);
+    return a_job_is_free(m, j, cone);
 }
 
 /* --- workers that reach their servers ------------------------------------------------------------- */
@@ -93,23 +94,42 @@ static bool is_working_program(const struct m *m, uint16_t client)
            share_work(m->p, client, client);
 }
 
-static bool reaches(const struct m *m, uint16_t client, uint16_t service)
+static ns shortest_timeout(const struct model_plan *p, uint16_t client, uint16_t service)
 {
-    uint16_t thread = m->p->services[service].thread;
-    return sim_reaches(m->s, client_thread(m, client), thread) && !(sim_condition(m->s, thread) & CONDITION_SLOW);
+    ns shortest = NS_MAX;
+    for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
+        const ns timeout = p->code[pc].within > 0 ? p->code[pc].within : REQUEST_TIMEOUT_NS;
+        if (step_service(p, &p->code[pc]) == service && timeout < shortest)
+            shortest = timeout;
+    }
+    return shortest;
+}
+
+/* A slow server is lost if it answers some step too late. But a timeout has to allow for twice the usual time. */
+static bool reaches(const struct m *m, uint16_t client, const struct instr *k, uint16_t service)
+{
+    const uint16_t from = client_thread(m, client), to = m->p->services[service].thread;
+    const ns slowness = sim_slowness(m->s, service_process(m, service));
+    if (!sim_reaches(m->s, from, to))
+        return false;
+    if (slowness == 0)
+        return true;
+    const ns usual = sim_link_delay(m->s, from, to) + sim_link_delay(m->s, to, from) + m->p->sim->sync_ns;
+    return time_before(m->s, slowness, usual) ||
+           time_before(m->s, slowness + usual, shortest_timeout(m->p, client, step_service(m->p, k)));
 }
 
 /* Any replica can take over, and a quorum needs a majority. */
-static bool is_served(const struct m *m, uint16_t client, uint16_t service)
+static bool is_served(const struct m *m, uint16_t client, const struct instr *k, uint16_t service)
 {
     uint16_t set = set_of_service(m->p, service), lock = lock_of_service(m->p, service);
     uint32_t voters = lock == NONE16 ? 0 : m->p->locks[lock].voters, n = 0;
     for (uint32_t i = 0; set != NONE16 && i < m->p->n_replicas; i++)
-        if (m->p->replicas[i].set == set && reaches(m, client, m->p->replicas[i].service))
+        if (m->p->replicas[i].set == set && reaches(m, client, k, m->p->replicas[i].service))
             return true;
     for (uint32_t i = 0; i < voters; i++)
-        n += reaches(m, client, (uint16_t)(service + i));
-    return voters > 0 ? 2 * n > voters : reaches(m, client, service);
+        n += reaches(m, client, k, (uint16_t)(service + i));
+    return voters > 0 ? 2 * n > voters : reaches(m, client, k, service);
 }
 
 /* A custom lock is taken to need a majority of its servers, as Redlock does. */
@@ -122,7 +142,7 @@ static bool reaches_its_servers(const struct m *m, uint16_t client, bool any_ser
         uint16_t service = step_service(m->p, &m->p->code[pc]);
         if (service == NONE16)
             continue;
-        bool served = is_served(m, client, service);
+        bool served = is_served(m, client, &m->p->code[pc], service);
         uint64_t machine = UINT64_C(1) << thread_machine(m->s, m->p->services[service].thread) % 64;
         some |= served;
         if (!(m->p->code[pc].flags & STEP_IN_SECTION)) {
@@ -140,7 +160,7 @@ static bool is_cut_off(const struct m *m, uint16_t client, bool any_server)
     uint16_t process = client_process(m, client), keeper = m->p->clients[client].keeper;
     bool runs = sim_thread_runs(m->s, client_thread(m, client)) &&
                 (keeper == NONE16 || sim_thread_runs(m->s, client_thread(m, keeper)));
-    return !(runs || starts_again(m, process)) || sim_held_up(m->s, process) ||
+    return !(runs || starts_again(m, process)) || sim_held_up(m->s, process_bit(process)) ||
            (sim_disk_is_unusable(m->s, process) && program_syncs(m->p, client)) ||
            !reaches_its_servers(m, client, any_server);
 }
@@ -156,16 +176,18 @@ static bool can_stand_in(const struct m *m, uint16_t client, bool any_server)
     return false;
 }
 
-bool workers_are_stranded(const struct m *m, bool any_server)
+bool workers_are_stranded(const struct m *m, bool any_server, uint64_t cone)
 {
     uint64_t cut_off = 0, served = 0; /* components */
     for (uint16_t i = 0; i < m->p->n_clients; i++) {
         if (served & component_of_client(m->p, i) || !is_working_program(m, i))
             continue;
-        if (is_cut_off(m, i, any_server))
-            cut_off |= component_of_client(m->p, i);
-        else if (can_stand_in(m, i, any_server))
+        if (is_cut_off(m, i, any_server)) {
+            if (client_is_among(m->p, i, cone))
+                cut_off |= component_of_client(m->p, i);
+        } else if (can_stand_in(m, i, any_server)) {
             served |= component_of_client(m->p, i);
+        }
     }
     return (cut_off & ~served) != 0;
 }
@@ -226,20 +248,22 @@ static bool was_last_sender(const struct m *m, uint16_t client)
     return true;
 }
 
-uint64_t query_services_gone(struct sim *s, const uint8_t *is_service)
+uint64_t query_services_gone(struct sim *s, const uint8_t *is_service, uint64_t processes)
 {
     const struct m *m = m_of(s);
     uint64_t components = 0;
     for (uint16_t i = 0; i < m->p->n_clients; i++)
-        if (is_service[client_process(m, i)] && (was_last_of_its_kind(m, i) || was_last_sender(m, i)))
+        if (is_service[client_process(m, i)] && client_is_among(m->p, i, processes) &&
+            (was_last_of_its_kind(m, i) || was_last_sender(m, i)))
             components |= component_of_client(m->p, i);
     return components;
 }
 
-bool request_was_never_made(const struct m *m)
+bool request_was_never_made(const struct m *m, uint64_t cone)
 {
     for (uint16_t i = 0; i < m->p->n_clients && m->p->roles != NULL; i++)
-        if (was_last_of_its_kind(m, i) && query_starts(m->s, client_process(m, i)).n_earlier == 0)
+        if (client_is_among(m->p, i, cone) && was_last_of_its_kind(m, i) &&
+            query_starts(m->s, client_process(m, i)).n_earlier == 0)
             return true;
     return false;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * workers_left.h - whether a missed deadline only shows that the scenario has run out of workers.
+ * Only a job or a lost worker in `cone` counts: see model/program/influence.h.
  */
 #ifndef FENCEPOST_MODEL_WORKERS_LEFT_H
 #define FENCEPOST_MODEL_WORKERS_LEFT_H
@@ -9,13 +10,13 @@
 
 /* A job is free for the next worker, and nobody has asked for it in vain. But every program that asks for jobs or
  * locks, or has side effects, has ended or crashed for good. */
-bool no_worker_is_left(const struct m *m, const struct judge *j);
+bool no_worker_is_left(const struct m *m, const struct judge *j, uint64_t cone);
 
 /* A fault has taken a worker away, or its servers, and no other worker that reaches its servers can stand in. So no
  * design gets anything done now. any_server: a worker needs only one of the servers that it uses. */
-bool workers_are_stranded(const struct m *m, bool any_server);
+bool workers_are_stranded(const struct m *m, bool any_server, uint64_t cone);
 
 /* A worker has died before its first change, and no worker that is left shares its work. */
-bool request_was_never_made(const struct m *m);
+bool request_was_never_made(const struct m *m, uint64_t cone);
 
 #endif

@@ -275,9 +275,8 @@ static bool goes_on(const struct judge *j) { return j->m.state->lasting || j->m.
 static uint32_t asker_for(const struct judge *j, uint32_t resource, bool idle)
 {
     uint16_t what = judge_asked(j, (uint16_t)resource);
-    bool unanswered = idle && !goes_on(j);
     for (uint32_t i = 0; i < j->p->n_clients; i++)
-        if (what && j->m.askers[i].what == what && (unanswered || j->m.askers[i].in_line))
+        if (what && j->m.askers[i].what == what && ((idle && !judge_fault_lasts(j, i)) || j->m.askers[i].in_line))
             return i;
     return NONE32;
 }

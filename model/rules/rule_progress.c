@@ -21,7 +21,7 @@ static bool can_be_granted(const struct judge *j, uint32_t resource)
 /* Whether it makes sense to count at all, for whoever asks. */
 static bool counts(const struct judge *j, uint32_t resource)
 {
-    return can_be_granted(j, resource) && !j->m.state->lasting && !j->m.state->closed && !judge_is_down(j, resource);
+    return can_be_granted(j, resource) && !judge_is_down(j, resource);
 }
 
 static ns stated_time(const struct judge *j)
@@ -46,7 +46,7 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
         return;
     for (uint32_t i = 0; i < j->p->n_clients; i++) {
         const struct inv_asker *a = &j->m.askers[i];
-        if (a->what == what && too_late(j, resource, a, r->at))
+        if (a->what == what && !judge_fault_lasts(j, i) && too_late(j, resource, a, r->at))
             violated(j, INV_PROGRESS, r, number, a->record, judge_client_node(j, i), judge_resource_name(j, r));
     }
 }
@@ -70,7 +70,7 @@ static void at_end(struct judge *j, ns now, bool idle)
         if (!counts(j, i))
             continue;
         for (uint32_t k = 0; k < j->p->n_clients; k++)
-            if (j->m.askers[k].what == judge_asked(j, (uint16_t)i))
+            if (j->m.askers[k].what == judge_asked(j, (uint16_t)i) && !judge_fault_lasts(j, k))
                 ends_asked(j, i, k, now, idle);
     }
 }

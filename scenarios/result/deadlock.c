@@ -69,12 +69,12 @@ static uint32_t clear_suspects(struct result_judge *j, bool has_asked)
 
 bool deadlock_is_suspected(struct result_judge *j, struct sim *s)
 {
-    if (j->suspects == NULL || sim_faults_outstanding(s) || faults_last(j, s, true))
+    if (j->suspects == NULL || sim_outstanding_among(s, j->judged) || faults_last(j, s, true))
         return false;
     for (uint32_t i = 0; i < j->c->model.n_clients; i++) {
         struct suspect *x = &j->suspects[i];
         x->step = query_step(s, (uint16_t)i);
-        x->holds = x->step == NONE32 ? 0 : locks_held(j, s, i);
+        x->holds = x->step == NONE32 || !client_is_among(&j->c->model, i, j->judged) ? 0 : locks_held(j, s, i);
         x->wants = 0;
     }
     return clear_suspects(j, false) != NONE32;

@@ -311,22 +311,19 @@ static bool is_replica_or_its_programs(const struct model_plan *p, uint32_t proc
 
 bool message_is_late(const struct result_judge *j, struct sim *s)
 {
-    return sim_held_up(s, NONE16) || query_serving(s) || sim_last_arrival(s) - sim_now(s) > j->flow->longest;
+    return sim_held_up(s, j->judged) || query_serving(s, j->judged) ||
+           sim_last_arrival(s, j->judged) - sim_now(s) > j->flow->longest;
 }
 
 /* A worker that is down for good is no fault that lasts: the others have to do without it. */
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas)
 {
     const struct model_plan *p = &j->c->model;
-    for (uint16_t thread = 0; thread < (uint16_t)p->sim->n_threads; thread++) {
-        uint32_t condition = sim_condition(s, thread), process = p->sim->threads[thread].process;
-        bool missed = !j->is_worker[process] && !(but_lost_replicas && is_replica_or_its_programs(p, process));
-        if (condition & (CONDITION_PAUSED | CONDITION_SUSPENDED | CONDITION_SLOW | (missed ? CONDITION_DOWN : 0)))
+    for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
+        if (!j->is_worker[i] && !sim_process_up(s, i) && j->judged & process_bit(i) &&
+            !(but_lost_replicas && is_replica_or_its_programs(p, i)))
             return true;
-        if (sim_disk_is_unusable(s, (uint16_t)process))
-            return true;
-    }
-    return sim_closures(s) > 0 || message_is_late(j, s);
+    return sim_impaired_among(s, j->judged, CONDITION_SLOW) || message_is_late(j, s);
 }
 
 static uint32_t running_primaries(const struct model_plan *p, struct sim *s, const struct replica_set *set,
@@ -367,13 +364,25 @@ static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t 
     return primaries == 0 && 2 * up >= n && plan_promotes(p);
 }
 
+/* Whether the program has asked for the lock, and has gone on into a loop that does not ask again. */
+static bool is_past_claim(const struct result_judge *j, uint16_t client, uint32_t pc, uint16_t lock)
+{
+    const struct model_plan *p = &j->c->model;
+    const uint32_t end = loop_around(p, pc);
+    for (uint32_t at = end; end != NONE32 && at-- > p->clients[client].code;)
+        if (j->asks_of_step[at] >> lock & 1)
+            return at < p->code[end].jump;
+    return false;
+}
+
 /* A leader whose claim got no answer does not know of its grant. But it renews the row that has its name, and works. */
 static bool works_under(const struct result_judge *j, struct sim *s, uint16_t client, uint16_t lock)
 {
     const struct model_plan *p = &j->c->model;
     const struct instr *k = &p->code[query_step(s, client)];
     bool works = step_is(k, ACTS_AS_HOLDER) || j->subjects.roles[k - p->code] & STEP_CHANGES;
-    return works && query_holds(s, lock, process_of_client(p, client));
+    return (works || (step_writes_rows(k) && is_past_claim(j, client, query_step(s, client), lock))) &&
+           query_holds(s, lock, process_of_client(p, client));
 }
 
 /* The locks that a program which still runs has got, a bit each. */
@@ -443,7 +452,8 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
 {
     const struct model_plan *p = &j->c->model;
     for (uint32_t client = 0; client < p->n_clients; client++) {
-        if (o->step[client] == NONE32 || !j->subjects.of_user[o->step[client]])
+        if (o->step[client] == NONE32 || !j->subjects.of_user[o->step[client]] ||
+            !client_is_among(p, client, j->judged))
             continue;
         const struct instr *k = &p->code[o->step[client]];
         name_id node = p->sim->processes[process_of_client(p, client)].name;

@@ -248,7 +248,16 @@ struct subject_change {
 struct subject_change result_change_of(struct result_judge *j, uint32_t subject);
 /* A hash of what this subject is in a run of the case. */
 uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t subject);
-/* How long an old leader may take to hear of a new one, once the faults are over. */
-ns leader_grace(const struct flow *flow);
+
+/* --- two_leaders.c ------------------------------------------------------------------------------------- */
+
+struct run;
+/* If more nodes lead under this lock than it allows: their components. Else 0. */
+uint64_t rival_leaders(const struct model_plan *p, struct sim *s, uint16_t lock);
+/* Plays the next event of a copy of a run. False: none is due by that time. */
+typedef bool (*play_fn)(void *copy, ns until);
+/* Plays a copy with rival leaders on. True: the faults in their component end, and they still lead a grace period
+ * later. A process that stays down is a fault that lasts, unless it is among `dispensable`. */
+bool two_leaders_persist(const struct run *r, uint16_t lock, uint64_t dispensable, play_fn play, void *copy);
 
 #endif

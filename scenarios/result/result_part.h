@@ -46,6 +46,7 @@ struct subjects {
     uint8_t *read_midway;       /* by subject: a requirement other than `at end` reads it */
     uint8_t *demanded;          /* by subject: a requirement reads it that asks for work to be done */
     uint64_t *component;        /* by subject: that of its writers, as in components.h */
+    uint64_t hidden;            /* the components that results leave out, while another is judged alone */
     uint8_t *ignored_row, *ignored_cell;
     uint8_t *roles;                          /* by instruction, as the next three */
     uint8_t *after_failure;                  /* only a failure leads there */
@@ -187,6 +188,7 @@ enum serial_depth { SERIAL_NONE, SERIAL_WHOLE, SERIAL_ALL };
 
 struct references {
     struct start_set starts;
+    uint64_t hidden; /* as the subjects had it */
     enum serial_depth depth;
     bool incomplete[SERIAL_ALL + 1];
     uint32_t n_whole; /* the first so many are of SERIAL_WHOLE */
@@ -232,6 +234,8 @@ struct result_judge {
     uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */
     LIST(uint64_t) asks;                 /* what each step that waits for a lock asks for */
     LIST(uint32_t) left_out_data;        /* places, as query_overwritten() numbers them */
+    uint64_t components;                 /* those with a program; 0 if the file is all one component */
+    uint64_t judged;                     /* the processes of the components that are not hidden */
     uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
     uint64_t endless;                    /* those in which some place is LEFT_UNSETTLED */
     ns longest_jump;                     /* of a wall clock */

@@ -160,4 +160,25 @@ check "the words of the table lead to the names of the rules" 2 run more.fence
 complains "did you mean 'right-result'"
 check "--strict with a space before its value" 2 check refund.fence --strict half-done
 complains 'did you mean --strict=half-done'
+
+cat >renewing.fence <<'END'
+fencepost 2
+table keys
+  as lock owner owner until expires
+  row leader owner none expires 0s
+node a b
+until 10s
+may pause
+a, b:
+  retry every 1s: update keys/leader set owner me expires now + 3s where expires < now
+  repeat every 1s: update keys/leader set expires now + 3s where owner = me
+END
+check "a leader that claimed twice and renews is not stuck" 0 fuzz renewing.fence -j 1 -n 2000 --find right-result --json
+says '"findings":0'
+sed 's/expires 0s/& window 0/; s/where expires/window window + 3000 &/; s/may pause/may crash/' renewing.fence >blocks.fence
+check "a column that only claims raise gets the line that leaves it out" 1 fuzz blocks.fence -j 1 -n 2000
+complains 'add the line `ignore keys.window`'
+with blocks.fence 'ignore keys.window'
+check "with that line, a takeover is no finding" 0 fuzz more.fence -j 1 -n 2000 --json
+says '"findings":0'
 conclude

@@ -14,8 +14,10 @@
 
 #define GRACE_LEAST (60 * NS_PER_S)
 #define GRACE_TIMERS 10
+#define AHEAD_EVENTS 100000
 
-ns leader_grace(const struct flow *flow)
+/* How long an old leader may take to hear of a new one, once the faults are over. */
+static ns leader_grace(const struct flow *flow)
 {
     if (flow->longest > NS_MAX / GRACE_TIMERS)
         return NS_MAX;
@@ -27,15 +29,8 @@ static bool leads(const struct model_plan *p, struct sim *s, uint16_t lock, uint
     if (is_leadership(p, lock))
         return query_believes(s, lock, process);
     for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++)
-        if (process_of_client(p, client) == process && query_has(s, client, lock) && program_loops_with_lock(p, client))
-            return true;
-    return false;
-}
-
-static bool still_runs(const struct model_plan *p, struct sim *s, uint16_t process)
-{
-    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++)
-        if (process_of_client(p, client) == process && query_step(s, client) != NONE32)
+        if (process_of_client(p, client) == process && query_has(s, client, lock) && query_step(s, client) != NONE32 &&
+            program_loops_with_lock(p, client))
             return true;
     return false;
 }
@@ -45,19 +40,53 @@ static uint32_t leaders_allowed(const struct model_plan *p, uint16_t lock)
     return is_semaphore(p, lock) ? p->locks[lock].permits : 1;
 }
 
-static bool two_lead(const struct model_plan *p, struct sim *s, uint16_t lock)
+uint64_t rival_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
 {
     uint32_t leaders = 0;
+    uint64_t components = 0;
     for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++)
-        leaders += leads(p, s, lock, process) && still_runs(p, s, process);
-    return leaders > leaders_allowed(p, lock);
+        if (leads(p, s, lock, process)) {
+            leaders++;
+            components |= component_of(p, process);
+        }
+    return leaders > leaders_allowed(p, lock) ? components : 0;
+}
+
+static bool fault_lasts(const struct sim *s, uint64_t processes, uint64_t dispensable)
+{
+    for (uint64_t left = processes & ~dispensable; left != 0; left &= left - 1)
+        if (!sim_process_up(s, lowest_bit(left)))
+            return true;
+    return sim_impaired_among(s, processes, 0);
+}
+
+/* The grace counts from the last fault, and from where the run ended: the new leader may be just elected. */
+bool two_leaders_persist(const struct run *r, uint16_t lock, uint64_t dispensable, play_fn play, void *copy)
+{
+    const struct model_plan *p = &r->model;
+    struct sim *s = r->sim;
+    const uint64_t processes = processes_in(p, rival_leaders(p, s, lock));
+    const ns grace = leader_grace(p->flow);
+    ns quiet = sim_now(s);
+    for (uint32_t events = 0; events < AHEAD_EVENTS; events++) {
+        const bool disturbed = sim_outstanding_among(s, processes) || sim_held_up(s, processes);
+        if (!disturbed && fault_lasts(s, processes, dispensable))
+            return false;
+        if (!play(copy, disturbed || grace >= NS_MAX - quiet ? NS_MAX - 1 : quiet + grace))
+            break;
+        if (rival_leaders(p, s, lock) == 0)
+            return false;
+        if (disturbed)
+            quiet = sim_now(s);
+    }
+    return sim_fail_code(s) == 0 && !sim_outstanding_among(s, processes);
 }
 
 uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s)
 {
     const struct model_plan *p = &j->c->model;
     for (uint16_t lock = 0; j->has_leaders && lock < (uint16_t)p->n_locks; lock++)
-        if ((is_leadership(p, lock) || !p->locks[lock].shares) && two_lead(p, s, lock))
+        if ((is_leadership(p, lock) || !p->locks[lock].shares) && rival_leaders(p, s, lock) & ~j->subjects.hidden)
             return lock;
     return NONE16;
 }
@@ -72,7 +101,7 @@ bool plan_has_leaders(const struct model_plan *p)
 
 bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
 {
-    return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_faults_outstanding(s);
+    return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_outstanding_among(s, j->judged);
 }
 
 /* The properties of the steps that are a leader's work. Where a store refuses the old leader's writes, that leader may
@@ -118,16 +147,17 @@ static uint16_t next_at_work(const struct model_plan *p, const struct observer *
     return NONE16;
 }
 
+static bool play_observed(void *observer, ns until) { return observer_step(observer, until); }
+
 bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
 {
     const struct model_plan *p = &j->c->model;
     const uint16_t lock = lock_with_two_leaders(j, o->r->sim);
     ASSERT(lock != NONE16);
     const uint32_t work = work_of_leaders(p, o->r->sim, lock);
-    const uint64_t middle = o->events + QUIET_EVENTS, end = middle + QUIET_EVENTS;
-    for (ns until = observer_later(o, leader_grace(j->flow)); o->events < middle && observer_step(o, until);)
-        if (!two_lead(p, o->r->sim, lock))
-            return false;
+    if (!two_leaders_persist(o->r, lock, ALL_PROCESSES, play_observed, o))
+        return false;
+    const uint64_t end = o->events + QUIET_EVENTS;
     memset(j->worked, 0, p->sim->n_processes);
     o->served = 0;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);)

@@ -112,6 +112,15 @@ uint32_t result_capacity(const struct subjects *x)
     return 1 + p->effects + p->n_registers + p->n_tables + p->n_rows + p->n_cells + p->n_jobs;
 }
 
+static void drop_hidden(const struct subjects *x, struct result *r)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < r->n; i++)
+        if (x->component[subject_of_place(x, r->entry[i].place)] & ~x->hidden)
+            r->entry[n++] = r->entry[i];
+    r->n = n;
+}
+
 void result_read(const struct subjects *x, struct sim *s, struct result *r)
 {
     const struct model_plan *p = x->p;
@@ -126,6 +135,8 @@ void result_read(const struct subjects *x, struct sim *s, struct result *r)
         if (x->left_out[x->queues + p->jobs[i].queue] == LEFT_IN && query_is_open(s, job_resource(p, i)))
             put(r, place_of(PLACE_JOB, p->jobs[i].queue, 0, (struct value){p->jobs[i].name, TAG_TEXT}), one);
     ASSERT(r->n <= result_capacity(x));
+    if (x->hidden != 0)
+        drop_hidden(x, r);
     struct hasher h = {0, 0};
     for (const struct result_entry *e = r->entry; e < r->entry + r->n; e++) {
         hash_words(&h,

@@ -15,6 +15,8 @@
  * Whatever the data says, a run is stuck if the faults are over and a worker asks in vain for ever, or if
  * workers are deadlocked. Two leaders that both go on working long after the faults are wrong too (two_leaders.c).
  *
+ * If the whole run shows no harm, each component is judged alone, so that a fault in one hides nothing in another.
+ *
  * no-stale-write, no-lost-update, owner-completes, final-stays-final and token-order are *excused* if the workers give
  * only one result in every order, and the run has it. While a fault lasts or work is left, only the overwritten
  * places must have their final values. Nothing is excused if the rule is about a place that is left out, or if some
@@ -281,7 +283,8 @@ static bool waits_for_restart(const struct result_judge *j, struct sim *s, const
 {
     for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++) {
         const uint16_t process = j->worker[i];
-        if (sim_process_up(s, process) ? query_starts(s, process).goes_on : !j->flow->is_service[process])
+        if (j->judged & process_bit(process) &&
+            (sim_process_up(s, process) ? query_starts(s, process).goes_on : !j->flow->is_service[process]))
             return false;
     }
     return cast->down_for_good;
@@ -294,8 +297,9 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     struct result_pair job;
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
     bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
-    bool half_done = !fault_lasts && !open && j->got.hash != j->calm.hash && !waits_for_restart(j, s, cast);
-    if (sim_faults_outstanding(s) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) ||
+    bool half_done = !fault_lasts && !open && j->got.hash != j->calm.hash &&
+                     !differs_only_in(j, &j->calm, j->subjects.hidden) && !waits_for_restart(j, s, cast);
+    if (sim_outstanding_among(s, j->judged) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) ||
         !(wrong || waits || half_done))
         return RESULT_UNFINISHED;
     struct future future = future_of(j, s, &j->got);
@@ -324,7 +328,8 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     find_difference(j, all, v);
     find_mismatch(j, all, v);
     bool too_often = something_happened_too_often(j, all);
-    if (!too_often && differs_only_in(j, v->nearest, j->of_peers | query_services_gone(s, j->flow->is_service)))
+    if (!too_often &&
+        differs_only_in(j, v->nearest, j->of_peers | query_services_gone(s, j->flow->is_service, j->judged)))
         return RESULT_UNFINISHED;
     enum result_kind kind = judge_other(j, s, cast, fault_lasts, v);
     if (cast->partial && (kind != RESULT_UNFINISHED || too_often))
@@ -516,7 +521,7 @@ static bool find_late_effect(const struct result_judge *j, struct sim *s, uint64
 
 static bool find_stuck(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
-    if (j->calm_is_stuck || !may_be_stuck(j, s) || sim_faults_outstanding(s))
+    if (j->calm_is_stuck || !may_be_stuck(j, s) || sim_outstanding_among(s, j->judged))
         return false;
     struct future future = future_of(j, s, NULL);
     if (future.what == NONE16)
@@ -548,13 +553,13 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
             note_skipped_work(j, pair);
 }
 
-bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
+/* For the components that are not hidden. */
+static void find_kind(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
+                      struct result_verdict *v)
 {
-    bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts, 0, UINT64_MAX);
     *v = (struct result_verdict){.about = NONE16, .asker = NONE16, .got = &j->got};
     result_read(&j->subjects, s, &j->got);
-    v->kind = j->scope.compares     ? compare(j, s, &cast, fault_lasts, v)
+    v->kind = j->scope.compares     ? compare(j, s, cast, fault_lasts, v)
               : j->scope.has_places ? RESULT_NOT_COMPARED
                                     : RESULT_RIGHT;
     enum deadlock deadlock = deadlock_is_suspected(j, s) && copy_run(j, s) ? deadlock_probe(j, &j->later, v)
@@ -566,9 +571,41 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_TWO_LEADERS;
     else if (deadlock == DEADLOCK_UNDECIDED && v->kind <= RESULT_HALF_DONE)
         v->kind = RESULT_NOT_COMPARED;
-    else if (v->kind <= RESULT_HALF_DONE && cast.late_effect != 0 && !ignores(j, INV_EFFECT_ONCE) &&
-             find_late_effect(j, s, cast.late_effect, v))
+    else if (v->kind <= RESULT_HALF_DONE && cast->late_effect != 0 && !ignores(j, INV_EFFECT_ONCE) &&
+             find_late_effect(j, s, cast->late_effect, v))
         v->kind = RESULT_LATE_EFFECT;
+}
+
+/* Replaces the verdict by that of a single component, if that is worse. */
+static void judge_components_alone(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint64_t left = j->components; left != 0 && v->kind <= RESULT_HALF_DONE; left &= left - 1) {
+        const uint64_t component = UINT64_C(1) << lowest_bit(left);
+        struct result_verdict alone;
+        j->subjects.hidden = ~component;
+        j->judged = processes_in(p, component);
+        const bool fault_lasts = faults_last(j, s, false);
+        const struct cast cast = cast_of(j, s, fault_lasts, 0, component);
+        find_kind(j, s, &cast, fault_lasts, &alone);
+        if (alone.kind > RESULT_HALF_DONE || (alone.kind == RESULT_HALF_DONE && v->kind == RESULT_UNFINISHED)) {
+            if (alone.nearest != NULL && v->nearest != NULL) /* reports show it beside the whole result */
+                alone.nearest = v->nearest;
+            *v = alone;
+        }
+    }
+    j->subjects.hidden = 0;
+    j->judged = ALL_PROCESSES;
+    result_read(&j->subjects, s, &j->got);
+}
+
+bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    bool fault_lasts = faults_last(j, s, false);
+    const struct cast cast = cast_of(j, s, fault_lasts, 0, UINT64_MAX);
+    find_kind(j, s, &cast, fault_lasts, v);
+    if (j->components != 0 && (v->kind != RESULT_RIGHT || fault_lasts || sim_faults_outstanding(s)))
+        judge_components_alone(j, s, v);
     if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares)
         find_excuse(j, s, cast, fault_lasts, v);
     if (v->kind == RESULT_RIGHT && !fault_lasts)

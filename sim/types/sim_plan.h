@@ -172,4 +172,20 @@ bool ids_hold(const struct sim_plan *plan, struct ids ids, uint16_t id);
 /* Whether a cut, a message fault or such a `may` line covers the link between two processes. */
 bool fault_covers_link(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to);
 
+/* A set of processes has a bit for each. Beyond 64, several share a bit. */
+#define ALL_PROCESSES UINT64_MAX
+static inline uint64_t process_bit(uint32_t process) { return UINT64_C(1) << process % 64; }
+
+/* Those of the thread, process or machine with this name. Any other name stands for all. */
+static inline uint64_t processes_named(const struct sim_plan *plan, name_id name)
+{
+    uint64_t processes = 0;
+    for (const struct thread_plan *t = plan->threads; name != NONE16 && t < plan->threads + plan->n_threads; t++) {
+        const struct process_plan *p = &plan->processes[t->process];
+        if (t->name == name || t->alone == name || p->name == name || plan->machines[p->machine].name == name)
+            processes |= process_bit(t->process);
+    }
+    return processes != 0 ? processes : ALL_PROCESSES;
+}
+
 #endif
