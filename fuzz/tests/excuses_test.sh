@@ -109,6 +109,8 @@ w:
   write db/order 1
 may slow db
 END
+check "a slightly slow server is not lost" 1 exhaust tight.fence --faults 1 --find shipped --json
+breaks shipped
 sed 's/2500us/1s/' tight.fence >patient.fence
 check "a server that stays slower than the timeout is lost" 0 exhaust patient.fence --faults 1 --find shipped --json
 
