@@ -14,7 +14,7 @@ static bool is_judged(const char *text, enum severity severity, enum strict_resu
     return same;
 }
 
-#define WRITERS(prediction, nodes, step)                                                                    \
+#define WRITERS(prediction, nodes, step)                                                                      \
     "fencepost 2\ncase c " prediction "\nlock l central ttl 10s\nstore db\nnode " nodes "\ngroup ws = " nodes \
     "\nws:\n  acquire l\n  work 2s\n  " step "\n  release l\n"
 #define STALE "violates no-stale-write"
@@ -56,7 +56,8 @@ TEST("a line is true, false or not judged")
     CHECK(is_judged(WITH_RULE("after w1 acquires l within 1s: expect db/x = 2"), SEVERITY_HARM, STRICTLY_FALSE));
     CHECK(is_judged(WITH_RULE("after w1 acquires l within 1m: expect db/x = 3"), SEVERITY_NONE, STRICTLY_NOT_JUDGED));
     CHECK(is_judged(WITH_RULE("after w1 crashes: expect db/x = 3"), SEVERITY_NONE, STRICTLY_NOT_JUDGED));
-    CHECK(is_judged(WRITERS("holds", "w1 w2", "if 1 = 2: expect 1 = 1"), SEVERITY_NONE, STRICTLY_NOT_JUDGED));
+    CHECK(is_judged(WRITERS("holds", "w1 w2", "write db/x 1\n  if 1 = 2: expect 1 = 1"), SEVERITY_NONE,
+                    STRICTLY_NOT_JUDGED));
 }
 
 #define DEADLOCK                                                                                                   \

@@ -323,7 +323,8 @@ rm ./-
 check "JUnit" 0 run --format junit paused.fence calm.fence
 silent
 says '<testsuites tests="4" failures="0" errors="0" time="0">'
-says '<testcase classname="paused.fence" name="fenced" time="0"/>'
+says '<testcase classname="paused.fence" name="fenced" time="0">'
+says '<system-out>severity: warning'
 check "JUnit of failures and errors" 2 run --format junit wrong.fence typo.fence
 says '<testsuites tests="4" failures="3" errors="1" time="0">'
 says '<failure message="fenced holds NOT as expected'
