@@ -89,6 +89,8 @@ struct search_reach {
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */
     bool counts;                  /* a number that is compared has had three values or more */
+    bool skips_phases;            /* for want of work */
+    bool needs_common_start;      /* a phase does harm without any fault */
     uint8_t mishaps;              /* bits of enum mishap */
 };
 void reached_join(struct search_reach *all, const struct search_reach *more);

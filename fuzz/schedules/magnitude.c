@@ -7,6 +7,8 @@
  */
 #include <string.h>
 
+#include <stdlib.h>
+
 #include "fuzz/schedules/menu.h"
 #include "model/program/graph.h"
 
@@ -155,4 +157,12 @@ void collect_durations(struct build *b)
     collect_steps(b);
     add_longest(b);
     b->sp->longest = longest_by(b, b->sp->c.model.flow->greatest);
+}
+
+ns round_near(ns time, ns slack)
+{
+    ns unit = NS_PER_S;
+    while (unit > 1 && llabs((time + unit / 2) / unit * unit - time) > slack)
+        unit /= 10;
+    return (time + unit / 2) / unit * unit;
 }

@@ -6,7 +6,7 @@
 
 static struct mutate_add *add_at(struct mutation *m, uint32_t at, struct strike strike)
 {
-    if (m->n == MUTATE_ADDS || m->base.n + m->n >= m->sp->at_most)
+    if (m->n == MUTATE_ADDS || schedule_faults(m->sp, &m->base) + m->n >= m->sp->at_most)
         return NULL;
     m->add[m->n] = (struct mutate_add){at, 0, strike, 0, false, false};
     return &m->add[m->n++];
@@ -75,7 +75,7 @@ static void change_one(struct mutation *m, uint64_t h)
 
 static void splice(struct mutation *m, const struct schedule *other, uint64_t h)
 {
-    for (uint32_t i = 0; i < other->n && m->base.n + m->n < m->sp->at_most; i++)
+    for (uint32_t i = 0; i < other->n && schedule_faults(m->sp, &m->base) + m->n < m->sp->at_most; i++)
         if (sample_hash(h, i) & 1 &&
             !schedule_delays_again(m->sp, &m->base, other->row[i].address, other->row[i].fault))
             (void)schedule_put(&m->base, other->row[i]);
@@ -107,6 +107,8 @@ void mutate_times(const struct space *sp, const struct schedule *parent, uint32_
     m->seed = sample_hash(seed, 12);
     m->base = *parent;
     m->kinds = parent->n > 0 && sample_hash(seed, 13) & 1 ? kinds_of(sp, parent) : sp->kinds;
+    if (m->kinds == 1U << FAULT_PHASE)
+        m->kinds = sp->kinds;
     m->n = 0;
     for (uint32_t i = 0; i < changes; i++) {
         h = sample_hash(h, 20 + i);

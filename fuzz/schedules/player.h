@@ -52,6 +52,10 @@ static inline bool step_is_timing(const struct space *sp, struct step step)
 {
     return kind_has(sp->faults[step.fault].kind, KIND_TIMING);
 }
+static inline bool step_is_phase(const struct space *sp, struct step step)
+{
+    return sp->faults[step.fault].kind == FAULT_PHASE;
+}
 
 /* In its place; false: its fault is at that address already, or there is no room. */
 bool schedule_put(struct schedule *s, struct step step);
@@ -152,7 +156,8 @@ struct player {
     struct situation_set reach; /* and which situations, of a player that reads them */
     draw_fn draw;               /* NULL: nothing besides the schedule */
     void *draw_context;
-    struct draws draws; /* for the next run alone */
+    uint64_t phase_seed; /* for the next run alone: if it is odd, and the space draws phases, the run has some */
+    struct draws draws;  /* for the next run alone */
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;

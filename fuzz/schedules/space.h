@@ -9,7 +9,7 @@
  *     frozen   faults with a few sizes, taken from the scenario's own constants. Stored searches and fuzz inputs name
  *              them by their place, so this part never changes
  *     swept    one offer for each fault that has a size. It stands for every size up to its own
- *     timing   what the file leaves open, and is no fault: ranges, and the order of events after a pause
+ *     timing   what the file leaves open, and is no fault: ranges, phases, and the order of events after a pause
  *
  * Released versions have stored places and sizes of the other two parts as well. stored.h keeps their meaning.
  *
@@ -77,6 +77,7 @@ struct space {
     uint32_t n_sampled;        /* the first so many. Those up to the next mark are only swept, as the last fault */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
     uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
+    uint32_t first_phase;      /* from this one on: for each periodic node, a later start. See phases.h */
     uint32_t room;             /* the first of OWN_ROOM faults behind them */
     struct offer *offers;      /* n_offers, then OWN_ROOM */
     uint16_t *ids;             /* of c.sim, to be written from ids_used to ids_room */
@@ -101,12 +102,14 @@ struct space {
     rule_set unkeyed; /* rules that released versions did not look for here, so stored searches leave them out */
     uint64_t stops;   /* why its runs so far gave no verdict: see run_stop() */
     enum settling settling;
-    bool loops_change;     /* as in struct result_scope */
-    struct run *ahead;     /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */
-    bool needs_harm;       /* with `ahead`: nor is an old leader that stays. The caller may set it */
-    bool ends_when_steady; /* sweeps may end a run in a steady state: see model/queries/steady.h */
-    bool plays_spent_runs; /* sweeps go on where only polls are left: see query_spent() */
-    ns last_start;         /* no fault begins later */
+    bool draws_phases;        /* its samples do */
+    rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */
+    bool loops_change;        /* as in struct result_scope */
+    struct run *ahead;        /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */
+    bool needs_harm;          /* with `ahead`: nor is an old leader that stays. The caller may set it */
+    bool ends_when_steady;    /* sweeps may end a run in a steady state: see model/queries/steady.h */
+    bool plays_spent_runs;    /* sweeps go on where only polls are left: see query_spent() */
+    ns last_start;            /* no fault begins later */
     ns recovers_from; /* the run leaves time to recover from faults of up to this length; 0: its end is the user's */
     ns early_end; /* sweeps may end a run here if it has recovered: see fuzz/exhaust/sweep_early.c; 0: they may not */
     ns calm_end;  /* when the calm run ends */
@@ -159,6 +162,8 @@ static inline bool space_outlasts_data(const struct space *sp)
             return true;
     return sp->own > 0;
 }
+
+static inline bool space_has_phases(const struct space *sp) { return sp->first_phase < sp->n_offers; }
 
 /* Whether a search resets a connection although no `may` line asks for it. */
 bool plan_has_connections(const struct model_plan *p);

@@ -8,7 +8,7 @@
 static uint32_t rotated(const struct space *sp, uint32_t fault, uint32_t offer, uint32_t by)
 {
     uint32_t first = sp->own + offer;
-    return fault < first ? fault : first + (fault - first + by) % (sp->room - first);
+    return fault < first ? fault : first + (fault - first + by) % (sp->own + sp->first_phase - first);
 }
 
 /* 0: it is the same today. */
@@ -19,18 +19,18 @@ static ns released_size(const struct space *sp, uint32_t fault)
 
 struct step step_to_stored(const struct space *sp, struct step step)
 {
-    if (step.fault >= sp->room)
+    if (step.fault >= sp->own + sp->first_phase)
         return step;
     if (step.size == 0 && released_size(sp, step.fault) > 0)
         step.size = NS_MAX;
-    step.fault = rotated(sp, step.fault, sp->first_added, sp->n_offers - sp->first_order);
-    step.fault = rotated(sp, step.fault, sp->first_extra, sp->n_offers - sp->first_added);
+    step.fault = rotated(sp, step.fault, sp->first_added, sp->first_phase - sp->first_order);
+    step.fault = rotated(sp, step.fault, sp->first_extra, sp->first_phase - sp->first_added);
     return step;
 }
 
 struct step step_from_stored(const struct space *sp, struct step step)
 {
-    if (step.fault >= sp->room)
+    if (step.fault >= sp->own + sp->first_phase)
         return step;
     step.fault = rotated(sp, step.fault, sp->first_extra, sp->first_added - sp->first_extra);
     step.fault = rotated(sp, step.fault, sp->first_added, sp->first_order - sp->first_added);

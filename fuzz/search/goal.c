@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
 #include "model/judge/linear.h"
 #include "model/judge/rule.h"
@@ -108,7 +109,8 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     const rule_set watched_for_harm = harms & OVERLAP_RULES & ~(g->signs | sp->whole->signs);
     const rule_set counted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) & ~watched_for_harm : g->rules;
     *wanted = (counted | harms) & ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
-    if (prepare(g, sp, harms & ~counted))
+    sp->draws_phases = g->phases && space_has_phases(sp);
+    if (prepare(g, sp, harms & ~counted) && (!sp->draws_phases || g->strict || phases_try_alone(sp, *wanted)))
         return SPACE_OK;
     space_free(sp);
     *out = NULL;

@@ -16,6 +16,7 @@ struct goal {
     bool harm;          /* --find harm: the question of `check` */
     bool strict;        /* --strict: the harm of strict_rules() counts too */
     bool merges_states; /* the search keeps no history, so its harm leaves out `linearizable` */
+    bool phases;        /* its samples vary the starts of periodic nodes */
     bool situations;    /* it looks for those, and for no rule */
 };
 

@@ -186,8 +186,9 @@ static bool same_from_bytes(const struct feed *f)
     return true;
 }
 
-static void begin_child(struct feed *f)
+static void begin_child(struct feed *f, uint32_t seed)
 {
+    f->player->phase_seed = sample_hash(seed, 33);
     f->player->low_addresses = false;
     f->player->draws.log = f->passed;
     f->played++;
@@ -206,9 +207,9 @@ static size_t write_child(struct feed *f, uint8_t *out, size_t max)
     return n;
 }
 
-static size_t play_mutation(struct feed *f, uint8_t *out, size_t max)
+static size_t play_mutation(struct feed *f, uint32_t seed, uint8_t *out, size_t max)
 {
-    begin_child(f);
+    begin_child(f, seed);
     return mutate_play(f->player, &f->mutation) ? write_child(f, out, max) : 0;
 }
 
@@ -221,7 +222,7 @@ size_t feed_mutate(struct feed *f, uint8_t *data, size_t n, size_t max, uint32_t
     const uint32_t number = mix_draw_number(&f->mixer, sample_hash(seed, 32));
     if (number != WIDE_MIX) {
         const struct mix mix = mix_of(&f->mixer, number);
-        begin_child(f);
+        begin_child(f, seed);
         if (!mix_play(f->player, &mix, &p->made, seed, &f->mutation.base) || schedule_equal(&f->player->made, &p->made))
             return 0;
         return write_child(f, data, max);
@@ -230,7 +231,7 @@ size_t feed_mutate(struct feed *f, uint8_t *data, size_t n, size_t max, uint32_t
     f->mutation.kinds = mixer_useful(&f->mixer, f->mutation.kinds);
     if (f->mutation.n == 0 && schedule_equal(&f->mutation.base, &p->made))
         return 0;
-    return play_mutation(f, data, max);
+    return play_mutation(f, seed, data, max);
 }
 
 /* Some of the other's deviations beside those of the first, where there is room; without any of the first's half of the
@@ -244,7 +245,7 @@ static void cross(const struct space *sp, const struct schedule *a, const struct
     for (uint32_t i = 0; i < a->n; i++)
         if (h & 1 || sample_hash(h, i) & 1)
             (void)schedule_put(&m->base, a->row[i]);
-    for (uint32_t i = 0; i < b->n && m->base.n < sp->at_most; i++)
+    for (uint32_t i = 0; i < b->n && schedule_faults(sp, &m->base) < sp->at_most; i++)
         if (sample_hash(h, SCHEDULE_MAX + i) & 1 &&
             !schedule_delays_again(sp, &m->base, b->row[i].address, b->row[i].fault))
             (void)schedule_put(&m->base, b->row[i]);
@@ -266,5 +267,5 @@ size_t feed_cross(struct feed *f, const uint8_t *a, size_t a_n, const uint8_t *b
     cross(f->sp, &first, &p->made, sample_hash(h, 1), &f->mutation);
     if (schedule_equal(&f->mutation.base, &first) || schedule_equal(&f->mutation.base, &p->made))
         return 0;
-    return play_mutation(f, out, max);
+    return play_mutation(f, seed, out, max);
 }

@@ -216,7 +216,7 @@ static struct goal find_goal(void)
 {
     const char *names = setting("FENCEPOST_FIND");
     struct diags diags = {0};
-    struct goal goal = {0};
+    struct goal goal = {.phases = true};
     if (names == NULL)
         return goal;
     struct compiled *c = scenario_compile(scenario, case_index, find_gates(), 0, &diags);
@@ -278,6 +278,8 @@ static void set_up(void)
     check_marks();
     register_marks();
     play_calm();
+    if (space->broken_by_phase != 0)
+        fprintf(stderr, "schedule: a rule breaks without a fault unless the nodes start together, so they do\n");
     fprintf(stderr,
             "schedule: case %s, %u candidate faults, %u events, space %016llx, %u states in an array of %zu bytes\n",
             space->c.name, space->n_offers, (unsigned)space->calm_steps, (unsigned long long)space->key,

@@ -132,6 +132,8 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_EXCUSED)
         return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_EXCUSED_DEADLINE));
+    if (doubt == DOUBT_TOGETHER)
+        return PHRASE("the nodes start together");
     if (doubt == DOUBT_MISREAD)
         return PHRASE("{} is meant as its warning describes it",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_MISREAD));
@@ -226,6 +228,8 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_EXCUSED)
         return PHRASE(
             "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
+    if (doubt == DOUBT_TOGETHER)
+        return PHRASE("With other start times, a rule breaks without any fault. `fencepost fuzz --strict` shows how.");
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
@@ -239,7 +243,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_ORDER] = "any order is fine",
                                                        [DOUBT_SKIPPED] = "that work may be skipped",
                                                        [DOUBT_LATE] = "a side effect may come late",
-                                                       [DOUBT_EXCUSED] = "it need not"};
+                                                       [DOUBT_EXCUSED] = "it need not",
+                                                       [DOUBT_TOGETHER] = "they always start together"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)

@@ -39,6 +39,7 @@ struct looking {
     const char *find_own[OWN_RULES_MAX]; /* names that only a file can know; name i is bit INVARIANTS + i of `find` */
     bool harm;                           /* as `--find harm`, also if the file has a rule of that name */
     rule_set signs;                      /* bits INV_x of signs that count besides */
+    bool phases;                         /* fuzz: see struct goal */
     bool merges_states;                  /* exhaust: see struct goal */
     const bool *unsearched;              /* by case: it is not searched if this one has a finding. NULL: all are */
     bool reaches;                        /* looks for situations: */

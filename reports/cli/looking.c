@@ -335,6 +335,7 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
     }
     t->goal = (struct goal){.signs = o->look.signs,
                             .harm = o->look.harm,
+                            .phases = o->look.phases,
                             .strict = o->strict != STRICT_NOT,
                             .merges_states = o->look.merges_states,
                             .situations = o->look.reaches};

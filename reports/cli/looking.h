@@ -8,6 +8,7 @@
 
 #include "fuzz/saved/shard.h"
 #include "fuzz/schedules/found.h"
+#include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
 #include "fuzz/search/goal.h"
@@ -149,6 +150,7 @@ struct uncounted {
 };
 /* steps: those of that search. faults: the bound of `exhaust`; NONE32: it took samples. The caller frees the words. */
 struct uncounted looking_seen(const struct target *target, const struct options *o, uint32_t faults, uint64_t steps);
+struct text common_start_words(const struct space *sp); /* empty, unless phases alone have broken a rule */
 /* Adds them to t as JSON, or as a line that the short answer gets too. It frees the words. */
 void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen);
 

@@ -76,6 +76,7 @@ int search_for_harm(struct harm_search *h, const struct target *first, const str
     struct options how = *o;
     how.look.find = how.look.signs = 0;
     how.look.harm = true;
+    how.look.phases = first->sp->draws_phases;
     how.look.merges_states |= !(h->rules >> INV_LINEARIZABLE & 1) || first->wanted >> INV_LINEARIZABLE & 1;
     const int status = target_open(&h->target, first->l, (uint32_t)scenario_case_find(first->l->scenario, first->name),
                                    &how);
@@ -178,8 +179,18 @@ struct uncounted looking_seen(const struct target *target, const struct options 
     return seen;
 }
 
+struct text common_start_words(const struct space *sp)
+{
+    if (sp->broken_by_phase == 0)
+        return (struct text){0};
+    return PHRASE("unless the nodes start together, {} with no added fault, so the search kept the written starts. "
+                  "`--strict` shows that run, and the line `ignore rule {}` confirms a common start",
+                  broken_words(sp, sp->broken_by_phase), doubt_rule_name[DOUBT_TOGETHER]);
+}
+
 void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen)
 {
+    SAY(&seen.words, "[[?; ]{}]", seen.words.n > 0, common_start_words(target->sp));
     t->failed |= seen.words.failed;
     if (o->format == FORMAT_JSON) {
         JSON_FIELDS(t, "severity", severity_name[seen.severity], "not_counted",

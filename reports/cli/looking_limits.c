@@ -13,7 +13,8 @@
 #define UNJUDGED (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED)
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
-     1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | UNJUDGED)
+     1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
+     1U << CAVEAT_START_TOGETHER | UNJUDGED)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -35,6 +36,8 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         for (uint32_t line = 0;
              (line = next_unjudged_line(&c->model, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
             caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line});
+    if (!sp->draws_phases)
+        caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
     const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;
     if (scope != NULL && scope->has_places && scope->workers > RESULT_WORKERS_MAX)
         caveats_add(arena, all, (struct caveat){CAVEAT_NOT_COMPARED, .name = judged_rule_name(c, INV_RIGHT_RESULT)});

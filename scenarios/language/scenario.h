@@ -112,6 +112,7 @@ enum doubt {
     DOUBT_SKIPPED,  /* some work is never done, because a worker is turned away or ignores a failure */
     DOUBT_LATE,     /* a side effect comes after its lock has gone to a worker that does something else */
     DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
+    DOUBT_TOGETHER, /* a rule breaks without any fault, unless the periodic nodes start together */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
     DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */
@@ -163,6 +164,7 @@ struct compiled {
     const char *const *ignored; /* the places of its `ignore` lines: `stats/a.tries`, `effect "mail"` */
     rule_set ignored_rules;     /* by its `ignore rule` lines */
     uint32_t confirmed;         /* bits DOUBT_x, from the same lines */
+    uint64_t fixed_starts;      /* a process_bit() for each `start` line */
     ns lasts_until;             /* `until TIME exactly`; else 0 */
     struct result_judge *judge; /* NULL; or whoever has copied the case gave all its runs this one: see result.h */
     uint32_t n_mays;            /* plain `may` lines, which replace the default faults */

@@ -51,8 +51,10 @@ static void top_start(struct compile *c)
     uint16_t process = symbol_at(c, symbol)->program;
     if (process == NONE16 || c->actors.row[c->processes.row[process].first_thread].kind != ACTOR_CLIENT)
         complain(c, name, "'%.60s' has no program to start", name->text);
-    else
+    else {
         c->begins[process] = at;
+        c->out->fixed_starts |= process_bit(process);
+    }
 }
 
 static void top_sync(struct compile *c)

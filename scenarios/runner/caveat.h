@@ -23,6 +23,8 @@ enum caveat_kind {
     CAVEAT_CANNOT_BREAK, /* a rule that --find names */
     CAVEAT_NEVER_JUDGED,
     CAVEAT_NOT_COMPARED,
+    CAVEAT_PHASES_SKIPPED,
+    CAVEAT_START_TOGETHER,
     CAVEAT_KINDS
 };
 
