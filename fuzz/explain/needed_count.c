@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "fuzz/schedules/sample.h"
+#include "fuzz/workers/interrupt.h"
 #include "scenarios/facts/needed.h"
 
 #define SAMPLES_MAX 2000
@@ -72,7 +73,7 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     }
     bool good = watched.threads != NULL && p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;
-    while (good && out->schedules < most && out->schedules < SAMPLES_MAX &&
+    while (good && !must_stop() && out->schedules < most && out->schedules < SAMPLES_MAX &&
            p->steps_played < EVENTS_MAX + sp->calm_steps) {
         struct sample sample = sample_begin(sp, SAMPLE_SWARM, sample_hash(seed, out->schedules), points);
         sample.left = sample.left < faults ? sample.left : faults;

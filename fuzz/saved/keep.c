@@ -182,7 +182,8 @@ static enum keep_result check_what(struct keep *k, struct reading *r)
     bool seed = reading_u64(r, UINT64_MAX) == what->seed;
     reading_line_over(r);
     reading_line(r, "arms");
-    bool arms = reading_u64(r, UINT32_MAX) == what->arms;
+    const uint64_t saved_arms = reading_u64(r, UINT32_MAX);
+    bool arms = saved_arms == what->arms || (what->arms == PORTFOLIO && (saved_arms | 1U << ARM_UNSEAT) == PORTFOLIO);
     reading_line_over(r);
     reading_line(r, "first-swarm");
     bool first = reading_u64(r, UINT64_MAX) == what->first_swarm;
@@ -492,7 +493,7 @@ static uint64_t read_one(struct reading *r, const char *word)
 static void read_each(struct reading *r, const char *word, uint64_t *row)
 {
     reading_line(r, word);
-    for (int arm = 0; arm < ARMS; arm++)
+    for (int arm = 0; arm < ARM_UNSEAT || (arm < ARMS && reading_more(r)); arm++) /* version 9 lacks that one */
         row[arm] = reading_u64(r, UINT64_MAX);
     reading_line_over(r);
 }

@@ -20,7 +20,7 @@
 #include "fuzz/search/search.h"
 
 /* Raise it when the files change, and go on reading the released formats (fuzz/saved/saved_test.sh). */
-#define KEEP_VERSION 9
+#define KEEP_VERSION 10
 
 enum keep_result {
     KEEP_OK,

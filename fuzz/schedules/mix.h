@@ -54,6 +54,7 @@ struct mix {
     const struct mixer *mixer;
     bool spares_services; /* its faults strike only nodes, and the links between them */
     bool loses_node;
+    bool unseats; /* see unseat.h */
     ns timer;     /* about as long as a failover takes */
     ns calm_from; /* its faults end by then, or never */
     uint32_t n;
@@ -91,6 +92,11 @@ static inline enum point_class class_of_kind(uint32_t kind)
 uint32_t type_of_point(const struct choice_point *p);
 
 /* mix_play.c */
+
+/* One of the span's families that suit, each as likely as the others. actor NONE16: it may strike anybody. NULL: none
+ * suits. */
+const struct family *mix_draw_family(const struct mix *mix, const struct choice_point *p, uint32_t kind,
+                                     struct ids span, uint16_t actor, uint64_t h);
 
 /* Plays a run with faults of the mix; the player's `made` has them afterwards. With a parent it plays a mutation: most
  * of the parent's faults stay, and are in *kept, and the mix adds its own. False: no memory. */

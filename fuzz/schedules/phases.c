@@ -13,6 +13,7 @@
 #include "model/program/summary.h"
 
 #define MARKS_MAX 64
+#define GAP_PARTS 100 /* a gap below this part of the period counts only if a request and its answer fit into it */
 #define OPERANDS_MAX 8
 #define DRAWN_TRIES 32
 #define TRIES_EVENTS 100000 /* a few milliseconds, for each search that is opened */
@@ -211,7 +212,7 @@ static void add_gaps(const struct space *sp, uint32_t offer, struct phase_gaps *
     out->has_more |= m.n == MARKS_MAX || out->n + m.n - 1 > PHASE_GAPS_MAX;
     for (uint32_t i = 1; i < m.n && out->n < PHASE_GAPS_MAX; i++) {
         const ns gap = m.at[i] - m.at[i - 1], at = round_near(m.at[i - 1] + gap / 2, gap / 8);
-        if (at > 0 && at <= sp->offers[offer].most)
+        if (at > 0 && (gap > plan_exchange(p->sim) || gap >= own.period / GAP_PARTS) && at <= sp->offers[offer].most)
             out->start[out->n++] = (struct step){0, sp->own + offer, STEP_DATED, at};
     }
 }

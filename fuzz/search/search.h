@@ -6,6 +6,7 @@
  *     swarm    independent samples (sample.h): the only arm that statistical statements may rest on
  *     guided   sparse lists that reached a new abstract state, mutated
  *     branch   from the snapshot of a rarely used abstract state, with faults in its next events
+ *     unseat   samples that unseat each new leader (unseat.h); only with `narrow`
  *     uniform, pct   baselines
  *
  * With `narrow`, most schedules of swarm and guided use a narrow mix of faults (mix.h). A state remembers the mix that
@@ -22,9 +23,9 @@
 #include "fuzz/schedules/sample.h"
 #include "fuzz/schedules/singles.h"
 
-enum arm { ARM_SINGLE, ARM_SWARM, ARM_GUIDED, ARM_BRANCH, ARM_UNIFORM, ARM_PCT, ARMS };
+enum arm { ARM_SINGLE, ARM_SWARM, ARM_GUIDED, ARM_BRANCH, ARM_UNIFORM, ARM_PCT, ARM_UNSEAT, ARMS };
 extern const char *const arm_name[ARMS];
-#define PORTFOLIO (1u << ARM_SINGLE | 1u << ARM_SWARM | 1u << ARM_GUIDED | 1u << ARM_BRANCH)
+#define PORTFOLIO (1u << ARM_SINGLE | 1u << ARM_SWARM | 1u << ARM_GUIDED | 1u << ARM_BRANCH | 1u << ARM_UNSEAT)
 
 struct search_options {
     uint64_t seed;
@@ -126,7 +127,7 @@ bool search_calm_breaks(struct search *s, struct culprit *out);
 
 /* Plays the next round. ROUND_FOUND: s->finding; another call goes on with the schedule behind it: none is left
  * out, and none counts twice (it is found again, later, unless it is passed over). ROUND_DONE: no arm has anything left
- * (singles alone). ROUND_BROKEN: a process could not be started or died. ROUND_INTERRUPTED: a signal came, and
+ * (singles alone). ROUND_BROKEN: a process could not be started or died. ROUND_INTERRUPTED: see must_stop();
  * the search is as it was before this round. */
 enum round_end search_round(struct search *s);
 

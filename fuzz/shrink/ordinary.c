@@ -99,6 +99,8 @@ static bool sample_harm(const struct player *p, uint32_t faults, const struct sh
 bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
                     struct culprit *culprit, ns *at)
 {
+    if (plan_is_opaque(&p->sp->c.model) && culprit_bit(*culprit) & usual_harms()) /* only a sweep could better it */
+        return true;
     struct shrink_options rough = *o;
     struct shrunk *z = malloc(sizeof *z);
     rough.rough = true;

@@ -8,6 +8,7 @@
 #define AGAIN_ORDERS 32
 #define AGAIN_WALK 2000
 #define AGAIN_CHANGES 8 /* of a mutant at most */
+#define NATIVE_SHARE 8  /* for nodes in C, no proof ends these tries, and they would take longer than the search */
 #define AGAIN_TICK 16
 
 static void stand_on(struct shrinker *z, const struct schedule *s)
@@ -61,9 +62,13 @@ static void walk(struct shrinker *z, struct schedule *least)
 }
 
 /* Hardly any bug needs more than four faults, so a schedule that still has more is worth a longer try. */
-static void limit_steps(struct shrinker *z)
+static void limit_steps(struct shrinker *z, const struct schedule *best)
 {
-    const uint64_t steps = shrink_brief_steps(z->o) * (shrink_faults(z) > 4 ? 4 : 1);
+    uint64_t steps = shrink_brief_steps(z->o);
+    if (schedule_faults(z->sp, best) > 4)
+        steps *= 4;
+    else if (plan_is_opaque(&z->sp->c.model) && z->o->brief_steps > 0)
+        steps /= NATIVE_SHARE;
     z->steps_until = z->o->steps == 0 ? UINT64_MAX : z->p->steps_played + steps;
 }
 
@@ -75,12 +80,12 @@ bool shrink_again(struct shrinker *z)
     if (z->best.n < 3 || z->o->replays == 0 || schedule_equal(&z->best, &z->settled) || !shrink_adopt(z, &before))
         return false;
     z->until = UINT64_MAX;
-    limit_steps(z);
+    limit_steps(z, &before);
     shrink_blame(z, (struct culprit){culprit.invariant, z->o->held ? culprit.node : NONE16});
     if (!z->begun_again && !schedule_equal(&z->start, &before))
         try_orders(z, &least);
     z->begun_again = true;
-    limit_steps(z);
+    limit_steps(z, &before);
     if (least.n == before.n && shrink_adopt(z, &before))
         walk(z, &least);
     z->steps_until = UINT64_MAX;

@@ -15,9 +15,11 @@
 
 #include "fuzz/schedules/mix.h"
 #include "fuzz/schedules/mutate.h"
+#include "fuzz/schedules/unseat.h"
 
-#define PARENTS 1024   /* remembered; a power of two */
-#define CROSS_ONE_IN 4 /* libFuzzer crosses as often as it mutates: most of those are declined */
+#define PARENTS 1024    /* remembered; a power of two */
+#define UNSEAT_ONE_IN 3 /* of the mutations, as in the portfolio of `fuzz` */
+#define CROSS_ONE_IN 4  /* libFuzzer crosses as often as it mutates: most of those are declined */
 
 struct parent {
     uint32_t n; /* bytes; NONE32: nothing stands here */
@@ -220,10 +222,12 @@ size_t feed_mutate(struct feed *f, uint8_t *data, size_t n, size_t max, uint32_t
     if (p == NULL)
         return 0;
     const uint32_t number = mix_draw_number(&f->mixer, sample_hash(seed, 32));
-    if (number != WIDE_MIX) {
-        const struct mix mix = mix_of(&f->mixer, number);
+    const bool unseats = can_unseat(&f->sp->c.model) && sample_below(sample_hash(seed, 34), UNSEAT_ONE_IN) == 0;
+    if (number != WIDE_MIX || unseats) {
+        const struct mix mix = unseats ? mix_that_unseats(&f->mixer, sample_hash(seed, 35)) : mix_of(&f->mixer, number);
+        const struct schedule *kept = unseats ? NULL : &p->made; /* they would use up the time that elections need */
         begin_child(f, seed);
-        if (!mix_play(f->player, &mix, &p->made, seed, &f->mutation.base) || schedule_equal(&f->player->made, &p->made))
+        if (!mix_play(f->player, &mix, kept, seed, &f->mutation.base) || schedule_equal(&f->player->made, &p->made))
             return 0;
         return write_child(f, data, max);
     }

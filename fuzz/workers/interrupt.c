@@ -7,6 +7,7 @@
 #include <stddef.h>
 
 volatile sig_atomic_t interrupt_signal;
+bool (*time_is_up)(void);
 
 static void note(int number) { interrupt_signal = number; }
 

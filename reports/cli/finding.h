@@ -31,7 +31,9 @@ static inline enum severity finding_worst(const struct finding_told *f)
 
 /* As the command line asks for it; said on a terminal, and stopped by a signal. */
 struct shrink_options finding_shrinks(const struct options *o);
-/* A search that began at this time has found c. Says so on a terminal, and starts the clock of --time for shrinking. */
+/* Starts the clock of --time, for a search that began then. */
+void finding_start_clock(const struct options *o, ns begun);
+/* That search has found c. Says so on a terminal, and gives shrinking a little more time. */
 void finding_announce(const struct target *target, const struct options *o, struct culprit c, ns begun);
 bool finding_is_late(void); /* that clock has run out */
 /* For the first line: that a deadline is missed only under faults that never end, if so. */

@@ -114,8 +114,8 @@ int looking_take_arm(const char *value, unsigned *arms)
         names[i + 1] = arm_name[i];
     const char *near = nearest_word(value, strlen(value), names, ARMS + 1);
     front_complain(
-        "no strategy '%s'; the strategies are portfolio, single, swarm, guided, branch, uniform and pct%s%s%s", value,
-        near != NULL ? "; did you mean '" : "", near != NULL ? near : "", near != NULL ? "'?" : "");
+        "no strategy '%s'; the strategies are portfolio, single, swarm, guided, branch, unseat, uniform and pct%s%s%s",
+        value, near != NULL ? "; did you mean '" : "", near != NULL ? near : "", near != NULL ? "'?" : "");
     return STATUS_WRONG;
 }
 
@@ -434,6 +434,7 @@ int search_cases(struct loaded *l, const struct options *o, bool *which, case_se
             continue;
         which[i] = false;
         const int status = search(l, i, &each, context);
+        time_is_up = NULL;
         worst = front_worse(worst, status);
         if (status != STATUS_GOOD && status != STATUS_UNDONE && !(status == STATUS_FAILED && goes_on))
             break;

@@ -39,7 +39,7 @@ static bool tick_gates(void *context, const char *what)
 static bool measure(struct grown *k, const struct target *target, struct search_row *row)
 {
     bool good = true;
-    for (uint32_t by = 0; by <= ARMS && good && !looking_stopped(); by++)
+    for (uint32_t by = 0; by <= TOGETHER && good && !looking_stopped(); by++)
         good = growth_measure(target->sp, by == TOGETHER ? PORTFOLIO : 1u << by, k->o->look.seed, k->o->look.schedules,
                               tick, k, &row->by[by]);
     looking_progress_end();

@@ -106,12 +106,12 @@ static void cell_u64(struct text *t, uint64_t v) { SAY(t, "<td class=\"n\">{}</t
 static void draw_growth(struct text *t, const struct search_row *row)
 {
     struct chart c = {t, 1, 1};
-    for (uint32_t by = 0; by <= ARMS; by++) {
+    for (uint32_t by = 0; by <= TOGETHER; by++) {
         c.x_max = row->by[by].schedules > c.x_max ? row->by[by].schedules : c.x_max;
         c.y_max = row->by[by].states > c.y_max ? row->by[by].states : c.y_max;
     }
     chart_begin(&c, "kinds of state over schedules, by strategy");
-    for (uint32_t by = 0; by <= ARMS; by++) {
+    for (uint32_t by = 0; by <= TOGETHER; by++) {
         const struct growth *g = &row->by[by];
         curve_begin(&c, by);
         for (uint32_t i = 0; i < g->n; i++)
@@ -128,7 +128,7 @@ static void table_growth(struct text *t, const struct search_row *row)
     HTML_THEAD(t, "Strategy", "Schedules", "Kinds of state", "The last new one after",
                "Passed by one schedule alone (f1)", "f1/N, in millionths");
     text_add(t, "<tbody>\n");
-    for (uint32_t k = 0; k <= ARMS; k++) {
+    for (uint32_t k = 0; k <= TOGETHER; k++) {
         uint32_t by = k == 0 ? TOGETHER : k - 1;
         const struct growth *g = &row->by[by];
         text_add(t, "<tr><th scope=\"row\">");

@@ -69,7 +69,7 @@ void search_row_text(struct text *t, const struct search_row *row)
         "{:shown}  case {:shown}\n"
         "  strategy   schedules  states  last new   new rate after 10      100     1000    10000   100000\n",
         row->file, row->case_name);
-    for (uint32_t by = 0; by <= ARMS; by++)
+    for (uint32_t by = 0; by <= TOGETHER; by++)
         add_growth(t, by == 0 ? TOGETHER : by - 1, &row->by[by == 0 ? TOGETHER : by - 1]);
     SAY(t,
         "  The searches chose from {} (seed {}).\n"
@@ -98,7 +98,7 @@ void search_row_json(struct text *t, const struct search_row *row)
     JSON_FIELDS(t, "file", row->file, "case", row->case_name, "seed", row->seed, "menu", row->bounds.faults);
     JSON_FIELDS(t, "horizon_ns", row->bounds.horizon);
     json_open(t, "strategies", '[');
-    for (uint32_t by = 0; by <= ARMS; by++)
+    for (uint32_t by = 0; by <= TOGETHER; by++)
         json_growth(t, by, &row->by[by]);
     text_add(t, "]}\n");
 }

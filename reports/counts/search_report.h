@@ -10,12 +10,12 @@
 #include "fuzz/search/growth.h"
 #include "reports/text/text.h"
 
-#define TOGETHER ARMS /* the row of the portfolio: its arms together */
+#define TOGETHER ARM_UNSEAT /* the row of the portfolio. `growth` is frozen, so it has none for later arms */
 
 struct search_row {
-    const char *file, *case_name; /* as shown; whoever gave them owns them */
-    struct growth by[ARMS + 1];   /* by enum arm, and TOGETHER */
-    uint64_t schedules, seed;     /* asked of each */
+    const char *file, *case_name;   /* as shown; whoever gave them owns them */
+    struct growth by[TOGETHER + 1]; /* by enum arm, and TOGETHER */
+    uint64_t schedules, seed;       /* asked of each */
     struct space_bounds bounds;
     const struct gates *gates; /* NULL: they were not looked at */
     uint64_t gate_schedules;   /* of each of their searches at most */

@@ -314,13 +314,15 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     return wrong ? RESULT_WRONG : half_done ? RESULT_HALF_DONE : RESULT_UNFINISHED;
 }
 
-/* Of several starts of a worker, at most one must have run. So what one start of each worker gives is right too. Those
+/* Of several starts of a worker, at most the last must have run. So what one start of each worker gives is right
+ * too. Those
  * orders are far fewer, and most runs share them, however their workers have crashed. */
-static bool is_result_of_single_starts(struct result_judge *j, const struct start_set *starts)
+static bool is_result_of_single_starts(struct result_judge *j, const struct start_set *starts, bool with_optional)
 {
     struct start_set single = {.may_be_down = starts->may_be_down};
     for (uint32_t i = 0; i < starts->n; i++)
-        if (i == 0 || starts->start[i].worker != starts->start[i - 1].worker)
+        if ((i + 1 == starts->n || starts->start[i].worker != starts->start[i + 1].worker) &&
+            (with_optional || !starts->start[i].optional))
             single.start[single.n++].worker = starts->start[i].worker;
     const struct references *all = references_of(j, &single, SERIAL_WHOLE);
     return all != NULL && is_whole_result(j, all, all->n_whole);
@@ -329,7 +331,8 @@ static bool is_result_of_single_starts(struct result_judge *j, const struct star
 static enum result_kind compare(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                                 struct result_verdict *v)
 {
-    if (!cast->too_many && is_result_of_single_starts(j, &cast->starts))
+    if (!cast->too_many &&
+        (is_result_of_single_starts(j, &cast->starts, true) || is_result_of_single_starts(j, &cast->starts, false)))
         return RESULT_RIGHT;
     const struct references *all = cast->too_many ? NULL : references_of(j, &cast->starts, SERIAL_WHOLE);
     if (all != NULL && is_whole_result(j, all, all->n_whole))
