@@ -301,7 +301,7 @@ def check_reports(paths):
         check(int(suites.get(name)) == len(list(suites.iter(element))), name)
         check(sum(int(s.get(name)) for s in suites) == int(suites.get(name)), name + " of the suites")
     check(all(len(c) <= 1 and c.get("time") == "0" for c in cases), "one failure a case")
-    check(sum(len(c) for c in cases) == bad, "TAP and JUnit differ")
+    check(sum(e.tag != "system-out" for c in cases for e in c) == bad, "TAP and JUnit differ")
 
 
 def check_csv(text, records):
