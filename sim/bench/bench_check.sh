@@ -1,6 +1,6 @@
 #!/bin/sh
 # make bench-check OLD=FOLDER: CPU times beside those of another clone, which is built already. The two take turns.
-# PART chooses one of starters, loops, leaders, queues, fuzz and findings.
+# PART chooses one of starters, loops, leaders, queues, fuzz, elections and findings.
 set -eu
 old=${OLD:?name the other clone, as in OLD=../released}
 
@@ -65,9 +65,9 @@ leaders() {
     done
 }
 
-link_finder() { # TREE BUILD PROGRAM
+link_finder() { # TREE BUILD PROGRAM [SOURCE]
     make -s -C "$1" BUILD="$2" "$2/engine.a"
-    "${CC:-cc}" -O2 -I"$1" -o "$3" sim/bench/peers/find_bug.c "$(cd "$1" && cd "$2" && pwd)/engine.a"
+    "${CC:-cc}" -O2 -I"$1" -o "$3" "sim/bench/peers/${4:-find_bug}.c" "$(cd "$1" && cd "$2" && pwd)/engine.a" -lm
 }
 
 fuzz() {
@@ -95,6 +95,28 @@ d4-renewals-lost stop-on-loss
 END
 }
 
+elections() {
+    link_finder "$old" build "$BUILD/count_schedules_old" count_schedules
+    link_finder . "$BUILD" "$BUILD/count_schedules" count_schedules
+    while read -r file name rule; do
+        set -- "fuzz/deep/$file.fence" "$name" ${rule:+"$rule"}
+        before=$("$BUILD/count_schedules_old" "$@")
+        now=$("$BUILD/count_schedules" "$@")
+        echo "$file:$name ${before% *} ${now% *} seeds that missed it: ${before#* }, ${now#* }"
+    done <<END | table 'bugs with leaders, schedules'
+raft-log figure-8
+raft-log any-log
+raft-election counted-twice
+raft-election old-vote
+raft-election forgets
+outages/empty-disk bug agreement
+outages/snapshot-suffix bug
+outages/readindex-retry bug
+outages/prevote-term bug
+outages/disk-stall bug
+END
+}
+
 # Prints the seconds until five seeds have a shrunk finding, and the median of their faults.
 find_and_shrink() { # PROGRAM STARTER CASE
     found=$BUILD/bench-found.fence
@@ -119,14 +141,15 @@ findings() {
     echo "raft $(cpu "$old/build/fencepost" "$@") $(cpu "$BUILD/fencepost" "$@")" | table '30,000 schedules, seconds'
 }
 
-for part in ${PART:-starters loops leaders queues fuzz findings}; do
+for part in ${PART:-starters loops leaders queues fuzz elections findings}; do
     case $part in
     starters) starters ;;
     loops) loops ;;
     leaders) leaders ;;
     queues) queues ;;
     fuzz) fuzz ;;
+    elections) elections ;;
     findings) findings ;;
-    *) echo "PART is starters, loops, leaders, queues, fuzz or findings, not '$part'" >&2 && exit 2 ;;
+    *) echo "PART is starters, loops, leaders, queues, fuzz, elections or findings, not '$part'" >&2 && exit 2 ;;
     esac
 done

@@ -1,6 +1,7 @@
 #!/bin/sh
 # make bench-native: nodes in C in Fencepost, and in a plain random loop (peers/random_loop.c). CPU time on one core.
-# Each time is the median of five seeds. LIBRAFT=yes adds libraft, and takes minutes.
+# Each time is the median of five seeds. LIBRAFT=yes adds libraft, and takes minutes; LIBRAFT=only leaves out the rest.
+# With OLD=FOLDER, the library of that clone also searches libraft.
 set -eu
 examples=model/native/examples
 work=$BUILD/bench-native
@@ -48,21 +49,33 @@ planted() { # NAME NODES SED-SCRIPT
     row "$1" "$(median unshrunk 200000)" "$(median loop 2000000)" "$(median ours 200000)"
 }
 
-row '' Fencepost 'the loop' 'Fencepost, shrunk'
-election 3 ''
-row 'schedules of the correct election' "$(rate ours 100000)" "$(rate loop 100000)"
-planted 'a voter does not sync' 3 's/fencepost_get("sync-vote", 0)/0/'
-planted 'a candidate does not sync' 3 '/^    fencepost_disk_sync/d'
-planted 'a restart forgets the vote' 3 's/n->saved.term, n->saved.voted/n->saved.term, NOBODY/'
-planted 'an old vote counts' 3 's/term < n->saved.term/(& \&\& kind != VOTE)/
-    s/fencepost_lead(term)/fencepost_lead(n->saved.term)/'
-planted 'a vote counts twice' 5 '/n->voters |=/d'
-planted 'the votes of a lost election count' 5 's/n->votes = 1;/n->votes += n->votes == 0;/'
+elections() {
+    row '' Fencepost 'the loop' 'Fencepost, shrunk'
+    election 3 ''
+    row 'schedules of the correct election' "$(rate ours 100000)" "$(rate loop 100000)"
+    planted 'a voter does not sync' 3 's/fencepost_get("sync-vote", 0)/0/'
+    planted 'a candidate does not sync' 3 '/^    fencepost_disk_sync/d'
+    planted 'a restart forgets the vote' 3 's/n->saved.term, n->saved.voted/n->saved.term, NOBODY/'
+    planted 'an old vote counts' 3 's/term < n->saved.term/(& \&\& kind != VOTE)/
+        s/fencepost_lead(term)/fencepost_lead(n->saved.term)/'
+    planted 'a vote counts twice' 5 '/n->voters |=/d'
+    planted 'the votes of a lost election count' 5 's/n->votes = 1;/n->votes += n->votes == 0;/'
+}
 
-[ "${LIBRAFT:-no}" = yes ] || exit 0
-nodes=3 until=10000 case=today rule=one-leader-per-term
+[ "${LIBRAFT:-no}" = only ] || elections
+[ "${LIBRAFT:-no}" != no ] || exit 0
+
+ten_seeds() { # ours|loop RUNS
+    for seed in 1 2 3 4 5 6 7 8 9 10; do "$1" "$2" $seed; done |
+        awk '{ ms += $1 } $2 == 1 || $2 > 128 { found++ } END { printf "%6d ms, %d of 10", ms / NR, found }'
+}
+
+nodes=3 until=10000 case=today rule=agreement
 cp $examples/libraft.fence "$work/s.fence"
 build $examples/libraft.c -lraft
-row 'schedules of libraft' "$(rate ours 1000)" "$(rate loop 1000)"
-rule=agreement
-row 'the lost entry of libraft' "$(median unshrunk 100000)" "$(median loop 300000)"
+echo 'The lost entry of libraft, as the mean of seeds 1 to 10:'
+row 'Fencepost, shrunk' "$(ten_seeds ours 100000)"
+row 'the loop, not shrunk' "$(ten_seeds loop 300000)"
+[ -n "${OLD:-}" ] || exit 0
+$CC -O2 -I"$OLD/model/native" $examples/libraft.c "$OLD/build/libfencepost.a" -lraft -o "$work/sim"
+row 'the other clone, shrunk' "$(ten_seeds ours 100000)"
