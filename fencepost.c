@@ -559,8 +559,9 @@ static const struct option_word options_table[] = {
      ON_FUZZ | ON_GATES | ON_GROWTH | ON_CHECK | ON_COVERAGE, JOBS_ACTION},
     {"--jobs", 'j', "N", "has no effect: this command uses one process", ON_SHRINK | ON_EXHAUST, JOBS_ACTION},
     {"--strategy", 0, "STRATEGY",
-     "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines", ON_FUZZ,
-     .take = take_strategy},
+     "use only `single`, `swarm`, `guided`, `branch` or `unseat` (default: all five); `uniform` and `pct` are "
+     "baselines",
+     ON_FUZZ, .take = take_strategy},
     {"--keep-going", 'k', NULL, "continue after a failure is found; findings go to the --state folder", ON_FUZZ,
      FLAG(look.keep_going)},
     {"--state", 0, "DIR", "save progress in this folder, so that a stopped search can resume", ON_FUZZ,

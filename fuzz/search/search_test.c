@@ -102,7 +102,8 @@ TEST("an arm alone plays alone; in the portfolio guided plays most, then swarm, 
     for (int arm = 0; arm < ARMS; arm++) {
         struct search *x = search_of(&s, 1, 300, 1u << arm);
         enum round_end end = play(x);
-        CHECK_EQ(end, arm == ARM_SINGLE && x->singles.n < 300 ? ROUND_DONE : ROUND_BUDGET);
+        const bool runs_out = (arm == ARM_SINGLE && x->singles.n < 300) || arm == ARM_UNSEAT; /* nobody leads */
+        CHECK_EQ(end, runs_out ? ROUND_DONE : ROUND_BUDGET);
         CHECK_EQ(x->played_by[arm], x->played);
         search_free(x);
     }
@@ -432,7 +433,7 @@ TEST("what is found plays again alone, and breaks the same by the same at the sa
             CHECK(s.player->found && same_culprit(s.player->culprit, x->finding.culprit));
             CHECK_EQ(s.player->found_at, x->finding.at);
             CHECK(schedule_equal(&s.player->made, &x->finding.schedule));
-        } else if (arm != ARM_UNIFORM) { /* faults mask each other: it rarely finds anything */
+        } else if (arm != ARM_UNIFORM && arm != ARM_UNSEAT) { /* uniform faults mask each other, and nobody leads */
             test_failed(__FILE__, __LINE__, "%s found nothing", arm_name[arm]);
         }
         search_free(x);

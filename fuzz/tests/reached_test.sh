@@ -37,6 +37,9 @@ check "the folder alone knows what was reached" 0 fuzz pair.fence -n 1 --state k
 says '"lines_never_run":[15,17]'
 
 echo 'may duplicate' >>pair.fence
+check "a spare that starts late misses a beat" 0 fuzz pair.fence -n 200 -j 1
+says ' of 200 runs changed the leader; lines 15 and 17 never ran.'
+echo 'ignore rule any-start-time' >>pair.fence
 check "faults that cause no failover" 0 fuzz pair.fence -n 200 -j 1
 says 'Reached: none of 200 runs changed the leader; lines 12, 13, 15 and 17 never ran.'
 check "the same as data" 0 fuzz pair.fence -n 200 -j 1 --json

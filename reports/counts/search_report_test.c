@@ -14,7 +14,7 @@ static struct search_row *row(void)
     static struct search_row r;
     r = (struct search_row){.file = "a<b>.fence", .case_name = "one", .schedules = 20, .seed = 7, .bounds.faults = 3};
     r.bounds.horizon = r.bounds.longest = 5 * NS_PER_S;
-    for (uint32_t by = 0; by <= ARMS; by++)
+    for (uint32_t by = 0; by <= TOGETHER; by++)
         r.by[by] = (struct growth){.schedules = 20,
                                    .last_new = 12,
                                    .states = 8 + by,

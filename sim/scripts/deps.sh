@@ -85,6 +85,7 @@ wants_nightly() {
     have mariadb || want mariadb-client-core
     /usr/bin/python3 -c 'import pika' 2>/dev/null || want python3-pika
     have gunicorn || want gunicorn
+    have parallel || want parallel
 }
 
 wants_peers() {

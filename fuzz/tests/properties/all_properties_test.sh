@@ -13,4 +13,5 @@ property agreement 1000
 property bystanders 1000
 property vary 20
 property additions 20
+property leases 24
 conclude

@@ -13,4 +13,5 @@ property agreement 2
 property bystanders 2
 property vary 1
 property additions 1
+property leases 2
 conclude

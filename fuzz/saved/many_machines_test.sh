@@ -1,0 +1,50 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# The manual's recipe with GNU parallel gives the same result if one shard is killed and run again.
+# Slow: it runs the recipe twice.
+# shellcheck source=/dev/null disable=SC2154,SC2034
+. sim/tests/outside.sh
+
+name="the recipe for many machines"
+if ! command -v parallel >/dev/null; then
+    skip "GNU parallel is missing"
+    conclude
+    exit
+fi
+sed -n '/^## Many machines/,/^## libFuzzer/s/^    //p' "$tree/scenarios/manual/fuzzing.md" >recipe
+mkdir bin whole killed
+cat >bin/fencepost <<END
+#!/bin/sh
+echo "\$*" >>calls
+case "\$*" in *' 3/16') if rm kill-once 2>/dev/null; then "$fencepost" "\$@" | head -c 100; kill -KILL \$\$; fi ;; esac
+exec "$fencepost" "\$@"
+END
+chmod +x bin/fencepost
+export PATH="$PWD/bin:$PATH" PARALLEL_HOME="$PWD"
+
+follow() { # FOLDER LINE STATUS
+    (cd "$1" && sh -c "$(sed -n "$2p" ../recipe)") >out 2>err
+    status=$?
+    if [ $status -eq "$3" ]; then good; else bad "line $2 gives $status, not $3"; fi
+}
+
+"$fencepost" new election | tee whole/election.fence >killed/election.fence
+follow whole 1 0
+follow whole 2 1
+
+name="a killed shard fails the first command, and the merge refuses it"
+: >killed/kill-once
+follow killed 1 1
+follow killed 2 2
+
+name="the second try repeats only that shard, and loses nothing"
+rm killed/calls
+follow killed 1 0
+if [ "$(wc -l <killed/calls)" -eq 1 ]; then good; else bad "it repeats others"; fi
+follow killed 2 1
+same whole/all killed/all
+follow killed 3 0
+check "the finding replays" 0 run killed/found.fence --json
+says '"verdict":"violates"'
+conclude
