@@ -526,8 +526,8 @@ static const struct option_word options_table[] = {
      "unless the answer is a plain SAFE, whatever the case predicts",
      ON_CHECK, .take = take_strict, .traits = OPTIONAL_VALUE},
     {"--strict", 0, NULL,
-     "also fail for harm, or for a false line of yours, that the case does not predict; exit with 4 if something was "
-     "never judged",
+     "also fail for harm, or for a false line of yours, that the case does not predict; exit with 4 if such a line, or "
+     "a rule of --find, was never judged",
      ON_RUN | ON_FUZZ | ON_EXHAUST, .take = take_strict},
     {"--work", 0, "N",
      "multiply the search budget of each design by N; write 50% for half. The usual budget lasts up to a minute on two "

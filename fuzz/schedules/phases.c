@@ -107,21 +107,26 @@ static struct rhythm rhythm_of(const struct model_plan *p, uint16_t process)
     return slowest;
 }
 
-ns phase_period(const struct compiled *c, uint16_t process)
+ns latest_phase(const struct compiled *c, uint16_t process)
 {
     if (c->confirmed >> DOUBT_TOGETHER & 1 || c->fixed_starts & process_bit(process))
         return 0;
-    const ns period = rhythm_of(&c->model, process).period;
-    for (uint16_t other = 0; period > 0 && other < (uint16_t)c->sim.n_processes; other++)
-        if (other != process && rhythm_of(&c->model, other).period > 0)
-            return period < c->sim.horizon ? period : c->sim.horizon;
-    return 0;
+    const struct rhythm own = rhythm_of(&c->model, process);
+    ns range = 0;
+    for (uint16_t i = 0; own.period > 0 && i < (uint16_t)c->sim.n_processes; i++) {
+        const struct rhythm other = rhythm_of(&c->model, i);
+        const ns lag = other.first - own.first;
+        const ns needed = lag > 0 && lag < own.period ? own.period + lag : own.period;
+        if (i != process && other.period > 0 && needed > range)
+            range = needed;
+    }
+    return range < c->sim.horizon ? range : c->sim.horizon;
 }
 
 void caveats_add_phases(struct arena *arena, struct caveats *all, const struct compiled *c, enum caveat_kind kind)
 {
     for (uint16_t i = 0; i < (uint16_t)c->sim.n_processes; i++)
-        if (phase_period(c, i) > 0)
+        if (latest_phase(c, i) > 0)
             caveats_add(arena, all, (struct caveat){kind, .name = c->sim.names->text[c->sim.processes[i].name]});
 }
 
@@ -172,13 +177,12 @@ static void add_mark(struct marks *m, ns time, ns period)
     m->at[i] = at;
 }
 
-/* If the other node comes later, either of the two may be the one whose round begins the duration. */
+/* Either of the two nodes may be the one whose round begins the duration. */
 static void mark_duration(struct marks *m, ns duration)
 {
     add_mark(m, m->lag + duration, m->own.period);
     add_mark(m, m->lag + duration, m->own.answered);
-    if (m->lag > 0)
-        add_mark(m, m->lag - duration, m->own.period);
+    add_mark(m, m->lag - duration, m->own.period);
 }
 
 static void mark_all_durations(struct marks *m, const struct model_plan *p)
@@ -195,6 +199,21 @@ static void mark_all_durations(struct marks *m, const struct model_plan *p)
         mark_duration(m, declared_lease(p, i) % NS_MAX);
 }
 
+static void add_gap(struct phase_gaps *out, struct step start, ns width)
+{
+    if (out->n == PHASE_GAPS_MAX) {
+        out->has_more = true;
+        return;
+    }
+    uint32_t i = out->n++;
+    for (; i > 0 && out->width[i - 1] >= width; i--) {
+        out->start[i] = out->start[i - 1];
+        out->width[i] = out->width[i - 1];
+    }
+    out->start[i] = start;
+    out->width[i] = width;
+}
+
 static void add_gaps(const struct space *sp, uint32_t offer, struct phase_gaps *out)
 {
     const struct model_plan *p = &sp->c.model;
@@ -209,11 +228,14 @@ static void add_gaps(const struct space *sp, uint32_t offer, struct phase_gaps *
         if (other.period > 0 && i != sp->offers[offer].victim)
             mark_all_durations(&m, p);
     }
-    out->has_more |= m.n == MARKS_MAX || out->n + m.n - 1 > PHASE_GAPS_MAX;
-    for (uint32_t i = 1; i < m.n && out->n < PHASE_GAPS_MAX; i++) {
-        const ns gap = m.at[i] - m.at[i - 1], at = round_near(m.at[i - 1] + gap / 2, gap / 8);
-        if (at > 0 && (gap > plan_exchange(p->sim) || gap >= own.period / GAP_PARTS) && at <= sp->offers[offer].most)
-            out->start[out->n++] = (struct step){0, sp->own + offer, STEP_DATED, at};
+    out->has_more |= m.n == MARKS_MAX;
+    for (uint32_t i = 1; i < m.n; i++) {
+        const ns gap = m.at[i] - m.at[i - 1];
+        if (gap <= plan_exchange(p->sim) && gap < own.period / GAP_PARTS)
+            continue;
+        for (ns at = round_near(m.at[i - 1] + gap / 2, gap / 8); at > 0 && at <= sp->offers[offer].most;
+             at += own.period)
+            add_gap(out, (struct step){0, sp->own + offer, STEP_DATED, at}, gap);
     }
 }
 

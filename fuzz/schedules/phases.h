@@ -3,9 +3,8 @@
  * phases.h - other start times for periodic nodes.
  *
  * As a file has them, all nodes start at 0s and tick in step. A rival that asks on whole seconds then never sees a
- * window
- * between them. A *phase* is a start within the node's first period. It is timing, and no fault: a dated step of a
- * schedule, which a found file has as a `start` line.
+ * window between them. A *phase* is a start within the node's first period. It is timing, and no fault: a dated step
+ * of a schedule, which a found file has as a `start` line.
  *
  * A node is *periodic* if it sends, receives or leads in a loop whose rounds take a fixed time. It has a phase if
  * another node is periodic too, and if it has no `start` line.
@@ -16,7 +15,9 @@
 #include "fuzz/schedules/player.h"
 #include "scenarios/runner/caveat.h"
 
-ns phase_period(const struct compiled *c, uint16_t process); /* 0: it has no phase */
+/* Its latest start: one period after its own written start, or after that of a node which starts within this
+ * period. 0: it has no phase. */
+ns latest_phase(const struct compiled *c, uint16_t process);
 bool schedule_has_phase(const struct space *sp, const struct schedule *s);
 /* Gives each node that can have one a phase. */
 void phases_draw(const struct space *sp, uint64_t seed, struct schedule *s);
@@ -28,6 +29,7 @@ struct phase_gaps {
     uint32_t n;
     bool has_more; /* than there is room for */
     struct step start[PHASE_GAPS_MAX];
+    ns width[PHASE_GAPS_MAX]; /* ascending, because samples are likely to hit the wide gaps */
 };
 void phases_in_gaps(const struct space *sp, struct phase_gaps *out);
 

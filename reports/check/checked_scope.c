@@ -145,7 +145,9 @@ struct text checked_unjudged_data(const struct checked *k)
     const struct design *shown = &k->design[k->shown];
     SAY(&left.list[IN_FIRST_LINE], "[[?, and ]the order of {}]", left.n[IN_FIRST_LINE] > 0, unordered(shown));
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
-    SAY(&rest, "[ {}]", caveats_sentence(shown, left.n[LEFT_IGNORED] > 0 ? ~(1U << CAVEAT_IGNORED_PLACE) : UINT32_MAX));
+    const uint32_t said_elsewhere = 1U << CAVEAT_PHASES_SKIPPED |
+                                    (left.n[LEFT_IGNORED] > 0 ? 1U << CAVEAT_IGNORED_PLACE : 0);
+    SAY(&rest, "[ {}]", caveats_sentence(shown, ~said_elsewhere));
     SAY(&rest, "[ {}]", checks_at_every_step(shown));
     for (uint32_t i = 0; i < LISTS; i++)
         text_free(&left.list[i]);

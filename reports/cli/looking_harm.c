@@ -183,9 +183,10 @@ struct text common_start_words(const struct space *sp)
 {
     if (sp->broken_by_phase == 0)
         return (struct text){0};
-    return PHRASE("unless the nodes start together, {} with no added fault, so the search kept the written starts. "
-                  "`--strict` shows that run, and the line `ignore rule {}` confirms a common start",
-                  broken_words(sp, sp->broken_by_phase), doubt_rule_name[DOUBT_TOGETHER]);
+    return PHRASE(
+        "if the nodes start at different times, {} without any added fault. So the search kept the written starts. "
+        "`--strict` shows that run, and the line `ignore rule {}` confirms a common start",
+        broken_words(sp, sp->broken_by_phase), doubt_rule_name[DOUBT_TOGETHER]);
 }
 
 void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen)
