@@ -434,7 +434,7 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
     SAY(t, "[?, though there can be {}].{}", worst->kind == CELL_TWO_HOLDERS, overlap_words(&k->design[k->shown]),
         checked_unjudged_data(k));
     const struct answer *a = k->design[k->shown].answer;
-    SAY(t, "[? Some phases (start times) of the periodic nodes were skipped, to save time.]",
+    SAY(t, "[? Some phases (start times) of the periodic nodes were skipped; a higher --work tries more.]",
         a != NULL && caveats_count(&a->caveats, 1U << CAVEAT_PHASES_SKIPPED) > 0);
     SAY(t, "[? This is only about one fault at a time. For several, run `fencepost fuzz`.]",
         result_scope(k->design[k->shown].judge)->has_peers);
@@ -499,7 +499,7 @@ struct text rows_text(uint32_t rows)
     return t;
 }
 
-static struct text rows_of(const struct design *d, enum finding_kind kind)
+struct text rows_of(const struct design *d, enum finding_kind kind)
 {
     uint32_t rows = 0;
     for (uint32_t row = 0; row < ROW_SEVERAL; row++)
