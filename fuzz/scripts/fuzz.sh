@@ -1,6 +1,7 @@
 #!/bin/sh
-# make fuzz: a libFuzzer target over so many inputs. Without TARGET and SCENARIO, it first shows how libFuzzer finds the
-# split-brain of the starter `election`, and then fuzzes the parser. From the environment:
+# make fuzz: a libFuzzer target over so many inputs. Without TARGET and SCENARIO, it fuzzes the parser briefly, and shows
+# how libFuzzer finds the split-brain of the starter `election`. With RUNS, the parser comes last, under sanitizers.
+# From the environment:
 #
 #   TARGET     language, or schedule (when there is a SCENARIO; any fuzz/targets/TARGET_fuzz.c)
 #   SCENARIO   the file that `schedule` plays
@@ -10,7 +11,8 @@
 #   RUNS SEED  how many inputs, beginning with which random number: the same two, and the same corpus, are the same run
 #   FLAVOUR    sanitized: all instrumented, with address and undefined sanitizers; states: the target's own files alone
 #              instrumented, so that the simulator runs at its own speed and only what the target marks guides the
-#              search. `language` is sanitized unless told otherwise, any other target the other way round
+#              search; parser: only scenarios/language instrumented, without sanitizers.
+#              `language` is sanitized unless told otherwise, any other target the other way round
 #   FRESH      yes: without what earlier runs kept
 #   V          1: also prints the finding's whole scenario, and what the target says of itself
 #
@@ -19,7 +21,7 @@
 . sim/scripts/steps.sh
 . fuzz/scripts/libfuzzer.sh
 
-is_chosen=${TARGET:-}${SCENARIO:-}
+is_chosen=${TARGET:-}${SCENARIO:-} is_long=${RUNS:-}${FLAVOUR:-}
 TARGET=${TARGET:-$([ -n "${SCENARIO:-}" ] && echo schedule || echo language)}
 RUNS=${RUNS:-100000} SEED=${SEED:-1}
 FLAVOUR=${FLAVOUR:-$([ "$TARGET" = language ] && echo sanitized || echo states)}
@@ -31,9 +33,10 @@ case $RUNS$SEED in *[!0-9]*) bad_use "RUNS and SEED are numbers of digits only, 
 at_most() { awk -v n="$2" -v most="$3" 'BEGIN { exit n + 0 > most + 0 }' || bad_use "$1 can be at most $3, not $2"; }
 at_most RUNS "$RUNS" 2147483647
 at_most SEED "$SEED" 4294967295
-case $FLAVOUR in sanitized | states) ;; *) bad_use "FLAVOUR is 'sanitized' or 'states', not '$FLAVOUR'" ;; esac
+case $FLAVOUR in sanitized | states | parser) ;; *) bad_use "FLAVOUR is 'sanitized', 'states' or 'parser', not '$FLAVOUR'" ;; esac
 FENCEPOST_REDISCOVER=${REDISCOVER:-${FENCEPOST_REDISCOVER:-}}
 work=$BUILD/fuzz/$TARGET
+[ "$FLAVOUR" != parser ] || work=$work-parser # the corpus of a long run would take long to read
 if [ -n "${SCENARIO:-}" ]; then
     [ -r "$SCENARIO" ] && [ -f "$SCENARIO" ] || bad_use "cannot read the scenario '$SCENARIO'"
     case $SCENARIO in /*) FENCEPOST_SCENARIO=$SCENARIO ;; *) FENCEPOST_SCENARIO=$PWD/$SCENARIO ;; esac
@@ -104,11 +107,16 @@ build_fuzzer() {
     if [ "$FLAVOUR" = sanitized ]; then
         need_libfuzzer fuzzer,address,undefined
         set -- CFLAGS="$FUZZED_SANITIZED" FUZZ_CFLAGS=
+    elif [ "$FLAVOUR" = parser ]; then
+        need_libfuzzer fuzzer
+        build_program
+        echo "Building the parser with clang and libFuzzer."
+        set -- CFLAGS="-O0 $FUZZED" FUZZ_CFLAGS= INSTRUMENTED=scenarios/language
     else
         need_libfuzzer fuzzer
         set -- CFLAGS='-O2 -g' FUZZ_CFLAGS="$FUZZED"
     fi
-    if [ "$FLAVOUR" = states ] && [ -n "${SCENARIO:-}" ]; then
+    if [ "$FLAVOUR" = parser ] || { [ "$FLAVOUR" = states ] && [ -n "${SCENARIO:-}" ]; }; then
         [ -z "${V:-}" ] || echo "Linking $fuzzer with libFuzzer."
         make_fuzzer "$@" ENGINE_FROM="$BUILD" >"$BUILD/log/link_fuzzer" 2>&1 && return
         # This happens if they were made with a sanitizer, say, or with gcc's -flto.
@@ -196,8 +204,8 @@ name_other_cases() {
 }
 
 # This finding is expected, so only the parser decides between the statuses 0 and 1.
-show_election() {
-    echo "Step 1 of 2: an election in which a node does not save its vote. libFuzzer should find two leaders."
+show_election() { # STEP
+    echo "Step $1 of 2: an election in which a node does not save its vote. libFuzzer should find two leaders."
     set -- SCENARIO=scenarios/start/election.fence CASE=today FIND=split-brain REDISCOVER=all
     finding=$BUILD/fuzz/schedule-election-today-rediscover-all/finding.txt
     rm -f "$finding"
@@ -210,12 +218,19 @@ show_election() {
     else
         exit $status
     fi
-    printf '\n%s\n' "Step 2 of 2: Fencepost's own parser, under sanitizers. Nothing should be found, and Ctrl-C skips it."
-    echo "100000 inputs take up to 20 minutes, after a first build of two. For a minute of it, add RUNS=5000."
 }
 
+if [ -z "$is_chosen$is_long" ]; then
+    echo "Step 1 of 2: some seconds on Fencepost's own parser. For a long run under sanitizers, add TARGET=language."
+    TARGET=language FLAVOUR=parser RUNS=10000 sh fuzz/scripts/fuzz.sh || exit
+    echo
+    show_election 2
+    exit 0
+elif [ -z "$is_chosen" ]; then
+    show_election 1
+    printf '\n%s\n' "Step 2 of 2: Fencepost's own parser. Nothing should be found. 100000 inputs take up to 20 minutes."
+fi
 fuzzer= broken=
-[ -n "$is_chosen" ] || show_election
 if [ -n "${SCENARIO:-}" ]; then
     given_case=$FENCEPOST_CASE
     build_program
@@ -230,7 +245,9 @@ if [ -n "$broken" ]; then
     input=$work/found/empty
     mkdir -p "$work/found" && : >"$input"
 elif ! search; then
-    echo "Nothing found in $RUNS inputs, which is no proof. Raise RUNS to go on from $work/corpus."
+    next=" Raise RUNS to go on from $work/corpus."
+    [ "$FLAVOUR" != parser ] || next=
+    echo "Nothing found in $RUNS inputs, which is no proof.$next"
     exit 0
 fi
 shown=finding
@@ -253,7 +270,7 @@ if [ -n "${V:-}" ]; then
     cat "$work/$shown.txt"
 else
     grep -Ev '^  (minimal|window): |^To see why' "$work/$shown.txt"
-    grep -E '^(at|before|after) .*: ' "$work/$shown.fence" | grep -v ': expect ' | sed 's/^/  /'
+    grep -E '^(at|before|after) .*: |^start ' "$work/$shown.fence" | grep -v ': expect ' | sed 's/^/  /'
     echo "To see why, run: $BUILD/fencepost explain $work/$shown.fence"
 fi
 exit 1

@@ -28,7 +28,9 @@ while read -r name; do
         ends_with 0
         says 'both led in term 1'
         says 'That finding is as expected'
-        says 'Nothing found in 100000 inputs'
+        says 'Nothing found in 10000 inputs'
+        tail -n 12 out >last-lines
+        holds last-lines 'split-brain: '
         ;;
     'make fuzz SCENARIO='*)
         ends_with 2
