@@ -178,6 +178,10 @@ static const struct executed *last_change_before(const struct steps *s, uint16_t
             step = other;
     if (step == NULL || step->end <= crash || step_ends_thread(step->k))
         return NULL;
+    for (uint32_t i = step->first; i < crash && is_users(s->p, step) && step_changes_user_data(s->p, step->k); i++)
+        if (s->step_of[i] != 0 && step_at(s, s->step_of[i]) == step && takes_effect(s->record[i].verb) &&
+            !step_ends_thread(step_parts_end(s->p, step->k)))
+            return step; /* only its answer was still on the way */
     while (step != NULL &&
            !(is_users(s->p, step) && step_changes_user_data(s->p, step->k) && step->next != NULL && !step->failed))
         step = step->before == 0 ? NULL : step_at(s, step->before);

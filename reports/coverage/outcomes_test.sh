@@ -98,4 +98,7 @@ check "a test without a moment" 2 run design.fence
 complains 'design.fence:12:6: error: expected'
 printf '%s\n' 'fencepost 2' 'store db' 'node test' 'test:' '  write db/x 1' 'test at 0s: pause test for 1s' >design.fence
 check "a node may be called test" 0 run design.fence
+printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a:' '  write db/x 1' '  write db/y 1' 'test after db commits a: crash a' >design.fence
+check "a crash between a commit and its answer follows a write that succeeded" 0 coverage design.fence -j 1
+says 'tested      succeeds, and then its worker crashes'
 conclude

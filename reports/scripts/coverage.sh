@@ -152,13 +152,19 @@ the_lines_of_C() {
 }
 
 the_reports() {
-    set -- --pages pages --see 'search.html=What searches cover' ${code:+--code "$work/code.info"}
+    set -- --pages pages --see 'search.html=What searches cover' ${code:+--see 'covered-lines.html=Which scenarios run this line'}
     if [ -n "$lcov" ]; then
         set -- "$@" --see "$designs_link" --see 'gates/index.html=Safeguards and lines of scenarios, as lcov shows them'
         [ -z "$code" ] || set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
     fi
     [ ! -s "$out/tests/index.html" ] || set -- "$@" --see "tests/index.html=What Fencepost's own tests reach"
     "$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
+}
+
+# Only the counts need the lines of C. Their own first page must not replace that of the reports.
+the_pages_of_C() {
+    "$BUILD/fencepost" coverage --counts -o "$work/counts" --pages pages --code "$work/code.info" $SCENARIOS >/dev/null &&
+        rm "$work/counts/index.html" && cp -R "$work/counts/." "$out"
 }
 
 code=
@@ -168,15 +174,12 @@ else
     echo "skipped: the lines of C, because there is no gcc that counts them." >&2
 fi
 # The lines of C need a second build, and nobody should wait for that to read the reports.
-the_first_reports() { "$BUILD/fencepost" coverage -o "$out" -- "$DESIGNS" >/dev/null; }
-if [ -n "$code" ] && [ -n "${DESIGNS:-}" ] && [ "${FULL:-no}" = no ]; then
-    at_once the_first_reports || exit 1
-    echo "The report of $DESIGNS is ready: open $out/index.html"
-    echo "Now come lcov's pages, and the coverage of Fencepost's own C. That needs a second build, and about a minute."
-fi
+at_once the_reports || exit 1
+echo "The report is ready: open $out/index.html"
+[ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
+echo "You can read it now. The pages under its heading \"More coverage\" need a second build, and about a minute."
 [ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || exit 1
 at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
-at_once the_reports ${lcov:+${code:+lcov_for_the_C}} || exit 1
-[ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
+[ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C} || exit 1
 head -n 1 "$work/table"
 echo "$out/index.html"

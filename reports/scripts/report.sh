@@ -35,7 +35,7 @@ fi
 the_playground() { nice -n 3 sh reports/scripts/playground.sh >/dev/null && cp "$BUILD/playground.html" "$out"; }
 
 the_runs_and_lessons() {
-    set -- --see 'coverage/index.html=Which designs are safe?'
+    set -- --see 'coverage/index.html=What do the tests cover?'
     [ "$SCENARIOS" != scenarios ] || set -- "$@" --words scenarios/lessons/model-and-real.md
     [ -z "$playground" ] || set -- "$@" --see 'playground.html=Break a lock in the playground'
     "$BUILD/fencepost" report -o "$out" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS

@@ -155,6 +155,19 @@ static uint64_t cases_of(const struct survey *s, const struct scenario *file)
     return s->ends_only ? 1 | UINT64_C(1) << (scenario_cases(file) - 1) : ALL_CASES;
 }
 
+/* The first line of the lesson's text, if that lies beside the file. */
+static struct text lesson_heading(const struct survey_file *f)
+{
+    struct text t = {0};
+    char *bytes = NULL;
+    size_t n = 0;
+    if (f->is_lesson && lesson_read_beside(f->path, ".md", &bytes, &n) == STATUS_GOOD && n > 2 && bytes[0] == '#')
+        for (size_t i = 2; i < n && bytes[i] != '\n' && bytes[i] != '\r'; i++)
+            text_char(&t, bytes[i]);
+    free(bytes);
+    return t;
+}
+
 /* Counts the outcomes, and with --output writes their page. */
 static int cover_file(struct survey *s, struct survey_file *f, const struct checked *k)
 {
@@ -167,8 +180,10 @@ static int cover_file(struct survey *s, struct survey_file *f, const struct chec
         status = design_report_write_row(r, text_c(&name), text_c(&back));
     }
     if (r != NULL && f->fix.n == 0 && s->ends_only) {
-        f->tested = r->design[k->shown].outcomes.tested;
-        f->outcomes = r->design[k->shown].outcomes.list.n;
+        const struct outcome_coverage *all = &r->design[k->shown].outcomes;
+        f->outcomes = (struct outcome_counts){.all = all->list.n, .tested = all->tested};
+        for (uint32_t i = 0; i < all->list.n; i++)
+            f->outcomes.untested_harm += all->list.row[i].tests == 0 && all->list.row[i].does_harm;
     }
     if (r != NULL && f->fix.n == 0)
         f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, &k->name[k->shown], design_headline(&r->design[k->shown]),
@@ -274,7 +289,7 @@ int survey_work_out(struct survey *s)
         show_file(s, "checking");
         status = worse(status, grade_file(s, f, f->refused || looking_stopped() ? NULL : &l));
         if (its == STATUS_GOOD) {
-            f->title = PHRASE("{}", scenario_title(l.scenario));
+            f->title = PHRASE("[{}|{}]", lesson_heading(f), scenario_title(l.scenario));
             its = check_loaded(s, f, &l, cases_of(s, l.scenario), &json);
             its = worse(its, check_key(s, f, &l, &json));
             front_unload(&l);

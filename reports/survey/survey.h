@@ -42,6 +42,10 @@ struct survey_design {
     bool bounded; /* by `may` lines */
 };
 
+struct outcome_counts {
+    uint32_t all, tested, untested_harm;
+};
+
 struct survey_file {
     char *path;
     const char *page; /* below designs/ */
@@ -51,8 +55,8 @@ struct survey_file {
     struct text why; /* it was not checked */
     uint32_t n;      /* its worst design, and its best if that is better */
     struct survey_design design[2];
-    struct text lines;         /* the headline of its report; only with --output */
-    uint32_t tested, outcomes; /* only for `coverage` */
+    struct text lines;              /* the headline of its report; only with --output */
+    struct outcome_counts outcomes; /* only for `coverage` */
     bool missing;
     bool refused;   /* it is missing, or has errors */
     bool recurs;    /* other folders have a file of this name */

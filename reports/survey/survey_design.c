@@ -34,7 +34,9 @@ static struct text note_of(const struct design *d, enum survey_standing standing
         if (design_worst(d) == CELL_UNDECIDED)
             return PHRASE("the runs prove too little");
         return PHRASE("it depends on an assumption");
-    default: return PHRASE("[?under the faults that it allows]", d->cell[ROW_NONE].said);
+    default:
+        return PHRASE("[not tried: {}|[?under the faults that it allows]]", rows_of(d, CELL_NOT_TRIED),
+                      d->cell[ROW_NONE].said);
     }
 }
 

@@ -58,8 +58,8 @@ struct text overview_tested(const struct overview_row *row, bool is_class)
     uint32_t tested = 0, outcomes = 0;
     for (uint32_t i = 0; i < (is_class ? row->n : 1); i++)
         if (row->cell[i].file != NULL) {
-            tested += row->cell[i].file->tested;
-            outcomes += row->cell[i].file->outcomes;
+            tested += row->cell[i].file->outcomes.tested;
+            outcomes += row->cell[i].file->outcomes.all;
         }
     return PHRASE("[?{} of {}]", outcomes > 0, tested, outcomes);
 }

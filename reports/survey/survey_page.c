@@ -79,14 +79,50 @@ static void add_file_name(const struct overview_page *p, const struct survey_fil
         titled ? &f->title : &f->label, f->n > 0, titled ? &f->label : &f->title);
 }
 
+/* The words below the bar are its legend too. */
+static void add_bar(struct text *t, struct outcome_counts n)
+{
+    static const char *const class[] = {"tested", "untested", "harmful"};
+    static const char *const words[] = {"tested", "untested", "untested with harm"};
+    const uint32_t count[] = {n.tested, n.all - n.tested - n.untested_harm, n.untested_harm};
+    struct text bar = {0}, legend = {0};
+    for (uint32_t i = 0; i < sizeof count / sizeof *count; i++) {
+        SAY(&bar, "[?<i class=\"{}\" style=\"flex:{}\"></i>]", count[i] > 0, class[i], count[i]);
+        SAY(&legend, "[?<span class=\"{}\">{} {}</span> ]", count[i] > 0, class[i], count[i], words[i]);
+    }
+    SAY(t, "[<div class=\"outcome-bar\"><div>{}</div>{}</div>]", bar, legend);
+}
+
+static void add_totals(const struct overview_page *p)
+{
+    struct outcome_counts sum = {0};
+    for (const struct survey_file *f = p->s->file; f < p->s->file + p->s->n; f++) {
+        sum.all += f->outcomes.all;
+        sum.tested += f->outcomes.tested;
+        sum.untested_harm += f->outcomes.untested_harm;
+    }
+    SAY(p->t,
+        "<p class=\"answer\"><b>The tests reach {} of {#outcome|outcomes}.</b> An outcome is one way in which a line "
+        "can end, such as a write that times out.</p>\n",
+        sum.tested, sum.all);
+    add_bar(p->t, sum);
+    for (const struct see_also *see = p->s->o->link; see < p->s->o->link + p->s->o->n_links; see++)
+        if (strcmp(see->link, "lcov-designs/index.html") == 0)
+            SAY(p->t, "<p class=\"lcov\"><a href=\"[?../]{}\">{:html}</a></p>\n", p->for_teacher, see->link,
+                see->words);
+}
+
 static void add_row(const struct overview_page *p, const struct overview_table *table, const struct overview_row *row)
 {
     text_add(p->t, "<tr><th scope=\"row\">");
-    if (table->is_class)
-        SAY(p->t, "{:html}", row->file->student);
-    else
+    if (table->is_class) {
+        SAY(p->t, "{:html}[ <small class=\"tested\">{} outcomes tested</small>]", row->file->student,
+            overview_tested(row, true));
+    } else {
         add_file_name(p, row->file);
-    SAY(p->t, "[ <small class=\"tested\">{} outcomes tested</small>]</th>", overview_tested(row, table->is_class));
+        add_bar(p->t, row->file->outcomes);
+    }
+    text_add(p->t, "</th>");
     for (uint32_t column = 0; column < table->n_columns; column++)
         if (column < row->n)
             add_cell(p, table, column, &row->cell[column]);
@@ -150,9 +186,14 @@ static void add_overview(const struct overview_page *p, const struct overview *v
 {
     const bool is_class = v->students.n_rows > 0;
     const char *title = is_class ? "Which solutions are safe?" : "Which designs are safe?";
+    const bool is_coverage = !is_class && v->files.counts_outcomes;
+    if (is_coverage)
+        title = "What do the tests cover?";
     survey_begin_page(p->t, title);
     SAY(p->t, "<p class=\"place\">Fencepost[? &middot; for the teacher, with the fixes]</p>\n<h1>{}</h1>\n",
         p->for_teacher, title);
+    if (is_coverage)
+        add_totals(p);
     text_add(p->t, "<p class=\"place hint\">Click a cell to see what each kind of fault does.</p>\n");
     add_table(p, &v->students);
     SAY(p->t, "[?<h2>Other files</h2>\n]", is_class && v->files.n_rows > 0);

@@ -181,7 +181,7 @@ grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fen
 echo 'ignore rule one-request' >>fewer/crashes.fence # confirms its assumption
 check "the first line says that a file left out faults" 0 check fewer
 says '2 files: 1 safe, 1 undecided. Only the faults that a file allows were tried.'
-row_is 'crashes safe under the faults that it allows'
+says 'not tried: a worker pauses'
 mkdir class/gus
 cp fewer/crashes.fence class/gus/lock.fence
 cp fewer/crashes.fence class/gus/notes.fence
@@ -266,7 +266,9 @@ says_not 'fter the fix'
 check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
 row_is 'unsafe not safe undecided 8 of 9 lost update when a worker pauses'
 says_not 'what the safeguards decided'
-holds cov/index.html '<h1>Which designs are safe?</h1>'
+holds cov/index.html '<h1>What do the tests cover?</h1>'
+holds cov/index.html '<b>The tests reach '
+holds cov/index.html '<div class="outcome-bar"><div><i class="tested"'
 holds cov/index.html 'href="protocol.html"'
 check "its counts are one option away, without their empty rows" 0 coverage deposit.fence --counts
 says 'what the safeguards decided'
