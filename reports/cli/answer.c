@@ -79,8 +79,6 @@ static struct text part_text(enum answer_part part)
         bool several = item->n_cases > 1, of_some = item->n_cases < answer.n_cases;
         if (part == ANSWER_SEEN || part == ANSWER_VERDICT)
             SAY(&t, "case[?s] {}: {}\n", several, &item->cases, &item->words);
-        else if (part == ANSWER_NOTE)
-            SAY(&t, "  Note[? on case[?s] {}]: {}.\n", of_some, several, &item->cases, &item->words);
         else if (part == ANSWER_SAFEGUARD)
             SAY(&t, "[?, ]{}", t.n > 0, &item->words);
         else
@@ -93,20 +91,11 @@ static struct text verdicts_text(void) { return PHRASE("{}{}", part_text(ANSWER_
 
 static void add_whole(struct text *t, bool has_details)
 {
-    struct text limits = {0}, notes = part_text(ANSWER_NOTE), end = {0};
-    uint32_t room = ANSWER_LINES;
-    SAY(&limits, "[  Reached: {}.\n]", part_text(ANSWER_REACHED));
-    SAY(&limits, "[  Tried: {}.\n][  Not tried: {}.\n][  Not checked: {}.\n]", part_text(ANSWER_TRIED),
-        part_text(ANSWER_NOT_TRIED), part_text(ANSWER_NOT_CHECKED));
-    SAY(&end, "[  These safeguards were on: {}. If your system lacks one, add --without NAME.\n]",
+    (void)answer_fold(t, verdicts_text(), ANSWER_LINES - 3);
+    SAY(t, "[  Reached: {}.\n]", part_text(ANSWER_REACHED));
+    SAY(t, "[  Left out: {}[; runs without the safeguards {} (use --without NAME)].\n]", part_text(ANSWER_LEFT_OUT),
         part_text(ANSWER_SAFEGUARD));
-    SAY(&end, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
-    for (size_t i = 0; i < limits.n + end.n; i++)
-        room -= (i < limits.n ? limits.bytes[i] : end.bytes[i - limits.n]) == '\n';
-    room -= answer_fold(t, verdicts_text(), room - (notes.n > 0));
-    SAY(t, "{}", limits);
-    (void)answer_fold(t, notes, room > 0 ? room : 1);
-    SAY(t, "{}", end);
+    SAY(t, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
 }
 
 void answer_take(struct text *t, bool has_details)

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * answer.h - the short answer of `fuzz` and `exhaust`: at most eight lines, however many cases were searched.
+ * answer.h - the short answer of `fuzz` and `exhaust`: four lines for one verdict, and at most eight in all.
  * The finding of a model has two more lines for each of its faults.
  *
  * Each case adds its verdict and its limits, a few words each. What several cases say is printed once:
  *
  *     cases open, fenced: nothing found in 2,000 schedules
- *       Tried: a sample, which is no proof; the faults of the `may` lines, up to 12s long.
- *       Not checked: the rule linearizable (case fenced).
+ *       Reached: every line ran.
+ *       Left out: faults that no `may` line allows; the rule linearizable (case fenced).
+ *     Next: raise --schedules.
  *
  * Nothing that was added is dropped for want of room: the lines get longer. Only beside a finding do the other cases
  * shrink to their verdicts. A command has one answer, so it is kept here.
@@ -23,10 +24,7 @@ enum answer_part {
     ANSWER_SEEN, /* harm or half-done work that the search does not count. It comes before all verdicts */
     ANSWER_VERDICT,
     ANSWER_REACHED,
-    ANSWER_TRIED,
-    ANSWER_NOT_TRIED,   /* faults and timings */
-    ANSWER_NOT_CHECKED, /* rules, cases and runs */
-    ANSWER_NOTE,
+    ANSWER_LEFT_OUT,
     ANSWER_SAFEGUARD,
     ANSWER_NEXT,
     ANSWER_PARTS

@@ -14,11 +14,11 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086 # a command with its options
     set -- $search
     check "$1 keeps its limits when it finds nothing" 0 "$@" fenced.fence
-    is_short
+    if [ "$(wc -l <out)" -le 4 ]; then good; else bad "more than four lines"; fi
     first_line out '(line 23 was not checked'
-    says "the faults of the \`may\` lines, up to 20s long"
-    says 'Not tried: other orders of simultaneous events'
-    says 'These safeguards were on: lease-check, store-token'
+    says "faults that no \`may\` line allows"
+    says 'other orders of simultaneous events'
+    says 'runs without the safeguards lease-check, store-token'
     says 'Next: '
     says_not 'The search chose from'
     check "$1 --verbose has the rest" 0 "$@" --verbose fenced.fence
@@ -46,13 +46,13 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     check "$1 has room for ten verdicts" 0 "$@" many.fence
     is_short
     for i in 1 2 3 4 5 6 7 8 9; do says "case c$i: "; done
-    says "runs up to 5m, the file's \`until\` (case c9)"
+    says "whatever happens after 5m (case c9)"
 done
 
 echo 'case again holds' | cat fenced.fence - >twice.fence
 check "equal verdicts share a line" 0 fuzz -j 1 -n 50 twice.fence
 first_line out 'cases fenced, again: nothing found in 50 schedules'
-says 'a sample, which is no proof'
+says 'so this is no proof'
 check "a search for one rule says that it left out the others" 0 fuzz -j 1 -n 50 --find single-grant fenced.fence
 says 'rules that --find does not name'
 
@@ -73,7 +73,7 @@ is_short
 says ' in all: no-stale-write by w1'
 check "a shard keeps its limits too" 0 fuzz -j 1 -n 40 --shard 1/2 -o shard many.fence
 is_short
-complains 'up to 20s long'
+complains 'line allows'
 check "and shards are joined as briefly" 0 fuzz --merge -o joined shard
 is_short
 
@@ -101,7 +101,7 @@ check "in Markdown too" 0 check -j 1 --format markdown counter.fence
 says '| a worker pauses | 1s |  | safe'
 printf 'fencepost 2\nscenario "x"\nstore s\nnode w\nw: write s 1\nmay pause up to 1s\nat most 1 faults\n' >one.fence
 check "the file's limit on faults is a limit of the answer" 0 exhaust --faults 2 one.fence
-says 'at most 1 fault in a run, as the file says'
+says 'more than 1 fault in a run'
 says_not 'try --faults'
 check "JSON keeps all cells" 0 check -j 1 --json counter.fence
 says '"row":"worker-pauses","result":"skipped"'

@@ -89,8 +89,8 @@ void looking_add_first_limits(struct text *t, const struct target *target, struc
 static void note_simplified(void *case_name, const char *protocol, const char *text)
 {
     (void)text;
-    answer_add(ANSWER_NOTE, *(const char **)case_name,
-               PHRASE("the model of {:shown} is simplified; `fencepost list {:shown}` says how", protocol, protocol));
+    answer_add(ANSWER_LEFT_OUT, *(const char **)case_name,
+               PHRASE("details of {:shown} that `fencepost list {:shown}` names", protocol, protocol));
 }
 
 static void answer_unused(const struct target *target)
@@ -101,11 +101,11 @@ static void answer_unused(const struct target *target)
     struct run *r = run_case(c, NULL);
     if (r == NULL)
         return;
-    answer_add(ANSWER_NOTE, target->name, reason_dropped_messages(r));
+    answer_add(ANSWER_REACHED, target->name, reason_dropped_messages(r));
     if (reason_nobody_led(r))
-        answer_add(ANSWER_NOTE, target->name, PHRASE("without further faults, no node reaches a `lead` step"));
+        answer_add(ANSWER_REACHED, target->name, PHRASE("without further faults, no node reaches a `lead` step"));
     if (reason_nobody_decided(r))
-        answer_add(ANSWER_NOTE, target->name, PHRASE("without further faults, no node decides anything"));
+        answer_add(ANSWER_REACHED, target->name, PHRASE("without further faults, no node decides anything"));
     run_free(r);
 }
 
@@ -120,19 +120,21 @@ static void answer_limits(const struct target *target)
     const struct space *sp = target->sp;
     const char *name = target->name;
     answer_add(
-        ANSWER_TRIED, name,
-        PHRASE("[?the faults of the `may` lines|[?the default faults, and those of `may also`|all kinds of "
-               "fault but a lost[?, slow or hanging] disk]][?, less those of `may not`][?, up to {:duration} long]",
-               sp->said && (sp->c.n_mays > 0 || sp->c.n_nots == 0), sp->c.n_also > 0, sp->c.model.saves != 0,
-               sp->c.n_nots > 0, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
-    answer_add(ANSWER_TRIED, name, PHRASE("[runs up to {}]", end_words(sp)));
-    answer_add(
-        ANSWER_TRIED, name,
-        PHRASE("[?at most {#fault|faults} in a run, as the file says]", sp->at_most < SCHEDULE_MAX, sp->at_most));
-    answer_add(ANSWER_NOT_TRIED, name, PHRASE("other orders of simultaneous events"));
+        ANSWER_LEFT_OUT, name,
+        PHRASE("[?faults that no `may` line allows|a lost[?, slow or hanging] disk[?, unless `may also` names it]]",
+               sp->said && (sp->c.n_mays > 0 || sp->c.n_nots == 0), sp->c.model.saves != 0, sp->c.n_also > 0));
+    answer_add(ANSWER_LEFT_OUT, name, PHRASE("[?the faults of `may not`]", sp->c.n_nots > 0));
+    answer_add(ANSWER_LEFT_OUT, name,
+               PHRASE("[?more than {#fault|faults} in a run]", sp->at_most < SCHEDULE_MAX, sp->at_most));
+    answer_add(ANSWER_LEFT_OUT, name,
+               PHRASE("[?[?faults that begin|whatever happens] after {:duration}]", sp->c.sim.horizon != NS_NEVER,
+                      sp->settling == SETTLES_ALL, sp->settling == SETTLES_ALL ? sp->last_start : sp->bounds.horizon));
+    answer_add(ANSWER_LEFT_OUT, name, PHRASE("other orders of simultaneous events"));
     scenario_simplified(target->scenario, note_simplified, &name);
     answer_unused(target);
-    answer_add(ANSWER_NOTE, name, PHRASE("[?{}]", sp->ahead != NULL, old_leader_note));
+    answer_add(ANSWER_LEFT_OUT, name,
+               PHRASE("[?harmless overlaps of an old leader with a newer term (use --find single-holder)]",
+                      sp->ahead != NULL));
 }
 
 void looking_add_limits(struct text *t, const struct target *target)
@@ -141,7 +143,7 @@ void looking_add_limits(struct text *t, const struct target *target)
     struct arena arena = {0};
     const struct caveats all = caveats_of(t, &arena, target);
     answer_limits(target);
-    answer_add(ANSWER_NOT_CHECKED, target->name,
+    answer_add(ANSWER_LEFT_OUT, target->name,
                caveats_text(&all, ~(UNCHECKED_LINES | LIMITS_OF_MODEL | 1U << CAVEAT_IGNORED_RULE)));
     SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
         sp->said || sp->c.n_also > 0);

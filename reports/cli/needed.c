@@ -52,7 +52,7 @@ static uint32_t most_needed(const struct needed *needed)
 static void add_note(struct text *t, const struct target *target, struct text note)
 {
     SAY(t, "  Note: {}.\n", &note);
-    answer_add(ANSWER_NOTE, target->name, note);
+    answer_add(ANSWER_REACHED, target->name, note);
 }
 
 /* A search says little of a run that ends too early, or never gets to its write. */
@@ -97,7 +97,7 @@ static void add_skipped(struct text *t, const struct target *target, const struc
         n++;
     }
     SAY(t, "[  It skipped the cases that already predict a failure: {}.\n]", &names);
-    answer_add(ANSWER_NOT_CHECKED, target->name,
+    answer_add(ANSWER_LEFT_OUT, target->name,
                PHRASE("[case[?s] {}, which [?predict|predicts] a failure]", n > 1, names, n > 1));
 }
 
@@ -107,7 +107,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
     const struct own_gates *own = scenario_gates(target->scenario);
     struct needed needed;
     if (o->look.find != 0 && o->format != FORMAT_JSON)
-        answer_add(ANSWER_NOT_CHECKED, target->name,
+        answer_add(ANSWER_LEFT_OUT, target->name,
                    PHRASE("[?rules that break without harm|rules that --find does not name]", target->goal.harm));
     if (looking_stopped() || o->look.reaches)
         return;

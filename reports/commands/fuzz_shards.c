@@ -18,9 +18,8 @@ static int say_shards(const struct options *o, const struct shards *all)
         status = all->row[i].n_findings > 0 ? STATUS_FAILED : status;
     }
     for (uint32_t i = 0; i < all->n; i++) {
-        answer_add(ANSWER_NOTE, all->row[i].case_name,
-                   PHRASE("[?each shard said which faults it tried, and what it left out]",
-                          o->look.merge && status == STATUS_GOOD));
+        answer_add(ANSWER_LEFT_OUT, all->row[i].case_name,
+                   PHRASE("[?what each shard said that it left out]", o->look.merge && status == STATUS_GOOD));
         answer_add(
             ANSWER_NEXT, all->row[i].case_name,
             PHRASE("[?to get the failure as a scenario, run `fencepost shrink FILE SHARD-FILE`|[?join all shards with "
@@ -50,7 +49,7 @@ static int answer_limits(const struct looked *k, bool has_findings)
     if (!has_findings)
         looking_add_seen(&details, target, k->o, looking_seen(target, k->o, NONE32, k->search->steps));
     looking_add_first_limits(&first, target, (struct text){0});
-    answer_add(ANSWER_TRIED, target->name, PHRASE("a sample, which is no proof{}", first));
+    answer_add(ANSWER_LEFT_OUT, target->name, PHRASE("all other schedules, so this is no proof{}", first));
     looking_add_limits(&details, target);
     int status = details.failed ? front_no_memory() : STATUS_GOOD;
     text_free(&details);

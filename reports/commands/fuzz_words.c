@@ -34,7 +34,7 @@ static void add_never(struct text *t, const struct looked *k)
         last = i;
     }
     if (never == 1)
-        answer_add(ANSWER_NOTE, k->target.name,
+        answer_add(ANSWER_REACHED, k->target.name,
                    PHRASE("{} is never reached: {}", situation_name(last), situation_never(last)));
 }
 
@@ -62,15 +62,15 @@ static void add_covered(struct text *t, const struct looked *k)
     if (k->n_own == 0)
         add_statement(t, s);
     add_never(t, k);
-    answer_add(ANSWER_TRIED, k->target.name, PHRASE("a sample, which is no proof"));
+    answer_add(ANSWER_LEFT_OUT, k->target.name, PHRASE("all other schedules, so this is no proof"));
     if (s->covered.runs > 0) {
         struct text reached = fuzz_reach_text(s);
         SAY(t, "  Reached: {}.\n", &reached);
         answer_add(ANSWER_REACHED, k->target.name, reached);
     }
-    answer_add(ANSWER_NOT_CHECKED, k->target.name,
+    answer_add(ANSWER_LEFT_OUT, k->target.name,
                PHRASE("[?{#schedule|schedules} that {}]", s->errors > 0, s->errors, stops_text(s->sp->stops)));
-    answer_add(ANSWER_NOTE, k->target.name,
+    answer_add(ANSWER_REACHED, k->target.name,
                PHRASE("[?no fault could be added, because nothing happens in this case. Give a node a program]",
                       s->calm_points == 0));
     if (s->errors > 0)
