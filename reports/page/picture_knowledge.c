@@ -293,7 +293,7 @@ int picture_put_legend(struct picture *p, int y)
         return lines;
     if (y != 0)
         put_star(p, MARGIN + 9, y + lines * CAPTION - 5);
-    return put_sentence(p, y, lines, PHRASE("The decisive step: {}.", p->knowledge->reason));
+    return put_sentence(p, y, lines, PHRASE("At the star: {}.", p->knowledge->reason));
 }
 
 /* --- rows -------------------------------------------------------------------------------------------------- */

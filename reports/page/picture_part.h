@@ -118,5 +118,6 @@ void picture_text(struct picture *p, int x, int y, const char *kind, const char 
 bool picture_label(struct picture *p, struct box along, const char *kind, const char *words);
 /* Writes beside a thing, as near as there is room. With `must`, even if there is none. */
 bool picture_beside(struct picture *p, struct box thing, const char *kind, const char *words, bool must);
+bool picture_beside_clear_of(struct picture *p, struct box thing, const char *kind, const char *words, unsigned by);
 
 #endif

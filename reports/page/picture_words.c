@@ -70,22 +70,35 @@ bool picture_label(struct picture *p, struct box along, const char *kind, const 
     return false;
 }
 
+static int centred_on(const struct picture *p, struct box thing, int width)
+{
+    return most(p->left, least(p->right + MARGIN / 2 - width, (thing.left + thing.right - width) / 2));
+}
+
+bool picture_beside_clear_of(struct picture *p, struct box thing, const char *kind, const char *words, unsigned by)
+{
+    int width = picture_width(words, kind), edge = p->right + MARGIN / 2, middle = (thing.top + thing.bottom) / 2;
+    int centred = centred_on(p, thing, width);
+    const int xs[] = {thing.right + 4, thing.left - 4 - width, centred, thing.right + 16, thing.left - 16 - width};
+    const int ys[] = {middle - 6, middle + 15, middle + 4, thing.bottom + 13, thing.top - 5};
+    for (size_t i = 0; i < sizeof xs / sizeof *xs * (sizeof ys / sizeof *ys); i++) {
+        int x = xs[i / (sizeof ys / sizeof *ys)], y = ys[i % (sizeof ys / sizeof *ys)];
+        y = thing.by == BY_BAR && y == middle - 6 ? middle + 4 : y; /* in line with a bar */
+        if (x >= p->left - 4 && x + width <= edge && y > AXIS + 6 &&
+            picture_label(p, (struct box){x, y, x + width, y, by}, kind, words))
+            return true;
+    }
+    return false;
+}
+
 bool picture_beside(struct picture *p, struct box thing, const char *kind, const char *words, bool must)
 {
     static const unsigned by[] = {BY_ANY, BY_WORDS | BY_BAR, BY_WORDS};
-    int width = picture_width(words, kind), edge = p->right + MARGIN / 2, middle = (thing.top + thing.bottom) / 2;
-    int centred = most(p->left, least(edge - width, (thing.left + thing.right - width) / 2));
-    const int xs[] = {thing.right + 4, thing.left - 4 - width, centred, thing.right + 16, thing.left - 16 - width};
-    const int ys[] = {middle - 6, middle + 15, middle + 4, thing.bottom + 13, thing.top - 5};
     for (size_t k = 0; k < (must ? 3 : 2); k++)
-        for (size_t i = 0; i < sizeof xs / sizeof *xs * (sizeof ys / sizeof *ys); i++) {
-            int x = xs[i / (sizeof ys / sizeof *ys)], y = ys[i % (sizeof ys / sizeof *ys)];
-            y = thing.by == BY_BAR && y == middle - 6 ? middle + 4 : y; /* in line with a bar */
-            if (x >= p->left - 4 && x + width <= edge && y > AXIS + 6 &&
-                picture_label(p, (struct box){x, y, x + width, y, by[k]}, kind, words))
-                return true;
-        }
-    centred = least(centred, most(0, edge - width));
+        if (picture_beside_clear_of(p, thing, kind, words, by[k]))
+            return true;
+    const int width = picture_width(words, kind), middle = (thing.top + thing.bottom) / 2;
+    const int centred = least(centred_on(p, thing, width), most(0, p->right + MARGIN / 2 - width));
     for (int far = 1; must && far < p->height; far += 2) { /* above and below, by turns */
         int y = middle + (far & 2 ? -far : far);
         if (y > AXIS + 6 && y < p->height - 3 &&

@@ -136,6 +136,8 @@ struct text timeline_word(const struct timeline *t, const struct flight *f)
     char items[PROTOCOL_ENTRY_BYTES];
     if (sent != NULL && sent->verb == V_SENDS)
         return PHRASE("{:shown}[, {}]", what, message_fields(h->plan, sent));
+    if (sent != NULL && sent->verb == V_WRITES)
+        return PHRASE("{}[, token {token}]", h->plan->sim, sent, what);
     if (h->lanes[f->from].kind != LANE_CLIENT) {
         bool yes = f->what == h->plan->what[WHAT_CHANGED] || f->what == h->plan->what[WHAT_ROW];
         return PHRASE("{}", yes && timeline_is_protocols(t, f->from) ? "answer" : what);

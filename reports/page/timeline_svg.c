@@ -435,7 +435,8 @@ static void put_rounds(struct picture *p, bool words)
 static struct text message_word(const struct picture *p, const struct record *fault)
 {
     for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
-        if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT) && !flight_is_of_nodes(&p->line, f))
+        if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT) && !flight_is_of_nodes(&p->line, f) &&
+            f->what != p->line.h.plan->what[WHAT_WRITE])
             return timeline_word(&p->line, f);
     return PHRASE("{what}", p->line.h.plan->sim, fault);
 }
@@ -519,6 +520,18 @@ static bool name_below_caption(struct picture *p, const struct pin *pin, const c
     return along(p, (struct box){x, y, p->right + MARGIN / 2, y, BY_WORDS}, look, words);
 }
 
+/* A failure's name that touches another arrow seems to blame that one, so a shorter name is better. */
+static bool name_clear_of_arrows(struct picture *p, const struct pin *pin, struct box at, const char *look)
+{
+    bool done = false;
+    for (int full = 1; pin->kind == PIN_FAILURE && full >= 0 && !done; full--) {
+        struct text words = pin_words(p, pin, full);
+        done = picture_beside_clear_of(p, at, look, text_c(&words), BY_ANY);
+        text_done(p->t, &words);
+    }
+    return done;
+}
+
 static void name_pins(struct picture *p, enum pin_kind kind)
 {
     uint32_t named = 0;
@@ -529,7 +542,8 @@ static void name_pins(struct picture *p, enum pin_kind kind)
         const char *look = kind == PIN_NOTE ? "halo" : is_alarm(pin) ? "alarm halo" : "fault halo";
         struct box at = pin_box(p, pin);
         at.by = picture_is_server(p, pin->lane) ? BY_BAR : at.by; /* the next row is another server's */
-        bool done = name_below_caption(p, pin, look) || beside(p, at, look, pin_words(p, pin, true), false) ||
+        bool done = name_below_caption(p, pin, look) || name_clear_of_arrows(p, pin, at, look) ||
+                    beside(p, at, look, pin_words(p, pin, true), false) ||
                     beside(p, at, look, pin_words(p, pin, false), must);
         if (done && kind == PIN_NOTE) /* without its words it would say nothing */
             put_pin(p, pin);

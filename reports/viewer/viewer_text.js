@@ -354,7 +354,7 @@ const LEGEND = [
   ["break", "quiet time, shortened", (r, scale) => breaksOf(scale).length > 0, ["path", { class: "break", d: "M13 0l4 4l-4 4l4 4" }]],
   ["gap", "events left out", r => r.omitted.length > 0, ["rect", { class: "omitted", x: 1, y: 1, width: 28, height: 12 }]],
   ["sign", "warning", r => r.said.some(s => s.role === "warning" && s.event >= 0), ["path", { class: "sign", d: "M15 2l6 10h-12z" }]],
-  ["star", "the decisive step", r => r.decisive >= 0, ["path", { class: "star", d: starPath(15, 8) }]],
+  ["star", "the step that the explanation begins with", r => r.decisive >= 0, ["path", { class: "star", d: starPath(15, 8) }]],
   ["bad", "failure", r => r.said.some(s => s.role !== "warning" && s.event >= 0),
     ["path", { class: "cross-bad", d: dotPath(0, 15, 7, 6) + crossPath(15, 7, 3) }]],
 ];

@@ -144,7 +144,8 @@ static void crashed(struct history *h, uint16_t lane)
 static bool work_goes_on(uint16_t verb)
 {
     return verb == V_PAUSES || verb == V_RESUMES || verb == V_BELIEVES || verb == V_DOUBTS || verb == V_RECEIVES ||
-           verb == V_HEARS || verb == V_CHOICE || verb == V_OVERFLOWS || verb == V_LOSES_LEAD;
+           verb == V_HEARS || verb == V_CHOICE || verb == V_OVERFLOWS || verb == V_LOSES_LEAD || verb == V_JUMPS ||
+           verb == V_DRIFTS || verb == V_SLEWS;
 }
 
 static void of_client(struct history *h, uint16_t client, const struct record *r)
