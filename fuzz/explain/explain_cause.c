@@ -89,6 +89,15 @@ static const struct record *event_at(const struct explanation *x, struct switch_
     return handled;
 }
 
+/* A safeguard that changes the run before a needed fault may only make that fault miss. */
+static bool precedes_needed_fault(const struct explanation *x, const struct record *r)
+{
+    for (const struct fault_fact *f = x->fault; f < x->fault + x->n_faults; f++)
+        if (f->need == NEED_NEEDED && f->at > r->at)
+            return true;
+    return false;
+}
+
 static const struct record *first_departure(const struct run *run, const struct run *cured)
 {
     const struct record *ours = first_change(run, cured), *theirs = first_change(cured, run);
@@ -112,6 +121,8 @@ static void note_cure(struct explaining *e, uint32_t gate, const struct run *cur
     const struct switch_point point = explain_last_switch(e, gate, &cured->c->model);
     const struct record *first = first_departure(x->run, cured);
     const struct record *last = point.client == NONE16 ? NULL : event_at(x, point);
+    if (last == NULL && first != NULL && precedes_needed_fault(x, first))
+        return;
     const struct record *marked = last != NULL ? last : first;
     if (first != NULL && last != NULL && first > last && record_is_outward(last) && first->actor == last->actor &&
         first->at == last->at)

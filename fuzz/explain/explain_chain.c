@@ -255,6 +255,8 @@ void explain_chain(struct explaining *e)
     if (!x->arena.failed)
         explain_cause(&k);
     if (!x->arena.failed)
+        explain_between(&k);
+    if (!x->arena.failed)
         explain_choose_links(&k);
     explain_divergence(e);
 }

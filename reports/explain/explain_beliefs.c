@@ -12,6 +12,7 @@
 #include "reports/explain/explain_part.h"
 #include "reports/page/timeline.h"
 #include "reports/text/line.h"
+#include "reports/text/node_words.h"
 #include "reports/text/template.h"
 
 #define BELIEFS_TOLD 2
@@ -74,23 +75,39 @@ static ns whole_ms(ns at) { return at / NS_PER_MS * NS_PER_MS; }
 
 static struct text *sentence(struct believing *b) { return telling_sentence(b->k, TOLD_BELIEFS, NULL); }
 
+/* The first clock that an `if` of the node's program reads, or else the one that measures its lease. */
 static enum clock_kind clock_of(const struct history *h, const struct span *bar)
 {
-    return lease_clock(h->plan, h->names[bar->of].resource);
+    const struct model_plan *p = h->plan;
+    const uint16_t client = doer_named(p, h->lanes[bar->lane].name);
+    for (uint32_t pc = client == NONE16 ? 0 : p->clients[client].code; client != NONE16 && pc < program_end(p, client);
+         pc++)
+        for (uint32_t op = p->code[pc].expr; step_is_if(&p->code[pc]) && p->exprs[op].code != EX_END; op++)
+            if (p->exprs[op].code == EX_CLOCK)
+                return (enum clock_kind)p->exprs[op].arg;
+    return lease_clock(p, h->names[bar->of].resource);
 }
 
-/* What the node's lease clock read. A wall clock counts from midnight: 12:00:05.003. */
+/* What that clock read. */
 static struct text reading(const struct history *h, const struct span *bar, ns at)
 {
     enum clock_kind clock = clock_of(h, bar);
     ns read = history_clock(h, h->lanes[bar->lane].machine, clock, at, h->n_records);
     if (clock != CLOCK_WALL || read < 0)
         return PHRASE("{:time}", whole_ms(read));
-    int64_t s = read / NS_PER_S;
-    char text[48];
-    (void)snprintf(text, sizeof text, "%02d:%02d:%02d.%03d", (int)(s / 3600 % 24), (int)(s / 60 % 60), (int)(s % 60),
-                   (int)(read / NS_PER_MS % 1000));
-    return PHRASE("{}", text);
+    return wall_time(read);
+}
+
+/* How far that clock was off at the end of the bar. Only a wall clock has a right reading; others can gain or lose. */
+static struct text clock_error(const struct history *h, const struct span *bar)
+{
+    const enum clock_kind clock = clock_of(h, bar);
+    const uint16_t machine = h->lanes[bar->lane].machine;
+    const ns origin = clock == CLOCK_WALL ? WALL_START
+                                          : history_clock(h, machine, clock, bar->from, h->n_records) - bar->from;
+    const ns error = whole_ms(history_clock(h, machine, clock, bar->to, h->n_records) - origin - bar->to);
+    return PHRASE("[?, which by then was {:duration} [?ahead|behind]]", error != 0, error < 0 ? -error : error,
+                  error > 0);
 }
 
 static const char *const clock_name[CLOCKS] = {"monotonic", "boottime", "wall"};
@@ -122,8 +139,9 @@ static void tell_belief(struct believing *b, const struct span *bar)
     struct text *t = sentence(b);
     SAY(t, "{:name} believed that it [?was the owner of|held] {:name}[ with token {}]", h->plan->sim,
         h->lanes[bar->lane].name, bar->kind == SPAN_HAS, bar->of, bar->token);
-    SAY(t, " from {:time} to {:time}[? ({} to {} by its {} clock)].", whole_ms(bar->from), whole_ms(bar->to), b->clocks,
-        reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[clock_of(h, bar)]);
+    SAY(t, " from {:time} to {:time}[? ({} to {} by its {} clock{})].", whole_ms(bar->from), whole_ms(bar->to),
+        b->clocks, reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[clock_of(h, bar)],
+        clock_error(h, bar));
     bool custom = is_custom(h->plan, h->names[bar->of].resource); /* then no service has a say */
     if (!first_wrong(b, bar, &wrong)) {
         text_add(t, custom ? "" : " The service agreed.");

@@ -29,7 +29,7 @@ says 'Its crash at 1.000s lost my.voted = a, which line 17 had set and no'
 check "the text begins with it, and marks its line" 0 explain --commands s.fence
 head -n 1 out >first
 holds first 'v sent "yes" to b at 3.001s, although it had sent "yes" to a at 0.001s'
-says 'v sends "yes" to b   <- THE DECISIVE STEP'
+says 'v sends "yes" to b   <- THE STEP DESCRIBED AT THE TOP'
 
 voter "$once" "$notes" '    save my.voted' "$answers" 'at 1s: crash v for 1s losing everything'
 cause "a saved value is lost with its disk" "lost state"

@@ -35,9 +35,9 @@ story "the headline says that a write is in doubt" writes.fence:down
 says "The case holds, but no-lost-ack is undecided: db.2 lacks app's write of orders/1"
 
 check "a failover holds for its true reason, and printed lines can be expected" 0 run failover_writes.fence
-says "because app's write of orders/1 waited for a standby, and db.2 had it when it was promoted"
-says "because db.2 had copied app's write of orders/1 before it was promoted; it did not wait for that"
-says "because app's write of orders/1, which db.2 lacks, was never acknowledged"
+says "  app's write of orders/1 waited for a standby, and db.2 had it when it was promoted"
+says "  db.2 had copied app's write of orders/1 before it was promoted; it did not wait for that"
+says "  app's write of orders/1, which db.2 lacks, was never acknowledged"
 says_not 'fence-first'
 check "the trace says on which replica a write counts" 0 trace failover_writes.fence:waited
 says 'db.1 logs position 2 of orders/1 for app'
@@ -58,7 +58,7 @@ says 'db.1 came back from its crash as a primary.'
 check "fence-first is the reason only where it decides" 0 run failover_primaries.fence
 says 'because db.2 was not promoted while the old primary did not answer (fence-first)'
 says 'note: db.1 and db.2 were both primaries from 3.002s on'
-says 'because db.1 was switched off first'
+says '  db.1 was switched off first'
 check "the programs of a replica go by its name" 0 trace failover_primaries.fence:back
 says 'net loses db.2 to db.1 what ping'
 says_not '.programs'

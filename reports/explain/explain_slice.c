@@ -144,7 +144,7 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
 
 static struct text column_words(const struct telling *k, name_id cell, struct value value)
 {
-    return PHRASE("{}={}", &k->x->c->sim, strrchr(line_name(&k->x->c->sim, cell), '.') + 1, value);
+    return PHRASE("{}={}", strrchr(line_name(&k->x->c->sim, cell), '.') + 1, rounded_value(&k->x->c->sim, value));
 }
 
 /* The trace does not say what was in the row. */
@@ -385,7 +385,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     else
         SAY(&row->event, "{}", told_event(k, r));
     if (link->record == k->x->decisive.record)
-        text_add(&row->words, "THE DECISIVE STEP");
+        text_add(&row->words, "THE STEP DESCRIBED AT THE TOP");
     add_mark(k, &mark, link);
     add_clause(&row->words, statement_words(k, link));
     add_clause(&row->words, actor_words(k, link));
@@ -417,6 +417,13 @@ static struct text entries_words(const struct steps *s, const struct executed *s
     return t;
 }
 
+static struct text comparison_words(const struct sim_plan *plan, const struct value side[2])
+{
+    if (side[0].v != side[1].v && side[0].v / NS_PER_MS == side[1].v / NS_PER_MS) /* the last digits decide */
+        return PHRASE("it compares {} with {}", plan, side[0], side[1]);
+    return PHRASE("it compares {} with {}", rounded_value(plan, side[0]), rounded_value(plan, side[1]));
+}
+
 /* A step that makes no event. */
 static void tell_step(struct telling *k, struct told *row, const struct chain_link *link)
 {
@@ -444,7 +451,9 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
     else if (step_sets_entries(instr) && step_value(&k->x->steps, step, 0, &value))
         SAY(&row->words, "it now has [{}|no entries]", entries_words(&k->x->steps, step));
     else if (step_value(&k->x->steps, step, 0, &value))
-        SAY(&row->words, "it is {}", &k->x->c->sim, value);
+        SAY(&row->words, "it is {}", rounded_value(&k->x->c->sim, value));
+    for (uint32_t i = 0; i < step->compared.n; i += 2)
+        add_clause(&row->words, comparison_words(&k->x->c->sim, &k->x->steps.values.row[step->compared.first + i]));
     add_clause(&row->words, origin_words(k, link));
     add_clause(&row->words, fate_words(k, link));
 }

@@ -100,7 +100,7 @@ static void add_event(struct text *t, const struct exported *x, uint32_t i)
     add_value(t, x, line_field(x->sim, r, "token"));
     add_value(t, x, line_field(x->sim, r, ""));
     line_words(&words, x->sim, r);
-    SAY(&words, "[ ({})]", message_fields(x->model, r));
+    SAY(&words, "[ ({})]", exact_message_fields(x->model, r));
     add_cell(t, &words);
     add_cell(t, &broken);
     add_value(t, x, (struct value){(int64_t)r->cause - 1, r->cause > 0 ? TAG_INT : TAG_NONE});

@@ -83,7 +83,7 @@ void trace_text(struct text *t, const struct outcome_file *f, const struct run *
         if (!is_shown(r, records, i, notes))
             continue;
         line_record(t, &r->c->sim, &records[i], width);
-        SAY(t, "[ ({})]", message_fields(&r->c->model, &records[i]));
+        SAY(t, "[ ({})]", exact_message_fields(&r->c->model, &records[i]));
         text_add(t, lease_shortened(r, &records[i]) ? "  # the lease gets shorter\n" : "\n");
         marks(t, r, i + 1, width + 2);
     }

@@ -2,8 +2,9 @@
  *
  * reason.c - see reason.h: the gates that a verdict rests on, and its sentence.
  *
- * A gate counts if it refused or stopped something, and the run is another without it. A gate whose absence breaks a
- * rule is named first, and of those one that keeps data from harm.
+ * The sentence says "because" only of a gate without which the run breaks. If the run has faults, it must break after
+ * the first one, and the gate must not have done all its refusing before that. Of several such gates, it names one that
+ * keeps data from harm. Without one, it only tells what was refused or taken over.
  */
 #include "reports/verdict/reason.h"
 
@@ -19,7 +20,8 @@
 #include "reports/verdict/split_brain_words.h"
 #include "scenarios/facts/needed.h"
 
-#define NAMES_MAX 3 /* in one clause */
+#define NAMES_MAX 3             /* in one clause */
+#define REPLAYED_EVENTS 1000000 /* of all replays for one reason */
 #define RACE_GATES (UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)
 
 /* What a gate did. {who} stands for the nodes that it concerned. */
@@ -55,10 +57,12 @@ struct stop {
 
 struct stops {
     struct stop gate[GATES_MAX];
-    struct stop own;   /* by a condition of the file that no gate marks */
-    uint32_t decisive; /* gates without which a rule breaks */
-    uint32_t harmful;  /* of these, the ones without which data suffers, or a rule of the file breaks */
-    bool faults;
+    struct stop own;            /* by a condition of the file that no gate marks */
+    uint32_t decisive;          /* gates without which a rule breaks */
+    uint32_t harmful;           /* of these, the ones without which data suffers, or a rule of the file breaks */
+    uint32_t early;             /* gates that stopped something before the first fault */
+    const struct record *fault; /* the first; NULL: none */
+    uint64_t events_left;
     struct failover failover;
 };
 
@@ -163,11 +167,16 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
     const struct model_plan *p = &asked->c->model;
     uint32_t n;
     const struct record *first = sim_trace(asked->sim, &n);
+    bool is_early = out->fault != NULL;
     for (const struct record *r = first; r < first + n; r++) {
-        out->faults = out->faults || is_fault(p, first, r);
+        is_early = is_early && !is_fault(p, first, r);
         if (needed_is_poll(threads, p, r) || (r->verb != V_GUARDS && r->verb != V_FAILED))
             continue;
         uint32_t gates = needed_at(s, p, r);
+        if (is_early) {
+            out->early |= gates;
+            continue;
+        }
         bool bare = r->verb == V_GUARDS && (uint64_t)r->field[GUARDS_FAILS] == conjunct_bit(C_TOKEN_CARRIED, true);
         for (uint32_t g = 0; gates >> g != 0; g++)
             if (gates >> g & 1)
@@ -180,6 +189,16 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
     }
 }
 
+/* Whether the replay breaks a rule at that time or later, or does harm that the run did not. */
+static bool breaks_from(const struct run *again, const struct run *r, ns from)
+{
+    for (uint32_t i = 0; i < again->n_violations; i++)
+        if (run_counts(again, i) && again->violation[i].at >= from)
+            return true;
+    return again->verdict == VERDICT_HOLDS && again->judgement.severity == SEVERITY_HARM &&
+           r->judgement.severity != SEVERITY_HARM;
+}
+
 /* Plays the case without one gate, to see whether the verdict rests on it. */
 static void try_without(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r,
                         uint32_t gate)
@@ -188,16 +207,24 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
     struct diags diags;
     struct compiled *c = scenario_compile(s, (uint32_t)scenario_case_find(s, r->c->name), r->c->without | bit,
                                           r->c->put_back, &diags);
-    if (c != NULL && c->sim.limits.steps > 20 * r->events + 10000)
-        c->sim.limits.steps = 20 * r->events + 10000; /* without the gate it may never end */
+    uint64_t most = 20 * r->events + 10000; /* without the gate it may never end */
+    if (most > stops->events_left)
+        most = stops->events_left;
+    if (c != NULL && c->sim.limits.steps > most)
+        c->sim.limits.steps = most;
     struct run *again = c == NULL ? NULL : run_for_verdict(c);
     out->failed = out->failed || diags.no_memory || (c != NULL && again == NULL);
-    if (again != NULL && again->verdict == VERDICT_VIOLATES)
-        stops->decisive |= bit;
-    if (again != NULL && stops->decisive & bit && again->judgement.damage & ~ALWAYS_WANTED)
-        stops->harmful |= bit;
-    if (stops->decisive & bit || (stops->gate[gate].did != NULL && (again == NULL || again->digest != r->digest)))
-        out->gates |= bit;
+    if (again != NULL) {
+        const bool only_early = stops->early & bit && stops->gate[gate].did == NULL;
+        const bool stopped = only_early || stops->gate[gate].did != NULL;
+        stops->events_left -= again->events < most ? again->events : most;
+        if (!only_early && breaks_from(again, r, stops->fault == NULL ? 0 : stops->fault->at))
+            stops->decisive |= bit;
+        if (stops->decisive & bit && again->judgement.damage & ~ALWAYS_WANTED)
+            stops->harmful |= bit;
+        if (again->verdict == VERDICT_VIOLATES || stops->decisive & bit || (stopped && again->digest != r->digest))
+            out->gates |= bit;
+    }
     run_free(again);
     compiled_free(c);
 }
@@ -206,7 +233,13 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
 {
     struct compiled roomy = *r->c; /* asides must not use up the file's `limit records` */
     uint32_t n;
-    (void)sim_trace(r->sim, &n);
+    const struct record *first = sim_trace(r->sim, &n);
+    for (uint32_t i = 0; i < n && stops->fault == NULL; i++)
+        if (is_fault(&r->c->model, first, &first[i]))
+            stops->fault = &first[i];
+    if (r->events > REPLAYED_EVENTS / 4) /* too few gates could be tried */
+        return;
+    stops->events_left = REPLAYED_EVENTS - r->events;
     roomy.sim.limits.records = (uint32_t)(r->events > UINT32_MAX / 16 ? n : n + 4 * r->events + SHORT_TRACE);
     struct run *asked = run_for_trace(&roomy, SIM_ASIDES, r->events);
     struct poller *threads = calloc(r->model.n_clients + 1, sizeof *threads);
@@ -222,8 +255,8 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
 static void try_gates(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r)
 {
     uint32_t marked = scenario_gates_marked(s, 0) & ~r->c->model.removed;
-    for (uint32_t g = 0; g < GATES_MAX; g++)
-        if (stops->gate[g].did != NULL || marked >> g & 1)
+    for (uint32_t g = 0; g < GATES_MAX && stops->events_left > r->events; g++)
+        if (stops->gate[g].did != NULL || (marked | stops->early) >> g & 1)
             try_without(out, stops, s, r, g);
     /* Nearly every failover meets these two, and most hold without them. */
     if (r->model.n_replicas > 0)
@@ -262,10 +295,8 @@ struct text reason_gate_names(const struct scenario *s, uint32_t gates)
 static void add_gates(struct text *t, const struct scenario *s, const struct sim_plan *plan, const struct stops *stops,
                       uint32_t gates)
 {
-    uint32_t lead = leading_gate(stops->harmful & ~RACE_GATES ? stops->harmful
-                                 : stops->decisive            ? stops->decisive
-                                                              : gates);
-    text_add(t, ", because ");
+    uint32_t lead = leading_gate(stops->harmful & ~RACE_GATES ? stops->harmful : gates);
+    text_add(t, stops->decisive != 0 ? ", because " : ", after ");
     if (lead >= GATES && stops->decisive != 0)
         text_shown(t, scenario_gate_text(s, lead));
     else if (lead == GATE_FENCE_FIRST)
@@ -273,17 +304,34 @@ static void add_gates(struct text *t, const struct scenario *s, const struct sim
     else
         add_clause(t, plan, &stops->gate[lead]);
     SAY(t, " ({}[; the run also relied on {}])", scenario_gate_name(s, lead),
-        reason_gate_names(s, gates & ~(UINT32_C(1) << lead)));
+        reason_gate_names(s, stops->decisive & ~(UINT32_C(1) << lead)));
 }
 
-static const struct record *first_switch_off(const struct run *r)
+/* The first node that was switched off, or else the first takeover or refused late update since the fault. */
+static struct text recovery_words(const struct run *run, const struct record *fault)
 {
+    const struct sim_plan *plan = &run->c->sim;
     uint32_t n;
-    const struct record *records = sim_trace(r->sim, &n);
-    for (uint32_t i = 0; i < n; i++)
-        if (records[i].verb == V_SWITCHES_OFF)
-            return &records[i];
-    return NULL;
+    const struct record *first = sim_trace(run->sim, &n), *lost = NULL, *timeout = NULL;
+    for (const struct record *r = first; r < first + n; r++)
+        if (r->verb == V_SWITCHES_OFF)
+            return PHRASE("{actor} switched {object} off at {at}", plan, r);
+    for (const struct record *r = fault; r != NULL && r < first + n; r++) {
+        if (r->verb == V_EXPIRES || r->verb == V_RETURNS)
+            lost = r;
+        else if (r->verb == V_FAILED && r->object == run->model.error_name[ERR_TIMEOUT])
+            timeout = r;
+        else if (r->verb == V_TAKES_LEAD)
+            return PHRASE("{actor} began to lead at {at}", plan, r);
+        else if (r->verb == V_REFUSES && timeout != NULL && r->object == timeout->actor && r->line == timeout->line &&
+                 r->line != 0)
+            return PHRASE("{actor} refused the request of {object} in line {} at {at}", plan, r, r->line);
+        else if (r->verb == V_GRANTS && lost != NULL && r->actor == lost->actor && r->object != lost->object &&
+                 line_field(plan, r, "of").v == line_field(plan, lost, "of").v)
+            return PHRASE("[{b.by} put the job back, and ]{object} took [{of}|{actor}] over from {b.object} at {at}",
+                          plan, r, lost);
+    }
+    return PHRASE("");
 }
 
 static void write_sentence(struct reason *out, const struct stops *stops, const struct outcome_file *f,
@@ -294,27 +342,26 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
         mishap_text(query_mishaps(r->sim)));
     if (t->n > strlen("holds"))
         return;
-    bool races_only = (out->gates & ~RACE_GATES) == 0;
-    struct text failover = r->model.n_replicas > 0 ? reason_failover(&stops->failover, f->search) : PHRASE("");
+    uint32_t refusing = 0;
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (stops->gate[g].did != NULL)
+            refusing |= out->gates & ~RACE_GATES & UINT32_C(1) << g;
     struct text leaders = two_leaders_clause(r);
-    if (failover.n > 0 && races_only && stops->decisive == 0 && stops->own.did == NULL) {
-        SAY(t, ", because {}", &failover);
-    } else if (out->gates != 0 && !(races_only && stops->own.did != NULL)) {
-        add_gates(t, f->scenario, &r->c->sim, stops, out->gates);
+    if (stops->decisive & ~RACE_GATES || (stops->decisive != 0 && stops->own.did == NULL)) {
+        add_gates(t, f->scenario, &r->c->sim, stops, stops->decisive);
+    } else if (refusing != 0 && stops->decisive == 0) {
+        add_gates(t, f->scenario, &r->c->sim, stops, refusing);
     } else if (stops->own.did != NULL) {
-        text_add(t, ", because ");
+        text_add(t, ", after ");
         add_clause(t, &r->c->sim, &stops->own);
-        SAY(t, "[ (the run also relied on {})]", reason_gate_names(f->scenario, out->gates));
-    } else if (first_switch_off(r) != NULL) {
-        SAY(t, ", after {actor} switched {object} off at {at}", &r->c->sim, first_switch_off(r));
-    } else if (out->n_overlaps == 0 && leaders.n == 0) {
-        bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
-        SAY(t,
-            ", because [?this run broke no [?built-in ]rule|nothing went wrong in this run[?, despite its faults]]; "
-            "[`{}` searches|`fencepost check` and `fencepost fuzz` search] for a run that fails",
-            doubts, r->model.n_own_rules == 0, stops->faults, f->search);
+        SAY(t, "[ (the run also relied on {})]", reason_gate_names(f->scenario, stops->decisive));
+    } else {
+        struct text failover = r->model.n_replicas > 0 ? reason_failover(&stops->failover, f->search) : PHRASE("");
+        const bool invites = failover.n + out->n_overlaps + leaders.n == 0 && r->judgement.severity != SEVERITY_HARM;
+        SAY(t, "[; {}|, after {}]", failover, recovery_words(r, stops->fault));
+        SAY(t, "[?; [`{}` searches|`fencepost check` and `fencepost fuzz` search] for a run that fails]", invites,
+            f->search);
     }
-    text_done(t, &failover);
     SAY(t, "[, but {}]", leaders);
     if (out->n_overlaps == 0)
         return;

@@ -62,7 +62,7 @@ struct text reason_full_mailbox(const char *node, uint32_t dropped, uint32_t cap
 bool reason_nobody_decided(const struct run *r); /* although the case has a `decide` */
 bool reason_nobody_led(const struct run *r);     /* although the case has a `lead` */
 
-/* reason_replicas.c. The first two give what follows "because", or nothing. */
+/* reason_replicas.c. The first two give a clause of the sentence, or nothing. */
 struct text reason_fencing(const struct failover *f); /* what fence-first did */
 struct text reason_failover(const struct failover *f, const char *search);
 struct text reason_undecided(const struct failover *f, const struct run *r); /* what follows "holds, but", or nothing */

@@ -14,7 +14,7 @@ rows='table t at db\n  row x n 1\n  row y n 2\nnode a b'
 
 story "two programs wait for each other" 0 "$rows\na: wait for no t\nb: wait for no t"
 says 'a was still waiting in line 8, b in line 9'
-says_not 'nothing went wrong'
+says_not 'because'
 check "explain says so too" 0 explain --json t.fence
 says 'a was still waiting in line 8'
 story "a custom lock is never given" 0 'node a\na: acquire l\nlock l custom\n  to acquire:\n    if 1 = 2: hold for 1s'
@@ -28,11 +28,11 @@ done
 story "an error in a handler ends the program" 0 'node a\na:\n  on failure: require 1 = 2\n  require 1 = 2'
 says 'a ended at 0.000s, because line 6 failed with `refused`'
 story "a handled error does not" 0 'node a\na:\n  on failure: go on\n  require 1 = 2'
-says 'nothing went wrong'
+says_not 'note:'
 story "too many sessions are an error" 2 "$rows\na, b:\n  repeat 9:\n    open db ttl 10s as s\n    keep s\n  delete t/x"
 says 't.fence:10: error: a thread can have at most 8 sessions'
-story "an exit is not a fault" 0 'node a\na: exit for 1s\nuntil 3s'
-says 'nothing went wrong in this run;'
+story "an exit needs no note" 0 'node a\na: exit for 1s\nuntil 3s'
+says_not 'note:'
 story "a run without an end needs until" 1 'node a\na: exit for 1s\nlimit events 100'
 says '`until 1m`'
 
@@ -64,7 +64,7 @@ story "a rule can allow for none" 0 "$rule always: expect db/x = none or db/x + 
 story "an every line that was never true is undecided" 0 "$rule every 1m: expect db/x = 2"
 says 'undecided  r: the run ended too early'
 story "one that was true is not" 0 "$rule every 1m: expect a writes"
-says 'nothing went wrong'
+says_not undecided
 story "a rule without a line" 0 "$rule [-lease-check] always: expect db/x = 7"
 says 'the rule r was never judged'
 story "a rule without its event" 0 "$rule after a crashes: expect db/x = 7"

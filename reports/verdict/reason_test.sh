@@ -22,7 +22,7 @@ w1, w2:
   release redis
 at 5s: pause w1 for 20s
 END
-sentence='because w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 were both in the critical section of redis from 30.006s to 60.003s'
+sentence='after w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 were both in the critical section of redis from 30.006s to 60.003s'
 
 check "run says what stopped the workers" 0 run own.fence
 says "$sentence"
@@ -53,7 +53,7 @@ says 'the receiver dropped the repeated side effect of w2 (effect-key)'
 
 grep -Ev 'effect|pause' own.fence >calm.fence
 check "workers that take turns did not work at once" 0 run --set job=4s calm.fence
-says 'because nothing went wrong in this run; `fencepost fuzz --set job=4s --case today calm.fence` searches'
+says '  `fencepost fuzz --set job=4s --case today calm.fence` searches'
 says_not 'note:'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\nnode a b\nuntil 5m\na: wait 1s\nb:\n  repeat every 1m: effect "tick"\n' >early.fence
@@ -73,8 +73,9 @@ check "a table that times rows out without an until column says why it fails" 1 
 says 'the `as` line of jobs names no `until` column'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\ntable runs\nnode a b\na, b:\n  insert runs/monday host me\n  effect "bill" key 1\nat end: expect runs/monday.host = "a"\n' >unique.fence
-check "a unique insert rests on an atomic check" 0 run unique.fence
-says '(the run also relied on atomic-check)'
+check "a refused unique insert is told" 0 run unique.fence
+says 'after a condition refused a step of b'
+says_not 'relied on' # the run also holds without the atomic check
 
 # --- searches ---
 

@@ -10,7 +10,7 @@
 
 static const struct decisive nothing = {.kind = DECISIVE_NONE};
 
-static name_id node_at(const struct steps *s, uint32_t record) { return record_node(s->p, step_record(s, record)); }
+name_id node_at(const struct steps *s, uint32_t record) { return record_node(s->p, step_record(s, record)); }
 
 static bool same_value(struct value a, struct value b) { return a.tag == b.tag && (a.tag == TAG_NONE || a.v == b.v); }
 
@@ -21,7 +21,7 @@ static bool sets(const struct steps *s, uint32_t step, struct var_span v)
 }
 
 /* The node's last assignment to a `my.` variable before this step; 0: none. */
-static uint32_t assignment_before(const struct steps *s, uint32_t step, struct var_span v)
+uint32_t assignment_before(const struct steps *s, uint32_t step, struct var_span v)
 {
     uint32_t i = step - 1;
     while (i > 0 && (step_node(s, i) != step_node(s, step) || !sets(s, i, v)))
@@ -51,7 +51,7 @@ static uint32_t next_outward(const struct steps *s, name_id node, uint32_t like,
 }
 
 /* The `sends` of the message that a step's thread had just received; 0: none. */
-static uint32_t message_before(const struct steps *s, uint32_t step)
+uint32_t message_before(const struct steps *s, uint32_t step)
 {
     const uint32_t receipt = receipt_of(s, receive_before(s, step));
     return receipt == 0 ? 0 : slice_sending_of(s, receipt);

@@ -34,6 +34,11 @@ struct decisive {
     struct quorum own, other;
 };
 
+/* The node of an event, the last step that set a variable, and the message that a step was handling. */
+name_id node_at(const struct steps *s, uint32_t record);
+uint32_t assignment_before(const struct steps *s, uint32_t step, struct var_span v);
+uint32_t message_before(const struct steps *s, uint32_t step);
+
 /* Whether the rule also breaks without the fault of this record. */
 typedef bool (*fault_is_idle)(const void *context, uint32_t record);
 

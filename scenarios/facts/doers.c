@@ -6,6 +6,7 @@
 
 #include "model/judge/ledger_trace.h"
 #include "model/program/access.h"
+#include "model/tables/statement.h"
 
 uint16_t doer_named(const struct model_plan *p, name_id thread)
 {
@@ -76,6 +77,12 @@ static bool changes_found(const struct model_plan *p, uint32_t client, const str
     }
 }
 
+static bool puts_job_back(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_UPDATE && p->tables[k->table].kind == TABLE_QUEUE && statement_gives_up(p, k) &&
+           !statement_finishes(p, k);
+}
+
 /* --- a program ----------------------------------------------------------------------------------------- */
 
 static uint32_t code_end(const struct model_plan *p, uint32_t client)
@@ -103,12 +110,15 @@ bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t clien
 {
     const struct model_plan *p = &r->c->model;
     uint32_t n;
+    bool any = false;
+    for (uint32_t pc = p->clients[client].code; v->invariant == INV_NO_LOST_JOB && pc < code_end(p, client); pc++)
+        if (puts_job_back(p, &p->code[pc]))
+            any = want(wanted, pc);
     if (rule_waits(v->invariant)) /* the last holder could have given it back */
-        return ledger_last_holder(sim_trace(r->sim, &n), v->record, v->resource) == doer_name(p, client);
+        return any || ledger_last_holder(sim_trace(r->sim, &n), v->record, v->resource) == doer_name(p, client);
     if (v->invariant < INVARIANTS)
         return false;
     const struct evidence *e = &r->evidence[v->invariant - INVARIANTS];
-    bool any = false;
     for (uint32_t pc = p->clients[client].code, end = code_end(p, client); pc < end; pc++)
         if (!breaks_at_once(e->breach.line) && changes_any(p, client, &p->code[pc], e->found, e->n_found))
             any = want(wanted, pc);

@@ -9,6 +9,8 @@
 #include "model/program/graph.h"
 #include "scenarios/facts/doers.h"
 
+#define OPERANDS_MAX 16
+
 struct thread_seen {
     struct program_place place;
     uint32_t step; /* under way */
@@ -143,6 +145,45 @@ static void keep_values(struct recorder *w, struct executed *step)
     step->values = vars.n > 0 && !w->arena->failed ? first : NONE32;
 }
 
+/* None: it is not a constant, a plain variable or a clock. Reading anything else again could change the run. */
+static struct value operand_value(const struct recorder *w, uint16_t client, const struct expr_op *op)
+{
+    if (op->code == EX_CONST && op->tag == TAG_NS)
+        return (struct value){op->imm, TAG_NS};
+    if (op->code == EX_CLOCK)
+        return (struct value){thread_clock(w->sim, w->s->p->clients[client].thread, (enum clock_kind)op->arg), TAG_NS};
+    if ((op->code == EX_VAR || op->code == EX_SHARED) && op->imm == 0)
+        return query_variable(w->sim, client, op->arg, op->code == EX_SHARED);
+    return (struct value){0};
+}
+
+static void keep_compared_times(struct recorder *w, struct executed *step)
+{
+    struct value stack[OPERANDS_MAX];
+    uint32_t n = 0;
+    step->compared.first = w->s->values.n;
+    for (const struct expr_op *op = &w->s->p->exprs[step->k->expr]; op->code < EX_COUNT && n < OPERANDS_MAX; op++) {
+        struct value result = {0};
+        if (is_operand(op)) {
+            result = operand_value(w, step->client, op);
+        } else if (is_unary(op) && n > 0) {
+            n--;
+        } else if (n >= 2) {
+            const struct value b = stack[--n], a = stack[--n];
+            const bool are_times = a.tag == TAG_NS && b.tag == TAG_NS;
+            if (are_times && (op->code == EX_ADD || op->code == EX_SUB))
+                result = (struct value){
+                    (ns)(op->code == EX_ADD ? (uint64_t)a.v + (uint64_t)b.v : (uint64_t)a.v - (uint64_t)b.v), TAG_NS};
+            if (are_times && op->code >= EX_EQ && op->code <= EX_GE) {
+                *LIST_ADD(w->arena, &w->s->values) = a;
+                *LIST_ADD(w->arena, &w->s->values) = b;
+                step->compared.n += 2;
+            }
+        }
+        stack[n++] = result;
+    }
+}
+
 static void end_step(struct recorder *w, struct executed *step, struct program_place now)
 {
     step->next = now.pc == NONE32 ? NULL : &w->s->p->code[now.pc];
@@ -151,6 +192,8 @@ static void end_step(struct recorder *w, struct executed *step, struct program_p
     step->failed |= went_to_handler(w->s->p, step);
     if (step->next != NULL && !step->failed)
         keep_values(w, step);
+    if (step->next != NULL && step_is_if(step->k))
+        keep_compared_times(w, step);
 }
 
 static uint32_t begin_step(struct recorder *w, uint16_t client, uint32_t pc, uint32_t before)

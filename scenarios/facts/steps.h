@@ -23,6 +23,7 @@ struct executed {
     uint32_t first, end; /* how many records there were when it began and ended; end NONE32: it never ended */
     uint32_t acted;      /* how many steps had begun when it read its variables; 0: it never did */
     uint32_t values;     /* index into steps.values of what it assigned */
+    struct ids compared; /* in steps.values too: both sides of each comparison of times in its condition */
     uint16_t client;
     bool failed;
 };
