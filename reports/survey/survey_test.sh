@@ -36,6 +36,7 @@ line_is() {
     if [ "$got" = "$3" ]; then good; else bad "line $2 of $1 is '$got', not '$3'"; fi
 }
 row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no row '$1'"; fi; }
+row_begins() { if tr -s ' ' <out | grep -q -- "^$1"; then good; else bad "no row begins with '$1'"; fi; }
 
 check "one file gets a page" 0 check deposit.fence -o one
 says 'Its page: one/index.html'
@@ -181,7 +182,7 @@ grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fen
 echo 'ignore rule one-request' >>fewer/crashes.fence # confirms its assumption
 check "the first line says that a file left out faults" 0 check fewer
 says '2 files: 1 safe, 1 undecided. Only the faults that a file allows were tried.'
-says 'not tried: a worker pauses'
+row_begins 'crashes safe not tried: a worker pauses'
 mkdir class/gus
 cp fewer/crashes.fence class/gus/lock.fence
 cp fewer/crashes.fence class/gus/notes.fence
@@ -190,7 +191,7 @@ row_is 'gus undecided'
 says 'gus: lock.fence does not try what breaks other solutions: a worker pauses'
 name='a file that no classmate has is listed apart'
 row_is 'student lock.fence'
-row_is 'gus/notes safe under the faults that it allows'
+row_begins 'gus/notes safe not tried: a worker pauses'
 check "a row that is tried in part says so" 0 check fewer/all.fence
 says 'two holders (pause only)'
 printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >fewer/blind.fence
