@@ -13,9 +13,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/schedules/mix.h"
+#include "fuzz/mixes/mix.h"
+#include "fuzz/mixes/unseat.h"
 #include "fuzz/schedules/mutate.h"
-#include "fuzz/schedules/unseat.h"
 
 #define PARENTS 1024    /* remembered; a power of two */
 #define UNSEAT_ONE_IN 3 /* of the mutations, as in the portfolio of `fuzz` */

@@ -2,7 +2,7 @@
  *
  * unseat.c - see unseat.h.
  */
-#include "fuzz/schedules/unseat.h"
+#include "fuzz/mixes/unseat.h"
 
 #include "fuzz/schedules/sample.h"
 

@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_FUZZ_LEADER_LOSS_H
 #define FENCEPOST_FUZZ_LEADER_LOSS_H
 
-#include "fuzz/schedules/mix.h"
+#include "fuzz/mixes/mix.h"
 
 struct leader_loss {
     const struct player *player;

@@ -7,7 +7,7 @@
 #ifndef FENCEPOST_FUZZ_UNSEAT_H
 #define FENCEPOST_FUZZ_UNSEAT_H
 
-#include "fuzz/schedules/mix.h"
+#include "fuzz/mixes/mix.h"
 
 struct unseating {
     const struct mix *mix;

@@ -4,11 +4,11 @@
  *
  * As in sample.c, what is drawn at a point is a hash of the seed and the point's address.
  */
-#include "fuzz/schedules/mix.h"
+#include "fuzz/mixes/mix.h"
 
-#include "fuzz/schedules/leader_loss.h"
+#include "fuzz/mixes/leader_loss.h"
+#include "fuzz/mixes/unseat.h"
 #include "fuzz/schedules/sample.h"
-#include "fuzz/schedules/unseat.h"
 
 #define CERTAIN (UINT64_C(1) << 32) /* as a chance */
 #define UNSEEN_POINTS 4             /* a type that the fault-free run lacks counts as so many points */

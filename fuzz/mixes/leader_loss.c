@@ -2,7 +2,7 @@
  *
  * leader_loss.c - see leader_loss.h.
  */
-#include "fuzz/schedules/leader_loss.h"
+#include "fuzz/mixes/leader_loss.h"
 
 #include "fuzz/schedules/sample.h"
 

@@ -2,7 +2,7 @@
  *
  * mix_test.c - a run with a narrow mix has only the faults of that mix, keeps the file's limits, and can be replayed.
  */
-#include "fuzz/schedules/mix.h"
+#include "fuzz/mixes/mix.h"
 
 #include "fuzz/schedules/stored.h"
 #include "fuzz/tests/searched.h"
