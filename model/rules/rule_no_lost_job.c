@@ -365,7 +365,7 @@ const struct rule rule_no_lost_job = {
     .before_each = check_line,
     .at_end = at_end,
     .undecided = undecided,
-    .result = "job {resource} was lost: its work was not done, and no worker got it",
+    .result = "job {resource} was lost: its work was not done, and no worker is doing it",
     .says = SAYS(
         {V_FINISHES, ANY_VERB, "{resource} is lost: {doer} finished it" UNDONE},
         {V_RETURNS, ANY_VERB, "{resource} is lost: {doer} deleted it" UNDONE},

@@ -93,7 +93,7 @@ static void add_whole(struct text *t, bool has_details)
 {
     (void)answer_fold(t, verdicts_text(), ANSWER_LINES - 3);
     SAY(t, "[  Reached: {}.\n]", part_text(ANSWER_REACHED));
-    SAY(t, "[  Left out: {}[; runs without the safeguards {} (use --without NAME)].\n]", part_text(ANSWER_LEFT_OUT),
+    SAY(t, "[  Left out: {}[; switching off {} (use --without NAME)].\n]", part_text(ANSWER_LEFT_OUT),
         part_text(ANSWER_SAFEGUARD));
     SAY(t, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
 }

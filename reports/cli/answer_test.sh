@@ -18,7 +18,7 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     first_line out '(line 23 was not checked'
     says "faults that no \`may\` line allows"
     says 'other orders of simultaneous events'
-    says 'runs without the safeguards lease-check, store-token'
+    says 'switching off lease-check, store-token'
     says 'Next: '
     says_not 'The search chose from'
     check "$1 --verbose has the rest" 0 "$@" --verbose fenced.fence
@@ -52,7 +52,7 @@ done
 echo 'case again holds' | cat fenced.fence - >twice.fence
 check "equal verdicts share a line" 0 fuzz -j 1 -n 50 twice.fence
 first_line out 'cases fenced, again: nothing found in 50 schedules'
-says 'so this is no proof'
+says 'a sample is no proof'
 check "a search for one rule says that it left out the others" 0 fuzz -j 1 -n 50 --find single-grant fenced.fence
 says 'rules that --find does not name'
 

@@ -49,7 +49,7 @@ static int answer_limits(const struct looked *k, bool has_findings)
     if (!has_findings)
         looking_add_seen(&details, target, k->o, looking_seen(target, k->o, NONE32, k->search->steps));
     looking_add_first_limits(&first, target, (struct text){0});
-    answer_add(ANSWER_LEFT_OUT, target->name, PHRASE("all other schedules, so this is no proof{}", first));
+    answer_add(ANSWER_LEFT_OUT, target->name, PHRASE("all other schedules (a sample is no proof){}", first));
     looking_add_limits(&details, target);
     int status = details.failed ? front_no_memory() : STATUS_GOOD;
     text_free(&details);

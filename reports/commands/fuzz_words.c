@@ -62,7 +62,7 @@ static void add_covered(struct text *t, const struct looked *k)
     if (k->n_own == 0)
         add_statement(t, s);
     add_never(t, k);
-    answer_add(ANSWER_LEFT_OUT, k->target.name, PHRASE("all other schedules, so this is no proof"));
+    answer_add(ANSWER_LEFT_OUT, k->target.name, PHRASE("all other schedules (a sample is no proof)"));
     if (s->covered.runs > 0) {
         struct text reached = fuzz_reach_text(s);
         SAY(t, "  Reached: {}.\n", &reached);

@@ -75,14 +75,16 @@ static ns whole_ms(ns at) { return at / NS_PER_MS * NS_PER_MS; }
 
 static struct text *sentence(struct believing *b) { return telling_sentence(b->k, TOLD_BELIEFS, NULL); }
 
-/* The first clock that an `if` of the node's program reads, or else the one that measures its lease. */
+/* The first clock that the node's program assigns or compares, or else the one that measures its lease. */
 static enum clock_kind clock_of(const struct history *h, const struct span *bar)
 {
     const struct model_plan *p = h->plan;
     const uint16_t client = doer_named(p, h->lanes[bar->lane].name);
     for (uint32_t pc = client == NONE16 ? 0 : p->clients[client].code; client != NONE16 && pc < program_end(p, client);
          pc++)
-        for (uint32_t op = p->code[pc].expr; step_is_if(&p->code[pc]) && p->exprs[op].code != EX_END; op++)
+        for (uint32_t op = p->code[pc].expr; (step_is_if(&p->code[pc]) || step_is(&p->code[pc], ASSIGNS)) &&
+                                             op != NONE32 && p->exprs[op].code != EX_END;
+             op++)
             if (p->exprs[op].code == EX_CLOCK)
                 return (enum clock_kind)p->exprs[op].arg;
     return lease_clock(p, h->names[bar->of].resource);

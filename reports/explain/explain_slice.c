@@ -412,7 +412,7 @@ static struct text entries_words(const struct steps *s, const struct executed *s
         text_add(&t, i > 0 ? ", [" : "[");
         SAY(&t, "{}", s->p->sim, index);
         text_add(&t, "] = ");
-        SAY(&t, "{}", s->p->sim, value);
+        SAY(&t, "{}", rounded_value(s->p->sim, value));
     }
     return t;
 }

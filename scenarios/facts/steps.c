@@ -174,6 +174,8 @@ static void keep_compared_times(struct recorder *w, struct executed *step)
             if (are_times && (op->code == EX_ADD || op->code == EX_SUB))
                 result = (struct value){
                     (ns)(op->code == EX_ADD ? (uint64_t)a.v + (uint64_t)b.v : (uint64_t)a.v - (uint64_t)b.v), TAG_NS};
+            if (are_times && (op->code == EX_MIN || op->code == EX_MAX))
+                result = (a.v < b.v) == (op->code == EX_MIN) ? a : b;
             if (are_times && op->code >= EX_EQ && op->code <= EX_GE) {
                 *LIST_ADD(w->arena, &w->s->values) = a;
                 *LIST_ADD(w->arena, &w->s->values) = b;
