@@ -251,7 +251,7 @@ check "a lesson has a cell before its fix, and one after it" 0 coverage course -
 says '2 files: 2 not safe. After the fix: 2 safe.'
 says 'The report: taught/index.html'
 row_is '06-release-is-a-write not safe safe 15 of 28 two holders without any fault'
-holds taught/index.html '>To release is to write</a>'
+holds taught/index.html '>Lesson 6: A slow worker releases its lock</a>'
 holds_not taught/index.html 'primary'
 name='only the pages for the teacher have the fix'
 fix='set owner none where owner = me'
