@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""`fuzz` and `check` find a leader that trusts its lease too long by a twentieth of its period, and pass a sound one."""
+"""`fuzz` and `check` find a leader that trusts its lease too long by a twentieth of its period, but no sound one."""
 import json
 import random
 

@@ -59,6 +59,7 @@ for choice in ALWAYS + drawn:
              "viewer": case["verdict"] + found(r'"judgement":"[^"]*"', page),
              "index": found(r"<li>today: .*?</li>", Path("pages/index.html").read_text())}
     for name, words in views.items():
-        expect(severity_of(words) == severity.replace("warning", "none"), f"{name} says '{words}', and JSON {severity}", text)
+        expect(severity_of(words) == severity.replace("warning", "none"),
+               f"{name} says '{words}', and JSON {severity}", text)
 conclude("holds with none", "holds with harm", "holds with half-done", "violates with harm",
          "violates with broken-promise", "violates with not-compared")
