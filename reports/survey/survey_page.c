@@ -102,7 +102,7 @@ static void add_totals(const struct overview_page *p)
         sum.untested_harm += f->outcomes.untested_harm;
     }
     SAY(p->t,
-        "<p class=\"answer\"><b>The tests reach {} of {#outcome|outcomes}.</b> An outcome is one way in which a line "
+        "<p class=\"totals\"><b>The tests reach {} of {#outcome|outcomes}.</b> An outcome is one way in which a line "
         "can end, such as a write that times out.</p>\n",
         sum.tested, sum.all);
     add_bar(p->t, sum);
