@@ -284,6 +284,10 @@ int command_coverage(const struct options *o)
         status = survey_designs(&s);
     if (status == STATUS_GOOD && c.folder != NULL)
         status = write_counts(&c);
+    if (status == STATUS_GOOD && !alone && s.n > 0 && c.folder != NULL) /* it can be read while the fixes are checked */
+        status = write_index(&c, &s);
+    if (status == STATUS_GOOD && !alone && s.n > 0)
+        status = survey_add_fixes(&s);
     if (status == STATUS_GOOD)
         status = alone ? cover_file(&c, o) : put_survey(&c, &s, o);
     covered_free(&c);

@@ -31,6 +31,10 @@ name="the viewer's decisive event is the one that explain names"
 event=$(sed -n 's/.*"decisive":\([0-9]*\),.*/\1/p' e/election.html)
 holds e/election.html "<tr id=r0-$event><td>1.503s<td>n3<td>sends"
 
+printf '%s\n' 'fencepost 2' 'node a' 'a:' '  work 9s' '  effect "done"' 'at 2s: wall a jumps -30s' >jump.fence
+check "a clock's jump ends no bar of work" 0 report -o j jump.fence
+holds j/jump.html '"from":0,"to":9000000000'
+
 check "a run that holds shows its my. variables, and a saved vote outlasts the crash" 0 \
     report -o h --case raft --only 'at 1100ms: crash n3 for 200ms' "$start/election.fence"
 row_is h/election.svg n3 voted 'n1'

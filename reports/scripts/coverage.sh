@@ -115,7 +115,7 @@ elif [ "${SCENARIOS:-scenarios}" = scenarios ]; then
     SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons}
 fi
 files=$(find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort)
-rm -rf "$out/pages" "$out/code" "$out/lcov" "$out/gates"
+rm -rf "$out/index.html" "$out/pages" "$out/code" "$out/lcov" "$out/gates"
 
 test_name() { echo "$1" | tr -c 'A-Za-z0-9\n' _; }
 for file in $files; do
@@ -161,6 +161,11 @@ the_reports() {
     "$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
 }
 
+the_first_page() {
+    while [ ! -s "$out/index.html" ] && [ -e "$logs/left/the_reports" ]; do sleep 1; done
+    [ ! -s "$out/index.html" ] || echo "The report is ready: open $out/index.html. The lessons' fixes are checked next."
+}
+
 # Only the counts need the lines of C. Their own first page must not replace that of the reports.
 the_pages_of_C() {
     "$BUILD/fencepost" coverage --counts -o "$work/counts" --pages pages --code "$work/code.info" $SCENARIOS >/dev/null &&
@@ -174,10 +179,9 @@ else
     echo "skipped: the lines of C, because there is no gcc that counts them." >&2
 fi
 # The lines of C need a second build, and nobody should wait for that to read the reports.
-at_once the_reports || exit 1
-echo "The report is ready: open $out/index.html"
+at_once the_reports the_first_page || exit 1
 [ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
-echo "You can read it now. The pages under its heading \"More coverage\" need a second build, and about a minute."
+echo "The pages under the report's heading \"More coverage\" need a second build, and about a minute."
 [ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || exit 1
 at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
 [ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C} || exit 1

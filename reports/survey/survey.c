@@ -226,18 +226,30 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
 }
 
 /* Adds the design of a lesson with its fix. A student's folder may have a copy of the key, which is not their work. */
-static int check_key(struct survey *s, struct survey_file *f, const struct loaded *l, struct text *json)
+static int check_key(struct survey *s, struct survey_file *f)
 {
-    if (!s->ends_only || f->n != 1 || f->recurs || scenario_to_mend(l->scenario) < 0)
-        return STATUS_GOOD;
+    struct loaded l;
     struct mended m = {0};
-    int status = lesson_mend(&m, l, s->o, f->path);
+    if (f->n != 1 || f->recurs || front_load_kept(&l, f->path, s->o, &f->why) != STATUS_GOOD)
+        return STATUS_GOOD;
+    int status = lesson_mend(&m, &l, s->o, f->path);
     if (status == STATUS_GOOD && m.run != NULL) {
         f->fix = PHRASE("{}", &m.line);
-        status = check_loaded(s, f, &m.l, cases_of(s, l->scenario), json);
+        status = check_loaded(s, f, &m.l, cases_of(s, l.scenario), NULL);
     }
     mended_free(&m);
+    front_unload(&l);
     return status;
+}
+
+int survey_add_fixes(struct survey *s)
+{
+    ASSERT(s->o->format == FORMAT_TEXT);
+    for (s->done = 0; s->done < s->n; s->done++)
+        if (s->file[s->done].is_to_mend && check_key(s, &s->file[s->done]) == STATUS_BROKEN)
+            return STATUS_BROKEN;
+    looking_progress_end();
+    return s->o->output == NULL ? STATUS_GOOD : survey_write_answers(s);
 }
 
 /* Without l, it only finds out which lesson the file is. */
@@ -291,7 +303,7 @@ int survey_work_out(struct survey *s)
         if (its == STATUS_GOOD) {
             f->title = PHRASE("[{}|{}]", lesson_heading(f), scenario_title(l.scenario));
             its = check_loaded(s, f, &l, cases_of(s, l.scenario), &json);
-            its = worse(its, check_key(s, f, &l, &json));
+            f->is_to_mend = scenario_to_mend(l.scenario) >= 0;
             front_unload(&l);
         }
         if (f->n == 0)
@@ -301,8 +313,6 @@ int survey_work_out(struct survey *s)
     }
     if (status != STATUS_BROKEN && (s->info.n > 0 || s->info.failed))
         status = worse(status, front_write(s->o->output, TRACEFILE_NAME, &s->info));
-    if (status != STATUS_BROKEN && s->o->output != NULL)
-        status = worse(status, survey_write_answers(s));
     looking_progress_end();
     return status;
 }

@@ -58,8 +58,9 @@ struct survey_file {
     struct text lines;              /* the headline of its report; only with --output */
     struct outcome_counts outcomes; /* only for `coverage` */
     bool missing;
-    bool refused;   /* it is missing, or has errors */
-    bool recurs;    /* other folders have a file of this name */
+    bool refused; /* it is missing, or has errors */
+    bool recurs;  /* other folders have a file of this name */
+    bool is_to_mend;
     bool is_lesson; /* one that the grader knows */
     bool is_graded;
     struct graded graded;
@@ -84,6 +85,7 @@ struct survey {
 int survey_add(struct survey *s, const char *operand); /* a file, or a folder of them */
 /* Checks all files. With --output it writes their pages and the tracefile. JSON goes out file by file. */
 int survey_work_out(struct survey *s);
+int survey_add_fixes(struct survey *s); /* then checks each lesson with its fix, which takes longer */
 bool survey_has_refused(const struct survey *s, const char *path); /* it could not be read; s may be NULL */
 void survey_free(struct survey *s);
 
