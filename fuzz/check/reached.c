@@ -68,6 +68,8 @@ static bool own_line_was_tested(const struct model_plan *p, uint32_t line)
         if (f->kind == FACT_EFFECTS && !bound_was_tested(p, (name_id)f->pattern.value[0], f->times))
             return false;
     }
+    if (variable_without_value(p, p->ran, l->expr) != NULL)
+        return false;
     return l->when != OWN_AFTER || p->ran[ran_trigger(p, line)] & RAN_TRIGGERED;
 }
 
@@ -77,7 +79,8 @@ void reached_note(const struct compiled *c, struct search_reach *out)
     add_branches(p, p->ran, &out->branches);
     for (uint32_t i = 0; i < c->n_expectations; i++) {
         const struct expectation *e = &c->expectations[i];
-        if (e->what != EXPECT_EFFECT || bound_was_tested(p, e->text, e->times))
+        if (e->what == EXPECT_EFFECT ? bound_was_tested(p, e->text, e->times)
+                                     : variable_without_value(p, p->ran, e->expr) == NULL)
             line_set_put(&out->tested, e->line, true);
     }
     for (uint32_t i = 0; i < p->n_own_lines; i++) {

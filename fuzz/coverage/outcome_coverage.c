@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "fuzz/check/cell_search.h"
+#include "model/queries/sometimes.h"
 
 #define ROW_EVENTS (GLANCE_WORK / 16)
 #define OCCURRENCES 2 /* of each decision point */
@@ -19,6 +20,7 @@ struct outcome_search {
     const struct design *d;
     struct outcome_coverage *out;
     struct outcomes calm, seen; /* in any run, even if no replay has shown it */
+    uint64_t sometimes;         /* the lines that some test has made true */
     bool no_memory;
 };
 
@@ -89,6 +91,8 @@ static void mark_harm(struct covered_outcome *one, const struct cell_run *x, enu
 static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,
                      bool is_test)
 {
+    if (is_test)
+        s->sometimes |= sometimes_reached(run->x.r->sim);
     for (const struct covered_outcome *one = s->out->list.row; one < LIST_END(&s->out->list); one++)
         if (one->at.outcome == OUTCOME_BREAKS && line_set_has(&run->breaks, one->at.line))
             run->outcomes.of_line[one->at.line] |= 1U << OUTCOME_BREAKS;
@@ -413,6 +417,20 @@ static void leave_out_ignored_stores(const struct compiled *c, struct outcome_co
     out->list.n = n;
 }
 
+/* Such a line is listed also if no run has reached it. Below `for`, the tests must reach it for each name. */
+static void list_untested_sometimes(struct outcome_search *s)
+{
+    const struct model_plan *p = &s->d->c->model;
+    for (uint32_t i = 0; i < p->n_sometimes && p->sometimes[i].line < LINES_MAX; i++) {
+        if (s->sometimes >> i & 1)
+            continue;
+        struct covered_outcome *one = listed(s, (struct line_outcome){p->sometimes[i].line, OUTCOME_TRUE}, ROWS,
+                                             &(struct check_cell){0});
+        if (one->tests > 0)
+            *one = (struct covered_outcome){.at = one->at, .row = ROWS};
+    }
+}
+
 static int by_line(const void *a, const void *b)
 {
     const struct line_outcome x = ((const struct covered_outcome *)a)->at, y = ((const struct covered_outcome *)b)->at;
@@ -437,6 +455,7 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
                 try_faults(&s, lines->run[i].row, &faults, false);
         }
         try_tests(&s);
+        list_untested_sometimes(&s);
     }
     cell_run_free(&calm.x);
     leave_out_ignored_stores(d->c, out);

@@ -13,9 +13,9 @@
 
 struct covered_outcome {
     struct line_outcome at;
-    uint32_t tests; /* that have it */
-    bool does_harm; /* then `faults` is a run in which it does, and names the rule */
-    enum row row;
+    uint32_t tests;           /* that have it */
+    bool does_harm;           /* then `faults` is a run in which it does, and names the rule */
+    enum row row;             /* ROWS: no run is known that has it */
     struct check_cell faults; /* for design_replay() */
 };
 

@@ -266,6 +266,9 @@ bool outcomes_of_run(const struct steps *s, struct outcomes *out)
     *out = (struct outcomes){0};
     read_answers(&x);
     read_branches(&x);
+    for (uint32_t i = 0; i < s->p->n_sometimes; i++)
+        if (s->sometimes >> i & 1 && s->p->sometimes[i].line < LINES_MAX)
+            out->of_line[s->p->sometimes[i].line] |= 1U << OUTCOME_TRUE;
     read_leases(&x);
     read_crashes(&x);
     if (s->p->n_shared > 0)

@@ -13,7 +13,7 @@
 
 /* Where several could be the cause of some harm, a later one is taken to be. */
 enum outcome {
-    OUTCOME_TRUE, /* this and the next are the branches of an `if` */
+    OUTCOME_TRUE, /* this and the next are the branches of an `if`. This is also that of a `sometimes` line */
     OUTCOME_FALSE,
     OUTCOME_SUCCEEDS,
     OUTCOME_READS_SAVED, /* it reads a `my.` variable that was saved before a restart */

@@ -34,7 +34,7 @@ search() {
 starter() {
     source=$tree/scenarios/start/$1.fence
     {
-        grep -v '^\[' "$source"
+        grep -Ev '^\[[^]]*\] (at|after|before) ' "$source"
         awk '$1 == "case" && / violates / { print "# finds: " $2 }' "$source"
         printf '# quiet: %s\n# rule: agreement\n' "$1"
     } >"starter-$1.fence"

@@ -19,7 +19,7 @@
 static uint32_t place_on_case_line(const struct compiled *c, uint32_t invariant)
 {
     for (uint32_t i = 0; i < c->n_expected; i++)
-        if (c->expected[i].invariant == invariant)
+        if (c->expected[i].rules >> invariant & 1)
             return i;
     return c->n_expected;
 }

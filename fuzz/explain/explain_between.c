@@ -6,7 +6,7 @@
 
 #define LOGGED_MAX 12 /* lines */
 
-static void insist_on(struct slice_member *m) { m->is_between = true; }
+static void insist_on(struct slice_member *m) { m->is_evidence = true; }
 
 /* Timers change in every round, so times are left out. */
 static bool changes_variable(const struct steps *s, uint32_t number)

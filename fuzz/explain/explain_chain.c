@@ -10,6 +10,7 @@
 
 #include "fuzz/explain/explain_part.h"
 #include "model/plan/inner.h"
+#include "scenarios/facts/setter.h"
 
 #define DOERS_MAX 3 /* threads that could have done something */
 
@@ -55,6 +56,16 @@ static bool add_sources(struct chain *k, const struct found *found, uint32_t n_f
     return latest != 0;
 }
 
+static void add_setters(struct chain *k, const struct found *found, uint32_t n_found, ns at)
+{
+    for (uint32_t i = 0; i < n_found; i++) {
+        const struct setter setter = setter_of(&k->x->steps, &found[i], at, k->slice.end);
+        slice_add_step(&k->slice, setter.step, 0, 0)->is_evidence = true;
+        slice_add_record(&k->slice, setter.record, LINK_STATE, 0)->is_evidence = true;
+        chain_add(k, setter.crash, LINK_STATE);
+    }
+}
+
 /* Of a case that held: what was refused when it would have broken without the gate that it rests on; 0: nothing was. */
 static uint32_t last_refusal(const struct chain *k)
 {
@@ -96,6 +107,7 @@ static void add_evidence(struct chain *k, const struct violation *v)
 {
     const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
     (void)add_sources(k, e->found, e->n_found, breaks_at_once(e->breach.line), v->record, LINK_CONFLICT);
+    add_setters(k, e->found, e->n_found, v->at);
     for (uint32_t i = explain_open_lock(k->x->run, v, 0); i != 0; i = explain_open_lock(k->x->run, v, i))
         chain_add(k, i, LINK_STATE);
 }
@@ -153,9 +165,11 @@ static void begin(struct chain *k)
     } else if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION) {
         const struct miss *m = &x->run->misses[x->index];
         bool always = x->what == EXPLAINED_ALWAYS;
+        add_setters(k, m->found, m->n_found, m->at);
         if (m->near != 0)
             chain_add(k, m->near, LINK_BROKE);
-        else if (!add_sources(k, m->found, m->n_found, always, m->records, LINK_BROKE) && always)
+        else if (!add_sources(k, m->found, m->n_found, always, m->records, LINK_BROKE) && always &&
+                 x->c->expectations[m->expectation].reads.bits == 0)
             chain_add(k, last_of(k, m->records), LINK_BROKE);
     }
 }

@@ -97,7 +97,7 @@ static bool is_routine_of_node(const struct model_plan *p, const struct executed
 static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
 {
     const struct steps *s = &k->x->steps;
-    if (m->is_between || explain_is_evidence(k->x, m->record, m->step))
+    if (m->is_evidence || explain_is_evidence(k->x, m->record, m->step))
         return ALWAYS;
     if (m->step != 0) {
         const struct executed *step = step_at(s, m->step);
@@ -165,7 +165,7 @@ static void choose_told(struct chain *k)
             uint32_t alike = 0;
             for (uint32_t j = 0; rank[i] == now && j < x->n_links; j++)
                 alike += x->link[j].told && are_alike(&x->steps, &x->link[i], &x->link[j]);
-            bool insists = now == ALWAYS && (x->link[i].why != LINK_CAUSE || k->slice.members.row[i].is_between ||
+            bool insists = now == ALWAYS && (x->link[i].why != LINK_CAUSE || k->slice.members.row[i].is_evidence ||
                                              explain_is_evidence(x, x->link[i].record, x->link[i].step));
             if (rank[i] != now || (!insists && alike >= alike_max(&x->steps, &x->link[i])))
                 continue;

@@ -362,7 +362,7 @@ static void say_counts(struct text *l, const struct search *s)
     say_u64(l, "reached-at", s->reached_at);
 }
 
-/* The number of instructions, and then those that never ran. Only a search that saw a decision has a second line. */
+/* The number of instructions, and then those that never ran. Further lines are only for `sometimes`, and decisions. */
 static void say_reach(struct text *l, const struct search *s)
 {
     lines_word(l, "reach");
@@ -373,6 +373,8 @@ static void say_reach(struct text *l, const struct search *s)
         if (s->covered.ran[pc] == 0)
             lines_u64(l, pc);
     lines_line(l);
+    for (uint32_t i = 0; i < s->sp->c.model.n_sometimes; i++)
+        say_u64(l, "sometimes", s->covered.sometimes[i]);
     if (s->covered.decided == 0)
         return;
     lines_word(l, "decided");
@@ -549,6 +551,11 @@ static void read_reach(struct reading *r, struct kept *t)
             t->covered.ran[pc] = 0;
     }
     reading_line_over(r);
+    for (uint32_t i = 0; i < SOMETIMES_MAX && reading_next_is(r, "sometimes"); i++) {
+        reading_line(r, "sometimes");
+        t->covered.sometimes[i] = reading_u64(r, t->covered.runs);
+        reading_line_over(r);
+    }
     if (!reading_next_is(r, "decided"))
         return;
     reading_line(r, "decided");
@@ -708,6 +715,7 @@ static void put_state(struct search *s, struct kept *t)
         s->covered.handovers = t->covered.handovers;
         s->covered.decided = t->covered.decided;
         s->covered.other_decider = t->covered.other_decider;
+        memcpy(s->covered.sometimes, t->covered.sometimes, sizeof s->covered.sometimes);
         memcpy(s->covered.ran, t->covered.ran, s->sp->c.model.n_code);
     }
     old.covered = t->covered;

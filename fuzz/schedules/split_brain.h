@@ -10,9 +10,6 @@
 
 #include "fuzz/schedules/space.h"
 
-#define SPLIT_BRAIN_RULES                                                                                           \
-    (UINT64_C(1) << INV_SINGLE_GRANT | UINT64_C(1) << INV_ONE_LEADER_PER_TERM | UINT64_C(1) << INV_SINGLE_PRIMARY | \
-     OVERLAP_RULES)
 static inline bool asks_for_split_brain(uint64_t rules) { return (rules & SPLIT_BRAIN_RULES) == SPLIT_BRAIN_RULES; }
 
 /* Whether anything can lead, be a primary, or hold a lock or a job. If not, a search would pass for no good reason. */

@@ -80,8 +80,9 @@ struct search_coverage {
     uint64_t runs;      /* that were counted: a stored search may be older than these counts */
     uint64_t handovers; /* runs in which a lock, a job or the lead went to another node, or a standby was promoted */
     uint64_t decided;   /* runs in which some node decided */
-    uint64_t other_decider; /* those in which the first to decide was not the space's `calm_decider` */
-    uint8_t *ran;           /* the plan's `ran` */
+    uint64_t other_decider;            /* those in which the first to decide was not the space's `calm_decider` */
+    uint8_t *ran;                      /* the plan's `ran` */
+    uint64_t sometimes[SOMETIMES_MAX]; /* by `sometimes` line: the runs that made it true */
 };
 
 enum round_end { ROUND_MORE, ROUND_FOUND, ROUND_BUDGET, ROUND_DONE, ROUND_NO_MEMORY, ROUND_BROKEN, ROUND_INTERRUPTED };

@@ -786,3 +786,65 @@ SLOW_TEST("the same holds for cases of the library")
     visit_library(visit, &tour);
     CHECK(tour.tally.runs > 1000);
 }
+
+/* --- invariants over the state of nodes ---------------------------------------------------------------------- */
+
+SLOW_TEST("searches agree with plain runs on invariants over the state of nodes")
+{
+    struct tally grid = check_generated(small_invariants_text, sampled(64), check_grid);
+    CHECK(TEST_SLOW || (grid.searches > 10 && grid.broken > 500));
+}
+
+static void check_all_offers(struct trial *t)
+{
+    struct schedule worst = {.n = 0};
+    uint64_t bits = 0;
+    CHECK(play_plainly(t, &worst) == 0);
+    t->player->note_points = true;
+    CHECK(player_play(t->player, NULL));
+    for (uint32_t offer = 0; offer < t->sp->first_order; offer++)
+        if (t->sp->offers[offer].last && !t->sp->offers[offer].at_start)
+            bits |= check_offer(t, offer, sample_hash(t->seed, offer), &worst);
+    check_search(t, NULL, bits, &worst);
+}
+
+SLOW_TEST("no shortcut overlooks what a line reads of a node")
+{
+    static const char *const texts[] = {
+        /* It names one of two equal nodes, whose copies differ only long after the fault. */
+        "node a b\na, b:\n  let my.slow = 0\n  let from = monotonic\n  work 1s\n  let slow = 0\n  if monotonic - from "
+        "> 2s: let slow = 1\n"
+        "  wait until 20s\n  let my.slow = slow\nalways: expect b.my.slow = 0\nmay pause a b up to 3s\n",
+        /* The stored data is final long before the variable is. */
+        "store db\nnode a\na:\n  let my.bad = 0\n  read db/x within 1s\n  on timeout:\n"
+        "    wait 5s\n    wait 5s\n    wait 5s\n    let my.bad = 1\nalways: expect a.my.bad = 0\nmay pause db up to "
+        "3s\n",
+        /* Only the copy of a crashed node tells two states apart. */
+        "node a b\na:\n  let my.x = 1\n  work 1s\n  let my.x = 5\n  work 1s\n  let my.x = 1\n  work 1s\n"
+        "b:\n  let my.late = 0\n  repeat 5: work 100s\n  let my.late = 1\n"
+        "always: expect b.my.late = 0 or a.my.x = 1\nmay crash a\n",
+        /* A search would count its `unique` numbers upwards. */
+        "store db\nnode a\na:\n  let my.id = unique\n  read db/x within 1s\n  on timeout:\n    repeat 4:\n"
+        "      let my.id = unique\n      work 1s\nalways: expect a.my.id never decreases\nmay pause db up to 3s\n",
+        /* A longer cut only makes more messages wait, but their number shows for a moment. */
+        "store db\nnode a b\nuntil 40s\na:\n  repeat every 1s: send b \"tick\"\n"
+        "b:\n  let my.n = 0\n  repeat:\n    receive \"tick\"\n    repeat:\n      receive \"tick\" until boottime\n"
+        "      on timeout: break\n      let my.n = my.n + 1\n    read db/x\n    let my.n = 0\n"
+        "always: expect b.my.n < 12\nmay cut a -> b up to 15s holding\n",
+        /* A suspension that is long over has put one clock behind the other. The line has their readings at 0s. */
+        "node a b\na:\n  work 1s\n  receive \"ping\"\n  send b \"pong\"\n  receive "
+        "\"go\"\n  let "
+        "my.t = monotonic\n  send b \"done\"\n"
+        "b:\n  wait 20s\n  send a \"ping\"\n  receive \"pong\" within 10ms\n  repeat 5: work 100ms\n  send a \"go\"\n  "
+        "receive \"done\" within 10ms\n  let my.t = monotonic\n"
+        "always: expect b.my.t = none or b.my.t - a.my.t < 14m59.090526629s - 5m0.555641996s + 3s\nmay suspend a up to "
+        "5s\n",
+    };
+    for (uint32_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        char text[SMALL_TEXT_MAX];
+        (void)snprintf(text, sizeof text, "fencepost 2\n%s", texts[i]);
+        const struct tally tally = check_text(text, check_all_offers);
+        if (tally.broken == 0 || tally.searches == 0)
+            test_failed(__FILE__, __LINE__, "nothing was compared in\n%s", text);
+    }
+}

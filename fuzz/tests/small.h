@@ -22,6 +22,9 @@ void small_system_text(uint64_t seed, char out[SMALL_TEXT_MAX]);
 /* A heartbeat between two nodes (even seeds), or two candidates and a voter (odd seeds), with one `may` line. */
 void small_nodes_text(uint64_t seed, char out[SMALL_TEXT_MAX]);
 
+/* Two equal nodes that count, save and time their steps, with two invariants over their state and one `may` line. */
+void small_invariants_text(uint64_t seed, char out[SMALL_TEXT_MAX]);
+
 /* What a search of it looks for besides: bits INV_x of signs. */
 rule_set small_signs(uint64_t seed);
 

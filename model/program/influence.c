@@ -52,6 +52,8 @@ static void add_operand(struct cone *c, const struct expr_op *op)
     case EX_BELIEVES: c->matters[granter_of(p, op->arg)] = true; break;
     case EX_REPLICA: c->processes |= processes_in(p, component_of(p, process_of_replica(p, op->arg))); break;
     case EX_FACT: add_fact(c, &p->facts[op->arg]); break;
+    case EX_VISIBLE:
+    case EX_IS_UP: c->processes |= process_bit(op->tag); break;
     case EX_SHARED: c->processes = ALL_PROCESSES; break;
     default: break;
     }

@@ -15,6 +15,7 @@
 #include "model/queries/own_rule.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
+#include "model/queries/visible.h"
 #include "model/world/draw.h"
 
 uint16_t node_with_name(const struct model_plan *p, struct value name)
@@ -309,6 +310,8 @@ APART static struct value rare_operand(struct m *m, uint16_t client, const struc
     case EX_CELL:
         return op->code == EX_CELL && op->tag == 0 ? (struct value){m->cells[op->arg].v, m->cells[op->arg].tag}
                                                    : query_datum(m->s, op);
+    case EX_VISIBLE: return (struct value){visible_copy(m, op->arg)->v, visible_copy(m, op->arg)->tag};
+    case EX_IS_UP: return (struct value){visible_is_up(m, (uint16_t)op->tag), TAG_BOOL};
     case EX_MARK: return query_mark(m->s, op->arg);
     case EX_LOCK_TOKEN: return query_token(m->s, op->arg);
     case EX_JOB:
@@ -422,6 +425,8 @@ COLD static const struct expr_op *skip_decided_side(const struct expr_op *op, st
 
 static const struct var_state *entries_of(const struct m *m, uint16_t client, const struct expr_op *op)
 {
+    if (RARELY(client == NONE16))
+        return visible_copy(m, op->code == EX_ENTRY ? op->arg : op[-1].arg);
     if (op->code == EX_ENTRY)
         return &m->vars[variable_at(m, client, &(struct expr_op){.code = (uint16_t)op->tag, .arg = op->arg})];
     return &m->vars[variable_at(m, client, op - 1)];
@@ -433,18 +438,23 @@ static const struct expr_op *entry_step(const struct m *m, uint16_t client, cons
                                         uint32_t *counted, enum model_failure *failure)
 {
     if (op->code == EX_ENTRY) {
+        if (client == NONE16 && top->tag == TAG_NONE) { /* a rule may look before the index is set */
+            top[-1] = value_none();
+            return op;
+        }
         *failure = FAIL_INDEX;
         return entry_get(m, entries_of(m, client, op), top[0], &top[-1]) ? op : NULL;
     }
     if (op->code == EX_VALUE) {
         const struct var_state *entry = &entries_of(m, client, op)[*counted];
-        *top = (struct value){entry->v, entry->tag};
+        *top = op->arg == 1 ? entry_index(entry) : (struct value){entry->v, entry->tag};
         return op;
     }
     if (op->code == EX_COUNT) {
         const uint32_t n = entry_count(m, entries_of(m, client, op));
         *top = value_int(op->imm == 0 ? n : 0);
-        *counted = 0;
+        if (op->imm > 0) /* a plain count may stand inside the `where` of another */
+            *counted = 0;
         return n == 0 ? op + op->imm : op;
     }
     const struct expr_op *count = op - op->imm;
@@ -457,8 +467,8 @@ static const struct expr_op *entry_step(const struct m *m, uint16_t client, cons
     return ++*counted < entry_count(m, entries_of(m, client, count)) ? count : op;
 }
 
-APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
-                               struct value *out, enum model_failure *failure)
+static inline bool evaluate(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
+                            struct expr_tracer *tracer, struct value *out, enum model_failure *failure)
 {
     struct value stack[EXPR_STACK];
     struct scan scan = {.depth = 0};
@@ -467,6 +477,8 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
     uint32_t n = 0, noted[EXPR_STACK + 1]; /* the gauge's margins before each value was worked out */
     for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
         struct value left = value_none(), right = value_none();
+        if (tracer != NULL)
+            tracer->before(tracer, op, stack, n, counted);
         if (RARELY(gauge != NULL))
             keep_deciding_margins(gauge, op, stack, noted, n);
         if (is_operand(op)) {
@@ -494,7 +506,9 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
             }
         } else if (is_unary(op)) {
             ASSERT(n >= 1);
-            if (unary(op->code, &stack[n - 1], failure))
+            *failure = FAIL_TYPE;
+            if (op->code == EX_MONOTONIC ? visible_never_decreases(m, op, &stack[n - 1])
+                                         : unary(op->code, &stack[n - 1], failure))
                 continue;
         } else {
             ASSERT(n >= 2);
@@ -520,6 +534,19 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
     ASSERT(n == 1);
     *out = stack[0];
     return true;
+}
+
+APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
+                               struct value *out, enum model_failure *failure)
+{
+    return evaluate(m, client, scope, first_op, NULL, out, failure);
+}
+
+COLD bool expr_trace(struct m *m, uint32_t first_op, struct expr_tracer *tracer)
+{
+    struct value v;
+    enum model_failure failure;
+    return evaluate(m, NONE16, &of_rule, first_op, tracer, &v, &failure) && v.v != 0;
 }
 
 /* Most expressions are one operand. */

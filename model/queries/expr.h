@@ -11,6 +11,12 @@ void keep_bad_values(struct m *m, struct bad_values bad); /* call it before sim_
 /* Evaluates for a client; sim_fail()s and returns false on an error. */
 bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);
 bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure);
+/* It is called before each op. counted: the entry that a `count ... where` is at. */
+struct expr_tracer {
+    void (*before)(struct expr_tracer *self, const struct expr_op *op, struct value *stack, uint32_t n,
+                   uint32_t counted);
+};
+bool expr_trace(struct m *m, uint32_t first_op, struct expr_tracer *tracer); /* whether a rule's condition is true */
 bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 /* Constant folding. known: a bit for each of 32 variables that has its value in `values`. False: the expression needs
  * something else, or is an error. */

@@ -17,8 +17,9 @@ void own_rules_after_event(struct sim *s);
 /* Breaks the rules whose time runs out before the next event, and moves the clock there. */
 void own_rules_expire(struct sim *s);
 bool own_line_holds(struct sim *s, const struct own_line *l); /* its condition is true now. It changes nothing */
-bool own_rules_wait(struct sim *s);                           /* whether the run has to go on until a rule is decided */
-bool own_rules_may_wait(struct sim *s);                       /* false: no rule of this file ever waits or expires */
+bool own_line_is_true(struct sim *s, const struct own_line *l, uint16_t facts_seen); /* an error fails the run */
+bool own_rules_wait(struct sim *s);     /* whether the run has to go on until a rule is decided */
+bool own_rules_may_wait(struct sim *s); /* false: no rule of this file ever waits or expires */
 /* Whether a fault for good that a search has added leaves no worker that reaches its servers. */
 bool own_rules_excused(struct sim *s);
 void own_rules_end(struct sim *s);

@@ -10,11 +10,11 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
-#define UNJUDGED (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED)
+#define UNJUDGED (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED)
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
      1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
-     1U << CAVEAT_START_TOGETHER | UNJUDGED)
+     1U << CAVEAT_START_TOGETHER | 1U << CAVEAT_SOMETIMES | UNJUDGED)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -32,10 +32,11 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     const struct space *sp = target->sp;
     for (rule_set left = goal_unbreakable(&target->goal, c); left != 0; left &= left - 1)
         caveats_add(arena, all, (struct caveat){CAVEAT_CANNOT_BREAK, .name = judged_rule_name(c, lowest_bit(left))});
-    if (target->ran != NULL && ran_mishaps(&c->model) == ran_mishaps(&sp->c.model))
+    if (target->ran != NULL && ran_bytes(&c->model) == ran_bytes(&sp->c.model))
         for (uint32_t line = 0;
-             (line = next_unjudged_line(&c->model, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
+             (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
             caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line});
+    caveats_add_sometimes(arena, all, &c->model, target->sometimes);
     if (!sp->draws_phases)
         caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
     const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;

@@ -80,6 +80,9 @@ struct text fuzz_reach_text(const struct search *s)
     struct text t = {.failed = unrun.line == NULL};
     if (unrun.line == NULL)
         return t;
+    for (uint32_t i = 0; i < p->n_sometimes; i++)
+        SAY(&t, "`{:shown}` was true in {:grouped} of {:grouped} run[?s]; ", p->sometimes[i].text,
+            s->covered.sometimes[i], s->covered.runs, s->covered.runs != 1);
     if (can_have_split_brain(p))
         SAY(&t, "[?{:grouped}|none] of {:grouped} run[?s] changed the {}; ", s->covered.handovers > 0,
             s->covered.handovers, s->covered.runs, s->covered.runs != 1, holder_word(p));
@@ -104,6 +107,12 @@ void fuzz_reach_json(struct text *t, const struct search *s)
         JSON_FIELDS(t, "decided", s->covered.decided);
     if (counts_other_deciders(s))
         JSON_FIELDS(t, "other_first_decider", s->covered.other_decider);
+    if (s->sp->c.model.n_sometimes > 0) {
+        json_open(t, "sometimes", '[');
+        for (uint32_t i = 0; i < s->sp->c.model.n_sometimes; i++)
+            JSON_OBJECT(t, "condition", s->sp->c.model.sometimes[i].text, "runs", s->covered.sometimes[i]);
+        text_char(t, ']');
+    }
     json_open(t, "lines_never_run", '[');
     for (uint32_t i = 0; i < unrun.n; i++)
         JSON_ITEMS(t, unrun.line[i]);

@@ -81,6 +81,7 @@ int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, void 
         if (result == SHARD_OK)
             result = shard_play(&r, k.search, looking_stopped, &k.end);
         k.target.ran = k.search->covered.ran;
+        k.target.sometimes = k.search->covered.sometimes;
         const bool has_findings = r.n_findings > 0;
         if (result == SHARD_OK)
             result = shards_add(all, &r);

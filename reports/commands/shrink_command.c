@@ -131,7 +131,7 @@ static int from_lines(struct shrinking *k, const struct compiled *c, enum strip_
     k->left_out = from.line;
     k->why = from.why;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
-        wanted |= UINT64_C(1) << c->expected[i].invariant;
+        wanted |= c->expected[i].rules;
     *breaks = finds_break(k, k->target.wanted | wanted);
     if (!*breaks && k->player->recovers && !k->target.goal.harm) { /* the user's own run fails at the user's own end */
         k->target.sp->settling = SETTLES_NOTHING;
@@ -148,7 +148,7 @@ static int from_file(struct shrinking *k)
     if (c == NULL)
         return status;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
-        k->own.look.signs |= c->signs & RULE_BIT(c->expected[i].invariant);
+        k->own.look.signs |= c->signs & c->expected[i].rules;
     status = from_lines(k, c, STRIP_KINDS, &breaks);
     if (status == STATUS_GOOD && !breaks) /* times matter: those that a person chose stay */
         status = from_lines(k, c, STRIP_LOOSE, &breaks);

@@ -110,6 +110,11 @@ void design_tests_tracefile(struct text *t, const struct checked *k, const struc
             SAY(t, "DA:{},{}\n", line, tests_reaching(&c->lines, line));
             lines++;
             lines_hit += tests_reaching(&c->lines, line) > 0;
+        } else if (one < LIST_END(&c->outcomes.list) && one->at.line == line) { /* a `sometimes` line */
+            SAY(t, "DA:{},{}\n", line, one->tests);
+            lines++;
+            if (one->tests > 0)
+                lines_hit++;
         }
         for (uint32_t n = 0; one < LIST_END(&c->outcomes.list) && one->at.line == line; one++) {
             SAY(t, "BRDA:{},1,{},{}\n", line, n++, one->tests);

@@ -121,6 +121,8 @@ static struct line_set lines_to_show(const struct listing *l)
             above = line_set_has(steps, line) && code.bytes[code.n - 1] != ':' ? indent_of(&code) : SIZE_MAX;
         text_free(&code);
     }
+    for (uint32_t i = 0; i < l->c->outcomes.list.n; i++) /* a `sometimes` line is no step */
+        line_set_put(&shown, l->c->outcomes.list.row[i].at.line, true);
     return shown;
 }
 
@@ -142,14 +144,14 @@ void design_lines_html(struct text *t, const struct checked *k, const struct cov
             for (uint32_t probe = 0; probe < PROBES; probe++)
                 if (probe == PROBE_LINE || branch_is_unreached(&c->lines, probe, line))
                     add_probe(t, &l, probe, line);
-            for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
-                if (one->at.line == line)
-                    add_outcome(t, &l, one);
         } else if (line_set_has(&shown, line)) {
             text_add(t, "<div class=\"row\">");
             add_code(t, &l, line);
             text_add(t, "<span></span></div>\n");
         }
+        for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
+            if (one->at.line == line)
+                add_outcome(t, &l, one);
     }
     SAY(t, "</div>\n<p class=\"answer\">{:html}[ {:html}]</p>\n<ul class=\"notes\">\n", design_lines_summary(c),
         design_exercise(c));

@@ -134,7 +134,7 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     SAY(t, "         {:<12}{}", is_tested ? "tested" : "NOT TESTED", outcome_text(c, one));
     if (!is_tested && one->row == ROW_NONE)
         text_add(t, " (with other timing)");
-    else if (!is_tested)
+    else if (!is_tested && one->row != ROWS)
         SAY(t, " ([?under several faults|when {}])", one->row == ROW_SEVERAL, row_title(one->row));
     SAY(t, "[. That can {}]", outcome_harm(c, one));
     text_style(t, STYLE_PLAIN);

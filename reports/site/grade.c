@@ -173,7 +173,7 @@ static int more_is_gone(const struct compiled *given, const struct compiled *c)
 static bool names(const struct compiled *given, uint32_t invariant)
 {
     for (uint32_t k = 0; k < given->n_expected; k++)
-        if (given->expected[k].invariant == invariant)
+        if (given->expected[k].rules >> invariant & 1)
             return true;
     return false;
 }
@@ -310,7 +310,7 @@ static int judge_by_search(struct graded *g, const struct compiled *wanted, cons
                                  .arms = PORTFOLIO,
                                  .workers = 1,
                                  .narrow = true};
-    const struct goal goal = {.rules = RULE_BIT(wanted->expected[0].invariant)};
+    const struct goal goal = {.rules = wanted->expected[0].rules};
     struct text source = {0};
     struct space *sp = NULL;
     struct search *search = NULL;

@@ -179,8 +179,9 @@ struct text outcome_violation(const struct run *r, uint32_t i)
 
 struct text outcome_prediction(const struct compiled *c, const struct expected_violation *e)
 {
-    return PHRASE("{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, rule_of(&c->model, e->invariant)->name,
-                  e->by, e->from >= 0, e->from, e->to);
+    return PHRASE("{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim,
+                  e->rules == SPLIT_BRAIN_RULES ? "split-brain" : rule_of(&c->model, lowest_bit(e->rules))->name, e->by,
+                  e->from >= 0, e->from, e->to);
 }
 
 /* Frees the words. */

@@ -63,8 +63,9 @@ const char *lesser_severity_words(enum severity severity);
 const char *outcome_as_expected(const struct run *r);
 /* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */
 void outcome_found(struct text *t, const struct run *r, const struct miss *m);
-void outcome_value(struct text *t, const struct run *r, const struct found *found);  /* "db/x was 3" */
-void outcome_breach(struct text *t, const struct run *r, const struct violation *v); /* of a rule of the file */
+struct text outcome_variable(const struct model_plan *p, const struct visible_plan *v); /* n1.my.term */
+void outcome_value(struct text *t, const struct run *r, const struct found *found);     /* "db/x was 3" */
+void outcome_breach(struct text *t, const struct run *r, const struct violation *v);    /* of a rule of the file */
 /* Why a run came to no end of its own: "the limit ... was reached"; nothing when it did. */
 void outcome_error(struct text *t, const struct outcome_file *f, const struct run *r);
 /* The line of the file at which the run failed, with its newline; nothing where no line did it. */

@@ -46,6 +46,11 @@ static void found_datum(struct text *t, const struct model_plan *p, name_id name
         SAY(t, " on {:name}", p->sim, p->replicas[op->tag - 1].name);
 }
 
+struct text outcome_variable(const struct model_plan *p, const struct visible_plan *v)
+{
+    return PHRASE("{:name}.my.{}", p->sim, p->sim->processes[v->process].name, v->name);
+}
+
 #define X(id, text) text,
 static const char *const replica_words[] = {REPLICA_FIELD_TABLE(X)};
 #undef X
@@ -62,6 +67,16 @@ void outcome_value(struct text *t, const struct run *r, const struct found *foun
     case EX_MARK: SAY(t, "{:name}.token was {}", sim, plan->stores[op->arg].name, v); break;
     case EX_LOCK_TOKEN: SAY(t, "token {} was {}", sim, resource_text(plan, op->arg), v); break;
     case EX_REPLICA: SAY(t, "{:name}.{} was {}", sim, plan->replicas[op->arg].name, replica_words[op->imm], v); break;
+    case EX_VISIBLE:
+    case EX_ENTRY:
+        SAY(t, "{}[?{}{}{}] was {}", sim, outcome_variable(plan, &plan->visible[op->arg]), found->index.tag != TAG_NONE,
+            "[", found->index, "]", v);
+        break;
+    case EX_COUNT:
+        SAY(t, "{} had {#entry|entries}[? that matched]", outcome_variable(plan, &plan->visible[op[-1].arg]), v.v,
+            op->imm > 0);
+        break;
+    case EX_IS_UP: SAY(t, "{:name} was [?up|down]", sim, sim->processes[op->tag].name, v.v != 0); break;
     case EX_SCAN: found_rows(t, plan, found); break;
     case EX_FACT: found_fact(t, &plan->facts[op->arg], v.v != 0); break;
     case EX_JOB: found_job(t, r, op->arg, v); break;
@@ -79,11 +94,25 @@ static const char *separator(uint32_t i, uint32_t n) { return i == 0 ? "" : i + 
 static struct text found_all(const struct run *r, const struct found *found, uint32_t n)
 {
     struct text t = {0};
+    const uint16_t last = n == 0 ? EX_END : r->c->model.exprs[found[n - 1].op].code;
+    if (last == EX_MONOTONIC || (last >= EX_LT && last <= EX_GE))
+        n--;
     for (uint32_t i = 0; i < n; i++) {
         text_add(&t, separator(i, n));
         outcome_value(&t, r, &found[i]);
     }
+    if (last == EX_MONOTONIC && found[n].value.tag != TAG_NONE)
+        SAY(&t, " ([?down from|the whole had been] {})", &r->c->sim, n == 1, found[n].value);
     return t;
+}
+
+static void add_none_advice(struct text *t, const struct run *r, const struct found *found, uint32_t n)
+{
+    static const char *const comparison[] = {"<", "<=", ">", ">="};
+    const uint16_t last = n == 0 ? EX_END : r->c->model.exprs[found[n - 1].op].code;
+    if (last >= EX_LT && last <= EX_GE)
+        SAY(t, "; `{}` with none is always false, so give the variable a first value, or write `X = none or ...`",
+            comparison[last - EX_LT]);
 }
 
 /* "at 13.000s", or "between 3.000s and 23.000s" */
@@ -128,7 +157,9 @@ void outcome_found(struct text *t, const struct run *r, const struct miss *m)
     case MISS_ERROR:
         SAY(t, "it could not be evaluated: {} {}", model_failure_text((enum model_failure)m->failure), when(m));
         break;
-    default: SAY(t, "[{}|it was false] {}", found_all(r, m->found, m->n_found), when(m));
+    default:
+        SAY(t, "[{}|it was false] {}", found_all(r, m->found, m->n_found), when(m));
+        add_none_advice(t, r, m->found, m->n_found);
     }
 }
 
@@ -151,6 +182,7 @@ void outcome_breach(struct text *t, const struct run *r, const struct violation 
         SAY(t, " when the {:duration} from {:time} ran out", line->within, e->breach.since);
     if (line->when != OWN_AFTER || line->within > 0)
         SAY(t, "[? when the run ended] at {:time}", line->when == OWN_END, v->at);
+    add_none_advice(t, r, e->found, e->n_found);
 }
 
 static struct text choice_text(const struct run *r, uint32_t k)

@@ -106,10 +106,28 @@ static bool happened(const struct run *r, const struct pattern *event)
     return false;
 }
 
+/* The rounds of a `for` have one line, which *noted keeps. */
+static void note_without_value(struct reason *out, const struct run *r, uint32_t line, uint32_t expr, uint32_t *noted)
+{
+    const struct visible_plan *v = variable_without_value(&r->model, r->model.ran, expr);
+    if (v == NULL || line <= *noted || run_unjudged_line(r, line - 1) != line)
+        return;
+    reason_add_note(
+        out, PHRASE("line {} was never judged, because {} never had a value", line, outcome_variable(&r->model, v)));
+    *noted = line;
+}
+
 void reason_note_unjudged(struct reason *out, const struct run *r)
 {
     const struct model_plan *p = &r->model;
     rule_set with_lines = 0;
+    for (uint32_t i = 0, noted = 0; p->ran != NULL && i < r->c->n_expectations; i++)
+        note_without_value(out, r, r->c->expectations[i].line, r->c->expectations[i].expr, &noted);
+    for (uint32_t i = 0, noted = 0; p->ran != NULL && i < p->n_own_lines; i++)
+        note_without_value(out, r, p->own_lines[i].line, p->own_lines[i].expr, &noted);
+    if (p->n_sometimes > 0)
+        reason_add_note(out,
+                        PHRASE("`sometimes` (line {}) is not judged in one run; `fuzz` judges it", p->sometimes->line));
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
         with_lines |= RULE_BIT(l->rule);

@@ -6,6 +6,7 @@
 
 #include "model/judge/ledger_trace.h"
 #include "model/program/access.h"
+#include "model/program/components.h"
 #include "model/tables/statement.h"
 
 uint16_t doer_named(const struct model_plan *p, name_id thread)
@@ -69,6 +70,10 @@ static bool changes_found(const struct model_plan *p, uint32_t client, const str
     case EX_CELL: return changes_cell(p, k, op->arg);
     case EX_SCAN: return changes_table(k, op->arg);
     case EX_REPLICA: return step_is(k, CHANGES_ROLE) && (k->replica == 0 || k->replica == op->arg + 1);
+    case EX_VISIBLE:
+    case EX_ENTRY:
+        return process_of_client(p, client) == p->visible[op->arg].process &&
+               span_has(step_sets(p, k), (struct var_ref){p->visible[op->arg].variable, true});
     case EX_JOB: return k->op == OP_CLAIM;
     case EX_HOLDS:
     case EX_BELIEVES: return p->sim->processes[op->imm].name == doer_name(p, client);

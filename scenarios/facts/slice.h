@@ -40,8 +40,8 @@ struct slice_member {
     uint8_t why;           /* enum link_why */
     uint8_t distance;
     bool followed;
-    bool is_between; /* two events of its node that conflict */
-    bool is_last;    /* the last step of a thread that should have done something */
+    bool is_evidence; /* an explanation must show it */
+    bool is_last;     /* the last step of a thread that should have done something */
 };
 
 struct slice {

@@ -7,6 +7,7 @@
 
 #include "model/program/access.h"
 #include "model/program/graph.h"
+#include "model/queries/sometimes.h"
 #include "scenarios/facts/doers.h"
 
 #define OPERANDS_MAX 16
@@ -251,6 +252,7 @@ bool steps_record(struct steps *out, struct run *r, const struct run_options *op
         goes_on = run_event(r);
         read_records(&w);
     }
+    out->sometimes = sometimes_reached(r->sim);
     bool finished = run_finish(r);
     out->record = sim_trace(r->sim, &w.n_seen);
     ASSERT(!finished || w.n_seen == out->n_records);

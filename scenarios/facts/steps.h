@@ -32,7 +32,8 @@ struct steps {
     const struct model_plan *p;
     const struct record *record;
     uint32_t n_records;
-    uint32_t *step_of; /* by index of a record: the step that made it, or whose request a server made it for */
+    uint32_t *step_of;  /* by index of a record: the step that made it, or whose request a server made it for */
+    uint64_t sometimes; /* sometimes_reached() */
     LIST(struct executed) list;
     LIST(struct value) values;
 };

@@ -47,9 +47,9 @@ struct diags {
 #define VIOLATIONS_MAX 8
 
 struct expected_violation {
-    uint32_t invariant; /* enum invariant */
-    name_id by;         /* NONE16: whoever */
-    ns from, to;        /* from = -1: whenever */
+    rule_set rules; /* one rule, or SPLIT_BRAIN_RULES, of which any may break */
+    name_id by;     /* NONE16: whoever */
+    ns from, to;    /* from = -1: whenever */
 };
 
 enum expect_when { EXPECT_AT, EXPECT_END, EXPECT_AFTER, EXPECT_WITHIN, EXPECT_ALWAYS };
@@ -67,6 +67,7 @@ struct expectation {
     uint32_t anchor;     /* WITHIN: index of the expectation it counts from, NONE32: from 0s */
     uint32_t negated;
     uint32_t expr;
+    struct node_reads reads;
     struct pattern pattern;
     struct ids ids;     /* into sim_plan.ids */
     struct times times; /* EXPECT_EFFECT */

@@ -22,6 +22,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_NOT_COMPARED] = {"not-compared", "{what}, as the results of over five workers are not compared", DOUBTS},
     [CAVEAT_PHASES_SKIPPED] = {"phases-skipped", "other phases (start times) of {what}", DOUBTS},
     [CAVEAT_START_TOGETHER] = {"start-together", "other phases (start times) of {what}", DOUBT_TOGETHER},
+    [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", DOUBTS},
+    [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
@@ -85,4 +87,12 @@ void caveats_add_excused(struct arena *arena, struct caveats *all, const struct 
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_END, .line = l->line});
     else if (l->within > 0)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_DEADLINE, .line = l->line});
+}
+
+void caveats_add_sometimes(struct arena *arena, struct caveats *all, const struct model_plan *p, const uint64_t *runs)
+{
+    const enum caveat_kind kind = runs == NULL ? CAVEAT_SOMETIMES : CAVEAT_NEVER_REACHED;
+    for (uint32_t i = 0; i < p->n_sometimes; i++)
+        if (runs == NULL || runs[i] == 0)
+            caveats_add(arena, all, (struct caveat){.kind = kind, .line = p->sometimes[i].line});
 }

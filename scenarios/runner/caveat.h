@@ -25,6 +25,8 @@ enum caveat_kind {
     CAVEAT_NOT_COMPARED,
     CAVEAT_PHASES_SKIPPED,
     CAVEAT_START_TOGETHER,
+    CAVEAT_SOMETIMES,
+    CAVEAT_NEVER_REACHED,
     CAVEAT_KINDS
 };
 
@@ -48,6 +50,8 @@ struct caveats {
 /* These leave out what the list has already. The arena owns all. */
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c); /* what its text shows */
 void caveats_add(struct arena *arena, struct caveats *all, struct caveat c);
+/* runs: by line, how many have made it true. NULL: the command does not count them. */
+void caveats_add_sometimes(struct arena *arena, struct caveats *all, const struct model_plan *p, const uint64_t *runs);
 void caveats_add_excused(struct arena *arena, struct caveats *all, const struct own_line *l);
 
 #endif

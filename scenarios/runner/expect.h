@@ -36,15 +36,22 @@ enum miss_why {
     MISS_ERROR       /* the expression overflowed or mixed types: failure */
 };
 
-#define FOUND_MAX 6
+#define FOUND_MAX 8
 
 /* What one leaf of an expression was: `ledger` was "from w2". Of a job (EX_JOB), whatever was asked about it, the value
  * says what it was: see found_phase(), found_process(). */
 struct found {
     uint32_t op;  /* index into model_plan.exprs */
     uint32_t row; /* EX_SCAN: the first row that matched, or NONE16. The value says how many did */
-    struct value value;
+    struct value
+        value; /* EX_MONOTONIC: the earlier, greater one. EX_LT to EX_GE: none, which has made the line false */
+    struct value index; /* of an entry of a node's variable */
 };
+
+static inline bool found_is_variable(const struct expr_op *op)
+{
+    return op->code == EX_VISIBLE || op->code == EX_ENTRY;
+}
 
 static inline enum job_phase found_phase(struct value job) { return (enum job_phase)(job.v & 255); }
 /* Who runs the job, finished it, or ran it last before it was given up; NONE32: nobody, or nobody knows. */
@@ -68,6 +75,8 @@ struct miss {
 /* Adds what the leaves of an expression are now to the n that are found already, each once; returns how many
  * there are then. */
 uint32_t expect_found(const struct compiled *c, struct sim *s, uint32_t first, struct found *found, uint32_t n);
+
+uint32_t expect_found_of_nodes(struct sim *s, uint32_t first, struct found *found, uint32_t n); /* a part of it */
 
 struct jury; /* opaque: one block */
 

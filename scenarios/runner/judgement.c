@@ -174,9 +174,26 @@ struct run *run_judged(const struct compiled *c, const struct run_options *optio
 
 static bool needs_occasion(const struct own_line *l) { return l->when != OWN_ALWAYS || l->within > 0; }
 
-/* An `expect` step may stand in a branch that is meant never to run, so one that has run does for all. */
-uint32_t next_unjudged_line(const struct model_plan *p, const uint8_t *ran, rule_set rules, uint32_t after)
+/* A follower may never set what a leader sets, so a value on any node will do. */
+const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr)
 {
+    for (; p->n_visible > 0 && expr != NONE32 && p->exprs[expr].code != EX_END; expr++) {
+        if (p->exprs[expr].code != EX_VISIBLE)
+            continue;
+        const struct visible_plan *v = &p->visible[p->exprs[expr].arg];
+        bool had_value = false;
+        for (const struct visible_plan *any = p->visible; any < p->visible + p->n_visible; any++)
+            had_value |= any->variable == v->variable && ran[ran_visible(p, any)] & RAN_HAD_VALUE;
+        if (!had_value || !(ran[ran_visible(p, v)] & RAN_PUBLISHED))
+            return v;
+    }
+    return NULL;
+}
+
+/* An `expect` step may stand in a branch that is meant never to run, so one that has run does for all. */
+uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after)
+{
+    const struct model_plan *p = &c->model;
     uint32_t next = NONE32;
     for (uint32_t pc = 0; rules & ~p->hidden_rules & RULE_BIT(INV_ASSERTION) && pc < p->n_code; pc++) {
         const struct instr *k = &p->code[pc];
@@ -189,10 +206,16 @@ uint32_t next_unjudged_line(const struct model_plan *p, const uint8_t *ran, rule
     }
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
-        if (rules >> l->rule & 1 && needs_occasion(l) && !(ran[ran_trigger(p, i)] & RAN_JUDGED) && l->line > after &&
-            l->line < next)
+        if (!(rules >> l->rule & 1) || l->line <= after || l->line >= next)
+            continue;
+        if ((needs_occasion(l) && !(ran[ran_trigger(p, i)] & RAN_JUDGED)) ||
+            variable_without_value(p, ran, l->expr) != NULL)
             next = l->line;
     }
+    for (const struct expectation *e = c->expectations; e < c->expectations + c->n_expectations; e++)
+        if (rules & ALWAYS_WANTED && e->when == EXPECT_ALWAYS && e->line > after && e->line < next &&
+            variable_without_value(p, ran, e->expr) != NULL)
+            next = e->line;
     return next;
 }
 
@@ -200,7 +223,7 @@ uint32_t run_unjudged_line(const struct run *r, uint32_t after)
 {
     if (r->verdict == VERDICT_ERROR)
         return NONE32;
-    return next_unjudged_line(&r->model, r->model.ran, ~r->judgement.harms, after);
+    return next_unjudged_line(r->c, r->model.ran, ~r->judgement.harms, after);
 }
 
 /* --- what makes a command fail --------------------------------------------------------------------------------- */
@@ -260,7 +283,7 @@ rule_set strict_rules(const struct compiled *c)
         return threshold_rules(c, THRESHOLD_HARM);
     rule_set rules = stated_rules(c);
     for (uint32_t i = 0; i < c->n_expected; i++)
-        rules &= ~RULE_BIT(c->expected[i].invariant);
+        rules &= ~c->expected[i].rules;
     return rules;
 }
 

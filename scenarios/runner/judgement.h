@@ -38,8 +38,10 @@ const char *judged_rule_name(const struct compiled *c, uint32_t rule);
 
 /* The first line of these rules of the user's, beyond the line `after`, that no run has judged. ran: the plan's `ran`
  * after those runs. NONE32: there is none. */
-uint32_t next_unjudged_line(const struct model_plan *p, const uint8_t *ran, rule_set rules, uint32_t after);
+uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
 uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one run of run_judged() */
+/* A variable of this condition that those runs never gave a value, so that it was not judged. NULL: there is none. */
+const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr);
 
 enum threshold {
     THRESHOLD_RUN, /* `run` and `gates` */

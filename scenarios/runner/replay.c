@@ -161,7 +161,7 @@ static bool stated_by(const struct scenario *s, uint32_t i, uint32_t gate, struc
     out->lacks = c->model.removed >> gate & 1;
     out->invariants = 0;
     for (uint32_t k = 0; k < c->n_expected; k++)
-        out->invariants |= RULE_BIT(c->expected[k].invariant);
+        out->invariants |= c->expected[k].rules;
     compiled_free(c);
     return true;
 }

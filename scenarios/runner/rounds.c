@@ -45,12 +45,27 @@ static int64_t greatest_number(const struct model_plan *p, const struct instr *k
     return most < ROUNDS_MAX ? most : ROUNDS_MAX;
 }
 
+/* The greatest number in the expectations that read this `my.` variable. */
+static int64_t expected_limit(const struct model_plan *p, uint16_t variable)
+{
+    int64_t most = 0;
+    for (uint32_t i = 0, first = 0; p->n_visible > 0 && i < p->n_exprs; i++) {
+        if (p->exprs[i].code == EX_END)
+            first = i + 1;
+        if (p->exprs[i].code != EX_VISIBLE || p->visible[p->exprs[i].arg].variable != variable)
+            continue;
+        const int64_t number = greatest_number(p, &(struct instr){.expr = first});
+        most = number > most ? number : most;
+    }
+    return most;
+}
+
 /* The greatest number that a variable is given or compared with. Another thread may look at a `my.` variable. */
 static int64_t limit_of(const struct program *g, const struct expr_op *variable, bool *is_tested)
 {
     bool shared = variable->code == EX_SHARED;
-    int64_t most = 0;
-    *is_tested = false;
+    int64_t most = shared ? expected_limit(g->p, variable->arg) : 0;
+    *is_tested = most > 1;
     for (uint32_t pc = shared ? 0 : g->first; pc < (shared ? g->p->n_code : g->end); pc++) {
         const struct instr *k = &g->p->code[pc];
         bool tests = step_is(k, TESTS) && mentions(g->p, k, variable);

@@ -171,7 +171,7 @@ TEST("in every case that holds the fault strikes and useful work is done after i
 static bool names(const struct compiled *c, uint32_t invariant)
 {
     for (uint32_t i = 0; i < c->n_expected; i++)
-        if (c->expected[i].invariant == invariant)
+        if (c->expected[i].rules >> invariant & 1)
             return true;
     return false;
 }

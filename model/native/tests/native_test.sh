@@ -23,6 +23,10 @@ says_not 'fencepost check'
 check "so does the timeline" 0 report -o pages found.fence
 holds pages/found.html '>voted<'
 holds pages/found.html 'elected with 2 of 3 votes'
+echo 'for a in cluster: always: expect a.my.term never decreases' | cat election.fence - >terms.fence
+check "an invariant reads what a node shows" 1 fuzz terms.fence --case fixed -o terms-found.fence
+"$fencepost" explain terms-found.fence >out 2>err
+says ': the node showed it at '
 check "the fixed election shows nothing" 0 fuzz election.fence --case fixed --find split-brain -n 3000
 says_not 'every line ran'
 says_not 'exhaust'

@@ -16,7 +16,7 @@ TEST("the example compiles to the plan that its words say")
     CHECK_EQ(c->line, 7);
     CHECK(c->violates);
     CHECK_EQ(c->n_expected, 1);
-    CHECK_EQ(c->expected[0].invariant, INV_NO_STALE_WRITE);
+    CHECK_EQ(c->expected[0].rules, RULE_BIT(INV_NO_STALE_WRITE));
     CHECK_EQ(c->expected[0].by, NONE16);
     CHECK_EQ(c->expected[0].from, -1);
     CHECK_EQ(c->model.removed, 1u << GATE_STORE_TOKEN);

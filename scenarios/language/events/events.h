@@ -69,6 +69,7 @@ void check_ask_times(const struct checks *checks, struct diags *d);
 
 /* rule.c */
 void compile_rule(struct compile *c);
+void compile_sometimes(struct compile *c);
 void compile_requirement(struct compile *c); /* see line_requires() */
 void finish_rules(struct compile *c);
 

@@ -9,6 +9,8 @@
 #include <string.h>
 
 #include "scenarios/language/events/events.h"
+#include "scenarios/language/programs/programs.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/print.h"
 
 /* --- names of effects ----------------------------------------------------------------------------------- */
@@ -365,7 +367,7 @@ void take_no_leader(struct compile *c, struct expectation *e)
 bool pattern_is_next(struct compile *c)
 {
     const struct token *t = c->t;
-    if (query_is_next(c))
+    if (query_is_next(c) || is_node_status(t) || is_node_variable(t) || is_count_of_nodes(c, t))
         return false;
     if (t->kind == T_DURATION && (t[1].kind == T_WORD || t[1].kind == T_LPAREN))
         return true;
@@ -373,17 +375,13 @@ bool pattern_is_next(struct compile *c)
         return false;
     while (t[1].kind == T_DOT && t[2].kind == T_WORD)
         t += 2;
-    return t[1].kind == T_WORD && !token_is(&t[1], "and") && !token_is(&t[1], "or");
+    return t[1].kind == T_WORD && !word_among(t[1].text, "and or never");
 }
 
 static void take_condition(struct compile *c, struct expectation *e)
 {
-    const struct token *at = c->t;
-    struct expr x = take_expr(c);
     e->what = EXPECT_EXPR;
-    e->expr = x.first;
-    if (!c->bad && x.type != TYPE_BOOL)
-        complain(c, at, "expected a comparison, or an event as `trace` prints it");
+    e->expr = take_expected(c, e->when == EXPECT_ALWAYS && !e->negated, &e->reads);
 }
 
 static void take_what(struct compile *c, struct expectation *e)
@@ -458,7 +456,7 @@ void compile_expectation(struct compile *c, enum expect_when when, ns time, cons
         check_above(c);
     c->events.has_above = true;
     c->events.above = (uint8_t)when;
-    e.negated = take_word(c, "not");
+    e.negated = !line_reads_nodes(c->t) && take_word(c, "not"); /* there, `not` binds as it does in a rule */
     if (e.negated && c->checks != NULL && joins_conditions(c->t))
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(at),
                   "this 'not' covers the whole line; write 'not (A or B)' to say so, or '(not A) or B' for one part");
@@ -486,7 +484,7 @@ void compile_expectation(struct compile *c, enum expect_when when, ns time, cons
 
 static uint32_t take_invariant(struct compile *c, bool sign)
 {
-    const char *words[RULES];
+    const char *words[RULES + 1];
     const struct token *at = c->t;
     uint32_t n = 0;
     for (uint32_t i = 0; i < c->s->n_rules + INVARIANTS; i++) {
@@ -502,6 +500,8 @@ static uint32_t take_invariant(struct compile *c, bool sign)
         if (w->built && (!sign || w->kind == INV_SIGN))
             words[n++] = w->name;
     }
+    if (!sign)
+        words[n++] = "split-brain";
     if (c->t->kind == T_WORD)
         complain_unknown(c, c->t, sign ? "warning" : "rule", words, n);
     else
@@ -514,11 +514,11 @@ static void take_violation(struct compile *c)
     struct expected_violation v = {.by = NONE16, .from = -1, .to = -1};
     const struct token *at = c->t;
     uint32_t symbol;
-    v.invariant = take_invariant(c, false);
+    v.rules = take_word(c, "split-brain") ? SPLIT_BRAIN_RULES : RULE_BIT(take_invariant(c, false));
     for (uint32_t i = 0; i < c->out->n_expected; i++)
-        if (c->out->expected[i].invariant == v.invariant)
+        if (c->out->expected[i].rules == v.rules)
             complain(c, at, "'%s' appears twice; remove one", at->text);
-    if (v.invariant >= INVARIANTS && at_word(c, "by"))
+    if (v.rules >> INVARIANTS != 0 && at_word(c, "by"))
         complain(c, c->t, "a rule of the file blames no node; remove 'by' and the name");
     if (take_word(c, "by"))
         v.by = take_actor(c, &symbol);
@@ -529,8 +529,9 @@ static void take_violation(struct compile *c)
     if (c->bad)
         return;
     c->out->expected[c->out->n_expected++] = v;
-    if (v.invariant < INVARIANTS && invariant_table[v.invariant].kind == INV_SIGN)
-        c->out->signs |= RULE_BIT(v.invariant);
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (invariant_table[i].kind == INV_SIGN)
+            c->out->signs |= v.rules & RULE_BIT(i);
 }
 
 static void take_sign(struct compile *c)

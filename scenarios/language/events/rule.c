@@ -3,6 +3,8 @@
  * rule.c - `rule NAME "TEXT"`, and the lines below it.
  */
 #include "scenarios/language/events/events.h"
+#include "scenarios/language/programs/programs.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/print.h"
 
 /* --- facts -------------------------------------------------------------------------------------- */
@@ -10,10 +12,10 @@
 bool fact_is_next(struct compile *c)
 {
     const struct token *t = c->t;
-    if (c->events.own_line == NULL || c->expr.scans > 0)
+    if (c->events.own_line == NULL || c->expr.scans > 0 || c->expr.in_where)
         return false;
     if (t->kind == T_DURATION)
-        return t[1].kind == T_WORD && !token_is(&t[1], "and") && !token_is(&t[1], "or");
+        return t[1].kind == T_WORD && !word_among(t[1].text, "and or never");
     return at_word(c, "effect") || pattern_is_next(c);
 }
 
@@ -75,7 +77,7 @@ uint16_t take_fact(struct compile *c)
 
 static void take_when(struct compile *c, struct own_line *l)
 {
-    static const char *const words[] = {"always", "after", "every", "at end"};
+    static const char *const words[] = {"always", "after", "every", "at end", "sometimes"};
     if (take_word(c, "always")) {
         l->when = OWN_ALWAYS;
     } else if (take_word(c, "after")) {
@@ -83,6 +85,8 @@ static void take_when(struct compile *c, struct own_line *l)
         l->after = take_rule_event(c);
         if (c->t->kind == T_ORDINAL)
             complain(c, c->t, "a rule is judged after each such event; remove the number");
+    } else if (take_word(c, "sometimes")) {
+        l->when = OWN_SOMETIMES;
     } else if (take_word(c, "every")) {
         l->when = OWN_EVERY;
         l->within = take_duration(c, 1);
@@ -90,7 +94,7 @@ static void take_when(struct compile *c, struct own_line *l)
         l->when = OWN_END;
         c->t += 2;
     } else if (c->t->kind == T_WORD && !word_reserved(c->t->text)) {
-        complain_unknown(c, c->t, "line of a rule", words, 4);
+        complain_unknown(c, c->t, "line of a rule", words, 5);
     } else {
         complain(c, c->t, "a line of a rule begins with 'always', 'after EVENT', 'every D' or 'at end'");
     }
@@ -118,9 +122,9 @@ static void take_own_line(struct compile *c)
     take_when(c, l);
     need_word(c, "expect");
     const struct token *from = c->t;
-    struct expr condition = take_expr(c);
-    if (condition.type != TYPE_BOOL)
-        complain(c, from, "expected a comparison, or an event as `trace` prints it");
+    l->expr = take_expected(c, l->when == OWN_ALWAYS && l->within == 0, &l->reads);
+    if (l->when == OWN_SOMETIMES && c->events.sometimes.n == SOMETIMES_MAX)
+        complain(c, from, "a case can have at most %d 'sometimes' lines; each round of a 'for' counts", SOMETIMES_MAX);
     statement_end(c);
     if (c->bad || c->arena->failed)
         return;
@@ -128,10 +132,12 @@ static void take_own_line(struct compile *c)
         const struct own_line *last = &c->own_lines.row[c->own_lines.n - 1];
         l->first_window = last->first_window + own_line_windows(last);
     }
-    l->expr = condition.first;
     l->about = first_actor(c, from);
     l->text = tokens_text(c->arena, from, c->t);
-    *LIST_ADD(c->arena, &c->own_lines) = *l;
+    if (l->when == OWN_SOMETIMES)
+        *LIST_ADD(c->arena, &c->events.sometimes) = *l;
+    else
+        *LIST_ADD(c->arena, &c->own_lines) = *l;
     if (l->when == OWN_EVERY)
         c->events.every = line_start(c->s, c->line);
 }
@@ -168,6 +174,8 @@ void compile_requirement(struct compile *c)
     take_line_below(c, &rule);
 }
 
+void compile_sometimes(struct compile *c) { take_line_below(c, &(uint32_t){NONE32}); }
+
 void finish_rules(struct compile *c)
 {
     struct model_plan *p = &c->out->model;
@@ -180,4 +188,8 @@ void finish_rules(struct compile *c)
     p->own_lines = c->own_lines.row;
     p->n_own_lines = c->own_lines.n;
     p->facts = c->facts.row;
+    p->sometimes = c->events.sometimes.row;
+    p->n_sometimes = c->events.sometimes.n;
+    p->visible = c->events.visible.row;
+    p->n_visible = c->events.visible.n;
 }

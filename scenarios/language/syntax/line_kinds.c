@@ -30,7 +30,7 @@ bool line_is_block(const struct scenario *s, const struct line *line)
 static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
 {
     if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "start") && !token_is(word, "ignore") &&
-        !token_is(word, "test") && !is_gate_word(word))
+        !token_is(word, "test") && !token_is(word, "sometimes") && !is_gate_word(word))
         return false;
     bool declares = false;
     for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++) {
@@ -51,7 +51,7 @@ bool line_is_program(const struct scenario *s, const struct line *line)
     if (line->depth > 0)
         return false;
     const struct token *t = line_start(s, line);
-    if (t->kind != T_WORD || token_is(t, "always"))
+    if (t->kind != T_WORD || token_is(t, "always") || (token_is(t, "sometimes") && !is_new_word_as_name(s, t)))
         return false;
     uint8_t next = t[1].kind;
     return next == T_COLON || next == T_COMMA || next == T_DOT || next == T_DOTS ||

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * visible.c - see visible.h.
+ */
+#include "model/queries/visible.h"
+
+#include "model/program/components.h"
+
+uint32_t visible_bytes(const struct model_plan *p)
+{
+    uint32_t values = p->n_monotonic;
+    for (uint32_t i = 0; i < p->n_visible; i++)
+        values += p->visible[i].n;
+    if (!p->reads_nodes && values == 0)
+        return 0;
+    return (uint32_t)(sizeof(struct visible_state) + values * sizeof(struct var_state));
+}
+
+static void note_change(struct m *m, uint64_t bits)
+{
+    for (uint32_t reader = 0; reader < COPY_READERS; reader++)
+        m->visible->changed[reader] |= bits;
+}
+
+uint64_t visible_take_changes(struct m *m, enum copy_reader reader)
+{
+    if (!m->p->reads_nodes)
+        return 0;
+    const uint64_t changes = m->visible->changed[reader];
+    m->visible->changed[reader] = 0;
+    return changes;
+}
+
+bool visible_is_ready(const struct m *m, uint32_t expr)
+{
+    if (m->p->n_visible == 0 || m->visible->n_published == m->p->n_visible)
+        return true;
+    for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++)
+        if (op->code == EX_VISIBLE && visible_copy(m, op->arg)->version == COPY_MISSING)
+            return false;
+    return true;
+}
+
+bool visible_is_up(const struct m *m, uint16_t process)
+{
+    for (uint32_t i = 0; i < m->p->n_visible; i++)
+        if (m->p->visible[i].process == process && visible_copy(m, i)->version == COPY_BEFORE_CRASH)
+            return false;
+    return sim_process_up(m->s, process);
+}
+
+/* --- never decreases ---------------------------------------------------------------------------- */
+
+/* While the line holds, its last value is the present one. So no digest needs it. */
+bool visible_never_decreases(struct m *m, const struct expr_op *op, struct value *v)
+{
+    struct var_state *last = &m->visible->value[op->arg];
+    if (v->tag != TAG_NONE && (!value_is_number(*v) || (last->tag != TAG_NONE && last->tag != v->tag)))
+        return false;
+    const bool holds = last->tag == TAG_NONE || (v->tag != TAG_NONE && !time_before(m->s, v->v, last->v));
+    if (holds)
+        *last = (struct var_state){.v = v->v, .tag = (uint8_t)v->tag};
+    *v = (struct value){holds, TAG_BOOL};
+    return true;
+}
+
+static bool is_kept_by(const struct model_plan *p, const struct expr_op *op, uint16_t process)
+{
+    uint32_t service;
+    switch (op->code) {
+    case EX_VISIBLE: return op->tag == process;
+    case EX_REPLICA: return process_of_replica(p, op->arg) == process;
+    case EX_REGISTER: service = p->stores[p->registers[op->arg].store].service; break;
+    case EX_MARK: service = p->stores[op->arg].service; break;
+    case EX_CELL: service = p->tables[table_of_cell(p, op->arg)].service; break;
+    case EX_CELL_AT:
+    case EX_SCAN: service = p->tables[op->arg].service; break;
+    case EX_LOCK_TOKEN: service = service_of_resource(&p->roster, op->arg); break;
+    default: return false;
+    }
+    if (op->tag != 0)
+        return process_of_replica(p, op->tag - 1) == process;
+    return service < p->n_services && p->sim->threads[p->services[service].thread].process == process;
+}
+
+void visible_restarted(struct m *m, uint16_t process)
+{
+    const struct model_plan *p = m->p;
+    if (visible_bytes(p) == 0)
+        return;
+    note_change(m, UINT64_MAX);
+    for (const struct expr_op *op = p->exprs; p->n_monotonic > 0 && op < p->exprs + p->n_exprs; op++) {
+        if (op->code != EX_MONOTONIC || op->tag != BETWEEN_RESTARTS)
+            continue;
+        for (const struct expr_op *read = op - op->imm; read < op; read++)
+            if (is_kept_by(p, read, process))
+                m->visible->value[op->arg] = (struct var_state){0};
+    }
+}
+
+void visible_crashed(struct m *m, uint16_t process)
+{
+    for (uint32_t i = 0; i < m->p->n_visible; i++)
+        if (m->p->visible[i].process == process && visible_copy(m, i)->version == COPY_CURRENT)
+            visible_copy(m, i)->version = COPY_BEFORE_CRASH;
+    visible_restarted(m, process); /* a server loses its data at the crash already */
+}
+
+/* --- publishing --------------------------------------------------------------------------------- */
+
+/* Returns whether the copy has changed. */
+static bool copy_variable(const struct visible_plan *v, struct var_state *copy, const struct var_state *var)
+{
+    bool changed = false;
+    for (uint32_t i = 0; i < v->n && (copy[i].tag != TAG_NONE || var[i].tag != TAG_NONE); i++) {
+        const int64_t index = v->is_indexed ? var[i].index : 0;
+        changed |= copy[i].v != var[i].v || copy[i].tag != var[i].tag || copy[i].index != index;
+        copy[i] = (struct var_state){.v = var[i].v, .index = index, .tag = var[i].tag};
+    }
+    return changed;
+}
+
+void visible_publish(struct m *m, uint16_t client)
+{
+    const uint16_t process = client_process(m, client);
+    bool has_restarted = false;
+    for (uint32_t i = 0; i < m->p->n_visible; i++) {
+        const struct visible_plan *v = &m->p->visible[i];
+        if (v->process != process)
+            continue;
+        struct var_state *copy = visible_copy(m, i);
+        const uint32_t state = copy->version;
+        if (copy_variable(v, copy, &m->vars[first_shared(m, client) + v->variable]) || state == COPY_MISSING)
+            note_change(m, visible_bit(i));
+        if (state == COPY_MISSING)
+            m->visible->n_published++;
+        has_restarted |= state == COPY_BEFORE_CRASH;
+        copy->version = COPY_CURRENT;
+        if (m->p->ran != NULL)
+            m->p->ran[ran_visible(m->p, v)] |= copy->tag == TAG_NONE ? RAN_PUBLISHED : RAN_PUBLISHED | RAN_HAD_VALUE;
+    }
+    if (has_restarted)
+        visible_restarted(m, process);
+}
+
+/* No other node learns anything from such a step. A node in C publishes by itself: see model/native/step.c. */
+static bool is_in_private_step(const struct m *m, uint16_t client)
+{
+    const struct instr *k = client_instr(m, client);
+    return m->clients[client].stage != STAGE_ENDED &&
+           (step_is(k, IS_SILENT) || k->op == OP_SAVE || k->op == OP_EXPECT || k->op == OP_NATIVE ||
+            k->op == OP_RESIGN || k->op == OP_LEAD);
+}
+
+static bool some_thread_is_updating(const struct m *m, uint16_t process)
+{
+    for (uint16_t i = 0; i < m->p->n_clients; i++)
+        if (client_process(m, i) == process && principal(m, i) == i && is_in_private_step(m, i))
+            return true;
+    return false;
+}
+
+void visible_before_step(struct m *m, uint16_t client)
+{
+    if (is_in_private_step(m, client) || principal(m, client) != client)
+        return;
+    if (step_is(client_instr(m, client), AFFECTS_PEERS | IS_REQUEST | HAS_SIDE_EFFECT) ||
+        !some_thread_is_updating(m, client_process(m, client)))
+        visible_publish(m, client);
+}
