@@ -452,6 +452,12 @@ static int take_output(struct options *o, const struct option_use *use)
     return STATUS_GOOD;
 }
 
+static int take_run_seed(struct options *o, const struct option_use *use)
+{
+    o->has_seed = true;
+    return looking_take_number("--seed", use->value, 0, INT64_MAX, &o->seed);
+}
+
 static int take_seed(struct options *o, const struct option_use *use)
 {
     return looking_take_number("--seed", use->value, 0, INT64_MAX, &o->look.seed);
@@ -550,6 +556,10 @@ static const struct option_word options_table[] = {
     {"--schedules", 'n', "N", "try at most N schedules per search (default 2000)", ON_GATES, SCHEDULES_ACTION},
     {"--schedules", 'n', "N", "try N schedules per strategy (default 10000)", ON_GROWTH, SCHEDULES_ACTION},
     {"--seeds", 0, "N", "take the median of N searches, 1 to 51 (default 30)", ON_GATES, NUMBER(look.seeds, 1, 51)},
+    {"--seeds", 0, "N", "play a file with random lines with N seeds (default 30)", ON_FUZZ,
+     NUMBER(look.seeds, 0, 1000000)},
+    {"--seed", 0, "N", "choose the random faults, and draw each range of the file",
+     ON_RUN | ON_TELLING | ON_REPORT | ON_SHRINK, .take = take_run_seed},
     {"--time", 't', "DURATION",
      "limit the time per case, shrinking included, such as 90s; the result then depends on the machine",
      ON_FUZZ | ON_EXHAUST, TIME_ACTION},

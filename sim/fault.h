@@ -26,7 +26,7 @@ uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f);
 #define AS(s, what, i) ((s)->as == NULL ? (uint16_t)(i) : (s)->as->what[i])
 
 void trigger_prepare(struct sim *s);
-void trigger_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause);
+void trigger_after(struct sim *s, const struct record *r, uint32_t cause);
 
 /* Queues the plan's dated fault with this rank in time, if there is one. */
 void fault_queue_dated(struct sim *s, uint64_t rank);

@@ -24,6 +24,7 @@
 #include "sim/choice.h"
 #include "sim/fault.h"
 #include "sim/lane.h"
+#include "sim/seeded.h"
 #include "sim/trace.h"
 
 #define REORDER_NS (5 * NS_PER_S) /* a reordered message without a successor comes this late */
@@ -37,6 +38,7 @@ static uint32_t link_slot(uint32_t from, uint32_t to, uint32_t mask)
 
 void net_prepare(struct sim *s)
 {
+    s->asks_links = s->plan->n_links > 0 || s->plan->is_seeded;
     for (uint32_t i = 0; i < s->plan->n_links; i++) {
         const struct link_plan *link = &s->plan->links[i];
         uint32_t slot = link_slot(link->from, link->to, s->links_mask);
@@ -119,6 +121,8 @@ static uint32_t tell(struct sim *s, const struct way *way, const struct message 
     const struct process_plan *processes = s->plan->processes;
     struct value fields[3] = {value_name(processes[way->to].name), value_name(m->what), value_ns(how_long)};
     uint32_t kept = s->cause;
+    if (s->tally != NULL && verb == V_LOSES)
+        s->tally->lost++;
     s->cause = cause;
     uint32_t told = sim_record(s, NONE16, s->plan->net_name, verb, processes[way->from].name, fields,
                                s->plan->verbs[verb].fields, line);
@@ -210,7 +214,10 @@ static void strike_armed(struct sim *s, struct fate *fate)
     for (uint32_t i = 0; i < w->armed_n; i++) {
         struct armed armed = s->armed[i];
         const struct fault_plan *f = &s->plan->faults[armed.fault];
-        if (fault_hits(f, HITS_MESSAGE) && ids_hold(s->plan, f->a, fate->way->from) &&
+        const bool is_of_kind = f->what == 0 || f->what == fate->message->what + 1;
+        if (f->kind == FAULT_SLOW_LINK && is_of_kind && fault_covers_link(s->plan, f, fate->way->from, fate->way->to))
+            fate_delay(s, fate, f);
+        if (fault_hits(f, HITS_MESSAGE) && is_of_kind && ids_hold(s->plan, f->a, fate->way->from) &&
             ids_hold(s->plan, f->b, fate->way->to))
             armed.remaining--;
         if (!time_before(s, 0, armed.remaining)) {
@@ -221,6 +228,24 @@ static void strike_armed(struct sim *s, struct fate *fate)
         }
     }
     w->armed_n = kept;
+}
+
+/* What the file says of a message comes before what the seed draws. */
+COLD static void strike_seeded(struct sim *s, struct fate *fate)
+{
+    const struct link_plan *link = fate->way->link;
+    struct draw d = {.kind = FAULTS, .thread = NONE16, .from = fate->way->from, .to = fate->way->to};
+    const struct fault_plan *loss = seeded_message(s, d.from, d.to, link, &d.length);
+    if (loss != NULL && !fate->lost) {
+        d.kind = FAULT_DROP;
+        fate_lose(fate, loss->line);
+    } else if (d.length > range_delay(s, link) && fate->takes < 0) {
+        d.kind = FAULT_STRETCH_MESSAGE;
+        fate->takes = d.length;
+    }
+    fate->struck |= d.kind != FAULTS;
+    if (s->observer != NULL && s->observer->drawn != NULL)
+        s->observer->drawn(s->observer, d);
 }
 
 /* --- sending ------------------------------------------------------------------------------- */
@@ -360,6 +385,8 @@ static bool send_struck(struct sim *s, const struct message *m, const struct way
     struct fate fate = {.message = m, .way = way, .takes = -1, .reorder = NONE32, .cause = s->cause};
     if (s->world->armed_n > 0)
         strike_armed(s, &fate);
+    if (s->plan->is_seeded)
+        strike_seeded(s, &fate);
     if (s->points)
         choice_message(s, way->from, way->to, m->what, fate_strike, &fate);
     ns usual = link_delay(s, way), at = later(s->world->now, fate.takes < 0 ? usual : fate.takes);
@@ -422,7 +449,10 @@ static ALWAYS_INLINE void send_plainly(struct sim *s, const struct message *m)
         lane_push(s, m, at);
 }
 
-static inline bool may_strike(const struct sim *s) { return s->world->armed_n | s->world->reordered | s->points; }
+static inline bool may_strike(const struct sim *s)
+{
+    return s->world->armed_n | s->world->reordered | s->points | s->plan->is_seeded;
+}
 
 APART static void send_by_way(struct sim *s, const struct message *m)
 {
@@ -448,7 +478,7 @@ void sim_send(struct sim *s, const struct message *m)
 {
     ASSERT(m->from < s->plan->n_threads);
     ASSERT(m->to < s->plan->n_threads);
-    if (RARELY(s->plan->n_links | s->world->armed_n | s->world->reordered))
+    if (RARELY(s->asks_links | s->world->armed_n | s->world->reordered))
         send_by_way(s, m);
     else if (RARELY(s->points))
         send_at_point(s, m);

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * range.c - times that a file leaves open. Each takes the lower end of its range, unless a `stretch` says otherwise.
+ * range.c - times that a file leaves open. Each takes the lower end of its range, unless a seed or `stretch` chooses.
  *
  * A stretch waits among the armed faults. `stretch all` stays there for the rest of the run.
  */
 #include "sim/choice.h"
 #include "sim/net.h"
+#include "sim/seeded.h"
 
 static ns usual_length(const struct sim *s, uint32_t range)
 {
@@ -36,6 +37,18 @@ ns sim_step_length(struct sim *s, uint16_t thread, uint16_t range)
     return sim_stretched(s, thread, range, usual_length(s, range));
 }
 
+COLD static ns draw_length(struct sim *s, uint16_t thread, uint16_t range, ns length, bool is_stretched)
+{
+    const struct range_plan *r = &s->plan->ranges[range];
+    const uint16_t process = s->plan->threads[thread].process;
+    struct draw d = {FAULT_STRETCH_STEP, thread, process, process, seeded_length(s, thread, r)};
+    if (is_stretched || usual_length(s, range) > r->least || d.length == length)
+        d.kind = FAULTS;
+    if (s->observer != NULL && s->observer->drawn != NULL)
+        s->observer->drawn(s->observer, d);
+    return d.kind == FAULTS ? length : d.length;
+}
+
 ns sim_stretched(struct sim *s, uint16_t thread, uint16_t range, ns length)
 {
     struct world *w = s->world;
@@ -49,7 +62,10 @@ ns sim_stretched(struct sim *s, uint16_t thread, uint16_t range, ns length)
         else
             stretch(s, (struct strike){armed.fault, 0}, &length);
     }
+    const bool is_stretched = kept < w->armed_n;
     w->armed_n = kept;
+    if (RARELY(s->plan->is_seeded))
+        length = draw_length(s, thread, range, length, is_stretched);
     if (s->points)
         choice_range(s, thread, range, stretch, &length);
     return length;

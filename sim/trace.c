@@ -136,7 +136,7 @@ APART static uint32_t show(struct sim *s, const struct record *r, const struct v
     if (v->uses & USE_HEARD)
         s->model->recorded(s, r, index);
     if (is_awaited(v, r))
-        trigger_after(s, r->actor, r->verb, r->object, s->cause);
+        trigger_after(s, r, s->cause);
     if (s->points && v->uses & USE_POINT && r->actor != s->plan->net_name &&
         !choice_sifts(s, CHOICE_AFTER, r->verb, r->actor, r->object))
         choice_after(s, r->actor, r->verb, r->object, s->cause);

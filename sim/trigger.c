@@ -16,9 +16,10 @@
 #include "sim/event.h"
 #include "sim/fault.h"
 
-static ns key_of(bool before, name_id actor, uint16_t verb, name_id object)
+static ns key_of(bool before, name_id actor, uint16_t verb, name_id object, uint32_t what)
 {
-    return (ns)((uint64_t)before << 48 | (uint64_t)actor << 32 | (uint64_t)verb << 16 | object);
+    ASSERT(verb < 1 << 12);
+    return (ns)((uint64_t)what << 45 | (uint64_t)before << 44 | (uint64_t)actor << 28 | (uint64_t)verb << 16 | object);
 }
 
 /* A row of trigger_order has what its trigger waits for as its time, and these two as its order. */
@@ -32,12 +33,13 @@ void trigger_prepare(struct sim *s)
         ASSERT(t->ordinal > 0);
         s->triggers[i].remaining = t->ordinal;
         s->awaits_parts = s->awaits_parts || t->parts;
+        s->awaits_kinds |= t->what != 0;
         if (t->before)
             s->verbs_before |= UINT64_C(1) << (t->verb & 63);
         else if (!(s->verbs[t->verb].uses & USE_NOTE))
             s->verbs[t->verb].awaited |= UINT64_C(1) << (t->actor & 63);
         s->world->waiting[t->before != 0]++;
-        s->trigger_order[i] = (struct key){key_of(t->before, t->actor, t->verb, t->object),
+        s->trigger_order[i] = (struct key){key_of(t->before, t->actor, t->verb, t->object, t->what),
                                            (uint64_t)t->ordinal << 32 | i};
     }
     queue_sort(s->trigger_order, s->plan->n_triggers);
@@ -106,13 +108,16 @@ static struct ids *first_in_plan(const struct sim *s, struct ids *fired, uint32_
 }
 
 /* Those that name the object and those that do not strike together, in the order of the plan. */
-static void fire(struct sim *s, bool before, name_id actor, uint16_t verb, name_id object, uint32_t cause)
+static void fire(struct sim *s, bool before, name_id actor, uint16_t verb, name_id object, name_id kind, uint32_t cause)
 {
     const name_id objects[] = {NONE16, object, whole_of(s, actor, verb, object)};
-    struct ids fired[sizeof objects / sizeof *objects];
+    struct ids fired[2 * sizeof objects / sizeof *objects];
     uint32_t n = 0;
-    for (; n < sizeof objects / sizeof *objects && (n == 0 || objects[n] != NONE16); n++)
-        fired[n] = trigger_count(s, key_of(before, actor, verb, objects[n]));
+    for (uint32_t i = 0; i < sizeof objects / sizeof *objects && (i == 0 || objects[i] != NONE16); i++) {
+        fired[n++] = trigger_count(s, key_of(before, actor, verb, objects[i], 0));
+        if (s->awaits_kinds)
+            fired[n++] = trigger_count(s, key_of(before, actor, verb, objects[i], kind + 1U));
+    }
     for (struct ids *next; (next = first_in_plan(s, fired, n)) != NULL;) {
         struct strike strike = {s->plan->triggers[index_of(&s->trigger_order[next->first++])].fault, 0};
         next->n--;
@@ -123,17 +128,17 @@ static void fire(struct sim *s, bool before, name_id actor, uint16_t verb, name_
     }
 }
 
-void trigger_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause)
+void trigger_after(struct sim *s, const struct record *r, uint32_t cause)
 {
     if (s->world->waiting[0] > 0)
-        fire(s, false, actor, verb, object, cause);
+        fire(s, false, r->actor, r->verb, r->object, (name_id)r->field[0], cause);
 }
 
 static void trigger_before(struct sim *s, name_id actor, uint16_t verb, name_id object)
 {
     uint32_t cause = s->cause;
     if (s->world->waiting[1] > 0)
-        fire(s, true, actor, verb, object, cause);
+        fire(s, true, actor, verb, object, s->head.sending, cause);
     s->cause = cause;
 }
 

@@ -63,6 +63,10 @@ static void lay_out_fixed(struct sim *s, struct room *room)
     s->threads = take(room, plan->n_threads, sizeof(struct thread));
     s->conns = take(room, plan->n_conns, sizeof(struct conn));
     s->triggers = take(room, plan->n_triggers, sizeof(struct trigger));
+    if (plan->is_seeded)
+        s->tally = take(room, 1,
+                        sizeof *s->tally +
+                            (plan->n_threads + (size_t)plan->n_processes * plan->n_processes) * sizeof(uint64_t));
     s->head.model_state = take(room, plan->model_bytes, 1);
     s->fixed = (size_t)(room->size - begin);
 }

@@ -99,7 +99,7 @@ static struct probes replay(struct coverage_search *s, const struct check_cell *
 {
     struct probes reached = {0};
     struct cell_run x = design_compile(s->d, faults);
-    if (x.c != NULL && (!faults->own_faults || x.c->sim.n_faults > 0)) {
+    if (x.c != NULL && (!faults->own_faults || plan_has_faults(&x.c->sim))) {
         x.c->model.ran = calloc(ran_bytes(&x.c->model), 1);
         x.r = x.c->model.ran == NULL ? NULL : run_case(x.c, NULL);
         s->no_memory |= x.r == NULL;

@@ -40,6 +40,38 @@ static int by_coming(const void *left, const void *right)
     return (a->fault > b->fault) - (a->fault < b->fault);
 }
 
+struct strike_log {
+    struct sim_observer observer;
+    struct run *run;
+    ns end;                 /* of what can have led to the result */
+    uint32_t *last_of_line; /* 1 + a fault */
+};
+
+static void note_strike(struct sim_observer *self, uint32_t fault)
+{
+    struct strike_log *log = (struct strike_log *)self;
+    if (sim_now(log->run->sim) <= log->end)
+        log->last_of_line[log->run->c->sim.faults[fault].line] = fault + 1;
+}
+
+/* Of a line that repeats or chooses its victim, the last fault that struck before the result stands for all. */
+static void keep_last_strikes(struct explanation *x, uint32_t last_line)
+{
+    const struct sim_plan *plan = &x->c->sim;
+    struct strike_log log = {{note_strike, NULL}, NULL, x->run->end_ns, NULL};
+    if (x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS)
+        log.end = x->what == EXPLAINED_RULE ? x->run->violation[x->index].at : x->run->misses[x->index].at;
+    log.last_of_line = arena_alloc(&x->arena, (last_line + 1) * sizeof *log.last_of_line);
+    log.run = log.last_of_line == NULL ? NULL : run_new_bare(x->c);
+    if (log.run != NULL)
+        sim_observe(log.run->sim, &log.observer);
+    x->arena.failed |= log.run == NULL || !run_play(log.run, NULL);
+    for (uint32_t i = 0; i < plan->n_faults && log.run != NULL; i++)
+        if (fault_is_chosen(x->c, &plan->faults[i]))
+            x->fault[i].came = log.last_of_line[plan->faults[i].line] == i + 1;
+    run_free(log.run);
+}
+
 static void list_faults(struct explaining *e)
 {
     struct explanation *x = e->x;
@@ -52,6 +84,8 @@ static void list_faults(struct explaining *e)
     if (row_of_line == NULL || x->fault == NULL)
         return;
     find_comings(x);
+    if (chooses_faults(x->c))
+        keep_last_strikes(x, last_line);
     qsort(x->fault, plan->n_faults, sizeof *x->fault, by_coming);
     /* A line below a `for` is left out as a whole, so its first fault stands for all. */
     for (uint32_t i = 0; i < plan->n_faults; i++)
@@ -62,7 +96,8 @@ static void list_faults(struct explaining *e)
     /* We go backwards, so that the first record of each line stays. */
     for (const struct record *trace = sim_trace(x->run->sim, &n); n > 0; n--) {
         const struct record *r = &trace[n - 1];
-        if (r->verb < V_RECEIVES && r->line <= last_line && row_of_line[r->line] != 0)
+        if (r->verb < V_RECEIVES && r->line <= last_line && row_of_line[r->line] != 0 &&
+            r->at >= x->fault[row_of_line[r->line] - 1].at)
             x->fault[row_of_line[r->line] - 1].record = n;
     }
 }
@@ -138,7 +173,7 @@ void explain_faults(struct explaining *e)
     if (x->n_faults == 0 || (x->what != EXPLAINED_RULE && x->what != EXPLAINED_ALWAYS))
         return;
     leave_each_out(e);
-    if (x->n_faults > EXPLAIN_FAULTS)
+    if (x->n_faults > EXPLAIN_FAULTS || x->c->sim.is_seeded)
         return;
     const struct fault_fact **all = arena_alloc(&x->arena, x->n_faults * sizeof *all);
     for (uint32_t i = 0; all != NULL && i < x->n_faults; i++)

@@ -327,7 +327,7 @@ static bool shares_line(const struct explanation *x, const struct fault_fact *ro
     for (uint32_t i = 0; i < x->c->sim.n_faults; i++)
         if (i != row->fault && x->c->sim.faults[i].line == row->line)
             return true;
-    return false;
+    return fault_is_chosen(x->c, &x->c->sim.faults[row->fault]);
 }
 
 void explain_windows(struct explaining *e)

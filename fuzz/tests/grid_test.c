@@ -812,13 +812,13 @@ SLOW_TEST("no shortcut overlooks what a line reads of a node")
 {
     static const char *const texts[] = {
         /* It names one of two equal nodes, whose copies differ only long after the fault. */
-        "node a b\na, b:\n  let my.slow = 0\n  let from = monotonic\n  work 1s\n  let slow = 0\n  if monotonic - from "
-        "> 2s: let slow = 1\n"
-        "  wait until 20s\n  let my.slow = slow\nalways: expect b.my.slow = 0\nmay pause a b up to 3s\n",
+        "store db\nnode a b\na, b:\n  let my.bad = 0\n  let bad = 0\n  work 1s\n  read db/x within 1s\n  on timeout: "
+        "let bad = 1\n"
+        "  repeat 5: work 1s\n  let my.bad = bad\nalways: expect b.my.bad = 0\nmay delay up to 2s\n",
         /* The stored data is final long before the variable is. */
-        "store db\nnode a\na:\n  let my.bad = 0\n  read db/x within 1s\n  on timeout:\n"
-        "    wait 5s\n    wait 5s\n    wait 5s\n    let my.bad = 1\nalways: expect a.my.bad = 0\nmay pause db up to "
-        "3s\n",
+        "node a\na:\n  let my.late = 0\n  work 1s\n  let my.late = 1\n  work 1s\n"
+        "node b\nb:\n  let my.late = 0\n  repeat 9: work 10s\n  let my.late = 1\nalways: expect b.my.late = 0 or "
+        "a.my.late = 1\nmay crash a\n",
         /* Only the copy of a crashed node tells two states apart. */
         "node a b\na:\n  let my.x = 1\n  work 1s\n  let my.x = 5\n  work 1s\n  let my.x = 1\n  work 1s\n"
         "b:\n  let my.late = 0\n  repeat 5: work 100s\n  let my.late = 1\n"

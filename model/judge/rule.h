@@ -153,6 +153,7 @@ static inline uint32_t as_who(const struct renaming *as, struct who w)
 
 /* one-leader-per-term and single-primary for nodes that `lead`: leaders.c. The first has their memory. */
 size_t leaders_bytes(const struct roster *p);
+name_id leader_of_forgotten_term(const struct judge *j); /* so one-leader-per-term was not judged; NONE16: none */
 void leaders_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
 extern const struct rule rules_of_leaders;
 

@@ -33,6 +33,7 @@ enum undecided_why {
     WHY_TOO_MUCH,     /* linearizable: it would take too long */
     WHY_NOT_DUE,      /* no-lost-job: its time has not come */
     WHY_NO_WORKER,    /* a deadline: a job waits, and no worker is left */
+    WHY_OLD_TERM,     /* one-leader-per-term: see leader_of_forgotten_term() */
     WHY_NO_PRIMARY    /* no-lost-ack: the current primary lacks a write, but is down or demoted */
 };
 

@@ -542,6 +542,15 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
     return evaluate(m, client, scope, first_op, NULL, out, failure);
 }
 
+void expr_force(const struct expr_op *op, struct value sides[2], bool result)
+{
+    sides[0] = value_int(0);
+    if (op->code == EX_EQ || op->code == EX_NE)
+        sides[1] = value_int(result == (op->code == EX_EQ) ? 0 : 1);
+    else
+        sides[1] = value_int(result == (op->code == EX_LT || op->code == EX_LE) ? 1 : -1);
+}
+
 COLD bool expr_trace(struct m *m, uint32_t first_op, struct expr_tracer *tracer)
 {
     struct value v;

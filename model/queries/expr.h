@@ -16,6 +16,8 @@ struct expr_tracer {
     void (*before)(struct expr_tracer *self, const struct expr_op *op, struct value *stack, uint32_t n,
                    uint32_t counted);
 };
+/* For a tracer: replaces both sides of a comparison, so that it has this result. */
+void expr_force(const struct expr_op *op, struct value sides[2], bool result);
 bool expr_trace(struct m *m, uint32_t first_op, struct expr_tracer *tracer); /* whether a rule's condition is true */
 bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 /* Constant folding. known: a bit for each of 32 variables that has its value in `values`. False: the expression needs

@@ -5,6 +5,7 @@
 #include "model/queries/visible.h"
 
 #include "model/program/components.h"
+#include "model/queries/expr.h"
 
 uint32_t visible_bytes(const struct model_plan *p)
 {
@@ -47,6 +48,50 @@ bool visible_is_up(const struct m *m, uint16_t process)
         if (m->p->visible[i].process == process && visible_copy(m, i)->version == COPY_BEFORE_CRASH)
             return false;
     return sim_process_up(m->s, process);
+}
+
+/* --- nodes that have not yet published ---------------------------------------------------------- */
+
+#define UNKNOWNS_MAX 10
+
+/* Gives each comparison that depends on such a node the result that the next bit of `results` says. */
+struct unknowns {
+    struct expr_tracer tracer;
+    const struct m *m;
+    uint32_t results, n;
+    bool is_unknown[EXPR_STACK + 1]; /* by place in the stack */
+};
+
+static void assume_result(struct expr_tracer *self, const struct expr_op *op, struct value *stack, uint32_t n,
+                          uint32_t counted)
+{
+    struct unknowns *u = (struct unknowns *)self;
+    (void)counted;
+    if (is_operand(op) || op->code == EX_SCAN || op->code == EX_SCAN_COLUMN) {
+        u->is_unknown[n] = op->code == EX_VISIBLE && visible_copy(u->m, op->arg)->version == COPY_MISSING;
+        return;
+    }
+    if (is_unary(op))
+        return;
+    u->is_unknown[n - 2] |= u->is_unknown[n - 1];
+    if (u->is_unknown[n - 2] && op->code >= EX_EQ && op->code <= EX_GE) {
+        expr_force(op, &stack[n - 2], u->n < UNKNOWNS_MAX && u->results >> u->n & 1);
+        u->is_unknown[n - 2] = false;
+        u->n++;
+    }
+}
+
+bool visible_may_hold(struct m *m, uint32_t expr)
+{
+    if (visible_is_ready(m, expr))
+        return false;
+    for (uint32_t results = 0;; results++) {
+        struct unknowns u = {.tracer = {assume_result}, .m = m, .results = results};
+        if (expr_trace(m, expr, &u.tracer) || u.n > UNKNOWNS_MAX)
+            return true;
+        if ((results + 1) >> u.n != 0)
+            return false;
+    }
 }
 
 /* --- never decreases ---------------------------------------------------------------------------- */

@@ -44,5 +44,7 @@ static inline bool visible_is_unchanged(struct node_reads r, uint64_t changes)
     return r.is_all && !(r.bits & changes);
 }
 bool visible_is_ready(const struct m *m, uint32_t expr); /* each node that it reads has published */
+/* For an invariant that is false: whether some values of the nodes that have not yet published would make it true. */
+bool visible_may_hold(struct m *m, uint32_t expr);
 
 #endif

@@ -53,7 +53,7 @@ for head in 'always:' 'rule r "r"
     with store "$head expect db.my.accepted < 5"
     check "a comparison with none is named" 1 run a.fence
     says '`<` with none is always false'
-    with store "$head expect db.my.accepted < 5 and token leader = 77"
+    with store "$head expect db.my.accepted < 5 and db.my.accepted = 77"
     "$fencepost" run a.fence >out 2>err
     says 'db.my.accepted was none'
     says_not 'with none'
@@ -157,6 +157,21 @@ with active 'always: expect not (w1.my.active = 1 and w2.my.active = 1)'
 check "a dead node keeps its values" 1 exhaust --faults 1 a.fence
 with active 'always: expect not w1 is up or w1.my.active != 1 or w2.my.active != 1'
 check "a node is up only with the values of its new start" 0 exhaust --faults 1 a.fence
+
+with active 'node late' 'start late at 1h' 'late: let my.active = 0' 'group all = w1 w2 late' \
+    'always: expect (count all where value.my.active = 1) <= 1'
+check "a node that has not started hides nothing" 1 exhaust --faults 1 a.fence
+with active 'node late' 'start late at 1h' 'late: let my.active = 5' 'always: expect w1.my.active = none or w1.my.active < late.my.active'
+check "and is not blamed" 0 run --strict a.fence
+with active 'for n in w2 w1: always: expect n.my.active never decreases'
+check "check quotes a line below for as it is written" 1 check a.fence
+says 'expect n.my.active never'
+for line in 'a.my.role != "primray"' 'a.my.at < b.my.at' 'a.my.at > 1s'; do
+    printf '%s\n' 'fencepost 2' 'node a b' 'a, b:' '  let my.role = "primary"' '  let my.at = boottime' '  work 1s' \
+        'may pause a up to 1s' "always: expect $line" >a.fence
+    check "a line that holds by a slip is not plainly safe: $line" 0 check a.fence
+    says 'SAFE, if line 8 is meant'
+done
 
 with active 'sometimes: expect w1.my.active = 1 and w2.my.active = 1' 'sometimes: expect w1 restarts'
 check "fuzz counts the runs that get there" 0 fuzz --strict -n 400 -j 1 --json a.fence

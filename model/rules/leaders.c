@@ -16,7 +16,9 @@ struct leaders {
         int64_t term;
         uint32_t node, record; /* record 0: the row is free */
     } led[TERMS_KEPT];
-    uint32_t acted[]; /* by process: its latest act while another node led too; 0: there was none */
+    int64_t forgotten; /* the terms below this one may have left `led` */
+    uint64_t unjudged; /* 1 + the first node that has led in such a term; 0: none has */
+    uint32_t acted[];  /* by process: its latest act while another node led too; 0: there was none */
 };
 
 size_t leaders_bytes(const struct roster *p)
@@ -35,7 +37,8 @@ static const struct inv_grant *other_leader(const struct judge *j, name_id node)
 
 static void check_term(struct judge *j, const struct record *r, uint32_t number, name_id node)
 {
-    struct led_term *led = leaders_of(j)->led;
+    struct leaders *l = leaders_of(j);
+    struct led_term *led = l->led;
     for (uint32_t i = 0; i < TERMS_KEPT && led[i].record != 0; i++) {
         if (!time_same(j->gauging, led[i].term, r->field[TAKES_LEAD_TERM]))
             continue;
@@ -43,9 +46,19 @@ static void check_term(struct judge *j, const struct record *r, uint32_t number,
             violated(j, INV_ONE_LEADER_PER_TERM, r, number, led[i].record, node, j->p->locks[lock_of(j)].name);
         return;
     }
+    if (l->forgotten > 0 && l->unjudged == 0 && time_before(j->gauging, r->field[TAKES_LEAD_TERM], l->forgotten))
+        l->unjudged = 1U + node;
+    if (led[TERMS_KEPT - 1].record != 0 && led[TERMS_KEPT - 1].term >= l->forgotten &&
+        led[TERMS_KEPT - 1].term < INT64_MAX)
+        l->forgotten = led[TERMS_KEPT - 1].term + 1;
     for (uint32_t i = TERMS_KEPT - 1; i > 0; i--)
         led[i] = led[i - 1];
     led[0] = (struct led_term){r->field[TAKES_LEAD_TERM], node, number};
+}
+
+name_id leader_of_forgotten_term(const struct judge *j)
+{
+    return j->p->leadership == 0 || leaders_of(j)->unjudged == 0 ? NONE16 : (name_id)(leaders_of(j)->unjudged - 1);
 }
 
 static void takes_lead(struct judge *j, const struct record *r, uint32_t number)

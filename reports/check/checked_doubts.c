@@ -134,6 +134,11 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_EXCUSED_DEADLINE));
     if (doubt == DOUBT_TOGETHER)
         return PHRASE("the nodes start together");
+    if (doubt == DOUBT_RANDOM)
+        return PHRASE("the random faults of {} do no harm with other seeds either (`fuzz` tries those)",
+                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_RANDOM));
+    if (doubt == DOUBT_OLD_TERM)
+        return PHRASE("no term that is older than the last 32 has two leaders");
     if (doubt == DOUBT_MISREAD)
         return PHRASE("{} is meant as its warning describes it",
                       caveats_subjects(&d->answer->caveats, 1U << CAVEAT_MISREAD));

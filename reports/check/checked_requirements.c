@@ -81,6 +81,15 @@ static struct text line_text(const struct design *d, uint32_t line)
     const name_id effect = effect_of_line(c, line, &times);
     if (effect != NONE16)
         return bound_text(c, effect, times);
+    for (uint32_t i = 0, rounds = 0; i < c->n_expectations; i++) {
+        if (c->expectations[i].line != line || ++rounds < 2)
+            continue;
+        size_t length; /* no single round of a `for` stands for the line */
+        struct text written = {0};
+        const char *source = scenario_line(d->written, line, &length);
+        text_bytes(&written, source + strspn(source, " \t"), length - strspn(source, " \t"));
+        return PHRASE("`{:shown}`", written);
+    }
     for (uint32_t i = 0; i < c->n_expectations; i++)
         if (c->expectations[i].line == line)
             return PHRASE("always, {:shown}", c->expectations[i].written);

@@ -313,6 +313,8 @@ int front_parse(struct loaded *l, const char *path, const struct options *o)
         front_unload(l);
         return status;
     }
+    if (o->has_seed)
+        scenario_set_seed(l->scenario, &o->seed);
     l->file.path = path;
     l->file.source = l->bytes;
     l->file.scenario = l->scenario;
@@ -381,6 +383,7 @@ static void add_gates(struct text *t, const struct options *o, const char *optio
 
 void front_add_options(struct text *t, const struct options *o)
 {
+    SAY(t, "[?--seed {} ]", o->has_seed, o->seed);
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, "--set {:shell} ", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));
     if (o->without_all)

@@ -32,7 +32,7 @@ struct looking {
     uint32_t shard, shards; /* shard from 1; 0: none */
     bool merge, keep_going, enumerate;
     bool as_is, to_input;                /* shrink */
-    uint32_t seeds;                      /* gates: that the median is of */
+    uint32_t seeds;                      /* gates: that the median is of. fuzz: of a file with random lines */
     const char *state;                   /* folder, NULL: none */
     unsigned arms;                       /* bits of enum arm */
     uint64_t find;                       /* bits INV_x; 0: what makes the verdict */
@@ -70,6 +70,8 @@ int front_take_format(struct options *o, const char *command, unsigned of, const
 struct tables;
 
 struct options {
+    bool has_seed;
+    uint64_t seed; /* of the run. That of a search is in `look` */
     const char *program;
     const struct tables *tables; /* the front door's: what there is to be written down */
     bool quiet, verbose, warnings, dry, points, notes, commands, help;

@@ -10,11 +10,12 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
-#define UNJUDGED (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED)
+#define UNJUDGED \
+    (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM)
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
      1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
-     1U << CAVEAT_START_TOGETHER | 1U << CAVEAT_SOMETIMES | UNJUDGED)
+     1U << CAVEAT_START_TOGETHER | 1U << CAVEAT_SOMETIMES | 1U << CAVEAT_RANDOM | UNJUDGED)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -36,6 +37,9 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         for (uint32_t line = 0;
              (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
             caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line});
+    if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
+        caveats_add(arena, all,
+                    (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});
     caveats_add_sometimes(arena, all, &c->model, target->sometimes);
     if (!sp->draws_phases)
         caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
@@ -69,7 +73,7 @@ bool looking_left_unjudged(const struct target *target)
     const bool asks_for_result = target->goal.harm || target->goal.rules & RULES_OF_RESULTS;
     const uint32_t n = caveats_count(&all, asks_for_result ? UNJUDGED | 1U << CAVEAT_NOT_COMPARED : UNJUDGED);
     arena_free(&arena);
-    return n > 0 || memory.failed;
+    return n > 0 || target->seed_stops != 0 || memory.failed;
 }
 
 void looking_add_first_limits(struct text *t, const struct target *target, struct text more)
@@ -83,7 +87,9 @@ void looking_add_first_limits(struct text *t, const struct target *target, struc
     SAY(&limits, "[[?; ]the file ignores {}]", limits.n > 0, caveats_subjects(&all, 1U << CAVEAT_IGNORED_RULE));
     SAY(&limits, "[[?; ]not judged: {}]", limits.n > 0, caveats_text(&all, LIMITS_OF_MODEL));
     SAY(&limits, "[[?; ]{}]", limits.n > 0, more);
-    SAY(t, "[ ({})]", limits);
+    SAY(&limits, "[?[?; ]with some seeds, the run {}]", target->seed_stops != 0, limits.n > 0,
+        stops_text(target->seed_stops));
+    SAY(t, "[? and {:grouped} seed[?s]][ ({})]", target->seeds > 0, target->seeds, target->seeds > 1, limits);
     arena_free(&arena);
 }
 
@@ -166,6 +172,8 @@ void looking_json_limits(struct text *t, const struct target *target)
     struct arena arena = {0};
     const struct caveats all = caveats_of(t, &arena, target);
     JSON_FIELDS(t, "longest_ns", target->sp->bounds.longest);
+    if (target->seeds > 0)
+        JSON_FIELDS(t, "seeds", target->seeds, "seeds_stopped_early", target->seed_stops != 0);
     if (target->sp->ahead != NULL)
         JSON_FIELDS(t, "note", old_leader_note);
     json_open(t, "unchecked_lines", '[');

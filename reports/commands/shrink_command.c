@@ -9,7 +9,11 @@
 #include "fuzz/shrink/input.h"
 #include "fuzz/shrink/ordinary.h"
 #include "reports/cli/finding.h"
+#include "reports/cli/seeds.h"
 #include "reports/text/json.h"
+#include "reports/text/template.h"
+#include "scenarios/language/design/design.h"
+#include "scenarios/runner/encoding.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -18,8 +22,10 @@
 struct shrinking {
     const struct options *o; /* &own */
     struct options own;      /* with the signs that the file's case names */
-    struct loaded l;
+    struct loaded l;         /* borrowed by shrink_case() */
     uint32_t case_index;
+    struct compiled *listed;  /* the case as it is written, if its faults were first reduced as a list */
+    struct scenario *reduced; /* then the file with the rest of them */
     struct target target;
     struct player *player;
     struct schedule schedule;
@@ -35,7 +41,8 @@ static void close_all(struct shrinking *k)
 {
     player_free(k->player);
     target_close(&k->target);
-    front_unload(&k->l);
+    compiled_free(k->listed);
+    scenario_free(k->reduced);
     shards_free(&k->records);
     free(k->bytes);
 }
@@ -138,24 +145,6 @@ static int from_lines(struct shrinking *k, const struct compiled *c, enum strip_
         *breaks = finds_break(k, k->target.wanted | wanted);
     }
     return STATUS_GOOD;
-}
-
-static int from_file(struct shrinking *k)
-{
-    int status = STATUS_GOOD;
-    bool breaks = false;
-    struct compiled *c = front_compile(&k->l, k->case_index, 0, 0, &status);
-    if (c == NULL)
-        return status;
-    for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
-        k->own.look.signs |= c->signs & c->expected[i].rules;
-    status = from_lines(k, c, STRIP_KINDS, &breaks);
-    if (status == STATUS_GOOD && !breaks) /* times matter: those that a person chose stay */
-        status = from_lines(k, c, STRIP_LOOSE, &breaks);
-    if (status == STATUS_GOOD && !breaks)
-        status = complain_whole(k);
-    compiled_free(c);
-    return status;
 }
 
 /* An input of the fuzz target: the scenario that it was made for stands before it. */
@@ -275,10 +264,8 @@ static int put_file(const struct shrinking *k, const struct shrunk *z, const str
     const struct finding_told f = {.target = &k->target, .o = k->o, .player = k->player, .z = z, .so = so};
     bool json = k->o->format == FORMAT_JSON;
     struct text t = front_report(json ? 1 : 2);
-    if (json) {
-        text_char(&t, '{');
-        JSON_FIELDS(&t, "file", k->l.file.path, "case", k->target.name);
-    }
+    if (json)
+        seeds_begin_json(&t, &k->target, k->listed);
     int status = finding_put(&f, &t);
     text_free(&t);
     return status;
@@ -300,6 +287,124 @@ static int put_shrunk(struct shrinking *k)
     looking_progress_end();
     int status = k->o->look.to_input ? put_input(k, &z->schedule) : put_file(k, z, &so);
     free(z);
+    return status;
+}
+
+/* --- the faults of the file ------------------------------------------------------------------------------------- */
+
+static bool fits_schedule(const struct sim_plan *plan)
+{
+    bool fits = plan->n_faults <= SCHEDULE_MAX;
+    for (uint32_t i = 0; i < plan->n_faults; i++)
+        fits &= plan->faults[i].what == 0 && plan->faults[i].kind != FAULT_SLOW_LINK;
+    for (uint32_t i = 0; i < plan->n_triggers; i++)
+        fits &= plan->triggers[i].what == 0 || plan->triggers[i].fault == NONE32;
+    return fits;
+}
+
+/* Makes the rest of a list the schedule. *breaks: that has worked. */
+static int from_reduced(struct shrinking *k, const struct fault_list *list, const char **lines, bool *breaks)
+{
+    static struct diags diags;
+    const bool has_end = list->c.sim.horizon != NS_NEVER;
+    struct text until = PHRASE("[?until {:duration}]", has_end, list->c.sim.horizon);
+    size_t length;
+    lines[list->all.n] = text_c(&until);
+    char *text = design_with_faults(k->l.scenario, list->c.name, lines, has_end ? list->all.n + 1 : list->all.n,
+                                    &length);
+    if (text != NULL)
+        k->reduced = scenario_parse_loosely(text, length, k->l.file.path, k->o->setting, k->o->n_settings,
+                                            file_read_used, &diags);
+    free(text);
+    text_free(&until);
+    struct compiled *c = k->reduced == NULL
+                             ? NULL
+                             : scenario_compile(k->reduced, k->case_index, list->c.without, list->c.put_back, &diags);
+    int status = STATUS_GOOD;
+    if (c != NULL && fits_schedule(&c->sim)) {
+        k->l.file.scenario = k->l.scenario = k->reduced;
+        status = from_lines(k, c, STRIP_KINDS, breaks);
+        *breaks = *breaks && finds_break(k, RULE_BIT(list->failure.rule));
+    }
+    compiled_free(c);
+    return status;
+}
+
+static bool is_out_of_time(void) { return looking_stopped() || finding_is_late(); }
+
+static int put_list(struct shrinking *k, const struct target *whole, struct fault_list *list)
+{
+    const bool reduces = !k->o->look.as_is;
+    bool breaks = false;
+    if (reduces && !list->fails) {
+        k->target.name = whole->name;
+        return complain_whole(k);
+    }
+    struct text said = PHRASE("[?case {:shown}: seed {} breaks {} at {:time}. Shrinking its faults gives:\n]",
+                              reduces && k->listed->sim.is_seeded && k->o->format != FORMAT_JSON, whole->name,
+                              k->listed->sim.seed, judged_rule_name(&list->c, list->failure.rule), list->failure.at);
+    int status = front_put_complaint(&said);
+    text_free(&said);
+    if (reduces && !fault_list_reduce(list, is_out_of_time))
+        return front_no_memory();
+    const char **lines = fault_list_lines(list);
+    if (status == STATUS_GOOD && reduces && lines != NULL && list->all.n <= SCHEDULE_MAX &&
+        list->failure_events < USUAL_EVENTS / 4)
+        status = from_reduced(k, list, lines, &breaks);
+    if (status == STATUS_GOOD && !breaks && k->o->look.to_input) {
+        front_complain("%s: case %s: a fuzzer input cannot express these faults", k->l.file.path, whole->name);
+        return STATUS_WRONG;
+    }
+    if (status != STATUS_GOOD)
+        return status;
+    return breaks ? put_shrunk(k) : seeds_put_list(whole, k->o, list, lines);
+}
+
+static int shrink_list(struct shrinking *k)
+{
+    struct target whole;
+    struct fault_list list = {0};
+    int status = target_open(&whole, &k->l, k->case_index, k->o);
+    if (status == STATUS_GOOD)
+        k->listed = front_compile(&k->l, k->case_index, whole.without, whole.put_back, &status);
+    if (k->listed != NULL) {
+        judge_as_in(k->listed, whole.sp);
+        status = fault_list_record(&list, k->listed, whole.sp, whole.wanted) ? put_list(k, &whole, &list)
+                                                                             : front_no_memory();
+    }
+    arena_free(&list.arena);
+    target_close(&whole);
+    return status;
+}
+
+static int shrink_file(struct shrinking *k)
+{
+    int status = STATUS_GOOD;
+    bool breaks = false;
+    struct compiled *c = front_compile(&k->l, k->case_index, 0, 0, &status);
+    if (c == NULL)
+        return status;
+    for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
+        k->own.look.signs |= c->signs & c->expected[i].rules;
+    if (chooses_faults(c) || !fits_schedule(&c->sim)) {
+        compiled_free(c);
+        return shrink_list(k);
+    }
+    status = from_lines(k, c, STRIP_KINDS, &breaks);
+    if (status == STATUS_GOOD && !breaks) /* times matter: those that a person chose stay */
+        status = from_lines(k, c, STRIP_LOOSE, &breaks);
+    if (status == STATUS_GOOD)
+        status = breaks ? put_shrunk(k) : complain_whole(k);
+    compiled_free(c);
+    return status;
+}
+
+int shrink_case(struct loaded *l, uint32_t case_index, const struct options *o)
+{
+    struct shrinking k = {.o = &k.own, .own = *o, .l = *l, .case_index = case_index};
+    k.own.look.phases = false;
+    const int status = shrink_file(&k);
+    close_all(&k);
     return status;
 }
 
@@ -333,10 +438,11 @@ int command_shrink(const struct options *o)
         status = find_case(k);
     interrupt_listen();
     if (status == STATUS_GOOD)
-        status = o->n_operands == 2 ? from_second(k) : from_file(k);
-    if (status == STATUS_GOOD)
+        status = o->n_operands == 2 ? from_second(k) : shrink_case(&k->l, k->case_index, o);
+    if (status == STATUS_GOOD && o->n_operands == 2)
         status = put_shrunk(k);
     close_all(k);
+    front_unload(&k->l);
     free(k);
     looking_die();
     return status;

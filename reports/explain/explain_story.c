@@ -148,7 +148,10 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
         add_faults(t, x, lost);
         return;
     }
-    text_add(t, any ? "No fault was needed" : "No fault happened");
+    if (x->c->sim.n_lossy > 0 && sim_tally(x->run->sim)->lost > 0)
+        SAY(t, "The network lost {#message|messages} at random", sim_tally(x->run->sim)->lost);
+    else
+        text_add(t, any ? "No fault was needed" : "No fault happened");
     text_add(t, lost == NULL && overlap == NULL ? "" : any ? ": " : ", but ");
     if (lost != NULL)
         add_lost_lease(t, x, lost);

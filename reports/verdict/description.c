@@ -109,6 +109,12 @@ void description_fields(struct text *t, const struct outcome_file *f, const stru
             JSON_ITEMS(t, line);
         text_char(t, ']');
     }
+    const struct sim_tally *tally = sim_tally(r->sim);
+    if (tally != NULL)
+        JSON_FIELDS(t, "seed", r->c->sim.seed, "faults_struck", tally->faults, "messages_sent", tally->sent,
+                    "messages_lost", tally->lost);
+    if (tally != NULL && r->succession.lock != NONE16)
+        JSON_FIELDS(t, "holder_changes", r->succession.changes, "longest_vacancy_ns", r->succession.longest_vacancy);
     if (scenario_asks(f->scenario))
         add_asks(t, r);
     if (r->verdict == VERDICT_ERROR || r->n_unanswered > 0)

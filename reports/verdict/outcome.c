@@ -227,6 +227,8 @@ const char *outcome_open_why(const struct undecided *u)
         [WHY_TOO_MUCH] = "it would take too long to say",
         [WHY_NOT_DUE] = "the job is not due yet",
         [WHY_NO_WORKER] = "a job is waiting, but no worker is left to take it",
+        [WHY_OLD_TERM] =
+            "this node led in a term that is older than the last 32, which are all that the rule remembers",
         [WHY_NO_PRIMARY] = ("the primary lacks an acknowledged write, but it is down or demoted, so a replica that "
                             "has the write may yet take over")};
     ASSERT(u->why < sizeof why / sizeof *why);
@@ -329,13 +331,29 @@ struct text outcome_strict(const struct run *r)
     const enum strict_result result = strict_result(r);
     const uint32_t line = run_unjudged_line(r, 0);
     if (result == STRICTLY_NOT_JUDGED)
-        return PHRASE("[?line {} was never judged|its result was not compared]", line != NONE32, line);
+        return PHRASE("[?line {} was never judged|[?a term was too old to judge|its result was not compared]]",
+                      line != NONE32, line, run_forgot_term(r));
     if (result == STRICTLY_TRUE)
         return (struct text){0};
     if (!r->c->violates || r->mended)
         return PHRASE("it does harm");
     return PHRASE("it breaks {}, which the case does not predict",
                   judged_rule_name(r->c, lowest_bit(r->judgement.harms & strict_rules(r->c))));
+}
+
+static void seeded_text(struct text *t, const struct run *r, int indent)
+{
+    const struct sim_tally *tally = sim_tally(r->sim);
+    const struct succession *x = &r->succession;
+    if (tally == NULL)
+        return;
+    text_repeat(t, ' ', (size_t)indent);
+    SAY(t, "seed {}: {:grouped} fault[?s]; {:grouped} message[?s] sent, {:grouped} lost", r->c->sim.seed, tally->faults,
+        tally->faults != 1, tally->sent, tally->sent != 1, tally->lost);
+    if (x->lock != NONE16)
+        SAY(t, "; {#change|changes} of [?leader|the holder of {:name}], and at most {:time} without one", &r->c->sim,
+            x->changes, is_leadership(&r->model, x->lock), r->model.locks[x->lock].name, x->longest_vacancy);
+    text_char(t, '\n');
 }
 
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again)
@@ -360,6 +378,7 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
                     PHRASE("`--strict` does not pass this case, because {}", outcome_strict(r)));
     misses_text(t, f, r);
     asks_text(t, f, r);
+    seeded_text(t, r, indent);
     if (!r->as_expected)
         SAY(t, "[    again: {}\n]", again);
 }

@@ -94,13 +94,39 @@ static const char *why_unmet(const struct run *r, const struct fault_plan *f)
     return e == end || e->at - f->at > f->duration ? "no message met a link that it closed at {:time}" : NULL;
 }
 
+static bool line_has_event(const struct run *r, uint32_t line)
+{
+    uint32_t n;
+    const struct record *e = sim_trace(r->sim, &n);
+    while (n > 0 && e[n - 1].line != line)
+        n--;
+    return n > 0 || !(r->options & SIM_KEEP_TRACE);
+}
+
+static void note_lines_without_victim(struct reason *out, const struct run *r)
+{
+    const struct sim_plan *plan = &r->c->sim;
+    const uint32_t before = out->n_notes;
+    for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults; f++)
+        if (f->holder_of != 0 && (f == plan->faults || f[-1].line != f->line) && !line_has_event(r, f->line))
+            reason_add_note(out, PHRASE("line {} did nothing, because nobody [?led|held {:name}] when it was due[?, or "
+                                        "sent such a message]",
+                                        plan, f->line, is_leadership(&r->model, f->holder_of - 1),
+                                        resource_name(&r->model, f->holder_of - 1),
+                                        fault_table[f->kind].verb == NONE16 || fault_hits(f, HITS_MESSAGE)));
+    for (uint32_t i = 0; i < r->c->n_random_lines && out->n_notes == before; i++)
+        if (!line_has_event(r, r->c->random_lines[i]))
+            reason_add_note(out, PHRASE("line {} hit nothing with this seed", r->c->random_lines[i]));
+}
+
 /* A fault that waits for an event is left out: if the event never comes, that is an error of its own. */
 static void note_unmet_faults(struct reason *out, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
     uint32_t told = 0;
     for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults && told < FAULTS_TOLD; f++) {
-        const bool is_dated = f->at >= 0 && !kind_has(f->kind, KIND_TIMING) && fault_table[f->kind].may != NULL;
+        const bool is_dated = f->at >= 0 && !fault_is_chosen(r->c, f) && !kind_has(f->kind, KIND_TIMING) &&
+                              fault_table[f->kind].may != NULL;
         const char *why = is_dated ? why_unmet(r, f) : NULL;
         if (why == NULL)
             continue;
@@ -131,5 +157,6 @@ void reason_note_unused(struct reason *out, const struct run *r)
                                     leads_until(&r->model)));
     if (reason_nobody_decided(r))
         reason_add_note(out, PHRASE("no node decided anything, so the rule agreement had nothing to judge"));
+    note_lines_without_victim(out, r);
     note_unmet_faults(out, r);
 }

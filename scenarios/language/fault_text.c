@@ -76,6 +76,15 @@ static void say_number(struct said *s, uint32_t ordinal)
     say(s, text);
 }
 
+static void say_kind(struct said *s, uint32_t what)
+{
+    if (what == 0)
+        return;
+    say(s, " \"");
+    say_name(s, (name_id)(what - 1));
+    say(s, "\"");
+}
+
 static void say_for(struct said *s, ns duration)
 {
     if (duration != NS_NEVER)
@@ -323,6 +332,7 @@ static void say_whom(struct said *s, const struct fault_plan *f)
     case HITS_MESSAGE:
         s->unsayable |= f->both_ways;
         say_link(s, f);
+        say_kind(s, f->what);
         say_number(s, f->ordinal);
         break;
     case HITS_NETWORK: break;
@@ -416,6 +426,7 @@ size_t trigger_text(const struct sim_plan *plan, const struct trigger_plan *t, c
         say(&s, " ");
         say_name(&s, t->object);
     }
+    say_kind(&s, t->what);
     say_number(&s, t->ordinal);
     return s.n;
 }

@@ -143,7 +143,7 @@ static bool is_left_out(const struct writer *g, uint32_t index)
         return false; /* a program, whatever it is called */
     if (token_is(t, "case"))
         return g->s->cases.row[g->case_index].line != index;
-    return token_is(t, "ask") || (token_is(t, "test") && !line_is_program(g->s, line)) ||
+    return token_is(t, "ask") || ((token_is(t, "test") || line_is_seeded(g->s, t)) && !line_is_program(g->s, line)) ||
            (line_expects(t) && !token_is(t, "always") && !is_requirement(g, line)) ||
            (token_is(t, "until") && g->f->until > 0) ||
            (token_is(t, "limit") && g->f->records > 0 && (token_is(t + 1, "events") || token_is(t + 1, "records")));

@@ -27,7 +27,7 @@ static bool says_fault(const struct token *t)
 /* Whether the tokens are meant to: the compiler says what is wrong with the fault. */
 static bool means_fault(const struct token *t)
 {
-    bool begins = token_is(t, "at") || token_is(t, "before") || token_is(t, "after");
+    bool begins = token_is(t, "at") || token_is(t, "before") || token_is(t, "after") || token_is(t, "every");
     for (; begins && t->kind != T_END; t++)
         if (t->kind == T_COLON)
             return t[1].kind == T_WORD && !token_is(&t[1], "expect");

@@ -106,19 +106,15 @@ static struct compiled *compile_case(const struct scenario *s, uint32_t i, struc
     return NULL;
 }
 
-struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                  struct diags *diags)
-{
-    return scenario_compile_both_ways(s, i, without, put_back, 0, diags);
-}
-
-struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                            uint32_t both_ways, struct diags *diags)
+/* how: all of the gates_off but the gates. */
+static struct compiled *compile_turned(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                       struct gates_off how, struct diags *diags)
 {
     ASSERT(i < s->cases.n);
     *diags = (struct diags){0};
     struct gates_off off = gates_turned(s->cases.row[i].off, without, put_back);
-    off.both_ways = both_ways;
+    off.both_ways = how.both_ways;
+    off.unseeded = how.unseeded;
     struct compiled *out = compile_case(s, i, off, NULL, diags);
     if (out != NULL) {
         out->without = without;
@@ -133,6 +129,30 @@ struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i
     explain_revisions(s, diags);
     diag_sort(diags);
     return out;
+}
+
+struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                  struct diags *diags)
+{
+    return compile_turned(s, i, without, put_back, (struct gates_off){0}, diags);
+}
+
+struct compiled *scenario_compile_unseeded(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                           struct diags *diags)
+{
+    return compile_turned(s, i, without, put_back, (struct gates_off){.unseeded = true}, diags);
+}
+
+struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                            uint32_t both_ways, struct diags *diags)
+{
+    return compile_turned(s, i, without, put_back, (struct gates_off){.both_ways = both_ways}, diags);
+}
+
+void scenario_set_seed(struct scenario *s, const uint64_t *seed)
+{
+    for (; s != NULL; s = s->written)
+        s->seed = seed == NULL ? 0 : *seed + 1;
 }
 
 void compiled_free(struct compiled *c)
@@ -162,7 +182,8 @@ static bool are_about_own_faults(const struct scenario *s, const struct diags *d
         if (line == NULL || line->depth > 0 || !line_kept(s, line, 0, s->cases.row[0].off))
             return false;
         const struct token *t = line_start(s, line);
-        if (!(token_is(t, "at") || token_is(t, "before") || token_is(t, "after")) || line_expects(t))
+        if (!(token_is(t, "at") || token_is(t, "before") || token_is(t, "after") || line_is_seeded(s, t)) ||
+            line_expects(t))
             return false;
     }
     return !d->no_memory;
@@ -282,6 +303,7 @@ static struct scenario *scenario_new(const struct scenario *how, struct diags *d
     s->change = NONE32;
     s->lists_unused = how->lists_unused;
     s->checks_protocol = how->checks_protocol;
+    s->seed = how->seed;
     copy_settings(s, how->settings, how->n_settings);
     return s;
 }

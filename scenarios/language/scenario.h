@@ -98,6 +98,10 @@ struct ask {
 
 /* --- a compiled case ---------------------------------------------------------------------- */
 
+#define USUAL_EVENTS 1000000 /* of a run, unless `limit events` says more */
+#define RECORDS_LIMIT_MAX 10000000
+#define FAULTS_MAX 10000u
+
 /* What the file calls the value that an op of an expression reads. Errors quote it. */
 struct value_name {
     uint32_t op;
@@ -118,6 +122,8 @@ enum doubt {
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
     DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */
     DOUBT_UNLINKED, /* a write would be stale if its thread acted for its node's lock. `for none` confirms it */
+    DOUBT_RANDOM,   /* see CAVEAT_RANDOM */
+    DOUBT_OLD_TERM,
     DOUBTS,
     NAMED_DOUBTS = DOUBT_UNJUDGED
 };
@@ -158,6 +164,8 @@ struct compiled {
     /* lines that name what a turned gate took away: they do nothing, or, a step, fail with `refused` */
     uint32_t n_inert;
     const uint32_t *inert;
+    uint32_t n_random_lines; /* see line_is_seeded(); a `seed` line is not among them */
+    const uint32_t *random_lines;
     /* names in the order of their first use in the file: old saved searches number nodes by it (fuzz/saved/saved.c) */
     uint32_t n_used_names;
     const char *const *used_names;
@@ -189,6 +197,9 @@ struct compiled {
     const struct value_name *value_names;
     uint32_t n_value_names;
 };
+
+bool fault_is_chosen(const struct compiled *c, const struct fault_plan *f); /* by the seed, or by `whoever` */
+bool chooses_faults(const struct compiled *c);                              /* it has a seed, or such a fault */
 
 /* What even a brief run must judge: the warnings that the case names, and the one that language 2 makes a failure. */
 static inline rule_set signs_judged(const struct compiled *c)
@@ -227,6 +238,7 @@ struct scenario *scenario_parse_unchecked(const char *text, size_t length, const
                                           const struct setting *settings, uint32_t n_settings, file_reader reader,
                                           struct diags *diags);
 void scenario_free(struct scenario *s);
+void scenario_set_seed(struct scenario *s, const uint64_t *seed); /* for all cases; NULL: they have their own again */
 /* Warnings and notes, in the order of the file. They change no run. */
 const struct diags *scenario_warnings(const struct scenario *s);
 /* Those of a scenario that was edited after it was read. */
@@ -318,6 +330,9 @@ struct lesson_difference lesson_compare(const struct scenario *given, const stru
  * a capacity ...) go to diags. */
 struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
                                   struct diags *diags);
+/* The same for a search, which chooses its own faults and timing: without the seed and the random lines. */
+struct compiled *scenario_compile_unseeded(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                           struct diags *diags);
 /* The same with the lines of both sides of some gates, for a caller that leaves out one side while it plays. */
 struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
                                             uint32_t both_ways, struct diags *diags);

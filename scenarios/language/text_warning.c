@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "scenarios/language/passes.h"
+#include "scenarios/language/programs/programs.h"
 
 enum { PLACE_KEY_BYTES = 40 };
 
@@ -66,11 +67,15 @@ static void collect_texts(const struct scenario *s, struct checks *checks)
     }
 }
 
-static void warn_of_text(struct checks *checks, const struct text_comparison *x)
+static void warn_of_text(const struct scenario *s, struct checks *checks, const struct text_comparison *x)
 {
     const struct interner *possible = x->with_node ? &checks->node_names : &checks->possible_texts;
     if (has_text(possible, x->text))
         return;
+    const struct line *line = source_line(&s->src, x->place.line);
+    for (uint32_t i = 0; line != NULL && line_reads_nodes(line_start(s, line)) && i < s->cases.n; i++)
+        if (line_kept(s, line, i, s->cases.row[i].off)) /* such an invariant may hold for no good reason */
+            diag_note_misread(checks->warnings, i, x->place.line);
     const char *problem = x->with_node ? "no node is named" : "no line sets anything to";
     const char *near = nearest_word(x->text, strlen(x->text), possible->text.row, possible->text.n);
     if (near != NULL)
@@ -87,5 +92,5 @@ void warn_of_texts(const struct scenario *s, struct checks *checks)
         return;
     collect_texts(s, checks);
     for (uint32_t i = 0; i < checks->comparisons.n && !checks->arena->failed; i++)
-        warn_of_text(checks, &checks->comparisons.row[i]);
+        warn_of_text(s, checks, &checks->comparisons.row[i]);
 }

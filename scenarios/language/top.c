@@ -70,11 +70,11 @@ static void top_limit(struct compile *c)
 {
     static const char *const words[LIMITS] = {"events",    "pending", "messages", "records", "labels",
                                               "calls",     "effects", "rows",     "log",     "terms",
-                                              "decisions", "mailbox", "entries"};
+                                              "decisions", "mailbox", "entries",  "journal"};
     /* Pending events have a slot of 20 bits, a call one of 16. */
-    static const uint32_t most[LIMITS] = {COUNT_MAX,     1000000,     1000000,        10000000, 10000000,
-                                          65000,         65000,       ROWS_LIMIT_MAX, LOG_MAX,  TERMS_MAX,
-                                          DECISIONS_MAX, MAILBOX_MAX, ENTRIES_MAX};
+    static const uint32_t most[LIMITS] = {
+        COUNT_MAX,      1000000, 1000000,   RECORDS_LIMIT_MAX, 10000000,    65000,       65000,
+        ROWS_LIMIT_MAX, LOG_MAX, TERMS_MAX, DECISIONS_MAX,     MAILBOX_MAX, ENTRIES_MAX, NATIVE_JOURNAL_MIB_MAX};
     const struct token *name = ++c->t;
     uint32_t k = 0;
     while (k < LIMITS && !take_word(c, words[k]))
@@ -163,6 +163,10 @@ static void net_link(struct compile *c)
 static void top_net(struct compile *c)
 {
     const struct token *at = c->t++;
+    if (line_is_seeded(c->s, at)) {
+        compile_loss(c);
+        return;
+    }
     if (!at_word(c, "delay")) {
         net_link(c);
         return;
@@ -276,15 +280,12 @@ static void take_top(struct compile *c)
                           : "this statement takes no indented lines; continue on the same line after ':'");
         return;
     }
-    if (at_word(c, "every") && c->t[1].kind == T_DURATION && c->t[2].kind == T_COLON && c->t[3].kind == T_WORD &&
-        is_fault_word(c->t[3].text))
-        complain(c, c->t, "a fault does not repeat; write a line 'at TIME:' for each time");
-    else if (at_word(c, "every") || (at_word(c, "always") && token_is(&c->t[1], "within")))
+    if (at_word(c, "always") && token_is(&c->t[1], "within"))
         complain(c, c->t, "this is a line of a rule; indent it below rule NAME \"TEXT\"");
     else if (at_word(c, "expect"))
         complain(c, c->t, "an expectation must follow 'at TIME:', 'at end:', 'after EVENT:', 'within D:' or 'always:'");
     else if (c->t->kind == T_WORD && is_fault_word(c->t->text))
-        complain(c, c->t, "a fault must follow 'at TIME:', 'before EVENT:' or 'after EVENT:'");
+        complain(c, c->t, "a fault must follow 'at TIME:', 'every D:', 'before EVENT:' or 'after EVENT:'");
     else
         dispatch_word(c, top_rows, sizeof top_rows / sizeof *top_rows, "statement");
     statement_end(c);
@@ -298,10 +299,21 @@ static void compile_line(struct compile *c, const struct line *line)
     take_line(c, take_top);
 }
 
+static void compile_lines_at_top(struct compile *c, bool of_whole_run)
+{
+    for (const struct line *line = c->s->src.lines.row; line < LIST_END(&c->s->src.lines) && !c->arena->failed;
+         line++) {
+        if (line->n == 0 || line->depth > 0)
+            continue;
+        const struct token *t = line_start(c->s, line);
+        if ((token_is(t, "until") || token_is(t, "seed")) == of_whole_run && line_seen(c, line))
+            compile_line(c, line);
+    }
+}
+
+/* Random lines need `until` and `seed`, wherever those stand. */
 void compile_top(struct compile *c)
 {
-    const struct line *lines = c->s->src.lines.row;
-    for (uint32_t i = 0; i < c->s->src.lines.n && !c->arena->failed; i++)
-        if (lines[i].n > 0 && lines[i].depth == 0 && line_seen(c, &lines[i]))
-            compile_line(c, &lines[i]);
+    compile_lines_at_top(c, true);
+    compile_lines_at_top(c, false);
 }

@@ -12,6 +12,7 @@ static void take_away_faults(struct compiled *c, const struct result_judge *j, n
         begins[i] = j->is_worker[i] ? NS_NEVER : c->sim.begins != NULL ? c->sim.begins[i] : 0;
     c->sim.begins = begins;
     c->sim.n_faults = c->sim.n_triggers = c->sim.n_backups = 0;
+    c->sim.is_seeded = false;
     c->model.n_own_lines = 0;
     c->sim.model_bytes = model_bytes(&c->model);
 }

@@ -24,6 +24,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_START_TOGETHER] = {"start-together", "other phases (start times) of {what}", DOUBT_TOGETHER},
     [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", DOUBTS},
     [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS},
+    [CAVEAT_RANDOM] = {"random-lines", "the random faults of {what} together with those of the search", DOUBT_RANDOM},
+    [CAVEAT_OLD_TERM] = {"old-term", "{what} for a term that is older than the last 32", DOUBT_OLD_TERM},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
@@ -60,6 +62,8 @@ void caveats_add_case(struct arena *arena, struct caveats *all, const struct com
             caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = doubt_rule_name[i]});
     for (uint32_t i = 0; i < c->n_ignored; i++)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_PLACE, .name = c->ignored[i]});
+    for (uint32_t i = 0; i < c->n_random_lines; i++)
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_RANDOM, .line = c->random_lines[i]});
     if (c->misread_line != 0)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_MISREAD, .line = c->misread_line});
     for (const struct own_line *l = c->model.own_lines; l < c->model.own_lines + c->model.n_own_lines; l++)

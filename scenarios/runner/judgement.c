@@ -154,6 +154,8 @@ static bool judge_result(struct run *r)
     const rule_set certain = (usual_harms() | RULE_BIT(INV_NO_LOCK_FOREVER)) & ~rules_excused_by(WITH_ONLY_RESULT);
     if (r->judge != NULL && r->verdict != VERDICT_ERROR)
         return true;
+    if (r->model.native != NULL && r->model.n_services == 0 && r->model.effects == 0) /* it has no data */
+        return true;
     if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE) || r->judgement.harms & certain & ~ALWAYS_WANTED)
         return judge_deadlock(r);
     r->compared = run_with_result(r->c);
@@ -295,7 +297,7 @@ enum strict_result strict_result(const struct run *r)
         return STRICTLY_TRUE;
     if (j->harms & (r->mended ? UINT64_MAX : strict_rules(r->c)))
         return STRICTLY_FALSE;
-    const bool is_open = j->severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE);
+    const bool is_open = j->severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE) || run_forgot_term(r);
     if ((is_open && r->verdict == VERDICT_HOLDS) || run_unjudged_line(r, 0) != NONE32)
         return STRICTLY_NOT_JUDGED;
     return STRICTLY_TRUE;

@@ -67,8 +67,7 @@ static void excuse_none(struct expr_tracer *self, const struct expr_op *op, stru
     (void)counted;
     if (op->code < EX_LT || op->code > EX_GE || (stack[n - 2].tag != TAG_NONE && stack[n - 1].tag != TAG_NONE))
         return;
-    stack[n - 2] = value_int(0);
-    stack[n - 1] = value_int(op->code == EX_LT || op->code == EX_LE ? 1 : -1);
+    expr_force(op, &stack[n - 2], true);
     if (x->none_op == 0)
         x->none_op = (uint32_t)(op - x->m->p->exprs);
 }

@@ -82,7 +82,8 @@ static void find_nearest(struct idle_line *row, const struct run *r, const struc
         uint32_t like = flags & VERB_AFTER ? likeness(&r->c->sim, t, e) : 0;
         if (like <= row->likeness)
             continue;
-        const struct trigger_plan near = {t->before && flags & VERB_BEFORE, 0, e->verb, e->actor, e->object, 1, NONE32};
+        const struct trigger_plan near = {
+            t->before && flags & VERB_BEFORE, 0, e->verb, e->actor, e->object, 1, NONE32, 0};
         trigger_text(&r->c->sim, &near, row->nearest, sizeof row->nearest);
         row->likeness = like;
     }

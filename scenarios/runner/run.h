@@ -70,6 +70,15 @@ struct run_options {
     bool may_lose_trace;                         /* for run_judged(): see run_case_however_long() */
 };
 
+/* Who has led in a seeded run, or else held its first lock. */
+struct succession {
+    uint16_t lock; /* NONE16: nothing is watched */
+    uint16_t last; /* process */
+    uint32_t changes;
+    ns vacant_since; /* -1: it is held */
+    ns longest_vacancy;
+};
+
 struct run {
     const struct compiled *c;
     struct model_plan model; /* the case's, and what this run need not judge */
@@ -108,6 +117,7 @@ struct run {
     struct evidence evidence[OWN_RULES_MAX]; /* for each rule of the file that broke */
     struct result_verdict result;
     struct judgement judgement;
+    struct succession succession;
     struct run *compared;       /* owned: the same run with its result judged, if run_judged() needed one */
     struct compiled *shortened; /* owned: the case of that run, if it has one of its own */
     uint32_t n_undecided;
@@ -181,6 +191,10 @@ bool run_play_kept(struct run *r, const void *kept, const struct run_options *op
 /* Whether violation i makes the verdict: harm, a broken protocol, or a sign that the case names. */
 bool run_counts(const struct run *r, uint32_t i);
 bool run_has_error(const struct run *r); /* of the scenario. A full capacity is a limit, and no error */
+/* Even a correct election has two leaders of different terms for a while. That is a split-brain only if the run does
+ * harm from then on, or ends with both. */
+bool is_passing_overlap(const struct run *r, const struct violation *v);
+bool run_forgot_term(const struct run *r); /* see WHY_OLD_TERM */
 /* The error or limit at which the run has stopped, as one bit of a set; 0: none. */
 uint64_t run_stop(const struct run *r);
 const char *run_stop_text(uint32_t bit);

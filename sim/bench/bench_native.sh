@@ -53,6 +53,11 @@ elections() {
     row '' Fencepost 'the loop' 'Fencepost, shrunk'
     election 3 ''
     row 'schedules of the correct election' "$(rate ours 100000)" "$(rate loop 100000)"
+    for hours in 1 10; do
+        printf '%s\n' 'net loss 5%' 'every 20s..40s: crash whoever leads for 5s' | cat "$work/s.fence" - |
+            sed "s/^until.*/until ${hours}h/" >"$work/long.fence"
+        row "${hours}h of random faults" "$(cpu "$work/sim" run --case fixed "$work/long.fence" | sed 's/ / ms, status /')"
+    done
     planted 'a voter does not sync' 3 's/fencepost_get("sync-vote", 0)/0/'
     planted 'a candidate does not sync' 3 '/^    fencepost_disk_sync/d'
     planted 'a restart forgets the vote' 3 's/n->saved.term, n->saved.voted/n->saved.term, NOBODY/'

@@ -319,7 +319,7 @@ static inline void toy_trigger(bool before, name_id actor, uint16_t verb, name_i
 {
     struct trigger_plan *t = &toy.triggers[toy.plan.n_triggers];
     toy.plan.n_triggers++;
-    *t = (struct trigger_plan){before, 0, verb, actor, object, ordinal, toy.plan.n_faults - 1};
+    *t = (struct trigger_plan){before, 0, verb, actor, object, ordinal, toy.plan.n_faults - 1, 0};
 }
 
 /* --- running ------------------------------------------------------------------------------- */

@@ -89,6 +89,11 @@ struct fault_plan {
     uint8_t sized;     /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
     uint8_t outage;    /* enum outage */
     uint8_t overtaken; /* delay: see sim_conn_give_up() */
+    uint16_t what;     /* message faults: 1 + the name of the only kind of message that counts; 0: any */
+    /* `whoever holds` is a row of faults, one for each victim. The first has their number, and strikes in the place of
+     * the one whose victim is the holder. The others do nothing when their own turn comes. */
+    uint16_t holder_of; /* 1 + the model's resource; 0: it is no such fault */
+    uint16_t victim, victims;
 };
 
 static inline bool fault_hits(const struct fault_plan *f, enum fault_target target)
@@ -124,6 +129,7 @@ struct trigger_plan {
     name_id object;   /* NONE16: any object (the trigger named none) */
     uint32_t ordinal; /* from 1 */
     uint32_t fault;   /* index into plan->faults, or NONE32 */
+    uint32_t what;    /* 1 + the name of a kind of message; 0: any */
 };
 
 /* Capacities of a run, each at least 1. `limit NAME n` raises one. */
@@ -152,11 +158,15 @@ struct sim_plan {
     const struct trigger_plan *triggers;
     const uint16_t *ids; /* what struct ids points into */
     uint32_t n_ids, n_backups;
-    name_id net_name;             /* the actor "net" */
-    name_id losing_name[LOSINGS]; /* the word after `losing`; NONE16 for a plain crash */
-    uint32_t n_conns;             /* connections (streams), numbered from 0 by the model */
-    uint32_t n_calls;             /* call slots that a message may name */
-    ns sync_ns;                   /* how long `sync` takes */
+    bool is_seeded; /* see sim/seeded.h */
+    uint32_t n_lossy;
+    uint64_t seed;
+    const struct fault_plan *lossy; /* `net loss` lines: `amount` in parts per billion, up to the time `duration` */
+    name_id net_name;               /* the actor "net" */
+    name_id losing_name[LOSINGS];   /* the word after `losing`; NONE16 for a plain crash */
+    uint32_t n_conns;               /* connections (streams), numbered from 0 by the model */
+    uint32_t n_calls;               /* call slots that a message may name */
+    ns sync_ns;                     /* how long `sync` takes */
     ns patience; /* for retries that never repeat a state: how long a run waits for them alone; 0: there are none */
     ns horizon;  /* NS_NEVER: none */
     struct sim_limits limits;
@@ -166,6 +176,8 @@ struct sim_plan {
     uint32_t model_bytes;      /* size of the model's part of the world, a multiple of 8; zeroed at reset */
 };
 
+static inline bool plan_has_faults(const struct sim_plan *plan) { return plan->n_faults > 0 || plan->is_seeded; }
+ns draw_between(uint64_t lot, ns least, ns most);
 bool trigger_takes(const struct sim_plan *plan, const struct trigger_plan *t, name_id object);
 const struct link_plan *plan_link(const struct sim_plan *plan, uint16_t from, uint16_t to); /* of two machines */
 bool ids_hold(const struct sim_plan *plan, struct ids ids, uint16_t id);

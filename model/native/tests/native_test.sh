@@ -27,6 +27,14 @@ echo 'for a in cluster: always: expect a.my.term never decreases' | cat election
 check "an invariant reads what a node shows" 1 fuzz terms.fence --case fixed -o terms-found.fence
 "$fencepost" explain terms-found.fence >out 2>err
 says ': the node showed it at '
+printf '%s\n' 'net loss 5%' 'every 200ms..400ms: crash whoever leads for 50ms' 'at 0s: drop n0 -> n1 "vote"' |
+    cat election.fence - >seeded.fence
+check "random lines hit nodes in C" 0 run --json --case fixed seeded.fence
+says_not '"holder_changes":0'
+digest=$(grep -o '"digest":"[^"]*"' out)
+check "and can be written out" 0 shrink --as-is --case fixed -o plain.fence seeded.fence
+check "with the same digest" 0 run --json plain.fence
+says "$digest"
 check "the fixed election shows nothing" 0 fuzz election.fence --case fixed --find split-brain -n 3000
 says_not 'every line ran'
 says_not 'exhaust'

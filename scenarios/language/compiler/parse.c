@@ -327,9 +327,9 @@ ns take_signed_duration(struct compile *c)
 int64_t take_ppb(struct compile *c)
 {
     int64_t sign = take_sign(c);
-    if (!c->bad && c->t->kind == T_NUMBER && c->t[1].kind == T_PERCENT && c->t->value <= 50)
-        complain(c, c->t, "a rate is in parts per million; write %+dppm", (int)(sign * c->t->value * 10000));
-    const struct token *t = take_literal(c, T_PPM, "a rate, as in +200ppm");
+    const struct token *t = take_literal(c, T_PPM, "a rate, as in +200ppm or +2%");
+    if (t != NULL && t->value > 500000000)
+        complain(c, c->t - 1, "a clock can drift by at most 50%%");
     return t == NULL ? 0 : sign * t->value;
 }
 

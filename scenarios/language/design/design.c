@@ -146,7 +146,8 @@ static bool strikes(const struct scenario *s, const struct line *line)
     const struct token *t = is_statement(s, line) ? behind_for(line_start(s, line)) : NULL;
     if (t == NULL || line_expects(t))
         return false;
-    return (token_is(t, "at") && !token_is(t + 1, "most")) || token_is(t, "before") || token_is(t, "after");
+    return (token_is(t, "at") && !token_is(t + 1, "most")) || token_is(t, "before") || token_is(t, "after") ||
+           line_is_seeded(s, t);
 }
 
 static bool sets_the_end(const char *const *lines, uint32_t n)

@@ -175,6 +175,36 @@ static void check_place(struct compile *c, const struct token *at, uint32_t verb
                  before && flags & VERB_AFTER ? "; use 'after'" : "");
 }
 
+/* A kind that only another case sends is no mistake. Messages to and from services are named as in the trace. */
+uint16_t take_message_kind(struct compile *c, bool of_nodes)
+{
+#define X(id, text) text,
+    static const char *const of_services[] = {COMMON_MESSAGES(X) TRANSACTION_MESSAGES(X) SESSION_MESSAGES(X)
+                                                  REPLICA_MESSAGES(X)};
+#undef X
+    LIST(const char *) kinds = {0};
+    if (c->bad || c->t->kind != T_STRING)
+        return 0;
+    const struct token *kind = c->t++;
+    const struct native_plan *native = c->out->model.native;
+    bool sends = false;
+    for (const struct token *t = c->s->src.tokens.row; t < LIST_END(&c->s->src.tokens); t++) {
+        if (sends && t->kind == T_STRING)
+            *LIST_ADD(c->arena, &kinds) = t->text;
+        sends = token_is(t, "send") || (sends && t->kind != T_STRING && t->kind != T_END);
+    }
+    for (uint32_t i = 0; native != NULL && i < NATIVE_KINDS; i++)
+        if (native->code->kind[i].name != NULL)
+            *LIST_ADD(c->arena, &kinds) = native->code->kind[i].name;
+    for (uint32_t i = 0; !of_nodes && c->services.n > 0 && i < MESSAGE_WORDS; i++)
+        *LIST_ADD(c->arena, &kinds) = of_services[i];
+    for (uint32_t i = 0; i < kinds.n; i++)
+        if (strcmp(kinds.row[i], kind->text) == 0)
+            return (uint16_t)(name_of(c, kind->text) + 1);
+    complain_unknown(c, kind, "kind of message", kinds.row, kinds.n);
+    return 0;
+}
+
 void take_event(struct compile *c, bool before, struct event *out)
 {
     *out = (struct event){.plan = {.before = before, .object = NONE16, .ordinal = 1, .fault = NONE32}};
@@ -192,6 +222,8 @@ void take_event(struct compile *c, bool before, struct event *out)
     check_place(c, at, verb, before);
     if (object_is_next(c, verb))
         out->plan.object = take_object(c, verb);
+    if (verb == V_SENDS || verb == V_RECEIVED)
+        out->plan.what = take_message_kind(c, true);
     if (!c->bad && c->t->kind == T_ORDINAL)
         out->plan.ordinal = (uint32_t)c->t++->value;
     need_symbol(c, T_COLON);

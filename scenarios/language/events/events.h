@@ -69,6 +69,12 @@ void check_ask_times(const struct checks *checks, struct diags *d);
 
 /* rule.c */
 void compile_rule(struct compile *c);
+void read_fault(struct compile *c, ns at, const struct event *event); /* into c->events.fault */
+uint16_t take_message_kind(struct compile *c, bool of_nodes);         /* 1 + its name; 0: no text is next */
+void compile_seed(struct compile *c);
+void compile_loss(struct compile *c); /* behind `net` */
+void compile_every(struct compile *c);
+void finish_random(struct compile *c);
 void compile_sometimes(struct compile *c);
 void compile_requirement(struct compile *c); /* see line_requires() */
 void finish_rules(struct compile *c);

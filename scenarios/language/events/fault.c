@@ -444,15 +444,25 @@ static void take_whom(struct compile *c)
         take_sides(c);
     else if (fault_hits(&c->events.fault, HITS_MESSAGE)) /* one message goes only one way */
         set_ends(&c->events.fault, take_link(c, false));
+    else if (c->events.fault.kind == FAULT_SLOW_LINK)
+        set_ends(&c->events.fault, take_link(c, true));
     else
         take_targets(c, &c->events.fault);
+    if (fault_hits(&c->events.fault, HITS_MESSAGE) || c->events.fault.kind == FAULT_SLOW_LINK)
+        c->events.fault.what = take_message_kind(c, false);
+    else if (c->t->kind == T_STRING && fault_hits(&c->events.fault, HITS_LINKS))
+        complain(c, c->t, "a closed link stops all messages; for one kind, use 'drop', 'delay' or 'slow'");
     note_text(c, from);
 }
 
 static void take_for(struct compile *c)
 {
-    if (c->events.fault.duration == NS_NEVER && take_word(c, "for"))
-        c->events.fault.duration = take_duration(c, 1);
+    if (c->events.fault.duration != NS_NEVER || !take_word(c, "for"))
+        return;
+    const struct token *at = c->t;
+    c->events.fault.duration = take_duration(c, 1);
+    if (c->t == at + 1 && take_symbol(c, T_DOTS))
+        c->events.longest = take_range_most(c, at, c->events.fault.duration);
 }
 
 /* Reads the word at the start of the form, and moves the form past it. */
@@ -514,6 +524,47 @@ static void fault_by_form(struct compile *c)
         ASSERT(row + 1 < fault_table + FAULTS);
     c->events.fault.kind = (uint8_t)(row - fault_table);
     take_form(c, row->form);
+}
+
+static void fault_slow(struct compile *c)
+{
+    const struct token *sign = c->t;
+    while (sign->kind != T_END && sign->kind != T_ARROW && sign->kind != T_MINUS && !token_is(sign, "by"))
+        sign++;
+    c->events.fault.kind = sign->kind == T_ARROW || sign->kind == T_MINUS ? FAULT_SLOW_LINK : FAULT_SLOW;
+    take_form(c, fault_table[FAULT_SLOW].form);
+    if (c->events.fault.kind == FAULT_SLOW_LINK && c->events.fault.duration == NS_NEVER)
+        complain_expected(c, "'for' and a duration; a link that is always slow is 'net A -> B delay D'");
+}
+
+/* A partition, whose other side is all other machines. */
+static void fault_isolate(struct compile *c)
+{
+    const struct token *from = ++c->t;
+    struct side side = {c->ids.n, 1};
+    struct text sides = {0};
+    for (uint32_t i = 0; i < c->machines.n; i++)
+        *LIST_ADD(c->arena, &c->ids) = 0;
+    take_paths(c, SYM_PLACE, "node or service", visit_sides, &side);
+    if (c->bad || c->arena->failed)
+        return;
+    text_add(&sides, tokens_text(c->arena, from, c->t));
+    text_add(&sides, " |");
+    const size_t alone = sides.n;
+    for (uint32_t i = 0; i < c->machines.n; i++) {
+        if (c->ids.row[side.first + i] != 0)
+            continue;
+        c->ids.row[side.first + i] = 2;
+        text_char(&sides, ' ');
+        text_add(&sides, name_text(c, c->machines.row[i].name));
+    }
+    if (sides.n == alone)
+        complain(c, from,
+                 "no machine is left on the other side; to isolate a single one, write 'one of' before the group");
+    c->events.fault.kind = FAULT_PARTITION;
+    c->events.fault.a = (struct ids){side.first, c->machines.n};
+    c->events.fault.text = name_of(c, text_to_arena(&sides, c->arena));
+    take_form(c, "{for}{holding}");
 }
 
 /* --- ranges ---------------------------------------------------------------------------------------------------- */
@@ -597,11 +648,10 @@ static bool comment_looks_like_ordinal(const struct compile *c)
     return digits == 1 || digits == 2;
 }
 
-void compile_fault(struct compile *c, ns at, const struct event *event)
+void read_fault(struct compile *c, ns at, const struct event *event)
 {
     ids_fit(c);
-    if (c->faults.n >= FAULTS_MAX)
-        complain(c, c->t, "a scenario can have at most %u faults", FAULTS_MAX);
+    c->events.longest = 0;
     c->events.fault = (struct fault_plan){.thread = NONE16,
                                           .at = event == NULL ? at : -1,
                                           .duration = NS_NEVER,
@@ -616,11 +666,4 @@ void compile_fault(struct compile *c, ns at, const struct event *event)
     if (fault_hits(&c->events.fault, HITS_MESSAGE) && comment_looks_like_ordinal(c))
         warn_of_misreading(
             c, c->t - 1, "a space after '#' makes a comment, so this hits the first message; for the second, write #2");
-    *LIST_ADD(c->arena, &c->faults) = c->events.fault;
-    if (event == NULL)
-        return;
-    struct trigger_plan plan = event->plan;
-    plan.fault = c->faults.n - 1;
-    *LIST_ADD(c->arena, &c->triggers) = plan;
-    *LIST_ADD(c->arena, &c->events.trigger_lines) = c->line->number;
 }

@@ -485,7 +485,7 @@ static struct expr primary_job(struct compile *c)
 }
 
 /* LOCK, job "NAME" or TABLE/KEY. NONE16: bad, or another case has it. */
-static uint16_t take_resource(struct compile *c)
+uint16_t take_resource(struct compile *c)
 {
     if (job_is_next(c)) {
         c->t++;

@@ -89,8 +89,8 @@ static void take_decreases(struct compile *c, const struct token *from, struct e
         need_word(c, "restarts");
         op.tag = BETWEEN_RESTARTS;
     }
-    if ((value.type != TYPE_INT && value.type != TYPE_NS && value.type != TYPE_ANY) || at_word(c, "and") ||
-        at_word(c, "or"))
+    if ((value.type != TYPE_INT && value.type != TYPE_NS && value.type != TYPE_ANY) || token_is(from, "not") ||
+        at_word(c, "and") || at_word(c, "or"))
         complain(c, from, "'never decreases' needs a number or a duration, and a line of its own");
     if (c->bad || c->arena->failed)
         return;

@@ -32,6 +32,7 @@ struct inference {
     bool grew, warns;
     /* Of the step under way. */
     uint32_t client;
+    uint32_t process; /* for an expectation: the node whose clocks count as its own */
     const struct instr *k;
     uint8_t captures[CAPTURES_MAX];
 };
@@ -119,6 +120,10 @@ static uint8_t of_operand(const struct inference *x, const struct expr_op *op)
         return op[1].code == EX_CONST && op[2].code >= EX_EQ ? TIME_UNKNOWN : TIME_WALL; /* see warn_of_early_time() */
     case EX_VAR:
     case EX_SHARED: return *variable(x, op->arg, op->code == EX_SHARED);
+    case EX_VISIBLE: {
+        const uint8_t kinds = x->shared[op->tag * x->p->n_shared + x->p->visible[op->arg].variable];
+        return op->tag == x->process ? kinds : passed_on(kinds);
+    }
     case EX_COLUMN: return *column(x, op->arg);
     case EX_CAPTURE: return x->captures[op->arg];
     default: return TIME_UNKNOWN;
@@ -310,6 +315,17 @@ static void infer_all(struct inference *x)
     }
 }
 
+static void check_expectation(struct inference x, uint32_t line, uint32_t expr)
+{
+    const struct instr place = {.line = line};
+    x.k = &place;
+    for (uint32_t i = expr; expr != NONE32 && x.p->exprs[i].code != EX_END; i++) {
+        x.process = x.p->exprs[i].tag;
+        if (x.p->exprs[i].code == EX_VISIBLE && of_operand(&x, &x.p->exprs[i]) != 0)
+            (void)kinds_of(&x, expr);
+    }
+}
+
 void warn_of_mixed_times(struct compile *c)
 {
     const struct model_plan *p = &c->out->model;
@@ -330,4 +346,8 @@ void warn_of_mixed_times(struct compile *c)
     } while (x.grew);
     x.warns = true;
     infer_all(&x);
+    for (uint32_t i = 0; i < c->expectations.n; i++)
+        check_expectation(x, c->expectations.row[i].line, c->expectations.row[i].expr);
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        check_expectation(x, p->own_lines[i].line, p->own_lines[i].expr);
 }

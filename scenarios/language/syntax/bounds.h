@@ -33,9 +33,8 @@
 #define NAMES_MAX 60000u             /* of everything that can stand in a trace */
 #define THREADS_MAX 4000u
 #define CONNECTIONS_MAX 60000u
-#define LINKS_MAX 2000u   /* `net A -> B` lines, by pair */
-#define RANGES_MAX 20000u /* one a line */
-#define FAULTS_MAX 10000u
+#define LINKS_MAX 2000u      /* `net A -> B` lines, by pair */
+#define RANGES_MAX 20000u    /* one a line */
 #define ASKS_MAX 64u         /* of one case */
 #define CHOICES_MAX 26u      /* of one question */
 #define COUNT_MAX 1000000000 /* of a plain count: an ordinal, a limit */

@@ -21,6 +21,7 @@ struct gates_off {
     uint32_t any;       /* for at least one service */
     uint32_t all;       /* for every service */
     uint32_t both_ways; /* the lines with [gate] are kept, and those with [-gate] too */
+    bool unseeded;      /* the seed and the random lines are left out */
 };
 static inline struct gates_off gates_turned(struct gates_off off, uint32_t without, uint32_t put_back)
 {

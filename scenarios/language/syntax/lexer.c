@@ -194,6 +194,8 @@ static enum quantity scan_duration(const char *p, size_t n, ns *out)
 static enum quantity scan_ppm(const char *p, size_t n, int64_t *out)
 {
     size_t at = 0, point = 0;
+    if (p[n - 1] == '%' && scan_digits(p, n - 1, &at, &point) && at == n - 1)
+        return scale(p, 0, point, at, 10000000, 1000000000, out);
     if (n < 4 || memcmp(p + n - 3, "ppm", 3) != 0 || !scan_digits(p, n - 3, &at, &point) || at != n - 3)
         return Q_NONE;
     return scale(p, 0, point, at, 1000, 500000000, out);
@@ -213,6 +215,8 @@ static void quantity_complain(struct lexer *l, enum quantity q, enum token_kind 
         complain(l, at, n,
                  kind == T_PPM ? "this rate is too precise; the smallest step is 0.001ppm"
                                : "this duration is too precise; the smallest step is 1ns");
+    else if (kind == T_PPM && l->text[at + n - 1] == '%')
+        complain(l, at, n, "a rate cannot be above 100%%; write a lower one, as in 5%%");
     else if (kind == T_PPM)
         complain(l, at, n, "a clock can drift by at most 500000ppm");
     else if (kind == T_DURATION)
@@ -228,6 +232,9 @@ static void lex_quantity(struct lexer *l, size_t from, size_t name_end)
     while (end + 1 < l->n && l->text[end] == '.' && is_digit(l->text[end - 1]) && is_digit(l->text[end + 1]))
         for (end++; end < l->n && is_name(l->text[end]);)
             end++;
+    if (end < l->n && l->text[end] == '%' && is_digit(l->text[end - 1]) &&
+        (end + 1 == l->n || !is_name(l->text[end + 1])))
+        end++;
     const char *p = l->text + from;
     size_t n = end - from;
     int64_t value = 0;

@@ -2,6 +2,7 @@
  *
  * line_kinds.c - what kind of line this is, as far as its words alone tell.
  */
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/tree.h"
 #include "scenarios/language/syntax/words.h"
 
@@ -26,12 +27,8 @@ bool line_is_block(const struct scenario *s, const struct line *line)
     return line_token(s, line, line->n - 1)->kind == T_COLON;
 }
 
-/* These words came after version 0.1, so a file may have a node or a group of that name. */
-static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
+static bool is_node_or_group(const struct scenario *s, const struct token *word)
 {
-    if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "start") && !token_is(word, "ignore") &&
-        !token_is(word, "test") && !token_is(word, "sometimes") && !is_gate_word(word))
-        return false;
     bool declares = false;
     for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++) {
         if (line->n == 0)
@@ -44,6 +41,41 @@ static bool is_new_word_as_name(const struct scenario *s, const struct token *wo
                 return true;
     }
     return false;
+}
+
+/* These words came after version 0.1, so a file may have a node or a group of that name. */
+static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
+{
+    return (word_among(word->text, "server rule start ignore test sometimes seed every") || is_gate_word(word)) &&
+           is_node_or_group(s, word);
+}
+
+/* Two declared names keep their meaning. Of the two words, only `of` needs a look. */
+bool says_one_of(const struct scenario *s, const struct token *t)
+{
+    if (!token_is(t, "one") || !token_is(t + 1, "of"))
+        return false;
+    for (const struct token *of = s->src.tokens.row + 1; of < LIST_END(&s->src.tokens); of++)
+        if (token_is(of, "of") && of[-1].kind == T_WORD && word_among(of[-1].text, "lock store queue table server at"))
+            return false;
+    return !is_node_or_group(s, t + 1);
+}
+
+bool line_is_seeded(const struct scenario *s, const struct token *t)
+{
+    const bool is_net = token_is(t, "net");
+    const bool is_fault = token_is(t, "at") || token_is(t, "before") || token_is(t, "after");
+    bool says_loss = false;
+    if (token_is(t, "seed") || token_is(t, "every"))
+        return true;
+    for (; t->kind != T_END && (is_net || is_fault); t++) {
+        if (token_is(t, "expect") || (is_net && token_is(t, "delay")))
+            return false;
+        if (is_fault && (says_one_of(s, t) || (token_is(t, "for") && t[1].kind != T_END && t[2].kind == T_DOTS)))
+            return true;
+        says_loss |= token_is(t, "loss");
+    }
+    return is_net && says_loss;
 }
 
 bool line_is_program(const struct scenario *s, const struct line *line)

@@ -72,6 +72,7 @@ struct scenario {
     struct interner expanded_names; /* groups and params that the expansion used */
     bool changes_protocol;          /* it replaces a part of one */
     bool checks_protocol;           /* problems keep their places in the protocol */
+    uint64_t seed;                  /* 1 + that of --seed; 0: there is none */
 };
 
 static inline const struct scenario *unexpanded(const struct scenario *s)
@@ -141,6 +142,9 @@ bool scenario_is_finding(const struct scenario *s);
 
 /* line_kinds.c */
 bool line_is_program(const struct scenario *s, const struct line *line);
+/* Whether a statement is `seed`, or a random line: `net loss`, or a fault with `every`, `one of` or a range. */
+bool line_is_seeded(const struct scenario *s, const struct token *t);
+bool says_one_of(const struct scenario *s, const struct token *t);
 /* Whether it stands at the left margin once `for` is unrolled. */
 bool line_is_top_level(const struct scenario *s, const struct line *line);
 bool line_is_block(const struct scenario *s, const struct line *line);

@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * fault_list.c - see fault_list.h.
+ */
+#include "fuzz/shrink/fault_list.h"
+
+#include <stdlib.h>
+
+#include "fuzz/schedules/split_brain.h"
+#include "scenarios/runner/judgement.h"
+
+#define REDUCE_EVENTS 300000000 /* about half a minute */
+#define LINE_BYTES 4096
+
+void judge_as_in(struct compiled *c, const struct space *sp)
+{
+    c->signs = sp->c.signs;
+    c->n_expectations = sp->c.n_expectations;
+    c->expectations = sp->c.expectations;
+    c->model.tied_rules = sp->c.model.tied_rules;
+    c->model.tied_end = sp->c.model.tied_end;
+    c->n_asks = c->n_choices = 0;
+}
+
+const struct run_finding *wanted_finding(const struct run *r, const struct space *sp, rule_set wanted)
+{
+    const struct run_finding *worst = NULL;
+    for (const struct run_finding *f = r->judgement.finding; f < r->judgement.finding + r->judgement.n; f++) {
+        if (!(wanted >> f->rule & 1) || (sp->only_if_harm >> f->rule & 1 && f->severity != SEVERITY_HARM))
+            continue;
+        if (f->violation == NONE32 ? f->severity != SEVERITY_HARM
+                                   : is_old_leader(sp, f->rule) && is_passing_overlap(r, &r->violation[f->violation]))
+            continue;
+        if (worst == NULL || f->severity > worst->severity)
+            worst = f;
+    }
+    return worst;
+}
+
+/* --- recording ------------------------------------------------------------------------------------------------- */
+
+struct recorder {
+    struct sim_observer observer;
+    struct fault_list *l;
+    struct sim *sim;
+    struct uses {
+        ns at;
+        uint32_t n;
+    } * uses; /* by thread, and then by link: how many draws it has had in the latest instant */
+};
+
+static void note_fault(struct sim_observer *self, uint32_t fault)
+{
+    struct recorder *x = (struct recorder *)self;
+    const struct sim_plan *plan = &x->l->written->sim;
+    struct listed_fault one = {plan->faults[fault], NONE32, sim_now(x->sim)};
+    one.fault.holder_of = 0;
+    for (uint32_t i = 0; one.fault.at < 0 && i < plan->n_triggers; i++)
+        if (plan->triggers[i].fault == fault)
+            one.trigger = i;
+    *LIST_ADD(&x->l->arena, &x->l->all) = one;
+}
+
+/* A dated fault comes before all else of its instant, so its ordinal counts the draws of that instant. */
+static void note_draw(struct sim_observer *self, struct draw d)
+{
+    struct recorder *x = (struct recorder *)self;
+    const struct sim_plan *plan = &x->l->written->sim;
+    const ns now = sim_now(x->sim);
+    struct uses *uses = &x->uses[d.thread != NONE16 ? d.thread : plan->n_threads + d.from * plan->n_processes + d.to];
+    *uses = (struct uses){now, uses->at == now ? uses->n + 1 : 1};
+    const struct fault_plan f = {.kind = d.kind,
+                                 .thread = d.thread,
+                                 .a = {plan->n_ids + d.from, 1},
+                                 .b = {plan->n_ids + d.to, 1},
+                                 .at = now,
+                                 .duration = NS_NEVER,
+                                 .amount = d.length,
+                                 .ordinal = uses->n,
+                                 .text = NONE16};
+    if (d.kind != FAULTS)
+        *LIST_ADD(&x->l->arena, &x->l->all) = (struct listed_fault){f, NONE32, now};
+}
+
+/* The plan of the list has an id for each process, behind those of the case. */
+static void make_plan(struct fault_list *l)
+{
+    struct sim_plan *plan = &l->c.sim;
+    uint16_t *ids = arena_alloc(&l->arena, (plan->n_ids + plan->n_processes) * sizeof *ids);
+    for (uint32_t i = 0; ids != NULL && i < plan->n_ids + plan->n_processes; i++)
+        ids[i] = i < plan->n_ids ? plan->ids[i] : (uint16_t)(i - plan->n_ids);
+    plan->ids = ids;
+    plan->n_ids += plan->n_processes;
+    plan->is_seeded = false;
+    plan->limits.steps += l->all.n;
+    l->faults = arena_alloc(&l->arena, (l->all.n + 1) * sizeof *l->faults);
+    l->triggers = arena_alloc(&l->arena, (plan->n_triggers + 1) * sizeof *l->triggers);
+    plan->faults = l->faults;
+    plan->triggers = l->triggers;
+    l->c.model.sim = plan;
+}
+
+bool fault_list_record(struct fault_list *l, const struct compiled *c, const struct space *sp, rule_set wanted)
+{
+    const size_t counters = c->sim.n_threads + (size_t)c->sim.n_processes * c->sim.n_processes;
+    *l = (struct fault_list){.c = *c, .written = c, .sp = sp};
+    struct run *r = run_new_brief(c);
+    struct recorder x = {
+        {note_fault, note_draw}, l, r == NULL ? NULL : r->sim, arena_alloc(&l->arena, counters * sizeof *x.uses)};
+    if (r != NULL)
+        sim_observe(r->sim, &x.observer);
+    const bool played = r != NULL && x.uses != NULL && run_play(r, NULL);
+    const struct run_finding *failure = played ? wanted_finding(r, sp, wanted) : NULL;
+    l->fails = failure != NULL;
+    if (failure != NULL) {
+        l->failure = *failure;
+        l->failure_events = r->events;
+    }
+    run_free(r);
+    make_plan(l);
+    return played && !l->arena.failed;
+}
+
+/* --- delta debugging ------------------------------------------------------------------------------------------- */
+
+/* The faults that a try leaves out: those of these kinds in a part of the list. */
+struct removal {
+    uint32_t first, end, kinds;
+};
+
+static bool is_removed(const struct fault_list *l, struct removal x, uint32_t i)
+{
+    return i >= x.first && i < x.end && x.kinds >> l->all.row[i].fault.kind & 1;
+}
+
+static struct run *play_without(struct fault_list *l, struct removal x)
+{
+    struct sim_plan *plan = &l->c.sim;
+    plan->n_faults = plan->n_triggers = 0;
+    for (uint32_t i = 0; i < l->all.n; i++) {
+        if (is_removed(l, x, i))
+            continue;
+        if (l->all.row[i].trigger != NONE32) {
+            l->triggers[plan->n_triggers] = l->written->sim.triggers[l->all.row[i].trigger];
+            l->triggers[plan->n_triggers++].fault = plan->n_faults;
+        }
+        l->faults[plan->n_faults++] = l->all.row[i].fault;
+    }
+    struct run *r = run_new_brief(&l->c);
+    if (r != NULL && run_play(r, NULL))
+        return r;
+    run_free(r);
+    l->arena.failed = true;
+    return NULL;
+}
+
+struct run *fault_list_play(struct fault_list *l) { return play_without(l, (struct removal){0}); }
+
+static bool try_without(struct fault_list *l, struct removal x)
+{
+    struct run *r = play_without(l, x);
+    const struct run_finding *f = r == NULL ? NULL : wanted_finding(r, l->sp, RULE_BIT(l->failure.rule));
+    const bool fails = f != NULL && f->severity >= l->failure.severity;
+    if (fails) {
+        uint32_t kept = 0;
+        l->failure = *f;
+        l->failure_events = r->events;
+        for (uint32_t i = 0; i < l->all.n; i++)
+            if (!is_removed(l, x, i))
+                l->all.row[kept++] = l->all.row[i];
+        l->all.n = kept;
+    }
+    l->events += r == NULL ? REDUCE_EVENTS : r->events + l->all.n;
+    run_free(r);
+    return fails;
+}
+
+/* Other faults shift the failure a little, so the run keeps a tenth more than it needs. */
+static void try_earlier_end(struct fault_list *l)
+{
+    const ns horizon = l->c.sim.horizon, lasts_until = l->c.lasts_until;
+    const ns end = (l->failure.at + l->failure.at / 10) / NS_PER_S * NS_PER_S + NS_PER_S;
+    struct removal later = {l->all.n, l->all.n, UINT32_MAX};
+    if (horizon == NS_NEVER || end > horizon - horizon / 10 || is_old_leader(l->sp, l->failure.rule))
+        return;
+    while (later.first > 0 && l->all.row[later.first - 1].at > l->failure.at)
+        later.first--;
+    l->c.sim.horizon = end;
+    l->c.lasts_until = lasts_until > 0 ? end : 0;
+    if (try_without(l, later))
+        return;
+    l->c.sim.horizon = horizon;
+    l->c.lasts_until = lasts_until;
+}
+
+bool fault_list_reduce(struct fault_list *l, bool (*stops)(void))
+{
+    (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING) | 1U << FAULT_DROP});
+    (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING)});
+    for (uint32_t size = l->all.n + 1; !l->is_minimal; size = (size + 1) / 2) {
+        try_earlier_end(l);
+        const uint32_t before = l->all.n;
+        for (uint32_t end = l->all.n; end > 0; end -= size < end ? size : end) {
+            if (l->events >= REDUCE_EVENTS || stops())
+                return !l->arena.failed;
+            (void)try_without(l, (struct removal){end > size ? end - size : 0, end, UINT32_MAX});
+        }
+        l->is_minimal = size == 1 && l->all.n == before;
+        if (size > l->all.n)
+            size = l->all.n + 1;
+    }
+    return !l->arena.failed;
+}
+
+const char **fault_list_lines(struct fault_list *l)
+{
+    const char **lines = arena_alloc(&l->arena, (l->all.n + 1) * sizeof *lines);
+    char line[LINE_BYTES];
+    for (uint32_t i = 0; lines != NULL && i < l->all.n; i++) {
+        const struct listed_fault *f = &l->all.row[i];
+        size_t n = f->trigger == NONE32
+                       ? date_text(f->fault.at, line, sizeof line)
+                       : trigger_text(&l->c.sim, &l->written->sim.triggers[f->trigger], line, sizeof line);
+        n = append_text(line, sizeof line, n, ": ");
+        const size_t rest = n >= sizeof line ? 0 : fault_text(&l->c.sim, &f->fault, line + n, sizeof line - n);
+        if (rest == 0 || n + rest >= sizeof line)
+            return NULL;
+        lines[i] = arena_text(&l->arena, line, n + rest);
+    }
+    return l->arena.failed ? NULL : lines;
+}

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * seeds.c - see seeds.h.
+ */
+#include "reports/cli/seeds.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "model/queries/sometimes.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+static int try_seed(struct target *t, struct compiled *c, struct search_coverage *covered)
+{
+    judge_as_in(c, t->sp);
+    c->model.ran = covered->ran;
+    struct run *r = run_new_brief(c);
+    int status = r != NULL && run_play(r, NULL) ? STATUS_GOOD : front_no_memory();
+    if (status == STATUS_GOOD && r != NULL) {
+        t->seeds++;
+        t->seed_stops |= run_stop(r);
+        covered->runs++;
+        if (query_handed_over(r->sim))
+            covered->handovers++;
+        if (query_first_decider(r->sim) != NONE16)
+            covered->decided++;
+        for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
+            covered->sometimes[lowest_bit(left)]++;
+        if (wanted_finding(r, t->sp, t->wanted) != NULL)
+            status = STATUS_FAILED;
+    }
+    run_free(r);
+    return status;
+}
+
+int seeds_try(struct target *t, const struct options *o, struct search_coverage *covered)
+{
+    const ns begun = looking_now();
+    int status = STATUS_GOOD;
+    while (status == STATUS_GOOD && t->seeds < o->look.seeds && !looking_stopped() &&
+           (o->look.time == 0 || looking_now() - begun < o->look.time / 2)) {
+        /* Another --seed gives other seeds. */
+        const uint64_t seed = (t->sp->c.sim.seed + (o->look.seed - 1) * o->look.seeds + t->seeds) & INT64_MAX;
+        looking_progress("case %s: seed %" PRIu64, t->name, seed);
+        scenario_set_seed(t->l->scenario, &seed);
+        struct compiled *c = front_compile(t->l, t->case_index, t->without, t->put_back, &status);
+        if (c != NULL)
+            status = try_seed(t, c, covered);
+        compiled_free(c);
+    }
+    looking_progress_end();
+    if (status != STATUS_FAILED)
+        scenario_set_seed(t->l->scenario, NULL);
+    return status;
+}
+
+void seeds_begin_json(struct text *json, const struct target *t, const struct compiled *c)
+{
+    JSON_BEGIN(json, "file", t->l->file.path, "case", t->name);
+    if (c != NULL && c->sim.is_seeded)
+        JSON_FIELDS(json, "run_seed", c->sim.seed);
+}
+
+/* "violates A and B", or "holds" */
+static struct text claim_of(const struct run *r)
+{
+    struct text t = {0};
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        SAY(&t, "[?[? and|violates] {}]", run_counts(r, i), t.n > 0, judged_rule_name(r->c, r->violation[i].invariant));
+    return PHRASE("[{}|holds]", t);
+}
+
+static int tell_list(const struct target *t, const struct options *o, const struct fault_list *l,
+                     const char *const *lines, const char *file)
+{
+    const char *rule = l->fails ? judged_rule_name(&l->c, l->failure.rule) : NULL;
+    const bool is_json = o->format == FORMAT_JSON;
+    struct text said = front_report(is_json ? 1 : 2);
+    if (is_json) {
+        seeds_begin_json(&said, t, l->written);
+        json_open(&said, "finding", '{');
+        JSON_FIELDS(&said, "invariant", rule, "scenario", file);
+        json_open(&said, "faults", '[');
+        for (uint32_t i = 0; i < l->all.n; i++)
+            JSON_ITEMS(&said, lines[i]);
+        text_add(&said, "]}");
+        JSON_FIELDS(&said, "severity", severity_name[l->failure.severity]);
+        text_add(&said, "}\n");
+    } else {
+        SAY(&said, "case {:shown}: [{} is broken at {:time}|nothing breaks], with {#line|lines} of faults and timing",
+            t->name, rule, l->failure.at, l->all.n);
+        SAY(&said, "[?. [?Each is needed|Shrinking ended early, so fewer may do]]\n", !o->look.as_is, l->is_minimal);
+    }
+    const int status = is_json ? front_put(&said) : front_put_complaint(&said);
+    text_free(&said);
+    return status;
+}
+
+int seeds_put_list(const struct target *t, const struct options *o, struct fault_list *l, const char *const *lines)
+{
+    const struct sim_plan *plan = &l->written->sim;
+    uint32_t *dropped = arena_alloc(&l->arena, (plan->n_faults + 1) * sizeof *dropped);
+    struct run *r = dropped == NULL ? NULL : fault_list_play(l);
+    if (r == NULL)
+        return front_no_memory();
+    struct text claim = claim_of(r);
+    struct finding f = {.without = t->without,
+                        .put_back = t->put_back,
+                        .claim = text_c(&claim),
+                        .lines = lines,
+                        .n_lines = l->all.n,
+                        .dropped = dropped,
+                        .until = plan->horizon == NS_NEVER ? 0 : l->c.sim.horizon,
+                        .exactly = l->c.lasts_until > 0};
+    if (r->events > USUAL_EVENTS / 2) /* without its seed, the file has the usual limits */
+        f.records = r->events < RECORDS_LIMIT_MAX / 2 ? 2 * (uint32_t)r->events : RECORDS_LIMIT_MAX;
+    run_free(r);
+    for (uint32_t i = 0; i < plan->n_faults; i++)
+        if (i == 0 || plan->faults[i].line != plan->faults[i - 1].line)
+            dropped[f.n_dropped++] = plan->faults[i].line;
+    size_t n = 0;
+    char *file = lines == NULL || l->all.n > FAULTS_MAX
+                     ? NULL
+                     : scenario_print_found(l->written->scenario,
+                                            (uint32_t)scenario_case_find(l->written->scenario, t->name), &f, &n);
+    int status = STATUS_UNDONE;
+    if (file == NULL)
+        front_complain("case %s: no file can hold these %" PRIu32 " faults. Replay them with --seed %" PRIu64
+                       ", or try an earlier `until`",
+                       t->name, l->all.n, plan->seed);
+    else
+        status = tell_list(t, o, l, lines, file);
+    if (file != NULL && (o->format != FORMAT_JSON || o->output != NULL))
+        status = front_worse(status, write_result_file(o, file, n));
+    free(file);
+    text_free(&claim);
+    return status;
+}
