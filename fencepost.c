@@ -1009,6 +1009,8 @@ static int put_version(void)
 int main(int argc, char **argv)
 {
     assert_hook = report_bug;
+    if (native_linked != NULL && argc > 0)
+        program_name = argv[0];
     files_skips_real = front_note_real_file;
     (void)signal(SIGPIPE, SIG_IGN);
 #ifdef SIGXFSZ

@@ -10,9 +10,12 @@
 #include <stdlib.h>
 
 assert_hook_fn assert_hook;
+void (*io_hook)(void);
+const char *program_name = "fencepost";
 
 _Noreturn void assert_failed(const char *expression, const char *file, int line)
 {
+    before_io();
     if (assert_hook != NULL)
         assert_hook(expression, file, line);
     abort();

@@ -60,6 +60,17 @@ typedef void (*assert_hook_fn)(const char *expression, const char *file, int lin
 extern assert_hook_fn assert_hook;
 _Noreturn void assert_failed(const char *expression, const char *file, int line);
 
+/* With nodes in C, a process may go back to a checkpoint (model/native/guard.h). So call this before whatever must not
+ * happen twice, and before any use of the standard streams. */
+extern void (*io_hook)(void);
+static inline void before_io(void)
+{
+    if (io_hook != NULL)
+        io_hook();
+}
+
+extern const char *program_name; /* for suggested commands: a program with a node in C has its own */
+
 #define ASSERT(x) ((x) ? (void)0 : assert_failed(#x, __FILE__, __LINE__))
 
 /* A defensive branch that no input can take: a constant in coverage builds, so that it does

@@ -11,6 +11,7 @@
  *     resume   resumed process   -       -                  nothing: it is only listed
  *     delay    sending process   -       receiving process  likewise
  *     range    the thread        -       -                  a stretch of this step
+ *     failure  the process       point   -                  a fault that makes it fail
  *
  *  1. No index and no clock stands in an address, so taking one deviation away leaves the others
  *     where they were, unless it changes how often their very label occurs.
@@ -32,7 +33,7 @@ static inline uint64_t label_hash(uint64_t kind_hash, uint64_t actor_hash, uint6
 
 uint64_t choice_kind_hash(enum choice_kind kind)
 {
-    static const char *const name[CHOICES] = {"before", "after", "message", "resume", "delay", "range"};
+    static const char *const name[CHOICES] = {"before", "after", "message", "resume", "delay", "range", "failure"};
     ASSERT(kind < CHOICES);
     return hash_text(name[kind]);
 }
@@ -119,8 +120,9 @@ static inline bool is_at_verb(const struct choice_point *d)
 
 COLD static void note_point(struct sim *s, const struct choice_point *d)
 {
-    static const uint8_t options[CHOICES] = {[CHOICE_BEFORE] = 1, [CHOICE_AFTER] = 1, [CHOICE_MESSAGE] = 3,
-                                             [CHOICE_RESUME] = 3, [CHOICE_DELAY] = 2, [CHOICE_RANGE] = 1};
+    static const uint8_t options[CHOICES] = {
+        [CHOICE_BEFORE] = 1, [CHOICE_AFTER] = 1, [CHOICE_MESSAGE] = 3, [CHOICE_RESUME] = 3,
+        [CHOICE_DELAY] = 2,  [CHOICE_RANGE] = 1, [CHOICE_FAILURE] = 1};
     struct value what = {0, TAG_NONE};
     if (is_at_verb(d))
         what = (struct value){d->what, TAG_INT};
@@ -138,6 +140,8 @@ COLD static void note_point(struct sim *s, const struct choice_point *d)
 COLD static void find_near(struct sim *s, const struct choice_point *d, uint64_t key, struct near_label *near)
 {
     uint64_t site = is_at_verb(d) ? s->verbs[d->what].hash : 0;
+    if (d->kind == CHOICE_FAILURE)
+        site = hash_mix(d->what);
     near->hash = label_hash(s->kind_hash[d->kind], name_hash(s, d->actor), site, name_hash(s, d->peer));
     near->label = find_label(s->labeller, near->hash);
     near->key = near->label < s->labels_max ? key : 0;
@@ -146,7 +150,7 @@ COLD static void find_near(struct sim *s, const struct choice_point *d, uint64_t
 /* Passes a point: counts it, which gives it its address, and notes it. False: the run is over. */
 static inline bool pass_point(struct sim *s, struct choice_point *d)
 {
-    uint64_t key = point_key(d->kind, is_at_verb(d) ? d->what : 0, d->actor, d->peer);
+    uint64_t key = point_key(d->kind, is_at_verb(d) || d->kind == CHOICE_FAILURE ? d->what : 0, d->actor, d->peer);
     struct near_label *near = near_label(s, key);
     if (near->key != key)
         find_near(s, d, key, near);
@@ -229,4 +233,29 @@ void choice_range(struct sim *s, uint16_t thread, uint16_t range, choice_strike_
     struct choice_point p = point_of(CHOICE_RANGE, s->plan->threads[thread].alone, NONE16, range);
     p.from = thread;
     pass_faults(s, &p, strike, context);
+}
+
+static void strike_point(struct sim *s, struct strike strike, void *fault)
+{
+    if (fault_hits(&s->plan->faults[strike.fault], HITS_POINT)) /* a stored schedule may name any fault here */
+        *(const struct fault_plan **)fault = &s->plan->faults[strike.fault];
+}
+
+const struct fault_plan *sim_fails(struct sim *s, uint16_t process, uint16_t point)
+{
+    const struct fault_plan *fault = NULL;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < s->world->armed_n; i++) {
+        const struct fault_plan *f = &s->plan->faults[s->armed[i].fault];
+        if (fault_hits(f, HITS_POINT) && f->point == point && ids_hold(s->plan, f->a, process) &&
+            --s->armed[i].remaining == 0)
+            fault = f;
+        else
+            s->armed[kept++] = s->armed[i];
+    }
+    s->world->armed_n = kept;
+    struct choice_point p = way_point(s, CHOICE_FAILURE, process, NONE16, point);
+    if (s->points)
+        pass_faults(s, &p, strike_point, &fault);
+    return fault;
 }

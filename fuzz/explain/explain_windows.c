@@ -283,7 +283,8 @@ static void scan_fault(struct explaining *e, struct fault_fact *row)
         scan(e, row, WINDOW_LENGTH);
     if (fault_table[kind].sizes & SIZE_RATE)
         scan(e, row, WINDOW_RATE);
-    if (kind == FAULT_STRETCH_ALL || kind == FAULT_STRETCH_STEP) /* at another time it would miss its step */
+    if (kind == FAULT_STRETCH_ALL || kind == FAULT_STRETCH_STEP ||
+        fault_table[kind].hits == HITS_POINT) /* at another time it would miss its step */
         return;
     if (row->trigger != NONE32 && kind != FAULT_RESUME_ORDER)
         scan(e, row, WINDOW_MOMENT);

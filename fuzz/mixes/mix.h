@@ -26,7 +26,7 @@
 #define MIX_TIMERS 8
 
 /* Each kind of fault can strike at the points of one class. */
-enum point_class { POINT_OF_STEP, POINT_OF_MESSAGE, POINT_OF_RANGE, POINT_CLASSES };
+enum point_class { POINT_OF_STEP, POINT_OF_MESSAGE, POINT_OF_RANGE, POINT_OF_FAILURE, POINT_CLASSES };
 
 /* Points have the same type if they are before the same verb, after the same verb, or of the same kind of message. */
 #define POINT_TYPES 1024
@@ -81,12 +81,16 @@ static inline enum point_class class_of_point(const struct choice_point *p)
 {
     if (p->kind == CHOICE_MESSAGE)
         return POINT_OF_MESSAGE;
+    if (p->kind == CHOICE_FAILURE)
+        return POINT_OF_FAILURE;
     return p->kind == CHOICE_RANGE ? POINT_OF_RANGE : POINT_OF_STEP;
 }
 static inline enum point_class class_of_kind(uint32_t kind)
 {
     if (fault_table[kind].hits == HITS_MESSAGE)
         return POINT_OF_MESSAGE;
+    if (fault_table[kind].hits == HITS_POINT)
+        return POINT_OF_FAILURE;
     return kind == FAULT_STRETCH_STEP ? POINT_OF_RANGE : POINT_OF_STEP;
 }
 uint32_t type_of_point(const struct choice_point *p);

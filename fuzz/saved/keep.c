@@ -340,6 +340,8 @@ static void say_case(struct text *l, const struct search *s)
 {
     lines_word(l, "key");
     lines_hash(l, s->sp->key);
+    if (plan_program(&s->sp->c.model) != 0)
+        lines_hash(l, plan_program(&s->sp->c.model));
     lines_line(l);
     lines_word(l, "case");
     lines_rest(l, s->sp->c.name);
@@ -500,10 +502,12 @@ static void read_each(struct reading *r, const char *word, uint64_t *row)
     reading_line_over(r);
 }
 
-static enum keep_result check_case(const struct keep *k, struct reading *r, const struct search *s)
+static enum keep_result check_case(struct keep *k, struct reading *r, const struct search *s)
 {
     reading_line(r, "key");
     bool same = reading_hash(r) == s->sp->key || k->corrected;
+    k->rebuilt = (reading_more(r) ? reading_hash(r) : 0) != plan_program(&s->sp->c.model);
+    same |= k->rebuilt;
     reading_line_over(r);
     reading_line(r, "case");
     size_t n;
@@ -667,7 +671,7 @@ static enum keep_result read_state(struct keep *k, const char *bytes, size_t n, 
     if (result != KEEP_OK)
         return result;
     t->read_culprit = k->old_format ? saved_read_numbered_culprit : saved_read_culprit;
-    t->n_offers = k->corrected ? OFFERS_MAX : t->s->sp->n_offers;
+    t->n_offers = k->corrected || k->rebuilt ? OFFERS_MAX : t->s->sp->n_offers;
     t->lacks_mixes = k->lacks_mixes;
     read_counts(&r, t);
     read_reach(&r, t);
@@ -745,11 +749,14 @@ enum keep_result keep_load(struct keep *k, struct search *s, struct discovery **
     *found = t.found;
     *n_found = t.n_found;
     t.found = NULL;
-    if (k->corrected || k->old_judge)
+    for (uint32_t i = 0; k->rebuilt && i < t.n_entries && result == KEEP_OK; i++)
+        if (!search_adopt(s, &t.entries[i]))
+            result = KEEP_NO_MEMORY;
+    if (k->corrected || k->old_judge || k->rebuilt)
         kept_free(&t);
     else
         put_state(s, &t);
-    return KEEP_OK;
+    return result;
 }
 
 /* --- findings ----------------------------------------------------------------------------------------------- */
@@ -810,6 +817,7 @@ enum keep_result keep_has_finding(struct keep *k, const struct search *s, const 
 
 enum keep_result keep_set_aside(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i)
 {
+    before_io();
     if (!set_finding_path(k, s, found, i))
         return KEEP_NO_MEMORY;
     size_t size = strlen(k->path) + sizeof ".old";

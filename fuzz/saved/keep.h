@@ -71,6 +71,7 @@ struct keep {
     bool lacks_mixes;         /* it was saved before searches had narrow mixes */
     bool old_key;             /* likewise: it names its scenario by an earlier key */
     bool corrected;           /* likewise: a protocol of its scenario was corrected since it was written */
+    bool rebuilt; /* likewise: its nodes in C had other code. Its inputs are played again, and nothing is counted */
 };
 
 /* The command line adds settings, gates taken away and put back, and signs (as space_new() takes them). False: no

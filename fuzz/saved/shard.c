@@ -27,6 +27,7 @@ const char *shard_result_text(enum shard_result result)
     case SHARD_OTHER_VERSION: return "another version wrote this shard";
     case SHARD_OTHER_SCENARIO: return "this shard has another scenario or other settings";
     case SHARD_OTHER_MENU: return "this shard has other possible faults";
+    case SHARD_OTHER_PROGRAM: return "another build of the program wrote this shard. Run all shards with one build";
     case SHARD_OTHER_INVARIANTS: return "this shard checks other rules";
     case SHARD_OTHER_JUDGE: return "some of these shards are of a version that did not judge results. Run those again";
     case SHARD_OTHER_SEED: return "this shard has another --seed";
@@ -197,6 +198,7 @@ enum shard_result shard_begin(struct shard *r, const struct search *s, const cha
                         .scenario = scenario.text,
                         .meaning = scenario.meaning,
                         .key = s->sp->key,
+                        .program = plan_program(&s->sp->c.model),
                         .wanted = saved_rules_key(s->o.wanted & ~s->sp->unkeyed),
                         .seed = s->o.seed,
                         .samples = samples,
@@ -338,6 +340,8 @@ static enum shard_result fit(const struct shard *a, const struct shard *b)
         return SHARD_OTHER_SAMPLES;
     if (strcmp(a->case_name, b->case_name) != 0)
         return SHARD_OK;
+    if (a->program != b->program)
+        return SHARD_OTHER_PROGRAM;
     if (a->key != b->key)
         return SHARD_OTHER_MENU;
     return a->wanted == b->wanted ? SHARD_OK : SHARD_OTHER_INVARIANTS;
@@ -371,6 +375,7 @@ static bool unite(const struct shard *a, const struct shard *b, struct shard *ou
                           .scenario = a->scenario < b->scenario ? a->scenario : b->scenario,
                           .meaning = a->meaning != 0 ? a->meaning : b->meaning,
                           .key = a->key,
+                          .program = a->program,
                           .wanted = a->wanted,
                           .seed = a->seed,
                           .samples = a->samples,

@@ -16,6 +16,7 @@
  *     case NAME
  *     scenario HASH            the key `text` of keep.h; of merged records, the smallest
  *     meaning HASH             the key `meaning`; version 1 has no such line
+ *     program HASH             only with nodes in C: of their code
  *     key HASH                 the menu's, space.h
  *     wanted HASH              the violations that are looked for, saved_rules_key()
  *     seed NUMBER
@@ -61,7 +62,7 @@ struct shard_finding {
 
 struct shard {
     char *title, *case_name; /* as in the text; owned */
-    uint64_t version, scenario, meaning, key, wanted, seed, samples;
+    uint64_t version, scenario, meaning, program, key, wanted, seed, samples;
     struct shard_set played, endless;
     uint8_t reached[ABSTRACT_SLOTS / 8]; /* abstract states, state 0 in the lowest bit of the first byte */
     uint32_t n_findings, findings_max;
@@ -86,6 +87,7 @@ enum shard_result {
     SHARD_OTHER_MENU,       /* another menu of faults: another case of this name */
     SHARD_OTHER_INVARIANTS, /* other violations were looked for */
     SHARD_OTHER_JUDGE,
+    SHARD_OTHER_PROGRAM,
     SHARD_OTHER_SEED,
     SHARD_OTHER_SAMPLES /* another N */
 };

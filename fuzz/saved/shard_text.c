@@ -85,6 +85,8 @@ void shards_print(const struct shards *f, struct text *out)
         say_hash(out, "scenario", r->scenario);
         if (r->meaning != 0)
             say_hash(out, "meaning", r->meaning);
+        if (r->program != 0)
+            say_hash(out, "program", r->program);
         say_hash(out, "key", r->key);
         say_hash(out, "wanted", r->wanted);
         say_u64(out, "seed", r->seed);
@@ -221,6 +223,8 @@ static void load_record(struct loading *l, struct shard *r)
     r->scenario = load_hash(l, "scenario");
     if (reading_next_is(&l->r, "meaning"))
         r->meaning = load_hash(l, "meaning");
+    if (reading_next_is(&l->r, "program"))
+        r->program = load_hash(l, "program");
     r->key = load_hash(l, "key");
     r->wanted = load_hash(l, "wanted");
     r->seed = load_u64(l, "seed");

@@ -82,7 +82,7 @@ static void menu_cut_ways(struct build *b, uint16_t from, uint16_t to, bool hold
 void menu_cut(struct build *b)
 {
     uint16_t n = (uint16_t)b->c->sim.n_processes;
-    for (uint16_t from = 0; from < n; from++)
+    for (uint16_t from = 0; from < n && !(b->sp->lacks_cuts && b->may == NULL); from++)
         for (uint16_t to = 0; to < n && !menu_failed(b); to++) {
             if (!(menu_is_client(b, from) && they_talk(b, from, to)) && !copy_each_other(b, from, to))
                 continue;

@@ -220,7 +220,8 @@ static inline uint32_t player_open_points(const struct player *p)
     return p->passed_in_time > 0 ? p->passed_in_time : p->n_passed;
 }
 
-extern const uint32_t draws_nowhere; /* for draws.from */
+extern const uint32_t draws_nowhere;          /* for draws.from */
+extern const struct player *player_under_way; /* NULL: none is in the middle of a run */
 
 /* Plays the first events of a schedule, and returns a copy of the run there: see run_keep(). `made` and `n_passed` say
  * what happened until then. NULL: the run ends before, or there is no memory. */

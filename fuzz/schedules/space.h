@@ -103,6 +103,7 @@ struct space {
     uint64_t stops;   /* why its runs so far gave no verdict: see run_stop() */
     enum settling settling;
     bool draws_phases;        /* its samples do */
+    bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
     rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */
     bool loops_change;        /* as in struct result_scope */
     struct run *ahead;        /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */

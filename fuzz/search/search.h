@@ -122,6 +122,8 @@ struct search {
 /* Plays the calm run. NULL: no memory. The space outlives it. */
 struct search *search_new(struct space *sp, const struct search_options *o);
 void search_free(struct search *s);
+/* Plays an input of another search, and keeps it if it reaches new states. It may set `found`. False: no memory. */
+bool search_adopt(struct search *s, const struct entry *e);
 
 /* The calm run itself breaks what is looked for: nothing needs to be searched. In *out. */
 bool search_calm_breaks(struct search *s, struct culprit *out);

@@ -149,7 +149,7 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
 {
     if (file->kind != offer->kind || file->losing != offer->losing || file->overtaken != offer->overtaken)
         return false;
-    if (fault_hits(file, HITS_MESSAGE))
+    if (fault_hits(file, HITS_MESSAGE) || fault_hits(file, HITS_POINT))
         return true; /* where it stands says which */
     if (file->kind == FAULT_STRETCH_ALL)
         return file->all == offer->all &&
@@ -239,6 +239,8 @@ static bool is_counted(const struct sim_plan *plan, const struct fault_plan *f, 
 {
     if (fault_hits(f, HITS_EFFECT))
         return precedes_effect(plan, f->a, p);
+    if (fault_hits(f, HITS_POINT))
+        return p->kind == CHOICE_FAILURE && p->what == f->point && ids_hold(plan, f->a, p->from);
     if (f->kind == FAULT_STRETCH_STEP)
         return p->kind == CHOICE_RANGE && p->from == f->thread;
     return p->kind == CHOICE_MESSAGE && ids_hold(plan, f->a, p->from) && ids_hold(plan, f->b, p->to);
@@ -411,7 +413,8 @@ static void convert_dated(const struct pair *k, const struct fault_plan *f, stru
 static void convert_line(const struct pair *k, const struct watch *w, const struct fault_plan *f,
                          const struct trigger_plan *t, struct converted *out)
 {
-    bool counts = fault_hits(f, HITS_MESSAGE) || fault_hits(f, HITS_EFFECT) || f->kind == FAULT_STRETCH_STEP;
+    bool counts = fault_hits(f, HITS_MESSAGE) || fault_hits(f, HITS_EFFECT) || fault_hits(f, HITS_POINT) ||
+                  f->kind == FAULT_STRETCH_STEP;
     const struct passed *q = t == NULL ? NULL : trigger_point(w, t);
     if (counts && (t == NULL || q != NULL))
         q = counted_point(w, k->file, f, q);

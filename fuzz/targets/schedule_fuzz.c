@@ -316,6 +316,7 @@ static void replay(const char *path)
         n++;
     }
     fclose(f);
+    before_io();
     printf("replayed %llu schedules, %llu events, %llu findings\n", n, (unsigned long long)p->steps_played, found);
     player_free(p);
 }
@@ -395,6 +396,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
     (void)argv;
     set_up();
     do_instead();
+    before_io(); /* libFuzzer sets its signal handlers only where there are none */
     return 0;
 }
 

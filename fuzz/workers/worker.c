@@ -13,6 +13,7 @@
 /* The end that is not ours is closed at once: those forked later must not keep it open. */
 bool worker_fork(struct worker *out)
 {
+    before_io();
     int ends[2];
     if (pipe(ends) != 0)
         return false;
@@ -30,6 +31,7 @@ bool worker_fork(struct worker *out)
 
 bool worker_tell(const struct worker *w, const void *from, size_t n)
 {
+    before_io();
     const char *at = from;
     while (n > 0) {
         ssize_t put = write(w->fd, at, n);
@@ -46,6 +48,7 @@ bool worker_tell(const struct worker *w, const void *from, size_t n)
 /* Without memory it is heard all the same, or it would never come to its end. */
 bool worker_hear(const struct worker *w, struct text *told)
 {
+    before_io();
     unsigned char buffer[16384];
     ssize_t got = read(w->fd, buffer, sizeof buffer);
     if (got < 0 && errno == EINTR)
@@ -59,6 +62,7 @@ bool worker_hear(const struct worker *w, struct text *told)
 
 int worker_end(const struct worker *w)
 {
+    before_io();
     int status = 0;
     (void)close(w->fd);
     while (waitpid(w->pid, &status, 0) < 0 && errno == EINTR) {

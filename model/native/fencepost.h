@@ -7,10 +7,24 @@
  *
  * You define fencepost_setup(). The library supplies main(), with the commands of `fencepost`.
  *
- *  1. All nodes share one process. Keep the state of a node behind the pointer that `start` returns.
- *  2. Use no real clock, file, socket, thread or random number, and print with fencepost_log().
+ *  1. All nodes share one process. Keep the state of a node behind the pointer that `start` returns. A global
+ *     or static variable outlives a simulated crash, so it can hide a bug, and nothing may notice that.
+ *  2. Use no real clock, file, socket, thread or random number. printf() goes to standard error, and
+ *     fencepost_log() into the trace.
  *  3. A callback takes no time. What it asks for happens afterwards, in the order of its calls, and a fault can come
- *     between any two of them.
+ *     between any two of them. So its clocks stand still, also after fencepost_disk_sync(). To see how long a sync
+ *     took, use fencepost_disk_sync_async(), and read the clock in `synced`.
+ *
+ * Limits, beside those at each call, and the scenario's line that raises them:
+ *
+ *     64 nodes
+ *     100,000 calls in one callback, and 100,000 callbacks of one node while no time passes; more are a finding
+ *     1 s of CPU in one callback, or 2 s of waiting; more are a finding. Set FENCEPOST_CALLBACK_SECONDS
+ *     128 messages that wait for a node; more are lost, and the trace says so        limit mailbox N
+ *     64 MiB of calls, messages and writes in one run; the run then stops            limit journal N
+ *     1,000,000 events in one run; it then stops. A search stops long runs earlier   limit events N
+ *     512 decided indexes; the run then stops                                        limit decisions N
+ *     32 remembered terms; a leader in an older one is reported as not judged
  *
  * Times are nanoseconds. Nodes count from 0. Bytes that you pass are copied. Bytes that you get are aligned for any
  * type, and valid until the callback returns. Later versions only add functions, and members at the end of the struct.
@@ -26,14 +40,14 @@
 extern "C" {
 #endif
 
-#define FENCEPOST_API_VERSION 1
+#define FENCEPOST_API_VERSION 2
 #define FENCEPOST_MS INT64_C(1000000)
 
 /* --- setup ------------------------------------------------------------------------------------------- */
 
 /* The library owns this struct, and fills it with zeros. Only `start` and `stop` are always needed. */
 struct fencepost_node {
-    /* At first, and after each crash. `disk` has what was synced. Returns the state of the node. */
+    /* At first, and after each crash. `disk` has what survived, or is NULL. Returns the state of the node. */
     void *(*start)(int me, int nodes, const void *disk, size_t size);
     /* Frees the state, at a crash and at the end of a run. Here the calls below have no effect. */
     void (*stop)(void *state);
@@ -48,14 +62,14 @@ struct fencepost_node {
 /* You define this. It is called once, and only it may call the fencepost_declare functions. */
 void fencepost_setup(struct fencepost_node *node);
 
-/* Names have small letters, digits and hyphens. A kind of message is a number from 0 to 63. */
+/* Names have up to 40 small letters, digits, '-' and '_'. A kind of message is a number from 0 to 63. */
 void fencepost_declare_message(int kind, const char *name);
 /* Traces show this signed integer of 1, 2, 4 or 8 bytes with each such message. A kind has up to 4 fields. */
 void fencepost_declare_field(int kind, const char *name, size_t offset, size_t size);
 /* For fencepost_show(). Up to 32. */
 void fencepost_declare_variable(const char *name);
 /* A timeout or a lease of your protocol, which tells the fuzzer how long its faults should be. For a fixed one, pass
- * the same time twice. Declare 1 to 8. */
+ * the same time twice. Declare 1 to 8, with `most` from 1 ms to 24 h. */
 void fencepost_declare_timeout(int64_t least, int64_t most);
 
 /* --- network, time and disk -------------------------------------------------------------------------- */
@@ -63,7 +77,8 @@ void fencepost_declare_timeout(int64_t least, int64_t most);
 /* A datagram of up to 1 MiB. It may be lost, late or duplicated. Set all of its bytes, also any padding. */
 void fencepost_send(int to, int kind, const void *bytes, size_t size);
 
-/* Timers are numbered from 0 to 31, run on the monotonic clock, and fire once. Setting one again replaces it. */
+/* Timers are numbered from 0 to 31, run on the monotonic clock, and fire once. Setting one again replaces it.
+ * An overdue timer comes before the messages that arrived after it was due. */
 void fencepost_set_timer(int timer, int64_t after);
 void fencepost_cancel_timer(int timer);
 
@@ -76,10 +91,17 @@ int64_t fencepost_random_time(int64_t least, int64_t most);
 /* For ids: it differs between nodes, calls and restarts. The fuzzer does not vary it. */
 uint64_t fencepost_random(void);
 
-/* The disk is one file of up to 16 MiB. A crash loses the writes that no finished sync has covered. */
+/* The disk is one file of up to 16 MiB. A crash loses the writes that no finished sync has covered.
+ * With `may also crash keeping unsynced`, they can survive, as after kill -9, and are then still not synced. Or,
+ * as after
+ * a power cut, each sector of 512 bytes has either its latest bytes or its synced ones, and the file keeps its
+ * length. */
 void fencepost_disk_write(size_t offset, const void *bytes, size_t size);
 void fencepost_disk_sync(void);       /* like fsync(): what you ask for next waits for it */
 void fencepost_disk_sync_async(void); /* the node goes on, and gets `synced` later */
+
+/* A failure point, as in `if (fencepost_fails("alloc")) return NULL;`. It is false, unless a fault hits this call. */
+bool fencepost_fails(const char *name);
 
 /* --- what the rules judge ---------------------------------------------------------------------------- */
 

@@ -73,6 +73,7 @@ static void complain_shown(const char *string, size_t n)
 
 void front_complain(const char *format, ...)
 {
+    before_io();
     static char said[16384]; /* a path has 4096 bytes; a longer word is cut */
     va_list args;
     va_start(args, format);
@@ -97,6 +98,7 @@ int front_no_memory(void)
 /* Writes a report out and empties it. A closed pipe ends quietly: whoever read has read enough. */
 int front_put(struct text *t)
 {
+    before_io();
     if (t->failed)
         return front_no_memory();
     if (t->n > 0)
@@ -115,6 +117,7 @@ int front_put(struct text *t)
 
 int front_put_complaint(struct text *t)
 {
+    before_io();
     (void)fflush(stdout);
     if (t->failed)
         return front_no_memory();
@@ -128,6 +131,7 @@ int front_put_complaint(struct text *t)
 
 static bool wants_colour(int fd)
 {
+    before_io();
     const char *no_color = getenv("NO_COLOR"), *term = getenv("TERM");
     return isatty(fd) && (no_color == NULL || no_color[0] == '\0') && term != NULL && strcmp(term, "dumb") != 0;
 }

@@ -228,6 +228,7 @@ static bool progress_shown;
 
 size_t terminal_columns(int fd)
 {
+    before_io();
     const char *term = getenv("TERM");
     if (!isatty(fd) || term == NULL || strcmp(term, "dumb") == 0)
         return 0;
@@ -242,9 +243,13 @@ size_t terminal_columns(int fd)
 void looking_progress(const char *format, ...)
 {
     static ns last;
+    static bool has_no_terminal;
     ns now = looking_now();
-    size_t columns = progress_shown && now - last < 100 * NS_PER_MS ? 0 : terminal_columns(2);
-    if (columns == 0)
+    if (has_no_terminal || (progress_shown && now - last < 100 * NS_PER_MS))
+        return;
+    size_t columns = terminal_columns(2);
+    has_no_terminal = columns == 0;
+    if (has_no_terminal)
         return;
     char line[512] = "";
     va_list args;
@@ -262,6 +267,7 @@ void looking_progress(const char *format, ...)
 
 void looking_progress_keep(void)
 {
+    before_io();
     if (progress_shown)
         (void)fputc('\n', stderr);
     progress_shown = false;
@@ -269,6 +275,7 @@ void looking_progress_keep(void)
 
 void looking_progress_end(void)
 {
+    before_io();
     if (progress_shown)
         (void)fputs("\r\033[K", stderr);
     progress_shown = false;
@@ -292,8 +299,8 @@ static int complain_space(const struct target *t, enum space_problem problem, co
                        t->name, FROZEN_MAX);
         break;
     case SPACE_ENDLESS:
-        front_complain("%s: case %s: the run does not finish, even with no added fault. `fencepost run` shows why",
-                       path, t->name);
+        front_complain("%s: case %s: the run does not finish, even with no added fault. `run` shows why", path,
+                       t->name);
         break;
     }
     return STATUS_WRONG;

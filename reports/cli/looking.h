@@ -115,6 +115,8 @@ void looking_tell_aside(const struct options *o);
 int looking_tell_all(const struct options *o);
 /* What the command exits with, unless something has failed it: 1 wins over 4. */
 void looking_leave_status(enum status status);
+/* If a node in C turns out not to be deterministic in this search, the schedule is printed, and written to -o. */
+void looking_tell_unrepeatable(const struct loaded *l, uint32_t case_index, const struct options *o);
 int looking_exit_status(int status);
 /* A file that looking_tell_all() writes, unless another result has been written by then. */
 void write_result_file_last(const char *text, size_t length);

@@ -117,7 +117,7 @@ static struct text false_line_words(const struct target *target)
     struct run *r = run_case(target->sp->whole, NULL);
     struct text words = {.failed = r == NULL};
     if (r != NULL && r->n_misses > 0)
-        SAY(&words, "line {} is false in the file's own run; `fencepost run` shows why",
+        SAY(&words, "line {} is false in the file's own run; `{fencepost} run` shows why",
             r->c->expectations[r->misses[0].expectation].line);
     run_free(r);
     return words;

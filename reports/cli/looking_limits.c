@@ -131,6 +131,10 @@ static void answer_limits(const struct target *target)
         PHRASE("[?faults that no `may` line allows|a lost[?, slow or hanging] disk[?, unless `may also` names it]]",
                sp->said && (sp->c.n_mays > 0 || sp->c.n_nots == 0), sp->c.model.saves != 0, sp->c.n_also > 0));
     answer_add(ANSWER_LEFT_OUT, name, PHRASE("[?the faults of `may not`]", sp->c.n_nots > 0));
+    answer_add(ANSWER_LEFT_OUT, name, PHRASE("[?cuts of single links, for there are too many]", sp->lacks_cuts));
+    answer_add(ANSWER_LEFT_OUT, name,
+               PHRASE("[?unsynced writes that survive (`may also crash keeping unsynced`)]",
+                      sp->c.model.native != NULL && !(sp->kinds >> FAULT_LOSE_SECTOR & 1)));
     answer_add(ANSWER_LEFT_OUT, name,
                PHRASE("[?more than {#fault|faults} in a run]", sp->at_most < SCHEDULE_MAX, sp->at_most));
     answer_add(ANSWER_LEFT_OUT, name,

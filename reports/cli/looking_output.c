@@ -101,6 +101,7 @@ static int write_through(const char *path, const struct text *t)
 
 int write_output(const char *path, const struct text *t)
 {
+    before_io();
     char real[PATH_MAX];
     struct stat st;
     if (stat(path, &st) == 0 && !S_ISREG(st.st_mode))

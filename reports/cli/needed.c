@@ -69,7 +69,7 @@ static void add_notes(struct text *t, const struct target *target, uint64_t memo
     if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
         add_note(
             t, target,
-            PHRASE("the run's trace does not fit into --memory, so there are no notes on it. `fencepost run` shows "
+            PHRASE("the run's trace does not fit into --memory, so there are no notes on it. `{fencepost} run` shows "
                    "them"));
     else if (r != NULL)
         reason_read_trace(&reason, r);

@@ -22,9 +22,10 @@ static int say_shards(const struct options *o, const struct shards *all)
                    PHRASE("[?what each shard said that it left out]", o->look.merge && status == STATUS_GOOD));
         answer_add(
             ANSWER_NEXT, all->row[i].case_name,
-            PHRASE("[?to get the failure as a scenario, run `fencepost shrink FILE SHARD-FILE`|[?join all shards with "
-                   "`fencepost fuzz --merge`]]",
-                   status == STATUS_FAILED, !o->look.merge));
+            PHRASE(
+                "[?to get the failure as a scenario, run `{fencepost} shrink FILE SHARD-FILE`|[?join all shards with "
+                "`{fencepost} fuzz --merge`]]",
+                status == STATUS_FAILED, !o->look.merge));
     }
     answer_take(&t, false);
     status = front_worse(status, front_put_complaint(&t));

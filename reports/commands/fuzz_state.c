@@ -232,9 +232,18 @@ int fuzz_state_take_up(struct looked *k)
         front_complain("%s: %s. Its findings are played again, and its counts begin again", k->keep->path,
                        k->keep->corrected ? "a protocol was corrected since this search was saved"
                                           : "an earlier version saved this search, and did not judge results");
+    if (k->keep->rebuilt)
+        front_complain("note: %s: the program was built anew. Its findings and inputs are played again, and its counts "
+                       "begin again",
+                       k->keep->path);
     k->target.is_resumed = k->search->played > 0;
     int status = check_findings(k);
-    return status == STATUS_GOOD ? write_missing(k) : status;
+    if (status == STATUS_GOOD)
+        status = write_missing(k);
+    if (status <= STATUS_FAILED && k->keep->rebuilt && k->search->found &&
+        !culprit_among(k->search->known, k->search->n_known, k->search->finding.culprit))
+        return fuzz_state_note(k);
+    return status;
 }
 
 static bool keys_of(const struct scenario *s, const struct options *o, struct keep_keys *keys)

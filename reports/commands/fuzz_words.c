@@ -108,7 +108,7 @@ static void add_findings(struct text *t, const struct looked *k)
 static struct text next_step(const struct looked *k)
 {
     if (fuzz_findings(k) > 0)
-        return PHRASE("run `fencepost explain` on a finding in {:shown}", k->o->look.state);
+        return PHRASE("run `{fencepost} explain` on a finding in {:shown}", k->o->look.state);
     if (looking_stopped())
         return PHRASE("run it again[?, and it goes on from here]", k->keep != NULL);
     return PHRASE("raise [?--time|--schedules][?, or search systematically with `fencepost exhaust`]", k->timed_out,
@@ -121,9 +121,11 @@ static void add_nothing(struct text *t, const struct looked *k)
         "{}{} [?after|in] {:grouped} [?schedule|schedules]", lesser_severity_words(k->severity), end_word(k),
         looking_stopped() || k->timed_out || fuzz_findings(k) > 0, k->search->played, k->search->played == 1);
     add_findings(&verdict, k);
-    if (!k->o->look.reaches)
-        looking_add_first_limits(&verdict, &k->target, (struct text){0});
     const struct native_plan *native = k->search->sp->c.model.native;
+    if (!k->o->look.reaches)
+        looking_add_first_limits(&verdict, &k->target,
+                                 PHRASE("[?{#schedule|schedules} stopped at a limit]",
+                                        native != NULL && k->search->errors > 0, k->search->errors));
     if (native != NULL && fuzz_findings(k) == 0 && k->search->covered.ran[native->pc] & RAN_DEATH)
         text_add(&verdict, ", but in some the C code died; to see that, use --find assertion");
     SAY(t, "case {:shown}: {}\n", k->target.name, &verdict);
@@ -170,6 +172,9 @@ int fuzz_put_nothing(const struct looked *k)
     bool json = k->o->format == FORMAT_JSON;
     if (json)
         fuzz_add_object(&t, k);
+    if (plan_is_opaque(&k->search->sp->c.model) && k->search->errors > 0 &&
+        (k->target.goal.strict || k->search->errors == k->search->played))
+        looking_leave_status(STATUS_UNDONE);
     struct uncounted seen = {k->severity, {0}};
     if (!k->search->found && fuzz_findings(k) == 0)
         seen = looking_seen(&k->target, k->o, NONE32, k->search->steps);

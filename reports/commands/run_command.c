@@ -31,7 +31,7 @@ static bool is_points(const struct options *o) { return o->format == FORMAT_TAP 
 static void again_command(struct text *t, const struct options *o, const char *path, const char *case_name)
 {
     /* a report of tests may be read elsewhere */
-    front_add_command(t, is_points(o) ? "fencepost" : o->program, o->strict != STRICT_NOT ? "run --strict" : "run", o,
+    front_add_command(t, is_points(o) ? program_name : o->program, o->strict != STRICT_NOT ? "run --strict" : "run", o,
                       case_name, path);
 }
 
@@ -173,7 +173,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     struct text search = {0};
     struct outcome_file file = l->file;
     file.warnings = o->warnings;
-    front_add_command(&search, "fencepost", "fuzz", o, c->name, l->file.path);
+    front_add_command(&search, program_name, "fuzz", o, c->name, l->file.path);
     if (o->n_revisions + o->n_only == 0 && !is_points(o)) /* a search takes neither */
         file.search = text_c(&search);
     file.tells_strict = strictly != STRICTLY_TRUE;

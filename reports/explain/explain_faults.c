@@ -239,7 +239,7 @@ void tell_faults(struct telling *k)
     const struct explanation *x = k->x;
     if (x->c->sim.is_seeded)
         SAY(telling_sentence(k, TOLD_FAULTS, NULL),
-            "Seed {} chose the timing, {#fault|faults} and {#lost message|lost messages}.[? `fencepost shrink --seed "
+            "Seed {} chose the timing, {#fault|faults} and {#lost message|lost messages}.[? `{fencepost} shrink --seed "
             "{}` finds the ones that matter.]",
             x->c->sim.seed, sim_tally(x->run->sim)->faults, sim_tally(x->run->sim)->lost,
             x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS, x->c->sim.seed);

@@ -219,7 +219,7 @@ void line_json(struct text *t, const struct model_plan *p, const struct record *
     text_add(t, ",\"fields\":{");
     size_t open = t->n;
     for (unsigned i = 0; i < verb->fields; i++)
-        if (p->native != NULL && (r->verb == V_PRINTS || r->verb == V_DIES)) {
+        if (p->native != NULL && has_native_text(r->verb)) {
             text_add(t, ",\"text\":");
             text_json(t, p->native->code->text(r->field[i]));
         } else if (r->tag[i] != TAG_NONE && (r->verb != V_SENDS || i == SENDS_KIND))

@@ -216,6 +216,11 @@ static const char *fill_gap(struct filling *f, struct bracket *in, const char *s
     size_t n = strcspn(s, "}"), before = f->t->n;
     ASSERT(s[n] == '}' && n + 1 < sizeof gap);
     memcpy(gap, s, n);
+    if (strcmp(gap, "fencepost") == 0) {
+        if (!in->skipping)
+            SAY(f->t, "{:shell}", program_name);
+        return s + n + 1;
+    }
     size_t n_name = strcspn(gap, ":#");
     const struct template_arg *arg = argument_of(f, gap, n_name);
     ASSERT(arg == NULL || arg->type != FILL_END);

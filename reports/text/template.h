@@ -23,6 +23,8 @@
  *     {event}                     the whole record, as line_words() prints it
  *     {token} {value} ...         a field, by the name that it has in JSON; or a word of the vocabulary
  *
+ * {fencepost} is the name of this program, for a command that is suggested.
+ *
  * [this] is left out if one of its own gaps is empty: NULL, "", none, NONE16, or a field that the record lacks.
  * [this|that|...] is the first choice without an empty gap. Outside of these, none is "none" and NONE16 is "somebody".
  * Brackets nest. A backslash makes the next character plain. A template that does not fit its arguments is a bug, and

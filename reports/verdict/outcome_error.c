@@ -116,7 +116,7 @@ void outcome_idle(struct text *t, const struct idle_line *line)
     else
         SAY(t,
             "this event never happens, so the line has no effect; "
-            "[?the nearest one that happens is '{}'|'fencepost trace' lists the events]",
+            "[?the nearest one that happens is '{}'|'{fencepost} trace' lists the events]",
             line->likeness > 0, line->nearest);
 }
 

@@ -58,7 +58,8 @@ void slice_follow_native(struct slice *k, uint16_t client, uint32_t record, uint
         }
         if (r->actor != doer_name(s->p, client))
             continue;
-        if (is_same_callback && (begins_callback(r) || r->verb == V_PRINTS))
+        if (r->verb == V_CALL_FAILS || r->verb == V_READS_DISK ||
+            (is_same_callback && (begins_callback(r) || r->verb == V_PRINTS)))
             (void)slice_add_record(k, i, LINK_CAUSE, distance + 1);
         if (r->verb == V_SHOWS && !(seen & variable_bit(s->p->native, r))) {
             seen |= variable_bit(s->p->native, r);

@@ -335,6 +335,13 @@ static void say_whom(struct said *s, const struct fault_plan *f)
         say_kind(s, f->what);
         say_number(s, f->ordinal);
         break;
+    case HITS_POINT: /* the point and its count are not yet known of a search's candidate */
+        say_processes(s, f->a);
+        if (f->text != NONE16 && strrchr(s->plan->names->text[f->text], ' ') != NULL) {
+            say(s, strrchr(s->plan->names->text[f->text], ' '));
+            say_number(s, f->ordinal);
+        }
+        break;
     case HITS_NETWORK: break;
     }
 }
@@ -348,7 +355,8 @@ static void say_range(struct said *s, const struct fault_plan *f)
     say_number(s, f->ordinal);
 }
 
-const char *const losing_text[LOSINGS] = {"", " losing unsynced", " losing everything", " losing memory"};
+const char *const losing_text[LOSINGS] = {"", " losing unsynced", " losing everything", " losing memory",
+                                          " keeping unsynced"};
 
 bool take_gap(const char **form, const char *gap)
 {

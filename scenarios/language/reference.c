@@ -54,6 +54,13 @@ static void page_column(struct page *p, const char *quote, const char *text)
     page_text(p, " ");
 }
 
+static const char *moments_of(const struct verb *v)
+{
+    if (v->flags & VERB_BEFORE)
+        return "before or after";
+    return v->flags & VERB_AFTER ? "after" : "neither";
+}
+
 /* `nth` is the word's place in its group, and so in the model's table. */
 static void page_row(struct page *p, const struct word *w, uint32_t nth)
 {
@@ -69,7 +76,7 @@ static void page_row(struct page *p, const struct word *w, uint32_t nth)
         page_column(p, "", w->sentence);
     }
     if (w->group == WORDS_VERBS)
-        page_column(p, "", verb_table[nth].flags & VERB_BEFORE ? "before or after" : "after");
+        page_column(p, "", moments_of(&verb_table[nth]));
     if (w->group == WORDS_DEFAULTS)
         page_column(p, "`", w->syntax);
     page_text(p, "|\n");

@@ -138,14 +138,14 @@ static void warn_of_idle_limit(struct compile *c, const struct line *line)
 {
     static const struct {
         const char *limit, *needs;
-    } limits[] = {
-        {"mailbox", "send"}, {"decisions", "decide"}, {"rows", "table"}, {"log", "replicas"}, {"terms", "replicas"}};
+    } limits[] = {{"mailbox", "send"}, {"decisions", "decide"}, {"rows", "table"},
+                  {"log", "replicas"}, {"terms", "replicas"},   {"journal", "native"}};
     const struct token *t = line_start(c->s, line);
     if (token_is(t, "limit") && token_is(&t[1], "entries") && c->entries == 0)
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[1]),
                   "this limit changes nothing, because the file has no indexed variable");
     for (size_t i = 0; i < sizeof limits / sizeof *limits && token_is(t, "limit"); i++)
-        if (token_is(&t[1], limits[i].limit) && !file_has_word(c, limits[i].needs))
+        if (token_is(&t[1], limits[i].limit) && !file_has_word(c, limits[i].needs) && !file_has_word(c, "native"))
             diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[1]),
                       "this limit changes nothing, because the file has no '%s'", limits[i].needs);
 }

@@ -3,6 +3,7 @@
  * file_write.c - writes a file whole or not at all: under a new name first, and then by a rename.
  */
 #include "scenarios/runner/files.h"
+#include "sim/base.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -104,6 +105,7 @@ static int write_and_rename(const char *folder, const char *path, const char *by
 
 int file_write(const char *path, const char *bytes, size_t n, enum file_writing how)
 {
+    before_io();
     char folder[PLACE_BYTES];
     const char *slash = strrchr(path, '/');
     sigset_t all, before;

@@ -198,6 +198,7 @@ enum file_problem files_add(struct files *f, const char *path)
 
 static enum file_problem read_all(FILE *in_file, size_t most, char **bytes, size_t *n)
 {
+    before_io();
     struct text content = {0};
     char chunk[16384];
     size_t got;

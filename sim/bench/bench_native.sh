@@ -40,7 +40,7 @@ row() { printf '%-36s %20s %20s %20s\n' "$@"; }
 election() { # NODES SED-SCRIPT
     nodes=$1 until=1000 case=fixed rule=one-leader-per-term
     sed "$2" $examples/election.c >"$work/node.c"
-    sed "s/n0 n1 n2/$(seq -f 'n%g' -s ' ' 0 $((nodes - 1)))/" $examples/election.fence >"$work/s.fence"
+    sed "/^may also/d; s/n0 n1 n2/$(seq -f 'n%g' -s ' ' 0 $((nodes - 1)))/" $examples/election.fence >"$work/s.fence"
     build "$work/node.c"
 }
 

@@ -6,6 +6,7 @@
 #define FENCEPOST_SIM_SIM_PLAN_H
 
 #include "sim/types/fault_table.h"
+#include "sim/types/hasher.h"
 
 /* A span of plan->ids. */
 struct ids {
@@ -53,7 +54,7 @@ struct range_plan {
     bool is_random;
 };
 
-enum losing { LOSING_VOLATILE, LOSING_UNSYNCED, LOSING_EVERYTHING, LOSING_MEMORY, LOSINGS };
+enum losing { LOSING_VOLATILE, LOSING_UNSYNCED, LOSING_EVERYTHING, LOSING_MEMORY, KEEPING_UNSYNCED, LOSINGS };
 enum resume_order { RESUME_MERGED, RESUME_TIMERS_FIRST, RESUME_MESSAGES_FIRST };
 
 /* What a fault that a search has added means for the rules, while it lasts. The faults of a file have none of these. */
@@ -90,11 +91,23 @@ struct fault_plan {
     uint8_t outage;    /* enum outage */
     uint8_t overtaken; /* delay: see sim_conn_give_up() */
     uint16_t what;     /* message faults: 1 + the name of the only kind of message that counts; 0: any */
+    uint16_t point;    /* HITS_POINT: which failure point */
     /* `whoever holds` is a row of faults, one for each victim. The first has their number, and strikes in the place of
      * the one whose victim is the holder. The others do nothing when their own turn comes. */
     uint16_t holder_of; /* 1 + the model's resource; 0: it is no such fault */
     uint16_t victim, victims;
 };
+
+/* A failure point is a sector of a disk, or else a hash of its name: nodes in C do not declare those names. */
+enum { FIRST_NAMED_POINT = 1 << 15 };
+static inline uint16_t point_of_name(const char *name)
+{
+    return (uint16_t)(hash_mix(hash_text(name)) | FIRST_NAMED_POINT);
+}
+static inline enum fault_kind fault_of_point(uint16_t point)
+{
+    return point < FIRST_NAMED_POINT ? FAULT_LOSE_SECTOR : FAULT_FAIL;
+}
 
 static inline bool fault_hits(const struct fault_plan *f, enum fault_target target)
 {

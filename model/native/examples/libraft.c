@@ -6,7 +6,9 @@
  *     cc libraft.c $(pkg-config --cflags --libs fencepost raft) -o raft-sim
  *     ./raft-sim fuzz libraft.fence --find agreement
  *
- * A leader proposes an entry twice a second. The members never change, and a run ends before the first snapshot.
+ * A leader proposes an entry twice a second. The members never change, and there are no snapshots.
+ * This disk is kinder than a real one: `truncate` and `set_term` sync all appends before them, and the log has no
+ * checksums, so it is not made for `keeping unsynced`.
  */
 #include <assert.h>
 #include <fencepost.h>
@@ -14,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NODES_MAX = 5, LOG_MAX = 256, PENDING_MAX = 256, TICKS_PER_PROPOSAL = 5 };
+enum { NODES_MAX = 5, PENDING_MAX = 256, TICKS_PER_PROPOSAL = 5 };
 
 struct entry {
     uint64_t term;
@@ -134,7 +136,7 @@ static int io_append(struct raft_io *io, struct raft_io_append *request, const s
                      unsigned count, raft_io_append_cb done)
 {
     struct node *n = io->impl;
-    assert(n->appends_begun - n->appends_done < PENDING_MAX && n->head.n_entries + count <= LOG_MAX);
+    assert(n->appends_begun - n->appends_done < PENDING_MAX);
     for (unsigned i = 0; i < count; i++)
         write_entry(n, pack(&entries[i]));
     request->cb = done;
@@ -307,6 +309,7 @@ static void *start(int me, int nodes, const void *bytes, size_t size)
         write_entry(n, first);
     if (raft_init(&n->raft, &n->io, &n->fsm, (raft_id)me + 1, address[me]) != 0 || raft_start(&n->raft) != 0)
         abort();
+    raft_set_snapshot_threshold(&n->raft, UINT32_MAX);
     n->log_at_start = NULL;
     end_callback(n);
     return n;

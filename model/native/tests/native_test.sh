@@ -43,6 +43,39 @@ for command in check exhaust; do
     complains 'can only be sampled'
 done
 
+check "a search is saved" 0 fuzz election.fence --case fixed -n 300 --state saved
+check "and a shard" 0 fuzz election.fence --case fixed -n 100 --shard 1/2 -o 1.shard
+sed 's/<= n->nodes \/ 2/<= 9/' election.c >changed.c
+build "${CC:-cc}" changed.c
+check "after a rebuild it counts from zero" 0 fuzz election.fence --case fixed -n 200 --state saved
+says 'in 200 schedules'
+complains 'built anew'
+check "the other shard" 0 fuzz election.fence --case fixed -n 100 --shard 2/2 -o 2.shard
+check "shards of two programs do not merge" 2 fuzz --merge 1.shard 2.shard
+complains 'another build'
+
+build "${CC:-cc}" "$tree/model/native/tests/log.c"
+log() { printf '%s\n' 'fencepost 2' 'node a' 'until 1s' "$2" 'a:' "  let my.checksums = $1" '  native' >s.fence; }
+log 0 'may crash'
+check "a plain crash tears no record" 0 fuzz s.fence -n 2000
+says 'may also crash keeping unsynced'
+log 1 'may crash keeping unsynced'
+check "a log with checksums survives a power cut" 0 fuzz s.fence -n 2000
+log 0 'may crash a keeping unsynced'
+check "one without them does not" 1 fuzz s.fence -n 2000 -o found.fence
+complains 'with 2 faults'
+check "the finding says which sectors survived" 0 explain found.fence
+says 'unsynced sectors that survived: '
+log 0 ''
+check "a search tries failure points" 1 fuzz s.fence -o found.fence
+holds found.fence 'at 0s: fail a "alloc" #4'
+check "which shrink reads" 0 shrink found.fence
+says 'fail a "alloc" #4'
+check "and explain names" 0 explain found.fence
+says 'a call that fails: alloc'
+log 0 'may not fail'
+check "a file can rule them out" 0 fuzz s.fence -n 2000
+
 build "${CC:-cc}" "$tree/model/native/tests/probe.c"
 dies SEGFAULT 'a segmentation fault'
 dies ASSERTS 'n->starts == 1'
@@ -62,10 +95,33 @@ check "a death counts although the run ends while the node waits for its disk" 0
 
 probe USES_GLOBAL 'at 10ms: crash a for 10ms'
 check "a global variable is found" 2 run s.fence
-complains 'step 1 was fencepost_send, which in a replay gets other bytes'
+complains 'a (node 0) is not deterministic. At 0.121s'
+complains 'step 1 was fencepost_send of note. Its byte at offset 0 was 0x01, and in a replay it is 0x02'
 probe USES_GLOBAL 'may crash'
-check "also by a search" 2 fuzz s.fence -j 2
+check "also by a search" 2 fuzz s.fence -j 2 -o differs.fence
 complains 'is not deterministic'
+check "which writes the schedule" 2 run differs.fence
+complains 'is not deterministic'
+
+dies PRINTS_ADDRESS 'bad record at'
+check "printf stays out of JSON" 0 run --json found.fence
+says_not hello
+complains hello
+probe ASSERTS 'at 10ms: crash a b for 10ms'
+check "a search in which every node dies has searched nothing" 4 fuzz s.fence --find agreement
+probe FILLS_JOURNAL 'may crash' 'limit journal 1'
+check "a full journal ends only its own run" 0 fuzz s.fence -n 300
+says 'schedules stopped at a limit)'
+says 'limit journal N'
+check "and is not judged" 4 fuzz s.fence -n 300 --strict
+probe FILLS_DISK 'every 200ms: crash a for 1ms' 'limit mailbox 9'
+check "a node with a full disk restarts often" 0 run s.fence
+holds_not err 'changes nothing'
+probe STARVES 'at 110ms: expect a times-out'
+check "messages do not starve a timer" 0 run s.fence
+probe SYNCS
+sed 's/^node a b/node a b n1..n48/; s/^a, b:/a, b, n1..n48:/' s.fence >many.fence
+check "plain fuzz takes 50 nodes" 0 fuzz many.fence -n 50
 
 probe SYNCS 'before a persists: crash a for 1s' 'after b persists: crash b for 1s'
 check "a crash loses only what was not synced" 0 trace s.fence

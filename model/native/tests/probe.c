@@ -6,8 +6,15 @@
 #include <assert.h>
 #include <fencepost.h>
 #include <limits.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
+#ifdef __cplusplus
+#include <stdexcept>
+#endif
 
 #ifndef HAS_TERMS
 #define HAS_TERMS true
@@ -27,6 +34,18 @@ enum act {
     TWO_BUGS,
     DIES_AFTER_SYNC,
     DIES_IN_STOP,
+    EXITS_QUICKLY,
+    KILLS_ITSELF,
+    BLOCKS,
+    ASSERTS_LOCKED,
+    FREES_TWICE,
+    PRINTS_ADDRESS,
+    THROWS,
+    LEAKS,
+    LIVELOCKS,
+    FILLS_JOURNAL,
+    FILLS_DISK,
+    STARVES,
     SYNCS,
     LEASES,
     WRITES
@@ -47,6 +66,9 @@ int sim_step(int depth)  /* NOLINT(misc-no-recursion) */
 static void misbehave(struct node *n)
 {
     static int calls;
+    static const char block[1 << 20] = "";
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    void *volatile memory = NULL;
     int *volatile nowhere = NULL;
     volatile int large = INT_MAX;
     switch (n->act) {
@@ -54,6 +76,8 @@ static void misbehave(struct node *n)
     case ASSERTS: assert(n->starts == 1); break;
     case LOOPS:
         while (large != 0) {
+            free(memory);
+            memory = malloc(5000);
         }
         break;
     case EXITS: exit(0);
@@ -70,6 +94,33 @@ static void misbehave(struct node *n)
         fencepost_send(0, 0, &calls, sizeof calls);
         break;
     case DIES_AFTER_SYNC: fencepost_disk_sync(); abort();
+    case EXITS_QUICKLY: _exit(0);
+    case KILLS_ITSELF: (void)raise(SIGKILL); break;
+    case BLOCKS:
+    case ASSERTS_LOCKED:
+        pthread_mutex_lock(&lock);
+        assert(n->act != ASSERTS_LOCKED);
+        pthread_mutex_lock(&lock);
+        break;
+    case FREES_TWICE:
+        memory = malloc(8);
+        free(memory);
+        free(memory);
+        break;
+    case PRINTS_ADDRESS:
+        (void)puts("hello");
+        (void)fprintf(stderr, "bad record at %p of %ld\n", malloc(8), (long)getpid());
+        abort();
+#ifdef __cplusplus
+    case THROWS: throw std::runtime_error("bad log");
+#endif
+    case LEAKS: memory = malloc(100); break;
+    case LIVELOCKS: fencepost_set_timer(3, 0); break;
+    case FILLS_JOURNAL: fencepost_send(0, 0, block, sizeof block); break;
+    case FILLS_DISK:
+        fencepost_disk_write((16 << 20) - 1, "x", 1);
+        fencepost_disk_sync();
+        break;
     case TWO_BUGS:
         assert(n->starts != 2);
         assert(n->starts != 3);
@@ -95,6 +146,8 @@ static void *start(int me, int nodes, const void *disk, size_t size)
     fencepost_set_timer(3, 100 * FENCEPOST_MS + 1000 * FENCEPOST_MS * me);
     fencepost_set_timer(4, 0);
     fencepost_cancel_timer(4);
+    for (int i = 0; n->act == STARVES && me == 1 && i < 4; i++)
+        fencepost_send(0, 0, NULL, 0);
     return n;
 }
 
@@ -111,7 +164,15 @@ static void on_timer(void *state, int timer)
 }
 
 /* NOLINTBEGIN(misc-unused-parameters): the header sets these signatures */
-static void on_message(void *state, int from, int kind, const void *bytes, size_t size) {}
+static void on_message(void *state, int from, int kind, const void *bytes, size_t size)
+{
+    const struct node *n = (struct node *)state;
+    if (n->act != STARVES)
+        return;
+    if (n->me == 0)
+        fencepost_disk_sync();
+    fencepost_send(from, 0, NULL, 0);
+}
 static void on_synced(void *state) { fencepost_log("synced"); }
 static void on_resumed(void *state) { fencepost_log("refused %d", (int)fencepost_get("refused", 0)); }
 /* NOLINTEND(misc-unused-parameters) */

@@ -19,7 +19,7 @@ done
 
 cp -R "$released/saved" "$released/election.fence" .
 check "its saved search keeps its finding" 1 fuzz election.fence --case today --find split-brain -j 1 -n 1 -k --state saved
-says 'after 199 schedules; 1 finding in saved: one-leader-per-term by n2'
+says 'after 1 schedule; 1 finding in saved: one-leader-per-term by n2' # other code made its 199
 
 # The election does not call every function. C refuses a second declaration with another type.
 grep -E '^[a-z].* fencepost_[a-z_]+\(' "$released/fencepost.h" >declarations

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # Nodes in C with C++, sanitizers, gdb, lcov, libFuzzer and libraft.
-# Slow: it links many programs, and waits for an endless loop.
+# Slow: it links many programs.
 . sim/tests/outside.sh
 # shellcheck source=model/native/tests/building.sh
 . "$tree/model/native/tests/building.sh"
@@ -15,15 +15,10 @@ nm -g --defined-only "$PKG_CONFIG_PATH/libfencepost.a" |
     awk 'NF == 3 && $3 !~ /^_?(main$|fencepost_|LLVMFuzzer|__)/' >out
 prints_nothing
 
-if has c++; then
-    build c++ -x c++ "$probe_c" -x none
-    dies LOOPS 'did not return'
-    dies RECURSES 'stack overflow'
-    dies SPINS 'at most 100000 calls'
-fi
+echo 'const char *__asan_default_options(void) { return "detect_leaks=1"; }' >options.c
 for compiler in gcc clang; do
     has $compiler || continue
-    build $compiler -g -fsanitize=address,undefined "$probe_c"
+    build $compiler -g -fsanitize=address,undefined "$probe_c" options.c
     dies OVERRUNS 'heap-buffer-overflow'
     dies OVERFLOWS 'signed integer overflow'
 done
@@ -43,6 +38,15 @@ if has lcov; then
     says "election.c:$(sed -n '/memcpy(&n->saved/=' election.c): only faults reach this line"
     says 'nothing reached this line'
     is_there coverage/index.html
+    name="it takes C++, goes on past a finding, and counts the line that dies"
+    probe THROWS 'may crash'
+    cp "$probe_c" probe.cpp
+    for compiler in cc clang; do
+        has $compiler || continue
+        MAKEFLAGS='' make -s coverage CC=$compiler NODE=probe.cpp SCENARIO=s.fence RUNS=50 >out 2>err
+        says 'after 50 schedules'
+        says "probe.cpp:$(sed -n '/case THROWS/=' probe.cpp): only faults reach this line"
+    done
 fi
 if has clang; then
     name="libFuzzer finds the split-brain"

@@ -489,7 +489,7 @@ static bool may_be_name(struct compile *c)
     if (symbol_find(c, c->t->text) != NONE32 || next == T_DOT || next == T_DOTS ||
         symbol_elsewhere(c, c->t->text, SYM_ACTOR | SYM_GROUP))
         return true;
-    for (uint32_t i = 0; i < c->symbols.n && !diags_full(c->diags); i++) {
+    for (uint32_t i = 0; i < c->symbols.n && !token_is(c->t, "keeping") && !diags_full(c->diags); i++) {
         const char *name = name_text(c, c->symbols.row[i].name);
         if (nearest_word(c->t->text, strlen(c->t->text), &name, 1) != NULL)
             return true;

@@ -183,6 +183,10 @@ static bool take_thread(struct compile *c)
 void take_losing(struct compile *c, uint8_t *losing)
 {
     static const char *const words[] = {"unsynced", "memory", "everything"};
+    if (*losing == LOSING_VOLATILE && take_word(c, "keeping")) {
+        need_word(c, "unsynced");
+        *losing = KEEPING_UNSYNCED;
+    }
     if (*losing != LOSING_VOLATILE || !take_word(c, "losing"))
         return;
     if (take_word(c, "unsynced"))
@@ -418,6 +422,7 @@ void take_targets(struct compile *c, struct fault_plan *f)
         break;
     case HITS_SERVICES: f->a = take_services(c); break;
     case HITS_MACHINES: f->a = take_machines(c); break;
+    case HITS_POINT:
     case HITS_EFFECT: f->a = take_nodes(c); break;
     case HITS_CONNECTIONS: set_ends(f, take_connection(c)); break;
     case HITS_LINKS:
@@ -435,6 +440,16 @@ static void take_thread_or_processes(struct compile *c)
         complain(c, c->t, "a thread must be paused alone; give it a '%s' line of its own", word);
 }
 
+static void take_point(struct compile *c)
+{
+    if (c->events.fault.kind == FAULT_LOSE_SECTOR)
+        c->events.fault.point = (uint16_t)take_count(c, 0, FIRST_NAMED_POINT - 1, "the number of a sector");
+    else if (c->t->kind == T_STRING)
+        c->events.fault.point = point_of_name(c->t++->text);
+    else
+        complain_expected(c, "the name that fencepost_fails() gets, in quotes");
+}
+
 static void take_whom(struct compile *c)
 {
     const struct token *from = c->t;
@@ -450,6 +465,8 @@ static void take_whom(struct compile *c)
         take_targets(c, &c->events.fault);
     if (fault_hits(&c->events.fault, HITS_MESSAGE) || c->events.fault.kind == FAULT_SLOW_LINK)
         c->events.fault.what = take_message_kind(c, false);
+    else if (fault_hits(&c->events.fault, HITS_POINT))
+        take_point(c);
     else if (c->t->kind == T_STRING && fault_hits(&c->events.fault, HITS_LINKS))
         complain(c, c->t, "a closed link stops all messages; for one kind, use 'drop', 'delay' or 'slow'");
     note_text(c, from);
@@ -486,7 +503,7 @@ static void take_form(struct compile *c, const char *form)
             form++;
         } else if (take_gap(&form, "{whom}")) {
             take_whom(c);
-            has_ordinal = is_message && take_ordinal(c);
+            has_ordinal = (is_message || fault_hits(&c->events.fault, HITS_POINT)) && take_ordinal(c);
         } else if (take_gap(&form, "{amount}")) {
             c->events.fault.amount = take_duration(c, is_message ? 0 : 1);
             if (is_message && !has_ordinal)

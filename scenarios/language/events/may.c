@@ -16,7 +16,8 @@
 
 static bool name_is_next(const struct compile *c)
 {
-    return !c->bad && c->t->kind == T_WORD && !word_reserved(c->t->text);
+    return !c->bad && c->t->kind == T_WORD && !word_reserved(c->t->text) &&
+           (!token_is(c->t, "keeping") || symbol_find(c, "keeping") != NONE32);
 }
 
 /* Of `w1 w1.keeper` the threads are one list and the processes another: each is read for itself. */
@@ -168,6 +169,7 @@ void finish_mays(struct compile *c)
         any_is_left = !is_removed(c, &c->mays.row[i]);
     for (uint32_t kind = 0; c->out->n_mays == 0 && kind < FAULTS && !any_is_left; kind++)
         any_is_left = fault_table[kind].may != NULL && !kind_has(kind, KIND_ON_REQUEST) &&
+                      (kind != FAULT_FAIL || c->out->model.native != NULL) &&
                       !is_removed(c, &(struct fault_plan){.kind = (uint8_t)kind, .all = 1});
     if (!any_is_left)
         diag_add(c->diags, token_place(line_start(c->s, source_line(&c->s->src, LIST_END(&c->events.nots)[-1].line))),

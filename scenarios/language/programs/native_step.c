@@ -79,7 +79,7 @@ static void refuse_at(struct compile *c, const struct instr *k, const char *prob
     diag_add(c->diags, token_place(line_start(c->s, source_line(&c->s->src, k->line))), "%s", problem);
 }
 
-void finish_native(struct compile *c)
+static void list_nodes(struct compile *c)
 {
     const struct model_plan *m = &c->out->model;
     struct native_plan *p = m->native;
@@ -103,4 +103,25 @@ void finish_native(struct compile *c)
             refuse_at(c, k, "in a case with 'native', only the C code sends, receives and decides; do this there");
     if (c->out->sim.horizon == NS_NEVER)
         refuse_at(c, step, "nodes in C never end by themselves; add a line such as 'until 10s'");
+}
+
+static void need_native_victims(struct compile *c, const struct fault_plan *f)
+{
+    if (f->losing != KEEPING_UNSYNCED && !fault_hits(f, HITS_POINT))
+        return;
+    bool fits = c->out->model.native != NULL;
+    for (uint32_t i = 0; i < f->a.n; i++)
+        fits &= runs_native(&c->out->model, c->ids.row[f->a.first + i]);
+    if (!fits)
+        refuse_at(c, &(struct instr){.line = f->line},
+                  "this fault is only for nodes in C; name only nodes that run 'native'");
+}
+
+void finish_native(struct compile *c)
+{
+    list_nodes(c);
+    for (uint32_t i = 0; i < c->faults.n && !c->arena->failed; i++)
+        need_native_victims(c, &c->faults.row[i]);
+    for (uint32_t i = 0; i < c->mays.n && !c->arena->failed; i++)
+        need_native_victims(c, &c->mays.row[i]);
 }

@@ -28,12 +28,14 @@
 #define ERROR(id, name, sentence) \
     {name, WORDS_ERRORS, 1, "on " name ": STEPS", sentence, "at end: expect not w1 failed " name},
 /* `w1 holds leader` is a state, not a line of the trace: so the network's verb is shown with its own actor. */
-#define VERB(id, name, sentence, flags, ...)                                                             \
-    {name,                                                                                               \
-     WORDS_VERBS,                                                                                        \
-     ((flags)&VERB_NOTE) ? 0 : 1,                                                                        \
-     ((flags)&VERB_BEFORE) ? "before | after ACTOR " name " [OBJECT]" : "after ACTOR " name " [OBJECT]", \
-     sentence,                                                                                           \
+#define VERB(id, name, sentence, flags, ...)                           \
+    {name,                                                             \
+     WORDS_VERBS,                                                      \
+     ((flags)&VERB_NOTE) ? 0 : 1,                                      \
+     ((flags)&VERB_BEFORE)  ? "before | after ACTOR " name " [OBJECT]" \
+     : ((flags)&VERB_AFTER) ? "after ACTOR " name " [OBJECT]"          \
+                            : "ACTOR " name " [OBJECT]",               \
+     sentence,                                                         \
      (int)(id) == (int)V_HOLDS ? "at end: expect not net " name : "at end: expect not w1 " name},
 
 static const struct word words[] = {TOP_WORDS(ROW) HEADER_WORDS(ROW) STEP_WORDS(ROW) FAULT_WORDS(ROW) MAY_WORDS(ROW)

@@ -1,0 +1,78 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# Each way in which a node can die gives a finding that replays, from each command, with and without ASan.
+# Slow: it waits for callbacks that hang. As a sample, it tries each death with one search.
+. sim/tests/outside.sh
+# shellcheck source=model/native/tests/building.sh
+. "$tree/model/native/tests/building.sh"
+
+if ! command -v clang++ >/dev/null || [ ! -d /proc/self ]; then
+    skip "it needs clang++ and Linux"
+    conclude
+    exit
+fi
+
+processes() { find /proc/[0-9]*/exe -lname "$PWD/*" 2>/dev/null; }
+leaves_no_process() {
+    [ -z "$(processes)" ] || sleep 0.3
+    if [ -z "$(processes)" ]; then good; else bad "a process is left"; fi
+}
+
+# search WAY: writes found.fence. A way is a number of processes, or 3 for libFuzzer.
+search() {
+    rm -f found.fence found.input
+    if [ "$1" -lt 3 ]; then
+        check "$death with -j $1 $sanitizer" 1 fuzz s.fence -j "$1" -o found.fence
+        return
+    fi
+    FENCEPOST_SCENARIO=s.fence ./fuzzer -seed=1 -runs=5000 -exact_artifact_path=found.input >out 2>err
+    check "$death with libFuzzer $sanitizer" 0 shrink s.fence found.input -o found.fence
+}
+
+turn=0
+for sanitizer in '' -fsanitize=address; do
+    build clang++ -g $sanitizer -fsanitize=fuzzer -x c++ "$tree/model/native/tests/probe.c" -x none
+    mv sim fuzzer
+    build clang++ -g $sanitizer -x c++ "$tree/model/native/tests/probe.c" -x none
+    while read -r death text <&3; do
+        [ "$death$sanitizer" != LEAKS ] || continue
+        probe "$death" 'may crash'
+        check "$death with run $sanitizer" 1 run s.fence --only 'at 10ms: crash a for 10ms'
+        turn=$((turn + 1))
+        for way in 1 2 3; do
+            if samples && [ $((turn % 3 + 1)) -ne $way ]; then continue; fi
+            search $way
+            leaves_no_process
+            check "$name, replayed" 0 run found.fence
+            says "$text"
+        done
+    done 3<<'END'
+SEGFAULT a segmentation fault
+RECURSES stack overflow
+ASSERTS_LOCKED act != ASSERTS_LOCKED
+FREES_TWICE double
+EXITS it called exit()
+EXITS_QUICKLY as _exit() does
+KILLS_ITSELF a signal ended its process
+THROWS 'std::runtime_error': bad log
+LOOPS FENCEPOST_CALLBACK_SECONDS
+BLOCKS it waits for a lock
+SPINS at most 100000 calls
+LIVELOCKS while no time passed
+LEAKS it allocated in misbehave
+END
+    # With this limit only the signal can end the callback. Status 137 means that it took over a second.
+    for death in LOOPS BLOCKS; do
+        probe $death 'may crash'
+        echo 'at 10ms: crash a for 10ms' | cat s.fence - >crash.fence
+        for command in 'sim run crash.fence' 'sim fuzz s.fence -j 1' 'sim fuzz s.fence -j 2' fuzzer; do
+            name="Ctrl-C ends $command in $death $sanitizer"
+            # shellcheck disable=SC2086 # a command with its arguments
+            FENCEPOST_SCENARIO=s.fence FENCEPOST_CALLBACK_SECONDS=99 timeout -s INT -k 1 0.5 ./$command >out 2>err
+            if [ $? -eq 124 ]; then good; else bad "it ended otherwise"; fi
+            leaves_no_process
+        done
+    done
+done
+conclude
