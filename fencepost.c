@@ -87,7 +87,8 @@ static const struct command commands[] = {
      "KIND is fencing, redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, consumer-group, balance, transfer, "
      "semaphore, outbox, idempotency-key, active-passive, heartbeat, election, paxos, raft or failover. Edit the file "
      "to match your system, then run it. `new real -- COMMAND` writes a file that runs your own program. "
-     "`new c-election` writes a node in C, its scenario and a Makefile, into this folder or that of -o.",
+     "`new c-election` writes a node in C, its scenario and a Makefile, into this folder or that of -o. "
+     "`new c-lock-service` writes a course project there: a lock server and a store, to be fixed in five stages.",
      NATIVE(command_new), ON_NEW, 0},
     {"check", "FILE...", "try each single fault, and find the fix", "fencepost check mine.fence",
      "fencepost check mine.fence --vary ttl=10s,30s,1m",

@@ -38,6 +38,12 @@ EMBED_FILE(embedded_node_source, "../model/native/examples/election.c");
 EMBED_FILE(embedded_node_scenario, "../model/native/examples/election.fence");
 EMBED_FILE(embedded_node_makefile, "../model/native/examples/node.mk");
 
+/* Those of `fencepost new c-lock-service`. */
+EMBED_FILE(embedded_course_page, "../model/native/course/README.md");
+EMBED_FILE(embedded_course_server, "../model/native/course/server.c");
+EMBED_FILE(embedded_course_stages, "../model/native/course/stages.fence");
+EMBED_FILE(embedded_course_makefile, "../model/native/course/course.mk");
+
 /* The files of `fencepost editors`, with gaps for the words. */
 EMBED_FILE(embedded_vim_compiler, "editors/vim_compiler.vim");
 EMBED_FILE(embedded_vim_ftdetect, "editors/vim_ftdetect.vim");

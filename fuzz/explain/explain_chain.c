@@ -259,6 +259,12 @@ void explain_chain(struct explaining *e)
         return;
     x->broke_after = k.slice.end;
     begin(&k);
+    if (explain_requests(&k)) {
+        add_needed_faults(&k);
+        if (!x->arena.failed)
+            explain_choose_links(&k);
+        return;
+    }
     if (x->what != EXPLAINED_HOLDS)
         add_doers(&k);
     slice_follow(&k.slice);

@@ -126,7 +126,8 @@ void explain_gates(struct explaining *e)
     struct explanation *x = e->x;
     if (x->what == EXPLAINED_EXPECTATION || x->what == EXPLAINED_END)
         return;
-    ask_each(e, is_broken(x) ? x->c->model.removed | gates_only_assumed(&x->c->model) : gates_of(x->c));
+    const uint32_t gates = is_broken(x) ? x->c->model.removed | gates_only_assumed(&x->c->model) : gates_of(x->c);
+    ask_each(e, gates & ~x->c->gates_of_no_server);
     if (!any_shows(x))
         ask_pairs(e);
     if (!is_broken(x))

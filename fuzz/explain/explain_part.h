@@ -68,6 +68,7 @@ void explain_cures(struct explaining *e);                /* after explain_gates(
 void explain_cause(struct chain *k); /* finds the decisive step, and adds its evidence to the slice */
 bool explain_is_evidence(const struct explanation *x, uint32_t record, uint32_t step); /* the step, if record is 0 */
 void explain_between(struct chain *k);                                                 /* after explain_cause() */
+bool explain_requests(struct chain *k);        /* false: the finding is not about a served lock or store */
 void explain_choose_links(struct chain *k);    /* turns the slice into the explanation's links */
 void explain_divergence(struct explaining *e); /* after that */
 /* Tells the round in which a counter first went wrong, in place of later rounds that repeat it. */

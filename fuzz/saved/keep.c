@@ -377,6 +377,10 @@ static void say_reach(struct text *l, const struct search *s)
     lines_line(l);
     for (uint32_t i = 0; i < s->sp->c.model.n_sometimes; i++)
         say_u64(l, "sometimes", s->covered.sometimes[i]);
+    if (s->covered.requests > 0) {
+        say_u64(l, "requests", s->covered.requests);
+        say_u64(l, "answered", s->covered.answered);
+    }
     if (s->covered.decided == 0)
         return;
     lines_word(l, "decided");
@@ -560,6 +564,10 @@ static void read_reach(struct reading *r, struct kept *t)
         t->covered.sometimes[i] = reading_u64(r, t->covered.runs);
         reading_line_over(r);
     }
+    if (reading_next_is(r, "requests")) {
+        t->covered.requests = read_one(r, "requests");
+        t->covered.answered = read_one(r, "answered");
+    }
     if (!reading_next_is(r, "decided"))
         return;
     reading_line(r, "decided");
@@ -715,11 +723,9 @@ static void put_state(struct search *s, struct kept *t)
     s->known = t->known;
     s->n_known = t->n_known;
     if (t->covered.ran != NULL) {
-        s->covered.runs = t->covered.runs;
-        s->covered.handovers = t->covered.handovers;
-        s->covered.decided = t->covered.decided;
-        s->covered.other_decider = t->covered.other_decider;
-        memcpy(s->covered.sometimes, t->covered.sometimes, sizeof s->covered.sometimes);
+        uint8_t *ran = s->covered.ran;
+        s->covered = t->covered;
+        s->covered.ran = ran;
         memcpy(s->covered.ran, t->covered.ran, s->sp->c.model.n_code);
     }
     old.covered = t->covered;

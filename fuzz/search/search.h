@@ -81,6 +81,7 @@ struct search_coverage {
     uint64_t handovers; /* runs in which a lock, a job or the lead went to another node, or a standby was promoted */
     uint64_t decided;   /* runs in which some node decided */
     uint64_t other_decider;            /* those in which the first to decide was not the space's `calm_decider` */
+    uint64_t requests, answered;       /* of `served by`; an answer or a refusal has reached the client */
     uint8_t *ran;                      /* the plan's `ran` */
     uint64_t sometimes[SOMETIMES_MAX]; /* by `sometimes` line: the runs that made it true */
 };

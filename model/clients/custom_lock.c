@@ -437,7 +437,7 @@ void custom_crashed(struct m *m, uint16_t client)
     ASSERT(m->p->has_custom);
     m->sections[client] = (struct section_run){0};
     for (uint16_t lock = 0; lock < m->p->n_locks; lock++)
-        if (is_custom(m->p, lock))
+        if (is_held_at_client(m->p, lock))
             hold_free(m, client, lock, 0);
 }
 

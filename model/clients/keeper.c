@@ -22,6 +22,7 @@
 #include "model/clients/client.h"
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/clients/served.h"
 #include "model/tables/session.h"
 #include "model/world/call.h"
 #include "model/world/gate_note.h"
@@ -235,7 +236,7 @@ static void renew_step(struct m *m, uint16_t client, uint16_t resource)
         struct value f = shown_token(m, resource, g->token);
         record(m, client_process(m, client), client_name(m, keeper), renewal_verb(m, resource),
                renewal_object(m, resource, g->voter), &f, 1, 0);
-        call_send(m, call);
+        request_send(m, call);
     }
     if (++g->voter < voters_of(m, resource))
         sim_soon(m->s, client_thread(m, keeper), T_KEEP_STEP, resource, 0);

@@ -32,7 +32,10 @@ static inline struct message node_message(const struct m *m, uint16_t client, ui
                             .what = kind,
                             .arg[ARG_SEND] = send};
 }
-void node_posts(struct m *m, uint16_t client, struct message *msg, const struct value *fields); /* of `sends` */
+/* Both return the number of the `sends` event. The first takes the fields of that event, and the second those of
+ * the message. */
+uint32_t node_posts(struct m *m, uint16_t client, struct message *msg, const struct value *fields);
+uint32_t node_posts_values(struct m *m, uint16_t client, struct message *msg, const struct value *values);
 struct received mailbox_take(struct m *m, uint16_t client, uint32_t i);
 
 #endif

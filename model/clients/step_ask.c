@@ -8,6 +8,7 @@
  *  3. `try` is sent once, and fails at once; `within` gives up after its time, on the node's monotonic clock.
  */
 #include "model/clients/client_part.h"
+#include "model/clients/served.h"
 #include "model/program/graph.h"
 #include "model/world/call.h"
 
@@ -47,7 +48,9 @@ static void ask_send(struct m *m, uint16_t client, const struct instr *k)
     c->stage = STAGE_WAIT;
     struct value f = k->op == OP_CLAIM && k->batch > 0 ? value_int(k->batch) : value_none();
     client_record(m, client, op_of(k)->verb, ask_object(m, k), &f, 1);
-    call_send(m, c->call);
+    request_send(m, c->call);
+    if (k->acquire_mode == ACQUIRE_TRY && is_served(m->p, ask_service(m, k)))
+        client_limit(m, client, request_timeout(m->p, ask_service(m, k)));
     client_call_timer(m, client, c->call, REQUEST_TIMEOUT_NS,
                       k->acquire_mode == ACQUIRE_BLOCK ? TIMER_RETRY : TIMER_KEEPS);
 }

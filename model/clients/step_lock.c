@@ -159,6 +159,8 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
     }
     if (!client_before(m, client, V_RELEASES, plan->name))
         return;
+    if (plan->served)
+        hold_free(m, owner, k->lock, k->line);
     if (plan->kind == LOCK_CUSTOM)
         custom_release(m, client, k, owner);
     else

@@ -3,6 +3,7 @@
  * step_store.c - what a program does with a store: write, delete, fence, read.
  */
 #include "model/clients/client_part.h"
+#include "model/clients/served.h"
 #include "model/queries/expr.h"
 #include "model/world/holding.h"
 #include "model/world/shared_count.h"
@@ -182,5 +183,7 @@ void read_answered(struct m *m, uint16_t client, const struct message *msg)
                                   .token = msg->arg[REPLY_TOKEN],
                                   .version = (uint32_t)msg->arg[REPLY_VERSION],
                                   .tag = (uint8_t)v.tag});
+    if (is_served(m->p, m->calls[msg->call].service))
+        client_variable(m, client, k->var)->version = (uint32_t)served_find(m, msg->arg[REPLY_VERSION])->version;
     based_on(m, m->p->clients[client].first_var + k->var, key, (uint32_t)msg->arg[REPLY_VERSION]);
 }

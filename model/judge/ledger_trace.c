@@ -50,7 +50,7 @@ static struct tenure granted(const struct ledger_event *e, struct tenure old)
 /* Without a check of the token, an extension even makes a job run that nobody had. */
 static struct tenure extended(const struct ledger_event *e, struct tenure t)
 {
-    if (!runs(t) && (!is_lock(e->p, e->resource) || is_custom(e->p, e->resource)))
+    if (!runs(t) && (!is_lock(e->p, e->resource) || is_held_at_client(e->p, e->resource)))
         return granted(e, t);
     t.overdue = false;
     return t;
@@ -59,7 +59,7 @@ static struct tenure extended(const struct ledger_event *e, struct tenure t)
 /* A lock is held until its service notices that the lease is over. A custom lock has no service. */
 static struct tenure lapsed(const struct ledger_event *e, struct tenure t)
 {
-    if (is_custom(e->p, e->resource))
+    if (is_held_at_client(e->p, e->resource))
         return no_tenure;
     if (!is_about(e, t))
         return t;

@@ -51,9 +51,9 @@ unsigned char *disk_read(const unsigned char *journal, uint32_t last_write, uint
 static void lose_sector(struct m *m, struct native_node *n, uint32_t sector, uint32_t size)
 {
     const uint32_t offset = sector * SECTOR, length = size - offset < SECTOR ? size - offset : SECTOR;
-    unsigned char *synced = disk_read(m->native_journal, n->durable, size);
+    unsigned char *synced = disk_read(m->journal, n->durable, size);
     n->written = journal_add(m, (struct entry){.kind = WRITES, .size = length, .link = n->written, .a = offset});
-    memcpy(bytes_of(entry_at(m->native_journal, n->written)), synced + offset, length);
+    memcpy(bytes_of(entry_at(m->journal, n->written)), synced + offset, length);
     free(synced);
 }
 
@@ -87,11 +87,11 @@ void disk_after_crash(struct m *m, uint32_t number)
     if (n->written == n->durable)
         return;
     const uint16_t client = m->p->native->client[number];
-    const uint32_t size = disk_size(m->native_journal, n->written), sectors = (size + SECTOR - 1) / SECTOR;
+    const uint32_t size = disk_size(m->journal, n->written), sectors = (size + SECTOR - 1) / SECTOR;
     const struct fault_plan *power_cut = NULL;
     memset(fates, CLEAN, sectors);
-    for (uint32_t i = n->written; i > n->durable; i = entry_at(m->native_journal, i)->link) {
-        const struct entry *e = entry_at(m->native_journal, i);
+    for (uint32_t i = n->written; i > n->durable; i = entry_at(m->journal, i)->link) {
+        const struct entry *e = entry_at(m->journal, i);
         memset(fates + e->a / SECTOR, KEPT, (size_t)((e->a + e->size - 1) / SECTOR - e->a / SECTOR + 1));
     }
     for (uint32_t i = 0; i < sectors && journal_has_room(m, SECTOR); i++) {

@@ -45,6 +45,8 @@ extern "C" {
 
 /* --- setup ------------------------------------------------------------------------------------------- */
 
+struct fencepost_request;
+
 /* The library owns this struct, and fills it with zeros. Only `start` and `stop` are always needed. */
 struct fencepost_node {
     /* At first, and after each crash. `disk` has what survived, or is NULL. Returns the state of the node. */
@@ -57,6 +59,7 @@ struct fencepost_node {
     void (*resumed)(void *state); /* optional: the steps after a fencepost_yield() have ended */
     /* True: an old leader may overlap with one of a higher term, as in Raft. False: two leaders are a failure. */
     bool has_terms;
+    void (*request)(void *state, const struct fencepost_request *request); /* for `served by` */
 };
 
 /* You define this. It is called once, and only it may call the fencepost_declare functions. */
@@ -112,6 +115,41 @@ void fencepost_lead_for(int64_t term, int64_t lease);
 void fencepost_resign(void);
 /* The rule `agreement` breaks if two decisions for one index differ. */
 void fencepost_decide(int64_t index, int64_t value);
+
+/* --- serving a lock or a store ----------------------------------------------------------------------- */
+
+#define FENCEPOST_NONE INT64_MIN
+enum { FENCEPOST_READ = 1, FENCEPOST_WRITE, FENCEPOST_FENCE, FENCEPOST_ACQUIRE, FENCEPOST_RENEW, FENCEPOST_RELEASE };
+enum { FENCEPOST_REFUSED = 1, FENCEPOST_STALE_TOKEN, FENCEPOST_CONFLICT, FENCEPOST_NOT_HOLDER };
+
+/* You may send it, or write it to the disk: it has no pointers and no padding, and its size never changes. A
+ * member that
+ * does not apply is FENCEPOST_NONE. Clients, stores, the keys of a store, and locks each count from 0. */
+struct fencepost_request {
+    int64_t id;     /* it grows from 1. Without a reply, the client sends the same id to the next server */
+    int64_t client; /* it keeps this number after a restart. Beside renewals, it waits for one request at a time */
+    int64_t kind;
+    int64_t store, key;  /* a fence has no key: it raises the store's highest token, and writes nothing */
+    int64_t value;       /* of a write. A delete writes FENCEPOST_NONE */
+    int64_t if_version;  /* refuse the write with FENCEPOST_CONFLICT, unless its key has this version */
+    int64_t lock, token; /* the lock that it is for, or that its token is from. Compare only tokens of one lock */
+    int64_t ttl;         /* of a lease. The client counts it from when it first sent this id */
+    char name[48];       /* of the key, or else of the store or lock, as in "db/x". A longer one is cut */
+    int64_t reserved[4]; /* zero */
+};
+
+/* The request has taken effect, once and for good. Any node may say so, in any callback, and again for a retry.
+ *
+ *     read       `value` is that of the key, or FENCEPOST_NONE. `version` is that of its last write, or 0
+ *     write      `version` is greater than that of each earlier write of this key, as an index in a log is
+ *     acquire    `value` is the token, from 0 to 2^62 - 1
+ *
+ * Pass 0 for the rest. A store may pass 0 for all versions, but then it cannot serve `if unchanged`. */
+void fencepost_answer(int64_t id, int64_t value, int64_t version);
+/* No copy of this request has taken effect, or ever will. If you cannot know that, do not reply. Refuse an acquire
+ * while the lock is taken: the client then asks again, with a new id. */
+void fencepost_refuse(int64_t id, int error);
+void fencepost_redirect(int64_t id, int node); /* the client asks that node, now and from now on */
 
 /* --- the scenario and its reader --------------------------------------------------------------------- */
 

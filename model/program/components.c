@@ -35,6 +35,8 @@ static void unite_by_step(const struct forest *f, uint16_t process, const struct
     const bool is_message = k->op == OP_SEND || k->op == OP_RECEIVE;
     for (uint32_t i = 0; i < step_services(p, k); i++)
         unite(f, process, p->sim->threads[p->services[service + i].thread].process);
+    for (uint32_t i = 0; is_served(p, service) && i < p->served->service[service].servers; i++)
+        unite(f, process, p->served->service[service].server[i]);
     for (uint32_t i = 0; k->op == OP_PING && k->name_expr != NONE32 && p->n_replicas == 0 && i < f->names; i++)
         unite(f, process, i);
     if (k->lock != NONE16)

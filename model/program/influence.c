@@ -82,7 +82,7 @@ static uint64_t needed_by(const struct model_plan *p, uint32_t client, const str
 {
     const uint16_t service = step_service(p, k);
     uint64_t processes = 0;
-    if (k->op == OP_PING || k->op == OP_NATIVE || (k->op == OP_RECEIVE && k->text == NONE16) ||
+    if (k->op == OP_PING || k->op == OP_NATIVE || is_served(p, service) || (k->op == OP_RECEIVE && k->text == NONE16) ||
         step_is(k, ON_REPLICA | ON_SESSION) || (service != NONE16 && set_of_service(p, service) != NONE16))
         return processes_in(p, component_of_client(p, client));
     for (uint32_t i = 0; i < step_services(p, k); i++)

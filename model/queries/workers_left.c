@@ -88,10 +88,19 @@ static bool share_work(const struct model_plan *p, uint16_t one, uint16_t other)
     return false;
 }
 
+static bool is_server(const struct model_plan *p, uint16_t process)
+{
+    for (uint32_t service = 0; p->served != NULL && service < p->n_services; service++)
+        for (uint32_t i = 0; i < p->served->service[service].servers; i++)
+            if (p->served->service[service].server[i] == process)
+                return true;
+    return false;
+}
+
 static bool is_working_program(const struct m *m, uint16_t client)
 {
     return m->p->clients[client].keeps_for == NONE16 && is_worker(m->p, client_process(m, client)) &&
-           share_work(m->p, client, client);
+           share_work(m->p, client, client) && !is_server(m->p, client_process(m, client));
 }
 
 static ns shortest_timeout(const struct model_plan *p, uint16_t client, uint16_t service)
@@ -119,11 +128,17 @@ static bool reaches(const struct m *m, uint16_t client, const struct instr *k, u
            time_before(m->s, slowness + usual, shortest_timeout(m->p, client, step_service(m->p, k)));
 }
 
-/* Any replica can take over, and a quorum needs a majority. */
-static bool is_served(const struct m *m, uint16_t client, const struct instr *k, uint16_t service)
+/* Any replica can take over, and a quorum needs a majority. So do nodes that serve, as far as anybody can know. */
+static bool can_be_answered(const struct m *m, uint16_t client, const struct instr *k, uint16_t service)
 {
     uint16_t set = set_of_service(m->p, service), lock = lock_of_service(m->p, service);
     uint32_t voters = lock == NONE16 ? 0 : m->p->locks[lock].voters, n = 0;
+    if (is_served(m->p, service)) {
+        const struct served_service *s = &m->p->served->service[service];
+        for (uint32_t i = 0; i < s->servers; i++)
+            n += sim_reaches(m->s, client_thread(m, client), m->p->sim->processes[s->server[i]].first_thread);
+        return 2 * n > s->servers;
+    }
     for (uint32_t i = 0; set != NONE16 && i < m->p->n_replicas; i++)
         if (m->p->replicas[i].set == set && reaches(m, client, k, m->p->replicas[i].service))
             return true;
@@ -142,7 +157,7 @@ static bool reaches_its_servers(const struct m *m, uint16_t client, bool any_ser
         uint16_t service = step_service(m->p, &m->p->code[pc]);
         if (service == NONE16)
             continue;
-        bool served = is_served(m, client, &m->p->code[pc], service);
+        bool served = can_be_answered(m, client, &m->p->code[pc], service);
         uint64_t machine = UINT64_C(1) << thread_machine(m->s, m->p->services[service].thread) % 64;
         some |= served;
         if (!(m->p->code[pc].flags & STEP_IN_SECTION)) {

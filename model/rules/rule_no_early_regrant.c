@@ -13,7 +13,7 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     const struct inv_lock *l = judge_grant(j, r);
     if (!l->record || l->ended != INV_LAPSED || same_who(l->holder, record_grantee(r, GRANTS_START)))
         return;
-    if (!judge_is_job(j, judge_resource(j, r)) && !is_custom(j->p, judge_resource(j, r)) &&
+    if (!judge_is_job(j, judge_resource(j, r)) && !is_held_at_client(j->p, judge_resource(j, r)) &&
         time_before(j->gauging, r->at, l->ends_at - l->margin))
         violated(j, INV_NO_EARLY_REGRANT, r, number, l->record, r->object, judge_resource_name(j, r));
 }

@@ -64,6 +64,10 @@ const struct rule rule_no_lost_ack = {
     .server_undecided = lost_ack_undecided,
     .result = "a write of {node} was gone, although {resource} had confirmed it",
     .says = SAYS(
+        {V_SERVES, V_SERVES,
+         "{actor} confirmed the write of {object} to {key} as version {version} at {at}, but {b.actor} had confirmed "
+         "one of {b.object} as version {b.version} at {b.at}. So that one is lost, or a version is wrong"},
+
         {V_RELIES, V_RELIES,
          "{b.actor}'s write[ of {b.of}] on {b.object} at {b.at} and {actor}'s write[ of {of}] on {object} at {at} were "
          "both acknowledged, and no replica can have both"},

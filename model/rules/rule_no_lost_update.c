@@ -112,7 +112,10 @@ const struct rule rule_no_lost_update = {
     .bytes = bytes,
     .digest = digest,
     .result = "{node} overwrote a change in {resource} that it had not seen",
-    .says = SAYS({ANY_VERB, V_COMMITS, BASED "{b.writer} wrote at {b.at}"},
+    .says = SAYS({V_SERVES, V_SERVES,
+                  "{actor} confirmed the write of {object} to {key} at {at}, but that write rests on a read that "
+                  "missed the write of {b.object}"},
+                 {ANY_VERB, V_COMMITS, BASED "{b.writer} wrote at {b.at}"},
                  {ANY_VERB, V_REMOVES, BASED "{b.writer} deleted it at {b.at}"},
                  {ANY_VERB, ANY_VERB, BASED "[{b.writer} set it at {b.at}|somebody else wrote]"}),
 };

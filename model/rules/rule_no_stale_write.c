@@ -78,7 +78,10 @@ const struct rule rule_no_stale_write = {
     .digest = digest,
     .at_end = grant_order_at_end,
     .result = "{resource} accepted a stale write from {node}",
-    .says = SAYS({ANY_VERB, ANY_VERB,
+    .says = SAYS({V_SERVES, V_SERVES,
+                  "{actor} confirmed the write of {object} to {key} {with_token} at {at}, which took effect after the "
+                  "{b.what} of {b.object}[ with token {b.token}| under a later grant]"},
+                 {ANY_VERB, ANY_VERB,
                   "{did} [with token {token} at {at}, after [{b.writer_of_same}|{b.did}] with token {b.newer_token} "
                   "at {b.at}|[with token {token} ]at {at}, over what the later holder {b.writer} wrote at {b.at}"
                   "|{with_token} at {at}]"}),

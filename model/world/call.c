@@ -146,6 +146,8 @@ void call_answer(struct m *m, uint16_t call, enum answer a)
 
 void client_call_timer(struct m *m, uint16_t client, uint16_t call, ns after, unsigned flags)
 {
+    if (is_served(m->p, m->calls[call].service))
+        after = m->p->served->service[m->calls[call].service].retry;
     m->calls[call].timer = timer_set(m->s,
                                      &(struct timer){.thread = client_thread(m, client),
                                                      .clock = CLOCK_MONOTONIC,

@@ -34,7 +34,7 @@ _Static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
 
 static inline struct hold *hold_of(const struct m *m, uint16_t client, uint16_t lock)
 {
-    ASSERT(is_custom(m->p, lock));
+    ASSERT(is_held_at_client(m->p, lock));
     return &m->holds[client * m->p->n_locks + lock];
 }
 

@@ -15,7 +15,7 @@
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
      1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
-     1U << CAVEAT_START_TOGETHER | 1U << CAVEAT_SOMETIMES | 1U << CAVEAT_RANDOM | UNJUDGED)
+     1U << CAVEAT_START_TOGETHER | 1U << CAVEAT_SOMETIMES | 1U << CAVEAT_RANDOM | 1U << CAVEAT_THROUGH_C | UNJUDGED)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "

@@ -50,7 +50,7 @@ static struct unrun lines_never_run(const struct search *s)
 static const char *holder_word(const struct model_plan *p)
 {
     if (p->leadership != 0)
-        return "leader";
+        return p->served != NULL ? "leader or holder" : "leader";
     if (p->n_replicas > 0)
         return n_grantable(p) > 0 ? "primary or holder" : "primary";
     return "holder";
@@ -83,12 +83,15 @@ struct text fuzz_reach_text(const struct search *s)
     for (uint32_t i = 0; i < p->n_sometimes; i++)
         SAY(&t, "`{:shown}` was true in {:grouped} of {:grouped} run[?s]; ", p->sometimes[i].text,
             s->covered.sometimes[i], s->covered.runs, s->covered.runs != 1);
+    SAY(&t, "[?{:grouped} of {:grouped} requests were answered or refused; ]", p->served != NULL, s->covered.answered,
+        s->covered.requests);
     if (can_have_split_brain(p))
         SAY(&t, "[?{:grouped}|none] of {:grouped} run[?s] changed the {}; ", s->covered.handovers > 0,
             s->covered.handovers, s->covered.runs, s->covered.runs != 1, holder_word(p));
-    if (p->decisions > 0 && (!plan_is_opaque(p) || s->covered.decided > 0 || s->covered.handovers == 0))
+    if (p->decisions > 0 &&
+        (p->native == NULL || s->covered.decided > 0 || (s->covered.handovers == 0 && p->served == NULL)))
         add_decisions(&t, s);
-    SAY(&t, "[?[?only lcov can tell which lines of C ran|every line ran]|line[?s] ]", unrun.n == 0, plan_is_opaque(p),
+    SAY(&t, "[?[?only lcov can tell which lines of C ran|every line ran]|line[?s] ]", unrun.n == 0, p->native != NULL,
         unrun.n > 1);
     for (uint32_t i = 0; i < unrun.n && i < LINES_TOLD; i++)
         SAY(&t, "[?[? and |, ]]{}", i > 0, i + 1 == unrun.n, unrun.line[i]);
@@ -103,6 +106,8 @@ void fuzz_reach_json(struct text *t, const struct search *s)
     t->failed |= unrun.line == NULL;
     json_open(t, "reached", '{');
     JSON_FIELDS(t, "runs", s->covered.runs, "handovers", s->covered.handovers);
+    if (s->sp->c.model.served != NULL)
+        JSON_FIELDS(t, "requests", s->covered.requests, "answered", s->covered.answered);
     if (s->sp->c.model.decisions > 0)
         JSON_FIELDS(t, "decided", s->covered.decided);
     if (counts_other_deciders(s))

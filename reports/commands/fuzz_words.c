@@ -5,6 +5,7 @@
 #include "reports/commands/fuzz_part.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/reason.h"
 
 /* --- what was covered ------------------------------------------------------------------------------------ */
 
@@ -115,7 +116,15 @@ static struct text next_step(const struct looked *k)
                   !k->o->look.reaches && !plan_is_opaque(&k->search->sp->c.model));
 }
 
-static void add_nothing(struct text *t, const struct looked *k)
+static struct text unanswered_text(const struct looked *k)
+{
+    struct run *r = k->target.sp->c.model.served != NULL ? run_case(k->target.sp->whole, NULL) : NULL;
+    const struct text t = r != NULL ? reason_unanswered(r) : (struct text){0};
+    run_free(r);
+    return t;
+}
+
+static void add_nothing(struct text *t, const struct looked *k, const struct text *unanswered)
 {
     struct text verdict = PHRASE(
         "{}{} [?after|in] {:grouped} [?schedule|schedules]", lesser_severity_words(k->severity), end_word(k),
@@ -128,6 +137,7 @@ static void add_nothing(struct text *t, const struct looked *k)
                                         native != NULL && k->search->errors > 0, k->search->errors));
     if (native != NULL && fuzz_findings(k) == 0 && k->search->covered.ran[native->pc] & RAN_DEATH)
         text_add(&verdict, ", but in some the C code died; to see that, use --find assertion");
+    SAY(&verdict, "[, but even without added faults, {}]", unanswered);
     SAY(t, "case {:shown}: {}\n", k->target.name, &verdict);
     answer_add(ANSWER_VERDICT, k->target.name, verdict);
     answer_add(ANSWER_NEXT, k->target.name, next_step(k));
@@ -179,8 +189,14 @@ int fuzz_put_nothing(const struct looked *k)
     if (!k->search->found && fuzz_findings(k) == 0)
         seen = looking_seen(&k->target, k->o, NONE32, k->search->steps);
     looking_add_seen(&t, &k->target, k->o, seen);
+    struct text unanswered = unanswered_text(k);
+    if (unanswered.n > 0)
+        looking_leave_status(STATUS_UNDONE);
     if (!json)
-        add_nothing(&t, k);
+        add_nothing(&t, k, &unanswered);
+    else if (unanswered.n > 0)
+        JSON_FIELDS(&t, "unanswered", &unanswered);
+    text_done(&t, &unanswered);
     if (!k->search->found && fuzz_findings(k) == 0 && k->search->calm_points > 0)
         looking_add_needed(&t, &k->target, k->o, NONE32, needed_samples(k->search->played));
     text_add(&t, json ? "}\n" : "");

@@ -17,16 +17,16 @@ static int complain_kind(const struct options *o)
 {
     const char *names[KINDS_MAX], *near = NULL, *word = o->n_operands == 1 ? o->operand[0] : NULL;
     struct text all = {0};
-    ASSERT(starters_n < KINDS_MAX);
-    for (uint32_t i = 0; i <= starters_n; i++) {
-        names[i] = i < starters_n ? starters[i].name : "c-election";
-        text_add(&all, i == 0 ? "" : i < starters_n ? ", " : " or ");
+    ASSERT(starters_n + 1 < KINDS_MAX);
+    for (uint32_t i = 0; i < starters_n + 2; i++) {
+        names[i] = i < starters_n ? starters[i].name : (const char *[]){"c-election", "c-lock-service"}[i - starters_n];
+        text_add(&all, i == 0 ? "" : i <= starters_n ? ", " : " or ");
         text_add(&all, names[i]);
         if (word != NULL && word[0] != '\0' && near == NULL && strstr(names[i], word) != NULL)
             near = names[i];
     }
     if (word != NULL && near == NULL)
-        near = nearest_word(word, strlen(word), names, starters_n + 1);
+        near = nearest_word(word, strlen(word), names, starters_n + 2);
     if (word != NULL && strcmp(word, "real") == 0)
         front_complain("new real takes the command of your program, as in: fencepost new real -- python3 worker.py");
     else if (word == NULL)
@@ -39,33 +39,32 @@ static int complain_kind(const struct options *o)
     return STATUS_WRONG;
 }
 
-static int write_node_in_c(const struct options *o)
+#define PROJECT_FILE(name, bytes)              \
+    {                                          \
+        name, (const char *)(bytes), bytes##_n \
+    }
+
+static int write_project(const struct options *o, const struct embedded_file *files, size_t n, const char *next)
 {
-    const struct embedded_file files[] = {
-        {"election.c", (const char *)embedded_node_source, embedded_node_source_n},
-        {"election.fence", (const char *)embedded_node_scenario, embedded_node_scenario_n},
-        {"Makefile", (const char *)embedded_node_makefile, embedded_node_makefile_n}};
-    enum { FILES = sizeof files / sizeof *files };
     const char *folder = o->output != NULL ? o->output : ".";
-    struct text path[FILES];
+    struct text t = PHRASE("Wrote ");
     int status = STATUS_GOOD;
     (void)mkdir(folder, 0777); /* if that fails, so does the first file */
-    for (size_t i = 0; i < FILES; i++) {
-        path[i] = PHRASE("{}/{}", folder, files[i].name);
-        if (status == STATUS_GOOD && access(text_c(&path[i]), F_OK) == 0) {
-            front_complain("%s exists already; name a new folder with -o", text_c(&path[i]));
+    for (size_t i = 0; i < n && status == STATUS_GOOD; i++) {
+        struct text path = PHRASE("{}/{}", folder, files[i].name);
+        if (access(text_c(&path), F_OK) == 0) {
+            front_complain("%s exists already; name a new folder with -o", text_c(&path));
             status = STATUS_WRONG;
         }
+        text_free(&path);
     }
-    for (size_t i = 0; i < FILES; i++) {
-        if (status == STATUS_GOOD)
-            status = front_write_new(text_c(&path[i]), files[i].text, files[i].n);
-        text_free(&path[i]);
+    for (size_t i = 0; i < n && status == STATUS_GOOD; i++) {
+        struct text path = PHRASE("{}/{}", folder, files[i].name);
+        status = front_write_new(text_c(&path), files[i].text, files[i].n);
+        SAY(&t, "[?[? and |, ]]{}", i > 0, i + 1 == n, files[i].name);
+        text_free(&path);
     }
-    struct text t = PHRASE("Wrote election.c, election.fence and Makefile. Next[, in {:shown}]:\n"
-                           "    cc election.c $(pkg-config --cflags --libs fencepost) -o my-sim\n"
-                           "    ./my-sim fuzz election.fence --find split-brain -o found.fence\n",
-                           o->output != NULL ? o->output : "");
+    SAY(&t, ". Next[, in {:shown}]:\n{}", o->output != NULL ? o->output : "", next);
     if (status == STATUS_GOOD)
         status = front_put(&t);
     text_free(&t);
@@ -74,8 +73,19 @@ static int write_node_in_c(const struct options *o)
 
 int command_new(const struct options *o)
 {
+    const struct embedded_file election[] = {PROJECT_FILE("election.c", embedded_node_source),
+                                             PROJECT_FILE("election.fence", embedded_node_scenario),
+                                             PROJECT_FILE("Makefile", embedded_node_makefile)};
+    const struct embedded_file course[] = {
+        PROJECT_FILE("README.md", embedded_course_page), PROJECT_FILE("server.c", embedded_course_server),
+        PROJECT_FILE("stages.fence", embedded_course_stages), PROJECT_FILE("Makefile", embedded_course_makefile),
+        PROJECT_FILE("node.mk", embedded_node_makefile)};
     if (o->n_operands == 1 && strcmp(o->operand[0], "c-election") == 0)
-        return write_node_in_c(o);
+        return write_project(o, election, sizeof election / sizeof *election,
+                             "    cc election.c $(pkg-config --cflags --libs fencepost) -o my-sim\n"
+                             "    ./my-sim fuzz election.fence --find split-brain -o found.fence\n");
+    if (o->n_operands == 1 && strcmp(o->operand[0], "c-lock-service") == 0)
+        return write_project(o, course, sizeof course / sizeof *course, "    less README.md\n    make grade\n");
     const struct embedded_file *file = NULL;
     for (uint32_t i = 0; i < starters_n && o->n_operands == 1; i++)
         if (strcmp(starters[i].name, o->operand[0]) == 0)

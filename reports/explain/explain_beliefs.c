@@ -144,7 +144,7 @@ static void tell_belief(struct believing *b, const struct span *bar)
     SAY(t, " from {:time} to {:time}[? ({} to {} by its {} clock{})].", whole_ms(bar->from), whole_ms(bar->to),
         b->clocks, reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[clock_of(h, bar)],
         clock_error(h, bar));
-    bool custom = is_custom(h->plan, h->names[bar->of].resource); /* then no service has a say */
+    bool custom = is_held_at_client(h->plan, h->names[bar->of].resource); /* then no service has a say */
     if (!first_wrong(b, bar, &wrong)) {
         text_add(t, custom ? "" : " The service agreed.");
         return;

@@ -378,6 +378,10 @@ static void take_in(struct writer *w, uint32_t i)
     }
     if (r->verb >= SIM_VERBS && is_inner_line(w->x->model, r->line))
         return; /* it is part of an acquire, a renewal or a release */
+    for (uint32_t k = 0;
+         (r->verb == V_SENDS || r->verb == V_RECEIVED) && w->x->model->served != NULL && k < SERVED_KINDS; k++)
+        if (r->field[0] == w->x->model->served->kind_name[k])
+            return; /* it is part of a request */
     switch (r->verb) {
     case V_CRASHES: crashed(w, i); break;
     case V_ACQUIRES: acquired(w, i); break;

@@ -37,7 +37,7 @@ for script in model/conformance/recorded_test.sh model/clients/nodes_test.sh rep
     model/clients/indexed_test.sh model/clients/times_test.sh model/rules/requirement_steps_test.sh \
     reports/check/depth_test.sh reports/check/judged_test.sh reports/check/edits_test.sh \
     fuzz/deep/lasting_faults_test.sh reports/tests/misread/misread_test.sh \
-    scenarios/language/events/random_test.sh model/queries/visible_test.sh \
+    scenarios/language/events/random_test.sh model/queries/visible_test.sh model/clients/served_test.sh \
     model/rules/single_grant_test.sh reports/page/knowledge_test.sh \
     reports/explain/explain_nodes_test.sh reports/explain/explain_replicas_test.sh; do
     FENCEPOST=$dir/mixed_fencepost sh "$script" | grep '^FAIL'

@@ -146,7 +146,7 @@ static bool is_of_custom_lock(const struct model_plan *p, const struct record *r
 {
     for (uint32_t i = 0; i < p->n_locks; i++)
         if (p->locks[i].name == r->actor)
-            return is_custom(p, i);
+            return is_held_at_client(p, i);
     return false;
 }
 

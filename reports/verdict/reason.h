@@ -59,8 +59,9 @@ void reason_note_check(struct reason *out, const struct run *asked); /* a run wi
 void reason_note_unused(struct reason *out, const struct run *r);
 struct text reason_dropped_messages(const struct run *r); /* empty: there is nothing to say */
 struct text reason_full_mailbox(const char *node, uint32_t dropped, uint32_t capacity, bool without_fault);
-bool reason_nobody_decided(const struct run *r); /* although the case has a `decide` */
-bool reason_nobody_led(const struct run *r);     /* although the case has a `lead` */
+bool reason_nobody_decided(const struct run *r);    /* although the case has a `decide` */
+bool reason_nobody_led(const struct run *r);        /* although the case has a `lead` */
+struct text reason_unanswered(const struct run *r); /* empty, or see served_unanswered() */
 
 /* reason_replicas.c. The first two give a clause of the sentence, or nothing. */
 struct text reason_fencing(const struct failover *f); /* what fence-first did */

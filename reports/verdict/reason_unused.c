@@ -3,9 +3,11 @@
  * reason_unused.c - notes on what a file says and a run did not use: messages that a full mailbox dropped, a `lead`
  * or `decide` that nobody reached, and a fault that hit nothing.
  */
+#include "model/clients/served.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 #include "scenarios/facts/dropped.h"
+#include "scenarios/runner/caveat.h"
 
 #define FAULTS_TOLD 3
 
@@ -34,11 +36,26 @@ static bool has_verb(const struct run *r, uint16_t verb)
     return false;
 }
 
-bool reason_nobody_led(const struct run *r) { return r->model.leadership != 0 && !has_verb(r, V_TAKES_LEAD); }
+struct text reason_unanswered(const struct run *r)
+{
+    const struct m *m = m_of(r->sim);
+    const struct served_request *q = served_unanswered(m);
+    if (q == NULL)
+        return (struct text){0};
+    return PHRASE("the servers of {:name} never answered `{:name}` with a yes, so the rules had too little to judge",
+                  &r->c->sim, service_name(m, q->call.service), m->p->served->kind_name[q->kind]);
+}
+
+static bool serves_in_c(const struct run *r) { return r->model.native != NULL && r->model.served != NULL; }
+
+bool reason_nobody_led(const struct run *r)
+{
+    return r->model.leadership != 0 && !serves_in_c(r) && !has_verb(r, V_TAKES_LEAD);
+}
 /* C code that leads need not be meant to decide. */
 bool reason_nobody_decided(const struct run *r)
 {
-    return r->model.decisions > 0 && !has_verb(r, V_DECIDES) &&
+    return r->model.decisions > 0 && !serves_in_c(r) && !has_verb(r, V_DECIDES) &&
            !(plan_is_opaque(&r->model) && has_verb(r, V_TAKES_LEAD));
 }
 
@@ -151,6 +168,10 @@ void reason_note_unused(struct reason *out, const struct run *r)
         reason_add_note(out, dropped);
     if (outcome_verdict(r) != VERDICT_HOLDS)
         return;
+    if (served_unanswered(m_of(r->sim)) != NULL)
+        reason_add_note(out, reason_unanswered(r));
+    if (values_pass_through_c(&r->model))
+        reason_add_note(out, PHRASE("no-lost-update and right-result were not judged for values that pass through C"));
     if (reason_nobody_led(r))
         reason_add_note(out, PHRASE("no node reached a `lead` step[? before its `until` time], so the rules about "
                                     "leaders had nothing to judge",

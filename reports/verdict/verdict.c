@@ -115,7 +115,7 @@ static bool is_of_protocol(const struct facts *f)
 {
     for (uint32_t i = 0; f->run != NULL && i < f->run->model.n_locks; i++)
         if (f->run->model.locks[i].name == f->v->resource)
-            return is_custom(&f->run->model, i);
+            return is_held_at_client(&f->run->model, i);
     return false;
 }
 

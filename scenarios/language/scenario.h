@@ -188,6 +188,7 @@ struct compiled {
     uint32_t asked_for;            /* the gates that stand behind `with`, or are put back */
     uint32_t declined;             /* those that stand behind `without`, or are taken away */
     bool may_outgrow_trace;        /* a protocol polls for long, and the file sets no `limit records` */
+    uint32_t gates_of_no_server;   /* only a built-in server has these safeguards, and nodes serve in its place */
     bool states_mailbox;           /* it has `limit mailbox`, so a full mailbox is intended */
     bool skips_history;            /* set by a search that does not look for `linearizable` */
     uint32_t idle;                 /* the built-in gates that change none of its runs */

@@ -92,7 +92,7 @@ static bool is_shared_read(const struct compile *c, const char *name)
 
 static void warn_of_unread_shared(struct compile *c, const char *name)
 {
-    if (is_shared_read(c, name) || plan_is_opaque(&c->out->model))
+    if (is_shared_read(c, name) || c->out->model.native != NULL)
         return;
     for (const struct token *t = c->s->src.tokens.row; t < LIST_END(&c->s->src.tokens); t++) {
         if (!token_is(t, "let") || !token_is(&t[1], "my") || t[2].kind != T_DOT || !token_is(&t[3], name))
@@ -145,7 +145,8 @@ static void warn_of_idle_limit(struct compile *c, const struct line *line)
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[1]),
                   "this limit changes nothing, because the file has no indexed variable");
     for (size_t i = 0; i < sizeof limits / sizeof *limits && token_is(t, "limit"); i++)
-        if (token_is(&t[1], limits[i].limit) && !file_has_word(c, limits[i].needs) && !file_has_word(c, "native"))
+        if (token_is(&t[1], limits[i].limit) && !file_has_word(c, limits[i].needs) && !file_has_word(c, "native") &&
+            !c->has_served)
             diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[1]),
                       "this limit changes nothing, because the file has no '%s'", limits[i].needs);
 }

@@ -50,6 +50,15 @@ void collect_names(struct compile *c)
     for (const struct symbol *s = c->symbols.row; s < LIST_END(&c->symbols); s++)
         if (s->kinds & SYM_NODE)
             add_text(checks, &checks->node_names, name_text(c, s->name));
+    if (c->out->model.served == NULL)
+        return;
+    for (uint32_t i = 0; i < SERVED_ANSWER; i++) /* what requests bring */
+        add_text(checks, &checks->possible_texts, name_text(c, c->out->model.served->kind_name[i]));
+    for (uint32_t i = 0; i < c->registers.n; i++)
+        add_text(checks, &checks->possible_texts, name_text(c, c->registers.row[i].name));
+    for (const struct symbol *s = c->symbols.row; s < LIST_END(&c->symbols); s++)
+        if (s->kinds & (SYM_LOCK | SYM_STORE))
+            add_text(checks, &checks->possible_texts, name_text(c, s->name));
 }
 
 static void collect_texts(const struct scenario *s, struct checks *checks)

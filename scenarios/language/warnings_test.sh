@@ -168,9 +168,7 @@ hinted "put it in parentheses" 'if count t where n = 1 >= 2: stop'
 hinted "write TABLE/[j]" 'let j = 5\nupdate j set n 3'
 hinted "'close' ends it" 'open db as s\nrelease s'
 hinted "write w1..w5" 'for w in w5..w1: stop'
-for claim in 'a.leads = 1' 'not (a.my.leads = 1)'; do
-    hinted "and use leads/a" 'let my.leads = 1' "rule r \"r\"\n  always: expect $claim"
-done
+hinted "write a.my.leads here" 'let my.leads = 1' 'rule r "r"\n  always: expect a.leads = 1'
 hinted "did you mean 'ttl'" 'acquire l' 'lock l p\nprotocol p "p"\n  ttl DURATION = 3s\n  to acquire: hold for tll'
 
 check "the library has no warnings" 0 run --dry "$tree/scenarios"

@@ -3,6 +3,7 @@
  * caveat.c - see caveat.h.
  */
 #include "scenarios/runner/caveat.h"
+#include "model/program/graph.h"
 
 #include <string.h>
 
@@ -26,6 +27,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS},
     [CAVEAT_RANDOM] = {"random-lines", "the random faults of {what} together with those of the search", DOUBT_RANDOM},
     [CAVEAT_OLD_TERM] = {"old-term", "{what} for a term that is older than the last 32", DOUBT_OLD_TERM},
+    [CAVEAT_THROUGH_C] = {"through-c", "{what} for values that pass through C", DOUBTS},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
@@ -46,8 +48,21 @@ void caveats_add(struct arena *arena, struct caveats *all, struct caveat c)
     *LIST_ADD(arena, &all->list) = c;
 }
 
+bool values_pass_through_c(const struct model_plan *p)
+{
+    for (uint32_t i = 0; p->native != NULL && i < p->n_clients; i++)
+        for (uint32_t pc = p->clients[i].code; p->clients[i].keeps_for == NONE16 && pc < program_end(p, i); pc++)
+            if ((p->code[pc].op == OP_READ || p->code[pc].statement != NONE32) && p->code[pc].var != NONE16 &&
+                runs_native(p, process_of_client(p, i)))
+                return true;
+    return false;
+}
+
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c)
 {
+    if (values_pass_through_c(&c->model))
+        caveats_add(arena, all,
+                    (struct caveat){.kind = CAVEAT_THROUGH_C, .name = invariant_table[INV_NO_LOST_UPDATE].name});
     for (const struct expectation *e = c->expectations; e < c->expectations + c->n_expectations; e++) {
         const bool describes_one_run = e->names_case || c->is_lesson || c->model.language < 2;
         const enum caveat_kind kind = describes_one_run ? CAVEAT_OF_ONE_RUN : CAVEAT_OUTSIDE_RULE;

@@ -29,6 +29,7 @@ enum caveat_kind {
     CAVEAT_NEVER_REACHED,
     CAVEAT_RANDOM,
     CAVEAT_OLD_TERM,
+    CAVEAT_THROUGH_C,
     CAVEAT_KINDS
 };
 
@@ -48,6 +49,9 @@ struct caveat {
 struct caveats {
     LIST(struct caveat) list;
 };
+
+/* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
+bool values_pass_through_c(const struct model_plan *p);
 
 /* These leave out what the list has already. The arena owns all. */
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c); /* what its text shows */

@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#include "model/clients/served.h"
 #include "model/program/summary.h"
 
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
@@ -297,7 +298,8 @@ enum strict_result strict_result(const struct run *r)
         return STRICTLY_TRUE;
     if (j->harms & (r->mended ? UINT64_MAX : strict_rules(r->c)))
         return STRICTLY_FALSE;
-    const bool is_open = j->severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE) || run_forgot_term(r);
+    const bool is_open = j->severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE) || run_forgot_term(r) ||
+                         served_unanswered(m_of(r->sim)) != NULL;
     if ((is_open && r->verdict == VERDICT_HOLDS) || run_unjudged_line(r, 0) != NONE32)
         return STRICTLY_NOT_JUDGED;
     return STRICTLY_TRUE;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "scenarios/language/events/events.h"
+#include "scenarios/language/programs/programs.h"
 #include "scenarios/language/syntax/print.h"
 
 name_id take_actor(struct compile *c, uint32_t *symbol)
@@ -196,6 +197,8 @@ uint16_t take_message_kind(struct compile *c, bool of_nodes)
     for (uint32_t i = 0; native != NULL && i < NATIVE_KINDS; i++)
         if (native->code->kind[i].name != NULL)
             *LIST_ADD(c->arena, &kinds) = native->code->kind[i].name;
+    for (uint32_t i = 0; c->has_served && i < SERVED_GRANT; i++)
+        *LIST_ADD(c->arena, &kinds) = served_kind_word[i];
     for (uint32_t i = 0; !of_nodes && c->services.n > 0 && i < MESSAGE_WORDS; i++)
         *LIST_ADD(c->arena, &kinds) = of_services[i];
     for (uint32_t i = 0; i < kinds.n; i++)

@@ -66,12 +66,18 @@ static bool is_quorum(const struct compile *c, const struct symbol *s)
     return s->kinds & SYM_LOCK && c->locks.row[s->lock].kind == LOCK_QUORUM;
 }
 
+static bool stands_for_servers(const struct symbol *s) { return s->served_by != NULL && !(s->kinds & SYM_NODE); }
+
 void visit_processes(struct compile *c, uint32_t symbol, void *first_id)
 {
     const struct symbol *s = symbol_at(c, symbol);
     uint32_t first = *(const uint32_t *)first_id;
     if (visit_replicas(c, symbol, first, true))
         return;
+    if (stands_for_servers(s)) {
+        visit_name(c, s->served_by, SYM_NODE, "node", visit_processes, first_id);
+        return;
+    }
     if (s->kinds & SYM_NODE)
         ids_add_process(c, first, s->program);
     if (is_quorum(c, s))
@@ -89,11 +95,26 @@ static void add_machine(struct compile *c, uint32_t first, uint16_t machine)
         ids_add_process(c, first, c->process_on.row[machine]);
 }
 
+struct machine_visitor {
+    machine_visit visit;
+    void *context;
+};
+
+static void visit_server_machine(struct compile *c, uint32_t node, void *visitor)
+{
+    const struct machine_visitor *v = visitor;
+    v->visit(c, symbol_machine(c, node), v->context);
+}
+
 void each_machine(struct compile *c, uint32_t symbol, machine_visit visit, void *context)
 {
     const struct symbol *s = symbol_at(c, symbol);
     if (each_replica_machine(c, symbol, visit, context))
         return;
+    if (stands_for_servers(s)) {
+        visit_name(c, s->served_by, SYM_NODE, "node", visit_server_machine, &(struct machine_visitor){visit, context});
+        return;
+    }
     if (!is_quorum(c, s)) {
         visit(c, symbol_machine(c, symbol), context);
         return;
@@ -131,6 +152,10 @@ static void visit_service(struct compile *c, uint32_t symbol, void *first_id)
 {
     const struct symbol *s = symbol_at(c, symbol);
     uint32_t first = *(const uint32_t *)first_id;
+    if (s->served_by != NULL)
+        complain(c, c->t - 1,
+                 "this fault is only for a built-in service; use 'pause', 'crash' or 'slow-disk' on '%.40s'",
+                 s->served_by->text);
     if (visit_replicas(c, symbol, first, false))
         return;
     if (is_quorum(c, s))

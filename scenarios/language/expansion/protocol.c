@@ -31,7 +31,8 @@ bool names_protocol(const struct token *t)
         return t[1].kind == T_WORD && t[2].kind == T_WORD && (t[3].kind == T_WORD || t[3].kind == T_END) &&
                server_option_at(&t[2]) == SERVER_OPTIONS && find_colon(t)->kind == T_END;
     return (token_is(t, "lock") || token_is(t, "queue")) && t[1].kind == T_WORD && t[2].kind == T_WORD &&
-           (t[3].kind == T_WORD || t[3].kind == T_END) && !is_built_in(t[2].text);
+           (t[3].kind == T_WORD || t[3].kind == T_END) && !is_built_in(t[2].text) &&
+           !(token_is(&t[2], "served") && token_is(&t[3], "by"));
 }
 
 const struct parameter *parameter_find(const struct protocol *p, const char *name)

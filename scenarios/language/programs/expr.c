@@ -309,6 +309,13 @@ static struct expr primary_register(struct compile *c)
         complain(c, at, "a program must read a stored value before it uses it, as in read %.30s as x", at->text);
         return expr_none();
     }
+    if (c->expr.in_expectation && symbol_at(c, index)->served_by != NULL) {
+        complain(c, at,
+                 "only your nodes know what '%.30s' holds; let a program do 'read %.30s/KEY as v', and then 'expect v "
+                 "= ...'",
+                 at->text, at->text);
+        return expr_none();
+    }
     bool mark = at[1].kind == T_DOT && token_is(&at[2], "token");
     if (mark && c->expr.in_expectation) {
         name_used(c, at->text);

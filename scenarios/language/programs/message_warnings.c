@@ -134,6 +134,8 @@ void warn_of_missing_field(struct compile *c, const struct token *variable, cons
     if (!wants_warnings(c, field))
         return;
     const char *kind = kind_here(c, variable);
+    if (is_served_message(c, false, kind, field->text))
+        return;
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "send")) != NULL;)
         if (sends_field(c, step, field->text) && is_received_as(c, message_kind(step)->text, variable->text) &&
             (kind == NULL || strcmp(kind, message_kind(step)->text) == 0))

@@ -78,6 +78,11 @@ const struct token *next_message_field(const struct compile *c, const struct tok
 /* Variables need room for the fields before any `send` is compiled. */
 void find_message_fields(struct compile *c)
 {
+    for (const struct token *t = c->s->src.tokens.row; t + 3 < LIST_END(&c->s->src.tokens); t++)
+        c->has_served |= token_is(&t[2], "served") && token_is(&t[3], "by") &&
+                         (token_is(t, "lock") || token_is(t, "store"));
+    for (uint32_t i = 0; c->has_served && i < SERVED_FIELDS; i++)
+        *LIST_ADD(c->arena, &c->message_fields) = served_field_word[i];
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, "send")) != NULL;)
         for (const struct token *t = message_kind(step); (t = next_message_field(c, t)) != NULL; t++)
             if (field_number(c, t->text) == NONE32 && c->message_fields.n < FIELD_NAMES_MAX)
@@ -98,6 +103,10 @@ static void need_counterpart(struct compile *c, const struct token *kind, const 
 {
     const char *kinds[KINDS_NAMED];
     uint32_t n = 0;
+    if (is_served_message(c, strcmp(word, "receive") == 0, kind->text, NULL))
+        return;
+    for (; c->has_served && n < SERVED_GRANT; n++)
+        kinds[n] = served_kind_word[n];
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, word)) != NULL;) {
         if (message_kind(step) == NULL || strcmp(message_kind(step)->text, kind->text) == 0)
             return;
@@ -127,6 +136,11 @@ static void take_field(struct compile *c, const struct token *kind, struct send_
     for (uint32_t i = 0; i < send->n; i++)
         if (send->field[i].number == number)
             complain(c, name, "'%.40s' appears twice; remove one", name->text);
+    const bool is_reply = kind != NULL && is_served_message(c, true, kind->text, NULL);
+    if (!c->bad && is_reply && !is_served_message(c, true, kind->text, name->text))
+        complain(c, name,
+                 "beside 'id', an \"answer\" has 'value', 'version' or 'token', a \"refusal\" has 'error', and a "
+                 "\"redirect\" has 'to'");
     if (c->bad)
         return;
     c->t++;
@@ -134,7 +148,7 @@ static void take_field(struct compile *c, const struct token *kind, struct send_
     send->field[send->n].name = name_of(c, name->text);
     send->field[send->n++].expr = take_expr(c).first;
     (void)take_symbol(c, T_COMMA);
-    if (kind != NULL)
+    if (kind != NULL && !is_reply)
         warn_of_unread_field(c, kind, name);
 }
 
@@ -180,6 +194,8 @@ void step_send(struct compile *c)
     struct instr i = begin_node_step(c, OP_SEND);
     struct send_plan send = {0};
     refuse_service(c);
+    if (native_of_file(c) != NULL && next_step(c, c->s->src.tokens.row, "receive") == NULL)
+        complain(c, step, ONLY_C_SENDS);
     if (kind == NULL && (c->t->kind != T_WORD || c->t[1].kind != T_DOT))
         complain(c, step, "a message is written as 'send NODE \"KIND\"', and a side effect as 'effect \"send mail\"'");
     struct recipients to = {.group = is_group(c, c->t) ? c->t : NULL};
@@ -190,7 +206,7 @@ void step_send(struct compile *c)
     else
         warn_of_no_others(c, step + 1);
     i.text = name_of(c, take_text(c));
-    if (!c->bad && kind != NULL) {
+    if (!c->bad && kind != NULL && !is_served_message(c, true, kind->text, NULL)) {
         need_counterpart(c, kind, "receive");
         warn_of_unreceived(c, step + 1, kind);
     }

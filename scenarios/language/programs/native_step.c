@@ -100,7 +100,7 @@ static void list_nodes(struct compile *c)
     }
     for (const struct instr *k = m->code; k < m->code + m->n_code; k++)
         if (k->op == OP_SEND || k->op == OP_RECEIVE || k->op == OP_DECIDE)
-            refuse_at(c, k, "in a case with 'native', only the C code sends, receives and decides; do this there");
+            refuse_at(c, k, ONLY_C_SENDS);
     if (c->out->sim.horizon == NS_NEVER)
         refuse_at(c, step, "nodes in C never end by themselves; add a line such as 'until 10s'");
 }

@@ -34,7 +34,7 @@ at 1s: clock a drifts +5ppm for 3s~clock a drifts +0ppm
 always: expect l.holder = a~NODE holds l
 at 1s: pause a, for 3s~pause NAME... [for D]
   write db/y done~a text needs double quotes
-at 1s: clock a drifts -10%~write -100000ppm
+at 1s: clock a drifts -60%~at most 50%
 at end: expect db/x exists~!= none
 at end: expect l is free~no leader among
 always: expect holders(l) <= 1~single-holder

@@ -85,7 +85,7 @@ TEST("slips in what exists are told where they stand")
         {"node w1..w1000000", "1:6: a range can have at most 1000 names"},
         {"node w3 wal +3s", "1:13: expected 'wall', 'drift', 'identity' or 'restart', found '+'"},
         {"node w3 wall 3", "1:14: expected a duration, as in +3s or -1h, found '3'"},
-        {"node w3 drift 3s", "1:15: expected a rate, as in +200ppm, found '3s'"},
+        {"node w3 drift 3s", "1:15: expected a rate, as in +200ppm or +2%, found '3s'"},
         {"lock leader central ttl 10s", "1:6: 'leader' is already declared as a lock on line 3"},
         {"lock b", "1:7: expected a kind of lock, such as 'central', found the end of the line"},
         {"lock b rdis ttl 10s", "1:8: unknown kind of lock 'rdis'; did you mean 'redis'?"},
@@ -259,7 +259,7 @@ TEST("slips in faults and triggers are told where they stand")
         {"may explode w1", "1:5: unknown fault that may happen 'explode'; expected pause, suspend, crash, partition, "
                            "cut, delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
                            "step or drift"},
-        {"may drift up to 5s", "1:17: expected a rate, as in +200ppm, found '5s'"},
+        {"may drift up to 5s", "1:17: expected a rate, as in +200ppm or +2%, found '5s'"},
         {"at most three faults", "1:9: expected a number of faults, found 'three'"},
         {"at 5s:\n  heal", "1:1: this statement takes no indented lines; continue on the same line after ':'"},
     };
@@ -510,7 +510,7 @@ TEST("a node whose name can begin no program is refused; any other word may be o
 
 TEST("a fault or an expectation that stands alone is told where it belongs")
 {
-#define FAULT_SAID "1:1: a fault must follow 'at TIME:', 'before EVENT:' or 'after EVENT:'"
+#define FAULT_SAID "1:1: a fault must follow 'at TIME:', 'every D:', 'before EVENT:' or 'after EVENT:'"
     static const struct slip slips[] = {
         {"delay w1 -> ledger #2 by 3s", FAULT_SAID},
         {"pause w1 for 3s", FAULT_SAID},

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_requests.c - a finding about a served lock or store, as its clients saw it: the few requests that cannot
+ * all be
+ * true, and each answer to them.
+ */
+#include "fuzz/explain/explain_part.h"
+#include "model/clients/served.h"
+
+/* A client's own event comes just before the first message of its request, or just after the answer. */
+static const struct served_request *request_at(const struct chain *k, const struct m *m, uint32_t record)
+{
+    const struct served_request *found = NULL;
+    const struct record *r = &k->records[record - 1];
+    const bool begins = r->verb == V_WRITES || r->verb == V_DELETES;
+    const bool ends = r->verb == V_GETS || r->verb == V_GRANTS || r->verb == V_EXTENDS;
+    FOR_EACH_REQUEST (q, m) {
+        const name_id about = (name_id)served_field(m, q, SERVED_KEY).v;
+        if (q->done_record == record || (begins && about == r->object && q->sent_record > record) ||
+            (ends && (about == r->object || about == r->actor) && q->heard_record < record &&
+             q->heard_record > (found != NULL ? found->heard_record : 0)))
+            found = q;
+    }
+    return found;
+}
+
+static void add_event(struct chain *k, uint32_t record)
+{
+    if (record != 0 && record <= k->slice.end)
+        slice_add_record(&k->slice, record, LINK_STATE, 0)->is_evidence = true;
+}
+
+static void add_request(struct chain *k, const struct served_request *q)
+{
+    enum { ANSWERS_TOLD = 3 };
+    if (q == NULL)
+        return;
+    add_event(k, q->sent_record);
+    for (uint32_t i = q->sent_record, told = 0; i < k->slice.end && told < ANSWERS_TOLD; i++) {
+        const struct record *r = &k->records[i];
+        const enum served_kind kind = r->verb == V_SENDS
+                                          ? served_kind_of(&k->x->c->model, (uint32_t)r->field[SENDS_SEND])
+                                          : SERVED_KINDS;
+        if ((kind == SERVED_ANSWER || kind == SERVED_GRANT || kind == SERVED_REFUSAL) && r->field[SENDS_1] == q->id) {
+            add_event(k, i + 1);
+            told++;
+        }
+    }
+}
+
+/* The lease of the earlier holder may rest on a renewal. */
+static void add_last_renewal(struct chain *k, const struct m *m, const struct violation *v)
+{
+    for (uint32_t i = v->record; v->other != 0 && i > v->other; i--)
+        if (k->records[i - 1].verb == V_EXTENDS && k->records[i - 1].actor == v->resource) {
+            add_request(k, request_at(k, m, i));
+            return;
+        }
+}
+
+bool explain_requests(struct chain *k)
+{
+    const struct m *m = m_of(k->x->run->sim);
+    if (m->served == NULL || k->x->what != EXPLAINED_RULE || k->x->invariant >= INVARIANTS)
+        return false;
+    const struct violation *v = &k->x->run->violation[k->x->index];
+    const struct served_request *q = v->record == 0 ? NULL : request_at(k, m, v->record);
+    if (q == NULL)
+        return false;
+    add_request(k, q);
+    add_request(k, v->other == 0 ? NULL : request_at(k, m, v->other));
+    add_request(k, v->invariant == INV_NO_LOST_UPDATE ? served_basis(m, q) : served_find(m, q->source));
+    if (v->invariant == INV_SINGLE_GRANT)
+        add_last_renewal(k, m, v);
+    return true;
+}
