@@ -9,7 +9,7 @@
 
 #include "fuzz/exhaust/sweep.h"
 #include "scenarios/runner/meter.h"
-#include "sim/queue.h"
+#include "sim/types/queue.h"
 
 enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
 

@@ -96,8 +96,8 @@ static void list_faults(struct explaining *e)
     /* We go backwards, so that the first record of each line stays. */
     for (const struct record *trace = sim_trace(x->run->sim, &n); n > 0; n--) {
         const struct record *r = &trace[n - 1];
-        if (r->verb < V_RECEIVES && r->line <= last_line && row_of_line[r->line] != 0 &&
-            r->at >= x->fault[row_of_line[r->line] - 1].at)
+        if ((r->verb < V_RECEIVES || r->verb == V_CALL_FAILS || r->verb == V_READS_DISK) && r->line <= last_line &&
+            row_of_line[r->line] != 0 && r->at >= x->fault[row_of_line[r->line] - 1].at)
             x->fault[row_of_line[r->line] - 1].record = n;
     }
 }

@@ -127,7 +127,10 @@ void explain_gates(struct explaining *e)
     if (x->what == EXPLAINED_EXPECTATION || x->what == EXPLAINED_END)
         return;
     const uint32_t gates = is_broken(x) ? x->c->model.removed | gates_only_assumed(&x->c->model) : gates_of(x->c);
-    ask_each(e, gates & ~x->c->gates_of_no_server);
+    /* Where the user's nodes serve all, the question is about them. A more careful client would only hide their bug. */
+    const bool serves_all = x->c->gates_of_no_server >> GATE_STORE_TOKEN & 1 &&
+                            x->c->gates_of_no_server >> GATE_DURABLE_GRANT & 1;
+    ask_each(e, serves_all ? gates >> GATES << GATES : gates & ~x->c->gates_of_no_server);
     if (!any_shows(x))
         ask_pairs(e);
     if (!is_broken(x))

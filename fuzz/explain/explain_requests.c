@@ -48,13 +48,16 @@ static void add_request(struct chain *k, const struct served_request *q)
     }
 }
 
-/* The lease of the earlier holder may rest on a renewal. */
-static void add_last_renewal(struct chain *k, const struct m *m, const struct violation *v)
+/* The lease of the earlier holder may rest on a renewal, and the server may have ended it for another's release. */
+static void add_lease_changes(struct chain *k, const struct m *m, const struct served_request *earlier,
+                              const struct served_request *later)
 {
-    for (uint32_t i = v->record; v->other != 0 && i > v->other; i--)
-        if (k->records[i - 1].verb == V_EXTENDS && k->records[i - 1].actor == v->resource) {
-            add_request(k, request_at(k, m, i));
-            return;
+    uint32_t wanted = 1U << SERVED_RENEW | 1U << SERVED_RELEASE;
+    FOR_EACH_REQUEST (q, m)
+        if (wanted >> q->kind & 1 && q->call.service == later->call.service && q->done > earlier->taken &&
+            q->taken < later->done) {
+            add_request(k, q);
+            wanted &= ~(1U << q->kind);
         }
 }
 
@@ -67,10 +70,14 @@ bool explain_requests(struct chain *k)
     const struct served_request *q = v->record == 0 ? NULL : request_at(k, m, v->record);
     if (q == NULL)
         return false;
+    const struct served_request *other = v->other == 0 ? NULL : request_at(k, m, v->other);
     add_request(k, q);
-    add_request(k, v->other == 0 ? NULL : request_at(k, m, v->other));
+    add_request(k, other);
     add_request(k, v->invariant == INV_NO_LOST_UPDATE ? served_basis(m, q) : served_find(m, q->source));
-    if (v->invariant == INV_SINGLE_GRANT)
-        add_last_renewal(k, m, v);
+    if (v->invariant == INV_SINGLE_GRANT && other != NULL)
+        add_lease_changes(k, m, other, q);
+    for (uint32_t i = 0; i < k->slice.end; i++)
+        if (k->records[i].verb == V_READS_DISK)
+            add_event(k, i + 1);
     return true;
 }

@@ -32,7 +32,8 @@ uint32_t gates_of(const struct compiled *c)
 {
     uint32_t bits = 0;
     for (uint32_t gate = 0; gate < GATES + c->own_gates.n; gate++)
-        if (gate_exists(&c->own_gates, gate) && !((c->model.off_for_some | c->idle) >> gate & 1))
+        if (gate_exists(&c->own_gates, gate) &&
+            !((c->model.off_for_some | c->idle | c->gates_of_no_server) >> gate & 1))
             bits |= UINT32_C(1) << gate;
     return bits;
 }

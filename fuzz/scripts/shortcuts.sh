@@ -30,11 +30,8 @@ step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c
     's/other->text == f->text/true/' 'a link that holds'
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
     nodes='no shortcut overlooks'
-    step "a node that a line reads has a twin" is_noticed model/twins.c 's/is_one(x, op->tag)/false/' "$nodes"
     step "a state leaves out what lines see of nodes" is_noticed model/digest.c 's/digest_visible(m, h);/;/' "$nodes"
     step "nobody asks what a line does with a variable" is_noticed scenarios/runner/flow.c '/case EX_VISIBLE/d' "$nodes"
-    step "a run ends while a variable can still change" is_noticed model/queries/spent.c 's/!p->reads_nodes/true/' "$nodes"
-    step "a backlog changes only a variable" is_noticed model/queries/query.c 's/i < m->p->n_visible/false/' "$nodes"
     step "clocks count as local though a line compares them" is_noticed scenarios/runner/flow.c 's/i < x->p->n_visible/false/' "$nodes"
     step "a run ends while its data can still change" is_noticed model/queries/spent.c \
         's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"

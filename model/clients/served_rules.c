@@ -73,11 +73,12 @@ static bool is_stale(const struct m *m, const struct served_request *earlier, co
 
 static void record_confirmation(struct m *m, struct served_request *q)
 {
-    const struct value f[V_SERVES_FIELDS] = {[SERVES_WHAT] = value_name(m->p->served->kind_name[q->kind]),
-                                             [SERVES_KEY] = value_name((name_id)served_field(m, q, SERVED_KEY).v),
-                                             [SERVES_VALUE] = served_field(m, q, SERVED_VALUE),
-                                             [SERVES_TOKEN] = served_field(m, q, SERVED_TOKEN),
-                                             [SERVES_VERSION] = q->version > 0 ? value_int(q->version) : value_none()};
+    const struct value f[V_SERVES_FIELDS] = {
+        [SERVES_WHAT] = value_name(m->p->served->kind_name[q->kind]),
+        [SERVES_KEY] = value_name((name_id)served_field(m, q, SERVED_KEY).v),
+        [SERVES_VALUE] = served_field(m, q, SERVED_VALUE),
+        [SERVES_TOKEN] = served_field(m, q, SERVED_TOKEN),
+        [SERVES_VERSION] = q->version > 0 || q->kind == SERVED_READ ? value_int(q->version) : value_none()};
     q->done_record = client_record(m, q->server, V_SERVES, client_node(m, q->call.client), f, V_SERVES_FIELDS);
 }
 
@@ -122,6 +123,22 @@ static void confirm(struct m *m, uint16_t server, struct served_request *q)
     }
 }
 
+/* Some write of the value that it got has to have its version, or one that is not known. */
+static void judge_version(struct m *m, struct served_request *read, struct served_reply yes)
+{
+    const struct served_request *other = NULL;
+    FOR_EACH_REQUEST (q, m) {
+        if (q->kind != SERVED_WRITE || q->call.reg != read->call.reg || !has_value(m, q, yes.value))
+            continue;
+        if (q->version == 0 || q->version == yes.version || (yes.value.tag == TAG_NONE && yes.version == 0))
+            return;
+        other = q;
+    }
+    read->version = yes.version;
+    if (other != NULL)
+        blame(m, INV_NO_LOST_ACK, other, read);
+}
+
 /* A read also shows that a write without an answer has happened. */
 static void judge_read(struct m *m, uint16_t server, struct served_request *read, struct value got)
 {
@@ -156,7 +173,10 @@ void served_judge(struct m *m, uint16_t server, struct served_request *q, struct
             confirm(m, server, q);
     } else if (q->done == 0 || !q->is_heard) {
         q->done = ++m->served->moment;
-        if (q->kind == SERVED_READ)
+        q->server = server;
+        if (q->kind == SERVED_READ) {
             judge_read(m, server, q, yes.value);
+            judge_version(m, q, yes);
+        }
     }
 }

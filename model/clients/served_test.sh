@@ -120,7 +120,7 @@ s:
   send [n.from] "answer" id n.id version two
   send [m.from] "answer" id m.id version one
   receive as r
-  send [r.from] "answer" id r.id value n.value
+  send [r.from] "answer" id r.id value n.value version two
 a: write db/x "a" token first
 b:
   write db/x "b" token 2
@@ -128,10 +128,13 @@ b:
   read db/x
 END
 check "the order of answers blames nobody" 0 run order.fence
+sed 's/n.value version two/n.value version 999/' order.fence >a.fence
+check "a read has the version of its write" 1 run a.fence
+says 'version 999'
 check "versions show a stale write" 1 run --set first=3 order.fence
 check "and if they lie, a read does" 1 run --set first=3 --set one=5 order.fence
 says no-stale-write
-sed_lines '/^  send .n.from/d; /^param two/d; s/^  write db.x "b" token 2/& within 50ms\n  on timeout: go on/' order.fence >a.fence
+sed_lines '/^  send .n.from/d; s/^  write db.x "b" token 2/& within 50ms\n  on timeout: go on/' order.fence >a.fence
 check "also of a write that got no answer" 1 run --set first=3 a.fence
 says no-stale-write
 
@@ -149,6 +152,7 @@ s/^store db served by s/store db served by w1/|'w1' takes no requests
 s/^store db served by s/store db served by ss/|'ss'
 s/^  release l/  force-release l/|has no 'force-release'
 s/token my.granted/tokn my.granted/|has 'value', 'version' or 'token'
+s/"answer" id m.id token/"anwser" id m.id token/|did you mean "answer"
 s/"renew" or/"renw" or/|did you mean "renew"
 s/id m.id token/id 99 token/|replies to no request
 s/ token my.granted//|a grant needs a `token`

@@ -57,14 +57,14 @@ static void lose_sector(struct m *m, struct native_node *n, uint32_t sector, uin
     free(synced);
 }
 
-/* As in " 0..3 16". */
+/* As in " sector 0..3, 16". */
 static void list_sectors(const uint8_t *fates, uint32_t n, enum fate fate, char *text, size_t room)
 {
     size_t used = 0;
-    (void)snprintf(text, room, " none");
+    (void)snprintf(text, room, " nothing");
     for (uint32_t i = 0; i < n && used < room; i++)
         if (fates[i] == fate && (i == 0 || fates[i - 1] != fate))
-            used += (size_t)snprintf(text + used, room - used, " %u", i);
+            used += (size_t)snprintf(text + used, room - used, "%s %u", used == 0 ? " sector" : ",", i);
         else if (fates[i] == fate && (i + 1 == n || fates[i + 1] != fate))
             used += (size_t)snprintf(text + used, room - used, "..%u", i);
 }
@@ -74,7 +74,7 @@ static void record_fates(struct m *m, uint16_t client, const uint8_t *fates, uin
     char kept[100], lost[100], text[256];
     list_sectors(fates, n, KEPT, kept, sizeof kept);
     list_sectors(fates, n, LOST, lost, sizeof lost);
-    (void)snprintf(text, sizeof text, "unsynced sectors that survived:%s; lost:%s", kept, lost);
+    (void)snprintf(text, sizeof text, "of its unsynced writes, it finds%s, and has lost%s", kept, lost);
     const struct value key = value_int(keeps_texts(m) ? native_text_keep(text) : 0);
     record(m, client_process(m, client), client_name(m, client), V_READS_DISK, NONE16, &key, 1, line);
 }

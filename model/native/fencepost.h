@@ -9,8 +9,8 @@
  *
  *  1. All nodes share one process. Keep the state of a node behind the pointer that `start` returns. A global
  *     or static variable outlives a simulated crash, so it can hide a bug, and nothing may notice that.
- *  2. Use no real clock, file, socket, thread or random number. printf() goes to standard error, and
- *     fencepost_log() into the trace.
+ *  2. Use no real clock, file, socket, thread or random number. fencepost_log() prints into the trace. printf() goes
+ *     to standard error, and repeats, because a command plays a run several times.
  *  3. A callback takes no time. What it asks for happens afterwards, in the order of its calls, and a fault can come
  *     between any two of them. So its clocks stand still, also after fencepost_disk_sync(). To see how long a sync
  *     took, use fencepost_disk_sync_async(), and read the clock in `synced`.
@@ -85,6 +85,7 @@ void fencepost_send(int to, int kind, const void *bytes, size_t size);
 void fencepost_set_timer(int timer, int64_t after);
 void fencepost_cancel_timer(int timer);
 
+/* A crash ends only the process, so these go on. A real reboot would reset the first two: do not store their times. */
 int64_t fencepost_monotonic(void); /* it stops while the machine is suspended */
 int64_t fencepost_boottime(void);  /* it does not */
 int64_t fencepost_wall(void);      /* it can step forward and back. All three can drift */

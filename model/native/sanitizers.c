@@ -6,7 +6,6 @@
 
 #include "sim/base.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -51,7 +50,7 @@ void __ubsan_on_report(void)
         __ubsan_get_current_report_data(&kind, &message, &file, &line, &column, &address);
     if (*message != '\0')
         (void)snprintf(watched->text, sizeof watched->text, "%s:%u: runtime error: %c%s", file, line,
-                       tolower((unsigned char)*message), message + 1);
+                       *message >= 'A' && *message <= 'Z' ? *message - 'A' + 'a' : *message, message + 1);
     guard_die(BY_REPORT);
 }
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */

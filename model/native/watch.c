@@ -243,9 +243,9 @@ bool watch_checkpoint(void)
 
 /* --- debuggers --------------------------------------------------------------------------------------- */
 
-static void read_status(long process, char *text, size_t size)
+static void read_status(long long process, char *text, size_t size)
 {
-    (void)snprintf(text, size, "/proc/%ld/status", process);
+    (void)snprintf(text, size, "/proc/%lld/status", process);
     FILE *f = fopen(text, "r");
     text[f == NULL ? 0 : fread(text, 1, size - 1, f)] = '\0';
     if (f != NULL)
@@ -258,6 +258,6 @@ bool watch_is_debugged(void)
     char status[512];
     read_status(getpid(), status, sizeof status);
     const char *tracer = strstr(status, "TracerPid:");
-    read_status(tracer == NULL ? 0 : strtol(tracer + strlen("TracerPid:"), NULL, 10), status, sizeof status);
+    read_status(tracer == NULL ? 0 : strtoll(tracer + strlen("TracerPid:"), NULL, 10), status, sizeof status);
     return strstr(status, "gdb") != NULL || strstr(status, "lldb") != NULL;
 }

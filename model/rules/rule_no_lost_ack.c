@@ -65,8 +65,8 @@ const struct rule rule_no_lost_ack = {
     .result = "a write of {node} was gone, although {resource} had confirmed it",
     .says = SAYS(
         {V_SERVES, V_SERVES,
-         "{actor} confirmed the write of {object} to {key} as version {version} at {at}, but {b.actor} had confirmed "
-         "one of {b.object} as version {b.version} at {b.at}. So that one is lost, or a version is wrong"},
+         "{actor} gave the {what} of {object} on {key} version {version} at {at}, but {b.actor} had confirmed a write "
+         "of {b.object} as version {b.version} at {b.at}. So a write was lost or repeated, or a version is wrong"},
 
         {V_RELIES, V_RELIES,
          "{b.actor}'s write[ of {b.of}] on {b.object} at {b.at} and {actor}'s write[ of {of}] on {object} at {at} were "

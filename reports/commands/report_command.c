@@ -87,8 +87,8 @@ static int judge_case(struct report *p, const struct loaded *l, const struct run
         return front_no_memory();
     if (r->as_expected)
         return STATUS_GOOD;
-    struct text again = PHRASE("{:shell} run --case {:shell} [?-- ]{:shell}", p->o->program, r->c->name,
-                               l->file.path[0] == '-', l->file.path);
+    struct text again = {0};
+    front_add_command(&again, p->o->program, "run", p->o, r->c->name, l->file.path);
     front_complain("%s: case %s is not as expected: %s", l->file.path, r->c->name, text_c(&again));
     int status = again.failed ? front_no_memory() : front_status_of(r);
     text_free(&again);

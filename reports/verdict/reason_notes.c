@@ -168,6 +168,7 @@ static void read_record(struct reading *k, const struct record *r)
     case V_FAILED: k->thread[client] = (struct thread_seen){.error = r->object, .failed = true}; break;
     case V_ENDS: k->thread[client].ended = true; break;
     case V_SETS: k->written = k->written || k->names[r->object].data != NONE16; break;
+    case V_SERVES:
     case V_COMMITS:
     case V_REMOVES:
     case V_ERASES:

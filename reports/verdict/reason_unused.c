@@ -100,6 +100,12 @@ static const char *why_unmet(const struct run *r, const struct fault_plan *f)
         e++;
     if (fault_hits(f, HITS_MESSAGE))
         return e == end ? "no such message was sent from {:time} on" : NULL;
+    if (f->kind == FAULT_FAIL)
+        return e == end ? "the node made no such call of fencepost_fails() from {:time} on" : NULL;
+    if (f->kind == FAULT_LOSE_SECTOR)
+        return sim_is_armed(r->sim, (uint32_t)(f - r->c->sim.faults))
+                   ? "from {:time} on, no restart after `keeping unsynced` had such a sector"
+                   : NULL;
     if (e == end)
         return f->at > r->end_ns ? "the run had ended before {:time}" : NULL;
     if (came_too_late(r, f, e))
@@ -142,13 +148,13 @@ static void note_unmet_faults(struct reason *out, const struct run *r)
     const struct sim_plan *plan = &r->c->sim;
     uint32_t told = 0;
     for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults && told < FAULTS_TOLD; f++) {
+        const char *word = f->kind == FAULT_LOSE_SECTOR ? "lose-sector" : fault_table[f->kind].may;
         const bool is_dated = f->at >= 0 && !fault_is_chosen(r->c, f) && !kind_has(f->kind, KIND_TIMING) &&
-                              fault_table[f->kind].may != NULL;
+                              word != NULL;
         const char *why = is_dated ? why_unmet(r, f) : NULL;
         if (why == NULL)
             continue;
-        reason_add_note(out, PHRASE("the `{}` in line {} did nothing, because {}", fault_table[f->kind].may, f->line,
-                                    PHRASE(why, f->at)));
+        reason_add_note(out, PHRASE("the `{}` in line {} did nothing, because {}", word, f->line, PHRASE(why, f->at)));
         told++;
     }
 }

@@ -99,7 +99,8 @@ static bool is_about_leaders(const struct facts *f)
 {
     const struct roster *p = f->run == NULL ? NULL : &f->run->model.roster;
     return p != NULL && p->leadership != 0 &&
-           (n_grantable(p) == 1 || f->v->resource == p->locks[p->leadership - 1].name);
+           ((n_grantable(p) == 1 && f->run->model.served == NULL) ||
+            f->v->resource == p->locks[p->leadership - 1].name);
 }
 
 static bool fits(uint16_t verb, const struct record *r) { return verb == ANY_VERB || (r != NULL && r->verb == verb); }

@@ -16,17 +16,17 @@ static struct span *begin(struct history *h, enum span_kind kind, name_id thread
 
 static struct span *of_thread(const struct history *h, enum span_kind kind, uint16_t client)
 {
-    FOR_OPEN(s, h, kind)
-    if (s->key == client)
-        return s;
+    FOR_OPEN (s, h, kind)
+        if (s->key == client)
+            return s;
     return NULL;
 }
 
 static void end_on_lane(struct history *h, enum span_kind kind, uint16_t lane)
 {
-    FOR_OPEN(s, h, kind)
-    if (s->lane == lane)
-        span_end(h, s);
+    FOR_OPEN (s, h, kind)
+        if (s->lane == lane)
+            span_end(h, s);
 }
 
 /* A belief or an act goes on while its token stays the same. */
@@ -77,17 +77,16 @@ static void hears(struct history *h, uint16_t client, const struct record *r)
         cause = history_record(h, cause)->cause;
     if (cause == 0 || (cause != h->bad_news[client] && !gives_up(history_record(h, cause))))
         return;
-    FOR_OPEN(s, h, SPAN_HAS)
-    if (s->lane == history_lane(h, r) && s->of == row_of(h, history_record(h, cause)) && s->first < cause)
-        span_end(h, s);
+    FOR_OPEN (s, h, SPAN_HAS)
+        if (s->lane == history_lane(h, r) && s->of == row_of(h, history_record(h, cause)) && s->first < cause)
+            span_end(h, s);
 }
 
 /* At the end of its transaction a thread knows that its row locks are gone, and what its commit gave up. */
 static void leaves_transaction(struct history *h, uint16_t client, bool committed)
 {
     const struct roster *p = h->roster;
-    FOR_OPEN(s, h, SPAN_HAS)
-    {
+    FOR_OPEN (s, h, SPAN_HAS) {
         const struct name_ref *row = &h->names[s->of];
         bool locked = is_locked_queue(&p->tables[p->rows[row->resource - row_resource(p, 0)].table]);
         bool kept = span_is_open(row->latest) && span_is_grant(row->latest);
@@ -128,9 +127,9 @@ void history_clients_start(struct history *h, uint32_t lane)
 static void ends(struct history *h, uint16_t client, uint16_t lane)
 {
     span_end(h, of_thread(h, SPAN_RUNS, client));
-    FOR_OPEN(s, h, SPAN_RUNS)
-    if (s->lane == lane)
-        return;
+    FOR_OPEN (s, h, SPAN_RUNS)
+        if (s->lane == lane)
+            return;
     end_on_lane(h, SPAN_HAS, lane);
 }
 
@@ -216,17 +215,16 @@ static bool service_agrees(const struct history *h, const struct span *claim)
     const struct name_ref *of = &h->names[claim->of];
     if (!history_is_quorum(h, of->resource) && !is_held_at_client(h->roster, of->resource))
         return backs(of->latest, claim);
-    FOR_OPEN(s, h, SPAN_HOLDS)
-    if (s->of == claim->of && backs(s, claim))
-        return true;
+    FOR_OPEN (s, h, SPAN_HOLDS)
+        if (s->of == claim->of && backs(s, claim))
+            return true;
     return false;
 }
 
 void history_clients_pass(struct history *h, ns to)
 {
     for (int kind = SPAN_BELIEVES; kind <= SPAN_ACTS; kind++)
-        FOR_OPEN(s, h, kind)
-        {
+        FOR_OPEN (s, h, kind) {
             if (!service_agrees(h, s))
                 continue;
             if (s->truth.n > 0 && s->truth.row[s->truth.n - 1].to == h->now)

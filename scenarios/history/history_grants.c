@@ -128,9 +128,9 @@ static void show_count(struct history *h, const struct ledger_event *e)
     name_id lock = resource_name(e->p, e->resource);
     struct span *term = span_find(h, SPAN_ELECTED, e->who, lock), *s = span_find(h, SPAN_HOLDS, e->who, lock);
     uint64_t standing = 0;
-    FOR_OPEN(vote, h, SPAN_VOTES)
-    if (vote->of == lock && vote->who == e->who)
-        standing |= UINT64_C(1) << voter_of(h, vote);
+    FOR_OPEN (vote, h, SPAN_VOTES)
+        if (vote->of == lock && vote->who == e->who)
+            standing |= UINT64_C(1) << voter_of(h, vote);
     if (e->r->verb == V_GRANTS)
         term = show(h, term, ledger_after(e, tenure_of(h, term)), SPAN_ELECTED, e->resource);
     show(h, s, ledger_after_count(e, tenure_of(h, s), tenure_of(h, term), standing), SPAN_HOLDS, e->resource);
@@ -176,9 +176,9 @@ static void show_leases(struct history *h, const struct ledger_event *e)
         lease->shared = h->ledger != NULL && ledger_next_is_shared(h->ledger, e->resource);
         return;
     }
-    FOR_OPEN(s, h, SPAN_LEASE)
-    if (s->of == name && s->who == e->who && ledger_ends_lease(e, history_record(h, s->first)))
-        span_end(h, s);
+    FOR_OPEN (s, h, SPAN_LEASE)
+        if (s->of == name && s->who == e->who && ledger_ends_lease(e, history_record(h, s->first)))
+            span_end(h, s);
 }
 
 /* The grant of the ledger that a span stands for; NULL: it does not run. */
@@ -194,8 +194,7 @@ static void show_list(struct history *h, uint16_t lock, const struct record *r)
     ledger_hear(h->ledger, r, h->number);
     const struct inv_grant *grant = listed_grant(h, lock, r);
     bool begins = grant != NULL && (r->verb == V_GRANTS || r->verb == V_EXTENDS);
-    FOR_OPEN(s, h, SPAN_HOLDS)
-    {
+    FOR_OPEN (s, h, SPAN_HOLDS) {
         if (s->of != r->actor)
             continue;
         const struct inv_grant *its = listed_grant(h, lock, history_record(h, s->first));

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-#include "sim/queue.h"
+#include "sim/types/queue.h"
 
 #include <string.h>
 

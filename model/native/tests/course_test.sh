@@ -28,7 +28,7 @@ each_stage FAIL
 name="and one that is safe, but never ends a lease"
 sed 's/ && now() < s->lease_ends//' "$solution" >changed.c
 grade NODE=changed.c SCHEDULES=100 STAGES=crashes
-says work-gets-done
+says 'is broken'
 name="the solution passes"
 grade NODE="$solution" CFLAGS='-O2 -Wall -Wextra -Werror'
 each_stage pass

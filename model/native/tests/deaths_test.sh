@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # Each way in which a node can die gives a finding that replays, from each command, with and without ASan.
-# Slow: it waits for callbacks that hang. As a sample, it tries each death with one search.
+# Slow: it waits for callbacks that hang. As a sample, it tries each death with one search, and two with ASan.
 . sim/tests/outside.sh
 # shellcheck source=model/native/tests/building.sh
 . "$tree/model/native/tests/building.sh"
@@ -26,7 +26,7 @@ search() {
         check "$death with -j $1 $sanitizer" 1 fuzz s.fence -j "$1" -o found.fence
         return
     fi
-    FENCEPOST_SCENARIO=s.fence ./fuzzer -seed=1 -runs=5000 -exact_artifact_path=found.input >out 2>err
+    FENCEPOST_SCENARIO=s.fence ./fuzzer -seed=1 -runs=5000 -exact_artifact_path=found.input "$(mktemp -d new.XXXXXX)" corpus >out 2>err
     check "$death with libFuzzer $sanitizer" 0 shrink s.fence found.input -o found.fence
 }
 
@@ -34,9 +34,12 @@ turn=0
 for sanitizer in '' -fsanitize=address; do
     build clang++ -g $sanitizer -fsanitize=fuzzer -x c++ "$tree/model/native/tests/probe.c" -x none
     mv sim fuzzer
+    probe LEASES 'may crash'
+    FENCEPOST_SCENARIO=s.fence FENCEPOST_SEEDS=corpus ./fuzzer >out 2>err
     build clang++ -g $sanitizer -x c++ "$tree/model/native/tests/probe.c" -x none
     while read -r death text <&3; do
         [ "$death$sanitizer" != LEAKS ] || continue
+        if samples && [ -n "$sanitizer" ] && [ "$death" != LEAKS ] && [ "$death" != FREES_TWICE ]; then continue; fi
         probe "$death" 'may crash'
         check "$death with run $sanitizer" 1 run s.fence --only 'at 10ms: crash a for 10ms'
         turn=$((turn + 1))
@@ -66,7 +69,7 @@ END
     for death in LOOPS BLOCKS; do
         probe $death 'may crash'
         echo 'at 10ms: crash a for 10ms' | cat s.fence - >crash.fence
-        for command in 'sim run crash.fence' 'sim fuzz s.fence -j 1' 'sim fuzz s.fence -j 2' fuzzer; do
+        for command in 'sim run crash.fence' 'sim fuzz s.fence -j 1' 'sim fuzz s.fence -j 2' 'fuzzer corpus'; do
             name="Ctrl-C ends $command in $death $sanitizer"
             # shellcheck disable=SC2086 # a command with its arguments
             FENCEPOST_SCENARIO=s.fence FENCEPOST_CALLBACK_SECONDS=99 timeout -s INT -k 1 0.5 ./$command >out 2>err

@@ -65,7 +65,7 @@ log 0 'may crash a keeping unsynced'
 check "one without them does not" 1 fuzz s.fence -n 2000 -o found.fence
 complains 'with 2 faults'
 check "the finding says which sectors survived" 0 explain found.fence
-says 'unsynced sectors that survived: '
+says 'of its unsynced writes, it finds sector '
 log 0 ''
 check "a search tries failure points" 1 fuzz s.fence -o found.fence
 holds found.fence 'at 0s: fail a "alloc" #4'
@@ -73,6 +73,11 @@ check "which shrink reads" 0 shrink found.fence
 says 'fail a "alloc" #4'
 check "and explain names" 0 explain found.fence
 says 'a call that fails: alloc'
+for fault in 'fail a "aloc"' 'lose-sector a 99'; do
+    log 0 "at 0s: $fault"
+    check "$fault is reported" 0 run s.fence
+    says 'did nothing'
+done
 log 0 'may not fail'
 check "a file can rule them out" 0 fuzz s.fence -n 2000
 
@@ -103,7 +108,7 @@ complains 'is not deterministic'
 check "which writes the schedule" 2 run differs.fence
 complains 'is not deterministic'
 
-dies PRINTS_ADDRESS 'bad record at'
+dies PRINTS_ITS_ID 'bad record at'
 check "printf stays out of JSON" 0 run --json found.fence
 says_not hello
 complains hello

@@ -39,7 +39,7 @@ enum act {
     BLOCKS,
     ASSERTS_LOCKED,
     FREES_TWICE,
-    PRINTS_ADDRESS,
+    PRINTS_ITS_ID,
     THROWS,
     LEAKS,
     LIVELOCKS,
@@ -107,9 +107,9 @@ static void misbehave(struct node *n)
         free(memory);
         free(memory);
         break;
-    case PRINTS_ADDRESS:
+    case PRINTS_ITS_ID:
         (void)puts("hello");
-        (void)fprintf(stderr, "bad record at %p of %ld\n", malloc(8), (long)getpid());
+        (void)fprintf(stderr, "bad record at %ld\n", (long)getpid());
         abort();
 #ifdef __cplusplus
     case THROWS: throw std::runtime_error("bad log");

@@ -207,6 +207,10 @@ void step_send(struct compile *c)
         warn_of_no_others(c, step + 1);
     i.text = name_of(c, take_text(c));
     if (!c->bad && kind != NULL && !is_served_message(c, true, kind->text, NULL)) {
+        const char *reply = nearest_word(kind->text, strlen(kind->text), served_kind_word + SERVED_ANSWER,
+                                         SERVED_GRANT - SERVED_ANSWER);
+        if (c->has_served && reply != NULL && token_is(c->t, "id"))
+            complain(c, kind, "no client takes \"%.40s\"; did you mean \"%s\"?", kind->text, reply);
         need_counterpart(c, kind, "receive");
         warn_of_unreceived(c, step + 1, kind);
     }

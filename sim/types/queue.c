@@ -12,7 +12,7 @@
  *  3. No two keys are equal, so the order of pops does not depend on the pivots. A snapshot needs only the keys.
  *  4. The keys stand side by side and drift through their room. At either edge they are moved back to the middle.
  */
-#include "sim/queue.h"
+#include "sim/types/queue.h"
 
 #include <string.h>
 
