@@ -37,9 +37,8 @@ static inline struct served_request *served_at(const struct m *m, uint32_t place
     return place == 0 ? NULL : (struct served_request *)(void *)(m->journal + place);
 }
 /* The latest comes first. */
-#define FOR_EACH_REQUEST(q, m)                                                    \
-    for (struct served_request *q = served_at(m, (m)->served->last); (q) != NULL; \
-         (q) = served_at(m, (q)->previous)) /* NOLINT(bugprone-macro-parentheses) */
+#define FOR_EACH_REQUEST(q, m) \
+    for (struct served_request * (q) = served_at(m, (m)->served->last); (q) != NULL; (q) = served_at(m, (q)->previous))
 
 struct served_request *served_find(const struct m *m, int64_t id); /* NULL: no request has it */
 struct value served_field(const struct m *m, const struct served_request *q, enum served_field field);

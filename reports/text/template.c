@@ -218,7 +218,7 @@ static const char *fill_gap(struct filling *f, struct bracket *in, const char *s
     memcpy(gap, s, n);
     if (strcmp(gap, "fencepost") == 0) {
         if (!in->skipping)
-            SAY(f->t, "{:shell}", program_name);
+            text_shell(f->t, program_name);
         return s + n + 1;
     }
     size_t n_name = strcspn(gap, ":#");

@@ -55,7 +55,7 @@ struct expr take_node_status(struct compile *c)
 
 static uint16_t add_visible(struct compile *c, struct visible_plan v)
 {
-    for (uint16_t i = 0; i < c->events.visible.n; i++) {
+    for (uint16_t i = 0; i < (uint16_t)c->events.visible.n; i++) {
         if (c->events.visible.row[i].process == v.process && c->events.visible.row[i].variable == v.variable)
             return i;
         v.first += c->events.visible.row[i].n;
