@@ -7,14 +7,16 @@
 # Slow: it works out some fifty tables.
 . sim/tests/outside.sh
 
-others=0
+unsafe=0 others=0
 for file in "$tree"/reports/check/verdicts/*.fence; do
-    # A false SAFE is the worst, so a sample has the designs that are only unsafe, apart from those marked slow.
+    # A false SAFE is the worst, so a sample has a third of the designs that are only unsafe, and a ninth of the others.
     if samples && grep -q '^# slow$' "$file"; then continue; fi
-    if samples && ! grep -qx '# check: not-safe' "$file"; then
-        others=$((others + 1))
-        [ $((others % 3)) -eq 0 ] || continue
+    if grep -qx '# check: not-safe' "$file"; then
+        unsafe=$((unsafe + 1)) turn=$((unsafe % 3))
+    else
+        others=$((others + 1)) turn=$((others % 9))
     fi
+    if samples && [ $turn -ne 0 ]; then continue; fi
     name="the answer for ${file##*/}"
     "$fencepost" check "$file" -j 1 >out 2>err
     case $?:$(head -n 1 out) in

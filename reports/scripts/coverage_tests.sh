@@ -17,7 +17,7 @@ echo '1 of 4: a build that counts lines' >&2
 build_counted REST="$BUILD" "$dir/mixed_fencepost" "$dir/mixed_tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
 echo '2 of 4: the unit tests' >&2
-# A unit test that fails is make test's to report; what it reached counts. A push runs the slow stories only here.
+# A unit test that fails is make test's to report; what it reached counts.
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(found|fault_text|tests/problem)_test')
