@@ -104,7 +104,8 @@ TEST("each fault that a `may` line allows strikes with its option, or is named a
     CHECK_STR(problem(world), "");
     for (const struct fault_row *row = fault_table; row < fault_table + FAULTS; row++)
         for (size_t i = 0; row->may != NULL && i < sizeof options / sizeof *options; i++) {
-            if (strstr(row->form, options[i].gap) == NULL)
+            /* Only nodes in C have failure points: model/native/tests/native_test.sh searches them. */
+            if (strstr(row->form, options[i].gap) == NULL || row->hits == HITS_POINT)
                 continue;
             uint32_t struck = 0;
             for (size_t k = 0; k < sizeof targets / sizeof *targets; k++)

@@ -50,6 +50,8 @@ static const char *example_of_gap(const char *gap, const struct fault_row *row)
         return "a | b";
     if (strncmp(gap, "{whom}", 6) == 0 && (row->hits == HITS_LINKS || row->hits == HITS_CONNECTIONS))
         return "a - b";
+    if (strncmp(gap, "{whom}", 6) == 0 && row->hits == HITS_POINT)
+        return row == &fault_table[FAULT_FAIL] ? "a \"alloc\"" : "a 16";
     if (strncmp(gap, "{whom}", 6) == 0)
         return row->hits == HITS_MESSAGE ? "a -> b" : "a";
     static const char *const examples[][2] = {

@@ -102,8 +102,9 @@ static void check_found(const char *path, const struct scenario *s, uint32_t i, 
 {
     struct diags d;
     size_t n = 0;
-    struct compiled *c = scenario_compile(s, i, f->without, f->put_back, &d);
-    if (c == NULL || c->n_inert > 0) {
+    /* As a search sees the case: without its random lines, and with no gate that only a built-in server has. */
+    struct compiled *c = scenario_compile_unseeded(s, i, f->without, f->put_back, &d);
+    if (c == NULL || c->n_inert > 0 || ((f->without | f->put_back) & c->gates_of_no_server) != 0) {
         compiled_free(c);
         return;
     }

@@ -296,7 +296,9 @@ TEST("every fault has a complete row")
     for (const struct fault_row *row = fault_table; row < fault_table + FAULTS; row++) {
         CHECK(row->form != NULL && row->noun != NULL && row->story != NULL);
         CHECK(row->hits != 0);
-        CHECK((row->may != NULL) == (row->harsh != 0) && row->harsh < 16);
+        /* `may crash keeping unsynced` allows the loss of a sector. */
+        const bool is_searched = row->may != NULL || row == &fault_table[FAULT_LOSE_SECTOR];
+        CHECK(is_searched == (row->harsh != 0) && row->harsh < 16);
         CHECK(row->may == NULL || row->symptom != SYMPTOM_NONE);
         CHECK(row->verb == NONE16 || fault_of_verb(row->verb)->event != NULL);
     }

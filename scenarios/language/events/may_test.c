@@ -212,7 +212,7 @@ TEST("slips behind `may` are told where they stand")
         {"may drift up to 1ppm", ""},
         {"may heal", "1:5: unknown fault that may happen 'heal'; expected pause, suspend, crash, partition, cut, "
                      "delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
-                     "step or drift"},
+                     "fail, step or drift"},
         {"store seen at box\nmay pause box", ""},
     };
     CHECK_SLIPS(slips, line_problem);

@@ -14,6 +14,8 @@ static bool is_step(const struct word *w)
 {
     static const char *const queues[] = {"claim",   "heartbeat", "complete", "fail",   "enqueue", "reap",
                                          "requeue", "for",       "update",   "insert", "open",    "close"};
+    if (w->group == WORDS_FAULTS || w->group == WORDS_MAY)
+        return false;
     for (size_t i = 0; i < sizeof queues / sizeof *queues; i++)
         if (strcmp(w->name, queues[i]) == 0 && w->group != WORDS_VERBS && w->group != WORDS_DECLARATIONS)
             return true;
@@ -54,6 +56,8 @@ static const char *line_before(const struct word *w)
         return "lead\n";
     if (strcmp(w->name, "save") == 0)
         return "let my.term = 1\n";
+    if (strstr(w->example, " c1") != NULL)
+        return "node c1\nc1: native\n";
     return stands_below_scenario(w) ? "scenario \"t\"\n  " : "";
 }
 
