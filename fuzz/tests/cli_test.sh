@@ -584,7 +584,7 @@ for command in fuzz exhaust; do
         sed_lines 's/^  work 1s/  repeat 1000:\n    work 1ms/' fenced.fence
         echo 'limit events 900'
     } >endless.fence
-    wrong 'endless.fence: case fenced: the run does not finish, even with no added fault. `fencepost run` shows why' \
+    wrong 'endless.fence: case fenced: the run does not finish, even with no added fault. `run` shows why' \
         $command endless.fence
     {
         printf 'fencepost 1\nscenario "x"\ncase a holds\nstore s\nnode w1..w60\n'
