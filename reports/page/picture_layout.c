@@ -235,18 +235,20 @@ static void find_pins(struct picture *p)
     }
 }
 
-/* Nodes go on talking after a failure, and that explains nothing. What they then do to a service may be the harm. */
+/* Nodes go on talking after a failure, and that explains nothing. What they then do to a service may be the harm.
+ * Random faults go on as well, and would crowd out the one that caused the failure. */
 static ns end_of_story(const struct picture *p)
 {
     const struct timeline *t = &p->line;
+    const bool is_random = t->h.run->c->n_random_lines > 0;
     ns end = 0;
-    if (p->knowledge->part == NULL)
+    if (p->knowledge->part == NULL && !is_random)
         return NS_NEVER;
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
         if (pin->kind == PIN_FAILURE && pin->at > end)
             end = pin->at;
     for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
-        if (f->at > end && !flight_is_of_nodes(t, f) && !is_hidden(p, f->from) && !is_hidden(p, f->to))
+        if (!is_random && f->at > end && !flight_is_of_nodes(t, f) && !is_hidden(p, f->from) && !is_hidden(p, f->to))
             return NS_NEVER;
     return end > 0 && end < t->h.run->end_ns ? end : NS_NEVER;
 }

@@ -138,6 +138,9 @@ check "a failing seed shrinks to one fault" 0 shrink --json -o found.fence hour.
 times_said '"faults":\["[^"]*pause[^"]*"\]' 1
 check "which replays" 0 run found.fence
 holds_not found.fence whoever
+check "its picture ends at the failure" 0 report -o drawn hour.fence
+holds drawn/hour.svg 'violates no-stale-write'
+holds_not drawn/hour.svg '>1h'
 check "explain names the seed" 0 explain hour.fence
 says '`fencepost shrink --seed 1`'
 check "fuzz tries seeds" 1 fuzz --json --case today hour.fence
