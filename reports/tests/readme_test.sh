@@ -88,7 +88,8 @@ exists() { # page
     done
     grep -oE '(^    |`)make [a-z-]+( [a-z-]+=?)?' "$1" | sed 's/.*make //' | tr ' ' '\n' | grep -v = | LC_ALL=C sort -u |
         while read -r target; do
-            MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 || grep -q "^$target:" model/native/examples/node.mk ||
+            MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 ||
+                grep -q "^$target:" model/native/examples/node.mk model/native/course/course.mk ||
                 echo "there is no make $target"
         done
 }
@@ -182,7 +183,7 @@ The run violates the rule no-stale-write.
 With fencing tokens it holds, because the store refused the late write of w1.
 
 The library:
-19 scenarios, 65 cases: all as expected
+19 scenarios, 66 cases: all as expected
 END
 sh scenarios/scripts/replay.sh "$fencepost" scenarios/start | head -n 12 >"$work/actual"
 check README.md "the story of make replay" "$work/expected" "$work/actual"
