@@ -64,6 +64,13 @@ static uint32_t ask(void *context, const struct choice_point *point, struct stri
            schedule_put(&a->made, (struct step){point->address, strikes[0].fault, 0, strikes[0].size});
 }
 
+static void strike_dated(void *context, struct sim *s)
+{
+    const struct asked *a = context;
+    for (uint32_t i = 0; i < a->made.n; i++)
+        step_strike_later(a->made.row[i], s);
+}
+
 /* Plays a sample with the sieve, and again without. Returns what is wrong, or NULL. */
 static const char *play_both_ways(struct player *p, struct sample sample, struct tally *tally)
 {
@@ -72,7 +79,11 @@ static const char *play_both_ways(struct player *p, struct sample sample, struct
     struct sim *s = p->run->sim;
     if (!sample_play(p, &sample))
         return "no memory";
-    run_begin(p->run, &(struct run_options){.choose = ask, .context = &a});
+    /* A sample may begin with `stretch all`, which is drawn at no point. */
+    for (uint32_t i = 0; i < p->made.n; i++)
+        if (step_is_dated(&p->made.row[i]))
+            CHECK(schedule_put(&a.made, p->made.row[i]));
+    run_begin(p->run, &(struct run_options){.choose = ask, .context = &a, .begun = strike_dated});
     for (uint64_t before = stored_data(m_of(s)); run_step(p->run); tally->events++) {
         uint64_t data = stored_data(m_of(s));
         if (data != before && !services_changed(m_of(s)))

@@ -124,6 +124,10 @@ static bool say_anew(const struct scenario *s, const struct compiled *c, bool te
     bool said = true;
     for (uint32_t number = 1; line[0] != '\0'; line = scenario_line(s, ++number, &n)) {
         uint32_t fault = fault_of(c, number);
+        /* A random line stands for many faults. events/random_test.sh writes those out. */
+        for (uint32_t i = 0; i < c->n_random_lines; i++)
+            if (c->random_lines[i] == number)
+                fault = NONE32;
         char text[4096];
         page_add(out, line, fault == NONE32 ? n : prefix_length(line, n));
         if (fault != NONE32 && (said &= say_line(c, fault, texts, text, sizeof text)))
