@@ -155,6 +155,16 @@ static bool original_is_gone(void)
     return poll(&end, 1, 0) > 0 && end.revents & (POLLERR | POLLHUP);
 }
 
+/* False: it has ended instead. A SIGCONT, as `timeout` sends to the whole group, cancels a stop. So this repeats it. */
+static bool stop(pid_t player, int *status)
+{
+    do {
+        (void)kill(player, SIGSTOP);
+        (void)nanosleep(&(struct timespec){0, TICK_US * 100L}, NULL);
+    } while (waitpid(player, status, WUNTRACED | WNOHANG) == 0);
+    return WIFSTOPPED(*status);
+}
+
 /* Returns the status with which the player has ended. */
 static int watch(pid_t player, const sigset_t *unblocked)
 {
@@ -175,8 +185,7 @@ static int watch(pid_t player, const sigset_t *unblocked)
         const int hang = tick(&stopwatch);
         if (hang == 0 && (passed_on == 0 || stopwatch.real < TICKS_AFTER_SIGNAL))
             continue;
-        (void)kill(player, SIGSTOP); /* it may be just returning from that callback */
-        if (waitpid(player, &status, WUNTRACED) != player || !WIFSTOPPED(status))
+        if (!stop(player, &status)) /* it may be just returning from that callback */
             break;
         const bool still_hangs = watched->call == stopwatch.call;
         if (still_hangs && watched->cause == 0)
