@@ -238,7 +238,8 @@ struct search {
     const struct history *h;
     struct configuration *now, *next; /* before and after the event, LINEAR_CONFIGURATIONS each */
     uint32_t n_now, n_next;
-    uint32_t *places; /* twice as many: 1 + row of next, 0: free */
+    uint32_t *places;  /* twice as many: 1 + row of next, 0: free */
+    uint32_t n_places; /* in use. Most histories need a few, and clearing all would cost more than their search */
     uint64_t steps;
     bool too_much;
     uint32_t record; /* of the answer that is looked at */
@@ -253,7 +254,7 @@ struct search {
 /* The place of a configuration in the table, or the free one where it belongs. It is never more than half full. */
 static uint32_t find_place(const struct search *s, const struct configuration *c)
 {
-    uint32_t mask = 2 * LINEAR_CONFIGURATIONS - 1;
+    uint32_t mask = s->n_places - 1;
     uint64_t hash = hash_step(hash_step(1, c->done), c->value);
     uint32_t i = (uint32_t)(hash >> 32 ^ hash) & mask;
     for (; s->places[i] > 0; i = (i + 1) & mask) {
@@ -262,6 +263,16 @@ static uint32_t find_place(const struct search *s, const struct configuration *c
             break;
     }
     return i;
+}
+
+static void resize_table(struct search *s, uint32_t n_places)
+{
+    s->n_places = n_places;
+    memset(s->places, 0, n_places * sizeof *s->places);
+    for (uint32_t i = 0; i < s->n_next; i++) {
+        s->next[i].place = find_place(s, &s->next[i]);
+        s->places[s->next[i].place] = i + 1;
+    }
 }
 
 /* A configuration after the event, once. */
@@ -277,6 +288,8 @@ static void add(struct search *s, uint64_t done, uint32_t value)
     }
     s->next[s->n_next++] = c;
     s->places[c.place] = s->n_next;
+    if (2 * s->n_next > s->n_places)
+        resize_table(s, 2 * s->n_places);
 }
 
 /* False: the search is over, without an answer. */
@@ -589,7 +602,7 @@ static void lay_out(struct history *h, struct search *s, struct room *room)
 static void clear(struct history *h, struct search *s)
 {
     uint32_t names = h->p->sim->names->n;
-    memset(s->places, 0, 2 * LINEAR_CONFIGURATIONS * sizeof *s->places);
+    resize_table(s, 16);
     memset(h->values, 0, ((size_t)h->values_mask + 1) * sizeof *h->values);
     memset(h->under_way, 0, names * sizeof *h->under_way);
     for (uint32_t i = 0; i < names; i++)
