@@ -29,8 +29,9 @@ step "a run ends early though a keepalive runs" is_noticed fuzz/exhaust/sweep_ea
 step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c \
     's/other->text == f->text/true/' 'a link that holds'
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
-    nodes='no shortcut overlooks'
+    nodes='no shortcut overlooks' few='the few schedules'
     step "a state leaves out what lines see of nodes" is_noticed model/digest.c 's/digest_visible(m, h);/;/' "$nodes"
+    step "nodes count as symmetric though a line reads one" is_noticed model/twins.c 's/return is_one(x, op->tag)/return false/' "$few"
     step "nobody asks what a line does with a variable" is_noticed scenarios/runner/flow.c '/case EX_VISIBLE/d' "$nodes"
     step "clocks count as local though a line compares them" is_noticed scenarios/runner/flow.c 's/i < x->p->n_visible/false/' "$nodes"
     step "a run ends while its data can still change" is_noticed model/queries/spent.c \

@@ -848,3 +848,34 @@ SLOW_TEST("no shortcut overlooks what a line reads of a node")
             test_failed(__FILE__, __LINE__, "nothing was compared in\n%s", text);
     }
 }
+
+static void check_against_plain_search(struct trial *t)
+{
+    const struct explore_options o = {.faults = 1, .wanted = t->wanted, .memory = 1 << 26, .plain = true};
+    struct explored plain;
+    explore(t->sp, &o, &plain);
+    CHECK(plain.found);
+    check_search(t, NULL, play_plainly(t, &plain.schedule), &plain.schedule);
+}
+
+/* A sample of the grid would miss these schedules. */
+SLOW_TEST("a search finds the few schedules that break a line about one node")
+{
+    static const char *const texts[] = {
+        /* Only the line tells the two nodes apart. */
+        "fencepost 2\nstore db\nnode a b\n"
+        "a, b:\n  let my.bad = 0\n  read db/x within 1s\n  on timeout:\n    repeat 9: wait 10s\n    let my.bad = 1\n"
+        "always: expect a.my.bad = 0\nmay drop db -> a\nmay drop db -> b\n",
+        "fencepost 2\nstore db\nnode a b\n"
+        "a, b:\n  let my.bad = 0\n  read db/x within 1s\n  on timeout:\n    repeat 9: wait 10s\n    let my.bad = 1\n"
+        "always: expect b.my.bad = 0\nmay drop db -> a\nmay drop db -> b\n",
+        /* One size of the first backlog is wrong, and it shows only while a request travels. */
+        "fencepost 2\nstore db\nnode a b\nuntil 40s\na:\n  repeat every 1s: send b \"tick\"\n"
+        "b:\n  let my.n = 0\n  let n = 0\n  wait 500ms\n  read db/x\n"
+        "  repeat:\n    receive \"tick\" until boottime\n    on timeout: break\n    let n = n + 1\n"
+        "  let my.n = n\n  let n = 0\n  read db/x\n  let my.n = 0\n  repeat: receive \"tick\"\n"
+        "always: expect b.my.n != 12\nmay pause b up to 15s\n",
+    };
+    for (uint32_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        CHECK(check_text(texts[i], check_against_plain_search).searches == 1);
+}
