@@ -35,6 +35,10 @@ printf '%s\n' 'fencepost 2' 'node a' 'a:' '  work 9s' '  effect "done"' 'at 2s: 
 check "a clock's jump ends no bar of work" 0 report -o j jump.fence
 holds j/jump.html '"from":0,"to":9000000000'
 
+check "a served store has no lane of its own" 0 report -o s "$tree/scenarios/faults/a-deposed-primary-answers-reads.fence"
+holds s/a-deposed-primary-answers-reads.svg '>reader<'
+if grep -q '>db<' s/a-deposed-primary-answers-reads.svg; then bad "it has one"; else good; fi
+
 check "a run that holds shows its my. variables, and a saved vote outlasts the crash" 0 \
     report -o h --case raft --only 'at 1100ms: crash n3 for 200ms' "$start/election.fence"
 row_is h/election.svg n3 voted 'n1'

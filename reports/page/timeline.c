@@ -233,6 +233,8 @@ static bool may_concern_failure(const struct timeline *t, uint32_t lane)
 
 static bool is_left_out(const struct timeline *t, uint32_t lane)
 {
+    if (t->h.lanes[lane].kind == LANE_STORE && is_served(t->h.plan, t->h.lanes[lane].service))
+        return !goes_wrong_at(t, lane); /* its requests go to the lanes of the nodes */
     if (t->h.lanes[lane].kind == LANE_STORE)
         return is_ignored_store(t->h.run->c, &t->h.plan->stores[t->h.lanes[lane].index]) &&
                !may_concern_failure(t, lane) && !goes_wrong_at(t, lane);
