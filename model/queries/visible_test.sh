@@ -192,6 +192,10 @@ check "coverage lists both lines" 0 coverage a.fence -o pages
 holds pages/index.html 'class="outcome untested" data-outcome="11"'
 holds pages/index.html 'class="outcome tested" data-outcome="12"'
 
+with active 'sometime: expect w1.my.active = 1'
+check "a mistyped word before a condition gets the right ones" 2 run a.fence
+complains "'always:', 'sometimes:'"
+
 printf '%s\n' 'fencepost 2' 'node sometimes' 'sometimes:' '  work 1s' 'at end: expect sometimes works' >a.fence
 check "the new words reserve no name" 0 run a.fence
 

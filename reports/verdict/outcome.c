@@ -351,8 +351,9 @@ static void seeded_text(struct text *t, const struct run *r, int indent)
     SAY(t, "seed {}: {:grouped} fault[?s]; {:grouped} message[?s] sent, {:grouped} lost", r->c->sim.seed, tally->faults,
         tally->faults != 1, tally->sent, tally->sent != 1, tally->lost);
     if (x->lock != NONE16)
-        SAY(t, "; {#change|changes} of [?leader|the holder of {:name}], and at most {:time} without one", &r->c->sim,
-            x->changes, is_leadership(&r->model, x->lock), r->model.locks[x->lock].name, x->longest_vacancy);
+        SAY(t, "; {:grouped} change[?s] of [?leader|the holder of {:name}], and at most {:time} without one",
+            &r->c->sim, x->changes, x->changes != 1, is_leadership(&r->model, x->lock), r->model.locks[x->lock].name,
+            x->longest_vacancy);
     text_char(t, '\n');
 }
 

@@ -186,6 +186,9 @@ static void complain_undeclared(struct compile *c, const struct token *at, const
     const char *options = strcmp(what, "lock") == 0    ? " central ttl 30s"
                           : strcmp(what, "queue") == 0 ? " lease 30s"
                                                        : "";
+    if (at == line_start(c->s, c->line) && at[1].kind == T_COLON && token_is(&at[2], "expect") &&
+        symbol_find(c, text) == NONE32)
+        complain(c, at, "unknown %s '%.64s'; for a condition, write 'always:', 'sometimes:' or 'at end:'", what, text);
     if (word_among(what, "node lock store queue table") && hint_for_word(what, text) == NULL && !word_reserved(text) &&
         symbol_find(c, text) == NONE32 && strchr(text, '.') == NULL)
         complain(c, at, "unknown %s '%.64s'; declare it with the line '%s %.64s%s'", what, text, what, text, options);

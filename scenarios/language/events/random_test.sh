@@ -115,6 +115,7 @@ done <<'END'
 every 0s: crash a|longer than 0s
 every 1us: crash a|a longer period
 net loss 101%|above 100%
+net loss 0.05|a rate such as 0.5%
 net loss 5|as in net loss 5%
 net a -> d loss 5%|'d'
 at 1s: clock a drifts +60%|at most 50%

@@ -247,7 +247,9 @@ static void lex_quantity(struct lexer *l, size_t from, size_t name_end)
     if (q == Q_NONE) {
         kind = T_WORD;
         if (end != name_end)
-            complain(l, from, n, "expected a whole number, or a duration such as 10.5s; the units are h m s ms us ns");
+            complain(l, from, n,
+                     "expected a whole number, a rate such as 0.5%, or a duration such as 10.5s; the units are h m s "
+                     "ms us ns");
     } else if (q != Q_OK) {
         quantity_complain(l, q, kind, from, n);
     }

@@ -79,9 +79,10 @@ TEST("units in the wrong order, or unknown ones, make no duration")
     CHECK_EQ(lexed("30s1m")->kind, T_WORD);
     CHECK_EQ(lexed("10sec")->kind, T_WORD);
     CHECK_EQ(lexed("5s5s")->kind, T_WORD);
-    CHECK_STR(said("1.5"), "1:1:3 expected a whole number, or a duration such as 10.5s; the units are h m s ms us ns");
-    CHECK_STR(said("1.5s5ms"),
-              "1:1:7 expected a whole number, or a duration such as 10.5s; the units are h m s ms us ns");
+    CHECK_STR(said("1.5"), "1:1:3 expected a whole number, a rate such as 0.5%, or a duration such as 10.5s; the units "
+                           "are h m s ms us ns");
+    CHECK_STR(said("1.5s5ms"), "1:1:7 expected a whole number, a rate such as 0.5%, or a duration such as 10.5s; the "
+                               "units are h m s ms us ns");
 }
 
 TEST("a duration prints in its simplest form, which reads back as the same")
