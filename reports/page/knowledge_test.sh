@@ -37,7 +37,7 @@ holds j/jump.html '"from":0,"to":9000000000'
 
 check "a served store has no lane of its own" 0 report -o s "$tree/scenarios/faults/a-deposed-primary-answers-reads.fence"
 holds s/a-deposed-primary-answers-reads.svg '>reader<'
-if grep -q '>db<' s/a-deposed-primary-answers-reads.svg; then bad "it has one"; else good; fi
+holds_not s/a-deposed-primary-answers-reads.svg '>db<'
 
 check "a run that holds shows its my. variables, and a saved vote outlasts the crash" 0 \
     report -o h --case raft --only 'at 1100ms: crash n3 for 200ms' "$start/election.fence"
