@@ -68,7 +68,7 @@ static struct served_request *add_request(struct m *m, uint16_t call)
 {
     struct served_state *s = m->served;
     struct call *c = &m->calls[call];
-    const uint32_t place = journal_take(m, sizeof(struct served_request));
+    const uint32_t place = journal_take(m, (sizeof(struct served_request) + 7) / 8 * 8); /* i686 pads only to 4 */
     if (c->kind == REQ_ASK)
         c->first_sent = client_clock(m, c->client, CLOCK_BOOTTIME);
     c->reply[REPLY_ID] = ++s->ids;

@@ -184,7 +184,7 @@ static void say_found(struct text *t, struct expr_op op, struct value v)
         p.compiled->model.n_jobs = 1;
         p.compiled->model.cells = &cell;
         p.compiled->model.exprs = &op;
-        struct miss m = {.why = MISS_FALSE, .at = NS_PER_S, .from = -1, .n_found = 1, .found = {{0, 0, v}}};
+        struct miss m = {.why = MISS_FALSE, .at = NS_PER_S, .from = -1, .n_found = 1, .found = {{.value = v}}};
         outcome_found(t, p.run, &m);
     }
     played_free(&p);

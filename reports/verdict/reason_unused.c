@@ -130,7 +130,7 @@ static void note_lines_without_victim(struct reason *out, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
     const uint32_t before = out->n_notes;
-    for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults; f++)
+    for (const struct fault_plan *f = plan->faults; f != NULL && f < plan->faults + plan->n_faults; f++)
         if (f->holder_of != 0 && (f == plan->faults || f[-1].line != f->line) && !line_has_event(r, f->line))
             reason_add_note(out, PHRASE("line {} did nothing, because nobody [?led|held {:name}] when it was due[?, or "
                                         "sent such a message]",
@@ -147,7 +147,8 @@ static void note_unmet_faults(struct reason *out, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
     uint32_t told = 0;
-    for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults && told < FAULTS_TOLD; f++) {
+    for (const struct fault_plan *f = plan->faults;
+         f != NULL && f < plan->faults + plan->n_faults && told < FAULTS_TOLD; f++) {
         const char *word = f->kind == FAULT_LOSE_SECTOR ? "lose-sector" : fault_table[f->kind].may;
         const bool is_dated = f->at >= 0 && !fault_is_chosen(r->c, f) && !kind_has(f->kind, KIND_TIMING) &&
                               word != NULL;

@@ -215,7 +215,7 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
             variable_without_value(p, ran, l->expr) != NULL)
             next = l->line;
     }
-    for (const struct expectation *e = c->expectations; e < c->expectations + c->n_expectations; e++)
+    for (const struct expectation *e = c->expectations; e != NULL && e < c->expectations + c->n_expectations; e++)
         if (rules & ALWAYS_WANTED && e->when == EXPECT_ALWAYS && e->line > after && e->line < next &&
             variable_without_value(p, ran, e->expr) != NULL)
             next = e->line;
