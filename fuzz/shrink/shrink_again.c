@@ -69,7 +69,7 @@ static void limit_steps(struct shrinker *z, const struct schedule *best)
         steps *= 4;
     else if (plan_is_opaque(&z->sp->c.model) && z->o->brief_steps > 0)
         steps /= NATIVE_SHARE;
-    z->steps_until = z->o->steps == 0 ? UINT64_MAX : z->p->steps_played + steps;
+    z->steps_until = z->o->steps == 0 ? UINT64_MAX : shrink_work(z) + steps;
 }
 
 bool shrink_again(struct shrinker *z)

@@ -95,6 +95,19 @@ check "shrinking keeps the assert that needs two crashes" 0 shrink s.fence -o fo
 check "and does not slip to the one that needs one" 0 run found.fence
 says 'starts != 3'
 
+# The three files reach the same callback at the same time, so after the first a death is expected there.
+for deed in ASSERTS EXITS LEASES; do
+    probe $deed 'at 10ms: crash a for 10ms'
+    mv s.fence $deed.fence
+done
+check "an earlier death does not decide how a later callback ends" 1 run ASSERTS.fence EXITS.fence LEASES.fence
+says 'n->starts == 1'
+says 'it called exit()'
+for deed in ASSERTS EXITS LEASES; do ./sim run --json $deed.fence 2>err; done | grep -o '"digest":"[^"]*"' >apart
+./sim run --json ASSERTS.fence EXITS.fence LEASES.fence 2>err | grep -o '"digest":"[^"]*"' >together
+holds together 'd1:'
+same together apart
+
 probe DIES_AFTER_SYNC 'case c violates assertion' 'at 10ms: crash a for 10ms' 'at 50ms: hang-disk a'
 check "a death counts although the run ends while the node waits for its disk" 0 run s.fence
 
