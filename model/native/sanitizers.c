@@ -12,7 +12,7 @@
 int64_t sanitizer_blocks;
 static struct death leak;
 
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the sanitizers have chosen these names */
+/* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizers have chosen these names */
 #ifdef __ELF__
 #define OPTIONAL(type, name, ...) __attribute__((weak)) type name(__VA_ARGS__)
 #else
@@ -53,7 +53,7 @@ void __ubsan_on_report(void)
                        *message >= 'A' && *message <= 'Z' ? *message - 'A' + 'a' : *message, message + 1);
     guard_die(BY_REPORT);
 }
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 static void count_malloc(const volatile void *block, size_t size)
 {

@@ -2,13 +2,13 @@
  *
  * watch.c - see watch.h.
  */
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): for MAP_ANON */
+/* NOLINTBEGIN(bugprone-reserved-identifier): for MAP_ANON */
 #define _DEFAULT_SOURCE
 #ifdef __FreeBSD__ /* It declares that only if no standard is asked for. */
 #undef _POSIX_C_SOURCE
 #undef _XOPEN_SOURCE
 #endif
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 #include "model/native/watch.h"
 
 #include "model/native/guard.h"

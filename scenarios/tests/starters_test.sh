@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: MIT
 #
 # starters_test.sh: each file of `fencepost new` begins with the system as it is, and ends with a cure that cures.
-# Slow: it searches each cure.
+# Slow: it searches each cure. As a sample, `check` gets every third.
 . scenarios/tests/cures.sh
 
 "$fencepost" new --help | tr '\n' ' ' >help
+turn=0
 for file in "$tree"/scenarios/start/*.fence; do
     kind=$(basename "$file" .fence)
     check "new $kind" 0 new "$kind" -o "$kind.fence"
@@ -19,6 +20,8 @@ for file in "$tree"/scenarios/start/*.fence; do
     schedules=20000
     if samples; then schedules=2000; fi
     check "several faults do no harm to the cure of $kind" 0 fuzz --find harm -n $schedules -j 1 --case "$(last_case "$file")" "$file"
+    turn=$((turn + 1))
+    if samples && [ $((turn % 3)) -ne 0 ]; then continue; fi
     if [ "$kind" = raft ]; then
         # Its heartbeats give a cut link more runs than the default work can try.
         check "check finds no harm in the cure of raft, and claims no proof" 4 check --work 20% --case raft "$file"
