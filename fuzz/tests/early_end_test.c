@@ -232,3 +232,29 @@ TEST("the window of an `at end` line has the lengths with which whole runs break
         searched_free(&s);
     }
 }
+
+/* --- lines that read a node ------------------------------------------------------------------------------------ */
+
+#define CHANGES_LATE "node v\nv:\n  let my.n = 0\n  wait 5s\n  let my.n = 1\n  wait 1h\n"
+#define READS_IT "sometimes: expect v.my.n = 1\n"
+
+TEST("a run is not spent while a line may still see a node change")
+{
+    CHECK_SECOND(finisher(CHANGES_LATE), is_spent, 2);
+    CHECK_SECOND(finisher(CHANGES_LATE READS_IT), is_spent, -1);
+}
+
+static bool outcome_changes_after_start(struct sim *s, const struct model_plan *p)
+{
+    static uint64_t at_start;
+    (void)p;
+    if (sim_now(s) < NS_PER_S)
+        at_start = query_outcome(s);
+    return query_outcome(s) != at_start;
+}
+
+TEST("a variable is part of the outcome only if a line reads it")
+{
+    CHECK_SECOND("fencepost 2\nuntil 9s\n" CHANGES_LATE, outcome_changes_after_start, -1);
+    CHECK_SECOND("fencepost 2\nuntil 9s\n" CHANGES_LATE READS_IT, outcome_changes_after_start, 5);
+}
