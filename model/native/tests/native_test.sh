@@ -111,6 +111,10 @@ same together apart
 probe DIES_AFTER_SYNC 'case c violates assertion' 'at 10ms: crash a for 10ms' 'at 50ms: hang-disk a'
 check "a death counts although the run ends while the node waits for its disk" 0 run s.fence
 
+probe DECIDES_ANEW 'case c violates agreement' 'at 300ms: crash a for 10ms' 'at 350ms: crash a for 10ms'
+check "explain shows what a node logged between two decisions that conflict" 0 explain s.fence
+says 'start</b> 2 of 2 nodes'
+
 probe USES_GLOBAL 'at 10ms: crash a for 10ms'
 check "a global variable is found" 2 run s.fence
 complains 'a (node 0) is not deterministic. At 0.121s'

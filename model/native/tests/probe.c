@@ -47,6 +47,7 @@ enum act {
     FILLS_DISK,
     STARVES,
     SYNCS,
+    DECIDES_ANEW,
     LEASES,
     WRITES
 };
@@ -159,6 +160,8 @@ static void on_timer(void *state, int timer)
         misbehave(n);
     if (n->act == LEASES || n->act == WRITES)
         fencepost_lead_for(HAS_TERMS ? n->me + 1 : 0, 900 * FENCEPOST_MS);
+    if (n->act == DECIDES_ANEW)
+        fencepost_decide(1, n->starts / 3);
     if (n->act == WRITES)
         fencepost_yield(10 + n->me);
 }
