@@ -351,6 +351,8 @@ struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t with
     struct compiled *c = scenario_compile(l->scenario, i, without, put_back, &diags);
     if (c == NULL)
         *status = front_worse(*status, front_complain_diags(l, l->file.path, &diags));
+    if (c != NULL && c->model.native != NULL)
+        c->model.native->code->case_begins();
     return c;
 }
 

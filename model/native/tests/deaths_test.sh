@@ -78,4 +78,9 @@ END
         done
     done
 done
+
+probe LOOPS 'case c violates assertion' 'at 10ms: crash a for 10ms'
+mv s.fence hangs.fence
+probe IS_SLOW 'case c holds' 'at 10ms: crash a for 10ms'
+check "a hang in one case leaves the next its full time limit" 0 run hangs.fence s.fence
 conclude

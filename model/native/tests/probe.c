@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 #ifdef __cplusplus
 #include <stdexcept>
@@ -48,6 +49,7 @@ enum act {
     STARVES,
     SYNCS,
     DECIDES_ANEW,
+    IS_SLOW,
     LEASES,
     WRITES
 };
@@ -79,6 +81,10 @@ static void misbehave(struct node *n)
         while (large != 0) {
             free(memory);
             memory = malloc(5000);
+        }
+        break;
+    case IS_SLOW:
+        for (const clock_t begun = clock(); clock() - begun < CLOCKS_PER_SEC / 5;) {
         }
         break;
     case EXITS: exit(0);
