@@ -140,6 +140,24 @@ for file in disks-2.shard again.shard; do
     says 'range 0 600'
 done
 
+take ca741a41
+check "findings of ca741a41 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+says "after 153 schedules; $all"
+for file in findings/*.fence; do same "$file" "$released/$file"; done
+check "an unfinished search of ca741a41 keeps its counts" 0 \
+    fuzz writers.fence -j 1 -n 1 --json --find single-holder --find token-order --without effect-key --state unfinished
+says '"schedules":64,'
+set -- fuzz "$released/../56c4087a/election.fence" --case raft --find one-leader-per-term -j 1 --json --state unseat
+check "and those of each strategy" 0 "$@" -n 1
+says '"arms":{"single":27,"swarm":80,"guided":289,"branch":9,"unseat":177}'
+check "it goes on" 0 "$@" -n 700
+says '"schedules":700,'
+check "a shard that leaves something unjudged, made again" 0 fuzz refuses.fence -j 1 -n 200 --shard 2/2 -o again.shard
+for file in refuses-2.shard again.shard; do
+    check "$file merges with the first shard of ca741a41" 0 fuzz --merge refuses-1.shard $file
+    says 'range 0 200'
+done
+
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed_lines '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
 

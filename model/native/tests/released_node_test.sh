@@ -21,8 +21,22 @@ cp -R "$released/saved" "$released/election.fence" .
 check "its saved search keeps its finding" 1 fuzz election.fence --case today --find split-brain -j 1 -n 1 -k --state saved
 says 'after 1 schedule; 1 finding in saved: one-leader-per-term by n2' # other code made its 199
 
-# The election does not call every function. C refuses a second declaration with another type.
-grep -E '^[a-z].* fencepost_[a-z_]+\(' "$released/fencepost.h" >declarations
+released=$tree/fuzz/tests/released/ca741a41/native
+for headers in "$released" "$tree/model/native"; do
+    build "${CC:-cc}" -Wall -Wextra -Werror -I"$headers" "$released/server.c"
+    check "the server of ca741a41 has the same runs" 1 run --json "$released/stages.fence"
+    says '"digest":"d1:b4889c85d64c41cf"'
+    says '"digest":"d1:e6d054939cae0e86"'
+    check "its finding replays" 0 run --json "$released/saved/pauses.no-stale-write.fence"
+    says '"digest":"d1:4a873816315dde39"'
+done
+
+cp -R "$released/saved" served
+check "its saved search keeps its findings" 1 fuzz "$released/stages.fence" --case pauses -j 1 -n 1 -k --state served
+says '6 findings in served'
+
+# These nodes do not call every function. C refuses a second declaration with another type.
+grep -hE '^[a-z].* fencepost_[a-z_]+\(' "$tree"/fuzz/tests/released/*/native/fencepost.h >declarations
 {
     echo '#include <fencepost.h>'
     echo 'void (*functions[])(void) = {'
@@ -30,5 +44,5 @@ grep -E '^[a-z].* fencepost_[a-z_]+\(' "$released/fencepost.h" >declarations
     echo '};'
     cat declarations
 } >functions.c
-build "${CC:-cc}" functions.c "$released/election.c"
+build "${CC:-cc}" functions.c "$released/server.c"
 conclude

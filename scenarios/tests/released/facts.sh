@@ -45,6 +45,7 @@ while read -r line; do
     "$fencepost" "$@" >out 2>err <leader.fence
     echo "status $line = $?"
     sed -n "s|.*\"order\":\"\([0-9a-f]*\)\".*|order $line = \1|p" out
+    [ "$1" != run ] || grep -o 'd1:[0-9a-f]*' out | awk -v line="$line" '{ print "digest", NR, "of", line, "=", $0 }'
     # Which safeguards a search needed depends on its samples.
     awk -f "$released/../fields.awk" out | grep -v '^\.needed\.gates\.' | sort -u |
         sed "s|.*|field & of $line = present|"
