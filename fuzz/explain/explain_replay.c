@@ -131,25 +131,20 @@ void replay_close(struct replay_open *o)
 /* --- what came of it ----------------------------------------------------------------------------- */
 
 /* What breaks of the invariant that is explained comes before all else, and of the rest what breaks first. */
-static void note_break(struct replayed *out, uint32_t invariant, ns at, const char *node, bool same)
+static void note_break(const struct explanation *x, const struct run *r, struct culprit what, ns at,
+                       struct replayed *out)
 {
+    const struct failure seen = failure_of(r, what);
+    const bool same = same_failure(failure_named(x->c, (struct culprit){x->invariant, NONE16}), seen);
     bool better = same && out->end != REPLAY_SAME;
     if (out->end == REPLAY_SAME && !same)
         return;
     if (!better && replay_breaks(out) && out->at <= at)
         return;
     out->end = same ? REPLAY_SAME : REPLAY_OTHER;
-    out->invariant = invariant;
+    out->invariant = what.invariant;
     out->at = at;
-    out->node = node;
-}
-
-/* An `always` line of a re-run is another index, if other lines read: it is known by its line. */
-static bool same_always(const struct explanation *x, const struct run *r, uint32_t expectation)
-{
-    if (x->what != EXPLAINED_ALWAYS || x->invariant < RULES)
-        return false;
-    return x->c->expectations[x->invariant - RULES].line == r->c->expectations[expectation].line;
+    out->node = seen.node;
 }
 
 void replay_read_outcome(struct explanation *x, const struct run *r, struct replayed *out)
@@ -161,13 +156,12 @@ void replay_read_outcome(struct explanation *x, const struct run *r, struct repl
     for (uint32_t i = 0; i < r->n_violations; i++) {
         const struct violation *v = &r->violation[i];
         if (run_counts(r, i))
-            note_break(out, v->invariant, v->at, v->node == NONE16 ? NULL : r->c->sim.names->text[v->node],
-                       v->invariant == x->invariant);
+            note_break(x, r, (struct culprit){v->invariant, v->node}, v->at, out);
     }
     for (uint32_t i = 0; i < r->n_misses; i++) {
         uint32_t expectation = r->misses[i].expectation;
         if (r->c->expectations[expectation].when == EXPECT_ALWAYS)
-            note_break(out, RULES + expectation, r->misses[i].at, NULL, same_always(x, r, expectation));
+            note_break(x, r, (struct culprit){RULES + expectation, NONE16}, r->misses[i].at, out);
     }
 }
 

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_FUZZ_FOUND_H
 #define FENCEPOST_FUZZ_FOUND_H
 
-#include "fuzz/schedules/player.h"
+#include "fuzz/schedules/failure.h"
 
 #define FOUND_LINE_MAX 1024
 
@@ -21,9 +21,6 @@ struct found_lines {
 /* False: no memory. */
 bool found_lines(struct player *p, const struct schedule *s, struct found_lines *out);
 void found_free(struct found_lines *f);
-
-/* Gives a file the end and the limits that the player's last run needs. */
-void found_bounds(const struct player *p, struct finding *f);
 
 /* "no-stale-write", "always", "error", or a situation. It lasts as long as the scenario. */
 const char *culprit_name(const struct space *sp, struct culprit c);
@@ -53,7 +50,14 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
 enum severity found_severity(const struct scenario *file, const struct space *sp, const struct culprit *c,
                              bool *no_memory);
 
-/* Whether a run of another scenario breaks the same rule, by a node of the same name. */
-bool found_in_run(const struct run *r, const struct space *sp, struct culprit c);
+/* --- settle.c: where a finding ends ---------------------------------------------------------------------- */
+
+ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon); /* or else that horizon */
+ns found_early_end(const struct player *p);
+/* Gives a file the end and the limits that the player's last run needs. A file skips no idle rounds. */
+void found_bounds(const struct player *p, struct finding *f);
+/* The same, with the end that shows its culprit best. False: no memory. */
+bool found_choose_end(const struct scenario *s, uint32_t case_index, struct player *p, struct culprit c, bool settles,
+                      struct finding *f);
 
 #endif

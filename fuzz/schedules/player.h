@@ -262,10 +262,6 @@ bool space_settle_all(struct space *sp);
 
 /* Whether the culprit of the player's last run is gone once that run has settled. */
 bool player_recovers(struct player *p);
-/* Whether that culprit was judged at an end that came too soon after the faults. */
-bool player_ended_too_soon(const struct player *p);
-/* The end with which the player's last run settles. 0: it has done so, or it cannot go on. */
-ns player_settled_end(struct player *p);
 void settler_free(struct settler *s);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * settle.c - a run has *settled* when its faults are over, and the workers have had the time to recover.
+ * settle.c - chooses where a run ends: in a search, while it is shrunk, and in a found file.
  *
+ * A run has *settled* when its faults are over, and the workers have had the time to recover.
  * `until` may end a run before that. A rule that is judged at the end then blames a retry that had no time left, and
  * later harm is missed. So a finding is played again with a later end, and counts only if it is still there.
  * A search for harm gives all of its runs a later end. Either way, faults begin only as long as the file's own run
@@ -10,8 +11,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/found.h"
 #include "fuzz/schedules/menu.h"
-#include "fuzz/schedules/player.h"
+#include "fuzz/schedules/split_brain.h"
+
+#define SKIPPED_FEW 10000 /* events: a file may play so many more than the search did */
+#define RECORDS_PER_EVENT 4
+#define RECORDS_MAX 10000000
 
 /* A copy of a space, whose end can be moved. It borrows all that the space owns. */
 struct settler {
@@ -171,7 +177,7 @@ static bool is_judged_at_end(const struct player *p)
     return culprit_bit(p->culprit) & (p->run->broken_at_end | p->sp->excusable);
 }
 
-bool player_ended_too_soon(const struct player *p)
+static bool player_ended_too_soon(const struct player *p)
 {
     return culprit_bit(p->culprit) & p->run->broken_at_end &&
            (p->sp->settling == SETTLES_ALL ||
@@ -193,9 +199,126 @@ bool player_recovers(struct player *p)
     return !s->player->found;
 }
 
-ns player_settled_end(struct player *p)
+/* The end with which the player's last run settles. 0: it has done so, or it cannot go on. */
+static ns player_settled_end(struct player *p)
 {
     const ns more = time_to_settle(p);
     const struct settler *s = more == 0 ? NULL : settler_of(p);
     return s != NULL && s->tied == 0 && play_longer(p, &p->made, more) ? s->sp.c.sim.horizon : 0;
+}
+
+/* --- a finding ------------------------------------------------------------------------------------------------- */
+
+/* Other faults shift the failure a little, so the run keeps a tenth more than it needs. */
+ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon)
+{
+    const ns end = (f->at + f->at / 10) / NS_PER_S * NS_PER_S + NS_PER_S;
+    return horizon == NS_NEVER || end > horizon - horizon / 10 || is_old_leader(sp, f->rule) ? horizon : end;
+}
+
+/* Two leaders in different terms are a finding for what follows, so the file has to show that too. */
+static ns shown_until(const struct player *p)
+{
+    if (!p->found || !blames_old_leader(p->sp, p->run, p->culprit.invariant))
+        return p->found_at;
+    const ns harm = old_leader_harm(p->run, true, p->found_at);
+    if (harm != NS_NEVER)
+        return harm;
+    return p->whole ? p->run->end_ns : p->found_at;
+}
+
+/* The file of a run that came to no end of its own ends right after what it broke: a run that is an error breaks
+ * nothing. So does that of a run with idle rounds or an excused outage. 0: it needs no such end. */
+ns found_early_end(const struct player *p)
+{
+    const struct sim *s = p->run->sim;
+    const ns shown = shown_until(p), until = (shown / NS_PER_S + 1) * NS_PER_S;
+    bool idled = sim_skipped(s) > SKIPPED_FEW || sim_endless_outages(s) != 0 || sim_horizon(s) != p->sp->c.sim.horizon;
+    if (!p->found || is_error(p->culprit) || (p->whole && !idled))
+        return 0;
+    if (p->whole)
+        return until < p->run->end_ns ? until : p->run->end_ns;
+    return until < p->run->end_ns ? until : shown;
+}
+
+/* An old leader that stays can be seen to do so only in a run that outlasts the faults. 0: the run does already, or the
+ * finding is another. */
+static ns until_old_leader_shows(const struct player *p)
+{
+    if (!p->found || !p->whole || !blames_old_leader(p->sp, p->run, p->culprit.invariant) ||
+        old_leader_harm(p->run, true, p->found_at) != NS_NEVER)
+        return 0;
+    const ns faults_end = query_faults_end(p->run->sim), timer = p->sp->c.model.flow->longest;
+    if (faults_end > NS_MAX / 2 || timer > NS_MAX / 4 || faults_end + timer <= p->sp->c.sim.horizon)
+        return 0;
+    return ((faults_end + timer) / NS_PER_S + 1) * NS_PER_S;
+}
+
+void found_bounds(const struct player *p, struct finding *f)
+{
+    const struct sim *s = p->run->sim;
+    const struct sim_limits *limits = &p->sp->c.sim.limits;
+    uint64_t records = RECORDS_PER_EVENT * (sim_steps(s) + sim_skipped(s));
+    if (f->until == 0 && sim_horizon(s) != p->sp->c.sim.horizon)
+        f->until = sim_horizon(s);
+    if (sim_skipped(s) > 0 && (records > limits->steps || records > limits->records))
+        f->records = RECORDS_MAX;
+}
+
+static enum severity severity_until(const struct scenario *s, uint32_t case_index, const struct player *p,
+                                    struct culprit c, const struct finding *f, bool *no_memory)
+{
+    struct scenario *file = scenario_edited(s, case_index, f);
+    const enum severity severity = found_severity(file, p->sp, &c, no_memory);
+    scenario_free(file);
+    return severity;
+}
+
+/* A short run is easier to read. So a file gets the end at which its run has settled only if it would otherwise give
+ * another judgement, or none that can be trusted. If an earlier end gives the same judgement, it gets that. False:
+ * no memory. */
+static bool settle_file(const struct scenario *s, uint32_t case_index, struct player *p, struct culprit c,
+                        struct finding *f)
+{
+    struct finding settled = *f;
+    settled.until = player_settled_end(p);
+    if (settled.until == 0 && p->whole && p->sp->settling == SETTLES_ALL)
+        settled.until = p->sp->c.sim.horizon;
+    else if (settled.until == 0 && p->whole && f->until > 0)
+        settled.until = p->run->end_ns;
+    if (settled.until <= f->until)
+        return !p->failed;
+    settled.exactly = p->sp->loops_change;
+    bool no_memory = p->failed;
+    const enum severity of_brief = severity_until(s, case_index, p, c, f, &no_memory),
+                        of_whole = severity_until(s, case_index, p, c, &settled, &no_memory);
+    /* A replay blames the design for a fault that never ends, which the search has excused. */
+    const bool is_unfair = of_brief != SEVERITY_NONE && of_whole > of_brief && sim_endless_outages(p->run->sim) != 0;
+    if (of_brief != SEVERITY_NONE &&
+        (of_whole == SEVERITY_NONE || is_unfair || (of_whole == of_brief && !player_ended_too_soon(p))))
+        return !no_memory;
+    *f = settled;
+    if (of_whole == SEVERITY_NONE || (culprit_bit(c) & p->run->broken_at_end && p->found_at >= p->run->end_ns))
+        return !no_memory;
+    const ns written = p->sp->settling == SETTLES_ALL ? p->sp->last_start : space_written_end(p->sp);
+    for (ns end = written; end > 0 && end < settled.until; end = round_up(2 * end)) {
+        f->until = end;
+        f->exactly = end == p->sp->whole->sim.horizon ? p->sp->whole->lasts_until > 0 : settled.exactly;
+        if (end >= p->found_at && severity_until(s, case_index, p, c, f, &no_memory) == of_whole)
+            return !no_memory;
+    }
+    *f = settled;
+    return !no_memory;
+}
+
+bool found_choose_end(const struct scenario *s, uint32_t case_index, struct player *p, struct culprit c, bool settles,
+                      struct finding *f)
+{
+    if (until_old_leader_shows(p) > 0)
+        f->until = until_old_leader_shows(p);
+    else if (found_early_end(p) > 0)
+        f->until = found_early_end(p);
+    found_bounds(p, f);
+    f->exactly = p->sp->c.lasts_until > 0;
+    return !settles || !p->found || is_reached(c) || settle_file(s, case_index, p, c, f);
 }

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "fuzz/schedules/split_brain.h"
-#include "scenarios/runner/judgement.h"
+#include "fuzz/shrink/shrink_part.h"
 
 #define REDUCE_EVENTS 300000000 /* about half a minute */
 #define LINE_BYTES 4096
@@ -35,6 +35,18 @@ const struct run_finding *wanted_finding(const struct run *r, const struct space
             worst = f;
     }
     return worst;
+}
+
+static struct failure failure_found(const struct run_finding *f)
+{
+    return (struct failure){.rule = f->rule, .severity = f->severity};
+}
+
+static void keep_failure(struct fault_list *l, const struct run *r, const struct run_finding *f)
+{
+    l->failure = *f;
+    l->wanted = failure_found(f);
+    l->failure_events = r->events;
 }
 
 /* --- recording ------------------------------------------------------------------------------------------------- */
@@ -112,10 +124,8 @@ bool fault_list_record(struct fault_list *l, const struct compiled *c, const str
     const bool played = r != NULL && x.uses != NULL && run_play(r, NULL);
     const struct run_finding *failure = played ? wanted_finding(r, sp, wanted) : NULL;
     l->fails = failure != NULL;
-    if (failure != NULL) {
-        l->failure = *failure;
-        l->failure_events = r->events;
-    }
+    if (failure != NULL)
+        keep_failure(l, r, failure);
     run_free(r);
     make_plan(l);
     return played && !l->arena.failed;
@@ -160,11 +170,10 @@ static bool try_without(struct fault_list *l, struct removal x)
 {
     struct run *r = play_without(l, x);
     const struct run_finding *f = r == NULL ? NULL : wanted_finding(r, l->sp, RULE_BIT(l->failure.rule));
-    const bool fails = f != NULL && f->severity >= l->failure.severity;
+    const bool fails = f != NULL && same_failure(l->wanted, failure_found(f));
     if (fails) {
         uint32_t kept = 0;
-        l->failure = *f;
-        l->failure_events = r->events;
+        keep_failure(l, r, f);
         for (uint32_t i = 0; i < l->all.n; i++)
             if (!is_removed(l, x, i))
                 l->all.row[kept++] = l->all.row[i];
@@ -175,13 +184,12 @@ static bool try_without(struct fault_list *l, struct removal x)
     return fails;
 }
 
-/* Other faults shift the failure a little, so the run keeps a tenth more than it needs. */
 static void try_earlier_end(struct fault_list *l)
 {
     const ns horizon = l->c.sim.horizon, lasts_until = l->c.lasts_until;
-    const ns end = (l->failure.at + l->failure.at / 10) / NS_PER_S * NS_PER_S + NS_PER_S;
+    const ns end = end_soon_after(l->sp, &l->failure, horizon);
     struct removal later = {l->all.n, l->all.n, UINT32_MAX};
-    if (horizon == NS_NEVER || end > horizon - horizon / 10 || is_old_leader(l->sp, l->failure.rule))
+    if (end == horizon)
         return;
     while (later.first > 0 && l->all.row[later.first - 1].at > l->failure.at)
         later.first--;
@@ -193,22 +201,29 @@ static void try_earlier_end(struct fault_list *l)
     l->c.lasts_until = lasts_until;
 }
 
+static bool is_spent(const struct fault_list *l) { return l->events >= REDUCE_EVENTS || l->stops(); }
+
+/* It counts from the end: without a late fault, all before it stays as it was. */
+static bool try_without_late(void *list, uint32_t from, uint32_t n)
+{
+    struct fault_list *l = list;
+    const uint32_t end = l->all.n - from;
+    if (is_spent(l) || !try_without(l, (struct removal){end > n ? end - n : 0, end, UINT32_MAX}))
+        return false;
+    try_earlier_end(l);
+    return true;
+}
+
 bool fault_list_reduce(struct fault_list *l, bool (*stops)(void))
 {
     (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING) | 1U << FAULT_DROP});
     (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING)});
-    for (uint32_t size = l->all.n + 1; !l->is_minimal; size = (size + 1) / 2) {
-        try_earlier_end(l);
-        const uint32_t before = l->all.n;
-        for (uint32_t end = l->all.n; end > 0; end -= size < end ? size : end) {
-            if (l->events >= REDUCE_EVENTS || stops())
-                return !l->arena.failed;
-            (void)try_without(l, (struct removal){end > size ? end - size : 0, end, UINT32_MAX});
-        }
-        l->is_minimal = size == 1 && l->all.n == before;
-        if (size > l->all.n)
-            size = l->all.n + 1;
-    }
+    l->stops = stops;
+    try_earlier_end(l);
+    (void)try_without_late(l, 0, l->all.n);
+    while (reduce_list(&l->all.n, try_without_late, l))
+        ;
+    l->is_minimal = !is_spent(l);
     return !l->arena.failed;
 }
 

@@ -7,7 +7,7 @@
 #ifndef FENCEPOST_FUZZ_FAULT_LIST_H
 #define FENCEPOST_FUZZ_FAULT_LIST_H
 
-#include "fuzz/schedules/space.h"
+#include "fuzz/schedules/found.h"
 
 struct listed_fault {
     struct fault_plan fault;
@@ -23,7 +23,9 @@ struct fault_list {
     struct fault_plan *faults; /* these two are those of c, for the run under way */
     struct trigger_plan *triggers;
     uint64_t events; /* that reducing has played */
+    bool (*stops)(void);
     struct run_finding failure;
+    struct failure wanted;   /* what a shorter list has to show */
     uint64_t failure_events; /* of the whole run */
     bool fails;
     bool is_minimal; /* it no longer fails if any one fault is left out */

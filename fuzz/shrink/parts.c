@@ -4,7 +4,7 @@
  */
 #include "fuzz/shrink/parts.h"
 
-#include "fuzz/schedules/found.h"
+#include "fuzz/schedules/failure.h"
 #include "fuzz/workers/interrupt.h"
 
 #define PARTS_MAX 64
@@ -14,7 +14,8 @@ static bool still_breaks(const struct scenario *s, const struct space *sp, struc
     struct diags diags;
     struct compiled *c = scenario_compile(s, 0, 0, 0, &diags);
     struct run *r = c == NULL ? NULL : run_case(c, NULL);
-    bool breaks = r != NULL && (r->end == END_IDLE || r->end == END_HORIZON) && found_in_run(r, sp, what);
+    bool breaks = r != NULL && (r->end == END_IDLE || r->end == END_HORIZON) &&
+                  run_violates(r, failure_named(&sp->c, what));
     run_free(r);
     compiled_free(c);
     return breaks;

@@ -36,7 +36,7 @@ static bool play_mutant(struct shrinker *z, const struct schedule *s, uint32_t p
     z->out->replays++;
     bool played = mutate_play(z->p, &m);
     z->no_memory |= !played;
-    return played && shrink_same_break(z);
+    return played && shrink_still_fails(z);
 }
 
 /* A mutant has more faults and other ones; what it shrinks to may have others than before, and its mutants fewer. */

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * failure.c - see failure.h.
+ */
+#include "fuzz/schedules/failure.h"
+
+#include <string.h>
+
+struct failure failure_named(const struct compiled *c, struct culprit what)
+{
+    if (what.invariant >= RULES && what.invariant < EXCUSED)
+        return (struct failure){.rule = RULE_ALWAYS, .line = c->expectations[what.invariant - RULES].line};
+    return (struct failure){.rule = what.invariant, .node = what.node == NONE16 ? NULL : c->sim.names->text[what.node]};
+}
+
+struct failure failure_of(const struct run *r, struct culprit what)
+{
+    struct failure f = failure_named(r->c, what);
+    if (f.rule == INV_ASSERTION && r->model.native != NULL)
+        f.death = r->model.native->code->first_death(r->sim);
+    return f;
+}
+
+bool same_failure(struct failure wanted, struct failure seen)
+{
+    return seen.rule == wanted.rule && seen.severity >= wanted.severity &&
+           (wanted.line == 0 || seen.line == wanted.line) && (wanted.death == 0 || seen.death == wanted.death) &&
+           (wanted.node == NULL || (seen.node != NULL && strcmp(seen.node, wanted.node) == 0));
+}
+
+bool run_violates(const struct run *r, struct failure wanted)
+{
+    for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
+        if (same_failure(wanted, failure_of(r, (struct culprit){v->invariant, v->node})))
+            return true;
+    return false;
+}
