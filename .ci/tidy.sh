@@ -76,7 +76,7 @@ function allowed(group) {
     if (group == "stdio")  # below the front door only those who read or keep files
         return FILENAME ~ /^(scenarios|fuzz|reports)\// || FILENAME == "fencepost.c"
     if (group == "clock" || group == "float")  # only who measures this machine
-        return FILENAME ~ /^reports\/(bench\/|cli\/bench_clock)/
+        return FILENAME ~ /^(reports\/bench\/|fuzz\/workers\/bench_clock)/
     if (group == "env")
         return FILENAME == "fencepost.c" || FILENAME ~ /^reports\//
     return 0

@@ -116,3 +116,17 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     *out = NULL;
     return SPACE_NO_MEMORY;
 }
+
+void target_close(struct target *t)
+{
+    space_free(t->sp);
+    scenario_free(t->stripped);
+    *t = (struct target){0};
+}
+
+struct compiled *target_as_written(const struct target *t)
+{
+    struct diags diags = {0};
+    return scenario_compile(t->written, (uint32_t)scenario_case_find(t->written, t->name), t->without, t->put_back,
+                            &diags);
+}

@@ -30,4 +30,27 @@ rule_set goal_unbreakable(const struct goal *g, const struct compiled *c);
 enum space_problem goal_open(const struct goal *g, const struct scenario *s, uint32_t case_index, uint32_t without,
                              uint32_t put_back, struct diags *diags, struct space **out, uint64_t *wanted);
 
+/* One case, opened for a goal. */
+struct target {
+    struct loaded *l; /* only for the messages of a command */
+    struct scenario *written;
+    const struct scenario *scenario; /* the file's, or the stripped one */
+    struct scenario *stripped;       /* owned; NULL: nothing was stripped */
+    uint32_t case_index;             /* in it */
+    const char *name;                /* of the case */
+    struct space *sp;
+    struct goal goal;
+    uint64_t wanted;
+    const uint8_t *ran;         /* the plan's `ran`, after the runs of its search. NULL: they have not noted it */
+    const uint64_t *sometimes;  /* NULL, or as in struct search_coverage */
+    uint64_t seeds, seed_stops; /* how many policy_play_seeds() has played, and their run_stop() */
+    bool is_resumed; /* an earlier command played a part of the search, so the space has not seen those runs */
+    uint32_t without, put_back; /* gates, as the command line turns them */
+    uint32_t own_faults;        /* of the file, before they were stripped */
+};
+
+void target_close(struct target *t);
+/* The case as the user's file has it, also under --rediscover. The caller frees it. NULL: no memory. */
+struct compiled *target_as_written(const struct target *t);
+
 #endif

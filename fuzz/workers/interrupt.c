@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 volatile sig_atomic_t interrupt_signal;
-bool (*time_is_up)(void);
+ns time_limit = NS_NEVER;
 
 static void note(int number) { interrupt_signal = number; }
 

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * interrupt.h - Ctrl-C. Every loop that plays many runs asks interrupted() between two of them.
+ * interrupt.h - Ctrl-C and --time. Every loop that plays many runs asks interrupted() between two of them.
  */
 #ifndef FENCEPOST_FUZZ_INTERRUPT_H
 #define FENCEPOST_FUZZ_INTERRUPT_H
 
 #include <signal.h>
-#include <stdbool.h>
-#include <stddef.h>
+
+#include "fuzz/workers/bench_clock.h"
+#include "sim/base.h"
 
 extern volatile sig_atomic_t interrupt_signal; /* 0: none has come */
 
@@ -15,7 +16,9 @@ extern volatile sig_atomic_t interrupt_signal; /* 0: none has come */
 void interrupt_listen(void);
 static inline bool interrupted(void) { return interrupt_signal != 0; }
 
-extern bool (*time_is_up)(void); /* of a command with --time; else NULL */
-static inline bool must_stop(void) { return interrupted() || (time_is_up != NULL && time_is_up()); }
+static inline ns machine_now(void) { return (ns)bench_elapsed_ns(); } /* only for --time and progress */
+extern ns time_limit;                                                 /* on that clock; NS_NEVER: there is none */
+static inline bool time_is_up(void) { return time_limit != NS_NEVER && machine_now() >= time_limit; }
+static inline bool must_stop(void) { return interrupted() || time_is_up(); }
 
 #endif

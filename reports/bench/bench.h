@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_BENCH_H
 #define FENCEPOST_REPORTS_BENCH_H
 
-#include "reports/cli/bench_clock.h"
+#include "fuzz/workers/bench_clock.h"
 #include "sim/base.h"
 
 struct options;

@@ -31,11 +31,8 @@ static inline enum severity finding_worst(const struct finding_told *f)
 
 /* As the command line asks for it; said on a terminal, and stopped by a signal. */
 struct shrink_options finding_shrinks(const struct options *o);
-/* Starts the clock of --time, for a search that began then. */
-void finding_start_clock(const struct options *o, ns begun);
-/* That search has found c. Says so on a terminal, and gives shrinking a little more time. */
-void finding_announce(const struct target *target, const struct options *o, struct culprit c, ns begun);
-bool finding_is_late(void); /* that clock has run out */
+/* A search that begins now, with the budget of the command line. Its target is not open yet. */
+struct case_search finding_search(const struct options *o);
 /* For the first line: that a deadline is missed only under faults that never end, if so. */
 void finding_add_endless(struct text *t, const struct finding_told *f);
 
@@ -81,9 +78,6 @@ int finding_put(const struct finding_told *f, struct text *said);
 
 /* The same for a search: it returns the status of the case. A finding that was not compared leaves 4 for the end. */
 int finding_put_searched(const struct finding_told *f, struct text *said);
-
-/* Whether the rule asks that something gets done in time. */
-bool is_deadline(const struct model_plan *p, uint32_t rule);
 
 const char *finding_death(const struct run *r); /* of its first node in C that dies; NULL: none does, or r is NULL */
 

@@ -18,7 +18,6 @@
 #include <unistd.h>
 
 #include "fuzz/saved/shard.h"
-#include "reports/cli/bench_clock.h"
 #include "reports/text/template.h"
 
 /* --- options ---------------------------------------------------------------------------------------------- */
@@ -222,8 +221,6 @@ void looking_die(void)
     (void)raise(number);
 }
 
-ns looking_now(void) { return (ns)bench_elapsed_ns(); }
-
 static bool progress_shown;
 
 size_t terminal_columns(int fd)
@@ -244,7 +241,7 @@ void looking_progress(const char *format, ...)
 {
     static ns last;
     static bool has_no_terminal;
-    ns now = looking_now();
+    ns now = machine_now();
     if (has_no_terminal || (progress_shown && now - last < 100 * NS_PER_MS))
         return;
     size_t columns = terminal_columns(2);
@@ -328,8 +325,8 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
 {
     static struct diags diags;
     memset(&diags, 0, sizeof diags);
-    *t = (struct target){
-        .l = l, .scenario = l->scenario, .case_index = case_index, .name = scenario_case_name(l->scenario, case_index)};
+    *t = (struct target){.l = l, .written = l->scenario, .scenario = l->scenario, .case_index = case_index};
+    t->name = scenario_case_name(l->scenario, case_index);
     t->without = front_without(o, l->scenario);
     t->put_back = front_put_back(o, l->scenario);
     if (o->look.rediscover > 0) {
@@ -367,21 +364,6 @@ int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_inde
         return status;
     front_complain("%s: case %s: " NOTHING_CAN_LEAD, l->file.path, t->name);
     return STATUS_WRONG;
-}
-
-void target_close(struct target *t)
-{
-    space_free(t->sp);
-    if (t->stripped != NULL)
-        scenario_free(t->stripped);
-    memset(t, 0, sizeof *t);
-}
-
-struct compiled *target_as_written(const struct target *t)
-{
-    const struct scenario *whole = t->l->scenario;
-    struct diags diags = {0};
-    return scenario_compile(whole, (uint32_t)scenario_case_find(whole, t->name), t->without, t->put_back, &diags);
 }
 
 static int says_holds(const struct loaded *l, uint32_t i, bool *holds)
@@ -441,7 +423,7 @@ int search_cases(struct loaded *l, const struct options *o, bool *which, case_se
             continue;
         which[i] = false;
         const int status = search(l, i, &each, context);
-        time_is_up = NULL;
+        time_limit = NS_NEVER;
         worst = front_worse(worst, status);
         if (status != STATUS_GOOD && status != STATUS_UNDONE && !(status == STATUS_FAILED && goes_on))
             break;

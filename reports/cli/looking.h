@@ -11,14 +11,11 @@
 #include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
-#include "fuzz/search/goal.h"
-#include "fuzz/search/search.h"
-#include "fuzz/shrink/shrink.h"
-#include "fuzz/workers/interrupt.h"
+#include "fuzz/search/harm.h"
+#include "fuzz/search/policy.h"
+#include "fuzz/search/unjudged.h"
 #include "reports/cli/answer.h"
 #include "reports/cli/front.h"
-
-#define PROOF_STEPS (UINT64_C(20) * 1000000) /* events of a proof that a finding is minimal, unless --steps says */
 
 struct looking looking_defaults(void);
 
@@ -37,7 +34,6 @@ int looking_take_rediscover(const char *value, uint32_t *out);
 bool looking_stopped(void);
 /* Dies of the signal that was noted, as whoever sent it expects; to be called when all is said. */
 void looking_die(void);
-ns looking_now(void); /* of the machine that runs this, for `--time` and progress alone */
 
 /* A line on a terminal that says how far it is; nothing anywhere else. */
 void looking_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
@@ -51,23 +47,6 @@ void looking_progress_keep(void);
 
 #define TARGETS_MAX 1024
 
-struct target {
-    struct loaded *l;
-    const struct scenario *scenario; /* the file's, or the stripped one */
-    struct scenario *stripped;       /* owned; NULL: nothing was stripped */
-    uint32_t case_index;             /* in it */
-    const char *name;                /* of the case */
-    struct space *sp;
-    struct goal goal;
-    uint64_t wanted;
-    const uint8_t *ran;         /* the plan's `ran`, after the runs of its search. NULL: they have not noted it */
-    const uint64_t *sometimes;  /* NULL, or as in struct search_coverage */
-    uint64_t seeds, seed_stops; /* how many seeds_try() has played, and their run_stop() */
-    bool is_resumed; /* an earlier command played a part of the search, so the space has not seen those runs */
-    uint32_t without, put_back; /* gates, as the command line turns them */
-    uint32_t own_faults;        /* of the file, before they were stripped */
-};
-
 /* Bits INV_x of the signs among what is to be found. */
 rule_set target_signs(const struct options *o);
 /* Adds what --find names to the goal. Complains of a name that the file does not have. */
@@ -76,12 +55,9 @@ int target_goal(const struct model_plan *p, const struct options *o, struct goal
 int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
 /* The same, but it refuses a search for split-brain where nothing can lead. */
 int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
-void target_close(struct target *t);
 /* The cases that a search of this file looks at: of --case; else all that say `holds`, or, where situations are looked
  * for, all. Bits in which[]. */
 int target_cases(const struct loaded *l, const struct options *o, bool *which, uint32_t n);
-/* The case as the user's file has it, also under --rediscover. The caller frees it. NULL: no memory. */
-struct compiled *target_as_written(const struct target *t);
 /* Searches those cases in turn, and returns the worst status. It stops at a finding if only one file can be written. */
 typedef int (*case_search)(struct loaded *l, uint32_t case_index, const struct options *o, void *context);
 int search_cases(struct loaded *l, const struct options *o, bool *which, case_search search, void *context);
@@ -131,31 +107,8 @@ bool in_same_folder(const char *a, const char *b); /* of two files, which need n
 
 /* --- harm that a search does not count (looking_harm.c) ------------------------------------------------ */
 
-/* A short second search of the same case, as with `--find harm`. */
-struct harm_search {
-    /* What to try, in this order. */
-    rule_set rules;
-    const struct schedule *suspect; /* or NULL */
-    uint32_t faults;                /* all schedules with at most so many, */
-    uint64_t work;                  /* as far as this lasts */
-    uint64_t schedules, steps;      /* samples, and their events at most */
-    /* What came of it. The caller closes the target in any case. */
-    struct target target;
-    bool found, is_complete;
-    struct discovery finding;
-    uint64_t played;
-};
-int search_for_harm(struct harm_search *h, const struct target *first, const struct options *o);
-
-/* What a search without a finding has seen all the same. */
-struct uncounted {
-    enum severity severity;
-    struct text words; /* for the first line of the answer; empty: there is nothing to say */
-};
-/* steps: those of that search. faults: the bound of `exhaust`; NONE32: it took samples. The caller frees the words. */
-struct uncounted looking_seen(const struct target *target, const struct options *o, uint32_t faults, uint64_t steps);
 struct text common_start_words(const struct space *sp); /* empty, unless phases alone have broken a rule */
-/* Adds them to t as JSON, or as a line that the short answer gets too. It frees the words. */
+/* Adds that harm to t as JSON, or as a line that the short answer gets too. */
 void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen);
 
 /* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
@@ -164,7 +117,6 @@ void looking_add_seen(struct text *t, const struct target *target, const struct 
 void looking_add_first_limits(struct text *t, const struct target *target, struct text more);
 /* The lines that say which faults a search could add, and what it leaves out. The short answer gets them too. */
 void looking_add_limits(struct text *t, const struct target *target);
-bool looking_left_unjudged(const struct target *target); /* a line of the user's, or a rule that --find names */
 void looking_json_limits(struct text *t, const struct target *target);
 
 struct text bounds_text(struct space_bounds b); /* "14 possible faults of up to 1m" */

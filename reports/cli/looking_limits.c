@@ -2,7 +2,6 @@
  *
  * looking_limits.c - what a search says that it has left out: see looking.h.
  */
-#include "fuzz/search/untried.h"
 #include "reports/cli/looking.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
@@ -10,8 +9,6 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
-#define UNJUDGED \
-    (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM)
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
      1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
@@ -26,60 +23,11 @@ struct text bounds_text(struct space_bounds b)
     return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
 }
 
-/* c: the case as it is written, which has the same steps and rules as the one that was searched. */
-static void add_unjudged(struct arena *arena, struct caveats *all, const struct target *target,
-                         const struct compiled *c)
-{
-    const struct space *sp = target->sp;
-    for (rule_set left = goal_unbreakable(&target->goal, c); left != 0; left &= left - 1)
-        caveats_add(arena, all, (struct caveat){CAVEAT_CANNOT_BREAK, .name = judged_rule_name(c, lowest_bit(left))});
-    if (target->ran != NULL && ran_bytes(&c->model) == ran_bytes(&sp->c.model))
-        for (uint32_t line = 0;
-             (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
-            caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line});
-    if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
-        caveats_add(arena, all,
-                    (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});
-    caveats_add_sometimes(arena, all, &c->model, target->sometimes);
-    if (!sp->draws_phases)
-        caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
-    const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;
-    if (scope != NULL && scope->has_places && scope->workers > RESULT_WORKERS_MAX)
-        caveats_add(arena, all, (struct caveat){CAVEAT_NOT_COMPARED, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
-}
-
-/* Its runs do not note which lines they have excused, so these are all that a fault can excuse. */
-static struct caveats caveats_of(struct text *t, struct arena *arena, const struct target *target)
-{
-    struct caveats all = {0};
-    struct compiled *c = target_as_written(target);
-    if (c != NULL) {
-        caveats_add_case(arena, &all, c);
-        add_unjudged(arena, &all, target, c);
-    }
-    for (uint32_t i = 0; c != NULL && i < c->model.n_own_lines; i++)
-        caveats_add_excused(arena, &all, &c->model.own_lines[i]);
-    caveats_add_untried(arena, &all, target->sp, c);
-    t->failed |= c == NULL || arena->failed;
-    compiled_free(c);
-    return arena->failed ? (struct caveats){0} : all;
-}
-
-bool looking_left_unjudged(const struct target *target)
-{
-    struct arena arena = {0};
-    struct text memory = {0};
-    const struct caveats all = caveats_of(&memory, &arena, target);
-    const bool asks_for_result = target->goal.harm || target->goal.rules & RULES_OF_RESULTS;
-    const uint32_t n = caveats_count(&all, asks_for_result ? UNJUDGED | 1U << CAVEAT_NOT_COMPARED : UNJUDGED);
-    arena_free(&arena);
-    return n > 0 || target->seed_stops != 0 || memory.failed;
-}
-
 void looking_add_first_limits(struct text *t, const struct target *target, struct text more)
 {
     struct arena arena = {0};
-    const struct caveats all = caveats_of(t, &arena, target);
+    const struct caveats all = target_caveats(&arena, target);
+    t->failed |= arena.failed;
     struct text limits = PHRASE("[?faults[? without `up to`] last up to {:duration}]", target->sp->unbounded,
                                 target->sp->said || target->sp->c.n_also > 0, target->sp->longest);
     SAY(&limits, "[[?; ]{} [?were|was] not checked]", limits.n > 0, caveats_subjects(&all, UNCHECKED_LINES),
@@ -152,7 +100,8 @@ void looking_add_limits(struct text *t, const struct target *target)
 {
     const struct space *sp = target->sp;
     struct arena arena = {0};
-    const struct caveats all = caveats_of(t, &arena, target);
+    const struct caveats all = target_caveats(&arena, target);
+    t->failed |= arena.failed;
     answer_limits(target);
     answer_add(ANSWER_LEFT_OUT, target->name,
                caveats_text(&all, ~(UNCHECKED_LINES | LIMITS_OF_MODEL | 1U << CAVEAT_IGNORED_RULE)));
@@ -174,7 +123,8 @@ void looking_add_limits(struct text *t, const struct target *target)
 void looking_json_limits(struct text *t, const struct target *target)
 {
     struct arena arena = {0};
-    const struct caveats all = caveats_of(t, &arena, target);
+    const struct caveats all = target_caveats(&arena, target);
+    t->failed |= arena.failed;
     JSON_FIELDS(t, "longest_ns", target->sp->bounds.longest);
     if (target->seeds > 0)
         JSON_FIELDS(t, "seeds", target->seeds, "seeds_stopped_early", target->seed_stops != 0);

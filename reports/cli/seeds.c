@@ -7,53 +7,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "model/queries/sometimes.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
-
-static int try_seed(struct target *t, struct compiled *c, struct search_coverage *covered)
-{
-    judge_as_in(c, t->sp);
-    c->model.ran = covered->ran;
-    struct run *r = run_new_brief(c);
-    int status = r != NULL && run_play(r, NULL) ? STATUS_GOOD : front_no_memory();
-    if (status == STATUS_GOOD && r != NULL) {
-        t->seeds++;
-        t->seed_stops |= run_stop(r);
-        covered->runs++;
-        if (query_handed_over(r->sim))
-            covered->handovers++;
-        if (query_first_decider(r->sim) != NONE16)
-            covered->decided++;
-        for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
-            covered->sometimes[lowest_bit(left)]++;
-        if (wanted_finding(r, t->sp, t->wanted) != NULL)
-            status = STATUS_FAILED;
-    }
-    run_free(r);
-    return status;
-}
-
-int seeds_try(struct target *t, const struct options *o, struct search_coverage *covered)
-{
-    const ns begun = looking_now();
-    int status = STATUS_GOOD;
-    while (status == STATUS_GOOD && t->seeds < o->look.seeds && !looking_stopped() &&
-           (o->look.time == 0 || looking_now() - begun < o->look.time / 2)) {
-        /* Another --seed gives other seeds. */
-        const uint64_t seed = (t->sp->c.sim.seed + (o->look.seed - 1) * o->look.seeds + t->seeds) & INT64_MAX;
-        looking_progress("case %s: seed %" PRIu64, t->name, seed);
-        scenario_set_seed(t->l->scenario, &seed);
-        struct compiled *c = front_compile(t->l, t->case_index, t->without, t->put_back, &status);
-        if (c != NULL)
-            status = try_seed(t, c, covered);
-        compiled_free(c);
-    }
-    looking_progress_end();
-    if (status != STATUS_FAILED)
-        scenario_set_seed(t->l->scenario, NULL);
-    return status;
-}
 
 void seeds_begin_json(struct text *json, const struct target *t, const struct compiled *c)
 {

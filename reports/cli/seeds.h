@@ -5,14 +5,9 @@
 #ifndef FENCEPOST_REPORTS_SEEDS_H
 #define FENCEPOST_REPORTS_SEEDS_H
 
-#include "fuzz/search/search.h"
 #include "fuzz/shrink/fault_list.h"
 #include "reports/cli/looking.h"
 
-/* Plays the case with --seeds seeds, from its own on, and counts them in the target. With STATUS_FAILED, the
- * scenario is
- * left with the seed that fails. */
-int seeds_try(struct target *t, const struct options *o, struct search_coverage *covered);
 /* Begins the JSON of a shrunk case, with its seed if it has one. */
 void seeds_begin_json(struct text *json, const struct target *t, const struct compiled *c);
 /* Writes the case with these faults in place of its own. lines: of fault_list_lines(). */

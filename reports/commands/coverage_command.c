@@ -144,7 +144,7 @@ static bool is_one_file(const struct covered *c, const struct options *o)
 
 static void show_progress(struct checked *k)
 {
-    looking_progress("trying faults, after %" PRId64 "s", (looking_now() - k->begun) / NS_PER_S);
+    looking_progress("trying faults, after %" PRId64 "s", (machine_now() - k->begun) / NS_PER_S);
 }
 
 /* Links may lead to the place that the page has among many files, so that place leads on to it. */

@@ -12,11 +12,8 @@
 
 /* One case being searched. */
 struct looked {
-    struct target target;
-    struct search *search;
+    struct case_search cs; /* it is first, so that its `save` can find the rest */
     const struct options *o;
-    enum round_end end;
-    bool timed_out;
     struct keep *keep;       /* of --state, NULL: none */
     struct discovery *found; /* by now; owned */
     uint32_t n_found;
@@ -24,24 +21,20 @@ struct looked {
         own[RULES]; /* what the file's own run breaks; the folder has its files, but the saved search does not */
     uint32_t n_own;
     enum severity severity; /* the worst of the findings in the folder */
-    bool held;              /* what is shrunk keeps its culprit: others of the case were found before */
     ns saved;               /* when the state was */
-    uint32_t sweeps;        /* over single faults */
-    bool swept_all;         /* the last one came to its end */
-    ns begun;
-    bool cut; /* the round under way, and what comes of it, is not kept */
+    int saving;             /* the worst status of fuzz_state_round() */
+    bool cut;               /* the round under way, and what comes of it, is not kept */
 };
 
 static inline uint32_t fuzz_findings(const struct looked *k) { return k->n_own + k->n_found; }
 
 /* --- what is searched ------------------------------------------------------------------------------ */
 
-/* Shrinks what the search found, or one of several, as fuzz_shrinks() asks for it. False: no memory. */
+/* Shrinks what the search found, or one of several. False: no memory. */
 bool fuzz_shrink(struct looked *k, const struct discovery *d, struct shrunk *z);
-/* What is told of d, shrunk to z by *so; how: an empty text of the caller's, which has to last as long. */
+/* What is told of d, shrunk to z; how: an empty text of the caller's, which has to last as long. */
 struct finding_told fuzz_finding(const struct looked *k, const struct discovery *d, const struct shrunk *z,
-                                 const struct shrink_options *so, struct text *how);
-struct shrink_options fuzz_shrinks(const struct looked *k);
+                                 struct text *how);
 /* Says that the file's own run breaks c, so that there is nothing to search for. */
 int fuzz_complain_calm(const struct looked *k, struct culprit c);
 /* ROUND_NO_MEMORY, ROUND_BROKEN. */
@@ -65,8 +58,7 @@ int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep
 int fuzz_state_take_up(struct looked *k);
 /* A round that the budget cuts is not kept: what goes on with a larger one plays it whole. */
 int fuzz_state_save(struct looked *k);
-/* The same, if it was a second ago or more. */
-int fuzz_state_save_sometimes(struct looked *k);
+bool fuzz_state_round(struct case_search *cs, bool round_is_over); /* the `save` of a struct case_search */
 /* What the search has just found: into the folder, to be passed over from now on. */
 int fuzz_state_note(struct looked *k);
 /* The same for a finding of the file's own run, before fuzz_state_take_up(). It leaves the saved search as it is. */

@@ -45,10 +45,10 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
 /* A shard file does not know its limits, so they are said here. */
 static int answer_limits(const struct looked *k, bool has_findings)
 {
-    const struct target *target = &k->target;
+    const struct target *target = &k->cs.target;
     struct text first = {0}, details = {0};
     if (!has_findings)
-        looking_add_seen(&details, target, k->o, looking_seen(target, k->o, NONE32, k->search->steps));
+        looking_add_seen(&details, target, k->o, find_uncounted(&k->cs, NONE32, k->cs.search->steps));
     looking_add_first_limits(&first, target, (struct text){0});
     answer_add(ANSWER_LEFT_OUT, target->name, PHRASE("all other schedules (a sample is no proof){}", first));
     looking_add_limits(&details, target);
@@ -59,40 +59,33 @@ static int answer_limits(const struct looked *k, bool has_findings)
 
 int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, void *all)
 {
-    struct looked k = {.o = o};
+    struct looked k = {.cs = finding_search(o), .o = o};
     struct shard r = {0};
     struct culprit c;
     struct keep_keys scenario;
-    int status = target_open_to_search(&k.target, l, i, o);
-    struct search_options so = {
-        .seed = o->look.seed, .workers = o->look.jobs, .wanted = k.target.wanted, .narrow = true};
-    shard_options(shard_samples(o->look.shard, o->look.shards, o->look.schedules), &so);
-    if (status == STATUS_GOOD) {
-        k.search = search_new(k.target.sp, &so);
-        status = k.search == NULL ? front_no_memory() : STATUS_GOOD;
-    }
+    int status = target_open_to_search(&k.cs.target, l, i, o);
+    shard_options(shard_samples(o->look.shard, o->look.shards, o->look.schedules), &k.cs.how);
+    if (status == STATUS_GOOD && !policy_open(&k.cs))
+        status = front_no_memory();
     /* With --find the samples are played anyway, so that the shard file has the finding for --merge. */
-    if (status == STATUS_GOOD && o->look.find == 0 && search_calm_breaks(k.search, &c)) {
+    if (status == STATUS_GOOD && o->look.find == 0 && search_calm_breaks(k.cs.search, &c)) {
         status = fuzz_complain_calm(&k, c);
     } else if (status == STATUS_GOOD) {
         enum shard_result result = SHARD_NO_MEMORY;
-        if (keep_scenario(k.target.scenario, o->setting, o->n_settings, front_without(o, k.target.scenario),
-                          front_put_back(o, k.target.scenario), target_signs(o), &scenario))
-            result = shard_begin(&r, k.search, scenario_title(k.target.scenario), scenario, o->look.schedules);
+        if (keep_scenario(k.cs.target.scenario, o->setting, o->n_settings, front_without(o, k.cs.target.scenario),
+                          front_put_back(o, k.cs.target.scenario), target_signs(o), &scenario))
+            result = shard_begin(&r, k.cs.search, scenario_title(k.cs.target.scenario), scenario, o->look.schedules);
         if (result == SHARD_OK)
-            result = shard_play(&r, k.search, looking_stopped, &k.end);
-        k.target.ran = k.search->covered.ran;
-        k.target.sometimes = k.search->covered.sometimes;
+            result = shard_play(&r, k.cs.search, looking_stopped, &k.cs.end);
         const bool has_findings = r.n_findings > 0;
         if (result == SHARD_OK)
             result = shards_add(all, &r);
-        status = result != SHARD_OK                                  ? looking_complain_shard(l->file.path, 0, result)
-                 : k.end == ROUND_NO_MEMORY || k.end == ROUND_BROKEN ? fuzz_complain_round(&k)
-                                                                     : answer_limits(&k, has_findings);
+        status = result != SHARD_OK ? looking_complain_shard(l->file.path, 0, result)
+                 : k.cs.end == ROUND_NO_MEMORY || k.cs.end == ROUND_BROKEN ? fuzz_complain_round(&k)
+                                                                           : answer_limits(&k, has_findings);
     }
     shard_free(&r);
-    search_free(k.search);
-    target_close(&k.target);
+    policy_close(&k.cs);
     return status;
 }
 

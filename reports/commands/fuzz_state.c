@@ -34,21 +34,28 @@ int fuzz_state_save(struct looked *k)
 {
     if (k->keep == NULL || k->cut)
         return STATUS_GOOD;
-    enum keep_result result = keep_save(k->keep, k->search, k->found, k->n_found);
-    k->saved = looking_now();
+    enum keep_result result = keep_save(k->keep, k->cs.search, k->found, k->n_found);
+    k->saved = machine_now();
     return result == KEEP_OK ? STATUS_GOOD : complain_keep(k, result);
 }
 
-int fuzz_state_save_sometimes(struct looked *k)
+bool fuzz_state_round(struct case_search *cs, bool round_is_over)
 {
-    return looking_now() - k->saved >= SAVE_EVERY ? fuzz_state_save(k) : STATUS_GOOD;
+    struct looked *k = (struct looked *)cs;
+    const bool cuts = !round_is_over && search_cuts_round(cs->search);
+    if (round_is_over && cs->end == ROUND_FOUND)
+        k->saving = front_worse(k->saving, fuzz_state_note(k));
+    else if (cuts || (round_is_over && machine_now() - k->saved >= SAVE_EVERY))
+        k->saving = front_worse(k->saving, fuzz_state_save(k));
+    k->cut |= cuts;
+    return k->saving < STATUS_WRONG;
 }
 
 /* finding_make(), and a note if a signal came by then: what is whole already is made anew for nothing. */
 static int make(struct finding_told *f, struct text *how, struct finding_made *made)
 {
     int status = finding_make(f, made);
-    if ((looking_stopped() || finding_is_late()) && status == STATUS_GOOD) {
+    if (must_stop() && status == STATUS_GOOD) {
         finding_unmake(made);
         text_add(how, cut_short);
         f->how = text_c(how);
@@ -67,20 +74,20 @@ static void note_severity(struct looked *k, enum severity severity)
 /* Into the folder: the i-th of what was found, which is the search's own finding. */
 static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
 {
-    const struct shrink_options so = fuzz_shrinks(k);
     struct text how = {0}, said = front_report(2);
-    struct finding_told f = fuzz_finding(k, &k->found[i], z, &so, &how);
+    struct finding_told f = fuzz_finding(k, &k->found[i], z, &how);
     struct finding_made made;
     int status = front_worse(STATUS_FAILED, make(&f, &how, &made));
     note_severity(k, finding_worst(&made.of));
-    enum keep_result result = made.text == NULL ? KEEP_OK
-                                                : keep_finding(k->keep, k->search, k->found, i, made.text, made.length);
+    enum keep_result result = made.text == NULL
+                                  ? KEEP_OK
+                                  : keep_finding(k->keep, k->cs.search, k->found, i, made.text, made.length);
     if (result != KEEP_OK) {
         status = front_worse(status, complain_keep(k, result));
     } else if (made.text != NULL && (!k->o->look.keep_going || k->o->verbose || k->o->format == FORMAT_JSON)) {
         answer_follows_finding(); /* with --keep-going, the short answer names all findings in its verdicts */
         finding_add_words(&said, &made.of);
-        finding_add_unsearched(&said, unsearched_text(&k->target, k->o));
+        finding_add_unsearched(&said, unsearched_text(&k->cs.target, k->o));
         finding_add_details(&said, &made.of);
         SAY(&said, "  saved as {:shown}\n", k->keep->path);
         if (!k->o->verbose)
@@ -96,7 +103,7 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
 static int keep_found(struct looked *k, uint32_t i)
 {
     struct shrunk *z = malloc(sizeof *z);
-    k->held = i > 0; /* else the smallest of all is what each comes to */
+    k->cs.shrinks.held = i > 0; /* else the smallest of all is what each comes to */
     int status = z != NULL && fuzz_shrink(k, &k->found[i], z) ? put_kept(k, i, z) : front_no_memory();
     free(z);
     return status;
@@ -108,9 +115,9 @@ int fuzz_state_note(struct looked *k)
     if (grown == NULL)
         return front_no_memory();
     k->found = grown;
-    k->found[k->n_found++] = k->search->finding;
+    k->found[k->n_found++] = k->cs.search->finding;
     int status = keep_found(k, k->n_found - 1);
-    if (status == STATUS_FAILED && !search_pass_over(k->search, k->search->finding.culprit))
+    if (status == STATUS_FAILED && !search_pass_over(k->cs.search, k->cs.search->finding.culprit))
         status = front_no_memory();
     return front_worse(status, fuzz_state_save(k));
 }
@@ -118,7 +125,7 @@ int fuzz_state_note(struct looked *k)
 int fuzz_state_note_own(struct looked *k)
 {
     struct looked alone = *k;
-    alone.found = &k->search->finding;
+    alone.found = &k->cs.search->finding;
     k->own[k->n_own++] = alone.found->culprit;
     const int status = keep_found(&alone, 0);
     note_severity(k, alone.severity);
@@ -145,7 +152,7 @@ static bool read_finding(struct looked *k, const char *path)
         s = scenario_parse(bytes, n, path, NULL, 0, &diags);
     bool good = s != NULL && !says_cut_short(bytes, n), no_memory = false;
     if (good)
-        note_severity(k, found_severity(s, k->target.sp, NULL, &no_memory));
+        note_severity(k, found_severity(s, k->cs.target.sp, NULL, &no_memory));
     scenario_free(s);
     free(bytes);
     return good && !no_memory;
@@ -155,17 +162,17 @@ static bool read_finding(struct looked *k, const char *path)
  * for the search's statement says that it is there. STATUS_FAILED: one was. */
 static int write_missing(struct looked *k)
 {
-    const struct discovery finding = k->search->finding;
+    const struct discovery finding = k->cs.search->finding;
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < k->n_found && status <= STATUS_FAILED && !looking_stopped(); i++) {
-        enum keep_result result = keep_has_finding(k->keep, k->search, k->found, i);
-        k->search->finding = k->found[i];
+        enum keep_result result = keep_has_finding(k->keep, k->cs.search, k->found, i);
+        k->cs.search->finding = k->found[i];
         if (result == KEEP_NONE || (result == KEEP_OK && !read_finding(k, k->keep->path)))
             status = front_worse(status, keep_found(k, i));
         else if (result != KEEP_OK)
             status = complain_keep(k, result);
     }
-    k->search->finding = finding;
+    k->cs.search->finding = finding;
     return status;
 }
 
@@ -189,11 +196,11 @@ static bool replay(struct search *s, struct discovery *d, bool *breaks)
 /* Later findings of the same rule get other file names now, so write_missing() has to write them again. */
 static int drop_finding(struct looked *k, uint32_t i)
 {
-    const char *rule = culprit_name(k->search->sp, k->found[i].culprit);
+    const char *rule = culprit_name(k->cs.search->sp, k->found[i].culprit);
     for (uint32_t later = k->n_found; later-- > i;) {
-        if (strcmp(culprit_name(k->search->sp, k->found[later].culprit), rule) != 0)
+        if (strcmp(culprit_name(k->cs.search->sp, k->found[later].culprit), rule) != 0)
             continue;
-        enum keep_result result = keep_set_aside(k->keep, k->search, k->found, later);
+        enum keep_result result = keep_set_aside(k->keep, k->cs.search, k->found, later);
         if (result != KEEP_OK)
             return complain_keep(k, result);
     }
@@ -208,22 +215,22 @@ static int drop_finding(struct looked *k, uint32_t i)
 static int check_findings(struct looked *k)
 {
     int status = STATUS_GOOD;
-    k->search->n_known = 0;
+    k->cs.search->n_known = 0;
     for (uint32_t i = k->n_found; i-- > 0 && status == STATUS_GOOD;) {
         bool breaks;
-        if (!replay(k->search, &k->found[i], &breaks))
+        if (!replay(k->cs.search, &k->found[i], &breaks))
             return front_no_memory();
         if (!breaks)
             status = drop_finding(k, i);
     }
-    return keep_known(k->search, k->found, k->n_found) ? status : front_no_memory();
+    return keep_known(k->cs.search, k->found, k->n_found) ? status : front_no_memory();
 }
 
 int fuzz_state_take_up(struct looked *k)
 {
     if (k->keep == NULL)
         return STATUS_GOOD;
-    enum keep_result result = keep_load(k->keep, k->search, &k->found, &k->n_found);
+    enum keep_result result = keep_load(k->keep, k->cs.search, &k->found, &k->n_found);
     if (result == KEEP_NONE)
         return fuzz_state_save(k);
     if (result != KEEP_OK)
@@ -236,12 +243,12 @@ int fuzz_state_take_up(struct looked *k)
         front_complain("note: %s: the program was built anew. Its findings and inputs are played again, and its counts "
                        "begin again",
                        k->keep->path);
-    k->target.is_resumed = k->search->played > 0;
+    k->cs.target.is_resumed = k->cs.search->played > 0;
     int status = check_findings(k);
     if (status == STATUS_GOOD)
         status = write_missing(k);
-    if (status <= STATUS_FAILED && k->keep->rebuilt && k->search->found &&
-        !culprit_among(k->search->known, k->search->n_known, k->search->finding.culprit))
+    if (status <= STATUS_FAILED && k->keep->rebuilt && k->cs.search->found &&
+        !culprit_among(k->cs.search->known, k->cs.search->n_known, k->cs.search->finding.culprit))
         return fuzz_state_note(k);
     return status;
 }

@@ -35,7 +35,7 @@ static void add_never(struct text *t, const struct looked *k)
         last = i;
     }
     if (never == 1)
-        answer_add(ANSWER_REACHED, k->target.name,
+        answer_add(ANSWER_REACHED, k->cs.target.name,
                    PHRASE("{} is never reached: {}", situation_name(last), situation_never(last)));
 }
 
@@ -59,26 +59,26 @@ static void add_statement(struct text *t, const struct search *s)
 
 static void add_covered(struct text *t, const struct looked *k)
 {
-    const struct search *s = k->search;
+    const struct search *s = k->cs.search;
     if (k->n_own == 0)
         add_statement(t, s);
     add_never(t, k);
-    answer_add(ANSWER_LEFT_OUT, k->target.name, PHRASE("all other schedules (a sample is no proof)"));
+    answer_add(ANSWER_LEFT_OUT, k->cs.target.name, PHRASE("all other schedules (a sample is no proof)"));
     if (s->covered.runs > 0) {
         struct text reached = fuzz_reach_text(s);
         SAY(t, "  Reached: {}.\n", &reached);
-        answer_add(ANSWER_REACHED, k->target.name, reached);
+        answer_add(ANSWER_REACHED, k->cs.target.name, reached);
     }
-    answer_add(ANSWER_LEFT_OUT, k->target.name,
+    answer_add(ANSWER_LEFT_OUT, k->cs.target.name,
                PHRASE("[?{#schedule|schedules} that {}]", s->errors > 0, s->errors, stops_text(s->sp->stops)));
-    answer_add(ANSWER_REACHED, k->target.name,
+    answer_add(ANSWER_REACHED, k->cs.target.name,
                PHRASE("[?no fault could be added, because nothing happens in this case. Give a node a program]",
                       s->calm_points == 0));
     if (s->errors > 0)
         SAY(t, "  {#schedule|schedules} {}, and gave no verdict.\n", s->errors, stops_text(s->sp->stops));
-    if (k->sweeps > 0)
-        SAY(t, "  It also did [?all|a part] of what `exhaust --faults 1` does.\n", k->swept_all);
-    looking_add_limits(t, &k->target);
+    if (k->cs.sweeps > 0)
+        SAY(t, "  It also did [?all|a part] of what `exhaust --faults 1` does.\n", k->cs.swept_all);
+    looking_add_limits(t, &k->cs.target);
     add_arms(t, s);
     if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH))
         SAY(t, "  The search saw {#kind of state|kinds of state}. The last new one came in schedule {:grouped}.\n",
@@ -87,11 +87,11 @@ static void add_covered(struct text *t, const struct looked *k)
 
 static const char *end_word(const struct looked *k)
 {
-    return looking_stopped()                                ? "interrupted"
-           : k->timed_out                                   ? "out of time"
-           : fuzz_findings(k) > 0                           ? "finished"
-           : k->end == ROUND_DONE || k->end == ROUND_BUDGET ? "nothing found"
-                                                            : "stopped";
+    return looking_stopped()                                      ? "interrupted"
+           : k->cs.timed_out                                      ? "out of time"
+           : fuzz_findings(k) > 0                                 ? "finished"
+           : k->cs.end == ROUND_DONE || k->cs.end == ROUND_BUDGET ? "nothing found"
+                                                                  : "stopped";
 }
 
 static void add_findings(struct text *t, const struct looked *k)
@@ -101,8 +101,8 @@ static void add_findings(struct text *t, const struct looked *k)
     SAY(t, "; {#finding|findings} in {:shown}", fuzz_findings(k), k->o->look.state);
     for (uint32_t i = 0; i < fuzz_findings(k); i++) {
         struct culprit c = i < k->n_own ? k->own[i] : k->found[i - k->n_own].culprit;
-        SAY(t, "[?:|,] {}", i == 0, culprit_name(k->search->sp, c));
-        finding_add_whom(t, k->search->sp, c);
+        SAY(t, "[?:|,] {}", i == 0, culprit_name(k->cs.search->sp, c));
+        finding_add_whom(t, k->cs.search->sp, c);
     }
 }
 
@@ -112,13 +112,13 @@ static struct text next_step(const struct looked *k)
         return PHRASE("run `{fencepost} explain` on a finding in {:shown}", k->o->look.state);
     if (looking_stopped())
         return PHRASE("run it again[?, and it goes on from here]", k->keep != NULL);
-    return PHRASE("raise [?--time|--schedules][?, or search systematically with `fencepost exhaust`]", k->timed_out,
-                  !k->o->look.reaches && !plan_is_opaque(&k->search->sp->c.model));
+    return PHRASE("raise [?--time|--schedules][?, or search systematically with `fencepost exhaust`]", k->cs.timed_out,
+                  !k->o->look.reaches && !plan_is_opaque(&k->cs.search->sp->c.model));
 }
 
 static struct text unanswered_text(const struct looked *k)
 {
-    struct run *r = k->target.sp->c.model.served != NULL ? run_case(k->target.sp->whole, NULL) : NULL;
+    struct run *r = k->cs.target.sp->c.model.served != NULL ? run_case(k->cs.target.sp->whole, NULL) : NULL;
     const struct text t = r != NULL ? reason_unanswered(r) : (struct text){0};
     run_free(r);
     return t;
@@ -128,19 +128,19 @@ static void add_nothing(struct text *t, const struct looked *k, const struct tex
 {
     struct text verdict = PHRASE(
         "{}{} [?after|in] {:grouped} [?schedule|schedules]", lesser_severity_words(k->severity), end_word(k),
-        looking_stopped() || k->timed_out || fuzz_findings(k) > 0, k->search->played, k->search->played == 1);
+        looking_stopped() || k->cs.timed_out || fuzz_findings(k) > 0, k->cs.search->played, k->cs.search->played == 1);
     add_findings(&verdict, k);
-    const struct native_plan *native = k->search->sp->c.model.native;
+    const struct native_plan *native = k->cs.search->sp->c.model.native;
     if (!k->o->look.reaches)
-        looking_add_first_limits(&verdict, &k->target,
+        looking_add_first_limits(&verdict, &k->cs.target,
                                  PHRASE("[?{#schedule|schedules} stopped at a limit]",
-                                        native != NULL && k->search->errors > 0, k->search->errors));
-    if (native != NULL && fuzz_findings(k) == 0 && k->search->covered.ran[native->pc] & RAN_DEATH)
+                                        native != NULL && k->cs.search->errors > 0, k->cs.search->errors));
+    if (native != NULL && fuzz_findings(k) == 0 && k->cs.search->covered.ran[native->pc] & RAN_DEATH)
         text_add(&verdict, ", but in some the C code died; to see that, use --find assertion");
     SAY(&verdict, "[, but even without added faults, {}]", unanswered);
-    SAY(t, "case {:shown}: {}\n", k->target.name, &verdict);
-    answer_add(ANSWER_VERDICT, k->target.name, verdict);
-    answer_add(ANSWER_NEXT, k->target.name, next_step(k));
+    SAY(t, "case {:shown}: {}\n", k->cs.target.name, &verdict);
+    answer_add(ANSWER_VERDICT, k->cs.target.name, verdict);
+    answer_add(ANSWER_NEXT, k->cs.target.name, next_step(k));
     add_covered(t, k);
 }
 
@@ -148,9 +148,9 @@ static void add_nothing(struct text *t, const struct looked *k, const struct tex
 
 void fuzz_add_object(struct text *t, const struct looked *k)
 {
-    const struct search *s = k->search;
+    const struct search *s = k->cs.search;
     text_char(t, '{');
-    JSON_FIELDS(t, "file", k->target.l->file.path, "case", k->target.name);
+    JSON_FIELDS(t, "file", k->cs.target.l->file.path, "case", k->cs.target.name);
     JSON_FIELDS(t, "end", s->found || fuzz_findings(k) > 0 ? "found" : end_word(k));
     JSON_FIELDS(t, "findings", fuzz_findings(k) > 0 ? fuzz_findings(k) : s->found, "seed", s->o.seed, "schedules",
                 s->played);
@@ -161,10 +161,10 @@ void fuzz_add_object(struct text *t, const struct looked *k)
     text_char(t, '}');
     JSON_FIELDS(t, "singles", s->singles.n, "abstract_states", s->n_reached, "menu", s->sp->bounds.faults);
     JSON_FIELDS(t, "horizon_ns", s->sp->bounds.horizon, "events", s->steps, "without_end", s->errors);
-    JSON_FIELDS(t, "own_faults", k->target.own_faults);
+    JSON_FIELDS(t, "own_faults", k->cs.target.own_faults);
     if (s->found || fuzz_findings(k) > 0)
         return;
-    looking_json_limits(t, &k->target);
+    looking_json_limits(t, &k->cs.target);
     if (s->covered.runs > 0)
         fuzz_reach_json(t, s);
 }
@@ -182,13 +182,13 @@ int fuzz_put_nothing(const struct looked *k)
     bool json = k->o->format == FORMAT_JSON;
     if (json)
         fuzz_add_object(&t, k);
-    if (plan_is_opaque(&k->search->sp->c.model) && k->search->errors > 0 &&
-        (k->target.goal.strict || k->search->errors == k->search->played))
+    if (plan_is_opaque(&k->cs.search->sp->c.model) && k->cs.search->errors > 0 &&
+        (k->cs.target.goal.strict || k->cs.search->errors == k->cs.search->played))
         looking_leave_status(STATUS_UNDONE);
-    struct uncounted seen = {k->severity, {0}};
-    if (!k->search->found && fuzz_findings(k) == 0)
-        seen = looking_seen(&k->target, k->o, NONE32, k->search->steps);
-    looking_add_seen(&t, &k->target, k->o, seen);
+    struct uncounted seen = {.severity = k->severity};
+    if (!k->cs.search->found && fuzz_findings(k) == 0)
+        seen = find_uncounted(&k->cs, NONE32, k->cs.search->steps);
+    looking_add_seen(&t, &k->cs.target, k->o, seen);
     struct text unanswered = unanswered_text(k);
     if (unanswered.n > 0)
         looking_leave_status(STATUS_UNDONE);
@@ -197,8 +197,8 @@ int fuzz_put_nothing(const struct looked *k)
     else if (unanswered.n > 0)
         JSON_FIELDS(&t, "unanswered", &unanswered);
     text_done(&t, &unanswered);
-    if (!k->search->found && fuzz_findings(k) == 0 && k->search->calm_points > 0)
-        looking_add_needed(&t, &k->target, k->o, NONE32, needed_samples(k->search->played));
+    if (!k->cs.search->found && fuzz_findings(k) == 0 && k->cs.search->calm_points > 0)
+        looking_add_needed(&t, &k->cs.target, k->o, NONE32, needed_samples(k->cs.search->played));
     text_add(&t, json ? "}\n" : "");
     int status = looking_tell(k->o, &t);
     text_free(&t);

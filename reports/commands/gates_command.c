@@ -61,7 +61,7 @@ static void show_early_rows(struct tabled *k)
 static bool tick(void *context, const char *what)
 {
     struct tabled *k = context;
-    if (looking_now() - k->begun > NS_PER_S)
+    if (machine_now() - k->begun > NS_PER_S)
         show_early_rows(k);
     looking_progress("search %" PRIu32 ", %s: case %s of %s", k->g.searches + 1, what, k->case_name, k->path);
     return !looking_stopped();
@@ -352,7 +352,7 @@ static int check_find(const struct loaded *l, uint32_t i, const struct options *
 static int table_case(struct tabled *k, struct gates_queue *q, uint32_t i)
 {
     k->case_name = scenario_case_name(k->scenario, i);
-    k->begun = looking_now();
+    k->begun = machine_now();
     k->n_early = 0;
     bool good = gates_queue_look(q, i, &k->g);
     looking_progress_end();

@@ -7,7 +7,6 @@
 #include "fuzz/schedules/stored.h"
 #include "fuzz/shrink/convert.h"
 #include "fuzz/shrink/input.h"
-#include "fuzz/shrink/ordinary.h"
 #include "reports/cli/finding.h"
 #include "reports/cli/seeds.h"
 #include "reports/text/json.h"
@@ -28,8 +27,7 @@ struct shrinking {
     struct scenario *reduced; /* then the file with the rest of them */
     struct target target;
     struct player *player;
-    struct schedule schedule;
-    struct culprit culprit;
+    struct discovery d;
     uint32_t left_out; /* a line of the file whose fault is none of the schedule; 0: all are */
     const char *why;   /* it is none */
     char *bytes;       /* of the second operand; NULL: there is none */
@@ -95,10 +93,10 @@ static int find_case(struct shrinking *k)
 static bool finds_break(struct shrinking *k, uint64_t wanted)
 {
     k->player->wanted = wanted;
-    if (!player_play(k->player, &k->schedule) || !k->player->found)
+    if (!player_play(k->player, &k->d.schedule) || !k->player->found)
         return false;
-    k->culprit = k->player->culprit;
-    k->schedule = k->player->made;
+    k->d.culprit = k->player->culprit;
+    k->d.schedule = k->player->made;
     return true;
 }
 
@@ -134,7 +132,7 @@ static int from_lines(struct shrinking *k, const struct compiled *c, enum strip_
     k->player = player_new(k->target.sp, k->target.wanted); /* behind what was brought in */
     if (k->player == NULL)
         return front_no_memory();
-    k->schedule = from.schedule;
+    k->d.schedule = from.schedule;
     k->left_out = from.line;
     k->why = from.why;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
@@ -156,7 +154,7 @@ static int from_input(struct shrinking *k)
         front_complain("%s: %s", k->o->operand[1], wrong);
         return STATUS_WRONG;
     }
-    (void)input_read(k->target.sp, bytes, k->n, &k->schedule);
+    (void)input_read(k->target.sp, bytes, k->n, &k->d.schedule);
     k->player->low_addresses = true;
     int status = finds_break(k, k->target.wanted) ? STATUS_GOOD : complain_whole(k);
     k->player->low_addresses = false;
@@ -182,13 +180,13 @@ static int from_record(struct shrinking *k)
         return STATUS_WRONG;
     }
     for (uint32_t i = 0; i < r->n_findings; i++) {
-        k->schedule = r->findings[i].schedule;
+        k->d.schedule = r->findings[i].schedule;
         uint64_t wanted = k->target.wanted & bit_named(k->target.sp, r->findings[i].invariant);
-        for (uint32_t f = 0; f < k->schedule.n; f++) {
-            wanted = k->schedule.row[f].fault < k->target.sp->n_offers ? wanted : 0;
-            k->schedule.row[f].fault += k->target.sp->own;
+        for (uint32_t f = 0; f < k->d.schedule.n; f++) {
+            wanted = k->d.schedule.row[f].fault < k->target.sp->n_offers ? wanted : 0;
+            k->d.schedule.row[f].fault += k->target.sp->own;
         }
-        k->schedule = schedule_mapped(k->target.sp, &k->schedule, step_from_stored);
+        k->d.schedule = schedule_mapped(k->target.sp, &k->d.schedule, step_from_stored);
         if (wanted != 0 && finds_break(k, wanted))
             return STATUS_GOOD;
     }
@@ -249,7 +247,7 @@ static int put_input(const struct shrinking *k, const struct schedule *s)
  * once more would say, and the file is the same. False: no memory. */
 static bool shrink_settled(struct shrinking *k, const struct shrink_options *so, struct shrunk *z)
 {
-    bool good = shrink(k->player, &k->schedule, k->culprit, so, z);
+    bool good = shrink(k->player, &k->d.schedule, k->d.culprit, so, z);
     uint32_t from = z->from;
     while (good && z->last.found && z->certificate == CERTIFIED && !looking_stopped()) {
         const struct schedule smaller = z->schedule;
@@ -278,9 +276,7 @@ static int put_shrunk(struct shrinking *k)
     so.as_is = k->o->look.as_is;
     so.chosen = true;
     so.replays = so.as_is ? 0 : so.replays;
-    ns at;
-    if (z == NULL || !ordinary_split_brain(k->player, &so, 0, &k->schedule, &k->culprit, &at) ||
-        !shrink_settled(k, &so, z)) {
+    if (z == NULL || !ordinary_split_brain(k->player, &so, 0, &k->d) || !shrink_settled(k, &so, z)) {
         free(z);
         return front_no_memory();
     }
@@ -330,8 +326,6 @@ static int from_reduced(struct shrinking *k, const struct fault_list *list, cons
     return status;
 }
 
-static bool is_out_of_time(void) { return looking_stopped() || finding_is_late(); }
-
 static int put_list(struct shrinking *k, const struct target *whole, struct fault_list *list)
 {
     const bool reduces = !k->o->look.as_is;
@@ -345,7 +339,7 @@ static int put_list(struct shrinking *k, const struct target *whole, struct faul
                               k->listed->sim.seed, judged_rule_name(&list->c, list->failure.rule), list->failure.at);
     int status = front_put_complaint(&said);
     text_free(&said);
-    if (reduces && !fault_list_reduce(list, is_out_of_time))
+    if (reduces && !fault_list_reduce(list, must_stop))
         return front_no_memory();
     const char **lines = fault_list_lines(list);
     if (status == STATUS_GOOD && reduces && lines != NULL && list->all.n <= SCHEDULE_MAX &&

@@ -100,7 +100,7 @@ struct text real_again(const struct real_file *f, const char *verb, const struct
 static bool goes_on(struct pool *pool)
 {
     const struct real_file *f = pool->context;
-    ns spent = looking_now() - f->began;
+    ns spent = machine_now() - f->began;
     if (spent > NS_PER_S)
         looking_progress("%s: %u runs in %llds", f->path, (unsigned)pool->played, (long long)(spent / NS_PER_S));
     return !interrupted() && (f->o->look.time == 0 || spent < f->o->look.time);
@@ -155,7 +155,7 @@ static int complain_of_pool(struct real_file *f)
 static int play_file(struct real_file *f, const struct real_command *c)
 {
     f->pool = (struct pool){.plan = f->plan, .cores = f->o->look.jobs, .goes_on = goes_on, .context = f};
-    f->began = looking_now();
+    f->began = machine_now();
     bool is_open = pool_open(&f->pool, f->path, f->o->user);
     int status = ENGINE_IS_BUILT && (is_open || f->pool.problem.trouble == TROUBLE_NONE) ? c->run(f) : STATUS_GOOD;
     looking_progress_end();

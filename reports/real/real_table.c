@@ -149,7 +149,7 @@ static struct text notes_of(const struct checked_file *c)
         SAY(&out,
             "At least {} runs are left, which would take about {:duration}. `may` lines or an earlier `until` make "
             "the search shorter.\n",
-            s->left, ((looking_now() - c->file->began) / s->pool->played * s->left / NS_PER_S + 1) * NS_PER_S);
+            s->left, ((machine_now() - c->file->began) / s->pool->played * s->left / NS_PER_S + 1) * NS_PER_S);
     SAY(&out, "[?The `may` lines choose the faults and their lengths.\n]", s->pool->plan->rules->n_mays > 0);
     real_add_lacks(&out, s->pool->plan, &s->pool->lacks);
     text_add(&out, "Not tried: late messages, power loss, most pairs of faults, and most repeats of a request.\n");

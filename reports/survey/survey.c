@@ -143,7 +143,7 @@ static bool name_files(struct survey *s)
 static void show_file(const struct survey *s, const char *doing)
 {
     looking_progress("%s file %" PRIu32 " of %" PRIu32 ", after %" PRId64 "s", doing, s->done + 1, s->n,
-                     (looking_now() - s->begun) / NS_PER_S);
+                     (machine_now() - s->begun) / NS_PER_S);
 }
 
 static void show_progress(struct checked *k) { show_file(k->context, "checking"); }
@@ -288,7 +288,7 @@ static int worse(int a, int b)
 int survey_work_out(struct survey *s)
 {
     int status = STATUS_GOOD;
-    s->begun = looking_now();
+    s->begun = machine_now();
     s->points.format = FORMAT_JUNIT;
     if (s->n > 0 && !name_files(s))
         return front_no_memory();

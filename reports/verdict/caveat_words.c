@@ -7,14 +7,6 @@
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
-uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
-{
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < all->list.n; i++)
-        n += kinds >> all->list.row[i].kind & 1;
-    return n;
-}
-
 struct text caveats_subjects(const struct caveats *all, uint32_t kinds)
 {
     const uint32_t n = caveats_count(all, kinds);

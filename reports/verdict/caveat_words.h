@@ -8,7 +8,6 @@
 #include "reports/text/text.h"
 #include "scenarios/runner/caveat.h"
 
-uint32_t caveats_count(const struct caveats *all, uint32_t kinds);
 struct text caveats_subjects(const struct caveats *all, uint32_t kinds); /* "lines 3 and 4", or the names */
 struct text caveats_text(const struct caveats *all, uint32_t kinds);     /* the same for each kind, with its reason */
 void caveats_json(struct text *t, const struct caveats *all);

@@ -36,6 +36,14 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
          DOUBTS},
 };
 
+uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < all->list.n; i++)
+        n += kinds >> all->list.row[i].kind & 1;
+    return n;
+}
+
 void caveats_add(struct arena *arena, struct caveats *all, struct caveat c)
 {
     for (uint32_t i = 0; i < all->list.n && !arena->failed; i++) {

@@ -50,6 +50,8 @@ struct caveats {
     LIST(struct caveat) list;
 };
 
+uint32_t caveats_count(const struct caveats *all, uint32_t kinds); /* kinds: a bit for each */
+
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
 bool values_pass_through_c(const struct model_plan *p);
 

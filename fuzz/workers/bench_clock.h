@@ -2,8 +2,8 @@
  *
  * bench_clock.h - the clocks of this machine. No run reads them.
  */
-#ifndef FENCEPOST_REPORTS_BENCH_CLOCK_H
-#define FENCEPOST_REPORTS_BENCH_CLOCK_H
+#ifndef FENCEPOST_FUZZ_BENCH_CLOCK_H
+#define FENCEPOST_FUZZ_BENCH_CLOCK_H
 
 #include "sim/base.h"
 

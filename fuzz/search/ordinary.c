@@ -2,12 +2,11 @@
  *
  * ordinary.c - see ordinary.h.
  */
-#include "fuzz/shrink/ordinary.h"
+#include "fuzz/search/ordinary.h"
 
 #include <stdlib.h>
 
 #include "fuzz/schedules/split_brain.h"
-#include "fuzz/search/search.h"
 #include "model/program/summary.h"
 
 #define HARM_SCHEDULES 5000
@@ -96,15 +95,14 @@ static bool sample_harm(const struct player *p, uint32_t faults, const struct sh
     return end != ROUND_NO_MEMORY;
 }
 
-bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
-                    struct culprit *culprit, ns *at)
+bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct discovery *d)
 {
-    if (plan_is_opaque(&p->sp->c.model) && culprit_bit(*culprit) & usual_harms()) /* only a sweep could better it */
+    if (plan_is_opaque(&p->sp->c.model) && culprit_bit(d->culprit) & usual_harms()) /* only a sweep could better it */
         return true;
     struct shrink_options rough = *o;
     struct shrunk *z = malloc(sizeof *z);
     rough.rough = true;
-    bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
+    bool good = z != NULL && shrink(p, &d->schedule, d->culprit, &rough, z);
     uint32_t own = good ? oddness(p->sp, &z->schedule, z->culprit) : 0;
     uint32_t needs = good ? z->faults : 0;
     struct explored better = {.found = false};
@@ -119,23 +117,22 @@ bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t f
         good = good && look_for(p, o, odd, bound, &better);
     }
     if (good && better.found) {
-        *schedule = better.schedule;
-        *culprit = better.culprit;
-        *at = better.at;
+        d->schedule = better.schedule;
+        d->culprit = better.culprit;
+        d->at = better.at;
     }
     free(z);
     return good;
 }
 
-bool ordinary_split_brain(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
-                          struct culprit *culprit, ns *at)
+bool ordinary_split_brain(struct player *p, const struct shrink_options *o, uint32_t faults, struct discovery *d)
 {
     const uint64_t wanted = p->wanted;
-    if (!asks_for_split_brain(wanted) || p->sp->c.model.leadership == 0 || !(culprit_bit(*culprit) & OVERLAP_RULES))
+    if (!asks_for_split_brain(wanted) || p->sp->c.model.leadership == 0 || !(culprit_bit(d->culprit) & OVERLAP_RULES))
         return true;
     p->sp->needs_harm = true;
     p->wanted = p->sp->ahead != NULL ? SPLIT_BRAIN_RULES : SPLIT_BRAIN_RULES & ~OVERLAP_RULES;
-    bool good = player_play(p, schedule);
+    bool good = player_play(p, &d->schedule);
     if (good && !p->found && faults > 0) {
         const struct explore_options look = {.faults = faults,
                                              .wanted = p->wanted,
@@ -149,36 +146,35 @@ bool ordinary_split_brain(struct player *p, const struct shrink_options *o, uint
         good = x.end != EXPLORE_NO_MEMORY && (!x.found || player_play(p, &x.schedule));
     }
     if (good && p->found) {
-        *schedule = p->made;
-        *culprit = p->culprit;
-        *at = p->found_at;
+        d->schedule = p->made;
+        d->culprit = p->culprit;
+        d->at = p->found_at;
     }
     /* The scenario file of a finding may end at the first violation that the player looks for. */
     p->sp->needs_harm = good && p->found;
-    p->wanted = p->sp->needs_harm ? culprit_bit(*culprit) : wanted;
+    p->wanted = p->sp->needs_harm ? culprit_bit(d->culprit) : wanted;
     return good;
 }
 
-bool stated_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
-                  struct culprit *culprit, ns *at)
+bool stated_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct discovery *d)
 {
     const rule_set wanted = p->wanted, stated = wanted & stated_rules(&p->sp->c);
-    if (stated == 0 || !(culprit_bit(*culprit) & RULES_MAYBE_ASSUMED))
+    if (stated == 0 || !(culprit_bit(d->culprit) & RULES_MAYBE_ASSUMED))
         return true;
     struct shrink_options rough = *o;
     struct explored better = {.found = false};
     struct shrunk *z = malloc(sizeof *z);
     rough.rough = true;
-    bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
+    bool good = z != NULL && shrink(p, &d->schedule, d->culprit, &rough, z);
     p->wanted = stated;
     good = good && player_play(p, &z->schedule);
     if (good && !p->found)
         good = look_for(p, o, ANY_ODDNESS, faults > 0 ? 1 : 0, &better) &&
                (better.found || sample_harm(p, faults, &rough, z, &better));
     if (good && better.found) {
-        *schedule = better.schedule;
-        *culprit = better.culprit;
-        *at = better.at;
+        d->schedule = better.schedule;
+        d->culprit = better.culprit;
+        d->at = better.at;
     } else {
         p->wanted = wanted;
     }

@@ -5,7 +5,7 @@
  */
 #include <time.h>
 
-#include "reports/cli/bench_clock.h"
+#include "fuzz/workers/bench_clock.h"
 
 double bench_cpu_ns(void)
 {

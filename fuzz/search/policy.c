@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * policy.c - see policy.h.
+ */
+#include "fuzz/search/policy.h"
+
+#include "fuzz/schedules/phases.h"
+#include "fuzz/shrink/fault_list.h"
+#include "model/queries/sometimes.h"
+
+#define BRIEF_STEPS_LEAST 400000      /* unless --steps says: see shrink_options */
+#define BRIEF_RUN_MOST 512            /* events; a longer run gets no larger budget */
+#define LATE_SEARCH (250 * NS_PER_MS) /* what a second search gets once --time has run out */
+#define BRIEF_SHARE 64
+#define SWEEP_FIRST 2048             /* schedules */
+#define SWEEP_WITHOUT_POINTS 1000000 /* events */
+#define SWEEP_GROWTH 16
+#define SWEEP_NEAR 4  /* if the budget ends within so many times the schedules, the last sweep does for this one */
+#define SWEEP_SHARE 4 /* an event of a sweep takes about twice as long as one of a sample */
+#define SWEEP_SHARE_OF_NODES 16 /* nodes that send messages seldom break by one fault that samples miss */
+
+/* Beyond --time, a round of samples may still come to its end, and a finding lose the faults that it does not need. */
+#define ROUND_GRACE (250 * NS_PER_MS)
+#define SHRINK_GRACE (600 * NS_PER_MS)
+
+void policy_start_clock(const struct case_search *k)
+{
+    time_limit = k->time > 0 ? k->begun + k->time + ROUND_GRACE : NS_NEVER;
+}
+
+static void show_progress(const struct case_search *k, const struct culprit *shrinking)
+{
+    if (k->progress != NULL)
+        k->progress(k, shrinking);
+}
+
+void policy_announce(const struct case_search *k, struct culprit c)
+{
+    time_limit = k->time > 0 ? k->begun + k->time + SHRINK_GRACE : NS_NEVER;
+    show_progress(k, &c);
+}
+
+/* A search for two faults plays a run for each pair of events, so its cost grows with the cube of a run's length. The
+ * budget is a share of that cost. */
+static uint64_t brief_steps(const struct space *sp)
+{
+    const uint64_t events = sp->calm_steps < BRIEF_RUN_MOST ? sp->calm_steps : BRIEF_RUN_MOST;
+    const uint64_t share = events * events * events / BRIEF_SHARE;
+    return share > BRIEF_STEPS_LEAST ? share : BRIEF_STEPS_LEAST;
+}
+
+bool policy_open(struct case_search *k)
+{
+    if (k->shrinks.steps == 0) {
+        k->shrinks.steps = PROOF_STEPS;
+        k->shrinks.brief_steps = brief_steps(k->target.sp);
+    }
+    k->how.wanted = k->target.wanted;
+    k->how.narrow = true;
+    k->search = search_new(k->target.sp, &k->how);
+    if (k->search == NULL)
+        return false;
+    k->target.ran = k->search->covered.ran;
+    k->target.sometimes = k->search->covered.sometimes;
+    return true;
+}
+
+void policy_close(struct case_search *k)
+{
+    search_free(k->search);
+    target_close(&k->target);
+}
+
+/* --- the file's own run ---------------------------------------------------------------------------------------- */
+
+static enum round_end try_seed(struct target *t, struct compiled *c, struct search_coverage *covered)
+{
+    judge_as_in(c, t->sp);
+    c->model.ran = covered->ran;
+    struct run *r = run_new_brief(c);
+    enum round_end end = ROUND_NO_MEMORY;
+    if (r != NULL && run_play(r, NULL)) {
+        t->seeds++;
+        t->seed_stops |= run_stop(r);
+        covered->runs++;
+        if (query_handed_over(r->sim))
+            covered->handovers++;
+        if (query_first_decider(r->sim) != NONE16)
+            covered->decided++;
+        for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
+            covered->sometimes[lowest_bit(left)]++;
+        end = wanted_finding(r, t->sp, t->wanted) != NULL ? ROUND_FOUND : ROUND_MORE;
+    }
+    run_free(r);
+    return end;
+}
+
+enum round_end policy_play_seeds(struct case_search *k)
+{
+    struct target *t = &k->target;
+    const ns begun = machine_now();
+    enum round_end end = ROUND_MORE;
+    while (end == ROUND_MORE && t->seeds < k->seeds && !interrupted() &&
+           (k->time == 0 || machine_now() - begun < k->time / 2)) {
+        /* Another --seed gives other seeds. */
+        const uint64_t seed = (t->sp->c.sim.seed + (k->how.seed - 1) * k->seeds + t->seeds) & INT64_MAX;
+        show_progress(k, NULL);
+        scenario_set_seed(t->written, &seed);
+        struct compiled *c = target_as_written(t);
+        end = c == NULL ? ROUND_NO_MEMORY : try_seed(t, c, &k->search->covered);
+        compiled_free(c);
+    }
+    if (end != ROUND_FOUND)
+        scenario_set_seed(t->written, NULL);
+    return end;
+}
+
+/* --- searching, and choosing a finding ------------------------------------------------------------------------- */
+
+static bool has_time(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
+{
+    const struct case_search *k = context;
+    (void)bound, (void)thousandths, (void)steps;
+    return k->time == 0 || machine_now() - k->begun < k->time;
+}
+
+/* A sample hardly ever hits a narrow window, so single faults are swept too. That gets a part of the events that the
+ * samples have had: when those have grown sixteenfold, and at the end. */
+static void sweep_singles(struct case_search *k, uint64_t played_before)
+{
+    struct search *s = k->search;
+    uint64_t due = SWEEP_FIRST;
+    while (due <= played_before && due < UINT64_MAX / SWEEP_GROWTH)
+        due *= SWEEP_GROWTH;
+    bool ends_soon = k->time == 0 && s->o.schedules / SWEEP_NEAR < due;
+    bool is_due = k->end == ROUND_MORE && ((s->played >= due && !ends_soon) || s->played == s->o.schedules);
+    if (!is_due || k->swept_all || s->o.arms != PORTFOLIO || s->o.reach != NULL || plan_is_opaque(&s->sp->c.model))
+        return;
+    struct explore_options o = {.faults = 1,
+                                .wanted = s->o.wanted,
+                                .memory = k->how.memory,
+                                .work = s->steps / (s->sp->c.model.n_sends > 0 ? SWEEP_SHARE_OF_NODES : SWEEP_SHARE) +
+                                        1,
+                                .tick = has_time,
+                                .context = k};
+    struct explored x;
+    if (s->calm_points == 0) /* samples put their faults at events, so only the sweep can add any */
+        o.work += SWEEP_WITHOUT_POINTS;
+    for (uint32_t i = 0; i < s->n_known; i++)
+        o.wanted &= ~culprit_bit(s->known[i]);
+    explore(s->sp, &o, &x);
+    k->sweeps++;
+    k->swept_all = x.end == EXPLORE_COMPLETE;
+    k->end = x.found ? ROUND_FOUND : x.end == EXPLORE_NO_MEMORY ? ROUND_NO_MEMORY : k->end;
+    s->found = x.found;
+    s->finding = (struct discovery){x.schedule, x.culprit, x.at, s->played, ARM_SINGLE, 0};
+}
+
+/* The few phases that were tried before the search may have missed that phases alone break the rule. */
+static void pass_over_phases(struct case_search *k)
+{
+    struct search *s = k->search;
+    struct schedule timing = {.n = 0};
+    if (k->end != ROUND_FOUND || k->target.goal.strict || !schedule_has_phase(s->sp, &s->finding.schedule))
+        return;
+    for (uint32_t i = 0; i < s->finding.schedule.n; i++)
+        if (step_is_phase(s->sp, s->finding.schedule.row[i]))
+            timing.row[timing.n++] = s->finding.schedule.row[i];
+    if (!player_play(s->player, &timing)) {
+        k->end = ROUND_NO_MEMORY;
+    } else if (s->player->found) {
+        phases_give_up(s->player);
+        search_forget_copies(s);
+        s->found = false;
+        k->end = ROUND_MORE;
+    }
+}
+
+/* Until something is found, or with `keeps_going` to the end. */
+static void play_rounds(struct case_search *k)
+{
+    policy_start_clock(k);
+    k->end = ROUND_MORE;
+    while (!interrupted() && !k->timed_out && (k->save == NULL || k->save(k, false))) {
+        const uint64_t played = k->search->played;
+        k->end = search_round(k->search);
+        pass_over_phases(k);
+        sweep_singles(k, played);
+        show_progress(k, NULL);
+        k->timed_out = !has_time(k, 0, 0, 0);
+        if ((k->end != ROUND_MORE && !(k->end == ROUND_FOUND && k->keeps_going)) ||
+            (k->save != NULL && !k->save(k, true)))
+            break;
+    }
+}
+
+bool is_deadline(const struct model_plan *p, uint32_t rule)
+{
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
+        if (l->rule == rule && l->within > 0)
+            return true;
+    return rule == INV_NO_LOST_JOB || (rule < INVARIANTS && RULES_OF_WAITING >> rule & 1);
+}
+
+/* No design meets a deadline once a majority is dead. So while a finding loses several nodes, the rest of the budget
+ * goes to schedules that lose fewer. Shrinking then keeps to the limit, although fewer faults may lose more. */
+static void play_for_fewest_losses(struct case_search *k)
+{
+    struct search *s = k->search;
+    struct space *sp = s->sp;
+    struct shrink_options rough = k->shrinks;
+    if (k->target.seeds == 0) /* else they have had a part of --time */
+        k->begun = machine_now();
+    play_rounds(k);
+    rough.rough = true;
+    while (k->end == ROUND_FOUND && sp->whole->losses.n == 0 && k->save == NULL &&
+           is_deadline(&sp->c.model, s->finding.culprit.invariant) && schedule_losses(sp, &s->finding.schedule) > 0) {
+        struct shrunk z;
+        policy_announce(k, s->finding.culprit);
+        if (!shrink(s->player, &s->finding.schedule, s->finding.culprit, &rough, &z)) {
+            k->end = ROUND_NO_MEMORY;
+            return;
+        }
+        const uint32_t lost = schedule_losses(sp, &z.schedule);
+        if (lost <= 1 && schedule_losses(sp, &s->finding.schedule) <= 1 && z.faults == 1)
+            break;
+        s->finding.schedule = z.schedule;
+        const struct discovery best = s->finding;
+        if (lost > 1 && lost > schedule_losses(sp, &(struct schedule){.n = 0})) {
+            sp->c.losses = loss_limit_for_all(lost - 1);
+            search_forget_copies(s);
+            play_rounds(k);
+            if (k->end == ROUND_FOUND || k->end == ROUND_NO_MEMORY || k->end == ROUND_BROKEN)
+                continue;
+        }
+        sp->c.losses = loss_limit_for_all(lost > 1 ? lost : 1);
+        s->finding = best;
+        s->found = true;
+        k->end = ROUND_FOUND;
+        k->timed_out = false;
+        break;
+    }
+}
+
+/* Harm is worth a second fault. With --keep-going every failure is shown anyway. */
+static void prefer_ordinary(struct case_search *k)
+{
+    struct discovery *d = &k->search->finding;
+    if (k->end != ROUND_FOUND || k->keeps_going || k->how.reach != NULL)
+        return;
+    policy_announce(k, d->culprit);
+    if (!ordinary_first(k->search->player, &k->shrinks, 2, d) ||
+        !stated_first(k->search->player, &k->shrinks, SCHEDULE_MAX, d))
+        k->end = ROUND_NO_MEMORY;
+}
+
+/* No harm was proved, but some run may have done harm. The same search, which now counts that, comes to it again. */
+static void find_not_compared(struct case_search *k)
+{
+    struct space *sp = k->target.sp;
+    if (k->search->found || (k->end > ROUND_DONE && !k->timed_out) || !(sp->seen & SEEN_NOT_COMPARED) ||
+        sp->excusable == 0 || k->save != NULL)
+        return;
+    sp->counts_not_compared = true;
+    struct case_search again = *k;
+    again.end = ROUND_NO_MEMORY;
+    again.begun = machine_now();
+    again.timed_out = again.swept_all = false;
+    if (k->timed_out)
+        again.begun -= k->time - LATE_SEARCH;
+    again.search = search_new(sp, &k->search->o);
+    if (again.search != NULL)
+        play_rounds(&again);
+    if (again.end == ROUND_FOUND) {
+        k->search->found = true;
+        k->search->finding = again.search->finding;
+    }
+    if (again.end == ROUND_FOUND || again.end == ROUND_NO_MEMORY)
+        k->end = again.end;
+    search_free(again.search);
+}
+
+void policy_search(struct case_search *k)
+{
+    play_for_fewest_losses(k);
+    find_not_compared(k);
+    prefer_ordinary(k);
+}
+
+/* If no harm is proved, a schedule that may do harm is the finding. */
+void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out)
+{
+    struct space *sp = k->target.sp;
+    struct explored again;
+    if (stated_rules(&sp->c) != 0)
+        k->target.ran = sp->c.model.ran = arena_alloc(&sp->arena, ran_bytes(&sp->c.model));
+    out->end = EXPLORE_NO_MEMORY;
+    if (!sp->arena.failed)
+        explore(sp, o, out);
+    k->timed_out |= time_is_up();
+    if (out->found || !(sp->seen & SEEN_NOT_COMPARED) || sp->excusable == 0)
+        return;
+    sp->counts_not_compared = true;
+    explore(sp, o, &again);
+    if (again.found)
+        *out = again;
+}

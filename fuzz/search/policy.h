@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * policy.h - the way through the search of one case, for `fuzz`, its saved searches and shards, and `exhaust`:
+ *
+ *     play the file's own run -> search -> choose a finding -> shrink it
+ *
+ * A command fills in the budget, and prints what comes of each stage. Nothing here prints.
+ */
+#ifndef FENCEPOST_FUZZ_POLICY_H
+#define FENCEPOST_FUZZ_POLICY_H
+
+#include "fuzz/search/goal.h"
+#include "fuzz/search/ordinary.h"
+#include "fuzz/workers/interrupt.h"
+
+#define PROOF_STEPS (UINT64_C(20) * 1000000) /* events of a proof that a finding is minimal, unless --steps says */
+
+struct case_search {
+    struct target target;
+    /* The caller sets these. */
+    struct search_options how;
+    struct shrink_options shrinks;
+    ns begun, time;   /* on machine_now(). time 0: there is no limit */
+    uint32_t seeds;   /* to play, if the file has random lines */
+    bool keeps_going; /* after a finding, which `save` has passed over */
+    void (*progress)(const struct case_search *k, const struct culprit *shrinking); /* NULL: nobody looks */
+    bool (*save)(struct case_search *k, bool round_is_over); /* around each round; false: stop. NULL: nobody saves */
+    /* What came of it. */
+    struct search *search; /* NULL: it takes no samples */
+    enum round_end end;
+    bool timed_out;
+    uint32_t sweeps; /* over single faults */
+    bool swept_all;  /* the last one came to its end */
+};
+
+void policy_start_clock(const struct case_search *k); /* sets time_limit */
+bool policy_open(struct case_search *k);              /* makes its `search`. False: no memory */
+void policy_close(struct case_search *k);
+
+/* Plays the file's random lines with each seed. With ROUND_FOUND, the scenario is left with the seed that fails. */
+enum round_end policy_play_seeds(struct case_search *k);
+/* Searches until the budget ends, or until it has the finding that people should see first. It sets `end`. */
+void policy_search(struct case_search *k);
+/* The same for all schedules within a bound. */
+void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out);
+/* To be called before a finding is shrunk, which gets a little time beyond the limit. */
+void policy_announce(const struct case_search *k, struct culprit c);
+
+/* Whether the rule asks that something gets done in time. */
+bool is_deadline(const struct model_plan *p, uint32_t rule);
+
+#endif
