@@ -49,10 +49,7 @@ static bool has_own_rule(const struct design *d)
     for (uint32_t i = 0; i < d->c->n_expectations; i++)
         if (d->c->expectations[i].when == EXPECT_ALWAYS)
             return true;
-    for (uint32_t i = 0; i < d->c->model.n_own_lines; i++)
-        if (strcmp(rule_of(&d->c->model, d->c->model.own_lines[i].rule)->name, END_RULE) != 0)
-            return true;
-    return false;
+    return d->c->model.n_own_lines > 0;
 }
 
 static bool open_table(struct design *d, struct diags *diags)

@@ -213,6 +213,10 @@ row_is '2 or 3 faults, sampled' 'not tried'
 printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' >idle.fence
 check "a file with nothing to check" 2 check idle.fence
 complains 'there is nothing to check'
+printf '%s\n' 'fencepost 2' 'node a b' 'a: send b "go"' 'b:' '  let my.n = 0' '  repeat:' '    receive within 5s' \
+    '    on timeout: stop' '    let my.n = my.n + 1' 'at end: expect b.my.n = none or b.my.n <= 1' >once.fence
+check "an 'at end' line is something to check" 1 check -j 1 --json once.fence
+says 'duplicate a -> b'
 { cat one.fence && awk 'BEGIN { for (i = 1; i < 65; i++) print "case c" i "\n[c" i "] a.more: wait " i "s" }'; } >many.fence
 check "64 designs" 2 check many.fence
 complains '--case NAME'
