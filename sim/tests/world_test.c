@@ -243,6 +243,71 @@ TEST("each field of the state changes the state digest")
     toy_end();
 }
 
+#define MEMBER(member) ((struct member_bytes){&(member), sizeof(member)})
+struct member_bytes {
+    const void *at;
+    size_t size;
+};
+
+/* A new member is not on this list, so the next test fails until sim/state.c feeds it to the digest. */
+static bool is_exempt(const struct sim *s, const unsigned char *byte)
+{
+    const struct world *w = s->world;
+    const struct member_bytes exempt[] = {
+        /* Unused. */
+        MEMBER(s->machines->spare), MEMBER(s->processes->spare), MEMBER(s->threads->spare), MEMBER(w->spare),
+        /* Derived from state that is in the digest. */
+        MEMBER(s->machines->ppb), MEMBER(s->processes->runs), MEMBER(s->processes->start), MEMBER(s->threads->runs),
+        MEMBER(s->conns->held), MEMBER(w->closed), MEMBER(w->reordered), MEMBER(w->waiting), MEMBER(w->pending),
+        MEMBER(w->dated_n), MEMBER(w->restarts),
+        /* Times, which enter relative to now, and the lengths of lists. */
+        MEMBER(s->machines->clock), MEMBER(s->conns->last), MEMBER(w->now), MEMBER(w->queue_n), MEMBER(w->held_n),
+        MEMBER(w->closures_n), MEMBER(w->armed_n), MEMBER(w->lane_n),
+        /* It is set only while its process is down. */
+        MEMBER(s->processes->off),
+        /* Bookkeeping, and the limits and the end of the run. */
+        MEMBER(w->retried), MEMBER(w->horizon), MEMBER(w->sequence), MEMBER(w->steps), MEMBER(w->skipped),
+        MEMBER(w->records), MEMBER(w->digest), MEMBER(w->seen_state), MEMBER(w->seen_outline), MEMBER(w->seen_left),
+        MEMBER(w->seen_span), MEMBER(w->trace_n), MEMBER(w->events_high), MEMBER(w->events_free),
+        MEMBER(w->messages_high), MEMBER(w->messages_free), MEMBER(w->counts_n), MEMBER(w->labels_n), MEMBER(w->status),
+        MEMBER(w->full), MEMBER(w->fail_code), MEMBER(w->fail_line), MEMBER(w->model_used), MEMBER(w->model_tail),
+        MEMBER(w->model_middle_at), MEMBER(w->model_middle), MEMBER(w->lane_most), MEMBER(w->dated_added)};
+    for (size_t i = 0; i < sizeof exempt / sizeof *exempt; i++)
+        if ((uintptr_t)byte - (uintptr_t)exempt[i].at < exempt[i].size)
+            return true;
+    return false;
+}
+
+/* The offset of the first byte that the digest ignores, or -1. */
+static int ignored_byte(struct sim *s, void *part, size_t size)
+{
+    const uint64_t before = sim_state_digest(s);
+    unsigned char *bytes = part;
+    for (size_t i = 0; i < size; i++) {
+        if (is_exempt(s, &bytes[i]))
+            continue;
+        bytes[i] ^= 1;
+        const bool is_ignored = sim_state_digest(s) == before;
+        bytes[i] ^= 1;
+        if (is_ignored)
+            return (int)i;
+    }
+    return -1;
+}
+
+TEST("each byte in which a fault can keep its state is in the state digest, or is exempt by name")
+{
+    struct sim *s = begin_busy();
+    CHECK_EQ(ignored_byte(s, s->world, sizeof *s->world), -1);
+    CHECK_EQ(ignored_byte(s, s->machines, sizeof *s->machines), -1);
+    CHECK_EQ(ignored_byte(s, s->processes, sizeof *s->processes), -1);
+    CHECK_EQ(ignored_byte(s, s->threads, sizeof *s->threads), -1);
+    CHECK_EQ(ignored_byte(s, s->conns, sizeof *s->conns), -1);
+    s->processes->up = 0;
+    STATE_CHANGES(s->processes->off, 1);
+    toy_end();
+}
+
 TEST("each field of a pending event and of its message changes the state digest")
 {
     struct sim *s = some_state();
