@@ -41,41 +41,41 @@ enum request_about {
 /* Whether its answer waits for the disk. SYNC_DURABLE: only with durable-grant. */
 enum request_sync { SYNC_NEVER, SYNC_DURABLE, SYNC_ALWAYS };
 
-/* X(ID, its message, the message that says yes, about, sync, whether it carries the client's wall time) */
-#define REQUEST_TABLE(X)                                                              \
-    X(REQ_ASK, WHAT_ASK, WHAT_GRANT, ABOUT_LOCK, SYNC_DURABLE, true)                  \
-    X(REQ_VOTE, WHAT_ASK, WHAT_VOTE, ABOUT_LOCK, SYNC_DURABLE, true)                  \
-    X(REQ_RENEW, WHAT_RENEW, WHAT_EXTENDED, ABOUT_LOCK, SYNC_DURABLE, true)           \
-    X(REQ_RELEASE, WHAT_RELEASE, WHAT_FREED, ABOUT_LOCK, SYNC_DURABLE, false)         \
-    X(REQ_FORCE, WHAT_RELEASE, WHAT_FREED, ABOUT_LOCK, SYNC_DURABLE, false)           \
-    X(REQ_CLAIM, WHAT_CLAIM, WHAT_JOB, ABOUT_JOB, SYNC_DURABLE, true)                 \
-    X(REQ_HEARTBEAT, WHAT_HEARTBEAT, WHAT_EXTENDED, ABOUT_JOB, SYNC_DURABLE, true)    \
-    X(REQ_COMPLETE, WHAT_COMPLETE, WHAT_FINISHED, ABOUT_JOB, SYNC_DURABLE, true)      \
-    X(REQ_FAIL, WHAT_FAIL, WHAT_RETURNED, ABOUT_JOB, SYNC_DURABLE, true)              \
-    X(REQ_ENQUEUE, WHAT_ENQUEUE, WHAT_ADDED, ABOUT_JOB, SYNC_ALWAYS, false)           \
-    X(REQ_REAP, WHAT_REAP, WHAT_LIST, ABOUT_JOB, SYNC_NEVER, false)                   \
-    X(REQ_VERDICT, WHAT_VERDICT, WHAT_RETURNED, ABOUT_JOB, SYNC_DURABLE, false)       \
-    X(REQ_REQUEUE, WHAT_REQUEUE, WHAT_RETURNED, ABOUT_JOB, SYNC_DURABLE, false)       \
-    X(REQ_READ, WHAT_READ, WHAT_VALUE, ABOUT_REGISTER, SYNC_NEVER, false)             \
-    X(REQ_WRITE, WHAT_WRITE, WHAT_WRITTEN, ABOUT_REGISTER, SYNC_ALWAYS, false)        \
-    X(REQ_DELETE, WHAT_DELETE, WHAT_WRITTEN, ABOUT_REGISTER, SYNC_ALWAYS, false)      \
-    X(REQ_FENCE, WHAT_FENCE, WHAT_WRITTEN, ABOUT_REGISTER, SYNC_ALWAYS, false)        \
-    X(REQ_UPDATE, WHAT_UPDATE, WHAT_CHANGED, ABOUT_ROW, SYNC_ALWAYS, false)           \
-    X(REQ_INSERT, WHAT_INSERT, WHAT_CHANGED, ABOUT_ROW, SYNC_ALWAYS, false)           \
-    X(REQ_ERASE, WHAT_DELETE, WHAT_CHANGED, ABOUT_ROW, SYNC_ALWAYS, false)            \
-    X(REQ_GET, WHAT_READ, WHAT_ROW, ABOUT_ROW, SYNC_NEVER, false)                     \
-    X(REQ_PING, WHAT_PING, WHAT_PONG, ABOUT_NODE, SYNC_NEVER, false)                  \
-    X(REQ_OPEN, WHAT_OPEN, WHAT_SESSION, ABOUT_SESSION, SYNC_ALWAYS, false)           \
-    X(REQ_BEAT, WHAT_BEAT, WHAT_SESSION, ABOUT_SESSION, SYNC_NEVER, false)            \
-    X(REQ_CLOSE, WHAT_CLOSE, WHAT_CLOSED, ABOUT_SESSION, SYNC_ALWAYS, false)          \
-    X(REQ_BEGIN, WHAT_BEGIN, WHAT_BEGUN, ABOUT_TRANSACTION, SYNC_ALWAYS, false)       \
-    X(REQ_COMMIT, WHAT_COMMIT, WHAT_COMMITTED, ABOUT_TRANSACTION, SYNC_ALWAYS, false) \
-    X(REQ_STATUS, WHAT_PING, WHAT_PONG, ABOUT_REPLICA, SYNC_NEVER, false)             \
-    X(REQ_PROMOTE, WHAT_PROMOTE, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false)        \
-    X(REQ_DEMOTE, WHAT_DEMOTE, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false)          \
-    X(REQ_ATTACH, WHAT_ATTACH, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false)          \
-    X(REQ_CONFIGURE, WHAT_CONFIGURE, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false)    \
-    X(REQ_POWER_OFF, WHAT_POWER_OFF, WHAT_DONE, ABOUT_REPLICA, SYNC_NEVER, false)
+/* X(ID, its message, the message that says yes, about, sync, stamped, writes) */
+#define REQUEST_TABLE(X)                                                                     \
+    X(REQ_ASK, WHAT_ASK, WHAT_GRANT, ABOUT_LOCK, SYNC_DURABLE, true, false)                  \
+    X(REQ_VOTE, WHAT_ASK, WHAT_VOTE, ABOUT_LOCK, SYNC_DURABLE, true, false)                  \
+    X(REQ_RENEW, WHAT_RENEW, WHAT_EXTENDED, ABOUT_LOCK, SYNC_DURABLE, true, false)           \
+    X(REQ_RELEASE, WHAT_RELEASE, WHAT_FREED, ABOUT_LOCK, SYNC_DURABLE, false, false)         \
+    X(REQ_FORCE, WHAT_RELEASE, WHAT_FREED, ABOUT_LOCK, SYNC_DURABLE, false, false)           \
+    X(REQ_CLAIM, WHAT_CLAIM, WHAT_JOB, ABOUT_JOB, SYNC_DURABLE, true, false)                 \
+    X(REQ_HEARTBEAT, WHAT_HEARTBEAT, WHAT_EXTENDED, ABOUT_JOB, SYNC_DURABLE, true, false)    \
+    X(REQ_COMPLETE, WHAT_COMPLETE, WHAT_FINISHED, ABOUT_JOB, SYNC_DURABLE, true, false)      \
+    X(REQ_FAIL, WHAT_FAIL, WHAT_RETURNED, ABOUT_JOB, SYNC_DURABLE, true, false)              \
+    X(REQ_ENQUEUE, WHAT_ENQUEUE, WHAT_ADDED, ABOUT_JOB, SYNC_ALWAYS, false, false)           \
+    X(REQ_REAP, WHAT_REAP, WHAT_LIST, ABOUT_JOB, SYNC_NEVER, false, false)                   \
+    X(REQ_VERDICT, WHAT_VERDICT, WHAT_RETURNED, ABOUT_JOB, SYNC_DURABLE, false, false)       \
+    X(REQ_REQUEUE, WHAT_REQUEUE, WHAT_RETURNED, ABOUT_JOB, SYNC_DURABLE, false, false)       \
+    X(REQ_READ, WHAT_READ, WHAT_VALUE, ABOUT_REGISTER, SYNC_NEVER, false, false)             \
+    X(REQ_WRITE, WHAT_WRITE, WHAT_WRITTEN, ABOUT_REGISTER, SYNC_ALWAYS, false, true)         \
+    X(REQ_DELETE, WHAT_DELETE, WHAT_WRITTEN, ABOUT_REGISTER, SYNC_ALWAYS, false, true)       \
+    X(REQ_FENCE, WHAT_FENCE, WHAT_WRITTEN, ABOUT_REGISTER, SYNC_ALWAYS, false, false)        \
+    X(REQ_UPDATE, WHAT_UPDATE, WHAT_CHANGED, ABOUT_ROW, SYNC_ALWAYS, false, false)           \
+    X(REQ_INSERT, WHAT_INSERT, WHAT_CHANGED, ABOUT_ROW, SYNC_ALWAYS, false, false)           \
+    X(REQ_ERASE, WHAT_DELETE, WHAT_CHANGED, ABOUT_ROW, SYNC_ALWAYS, false, false)            \
+    X(REQ_GET, WHAT_READ, WHAT_ROW, ABOUT_ROW, SYNC_NEVER, false, false)                     \
+    X(REQ_PING, WHAT_PING, WHAT_PONG, ABOUT_NODE, SYNC_NEVER, false, false)                  \
+    X(REQ_OPEN, WHAT_OPEN, WHAT_SESSION, ABOUT_SESSION, SYNC_ALWAYS, false, false)           \
+    X(REQ_BEAT, WHAT_BEAT, WHAT_SESSION, ABOUT_SESSION, SYNC_NEVER, false, false)            \
+    X(REQ_CLOSE, WHAT_CLOSE, WHAT_CLOSED, ABOUT_SESSION, SYNC_ALWAYS, false, false)          \
+    X(REQ_BEGIN, WHAT_BEGIN, WHAT_BEGUN, ABOUT_TRANSACTION, SYNC_ALWAYS, false, false)       \
+    X(REQ_COMMIT, WHAT_COMMIT, WHAT_COMMITTED, ABOUT_TRANSACTION, SYNC_ALWAYS, false, false) \
+    X(REQ_STATUS, WHAT_PING, WHAT_PONG, ABOUT_REPLICA, SYNC_NEVER, false, false)             \
+    X(REQ_PROMOTE, WHAT_PROMOTE, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false, false)        \
+    X(REQ_DEMOTE, WHAT_DEMOTE, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false, false)          \
+    X(REQ_ATTACH, WHAT_ATTACH, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false, false)          \
+    X(REQ_CONFIGURE, WHAT_CONFIGURE, WHAT_DONE, ABOUT_REPLICA, SYNC_ALWAYS, false, false)    \
+    X(REQ_POWER_OFF, WHAT_POWER_OFF, WHAT_DONE, ABOUT_REPLICA, SYNC_NEVER, false, false)
 
 #define X(id, ...) id,
 enum request { REQUEST_TABLE(X) REQUESTS };
@@ -85,7 +85,8 @@ struct request_row {
     uint8_t what, yes; /* enum message_word */
     uint8_t about;     /* enum request_about */
     uint8_t sync;      /* enum request_sync */
-    bool stamped;
+    bool stamped;      /* it carries the client's wall time */
+    bool writes;       /* a yes gives the key of a store a new version, which no-lost-ack then expects to stay */
 };
 extern const struct request_row request_table[REQUESTS];
 

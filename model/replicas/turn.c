@@ -90,7 +90,7 @@ static bool park(struct replica *r, uint16_t call)
     struct m *m = r->m;
     struct call *k = &m->calls[call];
     uint64_t rows = table_rows_wanted(r->view, call, r->turn.locked);
-    uint16_t reg = k->kind == REQ_WRITE || k->kind == REQ_DELETE ? k->reg : NONE16;
+    uint16_t reg = request_table[k->kind].writes ? k->reg : NONE16;
     const struct item *locker = locker_of(r, rows, reg);
     if (locker == NULL)
         return false;

@@ -230,7 +230,7 @@ static void store_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct store w = store_of(m, k->service);
-    bool writes = k->kind == REQ_WRITE || k->kind == REQ_DELETE;
+    bool writes = request_table[k->kind].writes;
     if (m->asides)
         m->early[call].good = writes && write_fails(&w, k) == 0;
     if (writes && !gate_acts(m, GATE_ATOMIC_CHECK)) {
