@@ -374,7 +374,7 @@ static bool told_here(uint32_t i)
         [INV_NO_LOCK_FOREVER] = true, [INV_SINGLE_PRIMARY] = true,    [INV_RIGHT_RESULT] = true,
         [INV_WHOLE_WORK] = true,      [INV_AGREEMENT] = true,         [INV_ASSERTION] = true,
     };
-    return invariant_table[i].built && !elsewhere[i];
+    return !elsewhere[i];
 }
 
 /* By enum: a new invariant without a row fails the test below. */

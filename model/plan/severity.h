@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * severity.h - what counts as harm: one row for each rule, with its severity, what raises it and what excuses it.
+ * severity.h - what counts as harm: the severities that INVARIANT_TABLE gives, and what raises or excuses them.
  *
  * scenarios/runner/judgement.h applies the table to a run, and `make reference` writes it into the manual.
  */

@@ -11,10 +11,10 @@ const struct verb verb_table[VERBS] = {SIM_VERB_TABLE(VERB_ROW, VERB_FIELD_NAME)
 const struct gate_word gate_table[GATES] = {GATE_TABLE(X)};
 #undef X
 
-#define X(id, row, name, kind, built, holds_when, not_promised) {name, holds_when, not_promised, kind, built},
+#define X(id, row, name, kind, usual, raised, excused, holds_when, not_promised) {name, holds_when, not_promised, kind},
 const struct invariant_word invariant_table[INVARIANTS] = {INVARIANT_TABLE(X)};
 #undef X
-const struct invariant_word no_lock_forever_as_failure = {"no-lock-forever", FOREVER_HOLDS, FOREVER_BUT, INV_HARM, 1};
+const struct invariant_word no_lock_forever_as_failure = {"no-lock-forever", FOREVER_HOLDS, FOREVER_BUT, INV_HARM};
 
 const char *const invariant_kind_name[3] = {"harm", "protocol", "sign"};
 

@@ -32,7 +32,7 @@ TEST("the list of everything has every word that works, and the words that the m
     for (int i = 0; i < GATES; i++)
         CHECK_EQ(strstr(all, gate_table[i].name) != NULL, gate_table[i].built);
     for (int i = 0; i < INVARIANTS; i++)
-        CHECK_EQ(strstr(all, invariant_table[i].name) != NULL, invariant_table[i].built);
+        CHECK(strstr(all, invariant_table[i].name) != NULL);
     for (int i = 0; i < ERRORS; i++)
         CHECK(strstr(all, error_table[i].name) != NULL);
     text_free(&t);

@@ -145,8 +145,6 @@ static void put_invariants(struct text *t)
                   "means single-grant, one-leader-per-term, single-primary, single-holder and single-actor together.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < INVARIANTS; i++) {
-        if (!invariant_table[i].built)
-            continue;
         text_add(t, ".It Cm ");
         roff_text(t, invariant_table[i].name);
         SAY(t, " Pq {}\n", rule_kind_title((uint32_t)i));

@@ -43,8 +43,7 @@ static void add_invariants(struct word_list *to, unsigned bit)
 {
     (void)bit;
     for (int i = 0; i < INVARIANTS; i++)
-        if (invariant_table[i].built)
-            word_list_add(to, invariant_table[i].name, invariant_table[i].holds_when);
+        word_list_add(to, invariant_table[i].name, invariant_table[i].holds_when);
     word_list_add(to, "split-brain", "the rules against two holders or leaders at once");
 }
 

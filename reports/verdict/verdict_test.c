@@ -304,8 +304,7 @@ TEST("every invariant has a sentence, with one fact as with two")
         struct violation v = {a.at, (uint32_t)i, 2, 1, N_W1, N_LEADER};
         verdict_words(&t, &plan, &v, &a, &b);
         verdict_words(&t, &plan, &v, &a, NULL);
-        if (invariant_table[i].built)
-            verdict_result(&t, &plan, &v, &a);
+        verdict_result(&t, &plan, &v, &a);
         CHECK(t.n > 0 && !t.failed);
         text_free(&t);
     }

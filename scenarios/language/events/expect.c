@@ -491,13 +491,11 @@ static uint32_t take_invariant(struct compile *c, bool sign)
         bool own = i < c->s->n_rules; /* these come first, because they hide built-in rules */
         const struct invariant_word *w = own ? &c->s->rules[i] : &invariant_table[i - c->s->n_rules];
         if (take_word(c, w->name)) {
-            if (!w->built)
-                complain(c, at, "'%s' is not in this version yet", w->name);
-            else if (sign && w->kind != INV_SIGN)
+            if (sign && w->kind != INV_SIGN)
                 complain(c, at, "'holds' already includes '%s'; name only warnings here", w->name);
             return own ? INVARIANTS + i : i - c->s->n_rules;
         }
-        if (w->built && (!sign || w->kind == INV_SIGN))
+        if (!sign || w->kind == INV_SIGN)
             words[n++] = w->name;
     }
     if (!sign)
