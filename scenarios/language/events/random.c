@@ -165,13 +165,25 @@ static void read_victims(struct compile *c, struct victims *v, ns at, const stru
 
 /* --- the faults of a line ------------------------------------------------------------------------------------ */
 
-/* From the words of the line, so that moving it changes nothing. */
+/* From the words of the line, so that moving it changes nothing. So equal lines draw alike. */
 static uint64_t lot_of_line(struct compile *c, const struct token *t)
 {
     const struct token *end = t;
     while (end->kind != T_END)
         end++;
-    return hash_step(split_mix(seed_of_case(c)), hash_text(tokens_text(c->arena, t, end)));
+    const uint64_t lot = hash_step(split_mix(seed_of_case(c)), hash_text(tokens_text(c->arena, t, end)));
+    for (uint32_t i = 0; i < c->events.lots.n; i++)
+        if (c->events.lots.row[i] == lot)
+            warn_of_misreading(c, t,
+                               "this line repeats an earlier one, so both draw the same times and victims; "
+                               "to make them independent, change one of its times by 1ms");
+    *LIST_ADD(c->arena, &c->events.lots) = lot;
+    return lot;
+}
+
+static bool fault_is_drawn(const struct compile *c, const struct victims *v)
+{
+    return (v->from != NULL && v->holder_of == 0) || c->events.longest > 0;
 }
 
 static void add_once(struct compile *c, const struct victims *v, uint64_t lot, ns at, const struct event *event)
@@ -199,7 +211,7 @@ void compile_fault(struct compile *c, ns at, const struct event *event)
     if (c->events.n_fault_lines++ >= FAULTS_MAX)
         complain(c, c->t, "a scenario can have at most %u faults", FAULTS_MAX);
     read_victims(c, &v, at, event);
-    const bool is_random = (v.from != NULL && v.holder_of == 0) || c->events.longest > 0;
+    const bool is_random = fault_is_drawn(c, &v);
     if (!c->bad && (!is_random || note_random_line(c)))
         add_once(c, &v, is_random ? lot_of_line(c, line_start(c->s, c->line)) : 0, at, event);
 }
@@ -220,7 +232,7 @@ void compile_every(struct compile *c)
     read_victims(c, &v, least, NULL);
     if (c->bad || !note_random_line(c))
         return;
-    uint64_t lot = lot_of_line(c, every);
+    uint64_t lot = least < most || fault_is_drawn(c, &v) ? lot_of_line(c, every) : 0;
     for (ns at = draw_between(lot, least, most); at < c->until && !c->bad && !c->arena->failed;
          at += draw_between(lot, least, most)) {
         add_once(c, &v, lot, at, NULL);

@@ -158,6 +158,20 @@ says 'not judged: the random faults of line 8'
 with write 'net loss 100%' 'at end: expect db/x = 1'
 check "but it plays the seeded run" 1 check a.fence
 
+printf '%s\n' 'fencepost 2' 'node a b c' 'group g = a b c' 'until 1m' 'g:' '  repeat: wait 1s' \
+    'always: expect (count g where value is up) >= 2' >three.fence
+for line in 'every 5s..10s: crash one of g for 4s' 'every 5s..10s: crash a for 4s' 'at 5s: crash one of g for 4s'; do
+    with three "$line" "$line"
+    check "equal lines keep their draws, and get a warning: $line" 0 run a.fence
+    complains 'a.fence:9:1: warning: this line repeats an earlier one'
+done
+with three 'every 5s..10s: crash one of g for 4s' 'every 5s..10s: crash one of g for 4001ms'
+check "lines that differ by 1ms draw independently" 1 run a.fence
+silent
+with three 'every 5s: pause a for 1s' 'every 5s: pause a for 1s'
+check "equal lines that draw nothing get no warning" 0 run a.fence
+silent
+
 sed '/^every/d' hour.fence >many.fence
 awk 'BEGIN { for (i = 1; i < 120; i++) print "at " i * 10 "s: pause w1 for " (i == 100 ? "20s" : "1ms") }' >>many.fence
 sed 's|^at 1000s|before w1 writes db/report #500|' many.fence >a.fence
