@@ -64,7 +64,9 @@ static inline enum event_keep timer_keep(unsigned flags)
 static ALWAYS_INLINE uint32_t queue_timer(struct sim *s, const struct timer *t, ns at)
 {
     enum event_keep keep = timer_keep(t->flags);
-    enum event_class class = t->flags & TIMER_OBSERVER ? CLASS_BACKLOG : CLASS_TIMER;
+    enum event_class class = !(t->flags & TIMER_OBSERVER) ? CLASS_TIMER
+                             : t->flags & TIMER_URGENT    ? CLASS_FAULT
+                                                          : CLASS_BACKLOG;
     uint32_t slot = event_new(s);
     if (slot == NONE32)
         return NONE32;

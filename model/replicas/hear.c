@@ -36,7 +36,7 @@ static void promise(struct replica *r, uint16_t row, const struct record *record
     watch->lapse_timer = timer_set(r->m->s,
                                    &(struct timer){.thread = r->thread,
                                                    .clock = CLOCK_WALL,
-                                                   .flags = TIMER_OBSERVER,
+                                                   .flags = TIMER_OBSERVER | TIMER_URGENT,
                                                    .kind = T_PROMISE,
                                                    .subject = row,
                                                    .deadline = thread_clock(r->m->s, r->thread, CLOCK_WALL) + left});

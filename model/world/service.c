@@ -10,7 +10,7 @@ void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, i
         timer_cancel(m->s, *slot);
     *slot = timer_set(m->s, &(struct timer){.thread = m->p->services[service].thread,
                                             .clock = (uint8_t)clock,
-                                            .flags = TIMER_OBSERVER,
+                                            .flags = TIMER_OBSERVER | TIMER_URGENT,
                                             .kind = T_LAPSE,
                                             .subject = subject,
                                             .deadline = deadline});
