@@ -164,6 +164,7 @@ ns counters_patience(struct space *sp, enum row row)
     struct arena arena = {0};
     struct probing x = {.sp = sp, .horizon = sp->c.sim.horizon, .n = n_differences(p)};
     const struct compiled written = sp->c;
+    const bool skipped_history = sp->skips_history;
     p->differences = arena_alloc(&arena, (x.n + 1) * sizeof *p->differences);
     x.last = arena_alloc(&arena, (x.n + 1) * sizeof *x.last);
     x.calm = arena_alloc(&arena, (x.n + 1) * sizeof *x.calm);
@@ -171,11 +172,12 @@ ns counters_patience(struct space *sp, enum row row)
     x.mover = arena_alloc(&arena, (x.n + 1) * sizeof *x.mover);
     sp->c.signs &= ~RULES_OF_RESULTS; /* these runs need no verdict */
     sp->c.judge = NULL;
-    sp->c.skips_history = true;
+    sp->skips_history = true;
     x.player = arena.failed ? NULL : player_new(sp, 0);
     const ns patience = x.player == NULL ? NS_NEVER : patience_of(&x, row);
     player_free(x.player);
     arena_free(&arena);
     sp->c = written;
+    sp->skips_history = skipped_history;
     return patience;
 }

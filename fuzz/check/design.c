@@ -131,9 +131,7 @@ static uint64_t hash_case(const struct design *d, bool with_gates)
 {
     size_t n;
     char *text = scenario_print_found(d->bare, d->case_index, &(struct finding){.claim = "holds"}, &n);
-    struct diags diags;
-    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
-    uint64_t h = c == NULL ? 0 : c->signs;
+    uint64_t h = d->c == NULL ? 0 : d->c->signs;
     for (const char *line = text; line != NULL && *line != '\0'; line += strcspn(line, "\n") + 1) {
         char first = line[strspn(line, " ")];
         bool is_case = strncmp(line, "case ", 5) == 0;
@@ -146,7 +144,6 @@ static uint64_t hash_case(const struct design *d, bool with_gates)
                                           : hash_step(h, hash_bytes(line, length));
     }
     h = text == NULL ? d->case_index + UINT64_C(1) : h; /* no file says it: it gets a column of its own */
-    compiled_free(c);
     free(text);
     return h;
 }
@@ -155,15 +152,13 @@ uint64_t design_hash(const struct design *d) { return hash_case(d, true); }
 
 struct design_kin design_kin(const struct design *d)
 {
-    struct diags diags;
-    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    const struct compiled *c = d->c;
     struct design_kin kin = {0};
     if (c != NULL)
         kin = (struct design_kin){hash_case(d, false),   c->model.removed,   c->model.off_for_all,
                                   c->model.off_for_some, design_harms(d, c), design_lesser(d, c)};
     if (kin.hash != 0 && gates_only_assumed(&c->model) != 0) /* with the same safeguards, it has more faults */
         kin.hash = hash_step(kin.hash, LOSING_MEMORY);
-    compiled_free(c);
     return kin;
 }
 
@@ -216,16 +211,13 @@ struct cell_run design_compile(const struct design *d, const struct check_cell *
     return x;
 }
 
-void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out)
+struct cell_run design_replay(const struct design *d, const struct check_cell *cell)
 {
-    *out = design_compile(d, cell);
-    if (out->c == NULL)
-        return;
-    uint64_t harms = design_harms(d, out->c) & ~cell->unjudged, lesser = design_lesser(d, out->c);
-    out->c->signs |= RULES_OF_RESULTS;
-    out->r = run_case(out->c, &(struct run_options){.plain = false});
-    if (out->r != NULL)
-        choose_findings(cell, harms, lesser, out);
+    struct cell_run x = design_compile(d, cell);
+    x.r = REPLAY(.c = x.c, .signs = RULES_OF_RESULTS, .is_changed = true);
+    if (x.r != NULL)
+        choose_findings(cell, design_harms(d, x.c) & ~cell->unjudged, design_lesser(d, x.c), &x);
+    return x;
 }
 
 enum finding_kind cell_run_kind(const struct cell_run *x)
@@ -245,8 +237,7 @@ enum severity cell_severity(const struct design *d, const struct check_cell *cel
         return SEVERITY_HARM;
     if (cell->kind != CELL_TWO_HOLDERS)
         return cell->kind == CELL_HALF_DONE ? SEVERITY_HALF_DONE : SEVERITY_NONE;
-    struct cell_run x;
-    design_replay(d, cell, &x);
+    struct cell_run x = design_replay(d, cell);
     const bool is_warning = x.r != NULL && x.r->judgement.severity == SEVERITY_WARNING;
     cell_run_free(&x);
     return is_warning ? SEVERITY_WARNING : SEVERITY_BROKEN_PROMISE;
@@ -264,10 +255,9 @@ enum severity design_severity(const struct design *d)
 
 bool design_locks_out(const struct design *d, struct locked_out *out)
 {
-    struct cell_run x;
     uint32_t n = 0;
     bool found = false;
-    design_replay(d, &(struct check_cell){0}, &x);
+    struct cell_run x = design_replay(d, &(struct check_cell){0});
     const struct record *trace = x.r == NULL ? NULL : sim_trace(x.r->sim, &n);
     for (uint32_t i = 0; i < n && !found; i++) {
         const struct record *r = &trace[i];

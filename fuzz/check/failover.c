@@ -169,7 +169,7 @@ uint32_t failover_unseen(struct space *sp)
     const struct model_plan *p = &sp->c.model;
     if (!plan_promotes(p))
         return NONE32;
-    struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, SIM_SHORT_TRACE)), .ids = sp->ids_used};
+    struct trial t = {.sp = sp, .r = space_run(sp, (struct replay){.more = SIM_SHORT_TRACE}), .ids = sp->ids_used};
     uint32_t unseen = NONE32;
     if (t.r != NULL)
         find_moments(&t);
@@ -187,10 +187,9 @@ static void count_found_losses(const struct design *d, struct check_cell *cell)
 {
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         const struct check_cell *found = &d->cell[row];
-        struct cell_run x;
         if (found->kind != CELL_HARM)
             continue;
-        design_replay(d, found, &x);
+        struct cell_run x = design_replay(d, found);
         for (uint32_t i = 0, more = x.r != NULL && loses_more(x.r, cell); more && i < found->n_lines; i++)
             cell_add_line(cell, found->line[i]);
         cell_run_free(&x);
@@ -200,7 +199,7 @@ static void count_found_losses(const struct design *d, struct check_cell *cell)
 void failover_work_out(const struct design *d, struct space *sp, enum row row, struct check_cell *out)
 {
     const struct model_plan *p = &sp->c.model;
-    struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, SIM_SHORT_TRACE)), .ids = sp->ids_used};
+    struct trial t = {.sp = sp, .r = space_run(sp, (struct replay){.more = SIM_SHORT_TRACE}), .ids = sp->ids_used};
     enum fault_kind kind = row == ROW_OUTAGE_CRASH ? FAULT_CRASH : row == ROW_OUTAGE_CUT ? FAULT_CUT : FAULT_PAUSE;
     if (t.r == NULL) {
         *out = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_MEMORY};

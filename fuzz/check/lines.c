@@ -164,8 +164,7 @@ void lines_work_out(struct sweeping *w, enum row row)
 
 bool design_lines(const struct design *d, struct line_facts *out)
 {
-    static struct diags diags;
-    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    const struct compiled *c = d->c;
     memset(out, 0, LINES_MAX * sizeof *out);
     const struct line_set steps = c == NULL ? (struct line_set){0} : lines_with_steps(&c->model);
     for (uint32_t line = 1; line < LINES_MAX; line++) {
@@ -183,6 +182,5 @@ bool design_lines(const struct design *d, struct line_facts *out)
             out[line].open |= (uint32_t)(tried && open) << row;
         }
     }
-    compiled_free(c);
     return c != NULL;
 }

@@ -79,7 +79,7 @@ uint32_t old_value_replay(const struct design *d, const struct old_value *exampl
     uint32_t n = 0;
     ASSERT(example->n_lines > 0);
     memcpy(cell.line, example->line, sizeof example->line);
-    design_replay(d, &cell, out);
+    *out = design_replay(d, &cell);
     const struct record *trace = cell_run_kind(out) == CELL_TWO_HOLDERS ? sim_trace(out->r->sim, &n) : NULL;
     for (uint32_t i = 0; trace != NULL && i < out->r->n_violations; i++) {
         const struct violation *v = &out->r->violation[i];

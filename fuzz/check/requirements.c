@@ -204,9 +204,8 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
 {
     const struct requirement no_error = {
         .source = SOURCE_IMPLIED, .topic = TOPIC_NO_ERROR, .wanted = ERRORS_WANTED, .rule = "error"};
-    struct cell_run x;
     bool any_new = false;
-    design_replay(d, cell, &x);
+    struct cell_run x = design_replay(d, cell);
     for (uint32_t i = 0; x.r != NULL && i < x.r->n_violations; i++) {
         uint32_t rule = x.r->violation[i].invariant;
         /* A replay knows no excuse for a fault that never ends. So only the search can say that it loses a job,

@@ -74,14 +74,13 @@ static bool each_absence_is_noticed(struct space *sp, uint32_t subject, uint64_t
 
 static void mutate(const struct design *d, struct answer *a, struct space *sp, uint64_t wanted)
 {
-    struct model_plan *p = &sp->c.model;
+    const struct model_plan *p = &sp->c.model;
     uint8_t *steps = arena_alloc(&a->arena, p->n_code + 1);
     struct mutant mutant = {.omission = {mutant_omits}, .steps = steps};
     struct uncompared step;
     ASSERT(p->n_code == d->c->model.n_code);
-    p->ran = arena_alloc(&a->arena, ran_bytes(p));
-    p->omission = &mutant.omission;
-    sp->c.skips_history = true;
+    space_instrument(sp, arena_alloc(&a->arena, ran_bytes(p)), NULL, &mutant.omission);
+    sp->skips_history = true;
     for (struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged) && !a->arena.failed; u++) {
         if (u->kind == UNCOMPARED_EXPIRES)
             continue;
@@ -90,8 +89,7 @@ static void mutate(const struct design *d, struct answer *a, struct space *sp, u
         u->may_be_missing = !absence_is_noticed(sp, wanted);
         u->one_may_be_missing = u->may_be_missing || !each_absence_is_noticed(sp, u->subject, wanted);
     }
-    p->ran = NULL;
-    p->omission = NULL;
+    space_instrument(sp, NULL, NULL, NULL);
 }
 
 static void try_mutants(const struct design *d, struct answer *a)

@@ -68,12 +68,11 @@ static uint64_t takeovers(struct space *sp, uint64_t wanted)
 {
     static const enum fault_kind kinds[] = {FAULT_PAUSE, FAULT_CRASH, FAULT_CUT};
     struct grant grants[GRANTS_TRIED];
-    struct run *r = space_run(sp, run_new_bare(&sp->c));
+    struct run *r = space_run(sp, (struct replay){.reads = FOR_STATES, .idling = IDLE_SKIPPED});
     uint32_t ids = sp->ids_used;
     uint64_t seen = 0;
     if (r == NULL)
         return 0;
-    r->idling = IDLE_SKIPPED;
     for (uint32_t i = 0, n = find_grants(r, sp->last_start, grants, wanted); i < 3 * n; i++) {
         const struct grant *g = &grants[i / 3];
         uint64_t bit = granter_bit(granter_of(&sp->c.model, g->resource));
@@ -129,7 +128,7 @@ static void find_full_mailbox(const struct compiled *c, struct check_cell *cell)
 {
     if (c->model.n_sends == 0)
         return;
-    struct run *r = run_case(c, NULL);
+    struct run *r = REPLAY(.c = c);
     const struct dropped dropped = r == NULL ? (struct dropped){0} : messages_dropped(r);
     if (dropped.n > 0) {
         set_gap(cell, GAP_FULL_MAILBOX, c->sim.names->text[dropped.node]);

@@ -100,12 +100,12 @@ static struct probes replay(struct coverage_search *s, const struct check_cell *
     struct probes reached = {0};
     struct cell_run x = design_compile(s->d, faults);
     if (x.c != NULL && (!faults->own_faults || plan_has_faults(&x.c->sim))) {
-        x.c->model.ran = calloc(ran_bytes(&x.c->model), 1);
-        x.r = x.c->model.ran == NULL ? NULL : run_case(x.c, NULL);
+        uint8_t *ran = calloc(ran_bytes(&x.c->model), 1);
+        x.r = ran == NULL ? NULL : REPLAY(.c = x.c, .ran = ran);
         s->no_memory |= x.r == NULL;
         if (x.r != NULL)
-            reached = probes_of(&x.c->model, &s->steps, x.c->model.ran);
-        free(x.c->model.ran);
+            reached = probes_of(&x.c->model, &s->steps, ran);
+        free(ran);
     }
     cell_run_free(&x);
     return reached;
@@ -321,16 +321,16 @@ static bool with_arrival(struct coverage_search *s, const struct arrival *arriva
     s->complete = 0;
     if (timed_open(&s->timed, s->d, s->written, arrival) == SPACE_OK) {
         struct space *sp = s->timed.sp;
-        sp->c.skips_history = true;
+        sp->skips_history = true;
         sp->plays_spent_runs = true;
-        sp->c.model.ran = calloc(ran_bytes(&sp->c.model), 1);
+        space_instrument(sp, calloc(ran_bytes(&sp->c.model), 1), NULL, NULL);
         s->player = sp->c.model.ran == NULL ? NULL : player_new(sp, 0);
         s->no_memory |= s->player == NULL;
         if (s->player != NULL)
             search(s);
         player_free(s->player);
         free(sp->c.model.ran);
-        sp->c.model.ran = NULL;
+        space_instrument(sp, NULL, NULL, NULL);
     }
     timed_close(&s->timed, s->written);
     return (s->complete & single) == single;

@@ -40,7 +40,7 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
     struct steps steps;
     struct cell_run *x = &out->x;
     out->blamed = (struct line_outcome){0};
-    design_replay(s->d, faults, x);
+    *x = design_replay(s->d, faults);
     if (x->r == NULL || !(x->r->options & SIM_KEEP_TRACE) || x->r->end == END_FULL)
         return false;
     const bool does_harm = cell_run_kind(x) == CELL_HARM || cell_run_kind(x) == CELL_HALF_DONE;
@@ -169,9 +169,8 @@ static void check_syntax(struct outcome_search *s, const struct fault_line *line
 static enum idle_because why_idle(struct outcome_search *s, const struct fault_line *line, const struct fault_plan *f)
 {
     struct check_cell alone = {0};
-    struct cell_run x;
     cell_add_line(&alone, line->text);
-    design_replay(s->d, &alone, &x);
+    struct cell_run x = design_replay(s->d, &alone);
     const bool strikes_alone = x.r != NULL && x.c->sim.n_faults > 0 && strikes(&x, 0);
     cell_run_free(&x);
     if (strikes_alone)
@@ -358,12 +357,12 @@ static void try_single_faults(struct outcome_search *s)
     struct prober x = {0};
     if (space_new(s->d->bare, s->d->case_index, 0, 0, 0, &diags, &x.sp) != SPACE_OK)
         return;
-    x.sp->c.skips_history = true;
+    x.sp->skips_history = true;
     x.sp->settling = SETTLES_FINDINGS;
     x.sp->loops_change = result_scope(s->d->judge)->loops_change;
     x.player = player_new(x.sp, 0);
     x.writer = player_new(x.sp, 0);
-    x.run = space_run(x.sp, run_new(&x.sp->c, SIM_SHORT_TRACE));
+    x.run = space_run(x.sp, (struct replay){.more = SIM_SHORT_TRACE});
     s->no_memory |= x.player == NULL || x.writer == NULL || x.run == NULL;
     if (!s->no_memory) {
         x.player->note_points = true;

@@ -126,17 +126,17 @@ static void find_result_records(struct run *run, struct violation *v)
 static bool play(struct explaining *e, const struct scenario *s, struct diags *diags)
 {
     struct explanation *x = e->x;
-    const struct run_options options = {.plain = x->base.without == 0 && x->base.put_back == 0 && x->base.n == 0,
-                                        .more = RUN_JUDGES_RESULT};
+    const struct run_options options = {.plain = x->base.without == 0 && x->base.put_back == 0 && x->base.n == 0};
     x->c = scenario_compile(s, x->case_index, x->base.without, x->base.put_back, diags);
     if (x->c == NULL)
         return false;
-    x->run = run_judged(x->c, &options);
+    struct replay replay = {.c = x->c, .is_changed = !options.plain, .judges_result = true, .reads = FOR_JUDGEMENT};
+    x->run = run_replay(&replay);
     uint32_t rule = x->run == NULL ? NONE32 : result_rule(x->run->result.kind);
     if (rule != NONE32 && (rule == INV_RIGHT_RESULT || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
-        x->c->signs |= x->signs = RULE_BIT(rule);
+        replay.signs = x->signs = RULE_BIT(rule);
         run_free(x->run);
-        x->run = run_judged(x->c, &options);
+        x->run = run_replay(&replay);
     }
     e->no_memory = x->run == NULL || !steps_record(&x->steps, x->run, &options, &x->arena);
     for (uint32_t i = 0; !e->no_memory && i < x->run->n_violations; i++)

@@ -168,10 +168,10 @@ struct explanation {
     const struct scenario *scenario; /* without the command line's faults */
     struct scenario *revised;        /* with them; owned. NULL: there are none */
     uint32_t case_index;
-    struct change base; /* of the command line */
-    struct compiled *c; /* owned, as all below */
-    struct run *run;    /* played, with trace and notes */
-    rule_set signs;     /* that count although the case does not name them */
+    struct change base;       /* of the command line */
+    const struct compiled *c; /* owned, as all below */
+    struct run *run;          /* played, with trace and notes */
+    rule_set signs;           /* that count although the case does not name them */
     enum explained what;
     uint32_t index;     /* see enum explained */
     uint32_t invariant; /* what re-runs are asked for; RULES + i: expectation i; NONE32: whatever counts */

@@ -141,12 +141,12 @@ void explain_cures(struct explaining *e)
 {
     struct explanation *x = e->x;
     for (const struct gate_fact *g = x->gate; has_cause(x) && g < x->gate + x->n_gates; g++) {
-        struct replay_open cured;
         if (g->gate < GATES || g->replay.end != REPLAY_HOLDS)
             continue;
-        if (replay_open(e, &g->replay.change, 0, &cured))
-            note_cure(e, g->gate, cured.run);
-        replay_close(&cured);
+        struct run *cured = replay_open(e, &g->replay.change, 0);
+        if (cured != NULL)
+            note_cure(e, g->gate, cured);
+        run_free(cured);
     }
 }
 

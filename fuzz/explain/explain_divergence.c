@@ -61,12 +61,12 @@ static struct divergence first_difference(const struct explanation *x, const str
 void explain_divergence(struct explaining *e)
 {
     struct explanation *x = e->x;
-    struct replay_open without;
     if (x->what == EXPLAINED_HOLDS || x->n_faults == 0 || (x->calm.end != REPLAY_HOLDS && x->calm.end != REPLAY_OTHER))
         return;
-    if (replay_open(e, &x->calm.change, 0, &without)) {
-        explain_first_rounds(x, without.run);
-        x->divergence = first_difference(x, without.run);
+    struct run *without = replay_open(e, &x->calm.change, 0);
+    if (without != NULL) {
+        explain_first_rounds(x, without);
+        x->divergence = first_difference(x, without);
     }
-    replay_close(&without);
+    run_free(without);
 }

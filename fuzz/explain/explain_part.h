@@ -20,16 +20,8 @@ struct explaining {
 void replay_change(struct explaining *e, const struct change *change, bool whole, struct replayed *out);
 /* The same for another case of the file. */
 void replay_case(struct explaining *e, uint32_t case_index, const struct change *change, struct replayed *out);
-/* Plays it and hands the run out, which is freed with replay_close(); NULL: it does not compile, or no memory. */
-struct replay_open {
-    struct scenario *scenario;
-    struct compiled *c;
-    struct run *run;
-    const struct revision *revisions;
-    bool cut; /* its event limit is ours, not the file's */
-};
-bool replay_open(struct explaining *e, const struct change *change, unsigned more, struct replay_open *out);
-void replay_close(struct replay_open *o);
+/* Plays it and hands the run out. more: SIM_POINTS, or 0. NULL: it does not compile, or no memory. */
+struct run *replay_open(struct explaining *e, const struct change *change, unsigned more);
 void replay_read_outcome(struct explanation *x, const struct run *r, struct replayed *out);
 
 /* explain_switch.c: the last moment at which turning a safeguard on still prevents the failure. */

@@ -79,53 +79,27 @@ static const struct revision *add_revisions(struct explaining *e, const struct c
     return all;
 }
 
-/* brief: as a search plays it. more: SIM_POINTS, or 0. */
-static bool open_case(struct explaining *e, uint32_t case_index, const struct change *change, bool brief, unsigned more,
-                      struct replay_open *out)
+static struct run *open_case(struct explaining *e, const struct change *change, struct replay how)
 {
     struct explanation *x = e->x;
-    struct diags diags;
-    uint32_t n;
-    memset(out, 0, sizeof *out);
+    const uint64_t most = EXPLAIN_EVENTS + EXPLAIN_TIMES * x->run->events;
     if (x->replays >= EXPLAIN_REPLAYS)
-        return false;
+        return NULL;
     x->replays++;
-    out->revisions = add_revisions(e, &x->base, change, &n);
-    const struct scenario *s = x->scenario;
-    if (n > 0)
-        s = out->scenario = scenario_revised(x->scenario, out->revisions, n, &diags);
-    if (s != NULL)
-        out->c = scenario_compile(s, case_index, (x->base.without & ~change->put_back) | change->without,
-                                  (x->base.put_back & ~change->without) | change->put_back, &diags);
-    if (out->c == NULL) {
-        e->no_memory |= diags.no_memory;
-        return false;
-    }
-    out->c->signs |= x->signs;
-    const struct run_options options = {.plain = false, .more = more};
-    uint64_t most = EXPLAIN_EVENTS + EXPLAIN_TIMES * x->run->events;
-    out->cut = !e->patient && out->c->sim.limits.steps > most;
-    if (out->cut)
-        out->c->sim.limits.steps = most;
-    out->run = brief ? run_new_brief(out->c) : run_case(out->c, &options);
-    if (out->run == NULL || (brief && !run_play(out->run, &options))) {
-        e->no_memory = true;
-        return false;
-    }
-    return true;
+    how.scenario = x->scenario;
+    how.without = (x->base.without & ~change->put_back) | change->without;
+    how.put_back = (x->base.put_back & ~change->without) | change->put_back;
+    how.revisions = add_revisions(e, &x->base, change, &how.n_revisions);
+    how.most_events = e->patient ? NULL : &most;
+    how.signs = x->signs;
+    how.is_changed = true;
+    how.no_memory = &e->no_memory;
+    return run_replay(&how);
 }
 
-bool replay_open(struct explaining *e, const struct change *change, unsigned more, struct replay_open *out)
+struct run *replay_open(struct explaining *e, const struct change *change, unsigned more)
 {
-    return open_case(e, e->x->case_index, change, false, more, out);
-}
-
-void replay_close(struct replay_open *o)
-{
-    run_free(o->run);
-    compiled_free(o->c);
-    scenario_free(o->scenario);
-    memset(o, 0, sizeof *o);
+    return open_case(e, change, (struct replay){.case_index = e->x->case_index, .more = more});
 }
 
 /* --- what came of it ----------------------------------------------------------------------------- */
@@ -168,20 +142,20 @@ void replay_read_outcome(struct explanation *x, const struct run *r, struct repl
 static void replay(struct explaining *e, uint32_t case_index, const struct change *change, bool whole,
                    struct replayed *out)
 {
-    struct replay_open open;
     *out = (struct replayed){.change = *change};
     if (e->no_memory || e->x->replays >= EXPLAIN_REPLAYS)
         return;
     out->end = REPLAY_IMPOSSIBLE;
-    bool played = open_case(e, case_index, change, !whole, 0, &open);
-    if (played && open.cut && open.run->end == END_STEPS) {
+    struct run *r = open_case(e, change,
+                              (struct replay){.case_index = case_index, .reads = whole ? FOR_TRACE : FOR_FINDINGS});
+    if (r != NULL && r->is_cut && r->end == END_STEPS) {
         out->end = REPLAY_LONG;
-    } else if (played) {
-        replay_read_outcome(e->x, open.run, out);
+    } else if (r != NULL) {
+        replay_read_outcome(e->x, r, out);
         out->node = out->node == NULL ? NULL : arena_text(&e->x->arena, out->node, strlen(out->node));
-        out->same_trace = whole && open.run->digest == e->x->run->digest;
+        out->same_trace = whole && r->digest == e->x->run->digest;
     }
-    replay_close(&open);
+    run_free(r);
 }
 
 void replay_change(struct explaining *e, const struct change *change, bool whole, struct replayed *out)

@@ -92,17 +92,16 @@ struct switch_point explain_last_switch(struct explaining *e, uint32_t gate, con
     struct diags diags;
     if (plan_is_opaque(cured)) /* the safeguard acts inside the C code */
         return found;
-    struct compiled *c = scenario_compile_both_ways(x->c->scenario, x->case_index, x->base.without, x->base.put_back,
-                                                    1U << gate, &diags);
+    const struct compiled *c = scenario_compile_both_ways(x->c->scenario, x->case_index, x->base.without,
+                                                          x->base.put_back, 1U << gate, &diags);
     if (c == NULL)
         return found;
     struct switching s = {.omission = {omits_other_side}, .side = arena_alloc(&x->arena, c->model.n_code + 1)};
     s.plan = &c->model;
     s.thread = arena_alloc(&x->arena, (c->model.n_clients + 1) * sizeof *s.thread);
-    c->signs |= x->signs;
-    c->model.omission = &s.omission;
-    c->model.ran = arena_alloc(&x->arena, ran_bytes(&c->model));
-    struct run *run = x->arena.failed ? NULL : run_new_brief(c);
+    uint8_t *ran = arena_alloc(&x->arena, ran_bytes(&c->model));
+    const struct replay both = {.c = c, .omission = &s.omission, .signs = x->signs, .reads = FOR_FINDINGS, .ran = ran};
+    struct run *run = x->arena.failed ? NULL : run_new(&both);
     e->no_memory |= run == NULL;
     if (run != NULL && c->model.n_clients == x->c->model.n_clients) {
         for (uint32_t pc = 0; pc < c->model.n_code; pc++)

@@ -171,12 +171,12 @@ struct moment {
 };
 
 /* The points of the trigger's actor up to the violation, in a run without the fault; *own: that of the trigger. */
-static uint32_t list_moments(const struct scan *s, const struct replay_open *open, struct moment *out, uint32_t most,
-                             ns until, uint32_t *own)
+static uint32_t list_moments(const struct scan *s, const struct run *open, struct moment *out, uint32_t most, ns until,
+                             uint32_t *own)
 {
     const struct sim_plan *plan = &open->c->sim;
     uint32_t records, n = 0, came = 0;
-    const struct record *r = sim_trace(open->run->sim, &records);
+    const struct record *r = sim_trace(open->sim, &records);
     *own = NONE32;
     for (; records-- > 0 && n < most && r->at <= until; r++) {
         int64_t kind = r->verb == V_CHOICE ? point_field(plan, r, "kind") : CHOICES;
@@ -214,15 +214,15 @@ static void try_moment(struct scan *s, const struct moment *m)
 
 static void scan_moments(struct scan *s, ns until)
 {
-    struct replay_open open;
     uint32_t most = 4096, n = 0, own = NONE32;
     struct moment *all = arena_alloc(&s->e->x->arena, most * sizeof *all);
     s->w->tried = arena_alloc(&s->e->x->arena, MOMENTS_MAX * sizeof *s->w->tried);
     if (all == NULL || s->w->tried == NULL)
         return;
-    if (replay_open(s->e, &s->row->without.change, SIM_POINTS, &open))
-        n = list_moments(s, &open, all, most, until, &own);
-    replay_close(&open);
+    struct run *open = replay_open(s->e, &s->row->without.change, SIM_POINTS);
+    if (open != NULL)
+        n = list_moments(s, open, all, most, until, &own);
+    run_free(open);
     if (own == NONE32)
         return;
     uint32_t from = own > MOMENTS_MAX / 2 ? own - MOMENTS_MAX / 2 : 0;

@@ -313,7 +313,7 @@ static bool begin_case(struct looker *k)
 {
     struct trial_case *of = &k->trials.of;
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(of->s, of->index, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(of->s, of->index, 0, 0, &diags);
     if (c == NULL)
         return false;
     list_gates(k->out, c);

@@ -65,7 +65,7 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     size_t n_threads = sp->c.model.n_clients + 1;
     watched.scenario = s;
     watched.threads = calloc(n_threads, sizeof *watched.threads);
-    p->run = space_run(sp, run_new_watched(&sp->c, &model));
+    p->run = space_run(sp, (struct replay){.reads = FOR_FINDINGS, .more = SIM_NOTES | SIM_ASIDES, .model = &model});
     p->sampling = true;
     if (p->run != NULL) {
         p->run->idling = IDLE_SKIPPED;

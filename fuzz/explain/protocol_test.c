@@ -15,8 +15,7 @@
 
 static struct run *play_noted(const struct compiled *c, unsigned more)
 {
-    const struct run_options options = {.plain = true, .more = more};
-    struct run *r = run_case(c, &options);
+    struct run *r = REPLAY(.c = c, .more = more);
     CHECK(r != NULL);
     return r;
 }
@@ -75,7 +74,7 @@ static bool same_record(const struct record *a, const struct record *b)
 static void compare_noted(const char *path, const struct scenario *s, uint32_t i, void *context)
 {
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     struct run *plain = play_noted(c, 0), *noted = play_noted(c, SIM_ASIDES);
     uint32_t n, m, k = 0, *asides = context;
     const struct record *a = sim_trace(plain->sim, &n), *b = sim_trace(noted->sim, &m);
@@ -129,7 +128,7 @@ static void tally_case(const char *path, const struct scenario *s, uint32_t i, v
 {
     struct tallied *k = context;
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     struct run *r = play_noted(c, SIM_ASIDES);
     uint32_t n;
     const struct record *record = sim_trace(r->sim, &n);
@@ -170,7 +169,7 @@ static void cover_case(const char *path, const struct scenario *s, uint32_t i, v
 {
     struct library_coverage *k = context;
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     struct run *r = play_noted(c, SIM_ASIDES);
     (void)path;
     CHECK(protocol_add(&k->p, r, k->runs++));
@@ -204,7 +203,7 @@ static bool reads_with_lease(const char *lease, bool gate)
                    "  claim jobs as job\n  complete job\n",
                    gate ? "" : " without lease-covers-work", lease);
     struct scenario *s = scenario_parse(text, strlen(text), "x.fence", NULL, 0, &diags);
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
     bool reads = c != NULL && diags.n == 0;
     compiled_free(c);
     scenario_free(s);
@@ -232,7 +231,7 @@ SLOW_TEST("what cannot decide alone does not in small random scenarios")
         struct diags diags = {0};
         small_text(seed, text);
         struct scenario *s = scenario_parse(text, strlen(text), "small.fence", NULL, 0, &diags);
-        struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
+        const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
         struct protocol p = {0};
         CHECK(c != NULL);
         struct run *r = c == NULL ? NULL : play_noted(c, SIM_ASIDES);

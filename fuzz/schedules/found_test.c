@@ -91,13 +91,13 @@ static uint64_t digest_at(struct run *r, const struct run_options *options, ns a
     return sim_trace_digest(r->sim);
 }
 
-static struct compiled *compiles_text(const char *text)
+static const struct compiled *compiles_text(const char *text)
 {
     static struct scenario *s; /* it owns the rules of the plan, so it lives until the next call */
     struct diags d = {0};
     scenario_free(s);
     s = scenario_parse(text, strlen(text), "found", NULL, 0, &d);
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
     if (c == NULL)
         test_failed(__FILE__, __LINE__, "%u: %s in\n%s", d.row[0].line, d.row[0].text, text);
     return c;
@@ -108,14 +108,15 @@ static struct compiled *compiles_text(const char *text)
 static bool same_run(struct schedule *s, const char *text)
 {
     const struct run_options options = {.choose = choose, .context = s, .begun = strike_dated};
-    struct compiled *c = compiles_text(text);
+    const struct compiled *c = compiles_text(text);
     ns ends[2];
     if (c == NULL)
         return false;
     unsigned more = is_small ? SIM_SHORT_TRACE : 0;
     struct compiled plain = space->c;
     plain.model.flow = NULL; /* with it, `unique` gives other numbers */
-    struct run *found = run_new(&plain, more), *written = run_new(c, more);
+    struct run *found = run_new(&(struct replay){.c = &plain, .more = more}),
+               *written = run_new(&(struct replay){.c = c, .more = more});
     ASSERT(found != NULL && written != NULL);
     (void)digest_at(found, &options, NS_NEVER - 1, &ends[0]);
     (void)digest_at(written, NULL, NS_NEVER - 1, &ends[1]);

@@ -469,8 +469,8 @@ TEST("a register is judged in a search as it is in a run: by what was heard, too
     s.player->wanted = UINT64_C(1) << INV_LINEARIZABLE;
     CHECK(player_play(s.player, NULL));
     CHECK(!s.player->found);
-    struct compiled *c = scenario_compile(s.scenario, 0, 0, 0, &d);
-    struct run *r = run_new(c, 0);
+    const struct compiled *c = scenario_compile(s.scenario, 0, 0, 0, &d);
+    struct run *r = run_new(&(struct replay){.c = c});
     CHECK(run_play(r, &(struct run_options){.plain = false}));
     CHECK_EQ(r->n_violations, 0);
     run_free(r);

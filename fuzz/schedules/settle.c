@@ -77,7 +77,7 @@ static struct settler *settler_of(struct player *p)
         s->sp.c.model.sim = &s->sp.c.sim;
         s->sp.c.model.ran = NULL;
         s->sp.c.model.differences = NULL;
-        s->sp.c.skips_history = true;
+        s->sp.skips_history = true;
         s->sp.settling = SETTLES_NOTHING;
         move_end(&s->sp, NS_MAX);
         s->player = player_new(&s->sp, 0);

@@ -65,8 +65,8 @@ enum settling {
 _Static_assert(RULES <= 60, "that bit is no rule's");
 
 struct space {
-    struct compiled *whole;    /* as compiled; owned */
-    uint32_t gates_asked;      /* by the runs in this space so far: see gate_acts() */
+    const struct compiled *whole; /* as compiled; owned */
+    uint32_t gates_asked;         /* by the runs in this space so far: see gate_acts() */
     struct compiled c;         /* the same with the menu, and of the expectations only `always`: what a search plays */
     struct fault_plan *faults; /* of c.sim, to be written from `room` on */
     uint32_t own;              /* faults of the file: the first so many */
@@ -102,6 +102,7 @@ struct space {
     rule_set unkeyed; /* rules that released versions did not look for here, so stored searches leave them out */
     uint64_t stops;   /* why its runs so far gave no verdict: see run_stop() */
     enum settling settling;
+    bool skips_history;       /* its players do not look for `linearizable` */
     bool draws_phases;        /* its samples do */
     bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
     rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */
@@ -184,8 +185,10 @@ struct orders space_orders(const struct space *sp, const struct sim *s, const st
 /* See long_fault. One that never ends is not long: its run ends when nothing more comes of it. */
 bool space_is_long(const struct space *sp, struct strike strike);
 enum rank space_rank(const struct space *sp, uint32_t fault);
-/* Makes a new run of sp->c one of a search, and returns it. It may be NULL. */
-struct run *space_run(const struct space *sp, struct run *r);
+/* A run of sp->c for a search; `how` says what is read of it. NULL: no memory. */
+struct run *space_run(const struct space *sp, struct replay how);
+/* Gives the runs that are made from now on these members of a model_plan. Each may be NULL. */
+void space_instrument(struct space *sp, uint8_t *ran, struct difference *differences, struct omission *omission);
 
 /* The greatest number that divides `rates` and the rate that this fault gives a clock, in ppb. */
 int64_t common_rate(int64_t rates, const struct fault_plan *f);

@@ -574,7 +574,7 @@ TEST("each fault of the menu is a line that reads back as that fault")
             CHECK(n > 0 && n < 1024);
             memcpy(line + 7 + n, "\n", 2);
             struct scenario *with = reads(two_texts(worlds[w], line));
-            struct compiled *c = with == NULL ? NULL : compiles(with, 0);
+            const struct compiled *c = with == NULL ? NULL : compiles(with, 0);
             if (c != NULL && c->sim.n_faults == 1) {
                 CHECK(fault_text(&c->sim, &c->sim.faults[0], again, sizeof again) > 0);
                 line[7 + n] = '\0';
@@ -651,7 +651,7 @@ TEST("the file's own faults strike as in a plain run: the same digest, the same 
     for (uint32_t i = 0; s != NULL && i < 3; i++) {
         struct space *sp;
         CHECK_EQ(space_new(s, i, 0, 0, 0, &d, &sp), SPACE_OK);
-        struct run *plain = run_case(sp->whole, NULL), *searched = run_case(&sp->c, NULL);
+        struct run *plain = REPLAY(.c = sp->whole), *searched = REPLAY(.c = &sp->c);
         CHECK(plain != NULL && searched != NULL && sp->own == 1);
         CHECK_EQ(plain->digest, searched->digest);
         CHECK_EQ(plain->events, searched->events);

@@ -104,7 +104,7 @@ bool rediscovery_named(const char *name, enum strip_may *may)
 struct scenario *strip_faults(const struct scenario *s, uint32_t case_index, enum strip_may may, uint32_t *faults,
                               struct diags *diags)
 {
-    struct compiled *c = scenario_compile(s, case_index, 0, 0, diags);
+    const struct compiled *c = scenario_compile(s, case_index, 0, 0, diags);
     struct stripping *z = calloc(1, sizeof *z);
     struct scenario *stripped = NULL;
     if (c != NULL && z != NULL)
@@ -116,8 +116,7 @@ struct scenario *strip_faults(const struct scenario *s, uint32_t case_index, enu
         *faults = z->n_dropped;
         stripped = read_stripped(s, case_index, z, diags);
     }
-    if (c != NULL)
-        compiled_free(c);
+    compiled_free(c);
     if (z != NULL)
         free(z->dropped);
     free(z);

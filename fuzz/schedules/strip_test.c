@@ -186,7 +186,7 @@ static void check_stripped(const char *path, const struct scenario *s, uint32_t 
         uint32_t faults = 0;
         struct diags d = {0};
         struct scenario *stripped = strip_faults(s, i, how == 0 ? STRIP_KINDS : STRIP_ALL, &faults, &d);
-        struct compiled *c = stripped == NULL ? NULL : scenario_compile(stripped, 0, 0, 0, &d);
+        const struct compiled *c = stripped == NULL ? NULL : scenario_compile(stripped, 0, 0, 0, &d);
         if (c == NULL)
             test_failed(path, 0, "case %s: %s", scenario_case_name(s, i), d.row[0].text);
         else

@@ -57,7 +57,7 @@ rule_set goal_unbreakable(const struct goal *g, const struct compiled *c)
 }
 
 /* It frees the case. */
-static rule_set harms_of_case(const struct goal *g, struct compiled *c)
+static rule_set harms_of_case(const struct goal *g, const struct compiled *c)
 {
     const rule_set harms = g->harm ? threshold_rules(c, THRESHOLD_HARM) : strict_rules(c);
     compiled_free(c);
@@ -84,7 +84,7 @@ static bool prepare(const struct goal *g, struct space *sp, rule_set only_if_har
         return false;
     if (asks_for_split_brain(g->rules) && !(g->signs & OVERLAP_RULES) && !split_brain_excuse_old_leaders(sp))
         return false;
-    sp->c.skips_history = g->harm && g->merges_states && !(g->rules >> INV_LINEARIZABLE & 1);
+    sp->skips_history = g->harm && g->merges_states && !(g->rules >> INV_LINEARIZABLE & 1);
     return !(g->harm || g->strict) || space_settle_all(sp);
 }
 
@@ -94,7 +94,7 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     const bool is_plain = g->rules == 0 && !g->harm && !g->situations;
     rule_set harms = 0;
     if (g->harm || g->strict) {
-        struct compiled *c = scenario_compile(s, case_index, without, put_back, diags);
+        const struct compiled *c = scenario_compile(s, case_index, without, put_back, diags);
         if (c == NULL)
             return diags->no_memory ? SPACE_NO_MEMORY : SPACE_PROBLEM;
         harms = harms_of_case(g, c);
@@ -124,7 +124,7 @@ void target_close(struct target *t)
     *t = (struct target){0};
 }
 
-struct compiled *target_as_written(const struct target *t)
+const struct compiled *target_as_written(const struct target *t)
 {
     struct diags diags = {0};
     return scenario_compile(t->written, (uint32_t)scenario_case_find(t->written, t->name), t->without, t->put_back,

@@ -51,6 +51,6 @@ struct target {
 
 void target_close(struct target *t);
 /* The case as the user's file has it, also under --rediscover. The caller frees it. NULL: no memory. */
-struct compiled *target_as_written(const struct target *t);
+const struct compiled *target_as_written(const struct target *t);
 
 #endif

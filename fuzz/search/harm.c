@@ -100,7 +100,7 @@ struct uncounted find_uncounted(const struct case_search *k, uint32_t faults, ui
     if (target->goal.situations)
         return (struct uncounted){.severity = SEVERITY_NONE};
     if (target->goal.strict && (target->without | target->put_back) == 0 && target->stripped == NULL) {
-        struct run *r = run_case(sp->whole, NULL);
+        struct run *r = REPLAY(.c = sp->whole);
         const struct uncounted own = {
             .no_memory = r == NULL,
             .false_line = r == NULL || r->n_misses == 0 ? 0 : r->c->expectations[r->misses[0].expectation].line};

@@ -73,13 +73,11 @@ void policy_close(struct case_search *k)
 
 /* --- the file's own run ---------------------------------------------------------------------------------------- */
 
-static enum round_end try_seed(struct target *t, struct compiled *c, struct search_coverage *covered)
+static enum round_end try_seed(struct target *t, const struct compiled *c, struct search_coverage *covered)
 {
-    judge_as_in(c, t->sp);
-    c->model.ran = covered->ran;
-    struct run *r = run_new_brief(c);
+    struct run *r = REPLAY(.c = c, .rules_of = &t->sp->c, .reads = FOR_FINDINGS, .ran = covered->ran);
     enum round_end end = ROUND_NO_MEMORY;
-    if (r != NULL && run_play(r, NULL)) {
+    if (r != NULL) {
         t->seeds++;
         t->seed_stops |= run_stop(r);
         covered->runs++;
@@ -106,7 +104,7 @@ enum round_end policy_play_seeds(struct case_search *k)
         const uint64_t seed = (t->sp->c.sim.seed + (k->how.seed - 1) * k->seeds + t->seeds) & INT64_MAX;
         show_progress(k, NULL);
         scenario_set_seed(t->written, &seed);
-        struct compiled *c = target_as_written(t);
+        const struct compiled *c = target_as_written(t);
         end = c == NULL ? ROUND_NO_MEMORY : try_seed(t, c, &k->search->covered);
         compiled_free(c);
     }
@@ -292,8 +290,10 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
 {
     struct space *sp = k->target.sp;
     struct explored again;
-    if (stated_rules(&sp->c) != 0)
-        k->target.ran = sp->c.model.ran = arena_alloc(&sp->arena, ran_bytes(&sp->c.model));
+    if (stated_rules(&sp->c) != 0) {
+        space_instrument(sp, arena_alloc(&sp->arena, ran_bytes(&sp->c.model)), NULL, NULL);
+        k->target.ran = sp->c.model.ran;
+    }
     out->end = EXPLORE_NO_MEMORY;
     if (!sp->arena.failed)
         explore(sp, o, out);

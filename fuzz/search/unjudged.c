@@ -33,7 +33,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
 struct caveats target_caveats(struct arena *arena, const struct target *target)
 {
     struct caveats all = {0};
-    struct compiled *c = target_as_written(target);
+    const struct compiled *c = target_as_written(target);
     if (c != NULL) {
         caveats_add_case(arena, &all, c);
         add_unjudged(arena, &all, target, c);

@@ -147,7 +147,7 @@ static struct converted lines_of(const char *text, size_t n)
     struct diags d = {0};
     struct converted c = {.left_out = 99};
     struct scenario *s = scenario_parse(text, n, "found", NULL, 0, &d);
-    struct compiled *file = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
+    const struct compiled *file = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
     if (file == NULL)
         test_failed(__FILE__, __LINE__, "%s in\n%s", d.row[0].text, text);
     else
@@ -237,7 +237,7 @@ TEST("the file says what breaks, and breaks it")
                                "  write ledger \"from w2\"\n"
                                "before w1 writes ledger: pause w1 for 13s\n"
                                "at 40s: pause w2 for 1s\n");
-    struct compiled *file = compiles(s, 0);
+    const struct compiled *file = compiles(s, 0);
     CHECK(convert_from_file(space, file, false, &c));
     CHECK_EQ(c.schedule.n, 1);
     CHECK_EQ(c.near, 0);
@@ -248,8 +248,8 @@ TEST("the file says what breaks, and breaks it")
     CHECK(text != NULL && strstr(text, "case fenced without store-token violates no-stale-write by w1\n") != NULL);
     CHECK(text != NULL && strstr(text, "\nbefore w1 writes ledger: pause w1 for 13s\n") != NULL);
     struct scenario *found = scenario_parse(text, length, "found", NULL, 0, &(struct diags){0});
-    struct compiled *plan = compiles(found, 0);
-    struct run *r = run_case(plan, NULL);
+    const struct compiled *plan = compiles(found, 0);
+    struct run *r = REPLAY(.c = plan);
     CHECK(r != NULL && r->as_expected && r->verdict == VERDICT_VIOLATES);
     run_free(r);
     compiled_free(plan);
@@ -263,7 +263,7 @@ TEST("the file says what breaks, and breaks it")
 TEST("lines that the case has itself are no deviations of it")
 {
     begin(central, "before w1 writes ledger: pause w1 for 12s\nmay pause w1 up to 20s\n", 0);
-    struct compiled *file = compiles(scenario, 0);
+    const struct compiled *file = compiles(scenario, 0);
     struct converted c;
     CHECK(convert_from_file(space, file, false, &c));
     CHECK_EQ(c.schedule.n, 0);
@@ -320,7 +320,7 @@ TEST("the lines of a file that shows the failure are one of the first inputs")
     char text[2048];
     snprintf(text, sizeof text, "%sbefore w1 writes ledger: pause w1 for 12s\n", central);
     struct scenario *s = reads(text);
-    struct compiled *file = compiles(s, 0);
+    const struct compiled *file = compiles(s, 0);
     CHECK(corpus_seeds(space, file, folder));
     CHECK(has(folder, "like-lines"));
     compiled_free(file);

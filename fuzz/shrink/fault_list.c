@@ -12,16 +12,6 @@
 #define REDUCE_EVENTS 300000000 /* about half a minute */
 #define LINE_BYTES 4096
 
-void judge_as_in(struct compiled *c, const struct space *sp)
-{
-    c->signs = sp->c.signs;
-    c->n_expectations = sp->c.n_expectations;
-    c->expectations = sp->c.expectations;
-    c->model.tied_rules = sp->c.model.tied_rules;
-    c->model.tied_end = sp->c.model.tied_end;
-    c->n_asks = c->n_choices = 0;
-}
-
 const struct run_finding *wanted_finding(const struct run *r, const struct space *sp, rule_set wanted)
 {
     const struct run_finding *worst = NULL;
@@ -116,7 +106,7 @@ bool fault_list_record(struct fault_list *l, const struct compiled *c, const str
 {
     const size_t counters = c->sim.n_threads + (size_t)c->sim.n_processes * c->sim.n_processes;
     *l = (struct fault_list){.c = *c, .written = c, .sp = sp};
-    struct run *r = run_new_brief(c);
+    struct run *r = run_new(&(struct replay){.c = c, .rules_of = &sp->c, .reads = FOR_FINDINGS});
     struct recorder x = {
         {note_fault, note_draw}, l, r == NULL ? NULL : r->sim, arena_alloc(&l->arena, counters * sizeof *x.uses)};
     if (r != NULL)
@@ -156,12 +146,7 @@ static struct run *play_without(struct fault_list *l, struct removal x)
         }
         l->faults[plan->n_faults++] = l->all.row[i].fault;
     }
-    struct run *r = run_new_brief(&l->c);
-    if (r != NULL && run_play(r, NULL))
-        return r;
-    run_free(r);
-    l->arena.failed = true;
-    return NULL;
+    return REPLAY(.c = &l->c, .rules_of = &l->sp->c, .reads = FOR_FINDINGS, .no_memory = &l->arena.failed);
 }
 
 struct run *fault_list_play(struct fault_list *l) { return play_without(l, (struct removal){0}); }

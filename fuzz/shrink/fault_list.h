@@ -32,8 +32,6 @@ struct fault_list {
     struct arena arena;
 };
 
-/* Gives the case the rules that a search of this space judges. */
-void judge_as_in(struct compiled *c, const struct space *sp);
 /* Of a finished run: its worst finding among those that such a search wants. NULL: there is none. */
 const struct run_finding *wanted_finding(const struct run *r, const struct space *sp, rule_set wanted);
 

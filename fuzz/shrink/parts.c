@@ -11,13 +11,10 @@
 
 static bool still_breaks(const struct scenario *s, const struct space *sp, struct culprit what)
 {
-    struct diags diags;
-    struct compiled *c = scenario_compile(s, 0, 0, 0, &diags);
-    struct run *r = c == NULL ? NULL : run_case(c, NULL);
+    struct run *r = REPLAY(.scenario = s);
     bool breaks = r != NULL && (r->end == END_IDLE || r->end == END_HORIZON) &&
                   run_violates(r, failure_named(&sp->c, what));
     run_free(r);
-    compiled_free(c);
     return breaks;
 }
 

@@ -49,6 +49,7 @@ static void cut_down(struct compiled *c)
     l->events = at_most(l->events, EVENTS_MAX);
     l->messages = at_most(l->messages, EVENTS_MAX);
     l->labels = at_most(l->labels, 1); /* no decision point is asked for */
+    c->model.sim = &c->sim;
     c->model.calls = at_most(c->model.calls, CALLS_MAX);
     c->sim.model_bytes = model_bytes(&c->model);
 }
@@ -74,13 +75,14 @@ static struct outcome run_case(const struct scenario *s, struct variant variant)
 {
     struct outcome out = {0};
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, variant.i, variant.without, variant.put_back, &diags);
+    const struct compiled *c = scenario_compile(s, variant.i, variant.without, variant.put_back, &diags);
     must((c == NULL) == (diags.n > 0 || diags.no_memory));
     if (!c)
         return out;
     out.compiles = 1;
-    cut_down(c);
-    struct sim *sim = sim_new(&c->sim, &fencepost_model, &c->model, SIM_DIGEST);
+    struct compiled small = *c;
+    cut_down(&small);
+    struct sim *sim = sim_new(&small.sim, &fencepost_model, &small.model, SIM_DIGEST);
     if (sim) {
         const struct violation *v;
         sim_reset(sim);

@@ -161,7 +161,7 @@ static void read_scenario(void)
 static bool says_holds(uint32_t i)
 {
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(scenario, i, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(scenario, i, 0, 0, &diags);
     bool holds = c != NULL && !c->violates;
     compiled_free(c);
     return holds;
@@ -219,7 +219,7 @@ static struct goal find_goal(void)
     struct goal goal = {.phases = true};
     if (names == NULL)
         return goal;
-    struct compiled *c = scenario_compile(scenario, case_index, find_gates(), 0, &diags);
+    const struct compiled *c = scenario_compile(scenario, case_index, find_gates(), 0, &diags);
     if (c == NULL)
         give_up("the case does not compile", diags.n > 0 ? diags.row[0].text : "no memory");
     while (*names != '\0') {

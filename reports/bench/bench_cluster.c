@@ -69,7 +69,7 @@ static const char short_text[] = "fencepost 1\n"
 
 struct loaded {
     struct scenario *scenario;
-    struct compiled *compiled;
+    const struct compiled *compiled;
     struct sim *sim;
 };
 
@@ -105,8 +105,7 @@ static void unload(struct loaded *l)
 {
     if (l->sim)
         sim_free(l->sim);
-    if (l->compiled)
-        compiled_free(l->compiled);
+    compiled_free(l->compiled);
     if (l->scenario)
         scenario_free(l->scenario);
 }

@@ -332,9 +332,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
 
 struct text cell_story(const struct checked *k, const struct design *d, const struct check_cell *cell)
 {
-    struct cell_run x;
     struct text t = {0};
-    design_replay(d, cell, &x);
+    struct cell_run x = design_replay(d, cell);
     uint32_t broken = cell->kind == CELL_HARM ? x.harm : x.lesser;
     bool of_always = x.always_false && cell->rule_bit == ALWAYS_WANTED;
     if (broken != NONE32 && !of_always && !(x.fails && cell->rule_bit == ERRORS_WANTED))

@@ -76,10 +76,9 @@ static uint32_t counted_line_around(const struct model_plan *p, uint32_t pc)
 /* Of the run without faults. Line 0: nothing repeats there. */
 static struct loop busiest_loop(const struct design *d)
 {
-    struct cell_run x;
     struct loop best = {0}, best_own = {0};
     uint32_t n = 0, lines = 0;
-    design_replay(d, &(struct check_cell){.kind = CELL_SAFE}, &x);
+    struct cell_run x = design_replay(d, &(struct check_cell){.kind = CELL_SAFE});
     const struct record *trace = x.r == NULL || !(x.r->options & SIM_KEEP_TRACE) ? NULL : sim_trace(x.r->sim, &n);
     for (uint32_t i = 0; i < n; i++)
         lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
@@ -154,12 +153,10 @@ static ns round_down(ns length)
 /* Then half of its longest fault may be shorter than its lease. */
 static bool bounds_its_faults(const struct design *d)
 {
-    static struct diags diags;
-    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    const struct compiled *c = d->c;
     bool bounds = false;
     for (uint32_t i = 0; c != NULL && i < c->n_mays; i++)
         bounds |= c->mays[i].amount > 0 && !(fault_table[c->mays[i].kind].sizes & SIZE_RATE);
-    compiled_free(c);
     return bounds;
 }
 

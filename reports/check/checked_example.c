@@ -14,13 +14,12 @@
 static struct text after_restart(const struct design *d, const struct check_cell *cell, const struct fault_plan *fault)
 {
     struct check_cell restarted = *cell;
-    struct cell_run x;
     char *line = restarted.line[cell->n_timing];
     if (cell->n_lines == cell->n_timing || fault->kind != FAULT_CRASH)
         return (struct text){0};
     if (fault->duration == NS_NEVER)
         (void)append_text(line, CELL_LINE_BYTES, strlen(line), " for 1s");
-    design_replay(d, &restarted, &x);
+    struct cell_run x = design_replay(d, &restarted);
     bool repairs = cell_run_kind(&x) < CELL_HALF_DONE;
     cell_run_free(&x);
     return PHRASE("A restart [?would repair it. If somebody always runs this program again, give its node `restart "
@@ -31,9 +30,8 @@ static struct text after_restart(const struct design *d, const struct check_cell
 void cell_notes(struct text *t, const struct checked *k, const struct design *d, const struct check_cell *cell,
                 line_fn each)
 {
-    struct cell_run x;
     struct reason reason = {0};
-    design_replay(d, cell, &x);
+    struct cell_run x = design_replay(d, cell);
     if (x.r != NULL && x.r->options & SIM_KEEP_TRACE)
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
     if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
@@ -100,9 +98,8 @@ static struct text result_harm(const struct run *r)
 
 struct text cell_exact_harm(const struct design *d, const struct check_cell *cell)
 {
-    struct cell_run x;
     struct text harm = {0};
-    design_replay(d, cell, &x);
+    struct cell_run x = design_replay(d, cell);
     const struct violation *v = x.harm == NONE32 ? NULL : &x.r->violation[x.harm];
     if (v != NULL && v->invariant == INV_OWNER_COMPLETES)
         SAY(&harm, "let [?an old attempt finish a job|somebody end a job that another worker still has]",

@@ -196,7 +196,7 @@ static bool has_faster_drift(const struct checked *k)
     bool is_faster = false;
     for (uint64_t left = d->c != NULL && n_allowing(d->c) == 0 ? d->cases : 0; left != 0; left &= left - 1) {
         struct diags diags;
-        struct compiled *c = scenario_compile(d->written, lowest_bit(left), 0, 0, &diags);
+        const struct compiled *c = scenario_compile(d->written, lowest_bit(left), 0, 0, &diags);
         for (uint32_t i = 0; c != NULL && i < c->sim.n_faults; i++)
             is_faster |= c->sim.faults[i].kind == FAULT_DRIFT && llabs(c->sim.faults[i].amount) > USUAL_DRIFT_PPB;
         compiled_free(c);
@@ -207,7 +207,7 @@ static bool has_faster_drift(const struct checked *k)
 /* A design with harm has no gap, because nobody looks for one. */
 static struct text dropped_without_faults(const struct design *d)
 {
-    struct run *r = d->c->model.n_sends == 0 ? NULL : run_case(d->c, NULL);
+    struct run *r = d->c->model.n_sends == 0 ? NULL : REPLAY(.c = d->c);
     struct text t = r == NULL ? (struct text){0} : reason_dropped_messages(r);
     run_free(r);
     return t;

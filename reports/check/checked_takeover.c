@@ -47,8 +47,7 @@ static uint16_t promoted_replica(const struct run *r)
 /* False: nobody is promoted in the run of this cell. */
 static bool add_stuck_primary(struct text *t, const struct design *d, enum row row)
 {
-    struct cell_run x;
-    design_replay(d, &d->cell[row], &x);
+    struct cell_run x = design_replay(d, &d->cell[row]);
     uint16_t replica = x.r == NULL ? NONE16 : promoted_replica(x.r);
     if (replica != NONE16) {
         const struct model_plan *p = &x.c->model;

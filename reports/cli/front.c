@@ -344,16 +344,27 @@ int front_load(struct loaded *l, const char *path, const struct options *o)
 }
 
 /* Compiles a case; complains itself. NULL: *status says why. */
-struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back, int *status)
+const struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back,
+                                     int *status)
 {
     static struct diags diags;
     memset(&diags, 0, sizeof diags);
-    struct compiled *c = scenario_compile(l->scenario, i, without, put_back, &diags);
+    const struct compiled *c = scenario_compile(l->scenario, i, without, put_back, &diags);
     if (c == NULL)
         *status = front_worse(*status, front_complain_diags(l, l->file.path, &diags));
     if (c != NULL && c->model.native != NULL)
         c->model.native->code->case_begins();
     return c;
+}
+
+struct run *front_replay(const struct loaded *l, struct replay x, int *status)
+{
+    x.c = front_compile(l, x.case_index, x.without, x.put_back, status);
+    x.frees_case = true;
+    struct run *r = run_replay(&x);
+    if (x.c != NULL && r == NULL)
+        *status = front_worse(*status, front_no_memory());
+    return r;
 }
 
 int front_unknown_case(const struct scenario *s, const char *path, const char *name)

@@ -176,7 +176,10 @@ int front_parse(struct loaded *l, const char *path, const struct options *o);
 int front_upgrade(struct loaded *l, const struct text_edits *edits);
 void front_unload(struct loaded *l);
 /* The plan of a case, without these gates and with those put back. NULL: *status says why. */
-struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back, int *status);
+const struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back,
+                                     int *status);
+/* Replays a case of the file, by its index; complains itself. NULL: *status says why. */
+struct run *front_replay(const struct loaded *l, struct replay x, int *status);
 /* Whether the command line changes what a case runs: then its expectations are not judged. */
 static inline bool front_changes(const struct options *o)
 {

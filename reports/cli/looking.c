@@ -345,8 +345,8 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
                             .situations = o->look.reaches};
     int status = STATUS_GOOD;
     if (o->look.find != 0) {
-        struct compiled *c = scenario_compile(t->scenario, t->case_index, front_without(o, t->scenario),
-                                              front_put_back(o, t->scenario), &diags);
+        const struct compiled *c = scenario_compile(t->scenario, t->case_index, front_without(o, t->scenario),
+                                                    front_put_back(o, t->scenario), &diags);
         status = c == NULL ? front_complain_diags(l, l->file.path, &diags) : target_goal(&c->model, o, &t->goal);
         compiled_free(c);
     }
@@ -369,10 +369,9 @@ int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_inde
 static int says_holds(const struct loaded *l, uint32_t i, bool *holds)
 {
     int status = STATUS_GOOD;
-    struct compiled *c = front_compile(l, i, 0, 0, &status);
+    const struct compiled *c = front_compile(l, i, 0, 0, &status);
     *holds = c != NULL && !c->violates;
-    if (c != NULL)
-        compiled_free(c);
+    compiled_free(c);
     return status;
 }
 

@@ -53,7 +53,7 @@ static void answer_unused(const struct target *target)
     const struct compiled *c = target->sp->whole;
     if (c->model.n_sends == 0 && c->model.leadership == 0 && c->model.decisions == 0)
         return;
-    struct run *r = run_case(c, NULL);
+    struct run *r = REPLAY(.c = c);
     if (r == NULL)
         return;
     answer_add(ANSWER_REACHED, target->name, reason_dropped_messages(r));

@@ -58,14 +58,10 @@ static void add_note(struct text *t, const struct target *target, struct text no
 /* A search says little of a run that ends too early, or never gets to its write. */
 static void add_notes(struct text *t, const struct target *target, uint64_t memory)
 {
-    const struct run_options changed = {.plain = false};
     struct reason reason = {0};
-    struct compiled c = *target->sp->whole;
     uint64_t records = memory / 2 / sizeof(struct record);
-    bool tight = records < c.sim.limits.records;
-    if (tight)
-        c.sim.limits.records = (uint32_t)records;
-    struct run *r = run_case(&c, &changed);
+    bool tight = records < target->sp->whole->sim.limits.records;
+    struct run *r = REPLAY(.c = target->sp->whole, .records = tight ? (uint32_t)records : 0, .is_changed = true);
     if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
         add_note(
             t, target,

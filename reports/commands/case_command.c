@@ -19,7 +19,6 @@
 /* A played case with all that it stands on. */
 struct played {
     struct loaded l;
-    struct compiled *c;
     struct run *r;
     char *path; /* owned */
     uint32_t case_index;
@@ -29,8 +28,6 @@ struct played {
 static void unplay(struct played *p)
 {
     run_free(p->r);
-    if (p->c != NULL)
-        compiled_free(p->c);
     front_unload(&p->l);
     free(p->path);
     memset(p, 0, sizeof *p);
@@ -65,12 +62,11 @@ static int play(struct played *p, const char *operand, const char *name, bool wi
         return status;
     p->case_index = i;
     p->without = without ? front_without(o, p->l.scenario) : 0;
-    p->c = front_compile(&p->l, i, p->without, front_put_back(o, p->l.scenario), &status);
-    if (p->c == NULL)
-        return status;
-    const struct run_options how = {.plain = p->without == 0 && o->put_back == 0 && o->n_revisions == 0};
-    p->r = run_judged(p->c, &how);
-    return p->r == NULL ? front_no_memory() : STATUS_GOOD;
+    struct replay how = {.case_index = i, .without = p->without, .reads = FOR_JUDGEMENT};
+    how.put_back = front_put_back(o, p->l.scenario);
+    how.is_changed = p->without != 0 || o->put_back != 0 || o->n_revisions != 0;
+    p->r = front_replay(&p->l, how, &status);
+    return status;
 }
 
 /* For another program, and perhaps another machine: no colours, and no path of this one. */
@@ -146,10 +142,10 @@ static int find_sides(struct sides *s, const struct options *o)
 
 static void label_side(struct text *t, const struct played *p)
 {
-    SAY(t, "{} {}", p->l.file.path, p->c->name);
+    SAY(t, "{} {}", p->l.file.path, p->r->c->name);
     for (uint32_t g = 0; g < GATES_MAX; g++)
         if (p->without >> g & 1)
-            SAY(t, " without {}", gate_name(&p->c->own_gates, g));
+            SAY(t, " without {}", gate_name(&p->r->c->own_gates, g));
 }
 
 int command_diff(const struct options *o)

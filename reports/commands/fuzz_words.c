@@ -118,7 +118,7 @@ static struct text next_step(const struct looked *k)
 
 static struct text unanswered_text(const struct looked *k)
 {
-    struct run *r = k->cs.target.sp->c.model.served != NULL ? run_case(k->cs.target.sp->whole, NULL) : NULL;
+    struct run *r = k->cs.target.sp->c.model.served != NULL ? REPLAY(.c = k->cs.target.sp->whole) : NULL;
     const struct text t = r != NULL ? reason_unanswered(r) : (struct text){0};
     run_free(r);
     return t;

@@ -337,7 +337,7 @@ static int check_find(const struct loaded *l, uint32_t i, const struct options *
 {
     int status = STATUS_GOOD;
     struct goal goal = {0};
-    struct compiled *c = o->look.find_own[0] == NULL ? NULL : front_compile(l, i, 0, 0, &status);
+    const struct compiled *c = o->look.find_own[0] == NULL ? NULL : front_compile(l, i, 0, 0, &status);
     if (c != NULL)
         status = target_goal(&c->model, o, &goal);
     compiled_free(c);

@@ -103,17 +103,15 @@ static bool judge(struct report *p, const struct loaded *l, struct judged *judge
     bool good = true;
     index_begin(&p->index);
     for (uint32_t i = 0; i < scenario_cases(l->scenario) && good; i++) {
-        struct compiled *c = NULL;
         if (!is_wanted(p, scenario_case_name(l->scenario, i)))
             continue;
-        struct run *r = report_play(l, i, &c, status);
+        struct run *r = report_play(l, i, status);
         good = r != NULL;
         if (good) {
             *status = front_worse(*status, judge_case(p, l, r, &tally));
             judged_add(judged, r, i);
         }
         run_free(r);
-        compiled_free(c);
     }
     if (good && p->o->n_cases == 0)
         idle = idle_lines(l, &tally);
@@ -147,10 +145,9 @@ static int write_page(struct report *p, const struct loaded *l, const char *name
 /* x.svg, beside the page x.html. */
 static int write_picture(struct report *p, const struct loaded *l, const char *page, uint32_t case_index)
 {
-    struct compiled *c = NULL;
     struct text name = {0}, t = {0};
     int status = STATUS_GOOD;
-    struct run *r = report_play(l, case_index, &c, &status);
+    struct run *r = report_play(l, case_index, &status);
     if (r != NULL) {
         text_bytes(&name, page, strlen(page) - strlen("html"));
         text_add(&name, "svg");
@@ -162,7 +159,6 @@ static int write_picture(struct report *p, const struct loaded *l, const char *p
     text_free(&name);
     text_free(&t);
     run_free(r);
-    compiled_free(c);
     return status;
 }
 

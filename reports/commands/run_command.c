@@ -146,7 +146,8 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
                    struct totals *totals, struct aside *aside)
 {
     int status = STATUS_GOOD;
-    struct compiled *c = front_compile(l, i, front_without(o, l->scenario), front_put_back(o, l->scenario), &status);
+    const struct compiled *c = front_compile(l, i, front_without(o, l->scenario), front_put_back(o, l->scenario),
+                                             &status);
     if (c == NULL) {
         aside->wrong = true;
         if (is_points(o) && status == STATUS_WRONG)
@@ -156,13 +157,10 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
             text_clear(l->why);
         return status;
     }
-    const struct run_options how = {
-        .plain = !front_changes(o), .more = o->points ? SIM_POINTS : 0, .may_lose_trace = true};
-    struct run *r = run_judged(c, &how);
-    if (r == NULL) {
-        compiled_free(c);
+    struct run *r = REPLAY(.c = c, .frees_case = true, .is_changed = front_changes(o), .may_lose_trace = true,
+                           .reads = FOR_JUDGEMENT, .more = o->points ? SIM_POINTS : 0);
+    if (r == NULL)
         return front_no_memory();
-    }
     bool changed = !r->as_expected && added_faults_explain(&aside->added, r, &status);
     const enum strict_result strictly = r->as_expected ? strict_result(r) : STRICTLY_TRUE;
     r->as_expected |= changed;
@@ -202,7 +200,6 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     totals->unexpected += status == STATUS_FAILED;
     totals->broken += status == STATUS_WRONG;
     run_free(r);
-    compiled_free(c);
     return status;
 }
 
@@ -378,10 +375,9 @@ static int run_dry(const struct loaded *l, const struct options *o, struct text 
     for (uint32_t i = 0; i < scenario_cases(l->scenario) && status == STATUS_GOOD; i++) {
         if (!case_is_wanted(o, scenario_case_name(l->scenario, i)))
             continue;
-        struct compiled *c = front_compile(l, i, front_without(o, l->scenario), front_put_back(o, l->scenario),
-                                           &status);
-        if (c != NULL)
-            compiled_free(c);
+        const struct compiled *c = front_compile(l, i, front_without(o, l->scenario), front_put_back(o, l->scenario),
+                                                 &status);
+        compiled_free(c);
         totals->found = true;
         totals->cases++;
     }

@@ -23,8 +23,8 @@ struct shrinking {
     struct options own;      /* with the signs that the file's case names */
     struct loaded l;         /* borrowed by shrink_case() */
     uint32_t case_index;
-    struct compiled *listed;  /* the case as it is written, if its faults were first reduced as a list */
-    struct scenario *reduced; /* then the file with the rest of them */
+    const struct compiled *listed; /* the case as it is written, if its faults were first reduced as a list */
+    struct scenario *reduced;      /* then the file with the rest of them */
     struct target target;
     struct player *player;
     struct discovery d;
@@ -76,7 +76,7 @@ static int find_case(struct shrinking *k)
     int32_t found = name != NULL ? scenario_case_find(s, name) : n == 1 ? 0 : -1;
     for (uint32_t i = 0; name == NULL && n > 1 && i < n; i++) {
         int status = STATUS_GOOD;
-        struct compiled *c = front_compile(&k->l, i, 0, 0, &status);
+        const struct compiled *c = front_compile(&k->l, i, 0, 0, &status);
         if (c == NULL)
             return status;
         if (c->violates && violates++ == 0)
@@ -313,9 +313,9 @@ static int from_reduced(struct shrinking *k, const struct fault_list *list, cons
                                             file_read_used, &diags);
     free(text);
     text_free(&until);
-    struct compiled *c = k->reduced == NULL
-                             ? NULL
-                             : scenario_compile(k->reduced, k->case_index, list->c.without, list->c.put_back, &diags);
+    const struct compiled *c = k->reduced == NULL ? NULL
+                                                  : scenario_compile(k->reduced, k->case_index, list->c.without,
+                                                                     list->c.put_back, &diags);
     int status = STATUS_GOOD;
     if (c != NULL && fits_schedule(&c->sim)) {
         k->l.file.scenario = k->l.scenario = k->reduced;
@@ -362,7 +362,6 @@ static int shrink_list(struct shrinking *k)
     if (status == STATUS_GOOD)
         k->listed = front_compile(&k->l, k->case_index, whole.without, whole.put_back, &status);
     if (k->listed != NULL) {
-        judge_as_in(k->listed, whole.sp);
         status = fault_list_record(&list, k->listed, whole.sp, whole.wanted) ? put_list(k, &whole, &list)
                                                                              : front_no_memory();
     }
@@ -375,7 +374,7 @@ static int shrink_file(struct shrinking *k)
 {
     int status = STATUS_GOOD;
     bool breaks = false;
-    struct compiled *c = front_compile(&k->l, k->case_index, 0, 0, &status);
+    const struct compiled *c = front_compile(&k->l, k->case_index, 0, 0, &status);
     if (c == NULL)
         return status;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)

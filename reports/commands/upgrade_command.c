@@ -25,16 +25,12 @@ struct ending {
 static int play(const struct loaded *l, uint32_t i, struct ending *out)
 {
     int status = STATUS_GOOD;
-    struct compiled *c = front_compile(l, i, 0, 0, &status);
-    struct run *r = c == NULL ? NULL : run_case(c, NULL);
+    struct run *r = front_replay(l, (struct replay){.case_index = i}, &status);
     if (r != NULL)
         *out = (struct ending){r->digest, r->end_ns, r->verdict, r->as_expected, false};
     for (uint32_t k = 0; r != NULL && k < r->n_violations; k++)
         out->lock_stays |= r->violation[k].invariant == INV_NO_LOCK_FOREVER;
-    if (c != NULL && r == NULL)
-        status = front_no_memory();
     run_free(r);
-    compiled_free(c);
     return status;
 }
 

@@ -67,16 +67,13 @@ bool covered_add_run(struct covered *c, const struct run *r)
 
 static int play_case(struct covered *c, const struct loaded *l, uint32_t i)
 {
-    const struct run_options options = {.plain = true, .more = c->situations_only ? 0 : SIM_ASIDES};
     int status = STATUS_GOOD;
-    struct compiled *compiled = front_compile(l, i, 0, 0, &status);
-    if (compiled == NULL)
-        return status;
-    struct run *r = run_case(compiled, &options);
-    bool good = r != NULL && covered_add_run(c, r);
+    const struct replay how = {.case_index = i, .more = c->situations_only ? 0 : SIM_ASIDES};
+    struct run *r = front_replay(l, how, &status);
+    if (r != NULL && !covered_add_run(c, r))
+        status = front_no_memory();
     run_free(r);
-    compiled_free(compiled);
-    return good ? STATUS_GOOD : front_no_memory();
+    return status;
 }
 
 static int play_file(struct covered *c, const char *root, const char *path, const struct options *o)

@@ -66,8 +66,7 @@ static struct check_cell shown_fault(const struct check_cell *cell)
 /* What these faults do to a design that its table calls harmless. CELL_ABSENT: they do not fit it. */
 static enum finding_kind outcome_of(const struct design *d, const struct check_cell *faults)
 {
-    struct cell_run x;
-    design_replay(d, faults, &x);
+    struct cell_run x = design_replay(d, faults);
     enum finding_kind kind = cell_run_kind(&x);
     kind = kind < CELL_UNDECIDED && all_struck(x.r) ? kind : CELL_ABSENT;
     cell_run_free(&x);
@@ -151,9 +150,8 @@ static int write_run(struct design_page *p, const struct design *d, const struct
     const struct options o = options_of(p->k, d, faults);
     struct loaded l = *p->k->l;
     struct judged judged = {0};
-    struct cell_run x;
     struct text t = {0}, path = PHRASE("{}/{}", &p->folder, &name), link = PHRASE("{}/{}", p->links.folder, name);
-    design_replay(d, faults, &x);
+    struct cell_run x = design_replay(d, faults);
     l.file.scenario = l.scenario = x.scenario != NULL ? x.scenario : (struct scenario *)d->written;
     l.file.source = l.bytes = x.text != NULL ? x.text : l.bytes;
     l.file.n = x.text != NULL ? x.length : l.file.n;

@@ -28,9 +28,8 @@ static struct text make_page(const char *text, const char *name, uint32_t most)
     const struct outcome_file file = {name, text, strlen(text), s, 0, false, true, false, NULL};
     page_begin(&page, &file, most);
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
-        struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
-        const struct run_options plain = {.plain = true};
-        struct run *r = run_judged(c, &plain);
+        const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+        struct run *r = REPLAY(.c = c, .reads = FOR_JUDGEMENT);
         ASSERT(r != NULL);
         page_case(&page, r, i);
         run_free(r);

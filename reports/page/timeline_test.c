@@ -130,8 +130,8 @@ static void check_case(const struct scenario *s, uint32_t i)
 {
     struct diags diags = {0};
     struct timeline t;
-    struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
-    struct run *r = c == NULL ? NULL : run_case(c, NULL);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+    struct run *r = REPLAY(.c = c);
     CHECK(r != NULL);
     if (r != NULL) {
         timeline_make(&t, r);

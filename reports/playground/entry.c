@@ -107,7 +107,7 @@ static void add_verdict(struct text *t, const struct outcome_file *f, const stru
 
 static void add_case(struct text *t, const struct outcome_file *f, const struct compiled *c, struct tally *tally)
 {
-    struct run *r = run_judged(c, NULL);
+    struct run *r = REPLAY(.c = c, .reads = FOR_JUDGEMENT);
     if (r != NULL && tally_add(tally, r)) {
         JSON_BEGIN(t, "name", c->name, "line", c->line);
         add_verdict(t, f, r);
@@ -135,7 +135,7 @@ static void play(struct text *t, struct outcome_file f, char **pairs, uint32_t n
     text_char(t, '{');
     json_open(t, "cases", '[');
     for (uint32_t i = 0; s != NULL && i < scenario_cases(s) && !t->failed; i++) {
-        struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+        const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
         if (c != NULL)
             add_case(t, &f, c, &tally);
         compiled_free(c);
@@ -157,9 +157,7 @@ static void try_value(struct text *t, struct outcome_file f, const char *case_na
 {
     struct diags diags = {0};
     struct scenario *s = scenario_parse_using(f.source, f.n, f.path, &setting, 1, refuse_file, &diags);
-    int32_t i = s == NULL ? -1 : scenario_case_find(s, case_name);
-    struct compiled *c = i < 0 ? NULL : scenario_compile(s, (uint32_t)i, 0, 0, &diags);
-    struct run *r = c == NULL ? NULL : run_judged(c, NULL);
+    struct run *r = REPLAY(.scenario = s, .case_name = case_name, .reads = FOR_JUDGEMENT, .diags = &diags);
     f.scenario = s;
     JSON_BEGIN(t, "value", setting.value);
     if (r != NULL)
@@ -167,9 +165,8 @@ static void try_value(struct text *t, struct outcome_file f, const char *case_na
     else
         JSON_FIELDS(t, "verdict", "error", "rule", "", "sentence", diags.n > 0 ? diags.row[0].text : "no such case");
     text_char(t, '}');
-    t->failed |= diags.no_memory || (c != NULL && r == NULL);
+    t->failed |= diags.no_memory;
     run_free(r);
-    compiled_free(c);
     scenario_free(s);
 }
 

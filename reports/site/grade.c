@@ -78,61 +78,30 @@ static void tell_difference(struct text *t, const struct scenario *given, const 
 
 /* --- the cases that stay --------------------------------------------------------------------------------------- */
 
-/* Where the lesson has one decision, an index in the student's line does not make several of it. */
-static void decide_like(const struct compiled *given, struct compiled *c)
-{
-    struct instr *code = (struct instr *)c->model.code; /* this plan is the grader's own */
-    for (uint32_t pc = 0; given->model.decisions == 1 && pc < c->model.n_code; pc++)
-        if (code[pc].op == OP_DECIDE)
-            code[pc].token_expr = NONE32;
-}
-
 /* The lesson says what is judged, whatever the student's line says. Wrong results count too. */
-static void judge_like(const struct compiled *given, struct compiled *c)
+static rule_set signs_of(const struct compiled *given)
 {
-    c->signs |= given->signs | (threshold_rules(given, THRESHOLD_GRADER) & RULES_OF_RESULTS);
-    decide_like(given, c);
+    return given->signs | (threshold_rules(given, THRESHOLD_GRADER) & RULES_OF_RESULTS);
 }
 
 /* Runs a case that was handed in; NULL: *status says why, or it does not compile, which was told. */
-static struct run *play(const struct loaded *l, const char *name, const struct compiled *like, struct compiled **c,
-                        int *status)
+static struct run *play(const struct loaded *l, const char *name, rule_set signs, int *status)
 {
-    const struct run_options plain = {.plain = true};
     int32_t i = scenario_case_find(l->scenario, name);
-    *c = i < 0 ? NULL : front_compile(l, (uint32_t)i, 0, 0, status);
-    if (*c != NULL && like != NULL)
-        judge_like(like, *c);
-    struct run *r = *c == NULL ? NULL : run_case(*c, &plain);
-    if (*c != NULL && r == NULL)
-        *status = front_worse(*status, front_no_memory());
-    return r;
-}
-
-/* The digest that a case of the lesson has. False: no memory. */
-static bool given_digest(const struct scenario *given, uint32_t i, uint64_t *digest)
-{
-    static struct diags diags;
-    struct compiled *c = scenario_compile(given, i, 0, 0, &diags);
-    ASSERT(c != NULL || diags.no_memory);
-    struct run *r = c == NULL ? NULL : run_case(c, NULL);
-    bool good = r != NULL;
-    *digest = good ? r->digest : 0;
-    run_free(r);
-    compiled_free(c);
-    return good;
+    return i < 0 ? NULL : front_replay(l, (struct replay){.case_index = (uint32_t)i, .signs = signs}, status);
 }
 
 /* Whether a case that was to stay as it was does. */
 static int compare_case(struct graded *g, const struct scenario *given, uint32_t i, const struct loaded *handed_in)
 {
-    struct compiled *c = NULL;
     int status = STATUS_GOOD;
-    uint64_t wanted;
     const char *name = scenario_case_name(given, i);
-    if (!given_digest(given, i, &wanted))
+    struct run *r = REPLAY(.scenario = given, .case_index = i);
+    if (r == NULL)
         return front_no_memory();
-    struct run *r = play(handed_in, name, NULL, &c, &status);
+    const uint64_t wanted = r->digest;
+    run_free(r);
+    r = play(handed_in, name, 0, &status);
     if (r != NULL && r->digest != wanted) {
         g->grade = GRADE_OTHER_RUN;
         SAY(&g->why, "case {:shown} runs differently now; your line must apply only to case {:shown}", name,
@@ -141,7 +110,6 @@ static int compare_case(struct graded *g, const struct scenario *given, uint32_t
         g->grade = GRADE_WRONG;
     }
     run_free(r);
-    compiled_free(c);
     return status;
 }
 
@@ -235,16 +203,16 @@ static int judge_case(struct graded *g, const struct scenario *given, const stru
 {
     static struct diags diags;
     uint32_t i = (uint32_t)scenario_to_mend(given);
-    struct compiled *wanted = scenario_compile(given, i, 0, 0, &diags), *c = NULL;
+    const struct compiled *wanted = scenario_compile(given, i, 0, 0, &diags);
     int status = STATUS_GOOD;
     ASSERT(wanted != NULL || diags.no_memory);
     if (wanted == NULL)
         return front_no_memory();
-    struct run *r = play(handed_in, scenario_case_name(given, i), wanted, &c, &status);
+    scenario_decide_like(handed_in->scenario, wanted);
+    struct run *r = play(handed_in, wanted->name, signs_of(wanted), &status);
     if (r != NULL)
         judge_visible_run(g, wanted, handed_in, r);
     run_free(r);
-    compiled_free(c);
     compiled_free(wanted);
     return status;
 }
@@ -282,21 +250,16 @@ static int judge_hidden_run(struct graded *g, const struct compiled *wanted, str
     static struct diags diags;
     struct scenario *s = scenario_parse_loosely(h->source.bytes, h->source.n, "hidden", NULL, 0, file_read_used,
                                                 &diags);
-    int32_t i = s == NULL ? -1 : scenario_case_find(s, wanted->name);
-    struct compiled *c = i < 0 ? NULL : scenario_compile(s, (uint32_t)i, 0, 0, &diags);
-    if (c != NULL)
-        judge_like(wanted, c);
-    struct run *r = c == NULL ? NULL : run_case(c, NULL);
-    bool no_memory = c == NULL ? diags.no_memory : r == NULL;
+    scenario_decide_like(s, wanted);
+    struct run *r = REPLAY(.scenario = s, .case_name = wanted->name, .signs = signs_of(wanted), .diags = &diags);
     if (r == NULL || !r->as_expected || first_broken(wanted, r) != NONE32) {
         g->grade = GRADE_NOT_MENDED;
         g->hidden = true;
         SAY(&g->why, "your line works in the lesson's own run, but not in a run {:shown}", text_c(&h->hint));
     }
     run_free(r);
-    compiled_free(c);
     scenario_free(s);
-    return no_memory ? front_no_memory() : STATUS_GOOD;
+    return diags.no_memory ? front_no_memory() : STATUS_GOOD;
 }
 
 enum { SEARCH_SEED = 1, SEARCH_SCHEDULES = 1500, SEARCH_MEMORY = 16 << 20 };
@@ -318,8 +281,8 @@ static int judge_by_search(struct graded *g, const struct compiled *wanted, cons
     struct scenario *s = scenario_parse_loosely(text_c(&source), source.n, "search", NULL, 0, file_read_used, &diags);
     const int32_t i = s == NULL ? -1 : scenario_case_find(s, wanted->name);
     enum round_end end = ROUND_DONE;
+    scenario_decide_like(s, wanted);
     if (i >= 0 && goal_open(&goal, s, (uint32_t)i, 0, 0, &diags, &sp, &how.wanted) == SPACE_OK) {
-        decide_like(wanted, &sp->c);
         search = search_new(sp, &how);
         end = search == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
     } else {
@@ -347,7 +310,8 @@ static int judge_by_search(struct graded *g, const struct compiled *wanted, cons
 static int judge_hidden_runs(struct graded *g, const struct handout *today, struct text *answer)
 {
     static struct diags diags;
-    struct compiled *wanted = scenario_compile(today->whole, (uint32_t)scenario_to_mend(today->whole), 0, 0, &diags);
+    const struct compiled *wanted = scenario_compile(today->whole, (uint32_t)scenario_to_mend(today->whole), 0, 0,
+                                                     &diags);
     const char *name = lessons[today->lesson].name, *runs = hidden_runs_of(name);
     struct hidden_run h = {0};
     int status = STATUS_GOOD;

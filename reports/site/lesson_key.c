@@ -48,7 +48,6 @@ int lesson_read_beside(const char *path, const char *ending, char **bytes, size_
 void mended_free(struct mended *m)
 {
     run_free(m->run);
-    compiled_free(m->c);
     scenario_free(m->l.scenario);
     text_free(&m->source);
     text_free(&m->line);
@@ -104,7 +103,7 @@ static int play_mended(struct mended *m, const struct loaded *l, const struct op
     if (m->l.scenario == NULL)
         status = front_complain_diags(&m->l, path, &diags);
     else
-        m->run = report_play(&m->l, (uint32_t)scenario_to_mend(l->scenario), &m->c, &status);
+        m->run = report_play(&m->l, (uint32_t)scenario_to_mend(l->scenario), &status);
     if (m->run != NULL && !(m->run->as_expected && m->run->verdict == VERDICT_HOLDS)) {
         front_complain("%s: this line does not fix case %s", text_c(&name), m->run->c->name);
         status = STATUS_FAILED;

@@ -17,8 +17,7 @@ struct mended {
     struct loaded l;
     struct text source;
     struct text line; /* as the key has it */
-    struct compiled *c;
-    struct run *run; /* NULL: there is no key */
+    struct run *run;  /* NULL: there is no key */
 };
 
 /* l needs a case to mend. m is zero at first, and to be freed in any case. Returns a status. */

@@ -192,10 +192,9 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
         if (row->name[part] == NULL)
             return front_no_memory();
     }
-    struct compiled *c = NULL;
     struct mended m = {0};
     int status = lesson_mend(&m, l, x->o, path);
-    struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &c, &status) : NULL;
+    struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &status) : NULL;
     if (before != NULL) {
         x->n++;
         row->run = run;
@@ -207,7 +206,6 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
             status = front_worse(status, write_handout(x, l, run));
     }
     run_free(before);
-    compiled_free(c);
     mended_free(&m);
     return status;
 }

@@ -79,7 +79,7 @@ TEST("each lesson has two cases, happened and yours, two questions in both, and 
         CHECK_STR(scenario_case_name(s, 1), "yours");
         CHECK(scenario_source(s) != NULL && scenario_lesson(s) != NULL);
         for (uint32_t k = 0; k < 2; k++) {
-            struct compiled *c = scenario_compile(s, k, 0, 0, &d);
+            const struct compiled *c = scenario_compile(s, k, 0, 0, &d);
             CHECK(c != NULL);
             if (c != NULL)
                 check_asks(c, lessons[i].name);
@@ -96,8 +96,8 @@ TEST("both cases of a lesson run alike until somebody changes the line")
         uint64_t digest[2] = {0, 1};
         for (uint32_t k = 0; s != NULL && k < 2; k++) {
             struct diags d;
-            struct compiled *c = scenario_compile(s, k, 0, 0, &d);
-            struct run *r = c == NULL ? NULL : run_case(c, NULL);
+            const struct compiled *c = scenario_compile(s, k, 0, 0, &d);
+            struct run *r = REPLAY(.c = c);
             digest[k] = r == NULL ? k : r->digest;
             run_free(r);
             compiled_free(c);

@@ -17,14 +17,9 @@ void report_link(struct text *t, const char *from, const char *to)
     text_add(t, to);
 }
 
-struct run *report_play(const struct loaded *l, uint32_t i, struct compiled **c, int *status)
+struct run *report_play(const struct loaded *l, uint32_t i, int *status)
 {
-    const struct run_options plain = {.plain = true};
-    *c = front_compile(l, i, 0, 0, status);
-    struct run *r = *c == NULL ? NULL : run_judged(*c, &plain);
-    if (*c != NULL && r == NULL)
-        *status = front_worse(*status, front_no_memory());
-    return r;
+    return front_replay(l, (struct replay){.case_index = i, .reads = FOR_JUDGEMENT}, status);
 }
 
 static bool breaks_always(const struct run *r)
@@ -53,12 +48,10 @@ static int draw(const struct loaded *l, const struct judged *judged, struct page
 {
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < judged->n && status == STATUS_GOOD; i++) {
-        struct compiled *c = NULL;
-        struct run *r = report_play(l, judged->case_index[i], &c, &status);
+        struct run *r = report_play(l, judged->case_index[i], &status);
         if (r != NULL)
             page_case(page, r, judged->case_index[i]);
         run_free(r);
-        compiled_free(c);
     }
     return page->failed ? front_no_memory() : status;
 }

@@ -10,7 +10,7 @@
 /* A link from one page of the folder to another, both relative to it: as many folders up as `from` has. */
 void report_link(struct text *t, const char *from, const char *to);
 /* Plays a case as it stands. NULL: *status says why. r and *c are to be freed. */
-struct run *report_play(const struct loaded *l, uint32_t case_index, struct compiled **c, int *status);
+struct run *report_play(const struct loaded *l, uint32_t case_index, int *status);
 
 #define JUDGED_MAX 64 /* as many as a file has cases */
 

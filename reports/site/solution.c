@@ -284,16 +284,13 @@ bool added_faults_has(const struct added_faults *a, uint32_t line)
 
 bool added_faults_explain(const struct added_faults *a, const struct run *r, int *status)
 {
-    static struct diags diags;
-    int32_t i = a->without == NULL ? -1 : scenario_case_find(a->without, r->c->name);
-    if (i < 0 || r->verdict == VERDICT_ERROR)
+    bool no_memory = false;
+    if (r->verdict == VERDICT_ERROR)
         return false;
-    struct compiled *c = scenario_compile(a->without, (uint32_t)i, 0, 0, &diags);
-    struct run *without = c == NULL ? NULL : run_case(c, NULL);
+    struct run *without = REPLAY(.scenario = a->without, .case_name = r->c->name, .no_memory = &no_memory);
     bool as_expected = without != NULL && without->as_expected;
-    if (c == NULL ? diags.no_memory : without == NULL)
+    if (no_memory)
         *status = front_no_memory();
     run_free(without);
-    compiled_free(c);
     return as_expected;
 }

@@ -49,7 +49,7 @@ static bool is_taken(const char *word, uint64_t limit)
     text_add(&t, "\nx:\n  write s 1\n");
     memset(&diags, 0, sizeof diags);
     struct scenario *s = scenario_parse(t.bytes, t.n, "x", NULL, 0, &diags);
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
     bool taken = c != NULL;
     if (c != NULL)
         compiled_free(c);
@@ -180,10 +180,11 @@ static void say_found(struct text *t, struct expr_op op, struct value v)
         static struct cell_plan cell;
         job = (struct job_plan){p.compiled->model.stores[0].name, p.compiled->model.stores[0].name, 0, 1};
         cell = (struct cell_plan){p.compiled->model.stores[0].name, TAG_NONE, 0, 0};
-        p.compiled->model.jobs = &job;
-        p.compiled->model.n_jobs = 1;
-        p.compiled->model.cells = &cell;
-        p.compiled->model.exprs = &op;
+        struct model_plan *plan = (struct model_plan *)&p.compiled->model;
+        plan->jobs = &job;
+        plan->n_jobs = 1;
+        plan->cells = &cell;
+        plan->exprs = &op;
         struct miss m = {.why = MISS_FALSE, .at = NS_PER_S, .from = -1, .n_found = 1, .found = {{.value = v}}};
         outcome_found(t, p.run, &m);
     }

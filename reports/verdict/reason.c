@@ -204,16 +204,12 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
                         uint32_t gate)
 {
     uint32_t bit = UINT32_C(1) << gate;
-    struct diags diags;
-    struct compiled *c = scenario_compile(s, (uint32_t)scenario_case_find(s, r->c->name), r->c->without | bit,
-                                          r->c->put_back, &diags);
     uint64_t most = 20 * r->events + 10000; /* without the gate it may never end */
     if (most > stops->events_left)
         most = stops->events_left;
-    if (c != NULL && c->sim.limits.steps > most)
-        c->sim.limits.steps = most;
-    struct run *again = c == NULL ? NULL : run_for_verdict(c);
-    out->failed = out->failed || diags.no_memory || (c != NULL && again == NULL);
+    struct run *again = REPLAY(.scenario = s, .case_name = r->c->name, .without = r->c->without | bit,
+                               .put_back = r->c->put_back, .most_events = &most, .reads = FOR_DIGEST,
+                               .no_memory = &out->failed);
     if (again != NULL) {
         const bool only_early = stops->early & bit && stops->gate[gate].did == NULL;
         const bool stopped = only_early || stops->gate[gate].did != NULL;
@@ -226,12 +222,10 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
             out->gates |= bit;
     }
     run_free(again);
-    compiled_free(c);
 }
 
 static void find_stops(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r)
 {
-    struct compiled roomy = *r->c; /* asides must not use up the file's `limit records` */
     uint32_t n;
     const struct record *first = sim_trace(r->sim, &n);
     for (uint32_t i = 0; i < n && stops->fault == NULL; i++)
@@ -240,8 +234,9 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
     if (r->events > REPLAYED_EVENTS / 4) /* too few gates could be tried */
         return;
     stops->events_left = REPLAYED_EVENTS - r->events;
-    roomy.sim.limits.records = (uint32_t)(r->events > UINT32_MAX / 16 ? n : n + 4 * r->events + SHORT_TRACE);
-    struct run *asked = run_for_trace(&roomy, SIM_ASIDES, r->events);
+    const uint32_t room = n + 4 * (uint32_t)r->events + SHORT_TRACE; /* asides must not use up `limit records` */
+    struct run *asked = REPLAY(.c = r->c, .records = room, .reads = FOR_EVENTS, .more = SIM_ASIDES,
+                               .events = r->events);
     struct poller *threads = calloc(r->model.n_clients + 1, sizeof *threads);
     out->failed = out->failed || asked == NULL || threads == NULL;
     if (asked != NULL && threads != NULL) {

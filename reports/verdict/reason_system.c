@@ -25,21 +25,17 @@ void reason_note_lacking(struct reason *out, const struct scenario *s, const str
                      ~c->asked_for;
     if (c->model.language > 1 || given == 0 || !has_real_system(s, c) || out->n_notes == NOTES_MAX)
         return;
-    struct diags diags;
-    struct compiled *real = scenario_compile(s, (uint32_t)scenario_case_find(s, c->name), c->without | given,
-                                             c->put_back, &diags);
-    if (real != NULL && real->sim.limits.steps > 20 * r->events + 10000)
-        real->sim.limits.steps = 20 * r->events + 10000; /* without them it may never end */
-    struct run *again = real == NULL ? NULL : run_for_verdict(real);
-    out->failed = out->failed || diags.no_memory || (real != NULL && again == NULL);
+    const uint64_t most = 20 * r->events + 10000; /* without them it may never end */
+    struct run *again = REPLAY(.scenario = s, .case_name = c->name, .without = c->without | given,
+                               .put_back = c->put_back, .most_events = &most, .reads = FOR_DIGEST,
+                               .no_memory = &out->failed);
     uint32_t broken = 0;
     while (again != NULL && broken < again->n_violations && !run_counts(again, broken))
         broken++;
     if (again != NULL && again->verdict == VERDICT_VIOLATES && broken < again->n_violations)
         out->note[out->n_notes++] = PHRASE("it violates {} unless you supply [{}|a safeguard], which language 1 takes "
                                            "for granted and the real system lacks",
-                                           rule_of(&real->model, again->violation[broken].invariant)->name,
+                                           rule_of(&again->model, again->violation[broken].invariant)->name,
                                            reason_gate_names(s, out->gates & given));
     run_free(again);
-    compiled_free(real);
 }

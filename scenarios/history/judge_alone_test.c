@@ -28,7 +28,7 @@ static bool is_heard_rule(uint32_t rule) { return rule < INVARIANTS && rule_tabl
 /* False: the run is not whole, so it has no verdict. */
 static bool export_case(const struct compiled *c, struct exported *out)
 {
-    struct run *r = run_case_however_long(c, &(struct run_options){.more = SIM_ASIDES});
+    struct run *r = REPLAY(.c = c, .is_changed = true, .more = SIM_ASIDES);
     CHECK(r != NULL);
     if (r == NULL || (r->end != END_IDLE && r->end != END_HORIZON)) {
         run_free(r);
@@ -91,7 +91,7 @@ static void judge_case(const char *path, const struct scenario *s, uint32_t i, v
     struct tally *tally = context;
     struct exported x;
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     if (c != NULL && export_case(c, &x)) {
         if (!is_judged_alike(&x) || !is_linearized_alike(&x))
             test_failed(__FILE__, __LINE__, "%s, case %s: other violations", path, c->name);

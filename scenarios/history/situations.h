@@ -22,7 +22,7 @@ struct situations {
     struct reached row[SITUATION_CELLS]; /* in the order in which the run reached them */
 };
 
-/* The run must keep its notes (run_new). False: no memory. */
+/* The run must keep its notes (FOR_TRACE). False: no memory. */
 bool situations_of_run(struct situations *out, const struct run *r);
 
 #endif

@@ -139,8 +139,7 @@ static bool say_anew(const struct scenario *s, const struct compiled *c, bool te
 
 static uint64_t digest_of(const struct compiled *c)
 {
-    struct run_options options = {.plain = false};
-    struct run *r = run_case(c, &options);
+    struct run *r = REPLAY(.c = c, .is_changed = true);
     uint64_t digest = r == NULL ? 0 : r->digest;
     CHECK(r != NULL);
     run_free(r);
@@ -158,7 +157,7 @@ static void check_again(const char *path, const struct scenario *s, const struct
         free(page.text); /* the group's members stand in its place */
         return;
     }
-    struct compiled *b = again == NULL ? NULL : scenario_compile(again, i, 0, 0, &d);
+    const struct compiled *b = again == NULL ? NULL : scenario_compile(again, i, 0, 0, &d);
     if (b == NULL)
         test_failed(path, (int)d.row[0].line, "case %s: %s", c->name, d.row[0].text);
     else if (!same_faults(c, b, texts))
@@ -174,7 +173,7 @@ static void check_case(const char *path, const struct scenario *s, uint32_t i, v
 {
     struct diags d = {0};
     uint32_t *faults = context;
-    struct compiled *c = scenario_compile(s, i, 0, 0, &d);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &d);
     CHECK(c != NULL);
     if (c != NULL && c->sim.n_faults > 0) {
         check_again(path, s, c, i, true);
@@ -194,10 +193,10 @@ SLOW_TEST("each fault of the library, said from its plan, is read back as it was
 /* --- kinds ------------------------------------------------------------------------------------------------------ */
 
 static struct scenario *read;
-static struct compiled *made;
+static const struct compiled *made;
 
 /* The plan of case 0 of the world with these lines behind it. Kept until the next call. */
-static struct compiled *plan_with(const char *lines)
+static const struct compiled *plan_with(const char *lines)
 {
     compiled_free(made);
     scenario_free(read);
@@ -250,7 +249,7 @@ TEST("each kind of fault is said as the language says it")
 {
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         char text[256] = "";
-        struct compiled *c = plan_with(lines[i]);
+        const struct compiled *c = plan_with(lines[i]);
         for (int texts = 0; c != NULL && texts < 2; texts++) {
             CHECK(say_line(c, 0, texts == 1, text, sizeof text));
             CHECK_STR(text, lines[i]);
@@ -261,8 +260,9 @@ TEST("each kind of fault is said as the language says it")
 TEST("a quorum, a group and a range are said by those that they stand for")
 {
     char text[256];
-    struct compiled *c = plan_with("group east = w1 leader.2\nat 5s: crash leader east for 1s\nat 6s: suspend w1..w2\n"
-                                   "at 7s: partition east | w2");
+    const struct compiled *c = plan_with(
+        "group east = w1 leader.2\nat 5s: crash leader east for 1s\nat 6s: suspend w1..w2\n"
+        "at 7s: partition east | w2");
     if (c == NULL)
         return;
     fault_text(&c->sim, &c->sim.faults[0], text, sizeof text);
@@ -288,7 +288,7 @@ TEST("a job is said in its quotes, a row and a register by their keys")
         char file[512], text[256] = "";
         snprintf(file, sizeof file, "%s%s\n", head, said[i]);
         struct scenario *s = reads(file);
-        struct compiled *c = compiles(s, 0);
+        const struct compiled *c = compiles(s, 0);
         CHECK(c != NULL && say_line(c, 0, true, text, sizeof text));
         CHECK_STR(text, said[i]);
         compiled_free(c);
@@ -307,7 +307,7 @@ TEST("of two processes of one name no line strikes one, but `slow`, which means 
     static const char *const said[] = {"pause db",     "slow db by 1s", "suspend db",
                                        "cut w1 -> db", "pause db.main", "partition w1 | w2"};
     char text[64];
-    struct compiled *c = plan_with(shared);
+    const struct compiled *c = plan_with(shared);
     for (uint32_t i = 0; c != NULL && i < 6; i++) {
         struct fault_plan f = c->sim.faults[i];
         f.text = NONE16;
@@ -335,7 +335,7 @@ TEST("a machine that is called like a quorum goes by what is on it")
                                "l, w1: acquire l\nstore s at l\nat 1s: suspend s\nat 2s: partition s | w1\n"
                                "at 3s: pause l\n";
     struct scenario *s = reads(text);
-    struct compiled *c = compiles(s, 0);
+    const struct compiled *c = compiles(s, 0);
     char said[64];
     if (c != NULL) {
         struct fault_plan f = c->sim.faults[1], program = c->sim.faults[2];
@@ -356,7 +356,7 @@ TEST("a machine that is called like a quorum goes by what is on it")
 TEST("what strikes nobody, and a partition of one side, is no line")
 {
     char text[64];
-    struct compiled *c = plan_with(shared);
+    const struct compiled *c = plan_with(shared);
     if (c == NULL)
         return;
     static const enum fault_kind kinds[] = {FAULT_PAUSE, FAULT_SUSPEND, FAULT_CRASH,
@@ -376,7 +376,7 @@ TEST("what strikes nobody, and a partition of one side, is no line")
 TEST("what does not fit is cut off, and its length told, at, below and above the room there is")
 {
     static const char whole[] = "pause w1 for 12s", waits[] = "before w1 writes ledger #2";
-    struct compiled *c = plan_with("before w1 writes ledger #2: pause w1 for 12s");
+    const struct compiled *c = plan_with("before w1 writes ledger #2: pause w1 for 12s");
     for (size_t size = 0; c != NULL && size < sizeof whole + 2; size++) {
         char text[32];
         memset(text, 'x', sizeof text);
@@ -396,7 +396,7 @@ TEST("what does not fit is cut off, and its length told, at, below and above the
 
 TEST("a table of a protocol is no voter of the table whose name it begins with")
 {
-    struct compiled *c = plan_with(
+    const struct compiled *c = plan_with(
         "queue q solid-queue\n  job \"j\"\nw2.two: claim q try as job\nat 1s: pause q for 1s");
     char text[64] = "";
     CHECK(c != NULL && fault_text(&c->sim, c->sim.faults, text, sizeof text) > 0);

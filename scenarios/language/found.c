@@ -550,7 +550,7 @@ struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, 
 {
     ASSERT(case_index < s->cases.n);
     struct diags d;
-    struct compiled *c = scenario_compile(s, case_index, f->without, f->put_back, &d);
+    const struct compiled *c = scenario_compile(s, case_index, f->without, f->put_back, &d);
     struct scenario *edited = NULL;
     for (int attempt = 0; attempt < 8 && c != NULL && edited == NULL; attempt++) {
         struct writer g = {.s = unexpanded(s),

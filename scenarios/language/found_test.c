@@ -29,11 +29,11 @@ static void claim_of(const struct scenario *s, const struct compiled *c, char *o
 }
 
 /* A run that heeds none of what the file expects at its times. */
-static struct run *run_unasked(struct compiled *c)
+static struct run *run_unasked(const struct compiled *c)
 {
-    struct run_options options = {.plain = false};
-    c->n_expectations = 0;
-    return run_case(c, &options);
+    struct compiled unasked = *c;
+    unasked.n_expectations = 0;
+    return REPLAY(.c = c, .rules_of = &unasked, .is_changed = true);
 }
 
 /* A wrong result is a violation only for a case that names it, and then the last one. */
@@ -52,10 +52,11 @@ static bool same_violations(const struct run *a, const struct run *b)
     return same;
 }
 
-static void check_runs(const char *path, struct compiled *a, struct compiled *b)
+static void check_runs(const char *path, const struct compiled *a, const struct compiled *b)
 {
-    b->sim.limits.steps = a->sim.limits.steps;
-    struct run *x = run_unasked(a), *y = run_unasked(b);
+    struct compiled limited = *b;
+    limited.sim.limits.steps = a->sim.limits.steps;
+    struct run *x = run_unasked(a), *y = run_unasked(&limited);
     CHECK(x != NULL && y != NULL);
     if (x != NULL && y != NULL && (x->digest != y->digest || !same_violations(x, y)))
         test_failed(path, 0, "case %s runs otherwise", a->name);
@@ -73,11 +74,11 @@ static void check_canonical(const char *path, const struct scenario *s, const ch
     free(again);
 }
 
-static void check_text(const char *path, struct compiled *c, const char *text, size_t n)
+static void check_text(const char *path, const struct compiled *c, const char *text, size_t n)
 {
     struct diags d = {0};
     struct scenario *s = scenario_parse(text, n, path, NULL, 0, &d);
-    struct compiled *b = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
+    const struct compiled *b = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
     if (b == NULL)
         test_failed(path, (int)d.row[0].line, "case %s: %s in\n%s", c->name, d.row[0].text, text);
     else {
@@ -103,19 +104,20 @@ static void check_found(const char *path, const struct scenario *s, uint32_t i, 
     struct diags d;
     size_t n = 0;
     /* As a search sees the case: without its random lines, and with no gate that only a built-in server has. */
-    struct compiled *c = scenario_compile_unseeded(s, i, f->without, f->put_back, &d);
+    const struct compiled *c = scenario_compile_unseeded(s, i, f->without, f->put_back, &d);
     if (c == NULL || c->n_inert > 0 || ((f->without | f->put_back) & c->gates_of_no_server) != 0) {
         compiled_free(c);
         return;
     }
     char *text = scenario_print_found(s, i, f, &n);
+    struct compiled limited = *c;
     if (f->without != 0 && c->sim.limits.steps > FOR_EVER)
-        c->sim.limits.steps = FOR_EVER;
+        limited.sim.limits.steps = FOR_EVER;
     tally->files++;
     if (text == NULL)
         test_failed(path, 0, "case %s: no file, without %x", c->name, f->without);
     else
-        check_text(path, c, text, n);
+        check_text(path, &limited, text, n);
     free(text);
     compiled_free(c);
 }
@@ -124,7 +126,7 @@ static void check_case(const char *path, const struct scenario *s, uint32_t i, v
 {
     char claim[512];
     struct diags d;
-    struct compiled *c = scenario_compile(s, i, 0, 0, &d);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &d);
     CHECK(c != NULL);
     if (c == NULL)
         return;

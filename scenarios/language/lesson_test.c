@@ -39,7 +39,7 @@
 TEST("a case that violates until it is mended says both")
 {
     struct scenario *s = reads(LESSON);
-    struct compiled *a = s == NULL ? NULL : compiles(s, 0), *b = s == NULL ? NULL : compiles(s, 1);
+    const struct compiled *a = s == NULL ? NULL : compiles(s, 0), *b = s == NULL ? NULL : compiles(s, 1);
     CHECK(a != NULL && a->violates && !a->to_mend);
     CHECK(b != NULL && b->violates && b->to_mend && b->n_expected == 1);
     if (s != NULL) {

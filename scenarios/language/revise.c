@@ -168,7 +168,7 @@ void explain_revisions(const struct scenario *s, struct diags *diags)
 bool scenario_check(const struct scenario *s, struct diags *diags)
 {
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
-        struct compiled *c = scenario_compile(s, i, 0, 0, diags);
+        const struct compiled *c = scenario_compile(s, i, 0, 0, diags);
         if (c == NULL)
             return false;
         compiled_free(c);

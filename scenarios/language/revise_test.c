@@ -21,12 +21,12 @@
     "at 3s: expect w1 pauses\n"
 
 /* The plan of case i of the text above with one line revised; NULL: d says why. */
-static struct compiled *revised(uint32_t i, uint32_t line, const char *fault, struct diags *d)
+static const struct compiled *revised(uint32_t i, uint32_t line, const char *fault, struct diags *d)
 {
     const struct revision r = {line, fault};
     struct scenario *s = reads(REVISED);
     struct scenario *t = s == NULL ? NULL : scenario_revised(s, &r, 1, d);
-    struct compiled *c = t == NULL || !scenario_check(t, d) ? NULL : scenario_compile(t, i, 0, 0, d);
+    const struct compiled *c = t == NULL || !scenario_check(t, d) ? NULL : scenario_compile(t, i, 0, 0, d);
     scenario_free(t);
     scenario_free(s);
     return c;
@@ -35,7 +35,7 @@ static struct compiled *revised(uint32_t i, uint32_t line, const char *fault, st
 TEST("a line holds another fault, for the cases of that line")
 {
     struct diags d;
-    struct compiled *a = revised(0, 7, "after w1 works: crash w2", &d), *b = revised(1, 7, "at 9s: crash w2", &d);
+    const struct compiled *a = revised(0, 7, "after w1 works: crash w2", &d), *b = revised(1, 7, "at 9s: crash w2", &d);
     CHECK(a != NULL && b != NULL);
     if (a != NULL && b != NULL) {
         CHECK(a->sim.n_faults == 2 && a->sim.faults[0].kind == FAULT_CRASH && a->sim.faults[0].line == 7);
@@ -49,7 +49,7 @@ TEST("a line holds another fault, for the cases of that line")
 TEST("`none` leaves the fault out, and a name that it alone used is no problem then")
 {
     struct diags d;
-    struct compiled *c = revised(0, 8, "none", &d);
+    const struct compiled *c = revised(0, 8, "none", &d);
     CHECK(c != NULL && c->sim.n_faults == 1 && c->sim.faults[0].kind == FAULT_PAUSE);
     compiled_free(c);
 }
@@ -62,7 +62,7 @@ TEST("the scenario that was revised stays as it was, and prints as it was read")
     struct scenario *s = reads(REVISED), *t = s == NULL ? NULL : scenario_revised(s, r, 2, &d);
     CHECK(s != NULL && t != NULL);
     if (s != NULL && t != NULL) {
-        struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
+        const struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
         CHECK(c != NULL && c->sim.n_faults == 2);
         compiled_free(c);
         char *before = scenario_print(s, &n), *after = scenario_print(t, &n);
@@ -95,7 +95,7 @@ TEST("a revision that is none is told in the words of the command line")
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct diags d = {0};
-        struct compiled *c = revised(0, rows[i].line, rows[i].fault, &d);
+        const struct compiled *c = revised(0, rows[i].line, rows[i].fault, &d);
         CHECK(c == NULL);
         if (d.n == 0 || !starts_with(d.row[0].text, rows[i].says) || d.row[0].line != 0)
             test_failed(__FILE__, __LINE__, "row %u: %s", (unsigned)i, d.row[0].text);

@@ -123,6 +123,9 @@ static struct compiled *compile_turned(const struct scenario *s, uint32_t i, uin
         out->asked_for = (s->cases.row[i].with_all ? 0 : s->cases.row[i].with) | put_back;
         out->model.says_durable = out->asked_for >> GATE_DURABLE_GRANT & 1;
         out->declined = s->cases.row[i].without | without;
+        for (uint32_t pc = 0; s->has_one_decision && pc < out->model.n_code; pc++)
+            if (out->model.code[pc].op == OP_DECIDE)
+                ((struct instr *)out->model.code)[pc].token_expr = NONE32;
     }
     explain_variant(s, i, off, diags);
     explain_origins(s, diags);
@@ -131,20 +134,20 @@ static struct compiled *compile_turned(const struct scenario *s, uint32_t i, uin
     return out;
 }
 
-struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                  struct diags *diags)
+const struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                        struct diags *diags)
 {
     return compile_turned(s, i, without, put_back, (struct gates_off){0}, diags);
 }
 
-struct compiled *scenario_compile_unseeded(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                           struct diags *diags)
+const struct compiled *scenario_compile_unseeded(const struct scenario *s, uint32_t i, uint32_t without,
+                                                 uint32_t put_back, struct diags *diags)
 {
     return compile_turned(s, i, without, put_back, (struct gates_off){.unseeded = true}, diags);
 }
 
-struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                            uint32_t both_ways, struct diags *diags)
+const struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without,
+                                                  uint32_t put_back, uint32_t both_ways, struct diags *diags)
 {
     return compile_turned(s, i, without, put_back, (struct gates_off){.both_ways = both_ways}, diags);
 }
@@ -155,7 +158,13 @@ void scenario_set_seed(struct scenario *s, const uint64_t *seed)
         s->seed = seed == NULL ? 0 : *seed + 1;
 }
 
-void compiled_free(struct compiled *c)
+void scenario_decide_like(struct scenario *s, const struct compiled *lesson)
+{
+    if (s != NULL)
+        s->has_one_decision = lesson->model.decisions == 1;
+}
+
+void compiled_free(const struct compiled *c)
 {
     if (c == NULL)
         return;

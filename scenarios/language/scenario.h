@@ -190,7 +190,6 @@ struct compiled {
     bool may_outgrow_trace;        /* a protocol polls for long, and the file sets no `limit records` */
     uint32_t gates_of_no_server;   /* only a built-in server has these safeguards, and nodes serve in its place */
     bool states_mailbox;           /* it has `limit mailbox`, so a full mailbox is intended */
-    bool skips_history;            /* set by a search that does not look for `linearizable` */
     uint32_t idle;                 /* the built-in gates that change none of its runs */
     uint32_t gates_read;           /* those that shaped the plan, whatever a run asks: a bit each */
     struct own_gates own_gates;
@@ -240,6 +239,8 @@ struct scenario *scenario_parse_unchecked(const char *text, size_t length, const
                                           struct diags *diags);
 void scenario_free(struct scenario *s);
 void scenario_set_seed(struct scenario *s, const uint64_t *seed); /* for all cases; NULL: they have their own again */
+/* Where the lesson has one decision, an index in the student's `decide` step makes no further one. s may be NULL. */
+void scenario_decide_like(struct scenario *s, const struct compiled *lesson);
 /* Warnings and notes, in the order of the file. They change no run. */
 const struct diags *scenario_warnings(const struct scenario *s);
 /* Those of a scenario that was edited after it was read. */
@@ -329,17 +330,17 @@ struct lesson_difference lesson_compare(const struct scenario *given, const stru
 /* The plan of case i, without these gates too (bits GATE_x; `--without`). put_back: gates that the case removes but
  * that this compilation keeps (for `decided-by`). Problems that only a case shows (a quorum of no voters after --set,
  * a capacity ...) go to diags. */
-struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                  struct diags *diags);
+const struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
+                                        struct diags *diags);
 /* The same for a search, which chooses its own faults and timing: without the seed and the random lines. */
-struct compiled *scenario_compile_unseeded(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                           struct diags *diags);
+const struct compiled *scenario_compile_unseeded(const struct scenario *s, uint32_t i, uint32_t without,
+                                                 uint32_t put_back, struct diags *diags);
 /* The same with the lines of both sides of some gates, for a caller that leaves out one side while it plays. */
-struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back,
-                                            uint32_t both_ways, struct diags *diags);
+const struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without,
+                                                  uint32_t put_back, uint32_t both_ways, struct diags *diags);
 static inline uint32_t n_allowing(const struct compiled *c) { return c->n_mays + c->n_also; }
 static inline bool restricts_faults(const struct compiled *c) { return c->n_mays + c->n_nots > 0; }
-void compiled_free(struct compiled *c);
+void compiled_free(const struct compiled *c);
 
 /* Another fault in a line of the file that holds one, for the cases of that line: --fault LINE=FAULT. */
 struct revision {

@@ -6,41 +6,21 @@
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
-static void take_away_faults(struct compiled *c, const struct result_judge *j, ns *begins)
-{
-    for (uint32_t i = 0; i < c->sim.n_processes; i++)
-        begins[i] = j->is_worker[i] ? NS_NEVER : c->sim.begins != NULL ? c->sim.begins[i] : 0;
-    c->sim.begins = begins;
-    c->sim.n_faults = c->sim.n_triggers = c->sim.n_backups = 0;
-    c->sim.is_seeded = false;
-    c->model.n_own_lines = 0;
-    c->sim.model_bytes = model_bytes(&c->model);
-}
-
 bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
 {
     ns *begins = arena_alloc(&j->arena, (j->c->sim.n_processes + 1) * sizeof *begins);
     o->step = arena_alloc(&j->arena, (j->c->model.n_clients + 1) * sizeof *o->step);
     if (j->arena.failed)
         return false;
-    o->c = *j->c;
     o->flow = *j->flow;
     o->flow.apart = false; /* else an idle run would end at once, and its leases would not run out */
-    o->c.model.sim = &o->c.sim;
-    o->c.model.flow = &o->flow;
-    o->c.model.roles = o->roles = j->subjects.roles;
+    o->roles = j->subjects.roles;
     o->asks = j->asks_of_step;
-    o->c.model.ran = NULL;
-    o->c.model.omission = NULL;
-    o->c.model.differences = NULL;
-    o->c.judge = NULL;
-    o->c.signs = plain ? 0 : o->c.signs & ~RULES_OF_RESULTS;
-    o->c.n_expectations = o->c.n_asks = o->c.n_choices = 0;
-    o->c.sim.horizon = NS_MAX;
-    o->c.sim.limits.steps = UINT64_MAX;
-    if (plain)
-        take_away_faults(&o->c, j, begins);
-    o->r = run_new_bare(&o->c);
+    for (uint32_t i = 0; i < j->c->sim.n_processes && plain; i++)
+        begins[i] = j->is_worker[i] ? NS_NEVER : j->c->sim.begins != NULL ? j->c->sim.begins[i] : 0;
+    const struct reference_run how = {&o->flow, o->roles, plain};
+    o->r = run_new(&(struct replay){
+        .c = j->c, .begins = plain ? begins : NULL, .is_endless = true, .reference = &how, .reads = FOR_STATES});
     if (o->r != NULL)
         observer_reset(o);
     j->arena.failed |= o->r == NULL;
@@ -61,7 +41,7 @@ void observer_moved(struct observer *o)
     query_restored(o->r->sim);
     idle_begin(&o->r->idler);
     idle_look_later(&o->r->idler, o->r->sim);
-    for (uint16_t i = 0; i < (uint16_t)o->c.model.n_clients; i++)
+    for (uint16_t i = 0; i < (uint16_t)o->r->model.n_clients; i++)
         o->step[i] = query_step(o->r->sim, i);
 }
 
@@ -74,7 +54,7 @@ ns observer_later(const struct observer *o, ns by)
 static uint64_t served_by(const struct observer *o, uint16_t client, uint32_t pc)
 {
     uint64_t served = o->asks[pc];
-    for (uint64_t left = step_is_script(&o->c.model, &o->c.model.code[pc]) ? served : 0; left != 0; left &= left - 1)
+    for (uint64_t left = step_is_script(&o->r->model, &o->r->model.code[pc]) ? served : 0; left != 0; left &= left - 1)
         if (!query_has(o->r->sim, client, lowest_bit(left)))
             served &= ~(UINT64_C(1) << lowest_bit(left));
     return served;
@@ -82,12 +62,12 @@ static uint64_t served_by(const struct observer *o, uint16_t client, uint32_t pc
 
 static void look(struct observer *o)
 {
-    for (uint16_t i = 0; i < (uint16_t)o->c.model.n_clients; i++) {
+    for (uint16_t i = 0; i < (uint16_t)o->r->model.n_clients; i++) {
         uint32_t before = o->step[i];
         o->step[i] = query_step(o->r->sim, i);
         if (before == NONE32 || o->step[i] == before)
             continue;
-        uint32_t behind = (uint32_t)(step_parts_end(&o->c.model, &o->c.model.code[before]) - o->c.model.code);
+        uint32_t behind = (uint32_t)(step_parts_end(&o->r->model, &o->r->model.code[before]) - o->r->model.code);
         if (o->step[i] == behind) {
             o->served |= served_by(o, i, before);
             o->done_by = i;
@@ -97,7 +77,7 @@ static void look(struct observer *o)
             continue;
         o->client = i;
         o->pc = before;
-        o->succeeded = o->step[i] == (o->roles[before] & STEP_CHANGES ? behind : o->c.model.code[before].jump);
+        o->succeeded = o->step[i] == (o->roles[before] & STEP_CHANGES ? behind : o->r->model.code[before].jump);
     }
 }
 

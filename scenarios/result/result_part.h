@@ -112,7 +112,6 @@ struct result result_kept(struct arena *arena, const struct result *r);
 
 /* A run of the judge's own. It ends only when its caller says so. */
 struct observer {
-    struct compiled c;
     struct flow flow;
     struct run *r;
     const uint8_t *roles;

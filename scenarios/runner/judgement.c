@@ -4,8 +4,6 @@
  */
 #include "scenarios/runner/judgement.h"
 
-#include <stdlib.h>
-
 #include "model/clients/served.h"
 #include "model/program/summary.h"
 
@@ -130,14 +128,8 @@ static bool judge_deadlock(struct run *r)
 {
     if (r->end == END_FAILED || n_grantable(&r->model) < 2 || r->broken_at_end & RULES_OF_RESULTS)
         return true;
-    r->shortened = malloc(sizeof *r->shortened);
-    if (r->shortened == NULL)
-        return false;
-    *r->shortened = *r->c;
-    r->shortened->model.sim = &r->shortened->sim;
-    if (r->verdict == VERDICT_ERROR)
-        r->shortened->sim.horizon = r->end_ns / 2;
-    r->compared = run_with_result(r->shortened);
+    const struct until end = {r->verdict == VERDICT_ERROR ? r->end_ns / 2 : r->c->sim.horizon, r->c->lasts_until};
+    r->compared = REPLAY(.c = r->c, .until = &end, .is_changed = true, .judges_result = true);
     if (r->compared == NULL)
         return false;
     if (r->compared->result.n_deadlocked == 0) {
@@ -150,7 +142,7 @@ static bool judge_deadlock(struct run *r)
 }
 
 /* Comparing a result takes further runs. They are saved where no result can change the severity. False: no memory. */
-static bool judge_result(struct run *r)
+bool complete_judgement(struct run *r)
 {
     const rule_set certain = (usual_harms() | RULE_BIT(INV_NO_LOCK_FOREVER)) & ~rules_excused_by(WITH_ONLY_RESULT);
     if (r->judge != NULL && r->verdict != VERDICT_ERROR)
@@ -159,20 +151,10 @@ static bool judge_result(struct run *r)
         return true;
     if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE) || r->judgement.harms & certain & ~ALWAYS_WANTED)
         return judge_deadlock(r);
-    r->compared = run_with_result(r->c);
+    r->compared = REPLAY(.c = r->c, .is_changed = true, .judges_result = true);
     if (r->compared != NULL && r->compared->n_violations == r->n_violations) /* nodes in C may not repeat a run */
         r->judgement = r->compared->judgement;
     return r->compared != NULL;
-}
-
-struct run *run_judged(const struct compiled *c, const struct run_options *options)
-{
-    struct run *r = options != NULL && options->may_lose_trace ? run_case_however_long(c, options)
-                                                               : run_case(c, options);
-    if (r == NULL || judge_result(r))
-        return r;
-    run_free(r);
-    return NULL;
 }
 
 static bool needs_occasion(const struct own_line *l) { return l->when != OWN_ALWAYS || l->within > 0; }

@@ -21,9 +21,8 @@ enum { RULE_ERROR = 62, RULE_ALWAYS = 63 };
 /* The file need not have asked for these. For no-stale-write, it is the lock of a write that may be assumed. */
 #define RULES_MAYBE_ASSUMED (RULES_OF_RESULTS | RULE_BIT(INV_NO_LOST_UPDATE) | RULE_BIT(INV_NO_STALE_WRITE))
 
-/* Plays the case, and gives the run its whole judgement. That may take further runs, to compare its result. Every run
- * that a view shows comes from here. NULL: no memory. */
-struct run *run_judged(const struct compiled *c, const struct run_options *options);
+/* For run_replay(), with FOR_JUDGEMENT. It may take further runs, to compare the result. False: no memory. */
+bool complete_judgement(struct run *r);
 /* The run whose `result` the judgement of r rests on. */
 static inline const struct run *run_of_result(const struct run *r) { return r->compared != NULL ? r->compared : r; }
 static inline bool violation_is_failure(const struct run *r, uint32_t i) { return r->judgement.finding[i].is_failure; }
@@ -39,7 +38,7 @@ const char *judged_rule_name(const struct compiled *c, uint32_t rule);
 /* The first line of these rules of the user's, beyond the line `after`, that no run has judged. ran: the plan's `ran`
  * after those runs. NONE32: there is none. */
 uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
-uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one run of run_judged() */
+uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one replay */
 /* A variable of this condition that those runs never gave a value, so that it was not judged. NULL: there is none. */
 const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr);
 

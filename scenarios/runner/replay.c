@@ -125,23 +125,17 @@ struct rerun {
 static bool rerun(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back, struct rerun *out,
                   struct decision *d, struct diags *diags)
 {
-    struct compiled *c = scenario_compile(s, i, without, put_back, diags);
-    if (c == NULL) {
+    struct run *r = REPLAY(.scenario = s, .case_index = i, .without = without, .put_back = put_back,
+                           .reads = FOR_DIGEST, .diags = diags);
+    if (r == NULL) {
         d->how = diags->no_memory ? DECIDED_NO_MEMORY : DECIDED_PROBLEM;
         return false;
     }
-    struct run *r = run_for_verdict(c);
-    if (r == NULL) {
-        d->how = DECIDED_NO_MEMORY;
-    } else {
-        out->verdict = r->verdict;
-        out->broke = 0;
-        for (uint32_t k = 0; k < r->n_violations; k++)
-            out->broke |= RULE_BIT(r->violation[k].invariant);
-    }
+    *out = (struct rerun){.verdict = r->verdict};
+    for (uint32_t k = 0; k < r->n_violations; k++)
+        out->broke |= RULE_BIT(r->violation[k].invariant);
     run_free(r);
-    compiled_free(c);
-    return r != NULL;
+    return true;
 }
 
 /* What the case says of itself. */
@@ -153,7 +147,7 @@ struct stated {
 static bool stated_by(const struct scenario *s, uint32_t i, uint32_t gate, struct stated *out, struct decision *d,
                       struct diags *diags)
 {
-    struct compiled *c = scenario_compile(s, i, 0, 0, diags);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, diags);
     if (c == NULL) {
         d->how = diags->no_memory ? DECIDED_NO_MEMORY : DECIDED_PROBLEM;
         return false;

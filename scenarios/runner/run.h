@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * run.h - run(case, gates, deviations): one run of one case, and what it says.
+ * run.h - one run of one case, and what it says.
  *
- * The gates are in the compiled case (scenario_compile's `without` and `put_back`), the deviations
- * are an option of the run. A run is a pure function of the three; nothing is left behind between
+ * A run is a pure function of its `struct replay` and of what a search chooses in it; nothing is left behind between
  * two runs of the same struct run. What is needed is allocated by run_new() and freed by run_free();
  * what `linearizable` needs at the end, where something is read, is asked for and given back there.
  *
@@ -61,13 +60,11 @@ enum choice_state { CHOICE_FALSE, CHOICE_TRUE, CHOICE_FAILED };
 
 struct run_options {
     bool plain;                                  /* expectations are judged */
-    unsigned more;                               /* SIM_POINTS, or 0; the trace is always kept whole */
     choose_fn choose;                            /* NULL: nobody */
     void (*after)(void *context, struct sim *s); /* after each event; changes nothing in the sim. NULL: nobody */
     void *context;                               /* of both */
     void (*begun)(void *context, struct sim *s); /* at time 0, before any event. NULL: nobody */
     bool may_repeat;                             /* `begun` resets the context, so the run can be played again */
-    bool may_lose_trace;                         /* for run_judged(): see run_case_however_long() */
 };
 
 /* Who has led in a seeded run, or else held its first lock. */
@@ -118,8 +115,9 @@ struct run {
     struct result_verdict result;
     struct judgement judgement;
     struct succession succession;
-    struct run *compared;       /* owned: the same run with its result judged, if run_judged() needed one */
-    struct compiled *shortened; /* owned: the case of that run, if it has one of its own */
+    struct run *compared;           /* owned: the same run with its result judged, if its judgement needed one */
+    struct replayed_case *replayed; /* owned: what `c` is made of */
+    bool is_cut;                    /* its limit of events is that of the replay, and not the file's */
     uint32_t n_undecided;
     struct undecided undecided[UNDECIDED_MAX]; /* only of a run that came to its own end */
     uint32_t n_misses;
@@ -129,17 +127,83 @@ struct run {
     uint8_t *choice;           /* by choice of the case: enum choice_state and more */
 };
 
-/* more: SIM_x, beside what a run needs for its verdict and its trace. NULL: out of memory. */
-struct run *run_new(const struct compiled *c, unsigned more);
-/* For a search, which plays a case many times: no digest, and a trace (with its notes) only where the end is judged by
- * it. The verdict and what broke when, by whom, are the same, but for the signs `single-holder` and `single-actor`,
- * which are told only of a case that names them; .record and .other of a violation are not the same. */
-struct run *run_new_brief(const struct compiled *c);
-bool run_judges_history(const struct compiled *c); /* by `linearizable`, so that even a brief run keeps a trace */
-/* The same for an exhaustive search, which does not judge `linearizable`: it keeps no trace at all. */
-struct run *run_new_bare(const struct compiled *c);
-/* For a caller who reads records as they come, notes and asides too, through a model that wraps fencepost_model. */
-struct run *run_new_watched(const struct compiled *c, const struct sim_model *model);
+/* What the caller will read. A run keeps no more than that. */
+enum reads {
+    FOR_TRACE,     /* the trace, the digest and the verdict */
+    FOR_JUDGEMENT, /* also the whole judgement, which may take reference runs. Every view asks for this */
+    FOR_DIGEST,    /* the digest, the verdict and the violations */
+    FOR_EVENTS,    /* only the trace of so many `events` */
+    FOR_FINDINGS,  /* the verdict, and what broke when and by whom; of RULES_ON_REQUEST, only what the case names */
+    FOR_STATES     /* the same without `linearizable`; of RULES_OF_WAITING, only what the case names */
+};
+
+struct replay_faults {
+    const struct fault_plan *faults;
+    const struct trigger_plan *triggers;
+    const uint16_t *ids; /* those of the case come first */
+    uint32_t n_faults, n_triggers, n_ids;
+    uint32_t more_events; /* for the limit: a dated fault is an event, and a drawn one is not */
+};
+
+struct until {
+    ns horizon, lasts_until; /* as in a compiled case */
+};
+
+/* A run of the judge of results. It has no judge and no expectations itself. */
+struct reference_run {
+    const struct flow *flow;
+    const uint8_t *roles;
+    bool is_plain; /* without the faults and the rules of the file */
+};
+
+/* All that decides a run. A member that is 0 changes nothing. The compiled case stays as it is: the run's `c` has the
+ * changes. The case, the scenario and the arrays must outlive the run. */
+struct replay {
+    /* The case: compiled, or else one of a scenario or of a found file's text. With none of them there is no run. */
+    const struct compiled *c;
+    bool frees_case; /* `c` is freed with the run, or at once if there is none */
+    const struct scenario *scenario;
+    const char *text;
+    size_t length;
+    const char *case_name; /* in place of the index */
+    uint32_t case_index, without, put_back;
+    /* The faults, and the timing. */
+    uint32_t n_revisions;
+    const struct revision *revisions;   /* of the scenario's lines */
+    const struct replay_faults *faults; /* in place of the case's own, and of its seed */
+    const ns *begins;                   /* as in struct sim_plan */
+    struct omission *omission;          /* it needs `ran` */
+    /* The end. */
+    const struct until *until;
+    const uint64_t *most_events; /* it can only lower the limit */
+    uint32_t records;            /* another limit */
+    bool is_endless;             /* it looks beyond the end of other runs, and adds nothing to their coverage */
+    /* The rules. */
+    rule_set signs;                       /* they count as if the case named them */
+    const struct compiled *rules_of;      /* the signs and expectations of this search, in place of its own */
+    const struct compiled *severities_of; /* the search that found this file, which has lost its other cases */
+    const struct reference_run *reference;
+    bool is_changed;    /* the run is not plain */
+    bool judges_result; /* its verdict counts the result only if the case names it */
+    bool skips_history; /* FOR_FINDINGS: without `linearizable` */
+    /* What is read. */
+    bool may_lose_trace; /* a run that holds may come without one, if that would be too long */
+    enum reads reads;
+    enum idling idling;
+    unsigned more;                 /* SIM_x, beside those that `reads` needs */
+    uint64_t events;               /* FOR_EVENTS */
+    uint8_t *ran;                  /* as in struct model_plan */
+    const struct sim_model *model; /* wraps fencepost_model, to read records as they come. All rules are judged */
+    struct diags *diags;           /* why there is no run */
+    bool *no_memory;               /* set if that is why, and never cleared */
+};
+
+/* Plays it to its end. NULL: there is no such case, it does not compile, or no memory. */
+struct run *run_replay(const struct replay *x);
+#define REPLAY(...) run_replay(&(struct replay){__VA_ARGS__})
+/* The same run before its start, for a search, which plays it many times: FOR_TRACE, FOR_FINDINGS or FOR_STATES. */
+struct run *run_new(const struct replay *x);
+bool run_judges_history(const struct compiled *c); /* by `linearizable`, so that even its findings need a trace */
 void run_free(struct run *r);
 /* Plays the case from the start; may be called again and again. options NULL: a plain run. False: there was no memory
  * to judge what is judged at the end, and the outcome is none. */
@@ -147,23 +211,6 @@ bool run_play(struct run *r, const struct run_options *options);
 /* Whether a run with SIM_SHORT_TRACE may have ended for want of room. Then lengthen its trace, and play it again. */
 static inline bool run_outgrew_trace(const struct run *r) { return r->end == END_FULL && r->options & SIM_SHORT_TRACE; }
 bool run_lengthen_trace(struct run *r); /* to the scenario's limit. False: no memory */
-/* run_new and run_play together. NULL: out of memory.
- *
- * A trace is reserved whole, and a million records, as many as a scenario may make, are a hundred megabytes. So this
- * run has room for SHORT_TRACE of them, and run_play() plays one that makes more again, with all that is allowed.
- * Nobody sees it: a run is a pure function, and one that is watched (choose, after) has all from the start. */
-struct run *run_case(const struct compiled *c, const struct run_options *options);
-/* The same, but a run that holds may come without a trace, if that would be too long. */
-struct run *run_case_however_long(const struct compiled *c, const struct run_options *options);
-/* The same for a caller who reads only the verdict, the violations and the digest. It may keep no trace. */
-struct run *run_for_verdict(const struct compiled *c);
-/* The same for a caller who reads only the trace, and knows from an earlier run how many events there are. */
-struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t events);
-
-enum { RUN_JUDGES_RESULT = 1 << 16 }; /* for run_options.more, beside the options of the sim */
-/* The same run once more, with its result judged, and with a trace. Its verdict counts the result only if the case
- * names it. NULL: out of memory. */
-struct run *run_with_result(const struct compiled *c);
 
 /* The same in pieces, for searches that follow many runs at once: begin; events one by one, until run_step() is false;
  * what is judged at the end. Between two events run_broken() says how many invariants are broken so far. */

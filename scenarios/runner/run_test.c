@@ -227,7 +227,7 @@ TEST("a run of more records than a short trace holds is played again with all th
         CHECK(p.run->as_expected && p.run->records >= 9000);
         (void)sim_trace(p.run->sim, &n);
         CHECK(n >= p.run->records); /* and notes */
-        struct run *whole = run_new(p.compiled, 0);
+        struct run *whole = run_new(&(struct replay){.c = p.compiled});
         CHECK(whole != NULL && run_play(whole, NULL) && whole->digest == p.run->digest);
         run_free(whole);
         CHECK(run_verify(p.compiled) == NULL);
@@ -244,7 +244,7 @@ TEST("a run of more records than a short trace holds is played again with all th
 TEST("whoever watches a run sees each of its events once")
 {
     struct played_case p = played(WORKS(9000, ""), NULL, 0);
-    struct run *r = p.compiled == NULL ? NULL : run_new(p.compiled, SIM_SHORT_TRACE);
+    struct run *r = p.compiled == NULL ? NULL : run_new(&(struct replay){.c = p.compiled, .more = SIM_SHORT_TRACE});
     uint64_t seen = 0;
     const struct run_options options = {.plain = true, .after = count_event, .context = &seen};
     CHECK(r != NULL && run_play(r, &options) && r->as_expected);
@@ -259,7 +259,7 @@ static void check_no_memory(const char *text, const char *case_name)
     int64_t i = 1;
     for (bool whole = false; p.compiled != NULL && !whole && i < 100; i++) {
         test_fail_allocation(i);
-        struct run *r = run_case(p.compiled, NULL);
+        struct run *r = REPLAY(.c = p.compiled);
         test_fail_allocation(0);
         whole = r != NULL;
         CHECK(!whole || r->as_expected);
@@ -658,7 +658,7 @@ TEST("a run of a search judges linearizable as any other does")
                                   "w3:\n  wait 2s\n  read s\n  wait 2s\n  read s\n"
                                   "at 0s: duplicate w1 -> s after 3s\n",
                                   "a", 0);
-    struct run *brief = p.compiled == NULL ? NULL : run_new_brief(p.compiled);
+    struct run *brief = p.compiled == NULL ? NULL : run_new(&(struct replay){.c = p.compiled, .reads = FOR_FINDINGS});
     CHECK(p.run != NULL && brief != NULL && run_play(brief, NULL));
     if (p.run != NULL && brief != NULL)
         CHECK(broke(p.run, INV_LINEARIZABLE) && broke(brief, INV_LINEARIZABLE));
@@ -677,7 +677,8 @@ TEST("a run of a search tells of beliefs and acts only where the case asks for t
                  "  write s 2\nat 1s: pause w1 for 11s\n",
                  says[i]);
         struct played_case p = played(text, "a", 0);
-        struct run *brief = p.compiled == NULL ? NULL : run_new_brief(p.compiled);
+        struct run *brief = p.compiled == NULL ? NULL
+                                               : run_new(&(struct replay){.c = p.compiled, .reads = FOR_FINDINGS});
         CHECK(p.run != NULL && brief != NULL && run_play(brief, NULL));
         if (p.run != NULL && brief != NULL) {
             CHECK(broke(p.run, INV_SINGLE_ACTOR) && broke(p.run, INV_SINGLE_HOLDER));
@@ -708,7 +709,7 @@ TEST("a run for the verdict ends as the full run does")
 {
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
         struct played_case p = played_with(endings[i]);
-        struct run *r = p.run == NULL ? NULL : run_for_verdict(p.compiled);
+        struct run *r = p.run == NULL ? NULL : REPLAY(.c = p.compiled, .reads = FOR_DIGEST);
         CHECK(r != NULL && r->end == p.run->end && r->verdict == p.run->verdict && r->digest == p.run->digest);
         run_free(r);
         played_free(&p);
@@ -719,7 +720,9 @@ TEST("a run for the trace has the trace of the full run")
 {
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
         struct played_case p = played_with(endings[i]);
-        struct run *r = p.run == NULL ? NULL : run_for_trace(p.compiled, SIM_DIGEST, p.run->events);
+        struct run *r = p.run == NULL
+                            ? NULL
+                            : REPLAY(.c = p.compiled, .reads = FOR_EVENTS, .more = SIM_DIGEST, .events = p.run->events);
         CHECK(r != NULL && sim_listed(r->sim) == sim_listed(p.run->sim) && sim_trace_digest(r->sim) == p.run->digest);
         run_free(r);
         played_free(&p);

@@ -51,7 +51,7 @@ TEST("a run allocates nothing, from its reset through snapshots to its verdict")
         test_failed(__FILE__, __LINE__, "line %u: %s", (unsigned)diags.row[0].line, diags.row[0].text);
         return;
     }
-    struct compiled *c = scenario_compile(s, 0, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(s, 0, 0, 0, &diags);
     CHECK(c != NULL);
     struct sim *sim = c ? sim_new(&c->sim, &fencepost_model, &c->model, SIM_KEEP_TRACE | SIM_DIGEST) : NULL;
     CHECK(sim != NULL);
@@ -93,7 +93,7 @@ static bool load_without(int64_t nth)
     test_fail_allocation(nth);
     int64_t before = test_allocations();
     struct scenario *s = parse(&diags);
-    struct compiled *c = s ? scenario_compile(s, 0, 0, 0, &diags) : NULL;
+    const struct compiled *c = s ? scenario_compile(s, 0, 0, 0, &diags) : NULL;
     struct sim *sim = c ? sim_new(&c->sim, &fencepost_model, &c->model, SIM_KEEP_TRACE | SIM_DIGEST) : NULL;
     whole = test_allocations() - before < nth;
     test_fail_allocation(0);

@@ -41,10 +41,10 @@ void visit_library(visit_fn visit, void *context)
 
 bool is_one_failover_too_many(const struct scenario *s, uint32_t i) { return i >= 2 && design_has_replicas(s); }
 
-static struct compiled *compile(const char *path, const struct scenario *s, uint32_t i, uint32_t without)
+static const struct compiled *compile(const char *path, const struct scenario *s, uint32_t i, uint32_t without)
 {
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, i, without, 0, &diags);
+    const struct compiled *c = scenario_compile(s, i, without, 0, &diags);
     if (!c)
         test_failed(path, (int)diags.row[0].line, "case %s: %s", scenario_case_name(s, i), diags.row[0].text);
     return c;
@@ -53,7 +53,7 @@ static struct compiled *compile(const char *path, const struct scenario *s, uint
 static void verify(const char *path, const struct scenario *s, uint32_t i, void *context)
 {
     uint32_t *cases = context;
-    struct compiled *c = compile(path, s, i, 0);
+    const struct compiled *c = compile(path, s, i, 0);
     if (!c)
         return;
     const char *differs = run_verify(c);
@@ -74,9 +74,8 @@ SLOW_TEST("every case of the library runs the same twice, and from a snapshot re
 
 static bool breaks_without(const char *path, const struct scenario *s, uint32_t i, uint32_t gate)
 {
-    struct compiled *c = compile(path, s, i, UINT32_C(1) << gate);
-    struct run_options options = {.plain = false};
-    struct run *r = c ? run_case(c, &options) : NULL;
+    const struct compiled *c = compile(path, s, i, UINT32_C(1) << gate);
+    struct run *r = c ? REPLAY(.c = c, .is_changed = true) : NULL;
     bool breaks = r && r->verdict == VERDICT_VIOLATES;
     run_free(r);
     if (c)
@@ -91,7 +90,7 @@ struct gate_count {
 static void try_gates(const char *path, const struct scenario *s, uint32_t i, void *context)
 {
     struct gate_count *count = context;
-    struct compiled *c = compile(path, s, i, 0);
+    const struct compiled *c = compile(path, s, i, 0);
     bool holds = c && !c->violates;
     uint32_t removed = c ? c->model.removed : 0;
     if (c)
@@ -142,8 +141,8 @@ static bool is_work(uint16_t verb)
 static void see_work(const char *path, const struct scenario *s, uint32_t i, void *context)
 {
     uint32_t *seen = context;
-    struct compiled *c = compile(path, s, i, 0);
-    struct run *r = c && !c->violates ? run_case(c, NULL) : NULL;
+    const struct compiled *c = compile(path, s, i, 0);
+    struct run *r = c && !c->violates ? REPLAY(.c = c) : NULL;
     uint32_t n = 0;
     const struct record *trace = r ? sim_trace(r->sim, &n) : NULL;
     bool struck = r && c->sim.n_faults == 0, useful = false;
@@ -179,8 +178,8 @@ static bool names(const struct compiled *c, uint32_t invariant)
 static void decide(const char *path, const struct scenario *s, uint32_t i, void *context)
 {
     uint32_t *named = context;
-    struct compiled *c = compile(path, s, i, 0);
-    struct run *r = c ? run_case(c, NULL) : NULL;
+    const struct compiled *c = compile(path, s, i, 0);
+    struct run *r = c ? REPLAY(.c = c) : NULL;
     for (uint32_t k = 0; r && k < r->n_undecided; k++)
         if (names(c, r->undecided[k].invariant))
             test_failed(path, 0, "case %s names %s, which stays undecided", scenario_case_name(s, i),

@@ -112,8 +112,8 @@ TEST("one write may break a rule of the file and others at once, but a later wri
         struct scenario *s = reads(later ? TWO_RULES "  always: expect db != 3\n" WRITER "  write db 3\n"
                                          : TWO_RULES "  always: expect db != 2\n" WRITER);
         struct diags d = {0};
-        struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
-        struct run *r = run_case(c, NULL);
+        const struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
+        struct run *r = REPLAY(.c = c);
         CHECK_EQ(r->n_violations, 2);
         CHECK_EQ(r->as_expected, !later);
         run_free(r);

@@ -9,7 +9,7 @@
 
 struct played_case {
     struct scenario *scenario; /* NULL: the text has errors, or there was no memory */
-    struct compiled *compiled;
+    const struct compiled *compiled;
     struct run *run;
     struct diags diags;
 };

@@ -62,8 +62,7 @@ struct played_case played(const char *text, const char *case_name, uint32_t with
         complain(&p.diags);
         return p;
     }
-    const struct run_options options = {.plain = without == 0};
-    p.run = run_judged(p.compiled, &options);
+    p.run = REPLAY(.c = p.compiled, .is_changed = without != 0, .reads = FOR_JUDGEMENT);
     CHECK(p.run != NULL);
     return p;
 }

@@ -22,10 +22,10 @@ static struct scenario *read_story(const char *text)
     return s;
 }
 
-static struct compiled *compile_case(const struct scenario *s, uint32_t i)
+static const struct compiled *compile_case(const struct scenario *s, uint32_t i)
 {
     struct diags diags = {0};
-    struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
+    const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     for (uint32_t k = 0; k < diags.n; k++)
         test_failed(__FILE__, __LINE__, "line %u: %s", (unsigned)diags.row[k].line, diags.row[k].text);
     return c;
@@ -51,10 +51,10 @@ static void tell(const struct scenario *s, const struct compiled *c, const struc
 
 static void play_case(const struct scenario *s, uint32_t i)
 {
-    struct compiled *c = compile_case(s, i);
+    const struct compiled *c = compile_case(s, i);
     if (c == NULL)
         return;
-    struct run *r = run_case(c, NULL);
+    struct run *r = REPLAY(.c = c);
     ASSERT(r != NULL);
     if (!r->as_expected)
         tell(s, c, r);
@@ -76,9 +76,9 @@ void story(const char *text)
 void story_fails(const char *text, enum model_failure code, uint32_t line)
 {
     struct scenario *s = read_story(text);
-    struct compiled *c = s == NULL ? NULL : compile_case(s, 0);
+    const struct compiled *c = s == NULL ? NULL : compile_case(s, 0);
     ASSERT(c != NULL);
-    struct run *r = run_case(c, NULL);
+    struct run *r = REPLAY(.c = c);
     ASSERT(r != NULL);
     CHECK_EQ(r->verdict, VERDICT_ERROR);
     CHECK_EQ(r->end, END_FAILED);
@@ -97,9 +97,9 @@ TEST("the canary: a story that says what does not happen fails")
                                     "w1:\n"
                                     "  write ledger 1\n"
                                     "at end: expect ledger = 2\n");
-    struct compiled *c = s == NULL ? NULL : compile_case(s, 0);
+    const struct compiled *c = s == NULL ? NULL : compile_case(s, 0);
     ASSERT(c != NULL);
-    struct run *r = run_case(c, NULL);
+    struct run *r = REPLAY(.c = c);
     ASSERT(r != NULL);
     CHECK(!r->as_expected);
     CHECK_EQ(r->n_misses, 1);

@@ -9,7 +9,7 @@
 
 struct told {
     struct scenario *scenario;
-    struct compiled *compiled;
+    const struct compiled *compiled;
     struct sim *s; /* NULL: the text has errors, which fails the running test */
 };
 

@@ -444,7 +444,7 @@ TEST("a gate can be removed, and put back, when a case is compiled")
 {
     struct scenario *s = reads(gated);
     struct diags d;
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 1, 1u << GATE_STORE_TOKEN, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 1, 1u << GATE_STORE_TOKEN, 0, &d);
     CHECK(c != NULL && c->model.removed == 1u << GATE_STORE_TOKEN && seconds_of(c, 0) == 3);
     compiled_free(c);
     c = s == NULL ? NULL : scenario_compile(s, 0, 0, 1u << GATE_STORE_TOKEN, &d);
@@ -458,7 +458,7 @@ TEST("--set changes a param, and says what is wrong with what it was given")
     struct diags d;
     struct setting set = {"ttl", "5s"};
     struct scenario *s = scenario_parse(gated, strlen(gated), "t", &set, 1, &d);
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &d);
     CHECK(c != NULL && seconds_of(c, 2) == 5);
     compiled_free(c);
     scenario_free(s);

@@ -103,7 +103,7 @@ TEST("without lease-covers-work a lease may be short, and beats come only where 
     const struct compiled *c = plan_of(text, 0);
     CHECK(c != NULL && c->model.queues[0].renew == 0 && c->model.queues[1].renew == 200 * NS_PER_MS);
     struct diags d;
-    struct compiled *back = scenario_compile(planned.scenario, 0, 0, 1u << GATE_LEASE_COVERS_WORK, &d);
+    const struct compiled *back = scenario_compile(planned.scenario, 0, 0, 1u << GATE_LEASE_COVERS_WORK, &d);
     CHECK(back == NULL && d.total == 2);
     compiled_free(back);
 }
@@ -458,7 +458,7 @@ TEST("`with progress D` says within which time progress must show")
                                        "queue q lease 3s\nnode w1\nw1: reap q\n",
                                        0);
     CHECK(c != NULL && c->model.stated[INV_PROGRESS] == 60 * NS_PER_S && c->signs == RULE_BIT(INV_PROGRESS));
-    struct compiled *b = compiles(planned.scenario, 1);
+    const struct compiled *b = compiles(planned.scenario, 1);
     CHECK(b != NULL && b->model.stated[INV_PROGRESS] == 5 * NS_PER_S && b->model.lease_clock == CLOCK_WALL);
     compiled_free(b);
     static const struct slip slips[] = {

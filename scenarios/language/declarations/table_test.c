@@ -269,7 +269,7 @@ TEST("a gate in brackets keeps the rest of a statement, and a condition of its `
         CHECK_EQ(c->model.exprs[s[2].where + 1].imm, 1 + i);
     }
     struct diags d;
-    struct compiled *c = scenario_compile(planned.scenario, 1, 1u << GATE_COMPLETE_TOKEN, 0, &d);
+    const struct compiled *c = scenario_compile(planned.scenario, 1, 1u << GATE_COMPLETE_TOKEN, 0, &d);
     CHECK(c != NULL && c->model.statements[1].where == NONE32);
     compiled_free(c);
     CHECK_STR(

@@ -34,7 +34,7 @@ TEST("a question compiles to its time, its text and the choices below it")
                                           "  \"nobody\" if not w1 holds leader\n"
                                           "    and ledger = 1\n"
                                           "  \"w2\" if ledger.token > 3 or token leader = 7\n");
-    struct compiled *c = compiles(s, 0);
+    const struct compiled *c = compiles(s, 0);
     if (c != NULL) {
         CHECK(scenario_asks(s));
         CHECK_EQ(c->n_asks, 2);
@@ -63,7 +63,7 @@ TEST("a question, and each of its choices, can be one case's or that of a gate")
                                           "  [b] \"yes\" if ledger = 2\n"
                                           "  [store-token] \"no\" if ledger = 2\n"
                                           "  [-store-token] \"no\" if ledger = 1\n");
-    struct compiled *a = compiles(s, 0), *b = compiles(s, 1);
+    const struct compiled *a = compiles(s, 0), *b = compiles(s, 1);
     CHECK(a != NULL && a->n_asks == 1 && a->n_choices == 2 && a->choices[1].line == 16);
     CHECK(b != NULL && b->n_asks == 2 && b->n_choices == 4 && b->choices[3].line == 17);
     compiled_free(a);
@@ -77,7 +77,7 @@ TEST("a gate taken from a case may leave a question with fewer choices: nobody i
                                "  \"one\" if ledger = 1\n"
                                "  [store-token] \"none\" if ledger = none\n");
     struct diags d = {0};
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, UINT32_C(1) << GATE_STORE_TOKEN, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, UINT32_C(1) << GATE_STORE_TOKEN, 0, &d);
     CHECK(c != NULL && c->n_asks == 1 && c->n_choices == 1);
     compiled_free(c);
     scenario_free(s);
@@ -89,7 +89,7 @@ TEST("a choice may count an effect")
                                "  \"once\" if effect \"charge\" once\n"
                                "  \"never\" if effect \"charge\" 0 times\n"
                                "  \"twice, and more\" if not ledger = 1\n");
-    struct compiled *c = compiles(s, 0);
+    const struct compiled *c = compiles(s, 0);
     if (c != NULL) {
         CHECK(c->choices[0].effect != NONE16 && c->choices[0].times.most == 1 && c->choices[0].expr == NONE32);
         CHECK(c->choices[1].effect == c->choices[0].effect && c->choices[1].times.most == 0);

@@ -10,7 +10,7 @@
 #include "sim/tests/test.h"
 
 static struct scenario *read;
-static struct compiled *made;
+static const struct compiled *made;
 
 /* The plan of case 0 of the world with these lines behind it. Kept until the next call. */
 static const struct compiled *plan_with(const char *lines)
@@ -141,7 +141,7 @@ TEST("a case has the `may` lines that it keeps, and no word of how many faults u
                                "w1, w2: wait 1s\n[a] may pause w1\n[b] may pause w2\n[lease-check] may drop\n"
                                "[a] at most 3 faults\n[-lease-check] may cut\nat 1s: pause w1 for 1s\n";
     struct scenario *s = reads(text);
-    struct compiled *a = compiles(s, 0), *b = compiles(s, 1);
+    const struct compiled *a = compiles(s, 0), *b = compiles(s, 1);
     if (a != NULL && b != NULL) {
         CHECK(a->n_mays == 2 && a->mays[0].line == 6 && a->mays[1].line == 8 && a->at_most == 3);
         CHECK(b->n_mays == 2 && b->mays[0].line == 7 && b->mays[1].line == 10 && b->at_most == NONE32);
@@ -158,7 +158,7 @@ TEST("in a variant a `may` that names what is not there is inert")
                                "node w1\nw1: wait 1s\nmay pause w1 w2\nmay pause w1.main w2\nmay crash w1\n"
                                "at most 2 faults\n");
     struct diags d;
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, UINT32_C(1) << GATE_LEASE_CHECK, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, UINT32_C(1) << GATE_LEASE_CHECK, 0, &d);
     CHECK(c != NULL && c->n_mays == 1);
     if (c != NULL && c->n_mays == 1) {
         CHECK(c->mays[0].kind == FAULT_CRASH && c->at_most == 2);

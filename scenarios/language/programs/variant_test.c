@@ -6,10 +6,10 @@
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"
 
-static struct compiled *turned(const char *text, uint32_t without, uint32_t put_back, struct diags *d)
+static const struct compiled *turned(const char *text, uint32_t without, uint32_t put_back, struct diags *d)
 {
     struct scenario *s = reads(text);
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, without, put_back, d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 0, without, put_back, d);
     scenario_free(s);
     return c;
 }
@@ -25,7 +25,7 @@ TEST("in a variant a line that names what is not there is inert, a step fails wi
         "at 1s: heal\nat 1s: pause w1 w2\nat 2s: pause w1\nat 2s: expect job \"b\" waiting\n"
         "at 2s: expect w2 restarts\nwithin 1s: expect w1 requeues \"a\"\n";
     struct diags d;
-    struct compiled *c = turned(text, BIT(GATE_COMPLETE_TOKEN), 0, &d);
+    const struct compiled *c = turned(text, BIT(GATE_COMPLETE_TOKEN), 0, &d);
     CHECK(c != NULL);
     if (c == NULL)
         return;
@@ -57,9 +57,9 @@ TEST("a variant that cannot run is told with its gate and the reason")
 TEST("`renew` is for the rhythm without lease-covers-work, and means nothing once that is put back")
 {
     struct diags d;
-    struct compiled *c = turned("fencepost 1\ncase a without lease-covers-work holds\nqueue q lease 9s renew 1s\n"
-                                "node w1\nw1: reap q\n",
-                                0, BIT(GATE_LEASE_COVERS_WORK), &d);
+    const struct compiled *c = turned("fencepost 1\ncase a without lease-covers-work holds\nqueue q lease 9s renew 1s\n"
+                                      "node w1\nw1: reap q\n",
+                                      0, BIT(GATE_LEASE_COVERS_WORK), &d);
     CHECK(c != NULL && c->model.queues[0].renew == 3 * NS_PER_S);
     compiled_free(c);
 }

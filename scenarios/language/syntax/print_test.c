@@ -94,7 +94,7 @@ TEST("the example of the language prints as a fixed point")
 
 static uint64_t digest_of(const struct scenario *s, uint32_t i)
 {
-    struct compiled *c = compiles(s, i);
+    const struct compiled *c = compiles(s, i);
     struct sim *sim = c == NULL ? NULL : sim_new(&c->sim, &fencepost_model, &c->model, SIM_DIGEST);
     uint64_t digest = 0;
     if (sim != NULL) {

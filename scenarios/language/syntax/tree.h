@@ -73,6 +73,7 @@ struct scenario {
     bool changes_protocol;          /* it replaces a part of one */
     bool checks_protocol;           /* problems keep their places in the protocol */
     uint64_t seed;                  /* 1 + that of --seed; 0: there is none */
+    bool has_one_decision;          /* see scenario_decide_like() */
 };
 
 static inline const struct scenario *unexpanded(const struct scenario *s)

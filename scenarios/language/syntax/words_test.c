@@ -125,7 +125,7 @@ static uint64_t plan_of(const struct word *w, const char *example)
     struct scenario *s = scenario_read_loosely(text, strlen(text), &d);
     uint64_t h = 0;
     for (uint32_t i = 0; s != NULL && i < scenario_cases(s); i++) {
-        struct compiled *c = scenario_compile(s, i, 0, 0, &d);
+        const struct compiled *c = scenario_compile(s, i, 0, 0, &d);
         h = c == NULL ? h : add_plan(h, c);
         compiled_free(c);
     }

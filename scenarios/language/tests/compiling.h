@@ -11,7 +11,7 @@
 /* The text that was compiled last, for one of its cases; each is NULL where the text has problems. */
 extern struct planned {
     struct scenario *scenario;
-    struct compiled *compiled;
+    const struct compiled *compiled;
 } planned;
 
 /* Compiles a text for its case i. Kept in `planned` until the next call. NULL: it has problems, and the running test

@@ -456,7 +456,7 @@ TEST("a register that one case touches may be named by a line of others, where i
     struct scenario *s = reads("fencepost 1\ncase one holds\ncase two holds\nstore s\nnode x\nx:\n  work 1s\n"
                                "  [one] write s 1\nalways: expect not s = 2\n");
     struct diags d;
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, 1, 0, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, 1, 0, 0, &d);
     CHECK(c != NULL && c->model.n_registers == 1);
     compiled_free(c);
     scenario_free(s);
@@ -571,7 +571,7 @@ static void check_no_memory(const char *text)
     for (int64_t n = 1; !done; n++) {
         struct diags d;
         test_fail_allocation(n);
-        struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
+        const struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
         test_fail_allocation(0);
         CHECK((c == NULL) == d.no_memory);
         done = c != NULL;

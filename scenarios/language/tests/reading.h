@@ -14,7 +14,7 @@ extern const char reading_example[]; /* a whole scenario */
 
 /* NULL: the text has problems, and the running test failed. */
 struct scenario *reads(const char *text);
-struct compiled *compiles(const struct scenario *s, uint32_t i);
+const struct compiled *compiles(const struct scenario *s, uint32_t i);
 
 /* "3:5: unknown step 'aquire'; ..." : the first problem of a text, "" if it has none. Kept until the next call. */
 const char *problem(const char *text);

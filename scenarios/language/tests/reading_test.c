@@ -93,10 +93,10 @@ struct scenario *reads(const char *text)
     return s;
 }
 
-struct compiled *compiles(const struct scenario *s, uint32_t i)
+const struct compiled *compiles(const struct scenario *s, uint32_t i)
 {
     struct diags d = {0};
-    struct compiled *c = s == NULL ? NULL : scenario_compile(s, i, 0, 0, &d);
+    const struct compiled *c = s == NULL ? NULL : scenario_compile(s, i, 0, 0, &d);
     if (s != NULL && c == NULL)
         test_failed(__FILE__, __LINE__, "%u:%u: %s", d.row[0].line, d.row[0].column, d.row[0].text);
     return c;
