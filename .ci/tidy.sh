@@ -69,8 +69,8 @@ function allowed(group) {
     if (FILENAME ~ /_test\.c$/ || FILENAME ~ /^sim\/tests\/test\.[ch]$/ || FILENAME ~ /^sim\/linux\/tests\// || FILENAME ~ /^fuzz\/targets\/(driver|.*_(fuzz|seeds))\.c$/) return 1
     if (FILENAME ~ /^sim\/linux\//)  # it stands between programs and this machine
         return group != "never" && group != "float"
-    if (FILENAME ~ /^model\/native\//)  # it runs the code of the user; four files need processes, a timer and the environment
-        return group == "alloc" || group == "stdio" || (FILENAME ~ /(guard|watch|program|probe)\.c$/ && group != "float")
+    if (FILENAME ~ /^model\/native\//)  # it runs the code of the user; five files need processes, a timer and the environment
+        return group == "alloc" || group == "stdio" || (FILENAME ~ /(guard|watch|program|probe|hang)\.c$/ && group != "float")
     if (group == "alloc")  # before a run, and between runs: sim_new, the loader, a search; base.c has abort()
         return FILENAME == "sim/world.c" || FILENAME == "sim/base.c" || FILENAME == "sim/types/arena.c" || FILENAME ~ /^(scenarios|fuzz|reports)\// || FILENAME == "fencepost.c"
     if (group == "stdio")  # below the front door only those who read or keep files

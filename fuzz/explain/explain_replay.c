@@ -109,7 +109,7 @@ static void note_break(const struct explanation *x, const struct run *r, struct 
                        struct replayed *out)
 {
     const struct failure seen = failure_of(r, what);
-    const bool same = same_failure(failure_named(x->c, (struct culprit){x->invariant, NONE16}), seen);
+    const bool same = same_failure(failure_of(x->run, (struct culprit){x->invariant, NONE16}), seen);
     bool better = same && out->end != REPLAY_SAME;
     if (out->end == REPLAY_SAME && !same)
         return;
@@ -146,6 +146,8 @@ static void replay(struct explaining *e, uint32_t case_index, const struct chang
     if (e->no_memory || e->x->replays >= EXPLAIN_REPLAYS)
         return;
     out->end = REPLAY_IMPOSSIBLE;
+    if (change->n > 0 && strcmp(change->revision[0].fault, REVISION_NONE) == 0) /* windows take too many runs */
+        (void)restore_time_limit(e->x->c);
     struct run *r = open_case(e, change,
                               (struct replay){.case_index = case_index, .reads = whole ? FOR_TRACE : FOR_FINDINGS});
     if (r != NULL && r->is_cut && r->end == END_STEPS) {

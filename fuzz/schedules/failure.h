@@ -22,4 +22,10 @@ struct failure failure_of(const struct run *r, struct culprit what); /* the same
 bool same_failure(struct failure wanted, struct failure seen);
 bool run_violates(const struct run *r, struct failure wanted);
 
+/* True: a node in C has hung since the last call. Then only the next run can tell a hang from a slow callback. */
+static inline bool restore_time_limit(const struct compiled *c)
+{
+    return c->model.native != NULL && c->model.native->code->restore_time_limit();
+}
+
 #endif

@@ -27,15 +27,18 @@ const struct run_finding *wanted_finding(const struct run *r, const struct space
     return worst;
 }
 
-static struct failure failure_found(const struct run_finding *f)
+static struct failure failure_found(const struct run *r, const struct run_finding *f)
 {
-    return (struct failure){.rule = f->rule, .severity = f->severity};
+    struct failure found = f->rule < RULES ? failure_of(r, (struct culprit){f->rule, NONE16})
+                                           : (struct failure){.rule = f->rule};
+    found.severity = f->severity;
+    return found;
 }
 
 static void keep_failure(struct fault_list *l, const struct run *r, const struct run_finding *f)
 {
     l->failure = *f;
-    l->wanted = failure_found(f);
+    l->wanted = failure_found(r, f);
     l->failure_events = r->events;
 }
 
@@ -153,9 +156,10 @@ struct run *fault_list_play(struct fault_list *l) { return play_without(l, (stru
 
 static bool try_without(struct fault_list *l, struct removal x)
 {
+    (void)restore_time_limit(l->written); /* few tries fail, so each can wait for its hang */
     struct run *r = play_without(l, x);
     const struct run_finding *f = r == NULL ? NULL : wanted_finding(r, l->sp, RULE_BIT(l->failure.rule));
-    const bool fails = f != NULL && same_failure(l->wanted, failure_found(f));
+    const bool fails = f != NULL && same_failure(l->wanted, failure_found(r, f));
     if (fails) {
         uint32_t kept = 0;
         keep_failure(l, r, f);

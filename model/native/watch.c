@@ -31,6 +31,7 @@
 enum { TICK_US = 1000000 / TICKS_A_SECOND, TICKS_FOR_REPORT = 30 * TICKS_A_SECOND, TICKS_AFTER_SIGNAL = 30 };
 /* After a death, all since the checkpoint is played again. So checkpoints come often while deaths do. */
 enum { CHECKPOINT_TICKS_MOST = 32 };
+enum { SHORTER_AFTER_HANG = 32, TIMES_SLOWEST = 4 };
 
 struct last_words {
     pid_t watcher;
@@ -42,7 +43,7 @@ enum { HEARD = sizeof heard / sizeof *heard };
 
 static struct watched unshared;
 struct watched *watched = &unshared;
-uint32_t watch_ticks_allowed = TICKS_A_SECOND;
+uint32_t watch_ticks_allowed = TICKS_A_SECOND, watch_hung_kinds;
 
 static uint32_t checkpoint_ticks = CHECKPOINT_TICKS_MOST;
 static pid_t watcher;
@@ -78,6 +79,7 @@ bool watch_forked(void)
     if (watched != &unshared)
         (void)close(to_original);
     watched = &unshared;
+    watch_hung_kinds = 0; /* it does not know how slow they can be */
     watcher = 0;
     return true;
 }
@@ -131,26 +133,30 @@ static void leave_original(const sigset_t *unblocked)
 
 /* --- the watcher ------------------------------------------------------------------------------------- */
 
-/* The ticks of one callback. Real time alone would blame the node for a busy machine. */
-struct stopwatch {
-    uint64_t call;
-    uint32_t real, idle, first_cpu, last_cpu;
-};
+static uint32_t larger(uint32_t a, uint32_t b) { return a > b ? a : b; }
+
+static uint32_t ticks_allowed(uint32_t kind)
+{
+    const uint32_t fewer = watch_ticks_allowed / SHORTER_AFTER_HANG + TIMES_SLOWEST * watched->slowest[kind];
+    return watch_hung_kinds >> kind & 1 && fewer < watch_ticks_allowed ? fewer : watch_ticks_allowed;
+}
 
 /* Returns BY_LOOP, BY_BLOCKING or 0. */
 static int tick(struct stopwatch *w)
 {
     const uint64_t call = watched->call;
     const uint32_t cpu = watched->cpu_ticks;
-    const uint32_t allowed = watch_ticks_allowed + (watched->cause == BY_REPORT ? TICKS_FOR_REPORT : 0);
-    if (call == 0 || call != w->call)
-        *w = (struct stopwatch){.call = call, .first_cpu = cpu};
+    if (call == 0 || call != w->call) {
+        watched->slowest[w->kind] = larger(watched->slowest[w->kind], w->used);
+        *w = (struct stopwatch){.call = call, .kind = watched->kind, .first_cpu = cpu};
+    }
     w->real++;
     w->idle = cpu == w->last_cpu ? w->idle + 1 : 0;
     w->last_cpu = cpu;
-    if (cpu - w->first_cpu > allowed)
-        return BY_LOOP;
-    return w->idle > 2 * allowed || w->real > 20 * allowed ? BY_BLOCKING : 0;
+    w->used = larger(cpu - w->first_cpu, larger(w->idle / 2, w->real / 20));
+    if (w->used <= ticks_allowed(w->kind) + (watched->cause == BY_REPORT ? TICKS_FOR_REPORT : 0))
+        return 0;
+    return w->used == cpu - w->first_cpu ? BY_LOOP : BY_BLOCKING;
 }
 
 static bool original_is_gone(void)
@@ -172,7 +178,6 @@ static bool stop(pid_t player, int *status)
 /* Returns the status with which the player has ended. */
 static int watch(pid_t player, const sigset_t *unblocked)
 {
-    struct stopwatch stopwatch = {0};
     int status = 0, passed_on = 0;
     (void)sigprocmask(SIG_SETMASK, unblocked, NULL);
     for (uint32_t ticks = 0; waitpid(player, &status, WNOHANG) == 0;) {
@@ -186,12 +191,12 @@ static int watch(pid_t player, const sigset_t *unblocked)
             passed_on = watched->signal;
             (void)kill(player, passed_on);
         }
-        const int hang = tick(&stopwatch);
-        if (hang == 0 && (passed_on == 0 || stopwatch.real < TICKS_AFTER_SIGNAL))
+        const int hang = tick(&watched->stopwatch);
+        if (hang == 0 && (passed_on == 0 || watched->stopwatch.real < TICKS_AFTER_SIGNAL))
             continue;
         if (!stop(player, &status)) /* it may be just returning from that callback */
             break;
-        const bool still_hangs = watched->call == stopwatch.call;
+        const bool still_hangs = watched->call == watched->stopwatch.call;
         if (still_hangs && watched->cause == 0)
             watched->cause = hang;
         (void)kill(player, still_hangs ? SIGKILL : SIGCONT);
@@ -208,6 +213,7 @@ static void judge_end(int status)
     }
     if (watched->cause == 0)
         watched->cause = WIFSIGNALED(status) ? WTERMSIG(status) : BY_QUICK_EXIT;
+    watched->stopwatch = (struct stopwatch){0}; /* that callback has not returned */
     watcher = 0;
     checkpoint_ticks = 1;
 }

@@ -15,7 +15,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { WATCH_TEXT = 400, TICKS_A_SECOND = 100 };
+enum { WATCH_TEXT = 400, TICKS_A_SECOND = 100, CALLBACK_KINDS = 8 };
 /* Why a player ended in a callback. A signal has its own number. */
 enum {
     BY_EXIT = -1,
@@ -32,12 +32,19 @@ extern struct watched {
     volatile uint64_t call;    /* the number of the callback under way; 0: there is none */
     volatile uint64_t history; /* a hash of the callbacks up to it */
     volatile uint64_t place;   /* a hash of where it died */
+    volatile uint32_t kind;    /* of that callback */
     volatile uint32_t cpu_ticks;
+    struct stopwatch { /* the ticks of one callback. Real time alone would blame the node for a busy machine */
+        uint64_t call;
+        uint32_t kind, real, idle, first_cpu, last_cpu, used;
+    } stopwatch;
+    uint32_t slowest[CALLBACK_KINDS]; /* the most that a callback has used, and still returned */
     volatile int cause, signal, is_checkpoint_due;
     char text[WATCH_TEXT]; /* about the cause */
 } * watched;
 
 extern uint32_t watch_ticks_allowed; /* to one callback */
+extern uint32_t watch_hung_kinds;    /* these get less, because shrinking repeats a hang many times */
 
 /* Returns true in the new player. Returns false in the watcher, once that player has ended in a callback. */
 bool watch_checkpoint(void);

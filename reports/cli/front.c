@@ -353,7 +353,7 @@ const struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_
     if (c == NULL)
         *status = front_worse(*status, front_complain_diags(l, l->file.path, &diags));
     if (c != NULL && c->model.native != NULL)
-        c->model.native->code->case_begins();
+        (void)c->model.native->code->restore_time_limit();
     return c;
 }
 

@@ -83,4 +83,16 @@ probe LOOPS 'case c violates assertion' 'at 10ms: crash a for 10ms'
 mv s.fence hangs.fence
 probe IS_SLOW 'case c holds' 'at 10ms: crash a for 10ms'
 check "a hang in one case leaves the next its full time limit" 0 run hangs.fence s.fence
+
+if ! samples; then
+    printf '%s\n' 'fencepost 2' 'node a' 'until 2s' 'a: native' 'at 1s: crash a for 10ms' >s.fence
+    for slow in SLOW_START SLOW_TIMER; do
+        build cc -DBESIDES=$slow "$tree/model/native/tests/hang.c"
+        check "$slow is no hang, also after one" 0 shrink --json s.fence
+        says '"faults":["at 1s: crash a'
+    done
+    build cc -DBESIDES=HANGS_IN_STOP "$tree/model/native/tests/hang.c"
+    check "a hang in another callback is another failure" 0 explain s.fence
+    says 'this fault was needed'
+fi
 conclude
