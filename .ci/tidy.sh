@@ -102,6 +102,18 @@ function code(line,    out, c, i, n) {
 function word(list) { return (" " text " ") ~ ("[^A-Za-z0-9_](" list ")[^A-Za-z0-9_]") }
 function call(list) { return (" " text) ~ ("[^A-Za-z0-9_.>](" list ")[ \t]*\\(") }
 
+# The compiler, a replay, the case of a search and its end, and the fuzz target that plays in a smaller world.
+function builds_cases(path) {
+    return path ~ /^scenarios\/(language\/|runner\/run_replay\.c)|^fuzz\/(schedules\/(space|settle)\.[ch]|targets\/language_fuzz\.c)/
+}
+# A copy of a case, a way to write to one, or a write to that of a space.
+function changes_case(    rest) {
+    rest = text
+    gsub(/const struct (compiled|model_plan|sim_plan) \*|struct compiled;/, "", rest)
+    return rest ~ /struct compiled[^a-z_]|struct (model|sim)_plan \*[a-z_]+ = &[a-z_>.-]*c\./ ||
+           rest ~ /(sp|space)(->|\.)c(\.[a-z_.]+)? [-+|&]?= /
+}
+
 FNR == 1 {
     in_comment = 0
     if (FILENAME != "fencepost.c" && FILENAME !~ /\/wasi\// && !rank(FILENAME)) breach("its folder is in no map")
@@ -145,9 +157,14 @@ length($0) > 120 { breach("longer than 120 columns") }
     if (!is_test(FILENAME) && stands_alone(FILENAME) && word("struct (sim|model_plan|instr)") &&
         !(FILENAME == "scenarios/history/history.h" && text ~ /\*plan;/))  # a pointer that only its readers follow
         breach("it has only a roster and events, but names the kernel or a program")
-    if (FILENAME ~ /^reports\// && !is_test(FILENAME) && (call("usual_harms|judge_run|run_with_result|severity_under") ||
+    if (FILENAME ~ /^reports\// && !is_test(FILENAME) && (call("usual_harms|judge_run|complete_judgement|severity_under") ||
         (text ~ /ROLE_|(r|run)->role\[/ && FILENAME !~ /(verdict\/outcome|export_jsonl)\.c$/)))
-        breach("a view reads the judgement from run_judged(), and does not decide again")
+        breach("a view reads the judgement of a replay, and does not decide again")
+    if (!is_test(FILENAME) && !builds_cases(FILENAME) && changes_case())
+        breach("a compiled case is constant: give the change to run_replay()")
+    if (room(FILENAME) >= 2 && !is_test(FILENAME) && call("sim_new") &&
+        FILENAME !~ /^(scenarios\/runner\/run_replay\.c|fuzz\/targets\/language_fuzz\.c|reports\/bench\/)/)
+        breach("only run_replay() and run_new() make a run")
     if (call("alloca")) breach("alloca")
     if ((call("[a-z]*printf|f?puts|f?putc|putchar|perror|fopen|fread|fwrite|fclose|fflush|scanf|[fs]scanf|gets") || word("FILE|stdout|stderr|stdin")) && !allowed("stdio"))
         breach("stdio")

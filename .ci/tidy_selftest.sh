@@ -49,6 +49,7 @@ good scenarios/language/a.c '#include <stdlib.h>\n#include "model/a.h"\n#include
 good fuzz/a.c '#include <stdlib.h>\nvoid f(void *p)\n{\n    free(p);\n}'
 good fuzz/high/a.c '#include "fuzz/low/a.h"\n#include "fuzz/high/a_part.h"'
 good sim/a.sh "grep -E 'a\\\\|b' x | sed 's/a/b/' | tr '\\\\n' ' ' # a timeout of 5s"
+good fuzz/a.c 'const struct compiled *c = &sp->c;\nint x = sp->c.signs == 0;'
 good fencepost.c '#include "reports/a.h"'
 good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct tight) == 4, "no padding");'
 tidy
@@ -105,6 +106,11 @@ bad sim/a.sh 'wc pads' '[ "$(wc -l <x)" = 1 ]'
 
 bad reports/a.c 'does not decide again' 'int x = usual_harms();'
 bad reports/a.c 'does not decide again' 'int x = ROLE_WARNING;'
+bad fuzz/a.c 'case is constant' 'struct compiled copy = *c;'
+bad fuzz/a.c 'case is constant' 'void *p = (struct compiled *)c;'
+bad fuzz/a.c 'case is constant' 'struct model_plan *p = &sp->c.model;'
+bad reports/a.c 'case is constant' 'int x = sp->c.signs |= 1;'
+bad reports/a.c 'make a run' 'struct sim *s = sim_new(p, m, q, 0);'
 bad model/judge/a.c 'only a roster' '#include "sim/sim.h"'
 bad model/judge/a.c 'only a roster' 'struct model_plan *p;'
 

@@ -51,13 +51,13 @@ static int64_t distance_of(enum expr_code code, struct difference d)
 /* Plays the fault, or none, until a fault of this length is over. False: the run came to a limit. */
 static bool play(struct probing *x, const struct step *fault, ns length, int64_t *distances)
 {
-    struct model_plan *p = &x->sp->c.model;
+    const struct model_plan *p = &x->sp->c.model;
     struct schedule schedule = {0};
     if (fault != NULL)
         (void)schedule_put(&schedule, step_with(*fault, false, length));
     differences_clear(p);
     if (x->horizon != NS_NEVER)
-        x->sp->c.sim.horizon = x->horizon + length;
+        space_end_at(x->sp, (struct until){x->horizon + length, x->sp->c.lasts_until});
     const bool played = player_play(x->player, &schedule);
     for (uint32_t i = 0; i < x->n; i++)
         distances[i] = distance_of(i < p->n_exprs ? p->exprs[i].code : EX_GE, p->differences[i]);
@@ -158,26 +158,20 @@ static ns patience_of(struct probing *x, enum row row)
 
 ns counters_patience(struct space *sp, enum row row)
 {
-    struct model_plan *p = &sp->c.model;
     if (row == ROW_NONE || row >= ROW_OWN_FAULTS || row_is_of_clocks(row) || !sp->unbounded)
         return 0;
     struct arena arena = {0};
-    struct probing x = {.sp = sp, .horizon = sp->c.sim.horizon, .n = n_differences(p)};
-    const struct compiled written = sp->c;
-    const bool skipped_history = sp->skips_history;
-    p->differences = arena_alloc(&arena, (x.n + 1) * sizeof *p->differences);
+    struct space longer;
+    struct probing x = {.sp = &longer, .horizon = sp->c.sim.horizon, .n = n_differences(&sp->c.model)};
+    space_copy(&longer, sp, false);
+    space_instrument(&longer, NULL, arena_alloc(&arena, (x.n + 1) * sizeof(struct difference)), NULL);
     x.last = arena_alloc(&arena, (x.n + 1) * sizeof *x.last);
     x.calm = arena_alloc(&arena, (x.n + 1) * sizeof *x.calm);
     x.nearest = arena_alloc(&arena, (x.n + 1) * sizeof *x.nearest);
     x.mover = arena_alloc(&arena, (x.n + 1) * sizeof *x.mover);
-    sp->c.signs &= ~RULES_OF_RESULTS; /* these runs need no verdict */
-    sp->c.judge = NULL;
-    sp->skips_history = true;
-    x.player = arena.failed ? NULL : player_new(sp, 0);
+    x.player = arena.failed ? NULL : player_new(&longer, 0);
     const ns patience = x.player == NULL ? NS_NEVER : patience_of(&x, row);
     player_free(x.player);
     arena_free(&arena);
-    sp->c = written;
-    sp->skips_history = skipped_history;
     return patience;
 }

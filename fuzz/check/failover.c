@@ -28,7 +28,7 @@ struct trial {
     bool failed; /* no memory */
 };
 
-static void strike(void *context, struct sim *s) { step_strike_later(((const struct trial *)context)->step, s); }
+static const struct replay with_trace = {.idling = IDLE_SKIPPED, .more = SIM_SHORT_TRACE};
 
 /* The longest period at which a program looks at the primary. */
 static ns watch_period(const struct model_plan *p)
@@ -45,7 +45,6 @@ static ns watch_period(const struct model_plan *p)
 static void find_moments(struct trial *t)
 {
     uint32_t n, writes = 0;
-    t->r->idling = IDLE_SKIPPED;
     t->failed |= !run_play(t->r, &(struct run_options){0});
     const struct record *trace = sim_trace(t->r->sim, &n);
     for (const struct record *r = trace; r < trace + n; r++) {
@@ -65,9 +64,8 @@ static bool begin(struct trial *t, enum fault_kind kind, const struct replica_se
     t->sp->ids_used = t->ids;
     uint32_t fault = endless_fault(t->sp, kind, process_of_replica(&t->sp->c.model, set->first), spares_workers);
     t->step = (struct step){(uint64_t)at, fault, STEP_DATED, 0};
-    t->r->idling = IDLE_SKIPPED;
     if (fault != NONE32 && at < t->sp->c.sim.horizon)
-        run_begin(t->r, &(struct run_options){.context = t, .begun = strike});
+        begin_with_fault(t->r, &t->step);
     return fault != NONE32 && at < t->sp->c.sim.horizon;
 }
 
@@ -169,7 +167,7 @@ uint32_t failover_unseen(struct space *sp)
     const struct model_plan *p = &sp->c.model;
     if (!plan_promotes(p))
         return NONE32;
-    struct trial t = {.sp = sp, .r = space_run(sp, (struct replay){.more = SIM_SHORT_TRACE}), .ids = sp->ids_used};
+    struct trial t = {.sp = sp, .r = space_run(sp, with_trace), .ids = sp->ids_used};
     uint32_t unseen = NONE32;
     if (t.r != NULL)
         find_moments(&t);
@@ -199,7 +197,7 @@ static void count_found_losses(const struct design *d, struct check_cell *cell)
 void failover_work_out(const struct design *d, struct space *sp, enum row row, struct check_cell *out)
 {
     const struct model_plan *p = &sp->c.model;
-    struct trial t = {.sp = sp, .r = space_run(sp, (struct replay){.more = SIM_SHORT_TRACE}), .ids = sp->ids_used};
+    struct trial t = {.sp = sp, .r = space_run(sp, with_trace), .ids = sp->ids_used};
     enum fault_kind kind = row == ROW_OUTAGE_CRASH ? FAULT_CRASH : row == ROW_OUTAGE_CUT ? FAULT_CUT : FAULT_PAUSE;
     if (t.r == NULL) {
         *out = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_MEMORY};

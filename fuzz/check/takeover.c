@@ -61,7 +61,6 @@ static void add_moment(struct timing *t, struct moment new)
 static void find_moments(struct timing *t)
 {
     const struct model_plan *p = &t->sp->c.model;
-    t->r->idling = IDLE_SKIPPED;
     run_begin(t->r, &(struct run_options){0});
     while (t->n < TRIALS_MAX && run_step(t->r))
         for (const uint16_t *process = t->worker; process < t->worker + t->n_workers; process++)
@@ -110,7 +109,12 @@ void cell_add_dated(struct check_cell *cell, const struct space *sp, struct step
         cell_add_line(cell, line);
 }
 
-static void strike(void *context, struct sim *s) { step_strike_later(((const struct timing *)context)->step, s); }
+static void strike(void *context, struct sim *s) { step_strike_later(*(const struct step *)context, s); }
+
+void begin_with_fault(struct run *r, struct step *dated)
+{
+    run_begin(r, &(struct run_options){.context = dated, .begun = strike});
+}
 
 static bool another_waits(const struct timing *t, const struct moment *m)
 {
@@ -132,8 +136,7 @@ static bool another_waits(const struct timing *t, const struct moment *m)
 static ns play(struct timing *t, const struct moment *m, bool *open)
 {
     struct run *r = t->r;
-    r->idling = IDLE_SKIPPED;
-    run_begin(r, &(struct run_options){.context = t, .begun = strike});
+    begin_with_fault(r, &t->step);
     bool waited = false;
     *open = false;
     for (bool more = true; more;) {
@@ -169,7 +172,7 @@ static void take_worst(struct timing *t, const struct moment *m, struct check_ce
 void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
 {
     struct timing *t = calloc(1, sizeof *t + sp->c.sim.n_processes * sizeof *t->worker);
-    struct run *r = space_run(sp, (struct replay){.reads = FOR_STATES});
+    struct run *r = space_run(sp, (struct replay){.reads = FOR_STATES, .idling = IDLE_SKIPPED});
     uint32_t ids = sp->ids_used;
     enum fault_kind kind = row == ROW_AFTER_CRASH ? FAULT_CRASH : row == ROW_AFTER_CUT ? FAULT_CUT : FAULT_PAUSE;
     if (t != NULL && r != NULL) {

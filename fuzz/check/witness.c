@@ -25,8 +25,6 @@ struct grant {
     uint16_t resource, holder;
 };
 
-static void strike(void *context, struct sim *s) { step_strike_later(*(const struct step *)context, s); }
-
 static uint32_t find_grants(struct run *r, ns last_start, struct grant grants[GRANTS_TRIED], uint64_t wanted)
 {
     const struct model_plan *p = &r->model;
@@ -49,7 +47,7 @@ static uint32_t find_grants(struct run *r, ns last_start, struct grant grants[GR
 static bool is_taken_over(struct run *r, const struct grant *g, struct step step)
 {
     const struct model_plan *p = &r->model;
-    run_begin(r, &(struct run_options){.context = &step, .begun = strike});
+    begin_with_fault(r, &step);
     while (run_step(r)) {
         ns next = sim_next_at(r->sim) < p->sim->horizon ? sim_next_at(r->sim) : p->sim->horizon;
         for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes && sim_now(r->sim) >= g->at; i++) {

@@ -65,12 +65,12 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     size_t n_threads = sp->c.model.n_clients + 1;
     watched.scenario = s;
     watched.threads = calloc(n_threads, sizeof *watched.threads);
-    p->run = space_run(sp, (struct replay){.reads = FOR_FINDINGS, .more = SIM_NOTES | SIM_ASIDES, .model = &model});
+    p->run = space_run(
+        sp, (struct replay){
+                .reads = FOR_FINDINGS, .idling = IDLE_SKIPPED, .more = SIM_NOTES | SIM_ASIDES, .model = &model});
     p->sampling = true;
-    if (p->run != NULL) {
-        p->run->idling = IDLE_SKIPPED;
+    if (p->run != NULL)
         p->run->sample_steps = sp->sample_steps;
-    }
     bool good = watched.threads != NULL && p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;
     while (good && !must_stop() && out->schedules < most && out->schedules < SAMPLES_MAX &&

@@ -45,9 +45,7 @@ rule_set rules_tied_to_end(const struct run *calm, ns end)
 
 static void move_end(struct space *sp, ns end)
 {
-    sp->c.sim.horizon = end;
-    if (sp->loops_change || sp->c.lasts_until > 0)
-        sp->c.lasts_until = end;
+    space_end_at(sp, (struct until){end, sp->loops_change || sp->c.lasts_until > 0 ? end : 0});
 }
 
 /* Plays the schedule for so much longer, or as much of that as the limits allow. False: no such run came to its end. */
@@ -73,11 +71,7 @@ static struct settler *settler_of(struct player *p)
         return p->settler;
     struct settler *s = calloc(1, sizeof *s);
     if (s != NULL) {
-        s->sp = *p->sp;
-        s->sp.c.model.sim = &s->sp.c.sim;
-        s->sp.c.model.ran = NULL;
-        s->sp.c.model.differences = NULL;
-        s->sp.skips_history = true;
+        space_copy(&s->sp, p->sp, true);
         s->sp.settling = SETTLES_NOTHING;
         move_end(&s->sp, NS_MAX);
         s->player = player_new(&s->sp, 0);

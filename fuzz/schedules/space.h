@@ -101,6 +101,7 @@ struct space {
     bool counts_not_compared; /* a finding with SEVERITY_NOT_COMPARED counts as one with harm does */
     rule_set unkeyed; /* rules that released versions did not look for here, so stored searches leave them out */
     uint64_t stops;   /* why its runs so far gave no verdict: see run_stop() */
+    struct loss_limit losses; /* the file's, until a search looks for a finding with fewer */
     enum settling settling;
     bool skips_history;       /* its players do not look for `linearizable` */
     bool draws_phases;        /* its samples do */
@@ -187,6 +188,9 @@ bool space_is_long(const struct space *sp, struct strike strike);
 enum rank space_rank(const struct space *sp, uint32_t fault);
 /* A run of sp->c for a search; `how` says what is read of it. NULL: no memory. */
 struct run *space_run(const struct space *sp, struct replay how);
+/* A copy for runs with other ends. It borrows all that the space owns, and has no instruments. */
+void space_copy(struct space *out, const struct space *sp, bool judges_results);
+void space_end_at(struct space *sp, struct until end); /* also between two runs of a player */
 /* Gives the runs that are made from now on these members of a model_plan. Each may be NULL. */
 void space_instrument(struct space *sp, uint8_t *ran, struct difference *differences, struct omission *omission);
 

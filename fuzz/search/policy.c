@@ -225,13 +225,13 @@ static void play_for_fewest_losses(struct case_search *k)
         s->finding.schedule = z.schedule;
         const struct discovery best = s->finding;
         if (lost > 1 && lost > schedule_losses(sp, &(struct schedule){.n = 0})) {
-            sp->c.losses = loss_limit_for_all(lost - 1);
+            sp->losses = loss_limit_for_all(lost - 1);
             search_forget_copies(s);
             play_rounds(k);
             if (k->end == ROUND_FOUND || k->end == ROUND_NO_MEMORY || k->end == ROUND_BROKEN)
                 continue;
         }
-        sp->c.losses = loss_limit_for_all(lost > 1 ? lost : 1);
+        sp->losses = loss_limit_for_all(lost > 1 ? lost : 1);
         s->finding = best;
         s->found = true;
         k->end = ROUND_FOUND;

@@ -90,7 +90,7 @@ static void note_draw(struct sim_observer *self, struct draw d)
 /* The plan of the list has an id for each process, behind those of the case. */
 static void make_plan(struct fault_list *l)
 {
-    struct sim_plan *plan = &l->c.sim;
+    struct sim_plan *plan = &l->plan;
     uint16_t *ids = arena_alloc(&l->arena, (plan->n_ids + plan->n_processes) * sizeof *ids);
     for (uint32_t i = 0; ids != NULL && i < plan->n_ids + plan->n_processes; i++)
         ids[i] = i < plan->n_ids ? plan->ids[i] : (uint16_t)(i - plan->n_ids);
@@ -102,13 +102,12 @@ static void make_plan(struct fault_list *l)
     l->triggers = arena_alloc(&l->arena, (plan->n_triggers + 1) * sizeof *l->triggers);
     plan->faults = l->faults;
     plan->triggers = l->triggers;
-    l->c.model.sim = plan;
 }
 
 bool fault_list_record(struct fault_list *l, const struct compiled *c, const struct space *sp, rule_set wanted)
 {
     const size_t counters = c->sim.n_threads + (size_t)c->sim.n_processes * c->sim.n_processes;
-    *l = (struct fault_list){.c = *c, .written = c, .sp = sp};
+    *l = (struct fault_list){.plan = c->sim, .end = {c->sim.horizon, c->lasts_until}, .written = c, .sp = sp};
     struct run *r = run_new(&(struct replay){.c = c, .rules_of = &sp->c, .reads = FOR_FINDINGS});
     struct recorder x = {
         {note_fault, note_draw}, l, r == NULL ? NULL : r->sim, arena_alloc(&l->arena, counters * sizeof *x.uses)};
@@ -138,7 +137,7 @@ static bool is_removed(const struct fault_list *l, struct removal x, uint32_t i)
 
 static struct run *play_without(struct fault_list *l, struct removal x)
 {
-    struct sim_plan *plan = &l->c.sim;
+    struct sim_plan *plan = &l->plan;
     plan->n_faults = plan->n_triggers = 0;
     for (uint32_t i = 0; i < l->all.n; i++) {
         if (is_removed(l, x, i))
@@ -149,7 +148,8 @@ static struct run *play_without(struct fault_list *l, struct removal x)
         }
         l->faults[plan->n_faults++] = l->all.row[i].fault;
     }
-    return REPLAY(.c = &l->c, .rules_of = &l->sp->c, .reads = FOR_FINDINGS, .no_memory = &l->arena.failed);
+    return REPLAY(.c = l->written, .faults = &l->plan, .until = &l->end, .rules_of = &l->sp->c, .reads = FOR_FINDINGS,
+                  .no_memory = &l->arena.failed);
 }
 
 struct run *fault_list_play(struct fault_list *l) { return play_without(l, (struct removal){0}); }
@@ -175,19 +175,16 @@ static bool try_without(struct fault_list *l, struct removal x)
 
 static void try_earlier_end(struct fault_list *l)
 {
-    const ns horizon = l->c.sim.horizon, lasts_until = l->c.lasts_until;
-    const ns end = end_soon_after(l->sp, &l->failure, horizon);
+    const struct until before = l->end;
+    const ns end = end_soon_after(l->sp, &l->failure, before.horizon);
     struct removal later = {l->all.n, l->all.n, UINT32_MAX};
-    if (end == horizon)
+    if (end == before.horizon)
         return;
     while (later.first > 0 && l->all.row[later.first - 1].at > l->failure.at)
         later.first--;
-    l->c.sim.horizon = end;
-    l->c.lasts_until = lasts_until > 0 ? end : 0;
-    if (try_without(l, later))
-        return;
-    l->c.sim.horizon = horizon;
-    l->c.lasts_until = lasts_until;
+    l->end = (struct until){end, before.lasts_until > 0 ? end : 0};
+    if (!try_without(l, later))
+        l->end = before;
 }
 
 static bool is_spent(const struct fault_list *l) { return l->events >= REDUCE_EVENTS || l->stops(); }
@@ -224,9 +221,9 @@ const char **fault_list_lines(struct fault_list *l)
         const struct listed_fault *f = &l->all.row[i];
         size_t n = f->trigger == NONE32
                        ? date_text(f->fault.at, line, sizeof line)
-                       : trigger_text(&l->c.sim, &l->written->sim.triggers[f->trigger], line, sizeof line);
+                       : trigger_text(&l->plan, &l->written->sim.triggers[f->trigger], line, sizeof line);
         n = append_text(line, sizeof line, n, ": ");
-        const size_t rest = n >= sizeof line ? 0 : fault_text(&l->c.sim, &f->fault, line + n, sizeof line - n);
+        const size_t rest = n >= sizeof line ? 0 : fault_text(&l->plan, &f->fault, line + n, sizeof line - n);
         if (rest == 0 || n + rest >= sizeof line)
             return NULL;
         lines[i] = arena_text(&l->arena, line, n + rest);

@@ -16,11 +16,12 @@ struct listed_fault {
 };
 
 struct fault_list {
-    struct compiled c; /* the case without its seed and its faults */
+    struct sim_plan plan; /* of the case, without its seed and its faults */
+    struct until end;
     const struct compiled *written;
     const struct space *sp;
     LIST(struct listed_fault) all;
-    struct fault_plan *faults; /* these two are those of c, for the run under way */
+    struct fault_plan *faults; /* these two are those of the plan, for the run under way */
     struct trigger_plan *triggers;
     uint64_t events; /* that reducing has played */
     bool (*stops)(void);

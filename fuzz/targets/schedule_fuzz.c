@@ -158,15 +158,6 @@ static void read_scenario(void)
         give_up(path == NULL ? "built-in" : path, diags.n > 0 ? diags.row[0].text : "no memory");
 }
 
-static bool says_holds(uint32_t i)
-{
-    struct diags diags = {0};
-    const struct compiled *c = scenario_compile(scenario, i, 0, 0, &diags);
-    bool holds = c != NULL && !c->violates;
-    compiled_free(c);
-    return holds;
-}
-
 static uint32_t find_case(void)
 {
     const char *name = setting("FENCEPOST_CASE");
@@ -174,7 +165,7 @@ static uint32_t find_case(void)
     if (name != NULL && named < 0)
         give_up("no such case", name);
     for (uint32_t i = 0; name == NULL && i < scenario_cases(scenario); i++)
-        if (says_holds(i))
+        if (!scenario_case_violates(scenario, i))
             return i;
     return named < 0 ? 0 : (uint32_t)named;
 }

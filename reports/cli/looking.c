@@ -366,21 +366,11 @@ int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_inde
     return STATUS_WRONG;
 }
 
-static int says_holds(const struct loaded *l, uint32_t i, bool *holds)
-{
-    int status = STATUS_GOOD;
-    const struct compiled *c = front_compile(l, i, 0, 0, &status);
-    *holds = c != NULL && !c->violates;
-    compiled_free(c);
-    return status;
-}
-
 bool target_any_holds(const struct loaded *l, const struct options *o)
 {
     bool holds = o->n_cases > 0;
     for (uint32_t i = 0; i < scenario_cases(l->scenario) && !holds; i++)
-        if (says_holds(l, i, &holds) != STATUS_GOOD)
-            return true; /* whoever asks for the cases will say why */
+        holds = !scenario_case_violates(l->scenario, i);
     return holds;
 }
 
@@ -397,10 +387,7 @@ int target_cases(const struct loaded *l, const struct options *o, bool *which, u
         return STATUS_GOOD;
     }
     for (uint32_t i = 0; i < cases && i < n; i++) {
-        int status = o->look.reaches ? STATUS_GOOD : says_holds(l, i, &which[i]);
-        which[i] = which[i] || o->look.reaches;
-        if (status != STATUS_GOOD)
-            return status;
+        which[i] = o->look.reaches || !scenario_case_violates(l->scenario, i);
         any = any || which[i];
     }
     if (any)

@@ -29,7 +29,7 @@ static struct text claim_of(const struct run *r)
 static int tell_list(const struct target *t, const struct options *o, const struct fault_list *l,
                      const char *const *lines, const char *file)
 {
-    const char *rule = l->fails ? judged_rule_name(&l->c, l->failure.rule) : NULL;
+    const char *rule = l->fails ? judged_rule_name(l->written, l->failure.rule) : NULL;
     const bool is_json = o->format == FORMAT_JSON;
     struct text said = front_report(is_json ? 1 : 2);
     if (is_json) {
@@ -66,8 +66,8 @@ int seeds_put_list(const struct target *t, const struct options *o, struct fault
                         .lines = lines,
                         .n_lines = l->all.n,
                         .dropped = dropped,
-                        .until = plan->horizon == NS_NEVER ? 0 : l->c.sim.horizon,
-                        .exactly = l->c.lasts_until > 0};
+                        .until = plan->horizon == NS_NEVER ? 0 : l->end.horizon,
+                        .exactly = l->end.lasts_until > 0};
     if (r->events > USUAL_EVENTS / 2) /* without its seed, the file has the usual limits */
         f.records = r->events < RECORDS_LIMIT_MAX / 2 ? 2 * (uint32_t)r->events : RECORDS_LIMIT_MAX;
     run_free(r);

@@ -74,15 +74,9 @@ static int find_case(struct shrinking *k)
     const char *name = k->o->n_cases > 0 ? k->o->case_name[0] : k->records.n == 1 ? k->records.row[0].case_name : NULL;
     uint32_t n = scenario_cases(s), violates = 0;
     int32_t found = name != NULL ? scenario_case_find(s, name) : n == 1 ? 0 : -1;
-    for (uint32_t i = 0; name == NULL && n > 1 && i < n; i++) {
-        int status = STATUS_GOOD;
-        const struct compiled *c = front_compile(&k->l, i, 0, 0, &status);
-        if (c == NULL)
-            return status;
-        if (c->violates && violates++ == 0)
+    for (uint32_t i = 0; name == NULL && n > 1 && i < n; i++)
+        if (scenario_case_violates(s, i) && violates++ == 0)
             found = (int32_t)i;
-        compiled_free(c);
-    }
     if (found < 0 || violates > 1)
         return front_unknown_case(s, k->l.file.path, name);
     k->case_index = (uint32_t)found;
@@ -302,11 +296,11 @@ static bool fits_schedule(const struct sim_plan *plan)
 static int from_reduced(struct shrinking *k, const struct fault_list *list, const char **lines, bool *breaks)
 {
     static struct diags diags;
-    const bool has_end = list->c.sim.horizon != NS_NEVER;
-    struct text until = PHRASE("[?until {:duration}]", has_end, list->c.sim.horizon);
+    const bool has_end = list->end.horizon != NS_NEVER;
+    struct text until = PHRASE("[?until {:duration}]", has_end, list->end.horizon);
     size_t length;
     lines[list->all.n] = text_c(&until);
-    char *text = design_with_faults(k->l.scenario, list->c.name, lines, has_end ? list->all.n + 1 : list->all.n,
+    char *text = design_with_faults(k->l.scenario, list->written->name, lines, has_end ? list->all.n + 1 : list->all.n,
                                     &length);
     if (text != NULL)
         k->reduced = scenario_parse_loosely(text, length, k->l.file.path, k->o->setting, k->o->n_settings,
@@ -314,8 +308,8 @@ static int from_reduced(struct shrinking *k, const struct fault_list *list, cons
     free(text);
     text_free(&until);
     const struct compiled *c = k->reduced == NULL ? NULL
-                                                  : scenario_compile(k->reduced, k->case_index, list->c.without,
-                                                                     list->c.put_back, &diags);
+                                                  : scenario_compile(k->reduced, k->case_index, list->written->without,
+                                                                     list->written->put_back, &diags);
     int status = STATUS_GOOD;
     if (c != NULL && fits_schedule(&c->sim)) {
         k->l.file.scenario = k->l.scenario = k->reduced;
@@ -336,7 +330,8 @@ static int put_list(struct shrinking *k, const struct target *whole, struct faul
     }
     struct text said = PHRASE("[?case {:shown}: seed {} breaks {} at {:time}. Shrinking its faults gives:\n]",
                               reduces && k->listed->sim.is_seeded && k->o->format != FORMAT_JSON, whole->name,
-                              k->listed->sim.seed, judged_rule_name(&list->c, list->failure.rule), list->failure.at);
+                              k->listed->sim.seed, judged_rule_name(list->written, list->failure.rule),
+                              list->failure.at);
     int status = front_put_complaint(&said);
     text_free(&said);
     if (reduces && !fault_list_reduce(list, must_stop))

@@ -480,6 +480,11 @@ bool scenario_asks(const struct scenario *s)
 
 uint32_t scenario_cases(const struct scenario *s) { return s->cases.n; }
 
+bool scenario_case_violates(const struct scenario *s, uint32_t i)
+{
+    return token_is(&s->src.tokens.row[s->cases.row[i].result], "violates");
+}
+
 const char *scenario_case_name(const struct scenario *s, uint32_t i)
 {
     ASSERT(i < s->cases.n);

@@ -263,6 +263,7 @@ uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number);
 const char *scenario_rule_name(const struct scenario *s, uint32_t rule); /* built in, or the file's own */
 uint32_t scenario_cases(const struct scenario *s);
 const char *scenario_case_name(const struct scenario *s, uint32_t i);
+bool scenario_case_violates(const struct scenario *s, uint32_t i);                  /* its line says so */
 int32_t scenario_case_find(const struct scenario *s, const char *name);             /* -1: none */
 const char *scenario_line(const struct scenario *s, uint32_t line, size_t *length); /* the source line, from 1 */
 

@@ -138,47 +138,26 @@ static bool rerun(const struct scenario *s, uint32_t i, uint32_t without, uint32
     return true;
 }
 
-/* What the case says of itself. */
-struct stated {
-    bool violates, lacks;
-    rule_set invariants; /* bits of those it names */
-};
-
-static bool stated_by(const struct scenario *s, uint32_t i, uint32_t gate, struct stated *out, struct decision *d,
-                      struct diags *diags)
+/* Which cases lack the gate, a bit each, and the invariants that the failing case names: the first that lacks it,
+ * which becomes d->failing, or else the first of all. */
+static bool find_failing(const struct scenario *s, struct decision *d, uint64_t *lacking, rule_set *invariants,
+                         struct diags *diags)
 {
-    const struct compiled *c = scenario_compile(s, i, 0, 0, diags);
-    if (c == NULL) {
-        d->how = diags->no_memory ? DECIDED_NO_MEMORY : DECIDED_PROBLEM;
-        return false;
-    }
-    out->violates = c->violates;
-    out->lacks = c->model.removed >> gate & 1;
-    out->invariants = 0;
-    for (uint32_t k = 0; k < c->n_expected; k++)
-        out->invariants |= c->expected[k].rules;
-    compiled_free(c);
-    return true;
-}
-
-/* The invariants that the first failing case breaks; sets d->failing to the first that lacks the gate. */
-static bool find_failing(const struct scenario *s, struct decision *d, rule_set *invariants, struct diags *diags)
-{
-    rule_set first = 0;
-    *invariants = 0;
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
-        struct stated stated;
-        if (!stated_by(s, i, d->gate, &stated, d, diags))
+        const struct compiled *c = scenario_compile(s, i, 0, 0, diags);
+        if (c == NULL) {
+            d->how = diags->no_memory ? DECIDED_NO_MEMORY : DECIDED_PROBLEM;
             return false;
-        if (stated.violates && first == 0)
-            first = stated.invariants;
-        if (stated.violates && stated.lacks && d->failing < 0) {
-            d->failing = (int32_t)i;
-            *invariants = stated.invariants;
         }
+        *lacking |= (uint64_t)(c->model.removed >> d->gate & 1) << i;
+        if (c->violates && d->failing < 0 && (*lacking >> i & 1 || *invariants == 0)) {
+            d->failing = *lacking >> i & 1 ? (int32_t)i : -1;
+            *invariants = 0;
+            for (uint32_t k = 0; k < c->n_expected; k++)
+                *invariants |= c->expected[k].rules;
+        }
+        compiled_free(c);
     }
-    if (d->failing < 0)
-        *invariants = first;
     return true;
 }
 
@@ -207,17 +186,15 @@ void replay_decided_by(const struct scenario *s, struct decision *d, struct diag
         return;
     ASSERT(gate < GATES_MAX);
     d->gate = (uint32_t)gate;
-    rule_set invariants;
-    if (!find_failing(s, d, &invariants, diags))
+    rule_set invariants = 0;
+    uint64_t lacking = 0;
+    if (!find_failing(s, d, &lacking, &invariants, diags))
         return;
     if (d->failing >= 0 && !try_put_back(s, d, invariants, diags))
         return;
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
-        struct stated stated;
         struct rerun before, again;
-        if (!stated_by(s, i, d->gate, &stated, d, diags))
-            return;
-        if (stated.violates || stated.lacks)
+        if (scenario_case_violates(s, i) || lacking >> i & 1)
             continue;
         if (!rerun(s, i, 0, 0, &before, d, diags) || !rerun(s, i, UINT32_C(1) << d->gate, 0, &again, d, diags))
             return;

@@ -137,14 +137,6 @@ enum reads {
     FOR_STATES     /* the same without `linearizable`; of RULES_OF_WAITING, only what the case names */
 };
 
-struct replay_faults {
-    const struct fault_plan *faults;
-    const struct trigger_plan *triggers;
-    const uint16_t *ids; /* those of the case come first */
-    uint32_t n_faults, n_triggers, n_ids;
-    uint32_t more_events; /* for the limit: a dated fault is an event, and a drawn one is not */
-};
-
 struct until {
     ns horizon, lasts_until; /* as in a compiled case */
 };
@@ -169,10 +161,10 @@ struct replay {
     uint32_t case_index, without, put_back;
     /* The faults, and the timing. */
     uint32_t n_revisions;
-    const struct revision *revisions;   /* of the scenario's lines */
-    const struct replay_faults *faults; /* in place of the case's own, and of its seed */
-    const ns *begins;                   /* as in struct sim_plan */
-    struct omission *omission;          /* it needs `ran` */
+    const struct revision *revisions; /* of the scenario's lines */
+    const struct sim_plan *faults;    /* the plan of the case with other faults, in place of its own */
+    const ns *begins;                 /* as in struct sim_plan */
+    struct omission *omission;        /* it needs `ran` */
     /* The end. */
     const struct until *until;
     const uint64_t *most_events; /* it can only lower the limit */

@@ -48,18 +48,6 @@ static struct compiled *changed(struct replayed_case *k)
     return &k->copy;
 }
 
-static void change_faults(struct sim_plan *plan, const struct replay_faults *f)
-{
-    plan->is_seeded = false;
-    plan->faults = f->faults;
-    plan->n_faults = f->n_faults;
-    plan->triggers = f->triggers;
-    plan->n_triggers = f->n_triggers;
-    plan->ids = f->ids;
-    plan->n_ids = f->n_ids;
-    plan->limits.steps += f->more_events;
-}
-
 static void change_end(struct replayed_case *k, const struct replay *x)
 {
     if (x->until != NULL) {
@@ -118,7 +106,7 @@ static void make_reference(struct compiled *c, const struct reference_run *refer
 static void change_case(struct replayed_case *k, const struct replay *x)
 {
     if (x->faults != NULL)
-        change_faults(&changed(k)->sim, x->faults);
+        changed(k)->sim = *x->faults;
     if (x->begins != NULL)
         changed(k)->sim.begins = x->begins;
     change_end(k, x);

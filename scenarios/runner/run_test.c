@@ -728,3 +728,37 @@ TEST("a run for the trace has the trace of the full run")
         played_free(&p);
     }
 }
+
+TEST("a replay has its own end and limit, and leaves the case as it was")
+{
+    struct played_case p = played_with("");
+    const uint64_t few = 3;
+    const struct until soon = {NS_PER_S, 0};
+    struct run *ended = REPLAY(.c = p.compiled, .until = &soon), *cut = REPLAY(.c = p.compiled, .most_events = &few);
+    struct run *whole = REPLAY(.c = p.compiled);
+    CHECK(ended != NULL && ended->end == END_HORIZON && ended->end_ns == NS_PER_S && !ended->is_cut);
+    CHECK(cut != NULL && cut->end == END_STEPS && cut->is_cut);
+    CHECK(whole != NULL && whole->end == END_IDLE && whole->digest == p.run->digest);
+    run_free(ended);
+    run_free(cut);
+    run_free(whole);
+    played_free(&p);
+}
+
+TEST("a replay of a text counts the signs that it is given, and says why there is no run")
+{
+    struct diags diags;
+    struct replay x = {
+        .text = played_example, .length = strlen(played_example), .case_name = "fenced", .diags = &diags};
+    struct run *plain = run_replay(&x);
+    x.signs = OVERLAP_RULES;
+    struct run *strict = run_replay(&x);
+    CHECK(plain != NULL && plain->verdict == VERDICT_HOLDS);
+    CHECK(strict != NULL && strict->verdict == VERDICT_VIOLATES);
+    x.case_name = "absent";
+    CHECK(run_replay(&x) == NULL && diags.n == 0 && !diags.no_memory);
+    x.length = strlen("fence");
+    CHECK(run_replay(&x) == NULL && diags.n > 0 && !diags.no_memory);
+    run_free(plain);
+    run_free(strict);
+}
