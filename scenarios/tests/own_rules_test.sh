@@ -95,4 +95,13 @@ wrong '\n[plain] rule third "x"' "a rule belongs to every case"
 wrong '\ncase other violates shiped' "did you mean 'shipped'?"
 wrong '\ncase other violates shipped by a' "blames no node"
 wrong "$(printf '\nrule r%s "x"' 3 4 5 6 7 8 9)" "at most 8 rules"
+{
+    printf '%s\n' 'fencepost 2' 'case c violates of-b' 'store p' 'store q' 'node a b' 'until 1m' \
+        'a:' '  write p/x 1' '  repeat: wait 10s' 'b:' '  write q/x 0' '  repeat: wait 10s' \
+        'at 1s: pause a for 2m' 'rule of-a "a writes"'
+    awk 'BEGIN { for (i = 1; i <= 64; i++) print "  always within " i "s: expect p/x = 1" }'
+    printf '%s\n' 'rule of-b "b writes"' '  always within 5s: expect q/x = 1'
+} >many.fence
+check "a fault that puts off 64 deadlines does not put off an unrelated one" 0 run many.fence
+
 conclude
