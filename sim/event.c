@@ -113,6 +113,22 @@ bool event_may_run(const struct sim *s, const struct event *e)
     return event_thread_runs(s, e->target, e->flags, e->marks & MARK_WIDE);
 }
 
+/* A buffered message is delivered during the pause. What is held in its place is the step of its receiver. */
+static bool has_mail(const struct sim *s, const struct event *e)
+{
+    return e->type == EVENT_TIMER && s->model->has_mail != NULL && s->model->has_mail(s, &e->timer);
+}
+
+static bool other_thread_has_mail(const struct sim *s, uint16_t thread)
+{
+    for (uint32_t i = 0; i < s->world->held_n; i++) {
+        const struct event *e = &s->events[key_slot(s->held[i])];
+        if (e->target != thread && has_mail(s, e) && process_of(s, e->target) == process_of(s, thread))
+            return true;
+    }
+    return false;
+}
+
 /* The pass of event_release() in which the event goes; 3: not now. */
 static uint32_t release_rank(const struct sim *s, const struct event *e)
 {
@@ -121,9 +137,8 @@ static uint32_t release_rank(const struct sim *s, const struct event *e)
     if (e->marks & MARK_INTERRUPTED || e->type == EVENT_END)
         return 0;
     uint8_t order = s->processes[process_of(s, e->target)].order;
-    bool message = e->type == EVENT_MESSAGE;
-    bool late = (order == RESUME_TIMERS_FIRST && message) || (order == RESUME_MESSAGES_FIRST && !message);
-    return late ? 2 : 1;
+    return order != RESUME_MERGED && (e->type == EVENT_MESSAGE || has_mail(s, e)) == (order == RESUME_TIMERS_FIRST) ? 2
+                                                                                                                    : 1;
 }
 
 uint32_t sim_other_orders(const struct sim *s, uint16_t process)
@@ -132,9 +147,11 @@ uint32_t sim_other_orders(const struct sim *s, uint16_t process)
     uint32_t orders = 0;
     for (uint32_t i = 0; i < s->world->held_n && s->processes[process].order == RESUME_MERGED; i++) {
         const struct event *e = &s->events[key_slot(s->held[i])];
-        bool message = e->type == EVENT_MESSAGE;
         if (release_rank(s, e) != 1 || process_of(s, e->target) != process)
             continue;
+        bool message = e->type == EVENT_MESSAGE || has_mail(s, e);
+        if (!message && other_thread_has_mail(s, e->target)) /* without an order, their steps alternate */
+            return 1U << RESUME_TIMERS_FIRST | 1U << RESUME_MESSAGES_FIRST;
         waits[message] = true;
         orders |= (uint32_t)waits[!message] << (message ? RESUME_MESSAGES_FIRST : RESUME_TIMERS_FIRST);
     }
@@ -154,11 +171,17 @@ void event_release(struct sim *s, uint32_t cause)
     for (uint32_t pass = 0; pass < 3; pass++)
         for (uint32_t i = 0; i < w->held_n; i++) {
             uint32_t slot = key_slot(s->held[i]);
-            if (release_rank(s, &s->events[slot]) != pass)
+            struct event *e = &s->events[slot];
+            if (release_rank(s, e) != pass)
                 continue;
-            if (s->events[slot].marks & MARK_INTERRUPTED)
-                s->events[slot].cause = cause; /* it goes on because its process does */
-            event_push(s, slot, s->events[slot].keep, w->now, CLASS_BACKLOG);
+            if (e->marks & MARK_INTERRUPTED)
+                e->cause = cause; /* it goes on because its process does */
+            if (pass == 2 && e->type != EVENT_MESSAGE && (has_mail(s, e) || other_thread_has_mail(s, e->target))) {
+                e->marks |= MARK_LOOSE; /* it also waits for the steps that the earlier passes lead to */
+                event_push_key(s, e->keep, w->now, key_order(CLASS_TIMER, SEQUENCE_MAX / 2 + w->sequence++, slot));
+            } else {
+                event_push(s, slot, e->keep, w->now, CLASS_BACKLOG);
+            }
         }
     uint32_t kept = 0;
     for (uint32_t i = 0; i < w->held_n; i++)

@@ -36,7 +36,7 @@ static void check_faults_are_of_mix(const struct space *sp, const struct mix *mi
     for (const struct step *step = s->row; step < s->row + s->n; step++) {
         const struct offer *o = offer_of(sp, step->fault);
         const struct mix_part *part = part_of_kind(mix, o->kind);
-        CHECK(part != NULL);
+        CHECK(part != NULL || o->kind == FAULT_RESUME_ORDER);
         CHECK(space_rank(sp, step->fault) != RANK_ENDLESS);
         if (part != NULL && o->swept && !step_is_timing(sp, *step))
             CHECK(step->size <= part->scale + NS_PER_MS && step->size <= o->most);

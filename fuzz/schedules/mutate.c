@@ -54,7 +54,7 @@ static void move_one(struct mutation *m, uint64_t h)
     uint32_t i = sample_below(h, m->base.n);
     struct step step = m->base.row[i];
     uint32_t by = 1 + sample_below(sample_hash(h, 1), MUTATE_MOVE);
-    if (step_is_dated(&step))
+    if (step_is_dated(&step) || m->sp->faults[step.fault].kind == FAULT_RESUME_ORDER)
         return;
     schedule_remove(&m->base, i);
     (void)add_at(m, sample_hash(h, 2) & 1 ? step.at + by : step.at > by ? step.at - by : 0, step_strike(step));

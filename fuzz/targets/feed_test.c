@@ -152,3 +152,19 @@ TEST("a child has no more bytes than there is room for, and is what those bytes 
     feed_free(plain);
     end();
 }
+
+TEST("a mutation puts a timeout before the message that waits, and its bytes keep that order")
+{
+    struct diags d = {0};
+    struct unit u = {0};
+    scenario = reads("fencepost 2\nnode a b\nmay pause a\n"
+                     "b:\n  wait 2s\n  send a \"x\"\n"
+                     "a:\n  receive within 5s as m\n  on timeout: expect m.kind != none\n");
+    CHECK_EQ(space_new(scenario, 0, 0, 0, 0, &d, &space), SPACE_OK);
+    struct feed *f = feed_new(space, false);
+    for (uint32_t seed = 0; seed < 2000 && !feed_player(f)->found; seed++)
+        u.n = feed_mutate(f, u.data, 0, INPUT_MAX, seed);
+    CHECK(feed_input(f, u.data, u.n) == FED_RUN && feed_player(f)->found);
+    feed_free(f);
+    end();
+}

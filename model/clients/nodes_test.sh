@@ -63,4 +63,16 @@ programs 'lead term 1\n  repeat every 500ms: send spare "beat" n 1' \
 printf 'until 5s\nmay pause spare up to 1h\nmay pause main up to 5s\nat most 1 faults\n' >>a.fence
 check "a long pause behind steady heartbeats is decided" 0 check a.fence --work 10%
 says 'there can be two leaders'
+
+for order in 'timers|2s|my.n > 0' 'messages|7s|my.n < 3'; do
+    rest=${order#*|}
+    programs "wait ${rest%|*}\n  repeat 3: send spare \"x\"" \
+        "repeat 3:\n    receive\n    let my.n = my.n + 1\nspare.watchdog:\n  let my.n = 0\n  wait until 5s\n  expect ${rest#*|}"
+    printf '%s\n' 'may pause spare' 'may not pause spare.main spare.watchdog' >>a.fence
+    for command in 'check -j 1' 'fuzz -j 1' 'exhaust --faults 1'; do
+        # shellcheck disable=SC2086 # a command and its options
+        check "$command tries ${order%%|*} first" 1 $command a.fence
+        says "after spare resumes: ${order%%|*} first"
+    done
+done
 conclude

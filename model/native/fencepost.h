@@ -81,7 +81,8 @@ void fencepost_declare_timeout(int64_t least, int64_t most);
 void fencepost_send(int to, int kind, const void *bytes, size_t size);
 
 /* Timers are numbered from 0 to 31, run on the monotonic clock, and fire once. Setting one again replaces it.
- * An overdue timer comes before the messages that arrived after it was due. */
+ * An overdue timer comes before the messages that arrived after it was due. After a pause, the fuzzer also puts
+ * all timers first, or all messages. */
 void fencepost_set_timer(int timer, int64_t after);
 void fencepost_cancel_timer(int timer);
 

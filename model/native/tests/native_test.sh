@@ -183,4 +183,18 @@ probe SEGFAULT 'at 10ms: crash a for 10ms'
 check "a death under the file's own faults is told too" 1 fuzz s.fence
 complains 'a segmentation fault'
 
+build "${CC:-cc}" "$tree/model/native/tests/order.c"
+ordered() { printf '%s\n' 'fencepost 2' 'node a b' 'until 20s' 'a, b: native' 'may pause a' "$@" >s.fence; }
+ordered 'at 500ms: pause a for 5s' 'at end: expect a.my.order = 1212'
+check "after a pause, timers and messages are merged by time" 0 run s.fence
+for order in timers:2211 messages:1122; do
+    line="after a resumes: ${order%:*} first"
+    ordered 'at 500ms: pause a for 5s' "$line" "at end: expect a.my.order = ${order#*:}"
+    check "$line" 0 run s.fence
+    ordered "always: expect a.my.order != ${order#*:}"
+    check "fuzz tries that order" 1 fuzz s.fence -j 1 -n 5000 -o found.fence
+    holds found.fence "$line"
+    check "and its finding replays" 1 run found.fence
+done
+
 conclude
