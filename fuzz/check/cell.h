@@ -52,6 +52,7 @@ enum gap {
     GAP_UNWATCHED,      /* nodes that talk to each other share data or a side effect that no requirement is about */
     GAP_FULL_MAILBOX,   /* even without faults, a mailbox of the default size drops messages */
     GAP_ALIVE_FAILS,
+    GAP_RACE,
     GAP_TOO_MANY_TURNS, /* see MISHAP_TOO_MANY_TURNS */
     GAP_ONE_WORKER,
     GAP_NO_TAKEOVER,

@@ -105,7 +105,7 @@ void reached_note(const struct compiled *c, struct search_reach *out)
                        p->differences[i].most - p->differences[i].least >= 2;
     if (!lock_is_assumed(out->left_out))
         memcpy(&out->left_out, &p->ran[ran_left_out(p)], sizeof out->left_out);
-    out->mishaps |= p->ran[ran_mishaps(p)];
+    out->mishaps |= p->ran[ran_mishaps(p)] | (next_raced_line(c, p->ran, UINT64_MAX, 0) != NONE32 ? MISHAP_RACE : 0);
     if (c->judge != NULL)
         endings_join(&out->endings, result_endings(c->judge));
 }

@@ -4,7 +4,9 @@
  */
 #include "model/queries/visible.h"
 
+#include "model/program/access.h"
 #include "model/program/components.h"
+#include "model/program/graph.h"
 #include "model/queries/expr.h"
 
 uint32_t visible_bytes(const struct model_plan *p)
@@ -145,9 +147,13 @@ void visible_restarted(struct m *m, uint16_t process)
 
 void visible_crashed(struct m *m, uint16_t process)
 {
-    for (uint32_t i = 0; i < m->p->n_visible; i++)
-        if (m->p->visible[i].process == process && visible_copy(m, i)->version == COPY_CURRENT)
+    for (uint32_t i = 0; i < m->p->n_visible; i++) {
+        if (m->p->visible[i].process != process)
+            continue;
+        visible_copy(m, i)->resource = 0;
+        if (visible_copy(m, i)->version == COPY_CURRENT)
             visible_copy(m, i)->version = COPY_BEFORE_CRASH;
+    }
     visible_restarted(m, process); /* a server loses its data at the crash already */
 }
 
@@ -165,13 +171,16 @@ static bool copy_variable(const struct visible_plan *v, struct var_state *copy, 
     return changed;
 }
 
-void visible_publish(struct m *m, uint16_t client)
+/* Variables that share a bit are only published together. */
+static uint64_t variable_bit(uint32_t variable) { return UINT64_C(1) << variable % 61; }
+
+static ALWAYS_INLINE void publish(struct m *m, uint16_t client, uint64_t left_out)
 {
     const uint16_t process = client_process(m, client);
     bool has_restarted = false;
     for (uint32_t i = 0; i < m->p->n_visible; i++) {
         const struct visible_plan *v = &m->p->visible[i];
-        if (v->process != process)
+        if (v->process != process || left_out & variable_bit(v->variable))
             continue;
         struct var_state *copy = visible_copy(m, i);
         const uint32_t state = copy->version;
@@ -181,6 +190,7 @@ void visible_publish(struct m *m, uint16_t client)
             m->visible->n_published++;
         has_restarted |= state == COPY_BEFORE_CRASH;
         copy->version = COPY_CURRENT;
+        copy->resource = 0;
         if (m->p->ran != NULL)
             m->p->ran[ran_visible(m->p, v)] |= copy->tag == TAG_NONE ? RAN_PUBLISHED : RAN_PUBLISHED | RAN_HAD_VALUE;
     }
@@ -188,13 +198,18 @@ void visible_publish(struct m *m, uint16_t client)
         visible_restarted(m, process);
 }
 
+void visible_publish(struct m *m, uint16_t client) { publish(m, client, 0); }
+
 /* No other node learns anything from such a step. A node in C publishes by itself: see model/native/step.c. */
+static bool is_private(const struct instr *k)
+{
+    return step_is(k, IS_SILENT) || k->op == OP_SAVE || k->op == OP_EXPECT || k->op == OP_NATIVE ||
+           k->op == OP_RESIGN || k->op == OP_LEAD;
+}
+
 static bool is_in_private_step(const struct m *m, uint16_t client)
 {
-    const struct instr *k = client_instr(m, client);
-    return m->clients[client].stage != STAGE_ENDED &&
-           (step_is(k, IS_SILENT) || k->op == OP_SAVE || k->op == OP_EXPECT || k->op == OP_NATIVE ||
-            k->op == OP_RESIGN || k->op == OP_LEAD);
+    return m->clients[client].stage != STAGE_ENDED && is_private(client_instr(m, client));
 }
 
 static bool some_thread_is_updating(const struct m *m, uint16_t process)
@@ -205,11 +220,97 @@ static bool some_thread_is_updating(const struct m *m, uint16_t process)
     return false;
 }
 
+/* --- two threads that set one variable ------------------------------------------------------------ */
+
+#define LOOKAHEAD_STEPS 256 /* a loop uses them up, and then counts as an update that goes on */
+
+struct update {
+    uint64_t variables; /* of one node, which lines read together: a variable_bit() each */
+    bool is_monotonic;  /* one of these lines is a `never decreases` */
+    bool awaits_save;
+    uint32_t steps;
+};
+
+static struct update update_of(const struct model_plan *p, const struct visible_plan *v)
+{
+    struct update u = {.variables = variable_bit(v->variable)};
+    for (uint64_t known = 0, read = 0; known != u.variables;) {
+        known = u.variables;
+        for (const struct expr_op *op = p->exprs; op < p->exprs + p->n_exprs; op++) {
+            if (op->code == EX_VISIBLE && op->tag == v->process)
+                read |= variable_bit(p->visible[op->arg].variable);
+            u.variables |= read & known ? read : 0;
+            u.is_monotonic |= read & known && op->code == EX_MONOTONIC;
+            read = op->code == EX_END ? 0 : read;
+        }
+    }
+    return u;
+}
+
+/* Whether a thread at this step may add to the update before it publishes. */
+static bool may_go_on(const struct model_plan *p, uint32_t pc, struct update *u) /* NOLINT(misc-no-recursion) */
+{
+    const struct instr *k = &p->code[pc];
+    const struct var_span sets = step_sets(p, k);
+    const struct successors next = step_successors(p->code, pc);
+    u->awaits_save |= k->op == OP_SAVE;
+    return is_private(k) &&
+           ((sets.shared && u->variables & variable_bit(sets.first)) || step_is(k, AFFECTS_PEERS) || next.n == 0 ||
+            ++u->steps > LOOKAHEAD_STEPS || may_go_on(p, next.to[0], u) || (next.n > 1 && may_go_on(p, next.to[1], u)));
+}
+
+/* The client is about to overwrite what another thread has set and not published. That is published now, unless it
+ * may be half of an update, or of the node's first values. */
+COLD static void before_overwrite(struct m *m, uint16_t client, const struct visible_plan *v)
+{
+    struct update u = update_of(m->p, v);
+    bool is_partial = false;
+    for (uint32_t i = 0; i < m->p->n_visible; i++) {
+        const struct var_state *copy = visible_copy(m, i);
+        if (m->p->visible[i].process != v->process || !(u.variables & variable_bit(m->p->visible[i].variable)))
+            continue;
+        if (copy->resource == 0)
+            is_partial |= copy->version != COPY_CURRENT;
+        else if (is_in_private_step(m, copy->resource - 1))
+            is_partial |= may_go_on(m->p, m->clients[copy->resource - 1].pc, &u);
+    }
+    if (u.is_monotonic && u.awaits_save) /* a crash may still take that value back */
+        return;
+    if (!is_partial)
+        publish(m, client, ~u.variables);
+    else if (m->p->ran != NULL)
+        m->p->ran[ran_visible(m->p, v)] |= RAN_RACED;
+}
+
+APART static void before_assignment(struct m *m, uint16_t client, const struct instr *k)
+{
+    const struct var_span sets = step_sets(m->p, k);
+    for (uint32_t i = 0; sets.shared && i < m->p->n_visible; i++) {
+        const struct visible_plan *v = &m->p->visible[i];
+        if (v->variable != sets.first || v->process != client_process(m, client))
+            continue;
+        const struct var_state *var = &m->vars[first_shared(m, client) + v->variable];
+        const struct expr_op *op = k->op == OP_SHARE ? &m->p->exprs[k->expr] : NULL;
+        if (op != NULL && op->code == EX_CONST && op[1].code == EX_END && op->tag == var->tag &&
+            time_same(m->s, op->imm, var->v))
+            return;
+        if (visible_copy(m, i)->resource != 0 && visible_copy(m, i)->resource != client + 1)
+            before_overwrite(m, client, v);
+        visible_copy(m, i)->resource = client + 1;
+    }
+}
+
 void visible_before_step(struct m *m, uint16_t client)
 {
+    const struct instr *k = client_instr(m, client);
+    if (step_is(k, COMPUTES) && m->clients[client].stage != STAGE_ENDED) {
+        if (k->op != OP_LET && m->p->sim->processes[client_process(m, client)].threads > 1)
+            before_assignment(m, client, k);
+        return;
+    }
     if (is_in_private_step(m, client) || principal(m, client) != client)
         return;
-    if (step_is(client_instr(m, client), AFFECTS_PEERS | IS_REQUEST | HAS_SIDE_EFFECT) ||
+    if (step_is(k, AFFECTS_PEERS | IS_REQUEST | HAS_SIDE_EFFECT) ||
         !some_thread_is_updating(m, client_process(m, client)))
         visible_publish(m, client);
 }

@@ -16,7 +16,8 @@ enum copy_reader { READER_RULES, READER_ALWAYS, READER_SOMETIMES, COPY_READERS }
 struct visible_state {
     uint64_t changed[COPY_READERS]; /* a visible_bit() each, until that reader has taken them */
     uint64_t n_published;           /* copies that are no longer missing */
-    /* The last value of each `never decreases`, and then the copies. The first `version` of a copy is its state. */
+    /* The last value of each `never decreases`, and then the copies. The first `version` of a copy is its state, and
+     * its first `resource` is 1 + the client that has set the variable since, or 0. */
     struct var_state value[];
 };
 

@@ -141,6 +141,33 @@ at end: expect a.my.x never decreases|always: expect X never decreases
 always: expect a.my.x never decreases or a.my.y = 1|a line of its own
 END
 
+# race FIRST SECOND LINE...: two threads take these steps in the same instant.
+race() {
+    printf 'fencepost 2\nnode a\na:\n  let my.x = 0\n  let my.y = 0\n  wait until 1s\n  %b\na.other:\n  wait 500ms\n  wait until 1s\n  %b\n' \
+        "$1" "$2" >race.fence
+    shift 2
+    with race "$@"
+}
+for between in '' 'let my.y = 1' 'if my.y = 7: stop' 'save my.x'; do
+    race "let my.x = 1\n  $between\n  effect \"evict\"" 'let my.x = 0' 'always: expect a.my.x != 1' 'always: expect a.my.y < 5'
+    check "a value that another thread resets at once is seen: $between" 1 run a.fence
+done
+race 'let my.x = 1\n  let my.x = 0' 'let my.y = 1' 'always: expect a.my.x != 1'
+check "but not one that its own thread resets" 0 run --strict a.fence
+race 'let my.x = 1\n  save my.x' 'let my.x = 2\n  save my.x' 'always: expect a.my.x never decreases' \
+    'a.first:' '  wait 1ms' '  save my.x' 'before a persists: crash a for 1s'
+check "a value that is not yet saved may be lost" 0 run --strict a.fence
+race 'let my.x = 1\n  let my.y = 1' 'let my.x = 1\n  let my.y = 1' 'always: expect a.my.x = a.my.y'
+check "two equal updates lose no value" 0 run --strict a.fence
+race 'let my.x = 1\n  let my.y = 1' 'let my.x = 2\n  let my.y = 2' 'always: expect a.my.x = a.my.y' 'may crash'
+for command in run 'fuzz -j 1 -n 50' 'exhaust --faults 1' 'check -j 1'; do
+    # shellcheck disable=SC2086 # a command and its options
+    check "two updates that overlap are not judged by $command" 4 $command --strict a.fence
+done
+says 'two threads updated'
+with race 'rule r "r"' '  at end: expect a.my.x = a.my.y'
+check "their result is judged" 0 run --strict a.fence
+
 cat >active.fence <<'END'
 fencepost 2
 lock leader central ttl 10s

@@ -30,6 +30,7 @@ struct text checked_gap(const struct design *d)
                       name, strchr(name, '"') != NULL, name, strchr(name, '"') != NULL);
     case GAP_FULL_MAILBOX: return reason_full_mailbox(name, d->cell[ROW_NONE].design.dropped, MAILBOX_DEFAULT, true);
     case GAP_ALIVE_FAILS: return mishap_text(MISHAP_ALIVE_FAILS);
+    case GAP_RACE: return mishap_text(MISHAP_RACE);
     case GAP_TOO_MANY_TURNS: return mishap_text(MISHAP_TOO_MANY_TURNS);
     case GAP_ONE_WORKER:
         return PHRASE("only one worker asks for {:shown}, so nobody competes for it. Add a second worker", name);

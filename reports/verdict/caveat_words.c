@@ -48,6 +48,9 @@ void caveats_json(struct text *t, const struct caveats *all)
 
 struct text mishap_text(uint32_t mishaps)
 {
+    if (mishaps & MISHAP_RACE)
+        return PHRASE("two threads updated the variables of an `always` line at once, so it may have missed a value. "
+                      "Set them in one thread");
     if (mishaps & MISHAP_ALIVE_FAILS)
         return PHRASE("an `alive` condition had a division by zero or an overflow, so its lease counted as over. Test "
                       "the divisor first, as in `n != 0 and ...`");

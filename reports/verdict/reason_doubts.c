@@ -7,6 +7,7 @@
 #include "model/world/gate.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/caveat_words.h"
 #include "reports/verdict/reason.h"
 #include "scenarios/facts/doers.h"
 #include "scenarios/history/history_run.h"
@@ -125,6 +126,9 @@ void reason_note_unjudged(struct reason *out, const struct run *r)
         note_without_value(out, r, r->c->expectations[i].line, r->c->expectations[i].expr, &noted);
     for (uint32_t i = 0, noted = 0; p->ran != NULL && i < p->n_own_lines; i++)
         note_without_value(out, r, p->own_lines[i].line, p->own_lines[i].expr, &noted);
+    const uint32_t raced = p->ran == NULL ? NONE32 : next_raced_line(r->c, p->ran, UINT64_MAX, 0);
+    if (raced != NONE32 && run_unjudged_line(r, raced - 1) == raced)
+        reason_add_note(out, PHRASE("line {} was not judged: {}", raced, mishap_text(MISHAP_RACE)));
     if (p->n_sometimes > 0)
         reason_add_note(out,
                         PHRASE("`sometimes` (line {}) is not judged in one run; `fuzz` judges it", p->sometimes->line));

@@ -175,6 +175,29 @@ const struct visible_plan *variable_without_value(const struct model_plan *p, co
     return NULL;
 }
 
+static bool reads_raced(const struct model_plan *p, const uint8_t *ran, uint32_t expr)
+{
+    for (; p->n_visible > 0 && expr != NONE32 && p->exprs[expr].code != EX_END; expr++)
+        if (p->exprs[expr].code == EX_VISIBLE && ran[ran_visible(p, &p->visible[p->exprs[expr].arg])] & RAN_RACED)
+            return true;
+    return false;
+}
+
+uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after)
+{
+    const struct model_plan *p = &c->model;
+    uint32_t next = NONE32;
+    for (const struct own_line *l = p->own_lines; l != NULL && l < p->own_lines + p->n_own_lines; l++)
+        if (rules >> l->rule & 1 && !needs_occasion(l) && l->line > after && l->line < next &&
+            reads_raced(p, ran, l->expr))
+            next = l->line;
+    for (const struct expectation *e = c->expectations; e != NULL && e < c->expectations + c->n_expectations; e++)
+        if (rules & ALWAYS_WANTED && e->when == EXPECT_ALWAYS && e->line > after && e->line < next &&
+            reads_raced(p, ran, e->expr))
+            next = e->line;
+    return next;
+}
+
 /* An `expect` step may stand in a branch that is meant never to run, so one that has run does for all. */
 uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after)
 {
@@ -201,7 +224,8 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
         if (rules & ALWAYS_WANTED && e->when == EXPECT_ALWAYS && e->line > after && e->line < next &&
             variable_without_value(p, ran, e->expr) != NULL)
             next = e->line;
-    return next;
+    const uint32_t raced = next_raced_line(c, ran, rules, after);
+    return raced < next ? raced : next;
 }
 
 uint32_t run_unjudged_line(const struct run *r, uint32_t after)

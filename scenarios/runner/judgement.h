@@ -39,6 +39,8 @@ const char *judged_rule_name(const struct compiled *c, uint32_t rule);
  * after those runs. NONE32: there is none. */
 uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
 uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one replay */
+/* The same for an `always` line that may have missed a value: see before_overwrite() in model/queries/visible.c. */
+uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
 /* A variable of this condition that those runs never gave a value, so that it was not judged. NULL: there is none. */
 const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr);
 
