@@ -534,8 +534,8 @@ static const struct option_word options_table[] = {
      ON_CHECK, .take = take_strict, .traits = OPTIONAL_VALUE},
     {"--strict", 0, NULL,
      "also fail for harm, or for a false line of yours, that the case does not predict; exit with 4 if such a line, or "
-     "a rule of --find, was never judged",
-     ON_RUN | ON_FUZZ | ON_EXHAUST, .take = take_strict},
+     "a rule of --find, was never judged, or if a shard is missing",
+     ON_RUN | ON_FUZZ | ON_EXHAUST, .take = take_strict, .traits = MERGE_TOO},
     {"--work", 0, "N",
      "multiply the search budget of each design by N; write 50% for half. The usual budget lasts up to a minute on two "
      "cores",
@@ -834,6 +834,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
         o->only_for_models = w->name;
     if (w->traits & REAL_ONLY)
         o->only_for_real = w->name;
+    o->look.has_seeds |= strcmp(w->name, "--seeds") == 0;
     if (o->look.searches_by == NULL && !(w->traits & MERGE_TOO))
         o->look.searches_by = w->name;
     return w->take(o, &(struct option_use){c, w, value});

@@ -117,21 +117,13 @@ static enum keep_result read_path(struct keep *k, char **bytes, size_t *n)
 /* What both files begin with: which world, and what is searched in it. */
 static void say_what(struct text *l, const char *word, const struct keep_what *what)
 {
-    lines_word(l, word);
-    lines_u64(l, KEEP_VERSION);
-    lines_line(l);
+    lines_number(l, word, KEEP_VERSION);
     lines_word(l, "scenario");
     lines_hash(l, what->scenario.meaning);
     lines_line(l);
-    lines_word(l, "seed");
-    lines_u64(l, what->seed);
-    lines_line(l);
-    lines_word(l, "arms");
-    lines_u64(l, what->arms);
-    lines_line(l);
-    lines_word(l, "first-swarm");
-    lines_u64(l, what->first_swarm);
-    lines_line(l);
+    lines_number(l, "seed", what->seed);
+    lines_number(l, "arms", what->arms);
+    lines_number(l, "first-swarm", what->first_swarm);
 }
 
 /* The version before anything else: of another one not even the sum need be where ours is. */
@@ -178,16 +170,10 @@ static enum keep_result check_what(struct keep *k, struct reading *r)
     bool scenario = !k->old_key || is_key(&k->earlier, hash);
     k->corrected = k->old_key && scenario && hash != k->earlier.meaning && hash != k->earlier.text;
     reading_line_over(r);
-    reading_line(r, "seed");
-    bool seed = reading_u64(r, UINT64_MAX) == what->seed;
-    reading_line_over(r);
-    reading_line(r, "arms");
-    const uint64_t saved_arms = reading_u64(r, UINT32_MAX);
+    bool seed = reading_number(r, "seed") == what->seed;
+    const uint64_t saved_arms = reading_number(r, "arms");
     bool arms = saved_arms == what->arms || (what->arms == PORTFOLIO && (saved_arms | 1U << ARM_UNSEAT) == PORTFOLIO);
-    reading_line_over(r);
-    reading_line(r, "first-swarm");
-    bool first = reading_u64(r, UINT64_MAX) == what->first_swarm;
-    reading_line_over(r);
+    bool first = reading_number(r, "first-swarm") == what->first_swarm;
     return r->bad      ? KEEP_DAMAGED
            : !scenario ? KEEP_OTHER_SCENARIO
            : !seed     ? KEEP_OTHER_SEED
@@ -320,13 +306,6 @@ void keep_close(struct keep *k)
 
 /* --- writing a search -------------------------------------------------------------------------------- */
 
-static void say_u64(struct text *l, const char *word, uint64_t v)
-{
-    lines_word(l, word);
-    lines_u64(l, v);
-    lines_line(l);
-}
-
 static void say_each(struct text *l, const char *word, const uint64_t *row)
 {
     lines_word(l, word);
@@ -355,16 +334,17 @@ static void say_case(struct text *l, const struct search *s)
 
 static void say_counts(struct text *l, const struct search *s)
 {
-    say_u64(l, "round", s->round);
-    say_u64(l, "played", s->played);
+    lines_number(l, "round", s->round);
+    lines_number(l, "played", s->played);
     say_each(l, "played-by", s->played_by);
     say_each(l, "next", s->next);
-    say_u64(l, "steps", s->steps);
-    say_u64(l, "errors", s->errors);
-    say_u64(l, "reached-at", s->reached_at);
+    lines_number(l, "steps", s->steps);
+    lines_number(l, "errors", s->errors);
+    lines_number(l, "reached-at", s->reached_at);
 }
 
-/* The number of instructions, and then those that never ran. Further lines are only for `sometimes`, and decisions. */
+/* The number of instructions, and then those that never ran. Then whether some result was not compared, and the
+ * bytes of `ran`, which say what was judged. Further lines are only for `sometimes`, and decisions. */
 static void say_reach(struct text *l, const struct search *s)
 {
     lines_word(l, "reach");
@@ -375,11 +355,16 @@ static void say_reach(struct text *l, const struct search *s)
         if (s->covered.ran[pc] == 0)
             lines_u64(l, pc);
     lines_line(l);
+    lines_word(l, "judged");
+    lines_u64(l, (s->sp->seen & SEEN_NOT_COMPARED) != 0);
+    for (uint32_t i = 0; i < ran_bytes(&s->sp->c.model); i++)
+        lines_u64(l, i - ran_left_out(&s->sp->c.model) < sizeof(struct assumed_lock) ? 0 : s->covered.ran[i]);
+    lines_line(l);
     for (uint32_t i = 0; i < s->sp->c.model.n_sometimes; i++)
-        say_u64(l, "sometimes", s->covered.sometimes[i]);
+        lines_number(l, "sometimes", s->covered.sometimes[i]);
     if (s->covered.requests > 0) {
-        say_u64(l, "requests", s->covered.requests);
-        say_u64(l, "answered", s->covered.answered);
+        lines_number(l, "requests", s->covered.requests);
+        lines_number(l, "answered", s->covered.answered);
     }
     if (s->covered.decided == 0)
         return;
@@ -444,7 +429,7 @@ enum keep_result keep_save(struct keep *k, const struct search *s, const struct 
     say_entries(&l, s);
     say_cells(&l, s);
     for (uint32_t i = 0; i < s->n_endless; i++)
-        say_u64(&l, "endless", s->endless[i]);
+        lines_number(&l, "endless", s->endless[i]);
     for (uint32_t i = 0; i < s->n_known; i++) {
         lines_word(&l, "known");
         saved_write_culprit(&l, s->sp, s->known[i]);
@@ -475,6 +460,7 @@ struct kept {
     uint32_t entries_max, endless_max, known_max, found_max;
     uint32_t n_offers; /* that its schedules may name */
     struct search_coverage covered;
+    rule_set seen;
     bool lacks_mixes;
     bool no_memory;
 };
@@ -488,14 +474,6 @@ static void kept_free(struct kept *t)
     free(t->known);
     free(t->found);
     free(t->covered.ran);
-}
-
-static uint64_t read_one(struct reading *r, const char *word)
-{
-    reading_line(r, word);
-    uint64_t v = reading_u64(r, UINT64_MAX);
-    reading_line_over(r);
-    return v;
 }
 
 static void read_each(struct reading *r, const char *word, uint64_t *row)
@@ -530,13 +508,13 @@ static enum keep_result check_case(struct keep *k, struct reading *r, const stru
 
 static void read_counts(struct reading *r, struct kept *t)
 {
-    t->round = read_one(r, "round");
-    t->played = read_one(r, "played");
+    t->round = reading_number(r, "round");
+    t->played = reading_number(r, "played");
     read_each(r, "played-by", t->played_by);
     read_each(r, "next", t->next);
-    t->steps = read_one(r, "steps");
-    t->errors = read_one(r, "errors");
-    t->reached_at = read_one(r, "reached-at");
+    t->steps = reading_number(r, "steps");
+    t->errors = reading_number(r, "errors");
+    t->reached_at = reading_number(r, "reached-at");
 }
 
 /* Another version may compile the file to other instructions. Then these counts begin again. */
@@ -549,7 +527,7 @@ static void read_reach(struct reading *r, struct kept *t)
     t->covered.runs = reading_u64(r, UINT64_MAX);
     t->covered.handovers = reading_u64(r, t->covered.runs);
     const bool fits = reading_u64(r, UINT32_MAX) == n_code && t->s->o.narrow;
-    t->covered.ran = fits ? malloc(n_code + 1) : NULL;
+    t->covered.ran = fits ? calloc(ran_bytes(&t->s->sp->c.model), 1) : NULL;
     t->no_memory |= fits && t->covered.ran == NULL;
     if (t->covered.ran != NULL)
         memset(t->covered.ran, RAN_STEP, n_code);
@@ -559,14 +537,23 @@ static void read_reach(struct reading *r, struct kept *t)
             t->covered.ran[pc] = 0;
     }
     reading_line_over(r);
+    if (reading_next_is(r, "judged")) { /* since version 11 */
+        reading_line(r, "judged");
+        t->seen = reading_u64(r, 1) ? SEEN_NOT_COMPARED : 0;
+        for (uint32_t i = 0; !r->bad && reading_more(r); i++) {
+            const uint8_t bits = (uint8_t)reading_u64(r, UINT8_MAX);
+            if (t->covered.ran != NULL && i < ran_bytes(&t->s->sp->c.model))
+                t->covered.ran[i] = bits;
+        }
+    }
     for (uint32_t i = 0; i < SOMETIMES_MAX && reading_next_is(r, "sometimes"); i++) {
         reading_line(r, "sometimes");
         t->covered.sometimes[i] = reading_u64(r, t->covered.runs);
         reading_line_over(r);
     }
     if (reading_next_is(r, "requests")) {
-        t->covered.requests = read_one(r, "requests");
-        t->covered.answered = read_one(r, "answered");
+        t->covered.requests = reading_number(r, "requests");
+        t->covered.answered = reading_number(r, "answered");
     }
     if (!reading_next_is(r, "decided"))
         return;
@@ -625,7 +612,7 @@ static void read_endless(struct reading *r, struct kept *t)
         t->no_memory = !LIST_ROOM(t->endless, t->n_endless, t->endless_max);
         if (t->no_memory)
             return;
-        t->endless[t->n_endless] = read_one(r, "endless");
+        t->endless[t->n_endless] = reading_number(r, "endless");
         t->n_endless += !r->bad;
     }
 }
@@ -726,8 +713,10 @@ static void put_state(struct search *s, struct kept *t)
         uint8_t *ran = s->covered.ran;
         s->covered = t->covered;
         s->covered.ran = ran;
-        memcpy(s->covered.ran, t->covered.ran, s->sp->c.model.n_code);
+        for (uint32_t i = 0; i < ran_bytes(&s->sp->c.model); i++)
+            ran[i] |= t->covered.ran[i];
     }
+    s->sp->seen |= t->seen;
     old.covered = t->covered;
     kept_free(&old);
 }

@@ -5,6 +5,7 @@
  *     search              what is searched here: scenario, seed, arms, first swarm sample
  *     CASE.state          the search of a case, as it stood between two of its rounds
  *     CASE.INVARIANT.fence   a finding
+ *     CASE.seed-N.fence   the finding of a seed, which is played again each time
  *     lock                held by the process that searches here, for as long as it lives
  *
  * A search that goes on from a state plays the rounds, makes the findings and counts what it would have without having
@@ -20,7 +21,7 @@
 #include "fuzz/search/search.h"
 
 /* Raise it when the files change, and go on reading the released formats (fuzz/saved/saved_test.sh). */
-#define KEEP_VERSION 10
+#define KEEP_VERSION 11
 
 enum keep_result {
     KEEP_OK,

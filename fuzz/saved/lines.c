@@ -42,6 +42,13 @@ void lines_rest(struct text *l, const char *text) { lines_word(l, text); }
 
 void lines_line(struct text *l) { text_char(l, '\n'); }
 
+void lines_number(struct text *l, const char *word, uint64_t v)
+{
+    lines_word(l, word);
+    lines_u64(l, v);
+    lines_line(l);
+}
+
 void lines_schedule(struct text *l, uint32_t own, const struct schedule *s)
 {
     for (uint32_t i = 0; i < s->n; i++) {
@@ -190,6 +197,14 @@ uint64_t reading_u64(struct reading *r, uint64_t most)
     const char *at = reading_word(r, &n);
     r->bad |= !read_u64(at, n, most, &v);
     return r->bad ? 0 : v;
+}
+
+uint64_t reading_number(struct reading *r, const char *word)
+{
+    reading_line(r, word);
+    uint64_t v = reading_u64(r, UINT64_MAX);
+    reading_line_over(r);
+    return v;
 }
 
 uint64_t reading_hash(struct reading *r)

@@ -18,9 +18,10 @@
 void lines_word(struct text *l, const char *word); /* a blank before it, unless it begins the line */
 void lines_u64(struct text *l, uint64_t v);
 void lines_hash(struct text *l, uint64_t v);
-void lines_rest(struct text *l, const char *text);             /* to the line's end: any bytes but newlines */
-void lines_bytes(struct text *l, const char *bytes, size_t n); /* as lines_word(), or lines_rest() */
-void lines_line(struct text *l);                               /* ends it */
+void lines_rest(struct text *l, const char *text);               /* to the line's end: any bytes but newlines */
+void lines_bytes(struct text *l, const char *bytes, size_t n);   /* as lines_word(), or lines_rest() */
+void lines_line(struct text *l);                                 /* ends it */
+void lines_number(struct text *l, const char *word, uint64_t v); /* a whole line */
 /* Deviations to the line's end, each ADDRESS:OFFER:AT, and :SIZE if it has one. own: the fault that is offer 0. */
 void lines_schedule(struct text *l, uint32_t own, const struct schedule *s);
 void lines_end(struct text *l, size_t from); /* ends the block that began at this offset */
@@ -54,6 +55,7 @@ const char *reading_word(struct reading *r, size_t *n);
 const char *reading_rest(struct reading *r, size_t *n);
 bool reading_is(struct reading *r, const char *word); /* the next word is this; true: taken */
 uint64_t reading_u64(struct reading *r, uint64_t most);
+uint64_t reading_number(struct reading *r, const char *word); /* a whole line */
 uint64_t reading_hash(struct reading *r);
 /* To the line's end. Bad: more than SCHEDULE_MAX, not in order, or an offer that is none of n_offers; fault: own +
  * offer. */

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # The manual's recipe with GNU parallel gives the same result if one shard is killed and run again.
-# Slow: it runs the recipe twice.
+# Slow: it runs the recipe three times.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 
@@ -23,10 +23,10 @@ END
 chmod +x bin/fencepost
 export PATH="$PWD/bin:$PATH" PARALLEL_HOME="$PWD"
 
-follow() { # FOLDER LINE STATUS
-    (cd "$1" && sh -c "$(sed -n "$2p" ../recipe)") >out 2>err
+follow() { # FOLDER COMMAND STATUS. The first two lines only set variables
+    (cd "$1" && sh -c "$(sed -n "1,2p; $(($2 + 2))p" ../recipe)") >out 2>err
     status=$?
-    if [ $status -eq "$3" ]; then good; else bad "line $2 gives $status, not $3"; fi
+    if [ $status -eq "$3" ]; then good; else bad "command $2 gives $status, not $3"; fi
 }
 
 "$fencepost" new election | tee whole/election.fence >killed/election.fence
@@ -47,4 +47,11 @@ same whole/all killed/all
 follow killed 3 0
 check "the finding replays" 0 run killed/found.fence --json
 says '"verdict":"violates"'
+
+name="a changed file is searched again"
+rm whole/calls
+echo 'may drop' >>whole/election.fence
+follow whole 1 0
+if [ "$(wc -l <whole/calls)" -eq 16 ]; then good; else bad "it reuses results"; fi
+follow whole 2 0
 conclude

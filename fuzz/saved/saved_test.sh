@@ -152,7 +152,7 @@ check "and those of each strategy" 0 "$@" -n 1
 says '"arms":{"single":27,"swarm":80,"guided":289,"branch":9,"unseat":177}'
 check "it goes on" 0 "$@" -n 700
 says '"schedules":700,'
-check "a shard that leaves something unjudged, made again" 0 fuzz refuses.fence -j 1 -n 200 --shard 2/2 -o again.shard
+check "a shard that leaves something unjudged, made again" 4 fuzz refuses.fence -j 1 -n 200 --shard 2/2 -o again.shard
 for file in refuses-2.shard again.shard; do
     check "$file merges with the first shard of ca741a41" 0 fuzz --merge refuses-1.shard $file
     says 'range 0 200'

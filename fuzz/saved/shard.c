@@ -106,6 +106,7 @@ void shard_free(struct shard *r)
     free(r->played.row);
     free(r->endless.row);
     free(r->findings);
+    arena_free(&r->arena);
     *r = (struct shard){0};
 }
 
@@ -324,6 +325,35 @@ enum shard_result shard_play(struct shard *r, struct search *s, bool (*stopped)(
     return shard_end(r, s);
 }
 
+static int by_caveat(const void *x, const void *y)
+{
+    const struct caveat *a = x, *b = y;
+    if (a->kind != b->kind)
+        return a->kind < b->kind ? -1 : 1;
+    if (a->rank != b->rank)
+        return a->rank < b->rank ? -1 : 1;
+    return strcmp(a->name != NULL ? a->name : "", b->name != NULL ? b->name : "");
+}
+
+static struct caveat *caveat_in(const struct shard *r, const struct caveat *c)
+{
+    return r->not_judged.list.n == 0 ? NULL
+                                     : bsearch(c, r->not_judged.list.row, r->not_judged.list.n, sizeof *c, by_caveat);
+}
+
+void shard_note(struct shard *r, struct caveat c)
+{
+    struct caveat *known = caveat_in(r, &c);
+    if (known != NULL) {
+        known->line = c.line < known->line ? c.line : known->line;
+        return;
+    }
+    c.name = c.name != NULL ? arena_text(&r->arena, c.name, strlen(c.name)) : NULL;
+    *LIST_ADD(&r->arena, &r->not_judged.list) = c;
+    if (!r->arena.failed)
+        qsort(r->not_judged.list.row, r->not_judged.list.n, sizeof c, by_caveat);
+}
+
 /* --- merging --------------------------------------------------------------------------------------------------- */
 
 /* Whether two records are parts of the same search: of one scenario at least, and of one case if it is the same. */
@@ -368,6 +398,16 @@ static bool put_findings(struct shard *out, const struct shard *from)
     return true;
 }
 
+/* A line that one shard has put to the test is judged. All else that a shard has left open stays so. */
+static void put_unjudged(struct shard *out, const struct shard *from, const struct shard *other)
+{
+    for (uint32_t i = 0; i < from->not_judged.list.n; i++) {
+        const struct caveat *c = &from->not_judged.list.row[i];
+        if ((c->kind != CAVEAT_NEVER_JUDGED && c->kind != CAVEAT_NEVER_REACHED) || caveat_in(other, c) != NULL)
+            shard_note(out, *c);
+    }
+}
+
 /* The union in a record of its own. False: no memory, and *out is empty. */
 static bool unite(const struct shard *a, const struct shard *b, struct shard *out)
 {
@@ -379,12 +419,17 @@ static bool unite(const struct shard *a, const struct shard *b, struct shard *ou
                           .wanted = a->wanted,
                           .seed = a->seed,
                           .samples = a->samples,
+                          .shards = a->shards > b->shards ? a->shards : b->shards,
+                          .own_run = a->own_run - 1 < b->own_run - 1 ? a->own_run : b->own_run, /* 0 comes last */
                           .title = copy_text(strcmp(a->title, b->title) < 0 ? a->title : b->title),
                           .case_name = copy_text(a->case_name)};
     for (size_t i = 0; i < sizeof out->reached; i++)
         out->reached[i] = a->reached[i] | b->reached[i];
-    if (out->title != NULL && out->case_name != NULL && set_union(&a->played, &b->played, &out->played) &&
-        set_union(&a->endless, &b->endless, &out->endless) && put_findings(out, a) && put_findings(out, b))
+    put_unjudged(out, a, b);
+    put_unjudged(out, b, a);
+    if (!out->arena.failed && out->title != NULL && out->case_name != NULL &&
+        set_union(&a->played, &b->played, &out->played) && set_union(&a->endless, &b->endless, &out->endless) &&
+        put_findings(out, a) && put_findings(out, b))
         return true;
     shard_free(out);
     return false;
@@ -438,8 +483,10 @@ size_t shard_statement(const struct shard *r, char *out, size_t size)
         (void)snprintf(beside, sizeof beside, " (and %" PRIu64 " that did not finish)", endless);
     const char *many = n == 1 ? "" : "s";
     int length;
-    if (r->n_findings > 0)
+    if (shard_fails(r))
         length = snprintf(out, size, "%" PRIu64 " random sample%s%s: the case fails", n, many, beside);
+    else if (r->not_judged.list.n > (r->version < 4 ? 1 : 0))
+        length = snprintf(out, size, "%" PRIu64 " random sample%s%s, none failed", n, many, beside);
     else if (n <= 3)
         length = snprintf(out, size, "%" PRIu64 " random sample%s%s, none failed. That is too few to say more", n, many,
                           beside);

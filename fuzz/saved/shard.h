@@ -11,7 +11,7 @@
  * text of a record is canonical: equal records have equal bytes, and all shards merged have those of one process that
  * played all samples.
  *
- *     fencepost-shard 2         of merged records, the highest
+ *     fencepost-shard 4        of merged records, the highest
  *     title TEXT               as the scenario has it; a byte that would not be seen is %HH, as in names
  *     case NAME
  *     scenario HASH            the key `text` of keep.h; of merged records, the smallest
@@ -23,6 +23,9 @@
  *     samples N
  *     range FROM TO            samples played, TO not; in order, none touching the next
  *     endless FROM TO          samples that came to no end of their own, likewise
+ *     shards N                 into how many the search was split; only while samples are missing
+ *     fails [SEED]             the file's own run does, or the lowest seed that does
+ *     unjudged KIND RANK LINE [NAME]                 a struct caveat; sorted
  *     states DIGITS            64 digits of 256 abstract states, 32 lines; state 0 is the lowest bit of the first digit
  *     finding INVARIANT NODE SAMPLE NS STEP ...      see lines.h; sorted; NODE - where it is nobody's
  *     line TEXT                its fault lines, in the order in which they strike
@@ -37,7 +40,7 @@
 #include "fuzz/saved/lines.h"
 
 /* Raised when the text changes, or what a sample does. In version 1, faults are of the frozen menu (space.h). */
-#define SHARD_VERSION 3 /* up to 2, results were not judged */
+#define SHARD_VERSION 4 /* up to 2, results were not judged. Up to 3, it does not say what else was not */
 #define SHARDS_MAX 65536
 
 struct shard_range {
@@ -49,7 +52,8 @@ struct shard_set {
     struct shard_range *row; /* owned */
     uint32_t n, max;
 };
-uint64_t shard_set_size(const struct shard_set *set); /* how many numbers */
+uint64_t shard_set_size(const struct shard_set *set);                        /* how many numbers */
+bool shard_set_holds(const struct shard_set *set, struct shard_range range); /* all of it */
 
 struct shard_finding {
     char *invariant; /* as culprit_name() has it, `always:LINE` for a line of the file; owned */
@@ -60,9 +64,13 @@ struct shard_finding {
     char *lines;              /* fault lines, each ended by a newline; owned */
 };
 
+enum { OWN_RUN_HOLDS, OWN_RUN_FAILS, OWN_RUN_SEED /* plus the seed that fails */ };
+
 struct shard {
     char *title, *case_name; /* as in the text; owned */
-    uint64_t version, scenario, meaning, program, key, wanted, seed, samples;
+    uint64_t version, scenario, meaning, program, key, wanted, seed, samples, shards, own_run;
+    struct caveats not_judged;
+    struct arena arena; /* owns them */
     struct shard_set played, endless;
     uint8_t reached[ABSTRACT_SLOTS / 8]; /* abstract states, state 0 in the lowest bit of the first byte */
     uint32_t n_findings, findings_max;
@@ -113,6 +121,10 @@ enum shard_result shard_end(struct shard *r, const struct search *s);
 /* The three together: all rounds of a search from where it stands, or until stopped() between two of them; NULL: never.
  * *end: ROUND_BUDGET when all samples were played, else why not; the record then has those that were. */
 enum shard_result shard_play(struct shard *r, struct search *s, bool (*stopped)(void), enum round_end *end);
+
+/* Puts it into its place in `not_judged`. Without memory, the arena has failed. */
+void shard_note(struct shard *r, struct caveat c);
+static inline bool shard_fails(const struct shard *r) { return r->n_findings > 0 || r->own_run != OWN_RUN_HOLDS; }
 
 /* --- files ------------------------------------------------------------------------------------------ */
 

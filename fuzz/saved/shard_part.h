@@ -9,7 +9,6 @@
 
 /* The range stands behind all that the set has, touches or overlaps the last of it, or is empty. False: no memory. */
 bool shard_set_append(struct shard_set *set, struct shard_range range);
-bool shard_set_holds(const struct shard_set *set, struct shard_range range); /* all of it */
 
 /* malloc'd and NUL-terminated; NULL: no memory. */
 char *shard_copy(const char *bytes, size_t n);

@@ -30,13 +30,6 @@ static void say_hash(struct text *out, const char *word, uint64_t v)
     lines_line(out);
 }
 
-static void say_u64(struct text *out, const char *word, uint64_t v)
-{
-    lines_word(out, word);
-    lines_u64(out, v);
-    lines_line(out);
-}
-
 static void say_set(struct text *out, const char *word, const struct shard_set *set)
 {
     for (uint32_t i = 0; i < set->n; i++) {
@@ -74,12 +67,31 @@ static void say_finding(struct text *out, const struct shard_finding *f)
     }
 }
 
+static void say_unjudged(struct text *out, const struct shard *r)
+{
+    if (r->shards > 0 && shard_set_size(&r->played) < r->samples)
+        lines_number(out, "shards", r->shards);
+    if (r->own_run >= OWN_RUN_SEED)
+        lines_number(out, "fails", r->own_run - OWN_RUN_SEED);
+    text_add(out, r->own_run == OWN_RUN_FAILS ? "fails\n" : "");
+    for (uint32_t i = 0; i < r->not_judged.list.n && r->version >= 4 && !shard_fails(r); i++) {
+        const struct caveat *c = &r->not_judged.list.row[i];
+        lines_word(out, "unjudged");
+        lines_word(out, caveat_table[c->kind].name);
+        lines_u64(out, c->rank);
+        lines_u64(out, c->line);
+        if (c->name != NULL)
+            lines_rest(out, c->name);
+        lines_line(out);
+    }
+}
+
 void shards_print(const struct shards *f, struct text *out)
 {
     for (uint32_t i = 0; i < f->n; i++) {
         const struct shard *r = &f->row[i];
         const size_t from = out->n;
-        say_u64(out, SHARD_WORD, r->version);
+        lines_number(out, SHARD_WORD, r->version);
         say_text(out, "title", r->title);
         say_text(out, "case", r->case_name);
         say_hash(out, "scenario", r->scenario);
@@ -89,10 +101,11 @@ void shards_print(const struct shards *f, struct text *out)
             say_hash(out, "program", r->program);
         say_hash(out, "key", r->key);
         say_hash(out, "wanted", r->wanted);
-        say_u64(out, "seed", r->seed);
-        say_u64(out, "samples", r->samples);
+        lines_number(out, "seed", r->seed);
+        lines_number(out, "samples", r->samples);
         say_set(out, "range", &r->played);
         say_set(out, "endless", &r->endless);
+        say_unjudged(out, r);
         say_states(out, r->reached);
         for (uint32_t k = 0; k < r->n_findings; k++)
             say_finding(out, &r->findings[k]);
@@ -135,14 +148,6 @@ static uint64_t load_hash(struct loading *l, const char *word)
 {
     reading_line(&l->r, word);
     uint64_t v = reading_hash(&l->r);
-    reading_line_over(&l->r);
-    return v;
-}
-
-static uint64_t load_u64(struct loading *l, const char *word)
-{
-    reading_line(&l->r, word);
-    uint64_t v = reading_u64(&l->r, UINT64_MAX);
     reading_line_over(&l->r);
     return v;
 }
@@ -216,6 +221,34 @@ static void load_findings(struct loading *l, struct shard *r)
     }
 }
 
+static void load_unjudged(struct loading *l, struct shard *r)
+{
+    if (r->version < 4)
+        shard_note(r, (struct caveat){.kind = CAVEAT_OLD_SHARD});
+    r->shards = reading_next_is(&l->r, "shards") ? reading_number(&l->r, "shards") : 0;
+    l->r.bad |= r->shards > SHARDS_MAX;
+    if (reading_next_is(&l->r, "fails")) {
+        reading_line(&l->r, "fails");
+        r->own_run = reading_more(&l->r) ? OWN_RUN_SEED + reading_u64(&l->r, INT64_MAX) : OWN_RUN_FAILS;
+        reading_line_over(&l->r);
+    }
+    while (reading_next_is(&l->r, "unjudged")) {
+        struct caveat c = {0};
+        size_t n = 0;
+        reading_line(&l->r, "unjudged");
+        while (c.kind < CAVEAT_KINDS &&
+               (caveat_table[c.kind].reason == NULL || !reading_is(&l->r, caveat_table[c.kind].name)))
+            c.kind++;
+        l->r.bad |= c.kind == CAVEAT_KINDS;
+        c.rank = (uint32_t)reading_u64(&l->r, UINT32_MAX);
+        c.line = (uint32_t)reading_u64(&l->r, UINT32_MAX);
+        const char *name = reading_more(&l->r) ? reading_rest(&l->r, &n) : NULL;
+        c.name = name != NULL ? arena_text(&r->arena, name, n) : NULL;
+        shard_note(r, c);
+    }
+    l->no_memory |= r->arena.failed;
+}
+
 static void load_record(struct loading *l, struct shard *r)
 {
     r->title = load_text(l, "title");
@@ -227,10 +260,11 @@ static void load_record(struct loading *l, struct shard *r)
         r->program = load_hash(l, "program");
     r->key = load_hash(l, "key");
     r->wanted = load_hash(l, "wanted");
-    r->seed = load_u64(l, "seed");
-    r->samples = load_u64(l, "samples");
+    r->seed = reading_number(&l->r, "seed");
+    r->samples = reading_number(&l->r, "samples");
     load_set(l, "range", r->samples, NULL, &r->played);
     load_set(l, "endless", r->samples, &r->played, &r->endless);
+    load_unjudged(l, r);
     load_states(l, r->reached);
     load_findings(l, r);
 }
@@ -240,7 +274,7 @@ static enum shard_result load_one(struct loading *l, struct shards *f)
 {
     struct shard r = {0};
     const char *from = reading_next(&l->r);
-    r.version = load_u64(l, SHARD_WORD);
+    r.version = reading_number(&l->r, SHARD_WORD);
     if (!l->r.bad && (r.version == 0 || r.version > SHARD_VERSION))
         return SHARD_OTHER_VERSION;
     load_record(l, &r);

@@ -17,7 +17,7 @@
 #   V          1: also prints the finding's whole scenario, and what the target says of itself
 #
 # Status 0: nothing found; 1: a finding, as a shrunk scenario, or a crash, with its stack; 2: bad use;
-# 3: it cannot fuzz, because libFuzzer is missing or the build fails.
+# 3: it cannot fuzz, because libFuzzer is missing or the build fails; 4: nothing can be judged.
 . sim/scripts/steps.sh
 . fuzz/scripts/libfuzzer.sh
 
@@ -77,6 +77,7 @@ ask_program() {
     [01]:*)
         FENCEPOST_CASE=${FENCEPOST_CASE:-$(printf '%s\n' "$answer" | first_value case)}
         broken=$(printf '%s\n' "$answer" | first_value calm)
+        failing_seed=$(printf '%s\n' "$answer" | grep '^{' | sed -n '1s/.*"run_seed":\([0-9]*\).*/\1/p')
         ;;
     *)
         fencepost fuzz "$SCENARIO" -n 1 -j 1 --steps 1 >/dev/null # again, in words for people
@@ -230,7 +231,7 @@ elif [ -z "$is_chosen" ]; then
     show_election 1
     printf '\n%s\n' "Step 2 of 2: Fencepost's own parser. Nothing should be found. 100000 inputs take up to 20 minutes."
 fi
-fuzzer= broken=
+fuzzer= broken= failing_seed=
 if [ -n "${SCENARIO:-}" ]; then
     given_case=$FENCEPOST_CASE
     build_program
@@ -244,6 +245,10 @@ if [ -n "$broken" ]; then
     # As with --find, the file's own run is the finding. Its input is the empty one.
     input=$work/found/empty
     mkdir -p "$work/found" && : >"$input"
+elif [ -n "$failing_seed" ]; then
+    echo "The file's own run fails with seed $failing_seed, so libFuzzer is not needed."
+    input=--seed=$failing_seed
+    mkdir -p "$work"
 elif ! search; then
     next=" Raise RUNS to go on from $work/corpus."
     [ "$FLAVOUR" != parser ] || next=
@@ -252,7 +257,7 @@ elif ! search; then
 fi
 shown=finding
 shrink finding
-if is_harmless finding; then
+if [ -z "$failing_seed" ] && is_harmless finding; then
     echo "Two nodes led at once, but harmed no data. Looking for a split-brain that does harm."
     FENCEPOST_FIND=
     if search && shrink harm; then

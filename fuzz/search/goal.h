@@ -43,7 +43,8 @@ struct target {
     uint64_t wanted;
     const uint8_t *ran;         /* the plan's `ran`, after the runs of its search. NULL: they have not noted it */
     const uint64_t *sometimes;  /* NULL, or as in struct search_coverage */
-    uint64_t seeds, seed_stops; /* how many policy_play_seeds() has played, and their run_stop() */
+    uint64_t seeds, seed_stops; /* how many its search has played, and their run_stop() */
+    struct caveats not_judged;  /* of what the user asked for: see unjudged.h. The space's arena owns it */
     bool is_resumed; /* an earlier command played a part of the search, so the space has not seen those runs */
     uint32_t without, put_back; /* gates, as the command line turns them */
     uint32_t own_faults;        /* of the file, before they were stripped */

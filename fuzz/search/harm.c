@@ -4,7 +4,8 @@
  */
 #include "fuzz/search/harm.h"
 
-#include "fuzz/search/unjudged.h"
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/workers/interrupt.h"
 
 #define SECOND_SHARE 64          /* the second search gets this part of the first one's events, */
 #define SECOND_STEPS_LEAST 50000 /* and at least so many */
@@ -93,27 +94,15 @@ static rule_set uncertain_rules(const struct space *sp)
     return rules_excused_by(WITH_ONLY_RESULT) | (space_cuts_runs(sp) ? judged_at_end : 0);
 }
 
-struct uncounted find_uncounted(const struct case_search *k, uint32_t faults, uint64_t steps)
+struct uncounted find_uncounted(const struct target *target, const struct search_options *how, uint32_t faults,
+                                uint64_t steps)
 {
-    const struct target *target = &k->target;
     const struct space *sp = target->sp;
-    if (target->goal.situations)
-        return (struct uncounted){.severity = SEVERITY_NONE};
-    if (target->goal.strict && (target->without | target->put_back) == 0 && target->stripped == NULL) {
-        struct run *r = REPLAY(.c = sp->whole);
-        const struct uncounted own = {
-            .no_memory = r == NULL,
-            .false_line = r == NULL || r->n_misses == 0 ? 0 : r->c->expectations[r->misses[0].expectation].line};
-        run_free(r);
-        if (own.no_memory || own.false_line > 0)
-            return own;
-    }
-    const bool is_undecided = target->goal.strict && target_left_unjudged(target);
     const rule_set uncounted = threshold_rules(&sp->c, THRESHOLD_HARM) & ~target->wanted & ~sp->c.model.hidden_rules;
     const rule_set unwatched = (target->goal.rules == 0 && !target->goal.harm) || target->is_resumed ? uncounted : 0;
     const rule_set suspected = sp->seen & uncounted;
     rule_set harms = suspected & ~uncertain_rules(sp), others = sp->seen;
-    struct harm_search h = {.seed = k->how.seed, .memory = k->how.memory, .rules = suspected | unwatched};
+    struct harm_search h = {.seed = how->seed, .memory = how->memory, .rules = suspected | unwatched};
     if (faults == NONE32) {
         h.schedules = UINT64_MAX;
         h.steps = SECOND_STEPS_LEAST + steps / SECOND_SHARE;
@@ -130,14 +119,12 @@ struct uncounted find_uncounted(const struct case_search *k, uint32_t faults, ui
             return (struct uncounted){.no_memory = true};
     }
     if (harms != 0)
-        return (struct uncounted){SEVERITY_HARM, .rules = harms, .is_undecided = is_undecided};
+        return (struct uncounted){SEVERITY_HARM, .rules = harms};
     if (others & SEEN_NOT_COMPARED)
-        return (struct uncounted){SEVERITY_NOT_COMPARED, .rules = RIGHT_RESULT_WANTED,
-                                  .is_undecided = target->goal.harm || target->goal.strict};
+        return (struct uncounted){SEVERITY_NOT_COMPARED, .rules = RIGHT_RESULT_WANTED};
     if (others & WHOLE_WORK_WANTED & ~target->wanted)
-        return (struct uncounted){SEVERITY_HALF_DONE, .rules = WHOLE_WORK_WANTED, .is_undecided = is_undecided};
+        return (struct uncounted){SEVERITY_HALF_DONE, .rules = WHOLE_WORK_WANTED};
     if (suspected != 0 && !h.is_complete)
-        return (struct uncounted){SEVERITY_BROKEN_PROMISE, .rules = suspected, .is_undecided = is_undecided};
-    return (struct uncounted){SEVERITY_NONE, .rules = faults != NONE32 && !h.is_complete ? unwatched : 0,
-                              .is_undecided = is_undecided};
+        return (struct uncounted){SEVERITY_BROKEN_PROMISE, .rules = suspected};
+    return (struct uncounted){SEVERITY_NONE, .rules = faults != NONE32 && !h.is_complete ? unwatched : 0};
 }

@@ -9,7 +9,8 @@
 #ifndef FENCEPOST_FUZZ_HARM_H
 #define FENCEPOST_FUZZ_HARM_H
 
-#include "fuzz/search/policy.h"
+#include "fuzz/search/goal.h"
+#include "fuzz/search/search.h"
 
 /* A short second search of the same case, as with `--find harm`. */
 struct harm_search {
@@ -31,11 +32,11 @@ bool search_for_harm(struct harm_search *h, const struct target *first); /* fals
 /* What a search without a finding has seen all the same. */
 struct uncounted {
     enum severity severity;
-    rule_set rules;      /* that broke. With SEVERITY_NONE: those for which not all schedules were tried */
-    uint32_t false_line; /* with --strict, in the file's own run */
-    bool is_undecided, no_memory;
+    rule_set rules; /* that broke. With SEVERITY_NONE: those for which not all schedules were tried */
+    bool no_memory;
 };
 /* steps: those of that search. faults: the bound of `exhaust`; NONE32: it took samples. */
-struct uncounted find_uncounted(const struct case_search *k, uint32_t faults, uint64_t steps);
+struct uncounted find_uncounted(const struct target *target, const struct search_options *how, uint32_t faults,
+                                uint64_t steps);
 
 #endif

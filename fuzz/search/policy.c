@@ -4,6 +4,8 @@
  */
 #include "fuzz/search/policy.h"
 
+#include <string.h>
+
 #include "fuzz/schedules/phases.h"
 #include "fuzz/shrink/fault_list.h"
 #include "model/queries/sometimes.h"
@@ -73,44 +75,90 @@ void policy_close(struct case_search *k)
 
 /* --- the file's own run ---------------------------------------------------------------------------------------- */
 
-static enum round_end try_seed(struct target *t, const struct compiled *c, struct search_coverage *covered)
+static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culprit *what)
 {
-    struct run *r = REPLAY(.c = c, .rules_of = &t->sp->c, .reads = FOR_FINDINGS, .ran = covered->ran);
-    enum round_end end = ROUND_NO_MEMORY;
-    if (r != NULL) {
-        t->seeds++;
-        t->seed_stops |= run_stop(r);
-        covered->runs++;
-        if (query_handed_over(r->sim))
-            covered->handovers++;
-        if (query_first_decider(r->sim) != NONE16)
-            covered->decided++;
-        for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
-            covered->sometimes[lowest_bit(left)]++;
-        end = wanted_finding(r, t->sp, t->wanted) != NULL ? ROUND_FOUND : ROUND_MORE;
-    }
+    struct target *t = &k->target;
+    struct search_coverage *covered = k->search != NULL ? &k->search->covered : &(struct search_coverage){0};
+    show_progress(k, NULL);
+    scenario_set_seed(t->written, &seed);
+    struct run *r = REPLAY(.c = target_as_written(t), .frees_case = true, .rules_of = &t->sp->c, .ran = covered->ran,
+                           .reads = FOR_FINDINGS);
+    scenario_set_seed(t->written, NULL);
+    if (r == NULL)
+        return ROUND_NO_MEMORY;
+    t->seeds++;
+    t->seed_stops |= run_stop(r);
+    caveats_add_run(&t->sp->arena, &t->not_judged, r, 1U << CAVEAT_NO_WORKER);
+    covered->runs++;
+    covered->handovers += query_handed_over(r->sim) ? 1 : 0;
+    covered->decided += query_first_decider(r->sim) != NONE16;
+    for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
+        covered->sometimes[lowest_bit(left)]++;
+    const struct run_finding *f = wanted_finding(r, t->sp, t->wanted);
+    const enum round_end end = f != NULL ? ROUND_FOUND : ROUND_MORE;
+    if (f != NULL)
+        *what = (struct culprit){f->rule < RULES ? f->rule : f->rule == RULE_ERROR ? FAILS : RULES, NONE16};
+    k->failing_seed = seed;
     run_free(r);
     return end;
 }
 
-enum round_end policy_play_seeds(struct case_search *k)
+/* A search for another rule than `assertion` then has nothing to judge. */
+static bool all_nodes_die(const struct run *r)
+{
+    const struct native_plan *native = r->model.native;
+    uint32_t n = 0, deaths = 0;
+    const struct record *trace = sim_trace(r->sim, &n);
+    for (uint32_t i = 0; native != NULL && i < n; i++)
+        if (trace[i].verb == V_DIES && strstr(native->code->text(trace[i].field[DIES_TEXT]), "in `stop`") == NULL)
+            deaths++;
+    return native != NULL && deaths >= native->n_nodes;
+}
+
+static void try_servers(struct target *t)
+{
+    struct run *r = REPLAY(.c = t->sp->whole);
+    t->sp->arena.failed |= r == NULL;
+    if (r != NULL)
+        caveats_add_run(&t->sp->arena, &t->not_judged, r, 1U << CAVEAT_UNANSWERED);
+    if (r != NULL && !(t->wanted >> INV_ASSERTION & 1) && all_nodes_die(r))
+        target_note(t, CAVEAT_ALL_DIE);
+    run_free(r);
+}
+
+/* No search judges a line that is about the file's own run. */
+static void try_own_lines(struct target *t, const struct compiled *c)
+{
+    struct run *r = REPLAY(.c = c, .may_lose_trace = true);
+    t->sp->arena.failed |= r == NULL;
+    if (r != NULL && r->n_misses > 0)
+        caveats_add(&t->sp->arena, &t->not_judged,
+                    (struct caveat){CAVEAT_FALSE_LINE, .line = c->expectations[r->misses[0].expectation].line});
+    run_free(r);
+}
+
+enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
 {
     struct target *t = &k->target;
-    const ns begun = machine_now();
-    enum round_end end = ROUND_MORE;
-    while (end == ROUND_MORE && t->seeds < k->seeds && !interrupted() &&
-           (k->time == 0 || machine_now() - begun < k->time / 2)) {
-        /* Another --seed gives other seeds. */
-        const uint64_t seed = (t->sp->c.sim.seed + (k->how.seed - 1) * k->seeds + t->seeds) & INT64_MAX;
-        show_progress(k, NULL);
-        scenario_set_seed(t->written, &seed);
-        const struct compiled *c = target_as_written(t);
-        end = c == NULL ? ROUND_NO_MEMORY : try_seed(t, c, &k->search->covered);
-        compiled_free(c);
-    }
-    if (end != ROUND_FOUND)
-        scenario_set_seed(t->written, NULL);
-    return end;
+    const bool has_own_run = t->stripped == NULL && !t->goal.situations;
+    const struct compiled *c = target_as_written(t);
+    if (c == NULL)
+        return ROUND_NO_MEMORY;
+    if (plan_is_opaque(&c->model))
+        try_servers(t);
+    if (has_own_run && (t->goal.strict || k->samples > 0) && (t->without | t->put_back) == 0)
+        try_own_lines(t, c);
+    enum round_end end = caveats_count(&t->not_judged, 1U << CAVEAT_ALL_DIE) > 0 ? ROUND_DONE : ROUND_MORE;
+    if (end == ROUND_MORE && has_own_run && c->sim.is_seeded)
+        end = try_seed(k, c->sim.seed, what);
+    const uint32_t seeds = has_own_run && c->n_random_lines > 0 ? k->seeds : 0;
+    for (uint32_t i = 1;
+         i < seeds && end == ROUND_MORE && !interrupted() && (k->time == 0 || machine_now() - k->begun < k->time / 2);
+         i++)
+        if (k->samples == 0 || sample_hash(k->how.seed, i) % k->samples - k->how.first_swarm < k->how.schedules)
+            end = try_seed(k, (c->sim.seed + (k->how.seed - 1) * seeds + i) & INT64_MAX, what); /* by --seed too */
+    compiled_free(c);
+    return t->sp->arena.failed ? ROUND_NO_MEMORY : end;
 }
 
 /* --- searching, and choosing a finding ------------------------------------------------------------------------- */
@@ -202,16 +250,13 @@ bool is_deadline(const struct model_plan *p, uint32_t rule)
 
 /* No design meets a deadline once a majority is dead. So while a finding loses several nodes, the rest of the budget
  * goes to schedules that lose fewer. Shrinking then keeps to the limit, although fewer faults may lose more. */
-static void play_for_fewest_losses(struct case_search *k)
+static void prefer_fewest_losses(struct case_search *k)
 {
     struct search *s = k->search;
     struct space *sp = s->sp;
     struct shrink_options rough = k->shrinks;
-    if (k->target.seeds == 0) /* else they have had a part of --time */
-        k->begun = machine_now();
-    play_rounds(k);
     rough.rough = true;
-    while (k->end == ROUND_FOUND && sp->whole->losses.n == 0 && k->save == NULL &&
+    while (k->end == ROUND_FOUND && sp->whole->losses.n == 0 && !k->keeps_going &&
            is_deadline(&sp->c.model, s->finding.culprit.invariant) && schedule_losses(sp, &s->finding.schedule) > 0) {
         struct shrunk z;
         policy_announce(k, s->finding.culprit);
@@ -280,7 +325,12 @@ static void find_not_compared(struct case_search *k)
 
 void policy_search(struct case_search *k)
 {
-    play_for_fewest_losses(k);
+    if (k->target.seeds == 0) /* else they have had a part of --time */
+        k->begun = machine_now();
+    play_rounds(k);
+    if (k->end == ROUND_FOUND) /* a search that was saved from here on, and then killed, would lose this finding */
+        k->save = NULL;
+    prefer_fewest_losses(k);
     find_not_compared(k);
     prefer_ordinary(k);
 }
@@ -304,4 +354,28 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
     explore(sp, o, &again);
     if (again.found)
         *out = again;
+}
+
+/* Even without --strict, a search does not pass if it has judged nothing, or not the harm that it was asked for. */
+enum strict_result policy_conclude(struct case_search *k, const struct explored *x)
+{
+    struct target *t = &k->target;
+    const bool has_stops = x == NULL && plan_is_opaque(&t->sp->c.model) && k->search->errors > 0;
+    uint32_t never_pass = 1U << CAVEAT_UNANSWERED | 1U << CAVEAT_ALL_DIE |
+                          (t->goal.harm ? 1U << CAVEAT_RESULT_OPEN : 0);
+    if (has_stops)
+        target_note(t, CAVEAT_STOPPED);
+    if (has_stops && k->search->errors == k->search->played)
+        never_pass |= 1U << CAVEAT_STOPPED;
+    if (!t->goal.situations)
+        k->uncounted = find_uncounted(t, &k->how, x != NULL ? x->bound : NONE32,
+                                      x != NULL ? x->steps : k->search->steps);
+    if (k->uncounted.severity == SEVERITY_NOT_COMPARED)
+        target_note(t, CAVEAT_RESULT_OPEN);
+    if (k->uncounted.severity == SEVERITY_HARM && !t->goal.strict) /* else the case has predicted it */
+        target_note(t, CAVEAT_UNCOUNTED_HARM);
+    k->uncounted.no_memory |= !target_list_unjudged(t);
+    if (t->goal.strict)
+        return strict_answer(&t->not_judged);
+    return caveats_count(&t->not_judged, never_pass) > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * policy.h - the way through the search of one case, for `fuzz`, its saved searches and shards, and `exhaust`:
+ * policy.h - the way through the search of one case, for `fuzz`, its saved searches and shards, `exhaust` and libFuzzer:
  *
  *     play the file's own run -> search -> choose a finding -> shrink it
  *
@@ -9,8 +9,9 @@
 #ifndef FENCEPOST_FUZZ_POLICY_H
 #define FENCEPOST_FUZZ_POLICY_H
 
-#include "fuzz/search/goal.h"
+#include "fuzz/search/harm.h"
 #include "fuzz/search/ordinary.h"
+#include "fuzz/search/unjudged.h"
 #include "fuzz/workers/interrupt.h"
 
 #define PROOF_STEPS (UINT64_C(20) * 1000000) /* events of a proof that a finding is minimal, unless --steps says */
@@ -22,12 +23,15 @@ struct case_search {
     struct shrink_options shrinks;
     ns begun, time;   /* on machine_now(). time 0: there is no limit */
     uint32_t seeds;   /* to play, if the file has random lines */
+    uint64_t samples; /* of all shards, which share the seeds too; 0: it is no shard */
     bool keeps_going; /* after a finding, which `save` has passed over */
     void (*progress)(const struct case_search *k, const struct culprit *shrinking); /* NULL: nobody looks */
     bool (*save)(struct case_search *k, bool round_is_over); /* around each round; false: stop. NULL: nobody saves */
     /* What came of it. */
     struct search *search; /* NULL: it takes no samples */
     enum round_end end;
+    uint64_t failing_seed;
+    struct uncounted uncounted;
     bool timed_out;
     uint32_t sweeps; /* over single faults */
     bool swept_all;  /* the last one came to its end */
@@ -37,12 +41,17 @@ void policy_start_clock(const struct case_search *k); /* sets time_limit */
 bool policy_open(struct case_search *k);              /* makes its `search`. False: no memory */
 void policy_close(struct case_search *k);
 
-/* Plays the file's random lines with each seed. With ROUND_FOUND, the scenario is left with the seed that fails. */
-enum round_end policy_play_seeds(struct case_search *k);
+/* Plays the run that `run` plays, unless --rediscover has removed it, and then further seeds. ROUND_FOUND:
+ * `failing_seed` breaks *what. A file without a seed has its failure in the search's first schedule.
+ * ROUND_DONE: there is nothing to search, and the target's `not_judged` says why. */
+enum round_end policy_play_own_run(struct case_search *k, struct culprit *what);
 /* Searches until the budget ends, or until it has the finding that people should see first. It sets `end`. */
 void policy_search(struct case_search *k);
 /* The same for all schedules within a bound. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out);
+/* For a search without a finding: completes `uncounted` and the target's `not_judged`, and says whether it passes.
+ * x: NULL if it took samples. */
+enum strict_result policy_conclude(struct case_search *k, const struct explored *x);
 /* To be called before a finding is shrunk, which gets a little time beyond the limit. */
 void policy_announce(const struct case_search *k, struct culprit c);
 

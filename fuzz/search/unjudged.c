@@ -7,6 +7,18 @@
 #include "fuzz/schedules/phases.h"
 #include "fuzz/search/untried.h"
 
+static uint32_t rank_of_line(const struct compiled *c, uint32_t line)
+{
+    uint32_t rank = 0;
+    for (uint32_t pc = 0; pc < c->model.n_code; pc++)
+        rank += c->model.code[pc].op == OP_EXPECT && c->model.code[pc].line < line;
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++)
+        rank += c->model.own_lines[i].line < line;
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        rank += c->expectations[i].line < line;
+    return rank;
+}
+
 /* c: the case as it is written, which has the same steps and rules as the one that was searched. */
 static void add_unjudged(struct arena *arena, struct caveats *all, const struct target *target,
                          const struct compiled *c)
@@ -17,7 +29,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     if (target->ran != NULL && ran_bytes(&c->model) == ran_bytes(&sp->c.model))
         for (uint32_t line = 0;
              (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
-            caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line});
+            caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line, .rank = rank_of_line(c, line)});
     if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
         caveats_add(arena, all,
                     (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});
@@ -46,13 +58,30 @@ struct caveats target_caveats(struct arena *arena, const struct target *target)
     return arena->failed ? (struct caveats){0} : all;
 }
 
-bool target_left_unjudged(const struct target *target)
+void target_note(struct target *t, enum caveat_kind kind)
 {
-    struct arena arena = {0};
-    const struct caveats all = target_caveats(&arena, target);
-    const bool asks_for_result = target->goal.harm || target->goal.rules & RULES_OF_RESULTS;
-    const uint32_t n = caveats_count(&all, asks_for_result ? UNJUDGED | 1U << CAVEAT_NOT_COMPARED : UNJUDGED);
-    const bool failed = arena.failed;
-    arena_free(&arena);
-    return n > 0 || target->seed_stops != 0 || failed;
+    caveats_add(&t->sp->arena, &t->not_judged, (struct caveat){.kind = kind});
+}
+
+bool target_list_unjudged(struct target *t)
+{
+    struct arena *arena = &t->sp->arena;
+    const struct caveats all = target_caveats(arena, t);
+    const bool asks_for_result = t->goal.harm || t->goal.rules & RULES_OF_RESULTS;
+    for (uint32_t i = 0; i < all.list.n; i++)
+        if (caveat_table[all.list.row[i].kind].reason != NULL &&
+            (asks_for_result || all.list.row[i].kind != CAVEAT_NOT_COMPARED))
+            caveats_add(arena, &t->not_judged, all.list.row[i]);
+    if (t->seed_stops != 0)
+        target_note(t, CAVEAT_STOPPED);
+    if (t->sp->seen & SEEN_NOT_COMPARED)
+        target_note(t, CAVEAT_RESULT_OPEN);
+    return !arena->failed;
+}
+
+enum strict_result strict_answer(const struct caveats *not_judged)
+{
+    if (caveats_count(not_judged, 1U << CAVEAT_FALSE_LINE) > 0)
+        return STRICTLY_FALSE;
+    return not_judged->list.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
 }

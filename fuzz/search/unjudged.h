@@ -6,12 +6,13 @@
 #define FENCEPOST_FUZZ_UNJUDGED_H
 
 #include "fuzz/search/goal.h"
-#include "scenarios/runner/caveat.h"
-
-#define UNJUDGED \
-    (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM)
 
 struct caveats target_caveats(struct arena *arena, const struct target *target);
-bool target_left_unjudged(const struct target *target);
+
+/* These add to its `not_judged`. The second is for the end of its search, and returns false if memory ran out. */
+void target_note(struct target *t, enum caveat_kind kind);
+bool target_list_unjudged(struct target *t);
+/* What --strict makes of such a list. */
+enum strict_result strict_answer(const struct caveats *not_judged);
 
 #endif

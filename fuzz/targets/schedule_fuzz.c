@@ -26,8 +26,9 @@
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
-#include "fuzz/search/goal.h"
+#include "fuzz/search/policy.h"
 #include "fuzz/targets/feed.h"
+#include "model/queries/sometimes.h"
 #include "scenarios/runner/encoding.h"
 
 int LLVMFuzzerInitialize(int *argc, char ***argv);
@@ -125,6 +126,8 @@ static void check_marks(void)
 static struct scenario *scenario;
 static uint32_t case_index;
 static struct space *space;
+static struct case_search search; /* libFuzzer takes the place of its samples */
+static uint64_t sometimes[SOMETIMES_MAX];
 static struct feed *feed;
 static FILE *executed;
 static bool goes_on, blind;
@@ -181,8 +184,7 @@ static void remove_own_faults(const char *how)
     struct scenario *stripped = strip_faults(scenario, case_index, may, &faults, &diags);
     if (stripped == NULL)
         give_up("the case does not compile", diags.n > 0 ? diags.row[0].text : "no memory");
-    scenario_free(scenario);
-    scenario = stripped;
+    scenario = search.target.stripped = stripped;
     case_index = 0;
 }
 
@@ -247,6 +249,22 @@ static void play_calm(void)
     if (feed_player(feed)->found && setting("FENCEPOST_FIND") == NULL) /* else the empty input is the finding */
         give_up("nothing needs to go wrong: the fault-free run breaks",
                 culprit_name(space, feed_player(feed)->culprit));
+    struct culprit what;
+    const enum round_end end = feed_player(feed)->found ? ROUND_MORE : policy_play_own_run(&search, &what);
+    if (end == ROUND_NO_MEMORY)
+        give_up("no memory", "");
+    if (end == ROUND_FOUND) /* no input can stand for a seed */
+        give_up("nothing needs to go wrong: the file's own seeded run breaks", culprit_name(space, what));
+}
+
+static void say_unjudged(void)
+{
+    struct text why = {0};
+    if (target_list_unjudged(&search.target))
+        why = caveats_reasons(&search.target.not_judged, UINT32_MAX);
+    if (why.n > 0)
+        fprintf(stderr, "schedule: not judged in full: %s\n", text_c(&why));
+    text_free(&why);
 }
 
 static void set_up(void)
@@ -255,17 +273,23 @@ static void set_up(void)
     const char *rediscover = setting("FENCEPOST_REDISCOVER");
     read_scenario();
     case_index = find_case();
+    struct target *t = &search.target;
+    *t = (struct target){
+        .written = scenario, .name = scenario_case_name(scenario, case_index), .without = find_gates()};
     if (rediscover != NULL)
         remove_own_faults(rediscover);
-    const struct goal goal = find_goal();
-    uint64_t wanted;
-    enum space_problem problem = goal_open(&goal, scenario, case_index, find_gates(), 0, &diags, &space, &wanted);
+    t->goal = find_goal();
+    enum space_problem problem = goal_open(&t->goal, scenario, case_index, find_gates(), 0, &diags, &space, &t->wanted);
     if (problem != SPACE_OK)
         give_up(problem_text[problem], diags.n > 0 ? diags.row[0].text : "");
     feed = feed_new(space, setting("FENCEPOST_FORGETFUL") == NULL);
-    if (feed == NULL)
+    uint8_t *ran = arena_alloc(&space->arena, ran_bytes(&space->c.model));
+    if (feed == NULL || ran == NULL)
         give_up("no memory", "");
-    feed_player(feed)->wanted = wanted;
+    feed_player(feed)->wanted = t->wanted;
+    t->ran = feed_player(feed)->run->model.ran = ran;
+    t->sometimes = sometimes;
+    t->sp = space;
     check_marks();
     register_marks();
     play_calm();
@@ -387,6 +411,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
     (void)argv;
     set_up();
     do_instead();
+    (void)atexit(say_unjudged);
     before_io(); /* libFuzzer sets its signal handlers only where there are none */
     return 0;
 }
@@ -403,6 +428,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (fed == FED_IDLE)
         return -1;
     struct player *p = feed_player(feed);
+    for (uint64_t left = sometimes_reached(p->run->sim); left != 0; left &= left - 1)
+        sometimes[lowest_bit(left)]++;
     if (!blind && p->n_slots > 0) {
         warn_if_unread(p->slots[0]);
         mark(p->slots, p->n_slots);

@@ -103,6 +103,34 @@ static bool is_working_program(const struct m *m, uint16_t client)
            share_work(m->p, client, client) && !is_server(m->p, client_process(m, client));
 }
 
+static bool loops_for_ever(const struct model_plan *p, uint16_t client)
+{
+    uint32_t furthest_break = 0;
+    for (uint32_t pc = p->clients[client].code; p->clients[client].keeps_for == NONE16 && pc < program_end(p, client);
+         pc++) {
+        const struct instr *k = &p->code[pc];
+        if (step_is_jump(k, JUMP_BREAK) && k->jump > furthest_break)
+            furthest_break = k->jump;
+        if (furthest_break <= pc && k->origin == 0 && (step_is_periodic(k) || step_is_jump(k, JUMP_AGAIN)))
+            return true;
+    }
+    return false;
+}
+
+bool work_has_died(const struct m *m, uint16_t client)
+{
+    const struct model_plan *p = m->p;
+    if (query_died_at(m->s, client) == NULL || !sim_process_up(m->s, client_process(m, client)) ||
+        !loops_for_ever(p, client))
+        return false;
+    for (uint16_t i = 0; i < p->n_clients; i++)
+        if ((m->clients[i].stage != STAGE_ENDED || starts_again(m, client_process(m, i))) && loops_for_ever(p, i) &&
+            (is_working_program(m, client) ? share_work(p, client, i)
+                                           : component_of_client(p, i) == component_of_client(p, client)))
+            return false;
+    return true;
+}
+
 static ns shortest_timeout(const struct model_plan *p, uint16_t client, uint16_t service)
 {
     ns shortest = NS_MAX;

@@ -19,4 +19,7 @@ bool workers_are_stranded(const struct m *m, bool any_server, uint64_t cone);
 /* A worker has died before its first change, and no worker that is left shares its work. */
 bool request_was_never_made(const struct m *m, uint64_t cone);
 
+/* An unhandled error has ended this thread, which was to loop for ever, and no other one goes on with its work. */
+bool work_has_died(const struct m *m, uint16_t client);
+
 #endif

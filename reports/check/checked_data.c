@@ -103,7 +103,7 @@ static void json_answer(struct text *t, const struct design *d)
         if (design_doubts(d) >> i & 1)
             JSON_ITEMS(t, doubt_text(d, i));
     text_char(t, ']');
-    caveats_json(t, &d->answer->caveats);
+    caveats_json(t, "caveats", &d->answer->caveats);
     json_open(t, "never_ran", '[');
     for (uint32_t line = 1; line < LINES_MAX && design_worst(d) < CELL_UNDECIDED; line++)
         if (line_set_has(&d->answer->never_ran, line))

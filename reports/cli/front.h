@@ -24,9 +24,9 @@ struct options;
 
 /* What the searches are told. */
 struct looking {
-    uint64_t schedules; /* fuzz: at most, for each case */
-    bool has_schedules; /* the command line has said so */
-    ns time;            /* fuzz, exhaust: at most; 0: no limit */
+    uint64_t schedules;            /* fuzz: at most, for each case */
+    bool has_schedules, has_seeds; /* the command line has said so */
+    ns time;                       /* fuzz, exhaust: at most; 0: no limit */
     uint64_t seed;
     uint32_t jobs;
     uint32_t shard, shards; /* shard from 1; 0: none */

@@ -360,6 +360,12 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
 int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)
 {
     int status = target_open(t, l, case_index, o);
+    if (status == STATUS_GOOD && o->look.has_seeds &&
+        (o->look.reaches || t->stripped != NULL || t->sp->c.n_random_lines == 0))
+        front_complain("warning: case %s: --seeds is ignored, because %s", t->name,
+                       o->look.reaches       ? "--reach plays no random lines"
+                       : t->stripped != NULL ? "--rediscover removes random lines"
+                                             : "the case has no random line");
     if (status != STATUS_GOOD || !asks_for_split_brain(o->look.find) || can_have_split_brain(&t->sp->c.model))
         return status;
     front_complain("%s: case %s: " NOTHING_CAN_LEAD, l->file.path, t->name);

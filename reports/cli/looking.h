@@ -11,9 +11,7 @@
 #include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
-#include "fuzz/search/harm.h"
 #include "fuzz/search/policy.h"
-#include "fuzz/search/unjudged.h"
 #include "reports/cli/answer.h"
 #include "reports/cli/front.h"
 
@@ -90,7 +88,7 @@ int looking_tell(const struct options *o, struct text *t);
 void looking_tell_aside(const struct options *o);
 int looking_tell_all(const struct options *o);
 /* What the command exits with, unless something has failed it: 1 wins over 4. */
-void looking_leave_status(enum status status);
+void looking_leave_status(enum strict_result result);
 /* If a node in C turns out not to be deterministic in this search, the schedule is printed, and written to -o. */
 void looking_tell_unrepeatable(const struct loaded *l, uint32_t case_index, const struct options *o);
 int looking_exit_status(int status);

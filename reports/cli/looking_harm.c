@@ -44,12 +44,8 @@ struct text common_start_words(const struct space *sp)
 void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen)
 {
     struct text words = seen.rules != 0 ? uncounted_words(target->sp, seen) : (struct text){.failed = seen.no_memory};
-    SAY(&words, "[?line {} is false in the file's own run; `{fencepost} run` shows why]", seen.false_line > 0,
-        seen.false_line);
-    if (seen.false_line > 0)
-        looking_leave_status(STATUS_FAILED);
-    else if (seen.is_undecided)
-        looking_leave_status(STATUS_UNDONE);
+    SAY(&words, "[[?; ]{}; `{fencepost} run` shows why]", words.n > 0,
+        caveats_reasons(&target->not_judged, 1U << CAVEAT_FALSE_LINE));
     SAY(&words, "[[?; ]{}]", words.n > 0, common_start_words(target->sp));
     t->failed |= words.failed;
     if (o->format == FORMAT_JSON) {

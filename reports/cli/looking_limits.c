@@ -9,6 +9,8 @@
 #include "reports/verdict/reason.h"
 
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
+#define UNJUDGED \
+    (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM)
 #define LIMITS_OF_MODEL                                                                                    \
     (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
      1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
@@ -37,6 +39,8 @@ void looking_add_first_limits(struct text *t, const struct target *target, struc
     SAY(&limits, "[[?; ]{}]", limits.n > 0, more);
     SAY(&limits, "[?[?; ]with some seeds, the run {}]", target->seed_stops != 0, limits.n > 0,
         stops_text(target->seed_stops));
+    SAY(&limits, "[[?; ]with some seeds, {}]", limits.n > 0,
+        caveats_reasons(&target->not_judged, 1U << CAVEAT_NO_WORKER));
     SAY(t, "[? and {:grouped} seed[?s]][ ({})]", target->seeds > 0, target->seeds, target->seeds > 1, limits);
     arena_free(&arena);
 }
@@ -135,7 +139,8 @@ void looking_json_limits(struct text *t, const struct target *target)
         if (all.list.row[i].is_at_end)
             JSON_ITEMS(t, all.list.row[i].line);
     text_char(t, ']');
-    caveats_json(t, &all);
+    caveats_json(t, "caveats", &all);
+    caveats_json(t, "not_judged", &target->not_judged);
     arena_free(&arena);
 }
 

@@ -146,10 +146,10 @@ void looking_tell_aside(const struct options *o)
 static enum status left_status;
 static struct text last_file;
 
-void looking_leave_status(enum status status)
+void looking_leave_status(enum strict_result result)
 {
-    if (left_status != STATUS_FAILED)
-        left_status = status;
+    if (left_status != STATUS_FAILED && result != STRICTLY_TRUE)
+        left_status = result == STRICTLY_FALSE ? STATUS_FAILED : STATUS_UNDONE;
 }
 
 int looking_exit_status(int status)

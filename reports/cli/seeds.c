@@ -10,13 +10,6 @@
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
-void seeds_begin_json(struct text *json, const struct target *t, const struct compiled *c)
-{
-    JSON_BEGIN(json, "file", t->l->file.path, "case", t->name);
-    if (c != NULL && c->sim.is_seeded)
-        JSON_FIELDS(json, "run_seed", c->sim.seed);
-}
-
 /* "violates A and B", or "holds" */
 static struct text claim_of(const struct run *r)
 {
@@ -27,13 +20,13 @@ static struct text claim_of(const struct run *r)
 }
 
 static int tell_list(const struct target *t, const struct options *o, const struct fault_list *l,
-                     const char *const *lines, const char *file)
+                     const char *const *lines, const struct text *json, const char *file)
 {
     const char *rule = l->fails ? judged_rule_name(l->written, l->failure.rule) : NULL;
     const bool is_json = o->format == FORMAT_JSON;
     struct text said = front_report(is_json ? 1 : 2);
     if (is_json) {
-        seeds_begin_json(&said, t, l->written);
+        SAY(&said, "{}", json);
         json_open(&said, "finding", '{');
         JSON_FIELDS(&said, "invariant", rule, "scenario", file);
         json_open(&said, "faults", '[');
@@ -52,7 +45,8 @@ static int tell_list(const struct target *t, const struct options *o, const stru
     return status;
 }
 
-int seeds_put_list(const struct target *t, const struct options *o, struct fault_list *l, const char *const *lines)
+int seeds_put_list(const struct target *t, const struct options *o, struct fault_list *l, const char *const *lines,
+                   const struct text *json)
 {
     const struct sim_plan *plan = &l->written->sim;
     uint32_t *dropped = arena_alloc(&l->arena, (plan->n_faults + 1) * sizeof *dropped);
@@ -85,7 +79,7 @@ int seeds_put_list(const struct target *t, const struct options *o, struct fault
                        ", or try an earlier `until`",
                        t->name, l->all.n, plan->seed);
     else
-        status = tell_list(t, o, l, lines, file);
+        status = tell_list(t, o, l, lines, json, file);
     if (file != NULL && (o->format != FORMAT_JSON || o->output != NULL))
         status = front_worse(status, write_result_file(o, file, n));
     free(file);

@@ -8,10 +8,10 @@
 #include "fuzz/shrink/fault_list.h"
 #include "reports/cli/looking.h"
 
-/* Begins the JSON of a shrunk case, with its seed if it has one. */
-void seeds_begin_json(struct text *json, const struct target *t, const struct compiled *c);
-/* Writes the case with these faults in place of its own. lines: of fault_list_lines(). */
-int seeds_put_list(const struct target *t, const struct options *o, struct fault_list *l, const char *const *lines);
-int shrink_case(struct loaded *l, uint32_t case_index, const struct options *o); /* as `shrink` does */
+/* Writes the case with these faults in place of its own. lines: of fault_list_lines(). json: its open object. */
+int seeds_put_list(const struct target *t, const struct options *o, struct fault_list *l, const char *const *lines,
+                   const struct text *json);
+/* As `shrink --seed` does. It frees `json`, the open object of the search, which may be NULL. */
+int shrink_failing_seed(const struct case_search *search, const struct options *o, struct text *json);
 
 #endif

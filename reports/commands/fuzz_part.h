@@ -18,7 +18,7 @@ struct looked {
     struct discovery *found; /* by now; owned */
     uint32_t n_found;
     struct culprit
-        own[RULES]; /* what the file's own run breaks; the folder has its files, but the saved search does not */
+        own[RULES + 1]; /* what the file's own run breaks; the folder has its files, but the saved search does not */
     uint32_t n_own;
     enum severity severity; /* the worst of the findings in the folder */
     ns saved;               /* when the state was */
@@ -43,7 +43,7 @@ int fuzz_complain_round(const struct looked *k);
 /* --- what is said (fuzz_words.c) ------------------------------------------------------------------- */
 
 /* A case in which nothing was found; or, with --keep-going, all that was. */
-int fuzz_put_nothing(const struct looked *k);
+int fuzz_put_nothing(struct looked *k);
 /* The case and what was covered, as an object that is not closed. */
 void fuzz_add_object(struct text *t, const struct looked *k);
 
@@ -53,6 +53,7 @@ void fuzz_reach_json(struct text *t, const struct search *s);
 
 /* --- the folder of --state (fuzz_state.c) ------------------------------------------------------------ */
 
+bool fuzz_keys(const struct scenario *s, const struct options *o, struct keep_keys *keys); /* false: no memory */
 int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep);
 /* Goes on where the folder's search ended. STATUS_FAILED: with a finding whose file had to be written again. */
 int fuzz_state_take_up(struct looked *k);
@@ -63,6 +64,7 @@ bool fuzz_state_round(struct case_search *cs, bool round_is_over); /* the `save`
 int fuzz_state_note(struct looked *k);
 /* The same for a finding of the file's own run, before fuzz_state_take_up(). It leaves the saved search as it is. */
 int fuzz_state_note_own(struct looked *k);
+int fuzz_state_note_seed(struct looked *k, struct culprit c); /* likewise, for the seed that breaks c */
 
 /* --- parts of a search (fuzz_shards.c) ---------------------------------------------------------------- */
 

@@ -7,19 +7,45 @@
 
 #include <stdlib.h>
 
+/* "shards 3 to 5, 7 of 8 are missing". A file of an earlier version knows only its samples. */
+static struct text missing_text(const struct shard *r)
+{
+    const uint64_t samples = r->samples - shard_set_size(&r->played);
+    const uint32_t n = (uint32_t)r->shards;
+    struct text list = {0};
+    uint32_t count = 0;
+    for (uint32_t i = 1, first = 1; i <= n + 1; i++) {
+        const struct shard_range range = i <= n ? shard_samples(i, n, r->samples) : (struct shard_range){0};
+        if (range.from < range.to && !shard_set_holds(&r->played, range))
+            continue;
+        SAY(&list, "[?[?, ]{}[? to {}]]", first<i, list.n> 0, first, first < i - 1, i - 1);
+        count += i - first;
+        first = i + 1;
+    }
+    return PHRASE("[?[shard[?s] {} of {}|{} of {} samples] [?is|are] missing]",
+                  samples > 0 && r->own_run != OWN_RUN_FAILS, count > 1, list, n, samples, r->samples, count == 1);
+}
+
 static int say_shards(const struct options *o, const struct shards *all)
 {
     struct text t = front_report(2);
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < all->n; i++) {
+        const struct shard *r = &all->row[i];
+        struct text open = o->look.merge ? missing_text(r) : (struct text){0};
         char statement[256];
-        (void)shard_statement(&all->row[i], statement, sizeof statement);
-        answer_add(ANSWER_VERDICT, all->row[i].case_name, PHRASE("{}", statement));
-        status = all->row[i].n_findings > 0 ? STATUS_FAILED : status;
+        (void)shard_statement(r, statement, sizeof statement);
+        if (o->look.merge && o->strict != STRICT_NOT) {
+            looking_leave_status(strict_answer(&r->not_judged));
+            looking_leave_status(open.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE);
+        }
+        SAY(&open, "[[?; ]{:shown}]", open.n > 0, caveats_reasons(&r->not_judged, shard_fails(r) ? 0 : UINT32_MAX));
+        answer_add(ANSWER_VERDICT, r->case_name, PHRASE("{}[. But {}]", statement, open));
+        status = shard_fails(r) ? STATUS_FAILED : status;
     }
     for (uint32_t i = 0; i < all->n; i++) {
         answer_add(ANSWER_LEFT_OUT, all->row[i].case_name,
-                   PHRASE("[?what each shard said that it left out]", o->look.merge && status == STATUS_GOOD));
+                   PHRASE("[?all other schedules (a sample is no proof)]", o->look.merge && status == STATUS_GOOD));
         answer_add(
             ANSWER_NEXT, all->row[i].case_name,
             PHRASE(
@@ -42,13 +68,12 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
     return front_worse(status, say_shards(o, all));
 }
 
-/* A shard file does not know its limits, so they are said here. */
-static int answer_limits(const struct looked *k, bool has_findings)
+/* A shard file has only those limits that --strict does not pass, so the others are said here. */
+static int answer_limits(const struct looked *k)
 {
     const struct target *target = &k->cs.target;
     struct text first = {0}, details = {0};
-    if (!has_findings)
-        looking_add_seen(&details, target, k->o, find_uncounted(&k->cs, NONE32, k->cs.search->steps));
+    looking_add_seen(&details, target, k->o, k->cs.uncounted);
     looking_add_first_limits(&first, target, (struct text){0});
     answer_add(ANSWER_LEFT_OUT, target->name, PHRASE("all other schedules (a sample is no proof){}", first));
     looking_add_limits(&details, target);
@@ -57,36 +82,48 @@ static int answer_limits(const struct looked *k, bool has_findings)
     return status;
 }
 
+/* With --find, the samples are played although the file's own run fails, for they may break other rules. */
+static int play_shard(struct looked *k, struct shard *r)
+{
+    struct culprit c;
+    if (search_calm_breaks(k->cs.search, &c))
+        r->own_run = OWN_RUN_FAILS;
+    if (shard_fails(r) && k->o->look.find == 0)
+        return fuzz_complain_calm(k, c);
+    k->cs.end = shard_fails(r) ? ROUND_MORE : policy_play_own_run(&k->cs, &c);
+    looking_progress_end();
+    if (k->cs.end == ROUND_FOUND)
+        r->own_run = OWN_RUN_SEED + k->cs.failing_seed;
+    if (k->cs.end == ROUND_NO_MEMORY || shard_play(r, k->cs.search, looking_stopped, &k->cs.end) != SHARD_OK)
+        return front_no_memory();
+    if (k->cs.end == ROUND_NO_MEMORY || k->cs.end == ROUND_BROKEN)
+        return fuzz_complain_round(k);
+    if (!shard_fails(r))
+        looking_leave_status(policy_conclude(&k->cs, NULL));
+    for (uint32_t i = 0; i < k->cs.target.not_judged.list.n; i++)
+        shard_note(r, k->cs.target.not_judged.list.row[i]);
+    return r->arena.failed ? front_no_memory() : answer_limits(k);
+}
+
 int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, void *all)
 {
     struct looked k = {.cs = finding_search(o), .o = o};
     struct shard r = {0};
-    struct culprit c;
-    struct keep_keys scenario;
+    struct keep_keys keys;
     int status = target_open_to_search(&k.cs.target, l, i, o);
-    shard_options(shard_samples(o->look.shard, o->look.shards, o->look.schedules), &k.cs.how);
-    if (status == STATUS_GOOD && !policy_open(&k.cs))
+    const struct scenario *s = k.cs.target.scenario;
+    k.cs.samples = o->look.schedules;
+    shard_options(shard_samples(o->look.shard, o->look.shards, k.cs.samples), &k.cs.how);
+    if (status == STATUS_GOOD && !(policy_open(&k.cs) && fuzz_keys(s, o, &keys) &&
+                                   shard_begin(&r, k.cs.search, scenario_title(s), keys, k.cs.samples) == SHARD_OK))
         status = front_no_memory();
-    /* With --find the samples are played anyway, so that the shard file has the finding for --merge. */
-    if (status == STATUS_GOOD && o->look.find == 0 && search_calm_breaks(k.cs.search, &c)) {
-        status = fuzz_complain_calm(&k, c);
-    } else if (status == STATUS_GOOD) {
-        enum shard_result result = SHARD_NO_MEMORY;
-        if (keep_scenario(k.cs.target.scenario, o->setting, o->n_settings, front_without(o, k.cs.target.scenario),
-                          front_put_back(o, k.cs.target.scenario), target_signs(o), &scenario))
-            result = shard_begin(&r, k.cs.search, scenario_title(k.cs.target.scenario), scenario, o->look.schedules);
-        if (result == SHARD_OK)
-            result = shard_play(&r, k.cs.search, looking_stopped, &k.cs.end);
-        const bool has_findings = r.n_findings > 0;
-        if (result == SHARD_OK)
-            result = shards_add(all, &r);
-        status = result != SHARD_OK ? looking_complain_shard(l->file.path, 0, result)
-                 : k.cs.end == ROUND_NO_MEMORY || k.cs.end == ROUND_BROKEN ? fuzz_complain_round(&k)
-                                                                           : answer_limits(&k, has_findings);
-    }
+    r.shards = o->look.shards;
+    if (status == STATUS_GOOD)
+        status = play_shard(&k, &r);
+    const enum shard_result result = status <= STATUS_FAILED ? shards_add(all, &r) : SHARD_OK;
     shard_free(&r);
     policy_close(&k.cs);
-    return status;
+    return result == SHARD_OK ? status : looking_complain_shard(l->file.path, 0, result);
 }
 
 static int merge_file(const char *path, struct shards *all)
@@ -130,5 +167,5 @@ int fuzz_merge(const struct options *o)
     if (status == STATUS_GOOD)
         status = fuzz_shards_put(o, &all);
     shards_free(&all);
-    return status;
+    return looking_exit_status(status);
 }

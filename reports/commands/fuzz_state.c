@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "fuzz/saved/saved.h"
+#include "reports/cli/seeds.h"
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
 
@@ -158,6 +159,19 @@ static bool read_finding(struct looked *k, const char *path)
     return good && !no_memory;
 }
 
+int fuzz_state_note_seed(struct looked *k, struct culprit c)
+{
+    struct text path = PHRASE("{}/{}.seed-{}.fence", k->keep->folder, k->cs.target.name, k->cs.failing_seed);
+    struct options into_folder = *k->o;
+    into_folder.output = text_c(&path);
+    into_folder.format = FORMAT_TEXT;
+    const int status = path.failed ? front_no_memory() : shrink_failing_seed(&k->cs, &into_folder, NULL);
+    k->own[k->n_own++] = c;
+    (void)read_finding(k, into_folder.output);
+    text_free(&path);
+    return status;
+}
+
 /* The state has each finding as it was found: a file that somebody took away, or that is not whole, is written again,
  * for the search's statement says that it is there. STATUS_FAILED: one was. */
 static int write_missing(struct looked *k)
@@ -253,7 +267,7 @@ int fuzz_state_take_up(struct looked *k)
     return status;
 }
 
-static bool keys_of(const struct scenario *s, const struct options *o, struct keep_keys *keys)
+bool fuzz_keys(const struct scenario *s, const struct options *o, struct keep_keys *keys)
 {
     if (!keep_scenario(s, o->setting, o->n_settings, front_without(o, s), front_put_back(o, s), target_signs(o), keys))
         return false;
@@ -280,7 +294,7 @@ static bool keys_before_upgrade(const void *file, uint32_t guess, struct keep_ke
         return false;
     struct scenario *s = scenario_parse_using(text, n, f->l->file.path, f->o->setting, f->o->n_settings, file_read_used,
                                               &diags);
-    bool good = s != NULL && keys_of(s, f->o, keys);
+    bool good = s != NULL && fuzz_keys(s, f->o, keys);
     scenario_free(s);
     free(text);
     return good;
@@ -292,7 +306,7 @@ int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep
     const struct searched_file file = {l, o};
     struct keep_what what = {
         .seed = o->look.seed, .arms = o->look.arms, .before_upgrade = keys_before_upgrade, .file = &file};
-    if (!keys_of(l->scenario, o, &what.scenario))
+    if (!fuzz_keys(l->scenario, o, &what.scenario))
         return front_no_memory();
     enum keep_result result = keep_open(keep, o->look.state, &what);
     keep->what.before_upgrade = NULL; /* the folder has told its keys, and `file` ends here */

@@ -176,22 +176,17 @@ static uint64_t needed_samples(uint64_t played)
     return played < least ? played : share < least ? least : share;
 }
 
-int fuzz_put_nothing(const struct looked *k)
+int fuzz_put_nothing(struct looked *k)
 {
     struct text t = front_report(1);
     bool json = k->o->format == FORMAT_JSON;
+    k->cs.uncounted.severity = k->severity;
+    if (!k->cs.search->found && fuzz_findings(k) == 0)
+        looking_leave_status(policy_conclude(&k->cs, NULL));
     if (json)
         fuzz_add_object(&t, k);
-    if (plan_is_opaque(&k->cs.search->sp->c.model) && k->cs.search->errors > 0 &&
-        (k->cs.target.goal.strict || k->cs.search->errors == k->cs.search->played))
-        looking_leave_status(STATUS_UNDONE);
-    struct uncounted seen = {.severity = k->severity};
-    if (!k->cs.search->found && fuzz_findings(k) == 0)
-        seen = find_uncounted(&k->cs, NONE32, k->cs.search->steps);
-    looking_add_seen(&t, &k->cs.target, k->o, seen);
+    looking_add_seen(&t, &k->cs.target, k->o, k->cs.uncounted);
     struct text unanswered = unanswered_text(k);
-    if (unanswered.n > 0)
-        looking_leave_status(STATUS_UNDONE);
     if (!json)
         add_nothing(&t, k, &unanswered);
     else if (unanswered.n > 0)

@@ -21,7 +21,7 @@
 struct shrinking {
     const struct options *o; /* &own */
     struct options own;      /* with the signs that the file's case names */
-    struct loaded l;         /* borrowed by shrink_case() */
+    struct loaded l;         /* borrowed by shrink_failing_seed() */
     uint32_t case_index;
     const struct compiled *listed; /* the case as it is written, if its faults were first reduced as a list */
     struct scenario *reduced;      /* then the file with the rest of them */
@@ -32,6 +32,8 @@ struct shrinking {
     const char *why;   /* it is none */
     char *bytes;       /* of the second operand; NULL: there is none */
     size_t n;
+    bool is_of_seed;       /* the failure in those records is a seed, which the scenario now has */
+    struct text json;      /* the beginning of its object */
     struct shards records; /* what it is, if it is that */
 };
 
@@ -43,6 +45,7 @@ static void close_all(struct shrinking *k)
     scenario_free(k->reduced);
     shards_free(&k->records);
     free(k->bytes);
+    text_free(&k->json);
 }
 
 /* --- what is to be shrunk ------------------------------------------------------------------------------------ */
@@ -173,6 +176,11 @@ static int from_record(struct shrinking *k)
         front_complain("%s: this shard has another case or other options. Use those of its search", k->o->operand[1]);
         return STATUS_WRONG;
     }
+    k->is_of_seed = r->own_run >= OWN_RUN_SEED;
+    if (k->is_of_seed)
+        scenario_set_seed(k->l.scenario, &(uint64_t){r->own_run - OWN_RUN_SEED});
+    if (k->is_of_seed || (r->own_run == OWN_RUN_FAILS && finds_break(k, k->target.wanted)))
+        return STATUS_GOOD;
     for (uint32_t i = 0; i < r->n_findings; i++) {
         k->d.schedule = r->findings[i].schedule;
         uint64_t wanted = k->target.wanted & bit_named(k->target.sp, r->findings[i].invariant);
@@ -256,8 +264,7 @@ static int put_file(const struct shrinking *k, const struct shrunk *z, const str
     const struct finding_told f = {.target = &k->target, .o = k->o, .player = k->player, .z = z, .so = so};
     bool json = k->o->format == FORMAT_JSON;
     struct text t = front_report(json ? 1 : 2);
-    if (json)
-        seeds_begin_json(&t, &k->target, k->listed);
+    SAY(&t, "[?{}]", json, &k->json);
     int status = finding_put(&f, &t);
     text_free(&t);
     return status;
@@ -346,7 +353,7 @@ static int put_list(struct shrinking *k, const struct target *whole, struct faul
     }
     if (status != STATUS_GOOD)
         return status;
-    return breaks ? put_shrunk(k) : seeds_put_list(whole, k->o, list, lines);
+    return breaks ? put_shrunk(k) : seeds_put_list(whole, k->o, list, lines, &k->json);
 }
 
 static int shrink_list(struct shrinking *k)
@@ -374,6 +381,8 @@ static int shrink_file(struct shrinking *k)
         return status;
     for (uint32_t i = 0; i < c->n_expected && k->o->look.find == 0; i++)
         k->own.look.signs |= c->signs & c->expected[i].rules;
+    if (c->sim.is_seeded)
+        JSON_FIELDS(&k->json, "run_seed", c->sim.seed);
     if (chooses_faults(c) || !fits_schedule(&c->sim)) {
         compiled_free(c);
         return shrink_list(k);
@@ -387,12 +396,27 @@ static int shrink_file(struct shrinking *k)
     return status;
 }
 
-int shrink_case(struct loaded *l, uint32_t case_index, const struct options *o)
+int shrink_failing_seed(const struct case_search *search, const struct options *o, struct text *json)
 {
-    struct shrinking k = {.o = &k.own, .own = *o, .l = *l, .case_index = case_index};
+    const struct target *t = &search->target;
+    struct shrinking k = {.o = &k.own, .own = *o, .l = *t->l, .case_index = t->case_index};
+    k.json = json != NULL ? *json : k.json;
     k.own.look.phases = false;
+    scenario_set_seed(t->written, &search->failing_seed);
     const int status = shrink_file(&k);
     close_all(&k);
+    scenario_set_seed(t->written, NULL);
+    return status == STATUS_BROKEN ? status : STATUS_FAILED;
+}
+
+static int shrink_operands(struct shrinking *k)
+{
+    const struct loaded whole = k->l; /* shrinking a list replaces the scenario */
+    JSON_BEGIN(&k->json, "file", whole.file.path, "case", scenario_case_name(whole.scenario, k->case_index));
+    int status = k->o->n_operands == 2 ? from_second(k) : STATUS_GOOD;
+    if (status == STATUS_GOOD)
+        status = k->o->n_operands == 2 && !k->is_of_seed ? put_shrunk(k) : shrink_file(k);
+    k->l = whole;
     return status;
 }
 
@@ -426,9 +450,7 @@ int command_shrink(const struct options *o)
         status = find_case(k);
     interrupt_listen();
     if (status == STATUS_GOOD)
-        status = o->n_operands == 2 ? from_second(k) : shrink_case(&k->l, k->case_index, o);
-    if (status == STATUS_GOOD && o->n_operands == 2)
-        status = put_shrunk(k);
+        status = shrink_operands(k);
     close_all(k);
     front_unload(&k->l);
     free(k);

@@ -34,9 +34,9 @@ struct text caveats_text(const struct caveats *all, uint32_t kinds)
     return t;
 }
 
-void caveats_json(struct text *t, const struct caveats *all)
+void caveats_json(struct text *t, const char *key, const struct caveats *all)
 {
-    json_open(t, "caveats", '[');
+    json_open(t, key, '[');
     for (uint32_t i = 0; i < all->list.n; i++) {
         const struct caveat *c = &all->list.row[i];
         JSON_BEGIN(t, "kind", caveat_table[c->kind].name, "name", c->name);

@@ -10,7 +10,7 @@
 
 struct text caveats_subjects(const struct caveats *all, uint32_t kinds); /* "lines 3 and 4", or the names */
 struct text caveats_text(const struct caveats *all, uint32_t kinds);     /* the same for each kind, with its reason */
-void caveats_json(struct text *t, const struct caveats *all);
+void caveats_json(struct text *t, const char *key, const struct caveats *all);
 
 /* Why these mishaps leave a run undecided; empty if they do not. */
 struct text mishap_text(uint32_t mishaps);

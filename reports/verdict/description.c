@@ -6,6 +6,7 @@
 
 #include "reports/text/json.h"
 #include "reports/text/line.h"
+#include "reports/verdict/caveat_words.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
@@ -109,6 +110,13 @@ void description_fields(struct text *t, const struct outcome_file *f, const stru
             JSON_ITEMS(t, line);
         text_char(t, ']');
     }
+    struct arena arena = {0};
+    struct caveats unjudged = {0};
+    caveats_add_run(&arena, &unjudged, r, UINT32_MAX);
+    t->failed |= arena.failed;
+    if (unjudged.list.n > 0 && !arena.failed)
+        caveats_json(t, "not_judged", &unjudged);
+    arena_free(&arena);
     const struct sim_tally *tally = sim_tally(r->sim);
     if (tally != NULL)
         JSON_FIELDS(t, "seed", r->c->sim.seed, "faults_struck", tally->faults, "messages_sent", tally->sent,

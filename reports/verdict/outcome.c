@@ -329,10 +329,14 @@ static void misses_text(struct text *t, const struct outcome_file *f, const stru
 struct text outcome_strict(const struct run *r)
 {
     const enum strict_result result = strict_result(r);
-    const uint32_t line = run_unjudged_line(r, 0);
-    if (result == STRICTLY_NOT_JUDGED)
-        return PHRASE("[?line {} was never judged|[?a term was too old to judge|its result was not compared]]",
-                      line != NONE32, line, run_forgot_term(r));
+    if (result == STRICTLY_NOT_JUDGED) {
+        struct arena arena = {0};
+        struct caveats all = {0};
+        caveats_add_run(&arena, &all, r, UINT32_MAX);
+        const struct text why = arena.failed ? (struct text){.failed = true} : caveats_reasons(&all, UINT32_MAX);
+        arena_free(&arena);
+        return why;
+    }
     if (result == STRICTLY_TRUE)
         return (struct text){0};
     if (!r->c->violates || r->mended)

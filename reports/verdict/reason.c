@@ -335,7 +335,7 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     struct text *t = &out->sentence;
     SAY(t, "holds[, but {}][, but this run is undecided: {}]", reason_undecided(&stops->failover, r),
         mishap_text(query_mishaps(r->sim)));
-    if (t->n > strlen("holds"))
+    if (t->n > strlen("holds") || run_unjudged(r) >> CAVEAT_NO_WORKER & 1)
         return;
     uint32_t refusing = 0;
     for (uint32_t g = 0; g < GATES_MAX; g++)
@@ -392,7 +392,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     bool unexplained = out->gates == 0 && stops.own.did == NULL;
     if (unexplained || r->end == END_IDLE)
         reason_note_waiting(out, r);
-    reason_note_dead(out, r, unexplained && !out->stopped_early);
+    reason_note_dead(out, r, (unexplained && !out->stopped_early) || run_unjudged(r) >> CAVEAT_NO_WORKER & 1);
     reason_note_unjudged(out, r);
     reason_note_lacking(out, f->scenario, r);
     reason_note_harm(out, r);

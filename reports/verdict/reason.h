@@ -61,6 +61,7 @@ struct text reason_dropped_messages(const struct run *r); /* empty: there is not
 struct text reason_full_mailbox(const char *node, uint32_t dropped, uint32_t capacity, bool without_fault);
 bool reason_nobody_decided(const struct run *r);    /* although the case has a `decide` */
 bool reason_nobody_led(const struct run *r);        /* although the case has a `lead` */
+struct text reason_no_worker(const struct run *r);  /* empty, or see work_has_died() */
 struct text reason_unanswered(const struct run *r); /* empty, or see served_unanswered() */
 
 /* reason_replicas.c. The first two give a clause of the sentence, or nothing. */

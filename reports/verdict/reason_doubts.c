@@ -4,6 +4,7 @@
  * judged, and a `check` that was switched off.
  */
 #include "model/program/summary.h"
+#include "model/queries/workers_left.h"
 #include "model/world/gate.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
@@ -95,6 +96,19 @@ void reason_note_dead(struct reason *out, const struct run *r, bool all)
                                &r->c->sim, e, e->line));
         n++;
     }
+}
+
+struct text reason_no_worker(const struct run *r)
+{
+    ns last = 0;
+    if (!(run_unjudged(r) >> CAVEAT_NO_WORKER & 1))
+        return (struct text){0};
+    for (uint32_t i = 0; i < r->model.n_clients; i++) {
+        const struct record *e = work_has_died(m_of(r->sim), (uint16_t)i) ? doer_fatal_error(r, i) : NULL;
+        last = e != NULL && e->at > last ? e->at : last;
+    }
+    return PHRASE("no worker was left[? after {:duration}[? of {:duration}]]", last > 0,
+                  (last + NS_PER_S - 1) / NS_PER_S * NS_PER_S, last < r->end_ns, r->end_ns);
 }
 
 static bool happened(const struct run *r, const struct pattern *event)

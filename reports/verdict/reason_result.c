@@ -10,7 +10,7 @@ struct text reason_uncounted(const struct run *r)
 {
     const struct run_finding *f = worst_finding(&r->judgement);
     if (outcome_verdict(r) != VERDICT_HOLDS || f == NULL || f->severity < SEVERITY_HALF_DONE || f->rule >= RULES)
-        return (struct text){0};
+        return reason_no_worker(r);
     if (f->severity == SEVERITY_HALF_DONE)
         return PHRASE("it leaves work half done");
     if (f->severity == SEVERITY_NOT_COMPARED)

@@ -9,31 +9,47 @@
 
 const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_OUTSIDE_RULE] = {"outside-rule", "{what} (outside a rule, so only about the file's own run)",
-                             DOUBT_ONE_RUN},
-    [CAVEAT_OF_ONE_RUN] = {"one-run", "{what} (only about the file's own run)", DOUBTS},
-    [CAVEAT_EXCUSED_DEADLINE] = {"excused-deadline", "{what} where a fault stops the work for good", DOUBT_EXCUSED},
-    [CAVEAT_EXCUSED_END] = {"excused-end", "{what} where a fault stops the work up to the end", DOUBTS},
-    [CAVEAT_IGNORED_RULE] = {"ignored-rule", "{what} (by `ignore rule`)", DOUBTS},
-    [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", DOUBTS},
+                             .doubt = DOUBT_ONE_RUN},
+    [CAVEAT_OF_ONE_RUN] = {"one-run", "{what} (only about the file's own run)", .doubt = DOUBTS},
+    [CAVEAT_EXCUSED_DEADLINE] = {"excused-deadline", "{what} where a fault stops the work for good",
+                                 .doubt = DOUBT_EXCUSED},
+    [CAVEAT_EXCUSED_END] = {"excused-end", "{what} where a fault stops the work up to the end", .doubt = DOUBTS},
+    [CAVEAT_IGNORED_RULE] = {"ignored-rule", "{what} (by `ignore rule`)", .doubt = DOUBTS},
+    [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", .doubt = DOUBTS},
     [CAVEAT_ANY_MEMBER] = {"any-member",
-                           "{what} for each member of its group (one is enough there; for all, use `for`)", DOUBTS},
-    [CAVEAT_LOSS_LIMIT] = {"loss-limit", "the loss of more nodes than in {what}", DOUBTS},
-    [CAVEAT_CANNOT_BREAK] = {"cannot-break", "{what}, which nothing in this file can break", DOUBTS},
-    [CAVEAT_NEVER_JUDGED] = {"never-judged", "{what}, which no run put to the test", DOUBTS},
-    [CAVEAT_NOT_COMPARED] = {"not-compared", "{what}, as the results of over five workers are not compared", DOUBTS},
-    [CAVEAT_PHASES_SKIPPED] = {"phases-skipped", "other phases (start times) of {what}", DOUBTS},
-    [CAVEAT_START_TOGETHER] = {"start-together", "other phases (start times) of {what}", DOUBT_TOGETHER},
-    [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", DOUBTS},
-    [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS},
-    [CAVEAT_RANDOM] = {"random-lines", "the random faults of {what} together with those of the search", DOUBT_RANDOM},
-    [CAVEAT_OLD_TERM] = {"old-term", "{what} for a term that is older than the last 32", DOUBT_OLD_TERM},
-    [CAVEAT_THROUGH_C] = {"through-c", "{what} for values that pass through C", DOUBTS},
-    [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", DOUBT_MISREAD},
-    [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", DOUBTS},
+                           "{what} for each member of its group (one is enough there; for all, use `for`)",
+                           .doubt = DOUBTS},
+    [CAVEAT_LOSS_LIMIT] = {"loss-limit", "the loss of more nodes than in {what}", .doubt = DOUBTS},
+    [CAVEAT_CANNOT_BREAK] = {"cannot-break", "{what}, which nothing in this file can break", DOUBTS,
+                             "nothing in this file can break {what}"},
+    [CAVEAT_NEVER_JUDGED] = {"never-judged", "{what}, which no run put to the test", DOUBTS, "{what} was never judged"},
+    [CAVEAT_NOT_COMPARED] = {"not-compared", "{what}, as the results of over five workers are not compared", DOUBTS,
+                             "the results of over five workers are not compared"},
+    [CAVEAT_PHASES_SKIPPED] = {"phases-skipped", "other phases (start times) of {what}", .doubt = DOUBTS},
+    [CAVEAT_START_TOGETHER] = {"start-together", "other phases (start times) of {what}", .doubt = DOUBT_TOGETHER},
+    [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", .doubt = DOUBTS},
+    [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS,
+                              "no run made the `sometimes` of {what} true"},
+    [CAVEAT_RANDOM] = {"random-lines", "the random faults of {what} together with those of the search",
+                       .doubt = DOUBT_RANDOM},
+    [CAVEAT_OLD_TERM] = {"old-term", "{what} for a term that is older than the last 32", DOUBT_OLD_TERM,
+                         "a term was too old to judge"},
+    [CAVEAT_THROUGH_C] = {"through-c", "{what} for values that pass through C", .doubt = DOUBTS},
+    [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", .doubt = DOUBT_MISREAD},
+    [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", .doubt = DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
         {"log-in-flight",
          "a crash of {what} that loses changes on their way to a standby (here a crash never loses what was sent)",
-         DOUBTS},
+         .doubt = DOUBTS},
+    [CAVEAT_RESULT_OPEN] = {"result-not-compared", NULL, DOUBTS, "its result was not compared"},
+    [CAVEAT_UNANSWERED] = {"unanswered", NULL, DOUBTS, "the servers never answered `{what}` with a yes"},
+    [CAVEAT_NO_WORKER] = {"no-worker-left", NULL, DOUBTS,
+                          "unhandled errors ended the workers (write: node {what} restart after 1s)"},
+    [CAVEAT_ALL_DIE] = {"all-nodes-die", NULL, DOUBTS, "every node dies without a fault"},
+    [CAVEAT_STOPPED] = {"stopped-early", NULL, DOUBTS, "some runs stopped at an error or a limit"},
+    [CAVEAT_OLD_SHARD] = {"old-shard", NULL, DOUBTS, "a shard of an earlier version does not say what it judged"},
+    [CAVEAT_FALSE_LINE] = {"false-line", NULL, DOUBTS, "{what} is false in the file's own run"},
+    [CAVEAT_UNCOUNTED_HARM] = {"uncounted-harm", NULL, DOUBTS, "some runs do harm that only `--find harm` counts"},
 };
 
 uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
@@ -42,6 +58,26 @@ uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
     for (uint32_t i = 0; i < all->list.n; i++)
         n += kinds >> all->list.row[i].kind & 1;
     return n;
+}
+
+struct text caveats_reasons(const struct caveats *all, uint32_t kinds)
+{
+    struct text t = {0};
+    for (uint32_t i = 0; i < all->list.n; i++) {
+        const struct caveat *c = &all->list.row[i];
+        if (!(kinds >> c->kind & 1))
+            continue;
+        const char *reason = caveat_table[c->kind].reason, *gap = strchr(reason, '{');
+        text_add(&t, t.n > 0 ? "; " : "");
+        text_bytes(&t, reason, strcspn(reason, "{"));
+        if (gap == NULL)
+            continue;
+        text_add(&t, c->name != NULL ? c->name : "line ");
+        if (c->name == NULL)
+            text_u64(&t, c->line);
+        text_add(&t, gap + strlen("{what}"));
+    }
+    return t;
 }
 
 void caveats_add(struct arena *arena, struct caveats *all, struct caveat c)
@@ -121,5 +157,5 @@ void caveats_add_sometimes(struct arena *arena, struct caveats *all, const struc
     const enum caveat_kind kind = runs == NULL ? CAVEAT_SOMETIMES : CAVEAT_NEVER_REACHED;
     for (uint32_t i = 0; i < p->n_sometimes; i++)
         if (runs == NULL || runs[i] == 0)
-            caveats_add(arena, all, (struct caveat){.kind = kind, .line = p->sometimes[i].line});
+            caveats_add(arena, all, (struct caveat){.kind = kind, .line = p->sometimes[i].line, .rank = i});
 }

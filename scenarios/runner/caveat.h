@@ -6,6 +6,7 @@
 #define FENCEPOST_SCENARIOS_CAVEAT_H
 
 #include "scenarios/language/scenario.h"
+#include "scenarios/text_buffer.h"
 #include "sim/types/arena.h"
 
 enum caveat_kind {
@@ -30,13 +31,24 @@ enum caveat_kind {
     CAVEAT_RANDOM,
     CAVEAT_OLD_TERM,
     CAVEAT_THROUGH_C,
+    CAVEAT_RESULT_OPEN,
+    CAVEAT_UNANSWERED, /* its name is a kind of request */
+    CAVEAT_NO_WORKER,  /* its name lists the nodes */
+    CAVEAT_ALL_DIE,
+    CAVEAT_STOPPED,
+    CAVEAT_OLD_SHARD,
+    CAVEAT_FALSE_LINE,
+    CAVEAT_UNCOUNTED_HARM,
     CAVEAT_KINDS
 };
 
+_Static_assert(CAVEAT_KINDS <= 32, "a set of kinds has 32 bits");
+
 struct caveat_row {
-    const char *name;  /* in JSON */
-    const char *words; /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
-    enum doubt doubt;  /* with which `check` says "SAFE, if"; DOUBTS: it only names the caveat */
+    const char *name;   /* in JSON */
+    const char *words;  /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
+    enum doubt doubt;   /* with which `check` says "SAFE, if"; DOUBTS: it only names the caveat */
+    const char *reason; /* a clause, if the user asked for this, so that --strict does not pass without it. Else NULL */
 };
 extern const struct caveat_row caveat_table[CAVEAT_KINDS];
 
@@ -44,6 +56,7 @@ struct caveat {
     enum caveat_kind kind;
     uint32_t line;    /* or 0, */
     const char *name; /* and then the rule or place that is ignored */
+    uint32_t rank;    /* its line among those that runs judge, which a new comment does not change */
     bool is_at_end;   /* an `at end` line that is not judged at all */
 };
 struct caveats {
@@ -51,6 +64,7 @@ struct caveats {
 };
 
 uint32_t caveats_count(const struct caveats *all, uint32_t kinds); /* kinds: a bit for each */
+struct text caveats_reasons(const struct caveats *all, uint32_t kinds);
 
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
 bool values_pass_through_c(const struct model_plan *p);

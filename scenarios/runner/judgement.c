@@ -6,6 +6,7 @@
 
 #include "model/clients/served.h"
 #include "model/program/summary.h"
+#include "model/queries/workers_left.h"
 
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
 
@@ -230,9 +231,55 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
 
 uint32_t run_unjudged_line(const struct run *r, uint32_t after)
 {
-    if (r->verdict == VERDICT_ERROR)
+    if (r->verdict == VERDICT_ERROR || r->model.ran == NULL)
         return NONE32;
     return next_unjudged_line(r->c, r->model.ran, ~r->judgement.harms, after);
+}
+
+/* Where the user wrote each fault, the end of a worker is a part of the story. */
+uint32_t run_unjudged(const struct run *r)
+{
+    uint32_t kinds = run_unjudged_line(r, 0) != NONE32 ? 1U << CAVEAT_NEVER_JUDGED : 0;
+    if (r->verdict != VERDICT_HOLDS)
+        return kinds;
+    if (r->judgement.severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE))
+        kinds |= 1U << CAVEAT_RESULT_OPEN;
+    for (uint32_t i = 0; i < r->n_undecided; i++)
+        kinds |= r->undecided[i].why == WHY_OLD_TERM ? 1U << CAVEAT_OLD_TERM : 0;
+    for (uint32_t i = 0; r->c->sim.is_seeded && i < r->model.n_clients; i++)
+        kinds |= work_has_died(m_of(r->sim), (uint16_t)i) ? 1U << CAVEAT_NO_WORKER : 0;
+    return served_unanswered(m_of(r->sim)) != NULL ? kinds | 1U << CAVEAT_UNANSWERED : kinds;
+}
+
+/* "w1 w2" */
+static const char *dead_nodes(struct arena *arena, const struct run *r)
+{
+    const struct sim_plan *plan = &r->c->sim;
+    struct text names = {0};
+    for (uint32_t node = 0; node < plan->n_machines; node++) {
+        bool has_died = false;
+        for (uint32_t i = 0; i < r->model.n_clients; i++)
+            has_died |= plan->processes[process_of_client(&r->model, i)].machine == node &&
+                        work_has_died(m_of(r->sim), (uint16_t)i);
+        text_add(&names, has_died && names.n > 0 ? " " : "");
+        text_add(&names, has_died ? plan->names->text[plan->machines[node].name] : "");
+    }
+    return text_to_arena(&names, arena);
+}
+
+void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, uint32_t kinds)
+{
+    for (uint32_t left = kinds & run_unjudged(r); left != 0; left &= left - 1) {
+        struct caveat c = {.kind = (enum caveat_kind)lowest_bit(left)};
+        if (c.kind == CAVEAT_UNANSWERED)
+            c.name = r->c->sim.names->text[r->model.served->kind_name[served_unanswered(m_of(r->sim))->kind]];
+        if (c.kind == CAVEAT_NO_WORKER)
+            c.name = dead_nodes(arena, r);
+        if (c.kind != CAVEAT_NEVER_JUDGED)
+            caveats_add(arena, all, c);
+        while (c.kind == CAVEAT_NEVER_JUDGED && (c.line = run_unjudged_line(r, c.line)) != NONE32)
+            caveats_add(arena, all, c);
+    }
 }
 
 /* --- what makes a command fail --------------------------------------------------------------------------------- */
@@ -304,9 +351,5 @@ enum strict_result strict_result(const struct run *r)
         return STRICTLY_TRUE;
     if (j->harms & (r->mended ? UINT64_MAX : strict_rules(r->c)))
         return STRICTLY_FALSE;
-    const bool is_open = j->severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE) || run_forgot_term(r) ||
-                         served_unanswered(m_of(r->sim)) != NULL;
-    if ((is_open && r->verdict == VERDICT_HOLDS) || run_unjudged_line(r, 0) != NONE32)
-        return STRICTLY_NOT_JUDGED;
-    return STRICTLY_TRUE;
+    return run_unjudged(r) != 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
 }

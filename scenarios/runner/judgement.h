@@ -10,6 +10,7 @@
 #ifndef FENCEPOST_SCENARIOS_JUDGEMENT_H
 #define FENCEPOST_SCENARIOS_JUDGEMENT_H
 
+#include "scenarios/runner/caveat.h"
 #include "scenarios/runner/run.h"
 
 /* A false `always` line and an error of a program count as rules, with the highest bits of a rule_set. */
@@ -41,6 +42,10 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
 uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one replay */
 /* The same for an `always` line that may have missed a value: see before_overwrite() in model/queries/visible.c. */
 uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
+/* What a finished run has left unjudged: a bit for each enum caveat_kind. */
+uint32_t run_unjudged(const struct run *r);
+/* Lists that, as far as it is of these kinds. */
+void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, uint32_t kinds);
 /* A variable of this condition that those runs never gave a value, so that it was not judged. NULL: there is none. */
 const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr);
 

@@ -233,7 +233,6 @@ bool run_has_error(const struct run *r); /* of the scenario. A full capacity is 
 /* Even a correct election has two leaders of different terms for a while. That is a split-brain only if the run does
  * harm from then on, or ends with both. */
 bool is_passing_overlap(const struct run *r, const struct violation *v);
-bool run_forgot_term(const struct run *r); /* see WHY_OLD_TERM */
 /* The error or limit at which the run has stopped, as one bit of a set; 0: none. */
 uint64_t run_stop(const struct run *r);
 const char *run_stop_text(uint32_t bit);
