@@ -52,7 +52,7 @@ enum severity found_severity(const struct scenario *file, const struct space *sp
 
 /* --- settle.c: where a finding ends ---------------------------------------------------------------------- */
 
-ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon); /* or else that horizon */
+ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon, bool *no_memory);
 ns found_early_end(const struct player *p);
 /* Gives a file the end and the limits that the player's last run needs. A file skips no idle rounds. */
 void found_bounds(const struct player *p, struct finding *f);

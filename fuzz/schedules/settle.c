@@ -203,11 +203,32 @@ static ns player_settled_end(struct player *p)
 
 /* --- a finding ------------------------------------------------------------------------------------------------- */
 
+/* An end before the work is done would break an `at end` line even without faults. Then this gives a later one. */
+static ns end_after_work(const struct space *sp, ns end, bool *no_memory)
+{
+    const struct until own = {sp->whole->sim.horizon, sp->whole->lasts_until},
+                       early = {end, own.lasts_until > 0 ? end : 0};
+    if (end >= own.horizon || sp->c.model.n_own_lines == 0)
+        return end;
+    struct run *r = REPLAY(.c = &sp->c, .is_fault_free = true, .until = &early, .reads = FOR_STATES,
+                           .no_memory = no_memory);
+    if (r != NULL && r->broken_at_end & RULES_OF_FILE) {
+        run_free(r);
+        r = REPLAY(.c = &sp->c, .is_fault_free = true, .until = &own, .reads = FOR_STATES, .no_memory = no_memory);
+        if (r != NULL && r->end_ns > end)
+            end = (r->end_ns / NS_PER_S + 1) * NS_PER_S;
+    }
+    run_free(r);
+    return end < own.horizon ? end : own.horizon;
+}
+
 /* Other faults shift the failure a little, so the run keeps a tenth more than it needs. */
-ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon)
+ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon, bool *no_memory)
 {
     const ns end = (f->at + f->at / 10) / NS_PER_S * NS_PER_S + NS_PER_S;
-    return horizon == NS_NEVER || end > horizon - horizon / 10 || is_old_leader(sp, f->rule) ? horizon : end;
+    return horizon == NS_NEVER || end > horizon - horizon / 10 || is_old_leader(sp, f->rule)
+               ? horizon
+               : end_after_work(sp, end, no_memory);
 }
 
 /* Two leaders in different terms are a finding for what follows, so the file has to show that too. */
@@ -313,6 +334,8 @@ bool found_choose_end(const struct scenario *s, uint32_t case_index, struct play
     else if (found_early_end(p) > 0)
         f->until = found_early_end(p);
     found_bounds(p, f);
+    if (f->until > 0 && p->whole)
+        f->until = end_after_work(p->sp, f->until, &p->failed);
     f->exactly = p->sp->c.lasts_until > 0;
-    return !settles || !p->found || is_reached(c) || settle_file(s, case_index, p, c, f);
+    return !p->failed && (!settles || !p->found || is_reached(c) || settle_file(s, case_index, p, c, f));
 }

@@ -40,6 +40,7 @@ static void keep_failure(struct fault_list *l, const struct run *r, const struct
     l->failure = *f;
     l->wanted = failure_found(r, f);
     l->failure_events = r->events;
+    l->broken_at_end = r->broken_at_end;
 }
 
 /* --- recording ------------------------------------------------------------------------------------------------- */
@@ -154,12 +155,17 @@ static struct run *play_without(struct fault_list *l, struct removal x)
 
 struct run *fault_list_play(struct fault_list *l) { return play_without(l, (struct removal){0}); }
 
+static bool ends_too_soon(const struct fault_list *l, const struct run *r)
+{
+    return l->end.horizon < l->written->sim.horizon && r->broken_at_end & ~l->broken_at_end;
+}
+
 static bool try_without(struct fault_list *l, struct removal x)
 {
     (void)restore_time_limit(l->written); /* few tries fail, so each can wait for its hang */
     struct run *r = play_without(l, x);
     const struct run_finding *f = r == NULL ? NULL : wanted_finding(r, l->sp, RULE_BIT(l->failure.rule));
-    const bool fails = f != NULL && same_failure(l->wanted, failure_found(r, f));
+    const bool fails = f != NULL && same_failure(l->wanted, failure_found(r, f)) && !ends_too_soon(l, r);
     if (fails) {
         uint32_t kept = 0;
         keep_failure(l, r, f);
@@ -173,12 +179,15 @@ static bool try_without(struct fault_list *l, struct removal x)
     return fails;
 }
 
+/* A failure that is judged at the end would be another one at an earlier end. */
 static void try_earlier_end(struct fault_list *l)
 {
+    if (l->broken_at_end >> l->failure.rule & 1)
+        return;
     const struct until before = l->end;
-    const ns end = end_soon_after(l->sp, &l->failure, before.horizon);
+    const ns end = end_soon_after(l->sp, &l->failure, before.horizon, &l->arena.failed);
     struct removal later = {l->all.n, l->all.n, UINT32_MAX};
-    if (end == before.horizon)
+    if (end >= before.horizon)
         return;
     while (later.first > 0 && l->all.row[later.first - 1].at > l->failure.at)
         later.first--;

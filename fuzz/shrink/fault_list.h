@@ -28,6 +28,7 @@ struct fault_list {
     struct run_finding failure;
     struct failure wanted;   /* what a shorter list has to show */
     uint64_t failure_events; /* of the whole run */
+    rule_set broken_at_end;  /* of that run */
     bool fails;
     bool is_minimal; /* it no longer fails if any one fault is left out */
     struct arena arena;

@@ -304,7 +304,8 @@ static int from_reduced(struct shrinking *k, const struct fault_list *list, cons
 {
     static struct diags diags;
     const bool has_end = list->end.horizon != NS_NEVER;
-    struct text until = PHRASE("[?until {:duration}]", has_end, list->end.horizon);
+    struct text until = PHRASE("[?until {:duration}][? exactly]", has_end, list->end.horizon,
+                               list->sp->whole->lasts_until > 0);
     size_t length;
     lines[list->all.n] = text_c(&until);
     char *text = design_with_faults(k->l.scenario, list->written->name, lines, has_end ? list->all.n + 1 : list->all.n,

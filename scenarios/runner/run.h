@@ -163,6 +163,7 @@ struct replay {
     uint32_t n_revisions;
     const struct revision *revisions; /* of the scenario's lines */
     const struct sim_plan *faults;    /* the plan of the case with other faults, in place of its own */
+    bool is_fault_free;               /* and without a seed */
     const ns *begins;                 /* as in struct sim_plan */
     struct omission *omission;        /* it needs `ran` */
     /* The end. */

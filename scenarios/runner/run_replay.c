@@ -89,6 +89,12 @@ static void change_rules(struct compiled *c, const struct replay *x)
     c->signs |= x->signs;
 }
 
+static void remove_faults(struct sim_plan *plan)
+{
+    plan->n_faults = plan->n_triggers = 0;
+    plan->is_seeded = false;
+}
+
 static void make_reference(struct compiled *c, const struct reference_run *reference)
 {
     c->model.flow = reference->flow;
@@ -98,8 +104,8 @@ static void make_reference(struct compiled *c, const struct reference_run *refer
     c->n_expectations = c->n_asks = c->n_choices = 0;
     if (!reference->is_plain)
         return;
-    c->sim.n_faults = c->sim.n_triggers = c->sim.n_backups = c->model.n_own_lines = 0;
-    c->sim.is_seeded = false;
+    remove_faults(&c->sim);
+    c->sim.n_backups = c->model.n_own_lines = 0;
     c->sim.model_bytes = model_bytes(&c->model);
 }
 
@@ -107,6 +113,8 @@ static void change_case(struct replayed_case *k, const struct replay *x)
 {
     if (x->faults != NULL)
         changed(k)->sim = *x->faults;
+    if (x->is_fault_free)
+        remove_faults(&changed(k)->sim);
     if (x->begins != NULL)
         changed(k)->sim.begins = x->begins;
     change_end(k, x);

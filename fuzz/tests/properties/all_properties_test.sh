@@ -14,4 +14,5 @@ property bystanders 1000
 property vary 20
 property additions 20
 property leases 24
+property shrinking 900
 conclude

@@ -172,6 +172,11 @@ with three 'every 5s: pause a for 1s' 'every 5s: pause a for 1s'
 check "equal lines that draw nothing get no warning" 0 run a.fence
 silent
 
+printf '%s\n' 'fencepost 2' 'store db' 'node w' 'until 1m' 'w:' '  write db/started 1' '  work 10s' '  write db/done 1' \
+    'net loss 20%' 'at end: expect db/done = 1' >a.fence
+check "shrinking does not end a run before its work" 0 shrink --json --seed 2 a.fence
+times_said '"faults":\["[^"]*drop[^"]*"\]' 1
+
 sed '/^every/d' hour.fence >many.fence
 awk 'BEGIN { for (i = 1; i < 120; i++) print "at " i * 10 "s: pause w1 for " (i == 100 ? "20s" : "1ms") }' >>many.fence
 sed 's|^at 1000s|before w1 writes db/report #500|' many.fence >a.fence
