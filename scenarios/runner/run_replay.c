@@ -171,7 +171,7 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
     return r;
 }
 
-void run_free(struct run *r)
+static void free_one(struct run *r)
 {
     if (r == NULL)
         return;
@@ -179,7 +179,6 @@ void run_free(struct run *r)
         sim_free(r->sim);
     if (r->judge != r->c->judge)
         result_judge_free(r->judge);
-    run_free(r->compared);
     idle_room_free(r->room);
     free(r->ran);
     free(r->jury);
@@ -188,16 +187,22 @@ void run_free(struct run *r)
     free(r);
 }
 
+void run_free(struct run *r)
+{
+    free_one(r == NULL ? NULL : r->compared);
+    free_one(r);
+}
+
 bool run_judges_history(const struct compiled *c) { return linear_bytes(&c->model.roster, NULL, 0) > 0; }
 
 static struct run *unplayed(const struct compiled *c, const struct replay *x)
 {
+    const rule_set unasked = x->model != NULL ? 0 : RULES_ON_REQUEST & ~signs_judged(c);
     if (x->reads == FOR_STATES)
-        return new_with(c, x, 0, (RULES_ON_REQUEST | RULES_OF_WAITING) & ~signs_judged(c));
+        return new_with(c, x, 0, unasked | (RULES_OF_WAITING & ~signs_judged(c)));
     if (x->reads != FOR_FINDINGS)
         return new_with(c, x, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES, 0);
-    return new_with(c, x, !x->skips_history && run_judges_history(c) ? SIM_KEEP_TRACE | SIM_NOTES : 0,
-                    x->model != NULL ? 0 : RULES_ON_REQUEST & ~signs_judged(c));
+    return new_with(c, x, !x->skips_history && run_judges_history(c) ? SIM_KEEP_TRACE | SIM_NOTES : 0, unasked);
 }
 
 static struct run *kept_if(bool is_good, struct run *r)
