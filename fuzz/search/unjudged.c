@@ -7,18 +7,6 @@
 #include "fuzz/schedules/phases.h"
 #include "fuzz/search/untried.h"
 
-static uint32_t rank_of_line(const struct compiled *c, uint32_t line)
-{
-    uint32_t rank = 0;
-    for (uint32_t pc = 0; pc < c->model.n_code; pc++)
-        rank += c->model.code[pc].op == OP_EXPECT && c->model.code[pc].line < line;
-    for (uint32_t i = 0; i < c->model.n_own_lines; i++)
-        rank += c->model.own_lines[i].line < line;
-    for (uint32_t i = 0; i < c->n_expectations; i++)
-        rank += c->expectations[i].line < line;
-    return rank;
-}
-
 /* c: the case as it is written, which has the same steps and rules as the one that was searched. */
 static void add_unjudged(struct arena *arena, struct caveats *all, const struct target *target,
                          const struct compiled *c)
@@ -29,7 +17,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     if (target->ran != NULL && ran_bytes(&c->model) == ran_bytes(&sp->c.model))
         for (uint32_t line = 0;
              (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
-            caveats_add(arena, all, (struct caveat){CAVEAT_NEVER_JUDGED, .line = line, .rank = rank_of_line(c, line)});
+            caveats_add(arena, all, unjudged_line_caveat(c, target->ran, line));
     if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
         caveats_add(arena, all,
                     (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});

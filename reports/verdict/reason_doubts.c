@@ -108,7 +108,7 @@ struct text reason_no_worker(const struct run *r)
         last = e != NULL && e->at > last ? e->at : last;
     }
     return PHRASE("no worker was left[? after {:duration}[? of {:duration}]]", last > 0,
-                  (last + NS_PER_S - 1) / NS_PER_S * NS_PER_S, last < r->end_ns, r->end_ns);
+                  (last + NS_PER_S - 1) / NS_PER_S * NS_PER_S, last < r->model.tied_end, r->model.tied_end);
 }
 
 static bool happened(const struct run *r, const struct pattern *event)

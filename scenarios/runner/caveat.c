@@ -41,6 +41,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
         {"log-in-flight",
          "a crash of {what} that loses changes on their way to a standby (here a crash never loses what was sent)",
          .doubt = DOUBTS},
+    [CAVEAT_RACED] = {"raced", "{what} for a value that another thread overwrote at once", DOUBTS,
+                      "{what} may have missed a value that another thread overwrote at once"},
     [CAVEAT_RESULT_OPEN] = {"result-not-compared", NULL, DOUBTS, "its result was not compared"},
     [CAVEAT_UNANSWERED] = {"unanswered", NULL, DOUBTS, "the servers never answered `{what}` with a yes"},
     [CAVEAT_NO_WORKER] = {"no-worker-left", NULL, DOUBTS,

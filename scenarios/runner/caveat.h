@@ -31,6 +31,7 @@ enum caveat_kind {
     CAVEAT_RANDOM,
     CAVEAT_OLD_TERM,
     CAVEAT_THROUGH_C,
+    CAVEAT_RACED,
     CAVEAT_RESULT_OPEN,
     CAVEAT_UNANSWERED, /* its name is a kind of request */
     CAVEAT_NO_WORKER,  /* its name lists the nodes */

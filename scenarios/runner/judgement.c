@@ -229,6 +229,19 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
     return raced < next ? raced : next;
 }
 
+struct caveat unjudged_line_caveat(const struct compiled *c, const uint8_t *ran, uint32_t line)
+{
+    uint32_t rank = 0;
+    for (uint32_t pc = 0; pc < c->model.n_code; pc++)
+        rank += c->model.code[pc].op == OP_EXPECT && c->model.code[pc].line < line;
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++)
+        rank += c->model.own_lines[i].line < line;
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        rank += c->expectations[i].line < line;
+    const bool is_raced = next_raced_line(c, ran, UINT64_MAX, line - 1) == line;
+    return (struct caveat){is_raced ? CAVEAT_RACED : CAVEAT_NEVER_JUDGED, .line = line, .rank = rank};
+}
+
 uint32_t run_unjudged_line(const struct run *r, uint32_t after)
 {
     if (r->verdict == VERDICT_ERROR || r->model.ran == NULL)
@@ -278,7 +291,7 @@ void caveats_add_run(struct arena *arena, struct caveats *all, const struct run 
         if (c.kind != CAVEAT_NEVER_JUDGED)
             caveats_add(arena, all, c);
         while (c.kind == CAVEAT_NEVER_JUDGED && (c.line = run_unjudged_line(r, c.line)) != NONE32)
-            caveats_add(arena, all, c);
+            caveats_add(arena, all, unjudged_line_caveat(r->c, r->model.ran, c.line));
     }
 }
 

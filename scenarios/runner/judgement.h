@@ -42,6 +42,7 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
 uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one replay */
 /* The same for an `always` line that may have missed a value: see before_overwrite() in model/queries/visible.c. */
 uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
+struct caveat unjudged_line_caveat(const struct compiled *c, const uint8_t *ran, uint32_t line); /* which of the two */
 /* What a finished run has left unjudged: a bit for each enum caveat_kind. */
 uint32_t run_unjudged(const struct run *r);
 /* Lists that, as far as it is of these kinds. */
