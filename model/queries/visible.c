@@ -160,7 +160,8 @@ void visible_crashed(struct m *m, uint16_t process)
 /* --- publishing --------------------------------------------------------------------------------- */
 
 /* Returns whether the copy has changed. */
-static bool copy_variable(const struct visible_plan *v, struct var_state *copy, const struct var_state *var)
+static ALWAYS_INLINE bool copy_variable(const struct visible_plan *v, struct var_state *copy,
+                                        const struct var_state *var)
 {
     bool changed = false;
     for (uint32_t i = 0; i < v->n && (copy[i].tag != TAG_NONE || var[i].tag != TAG_NONE); i++) {
