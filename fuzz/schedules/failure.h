@@ -10,7 +10,7 @@
 /* Unlike a culprit, it means the same in a case that was compiled apart. */
 struct failure {
     uint32_t rule;    /* as a culprit's invariant, but RULE_ALWAYS for each `always` line */
-    uint32_t line;    /* of that `always` */
+    uint32_t line;    /* of that `always`, or of a rule of the file */
     const char *node; /* it lasts as long as its case */
     uint64_t death;   /* all deaths of nodes in C break one rule, but they are different bugs */
     enum severity severity;

@@ -9,11 +9,11 @@
  * lasts, and the menu stays the same, so stored schedules keep their meaning.
  */
 #include <stdlib.h>
-#include <string.h>
 
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/split_brain.h"
+#include "scenarios/runner/tied_lines.h"
 
 #define SKIPPED_FEW 10000 /* events: a file may play so many more than the search did */
 #define RECORDS_PER_EVENT 4
@@ -95,21 +95,14 @@ void settler_free(struct settler *s)
     free(s);
 }
 
-/* False: no memory. */
-static bool keep_written_end(struct space *sp, const struct settler *s)
+static void keep_written_end(struct space *sp, const struct settler *s)
 {
     const struct run *calm = s->player->run;
     sp->c.model.tied_end = space_written_end(sp);
     sp->c.model.tied_rules = s->tied & ~ALWAYS_WANTED;
-    if (!(s->tied & ALWAYS_WANTED))
-        return true;
-    struct expectation *all = arena_alloc(&sp->arena, sp->c.n_expectations * sizeof *all);
-    if (all == NULL)
-        return false;
-    sp->c.expectations = memcpy(all, sp->c.expectations, sp->c.n_expectations * sizeof *all);
     for (uint32_t i = 0; i < calm->n_misses; i++)
-        all[calm->misses[i].expectation].is_tied = calm->misses[i].at > sp->c.model.tied_end;
-    return true;
+        if (calm->misses[i].at > sp->c.model.tied_end)
+            tie_line(&sp->c.model.tied_lines, sp->c.expectations[calm->misses[i].expectation].line);
 }
 
 bool space_settle_all(struct space *sp)
@@ -120,7 +113,7 @@ bool space_settle_all(struct space *sp)
     const struct settler *s = p == NULL ? NULL : settler_of(p);
     bool good = s != NULL && !p->failed;
     if (good && s->tied != UINT64_MAX) {
-        good = keep_written_end(sp, s);
+        keep_written_end(sp, s);
         const uint64_t steps = sp->sample_steps + 2 * s->player->run->events;
         sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
         sp->settling = SETTLES_ALL;
@@ -180,6 +173,10 @@ static bool player_ended_too_soon(const struct player *p)
 
 bool player_recovers(struct player *p)
 {
+    const struct model_plan *plan = &p->sp->c.model;
+    if (culprit_bit(p->culprit) & p->run->broken_at_end &&
+        (plan->tied_rules & RULES_OF_FILE || plan->tied_lines.n > 0) && p->found_at > plan->tied_end)
+        p->found_at = plan->tied_end; /* a found file with a later end would break the tied lines too */
     const ns more = is_judged_at_end(p) ? time_to_settle(p) : 0;
     struct settler *s = more == 0 ? NULL : settler_of(p);
     if (s == NULL || s->tied & culprit_bit(p->culprit))
@@ -187,7 +184,7 @@ bool player_recovers(struct player *p)
     s->player->wanted = culprit_bit(p->culprit);
     if (!play_longer(p, &p->made, more) || s->player->fails)
         return false;
-    if (s->player->found && s->tied == 0 && player_ended_too_soon(p))
+    if (s->player->found && s->tied == 0 && p->found_at != plan->tied_end && player_ended_too_soon(p))
         p->found_at = s->player->found_at; /* as the found file will show it */
     p->recovers |= !s->player->found;
     return !s->player->found;

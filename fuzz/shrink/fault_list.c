@@ -29,8 +29,14 @@ const struct run_finding *wanted_finding(const struct run *r, const struct space
 
 static struct failure failure_found(const struct run *r, const struct run_finding *f)
 {
-    struct failure found = f->rule < RULES ? failure_of(r, (struct culprit){f->rule, NONE16})
-                                           : (struct failure){.rule = f->rule};
+    struct failure found = {.rule = f->rule};
+    for (uint32_t i = 0; f->rule == RULE_ALWAYS && i < r->n_misses; i++)
+        if (r->misses[i].at == f->at)
+            found = failure_of(r, (struct culprit){RULES + r->misses[i].expectation, NONE16});
+    if (f->rule < RULES)
+        found = failure_of(r, (struct culprit){f->rule, NONE16});
+    if (RULES_OF_FILE >> f->rule & 1)
+        found.line = r->evidence[f->rule - INVARIANTS].breach.line->line;
     found.severity = f->severity;
     return found;
 }
@@ -105,6 +111,14 @@ static void make_plan(struct fault_list *l)
     plan->triggers = l->triggers;
 }
 
+/* Then a file without random lines can keep the tied ones. */
+static void end_at_until(struct fault_list *l)
+{
+    l->end.horizon = l->end.lasts_until = l->written->model.tied_end;
+    l->broken_at_end |= RULE_BIT(l->failure.rule);
+    l->tied.n = 0;
+}
+
 bool fault_list_record(struct fault_list *l, const struct compiled *c, const struct space *sp, rule_set wanted)
 {
     const size_t counters = c->sim.n_threads + (size_t)c->sim.n_processes * c->sim.n_processes;
@@ -117,10 +131,15 @@ bool fault_list_record(struct fault_list *l, const struct compiled *c, const str
     const bool played = r != NULL && x.uses != NULL && run_play(r, NULL);
     const struct run_finding *failure = played ? wanted_finding(r, sp, wanted) : NULL;
     l->fails = failure != NULL;
+    if (played)
+        l->tied = r->model.tied_lines;
     if (failure != NULL)
         keep_failure(l, r, failure);
     run_free(r);
     make_plan(l);
+    if (l->fails && c->model.tied_end > 0 &&
+        (line_is_tied(&l->tied, l->wanted.line) || (sp->c.model.tied_rules & RULES_OF_FILE) >> l->failure.rule & 1))
+        end_at_until(l);
     return played && !l->arena.failed;
 }
 
@@ -149,15 +168,15 @@ static struct run *play_without(struct fault_list *l, struct removal x)
         }
         l->faults[plan->n_faults++] = l->all.row[i].fault;
     }
-    return REPLAY(.c = l->written, .faults = &l->plan, .until = &l->end, .rules_of = &l->sp->c, .reads = FOR_FINDINGS,
-                  .no_memory = &l->arena.failed);
+    return REPLAY(.c = l->written, .faults = &l->plan, .until = &l->end, .tied_lines = &l->tied, .rules_of = &l->sp->c,
+                  .reads = FOR_FINDINGS, .no_memory = &l->arena.failed);
 }
 
 struct run *fault_list_play(struct fault_list *l) { return play_without(l, (struct removal){0}); }
 
 static bool ends_too_soon(const struct fault_list *l, const struct run *r)
 {
-    return l->end.horizon < l->written->sim.horizon && r->broken_at_end & ~l->broken_at_end;
+    return l->end.horizon < l->first_end && r->broken_at_end & ~l->broken_at_end;
 }
 
 static bool try_without(struct fault_list *l, struct removal x)
@@ -211,6 +230,9 @@ static bool try_without_late(void *list, uint32_t from, uint32_t n)
 
 bool fault_list_reduce(struct fault_list *l, bool (*stops)(void))
 {
+    if (l->tied.n > 0 && l->failure.at < l->written->model.tied_end)
+        end_at_until(l);
+    l->first_end = l->end.horizon;
     (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING) | 1U << FAULT_DROP});
     (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING)});
     l->stops = stops;

@@ -18,6 +18,8 @@ struct listed_fault {
 struct fault_list {
     struct sim_plan plan; /* of the case, without its seed and its faults */
     struct until end;
+    ns first_end;           /* before it was reduced */
+    struct tied_lines tied; /* a file without random lines has to do without these */
     const struct compiled *written;
     const struct space *sp;
     LIST(struct listed_fault) all;

@@ -49,7 +49,7 @@ int seeds_put_list(const struct target *t, const struct options *o, struct fault
                    const struct text *json)
 {
     const struct sim_plan *plan = &l->written->sim;
-    uint32_t *dropped = arena_alloc(&l->arena, (plan->n_faults + 1) * sizeof *dropped);
+    uint32_t *dropped = arena_alloc(&l->arena, (plan->n_faults + TIED_LINES_MAX) * sizeof *dropped);
     struct run *r = dropped == NULL ? NULL : fault_list_play(l);
     if (r == NULL)
         return front_no_memory();
@@ -68,6 +68,8 @@ int seeds_put_list(const struct target *t, const struct options *o, struct fault
     for (uint32_t i = 0; i < plan->n_faults; i++)
         if (i == 0 || plan->faults[i].line != plan->faults[i - 1].line)
             dropped[f.n_dropped++] = plan->faults[i].line;
+    for (uint32_t i = 0; i < l->tied.n; i++)
+        dropped[f.n_dropped++] = l->tied.line[i];
     size_t n = 0;
     char *file = lines == NULL || l->all.n > FAULTS_MAX
                      ? NULL

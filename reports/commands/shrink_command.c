@@ -345,7 +345,7 @@ static int put_list(struct shrinking *k, const struct target *whole, struct faul
     if (reduces && !fault_list_reduce(list, must_stop))
         return front_no_memory();
     const char **lines = fault_list_lines(list);
-    if (status == STATUS_GOOD && reduces && lines != NULL && list->all.n <= SCHEDULE_MAX &&
+    if (status == STATUS_GOOD && reduces && lines != NULL && list->all.n <= SCHEDULE_MAX && list->tied.n == 0 &&
         list->failure_events < USUAL_EVENTS / 4)
         status = from_reduced(k, list, lines, &breaks);
     if (status == STATUS_GOOD && !breaks && k->o->look.to_input) {

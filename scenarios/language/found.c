@@ -166,6 +166,14 @@ static void choose_lines(struct writer *g)
             drop(g, i);
     for (uint32_t i = 0; i < g->f->n_dropped; i++)
         drop_number(g, g->f->dropped[i]);
+    for (uint32_t i = 0; i < g->s->src.lines.n; i++) { /* a rule needs a line */
+        bool is_empty = lines[i].n > 1 && token_is(line_start(g->s, &lines[i]), "rule") &&
+                        !line_is_program(g->s, &lines[i]);
+        for (uint32_t k = i + 1; is_empty && k < lines[i].end; k++)
+            is_empty = g->dropped[k] || lines[k].n == 0;
+        if (is_empty && lines[i].end > i + 1)
+            drop(g, i);
+    }
 }
 
 /* Lines beside programs that a turned gate made inert do nothing; a step that it spoiled is not to be said. */

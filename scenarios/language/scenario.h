@@ -74,7 +74,6 @@ struct expectation {
     name_id text;
     uint32_t line;
     bool names_case;     /* its line begins with one, as in `[today] at end:` */
-    bool is_tied;        /* ALWAYS: it is judged only up to the plan's `tied_end` */
     const char *written; /* ALWAYS: the condition, as the file has it */
 };
 

@@ -163,7 +163,7 @@ struct replay {
     uint32_t n_revisions;
     const struct revision *revisions; /* of the scenario's lines */
     const struct sim_plan *faults;    /* the plan of the case with other faults, in place of its own */
-    bool is_fault_free;               /* and without a seed */
+    bool is_fault_free;               /* and without a seed. It adds nothing to the coverage of other runs */
     const ns *begins;                 /* as in struct sim_plan */
     struct omission *omission;        /* it needs `ran` */
     /* The end. */
@@ -175,6 +175,7 @@ struct replay {
     rule_set signs;                       /* they count as if the case named them */
     const struct compiled *rules_of;      /* the signs and expectations of this search, in place of its own */
     const struct compiled *severities_of; /* the search that found this file, which has lost its other cases */
+    const struct tied_lines *tied_lines;  /* as an earlier run has found them */
     const struct reference_run *reference;
     bool is_changed;    /* the run is not plain */
     bool judges_result; /* its verdict counts the result only if the case names it */

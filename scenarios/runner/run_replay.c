@@ -6,6 +6,7 @@
 
 #include "model/judge/linear.h"
 #include "scenarios/runner/judgement.h"
+#include "scenarios/runner/tied_lines.h"
 
 /* --- the case -------------------------------------------------------------------------------------------------- */
 
@@ -72,7 +73,7 @@ static void change_end(struct replayed_case *k, const struct replay *x)
 static void change_rules(struct compiled *c, const struct replay *x)
 {
     const struct compiled *search = x->rules_of != NULL ? x->rules_of : x->severities_of;
-    if (search != NULL) {
+    if (search != NULL && search->model.tied_end > 0) {
         c->model.tied_rules = search->model.tied_rules;
         c->model.tied_end = search->model.tied_end;
     }
@@ -113,13 +114,18 @@ static void change_case(struct replayed_case *k, const struct replay *x)
 {
     if (x->faults != NULL)
         changed(k)->sim = *x->faults;
-    if (x->is_fault_free)
+    if (x->is_fault_free) {
         remove_faults(&changed(k)->sim);
+        changed(k)->model.ran = NULL;
+        changed(k)->model.tied_rules = 0;
+    }
     if (x->begins != NULL)
         changed(k)->sim.begins = x->begins;
     change_end(k, x);
     if (x->signs != 0 || x->rules_of != NULL || x->severities_of != NULL)
         change_rules(changed(k), x);
+    if (x->tied_lines != NULL)
+        changed(k)->model.tied_lines = *x->tied_lines;
     if (x->reference != NULL)
         make_reference(changed(k), x->reference);
     if (x->ran != NULL) {
@@ -288,6 +294,20 @@ static struct run *played(const struct compiled *c, const struct replay *x)
     return kept_if(r == NULL || x->reads != FOR_JUDGEMENT || complete_judgement(r), r);
 }
 
+/* The tied lines cost a run. One that breaks no line does not depend on them, unless it has an `at end` line. */
+static struct run *with_tied_lines(struct compiled *c, const struct replay *x,
+                                   struct run *(*make)(const struct compiled *, const struct replay *))
+{
+    c->model.tied_lines.is_known = true;
+    if (make == played && !has_end_line(c)) {
+        struct run *r = played(c, x);
+        if (r == NULL || (r->n_misses == 0 && !(r->judgement.damage & RULES_OF_FILE)))
+            return r;
+        run_free(r);
+    }
+    return find_tied_lines(c, &c->model.tied_lines) ? make(c, x) : NULL;
+}
+
 static struct run *open_run(const struct replay *x, struct run *(*make)(const struct compiled *, const struct replay *))
 {
     static struct diags unread;
@@ -303,7 +323,7 @@ static struct run *open_run(const struct replay *x, struct run *(*make)(const st
     }
     if (k != NULL && k->c != NULL) {
         change_case(k, x);
-        r = make(k->c, x);
+        r = x->reference == NULL && may_have_tied_lines(k->c) ? with_tied_lines(changed(k), x, make) : make(k->c, x);
     }
     if (r != NULL) {
         r->replayed = k;

@@ -14,5 +14,5 @@ property bystanders 2
 property vary 1
 property additions 1
 property leases 2
-property shrinking 30
+property shrinking 40
 conclude

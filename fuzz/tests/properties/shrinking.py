@@ -49,6 +49,8 @@ DESIGNS = [
     LOCK + LATE_WORK,
     LOCK + "at end: expect db/n = 2\n",
     BEATS + "at end: expect v.my.got >= {until}\nalways: expect v.my.got >= w.my.sent - 2\n",
+    BEATS + "at end: expect w.my.sent = {until} + 1\n",
+    BEATS + 'at end: expect v.my.got >= w.my.sent - 1\nrule few "few beats"\n  always: expect w.my.sent < {until} + 2\n',
 ]
 FAULTS = [
     "net loss 30%",
@@ -76,6 +78,8 @@ for example in range(COUNT):
     command = ["fuzz", "-j", "1", "-n", "200"] if faults.startswith("may") else ["shrink"]
     if not faults.startswith("at "):
         command += ["--seed", seed]
+    if draw.random() < 0.3:
+        command += ["--find", "harm"]
     found.unlink(missing_ok=True)
     done = execute(command[0], design + faults + "\n", *command[1:], "-o", str(found))
     details = f"{' '.join(command)}\n{faults}\n{done.stderr}"

@@ -275,8 +275,10 @@ void finish_random(struct compile *c)
     s->n_lossy = c->events.lossy.n;
     for (uint32_t i = 0; i < s->n_lossy; i++)
         c->events.lossy.row[i].duration = s->horizon;
-    if (s->is_seeded && c->events.random_lines.n > 0 && c->until != 0)
+    if (s->is_seeded && c->events.random_lines.n > 0 && c->until != 0) {
         c->out->lasts_until = s->horizon = end_after_settling(c);
+        c->out->model.tied_end = c->until;
+    }
 }
 
 bool fault_is_chosen(const struct compiled *c, const struct fault_plan *f)

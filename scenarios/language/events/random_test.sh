@@ -106,6 +106,25 @@ with talk 'net loss 50%' 'rule r "r"' '  after a leads within 3s: expect b crash
 check "steady loss does not silence a deadline" 1 run a.fence
 says 'ran out at 12.9'
 
+printf '%s\n' 'fencepost 2' 'case c' 'node a b' 'a:' '  let my.n = 0' '  repeat every 1s:' '    let my.n = my.n + 1' \
+    '    send b "beat"' 'b:' '  repeat: receive "beat"' 'net loss 0%' 'until 10s' >count.fence
+check "a random line makes the run longer" 0 run --json count.fence
+longer=$(field digest)
+for when in 'at end' '[c] at end' always; do
+    with count "$when: expect a.my.n <= 11" "$when: expect a.my.n <= 12"
+    check "a true count holds in '$when', with the same run" 0 run --json a.fence
+    says "$longer"
+    check "and for other seeds" 0 fuzz -j 1 -n 1 --seeds 2 a.fence
+    with count "$when: expect a.my.n <= 10"
+    check "a false count breaks in '$when'" 1 run a.fence
+done
+with count 'at end: expect a.my.n <= 11' 'at end: expect a.my.n >= 20'
+check "another line keeps the later end" 0 run a.fence
+with count 'at end: expect a.my.n = 11' 'at 5s: pause a for 11s'
+check "a fault can still break the count" 1 run a.fence
+with count 'rule r "r"' '  after b receives within 15s: expect b crashes'
+check "a deadline keeps the later end" 1 run a.fence
+
 while IFS='|' read -r line message; do
     with talk "$line"
     check "refused: $line" 2 run a.fence
