@@ -241,7 +241,7 @@ fi
 if [ -n "$broken" ]; then
     explain_own_run
     [ -n "$FENCEPOST_FIND" ] || exit 1
-    echo "The finding below is that run, with the file's own faults and none besides."
+    echo "The finding below is that run, unless further faults give a stronger split-brain."
     # As with --find, the file's own run is the finding. Its input is the empty one.
     input=$work/found/empty
     mkdir -p "$work/found" && : >"$input"

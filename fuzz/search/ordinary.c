@@ -131,7 +131,7 @@ bool ordinary_split_brain(struct player *p, const struct shrink_options *o, uint
     if (!asks_for_split_brain(wanted) || p->sp->c.model.leadership == 0 || !(culprit_bit(d->culprit) & OVERLAP_RULES))
         return true;
     p->sp->needs_harm = true;
-    p->wanted = p->sp->ahead != NULL ? SPLIT_BRAIN_RULES : SPLIT_BRAIN_RULES & ~OVERLAP_RULES;
+    p->wanted = p->sp->ahead != NULL ? SPLIT_BRAIN_RULES : STRONG_RULES;
     bool good = player_play(p, &d->schedule);
     if (good && !p->found && faults > 0) {
         const struct explore_options look = {.faults = faults,

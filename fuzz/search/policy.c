@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "fuzz/schedules/phases.h"
+#include "fuzz/schedules/split_brain.h"
 #include "fuzz/shrink/fault_list.h"
 #include "model/queries/sometimes.h"
 
@@ -14,6 +15,8 @@
 #define BRIEF_RUN_MOST 512            /* events; a longer run gets no larger budget */
 #define LATE_SEARCH (250 * NS_PER_MS) /* what a second search gets once --time has run out */
 #define BRIEF_SHARE 64
+#define STRONG_SCHEDULES 5000
+#define STRONG_WORK 4000000          /* the same for `exhaust`: about a second */
 #define SWEEP_FIRST 2048             /* schedules */
 #define SWEEP_WITHOUT_POINTS 1000000 /* events */
 #define SWEEP_GROWTH 16
@@ -75,6 +78,12 @@ void policy_close(struct case_search *k)
 
 /* --- the file's own run ---------------------------------------------------------------------------------------- */
 
+static bool is_mere_overlap(const struct target *t, struct culprit c)
+{
+    return asks_for_split_brain(t->goal.rules) && culprit_bit(c) & OVERLAP_RULES;
+}
+
+/* An overlap is only noted in *what, for a later seed may break a strong rule. */
 static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culprit *what)
 {
     struct target *t = &k->target;
@@ -95,12 +104,13 @@ static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culp
     for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
         covered->sometimes[lowest_bit(left)]++;
     const struct run_finding *f = wanted_finding(r, t->sp, t->wanted);
-    const enum round_end end = f != NULL ? ROUND_FOUND : ROUND_MORE;
-    if (f != NULL)
+    const bool is_news = f != NULL && !(is_mere_overlap(t, *what) && OVERLAP_RULES >> f->rule & 1);
+    if (is_news) {
         *what = (struct culprit){f->rule < RULES ? f->rule : f->rule == RULE_ERROR ? FAILS : RULES, NONE16};
-    k->failing_seed = seed;
+        k->failing_seed = seed;
+    }
     run_free(r);
-    return end;
+    return is_news && !is_mere_overlap(t, *what) ? ROUND_FOUND : ROUND_MORE;
 }
 
 /* A search for another rule than `assertion` then has nothing to judge. */
@@ -144,6 +154,7 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
     const struct compiled *c = target_as_written(t);
     if (c == NULL)
         return ROUND_NO_MEMORY;
+    *what = (struct culprit){RULES, NONE16};
     if (plan_is_opaque(&c->model))
         try_servers(t);
     if (has_own_run && (t->goal.strict || k->samples > 0) && (t->without | t->put_back) == 0)
@@ -158,6 +169,8 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
         if (k->samples == 0 || sample_hash(k->how.seed, i) % k->samples - k->how.first_swarm < k->how.schedules)
             end = try_seed(k, (c->sim.seed + (k->how.seed - 1) * seeds + i) & INT64_MAX, what); /* by --seed too */
     compiled_free(c);
+    if (end == ROUND_MORE && is_mere_overlap(t, *what))
+        end = ROUND_FOUND;
     return t->sp->arena.failed ? ROUND_NO_MEMORY : end;
 }
 
@@ -285,14 +298,58 @@ static void prefer_fewest_losses(struct case_search *k)
     }
 }
 
+/* A new search in the same space, which nobody saves. It replaces *d by what it finds. */
+static enum round_end search_again(const struct case_search *k, struct search_options how, struct discovery *d,
+                                   uint64_t *played)
+{
+    struct case_search again = {
+        .target = k->target, .how = how, .begun = k->begun, .time = k->time, .progress = k->progress};
+    if (k->timed_out)
+        again.begun = machine_now() - k->time + LATE_SEARCH;
+    again.search = search_new(k->target.sp, &how);
+    if (again.search == NULL)
+        return ROUND_NO_MEMORY;
+    play_rounds(&again);
+    again.search->finding.after += k->search != NULL ? k->search->played : 0;
+    if (again.end == ROUND_FOUND)
+        *d = again.search->finding;
+    *played = again.search->played;
+    search_free(again.search);
+    return again.end;
+}
+
+bool policy_prefer_strong(struct case_search *k, struct player *p, struct discovery *d)
+{
+    const rule_set wanted = p->wanted;
+    struct search_options how = k->how;
+    how.wanted = STRONG_RULES;
+    how.narrow = true;
+    how.schedules = how.schedules < STRONG_SCHEDULES ? how.schedules : STRONG_SCHEDULES;
+    bool looks = is_mere_overlap(&k->target, d->culprit), good = true;
+    for (uint32_t i = 0; k->search != NULL && i < k->search->n_known; i++) /* a saved search has shown it before */
+        looks &= !(culprit_bit(k->search->known[i]) & STRONG_RULES);
+    if (looks) {
+        p->wanted = STRONG_RULES;
+        good = player_play(p, &d->schedule);
+        if (p->found)
+            *d = (struct discovery){p->made, p->culprit, p->found_at, d->after, d->arm, d->number};
+        else if (good && how.schedules > 0)
+            good = search_again(k, how, d, &k->tried_strong) != ROUND_NO_MEMORY;
+    }
+    p->wanted = asks_for_split_brain(k->target.goal.rules) && culprit_bit(d->culprit) & STRONG_RULES ? STRONG_RULES
+                                                                                                     : wanted;
+    return good;
+}
+
 /* Harm is worth a second fault. With --keep-going every failure is shown anyway. */
 static void prefer_ordinary(struct case_search *k)
 {
     struct discovery *d = &k->search->finding;
     if (k->end != ROUND_FOUND || k->keeps_going || k->how.reach != NULL)
         return;
+    const bool good = policy_prefer_strong(k, k->search->player, d);
     policy_announce(k, d->culprit);
-    if (!ordinary_first(k->search->player, &k->shrinks, 2, d) ||
+    if (!good || !ordinary_first(k->search->player, &k->shrinks, 2, d) ||
         !stated_first(k->search->player, &k->shrinks, SCHEDULE_MAX, d))
         k->end = ROUND_NO_MEMORY;
 }
@@ -305,22 +362,10 @@ static void find_not_compared(struct case_search *k)
         sp->excusable == 0 || k->save != NULL)
         return;
     sp->counts_not_compared = true;
-    struct case_search again = *k;
-    again.end = ROUND_NO_MEMORY;
-    again.begun = machine_now();
-    again.timed_out = again.swept_all = false;
-    if (k->timed_out)
-        again.begun -= k->time - LATE_SEARCH;
-    again.search = search_new(sp, &k->search->o);
-    if (again.search != NULL)
-        play_rounds(&again);
-    if (again.end == ROUND_FOUND) {
-        k->search->found = true;
-        k->search->finding = again.search->finding;
-    }
-    if (again.end == ROUND_FOUND || again.end == ROUND_NO_MEMORY)
-        k->end = again.end;
-    search_free(again.search);
+    const enum round_end end = search_again(k, k->search->o, &k->search->finding, &(uint64_t){0});
+    k->search->found = end == ROUND_FOUND;
+    if (end == ROUND_FOUND || end == ROUND_NO_MEMORY)
+        k->end = end;
 }
 
 void policy_search(struct case_search *k)
@@ -335,7 +380,7 @@ void policy_search(struct case_search *k)
     prefer_ordinary(k);
 }
 
-/* If no harm is proved, a schedule that may do harm is the finding. */
+/* A strong rule comes before an overlap. If no harm is proved, a schedule that may do harm is the finding. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out)
 {
     struct space *sp = k->target.sp;
@@ -348,10 +393,17 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
     if (!sp->arena.failed)
         explore(sp, o, out);
     k->timed_out |= time_is_up();
-    if (out->found || !(sp->seen & SEEN_NOT_COMPARED) || sp->excusable == 0)
+    struct explore_options further = *o;
+    if (out->found && is_mere_overlap(&k->target, out->culprit)) {
+        further.wanted = STRONG_RULES;
+        further.work = further.first_work = STRONG_WORK;
+    } else if (!out->found && sp->seen & SEEN_NOT_COMPARED && sp->excusable != 0) {
+        sp->counts_not_compared = true;
+    } else {
         return;
-    sp->counts_not_compared = true;
-    explore(sp, o, &again);
+    }
+    explore(sp, &further, &again);
+    k->tried_strong = out->found ? again.schedules : 0;
     if (again.found)
         *out = again;
 }

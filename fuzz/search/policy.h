@@ -31,6 +31,7 @@ struct case_search {
     struct search *search; /* NULL: it takes no samples */
     enum round_end end;
     uint64_t failing_seed;
+    uint64_t tried_strong; /* schedules that broke none of STRONG_RULES, after an overlap was found */
     struct uncounted uncounted;
     bool timed_out;
     uint32_t sweeps; /* over single faults */
@@ -49,6 +50,9 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what);
 void policy_search(struct case_search *k);
 /* The same for all schedules within a bound. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out);
+/* With --find split-brain, replaces an overlap by a finding of STRONG_RULES, if its own run has one, or else a further
+ * search within the budget. The player then wants only those rules. False: no memory. */
+bool policy_prefer_strong(struct case_search *k, struct player *p, struct discovery *d);
 /* For a search without a finding: completes `uncounted` and the target's `not_judged`, and says whether it passes.
  * x: NULL if it took samples. */
 enum strict_result policy_conclude(struct case_search *k, const struct explored *x);

@@ -15,6 +15,9 @@
 const struct run_finding *wanted_finding(const struct run *r, const struct space *sp, rule_set wanted)
 {
     const struct run_finding *worst = NULL;
+    for (uint32_t i = 0; i < r->n_violations && asks_for_split_brain(wanted); i++)
+        if (STRONG_RULES & ~sp->only_if_harm & RULE_BIT(r->violation[i].invariant))
+            wanted &= ~OVERLAP_RULES;
     for (const struct run_finding *f = r->judgement.finding; f < r->judgement.finding + r->judgement.n; f++) {
         if (!(wanted >> f->rule & 1) || (sp->only_if_harm >> f->rule & 1 && f->severity != SEVERITY_HARM))
             continue;

@@ -356,16 +356,13 @@ static void do_instead(void)
 /* --- a finding -------------------------------------------------------------------------------------------- */
 
 /* As lines that may be pasted into the scenario. */
-static void write_finding(struct player *p)
+static void write_finding(struct player *p, const struct discovery *d)
 {
     struct found_lines lines;
-    struct schedule s = p->made;
-    uint32_t node = p->culprit.node;
-    fprintf(stderr, "finding: case %s violates %s%s%s\n", space->c.name, culprit_name(space, p->culprit),
+    uint32_t node = d->culprit.node;
+    fprintf(stderr, "finding: case %s violates %s%s%s\n", space->c.name, culprit_name(space, d->culprit),
             node == NONE16 ? "" : " by ", node == NONE16 ? "" : space->names.text[node]);
-    p->low_addresses = false;
-    p->draw = NULL;
-    if (!found_lines(p, &s, &lines))
+    if (!found_lines(p, &d->schedule, &lines))
         give_up("no memory", "");
     for (uint32_t i = 0; i < lines.n; i++)
         fprintf(stderr, "%s\n", lines.line[i]);
@@ -394,8 +391,13 @@ static void report(struct player *p)
         INVARIANT_TABLE(X)
 #undef X
     };
-    uint32_t invariant = p->culprit.invariant;
-    write_finding(p);
+    struct discovery d = {.schedule = p->made, .culprit = p->culprit};
+    p->low_addresses = false;
+    p->draw = NULL;
+    if (!policy_prefer_strong(&search, p, &d))
+        give_up("no memory", "");
+    uint32_t invariant = d.culprit.invariant;
+    write_finding(p, &d);
     fprintf(stderr, "# end of the finding\n"); /* `make fuzz` takes an abort without this line for a crash */
     if (invariant < INVARIANTS)
         broke[invariant]();

@@ -16,6 +16,7 @@ struct finding_told {
     const struct shrink_options *so; /* by which z was shrunk */
     const struct discovery *by;      /* the samples': after how many, by which arm; NULL: they did not find it */
     const char *how;                 /* where it is from, for the file; NULL: not said */
+    uint64_t tried_strong;           /* as in struct case_search */
     bool looks_on;                   /* if it does no harm, a short search for harm follows */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */

@@ -26,6 +26,20 @@ static struct text missing_text(const struct shard *r)
                   samples > 0 && r->own_run != OWN_RUN_FAILS, count > 1, list, n, samples, r->samples, count == 1);
 }
 
+/* ", and violates A, B". The strong rules of split-brain come first. */
+static struct text rules_text(const struct shard *r)
+{
+    struct text strong = {0}, others = {0};
+    for (uint32_t i = 0; i < r->n_findings; i++) {
+        const char *name = r->findings[i].invariant;
+        struct text *list = &others;
+        for (rule_set left = STRONG_RULES; left != 0; left &= left - 1)
+            list = strcmp(name, invariant_table[lowest_bit(left)].name) == 0 ? &strong : list;
+        SAY(list, "[?[?, ]{:shown}]", i == 0 || strcmp(name, r->findings[i - 1].invariant) != 0, list->n > 0, name);
+    }
+    return PHRASE("[, and violates {}]", PHRASE("{}[?, ]{}", strong, strong.n > 0 && others.n > 0, others));
+}
+
 static int say_shards(const struct options *o, const struct shards *all)
 {
     struct text t = front_report(2);
@@ -40,7 +54,7 @@ static int say_shards(const struct options *o, const struct shards *all)
             looking_leave_status(open.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE);
         }
         SAY(&open, "[[?; ]{:shown}]", open.n > 0, caveats_reasons(&r->not_judged, shard_fails(r) ? 0 : UINT32_MAX));
-        answer_add(ANSWER_VERDICT, r->case_name, PHRASE("{}[. But {}]", statement, open));
+        answer_add(ANSWER_VERDICT, r->case_name, PHRASE("{}{}[. But {}]", statement, rules_text(r), open));
         status = shard_fails(r) ? STATUS_FAILED : status;
     }
     for (uint32_t i = 0; i < all->n; i++) {

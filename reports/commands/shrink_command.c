@@ -28,9 +28,10 @@ struct shrinking {
     struct target target;
     struct player *player;
     struct discovery d;
-    uint32_t left_out; /* a line of the file whose fault is none of the schedule; 0: all are */
-    const char *why;   /* it is none */
-    char *bytes;       /* of the second operand; NULL: there is none */
+    uint64_t tried_strong; /* by the search that this finding is from */
+    uint32_t left_out;     /* a line of the file whose fault is none of the schedule; 0: all are */
+    const char *why;       /* it is none */
+    char *bytes;           /* of the second operand; NULL: there is none */
     size_t n;
     bool is_of_seed;       /* the failure in those records is a seed, which the scenario now has */
     struct text json;      /* the beginning of its object */
@@ -165,7 +166,24 @@ static uint64_t bit_named(const struct space *sp, const char *name)
     return rule == NONE32 ? ALWAYS_WANTED | ERRORS_WANTED : UINT64_C(1) << rule;
 }
 
-/* The first finding of this case that breaks what is looked for. */
+/* The first one that breaks one of these rules. */
+static bool takes_finding(struct shrinking *k, const struct shard *r, rule_set rules)
+{
+    for (uint32_t i = 0; i < r->n_findings; i++) {
+        k->d.schedule = r->findings[i].schedule;
+        uint64_t wanted = rules & bit_named(k->target.sp, r->findings[i].invariant);
+        for (uint32_t f = 0; f < k->d.schedule.n; f++) {
+            wanted = k->d.schedule.row[f].fault < k->target.sp->n_offers ? wanted : 0;
+            k->d.schedule.row[f].fault += k->target.sp->own;
+        }
+        k->d.schedule = schedule_mapped(k->target.sp, &k->d.schedule, step_from_stored);
+        if (wanted != 0 && finds_break(k, wanted))
+            return true;
+    }
+    k->d.schedule.n = 0;
+    return false;
+}
+
 static int from_record(struct shrinking *k)
 {
     const struct shard *r = NULL;
@@ -176,23 +194,14 @@ static int from_record(struct shrinking *k)
         front_complain("%s: this shard has another case or other options. Use those of its search", k->o->operand[1]);
         return STATUS_WRONG;
     }
+    if (asks_for_split_brain(k->target.goal.rules) && takes_finding(k, r, STRONG_RULES))
+        return STATUS_GOOD;
     k->is_of_seed = r->own_run >= OWN_RUN_SEED;
     if (k->is_of_seed)
         scenario_set_seed(k->l.scenario, &(uint64_t){r->own_run - OWN_RUN_SEED});
     if (k->is_of_seed || (r->own_run == OWN_RUN_FAILS && finds_break(k, k->target.wanted)))
         return STATUS_GOOD;
-    for (uint32_t i = 0; i < r->n_findings; i++) {
-        k->d.schedule = r->findings[i].schedule;
-        uint64_t wanted = k->target.wanted & bit_named(k->target.sp, r->findings[i].invariant);
-        for (uint32_t f = 0; f < k->d.schedule.n; f++) {
-            wanted = k->d.schedule.row[f].fault < k->target.sp->n_offers ? wanted : 0;
-            k->d.schedule.row[f].fault += k->target.sp->own;
-        }
-        k->d.schedule = schedule_mapped(k->target.sp, &k->d.schedule, step_from_stored);
-        if (wanted != 0 && finds_break(k, wanted))
-            return STATUS_GOOD;
-    }
-    return complain_whole(k);
+    return takes_finding(k, r, k->target.wanted) ? STATUS_GOOD : complain_whole(k);
 }
 
 static int from_second(struct shrinking *k)
@@ -261,13 +270,29 @@ static bool shrink_settled(struct shrinking *k, const struct shrink_options *so,
 
 static int put_file(const struct shrinking *k, const struct shrunk *z, const struct shrink_options *so)
 {
-    const struct finding_told f = {.target = &k->target, .o = k->o, .player = k->player, .z = z, .so = so};
+    const struct finding_told f = {
+        .target = &k->target, .o = k->o, .player = k->player, .z = z, .so = so, .tried_strong = k->tried_strong};
     bool json = k->o->format == FORMAT_JSON;
     struct text t = front_report(json ? 1 : 2);
     SAY(&t, "[?{}]", json, &k->json);
     int status = finding_put(&f, &t);
     text_free(&t);
     return status;
+}
+
+/* libFuzzer stops at its first finding, and a shard only takes samples. So their search goes on here. A file is only
+ * played. False: no memory. */
+static bool prefer_strong(struct shrinking *k)
+{
+    const ns limit = time_limit;
+    struct case_search cs = finding_search(k->o);
+    cs.target = k->target;
+    if (k->bytes == NULL || k->is_of_seed || k->o->look.as_is)
+        cs.how.schedules = 0;
+    const bool good = policy_prefer_strong(&cs, k->player, &k->d);
+    k->tried_strong += cs.tried_strong;
+    time_limit = limit;
+    return good;
 }
 
 static int put_shrunk(struct shrinking *k)
@@ -277,7 +302,8 @@ static int put_shrunk(struct shrinking *k)
     so.as_is = k->o->look.as_is;
     so.chosen = true;
     so.replays = so.as_is ? 0 : so.replays;
-    if (z == NULL || !ordinary_split_brain(k->player, &so, 0, &k->d) || !shrink_settled(k, &so, z)) {
+    if (z == NULL || !prefer_strong(k) || !ordinary_split_brain(k->player, &so, 0, &k->d) ||
+        !shrink_settled(k, &so, z)) {
         free(z);
         return front_no_memory();
     }
@@ -402,6 +428,7 @@ int shrink_failing_seed(const struct case_search *search, const struct options *
     const struct target *t = &search->target;
     struct shrinking k = {.o = &k.own, .own = *o, .l = *t->l, .case_index = t->case_index};
     k.json = json != NULL ? *json : k.json;
+    k.tried_strong = search->tried_strong;
     k.own.look.phases = false;
     scenario_set_seed(t->written, &search->failing_seed);
     const int status = shrink_file(&k);

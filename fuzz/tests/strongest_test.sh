@@ -1,0 +1,76 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# --find split-brain shows the double grant of a broken lock, and never a strong rule for a correct one.
+# Slow: it searches each of 102 generated locks.
+# shellcheck source=/dev/null disable=SC2154,SC2034,SC2086
+. sim/tests/outside.sh
+
+write_lock() { # LOCK WORKERS SAFEGUARDS
+    printf '%s\n' 'fencepost 2' "case c $3" "lock l $1 ttl 10s" 'store db' 'node a b' 'until 30s' 'a, b:'
+    case $2 in
+    once) printf '  %s\n' 'acquire l' 'work 3s' 'write db/x me' 'release l' ;;
+    loop) printf '  %s\n' 'repeat:' '  acquire l' '  write db/x me' '  wait 3s' '  release l' ;;
+    renew) printf '  %s\n' 'acquire l' 'keep l' 'repeat every 4s: write db/x me' ;;
+    esac
+}
+is_strong() { grep -Eq '("invariant":"|, and violates )(single-grant|one-leader-per-term)' "$1"; }
+shows_strong() { if is_strong "$1"; then good; else bad "no strong rule comes first"; fi; }
+search='fuzz lock.fence -j 1 -n 5000 --json'
+
+locks=0 double_grants=0
+for voters in 1 2 3 4 5 6; do
+    lock="quorum voters $voters"
+    [ $voters -gt 1 ] || lock=central
+    for workers in once loop renew; do
+        for lacks in '' durable-grant strict-majority; do
+            [ "$lock $lacks" != 'central strict-majority' ] || continue
+            for token in with without; do
+                locks=$((locks + 1))
+                if samples && [ $((locks % 17)) -ne 4 ]; then continue; fi
+                write_lock "$lock" $workers '' >lock.fence
+                set -- --$token store-token ${lacks:+--without $lacks}
+                check "$lock, workers that $workers, $*" 1 $search --find split-brain "$@"
+                if [ -z "$lacks" ]; then
+                    says '"no_strong_rule_in":5000'
+                elif is_strong out; then
+                    double_grants=$((double_grants + 1))
+                else
+                    check "$name: no double grant is hidden" 0 $search --find single-grant "$@"
+                fi
+            done
+        done
+    done
+done
+name="some of the locks grant twice"
+if [ $double_grants -gt 0 ]; then good; else bad "none does"; fi
+echo "$double_grants locks showed their double grant"
+
+write_lock 'quorum voters 4' once 'without strict-majority' >half.fence
+{ cat half.fence && echo 'after a acquires l: pause a for 20s'; } >paused.fence
+{ cat half.fence && echo 'at 1s: pause one of a b for 20s..21s'; } >seeded.fence
+for file in half paused seeded; do
+    set -- $file.fence --find split-brain
+    check "fuzz shows the double grant of $1" 1 fuzz "$@" -j 1 --json
+    shows_strong out
+    check "a saved search does, for $1" 1 fuzz "$@" -j 1 --state $file
+    is_there $file/c.single-grant.fence
+    check "a shard does, for $1" 1 fuzz "$@" -j 1 -n 2000 --shard 1/1 -o shard
+    shows_strong err
+    check "and shrinks to it, for $1" 0 shrink "$@" shard --json
+    shows_strong out
+done
+check "exhaust does" 1 exhaust half.fence --find split-brain -k 1 --json
+shows_strong out
+: >empty.input
+check "an input of libFuzzer with an overlap leads to it" 0 shrink paused.fence empty.input --find split-brain --json
+shows_strong out
+
+write_lock central once '' >correct.fence
+echo 'before a writes db/x: pause a for 20s' >>correct.fence
+check "an overlap says so, and that it is harmless" 1 fuzz correct.fence --find split-brain -n 200 --with store-token
+complains 'case c: no harm seen; only an overlap'
+complains '200 further schedules broke no strong rule (single-grant)'
+check "or that it is not" 1 fuzz correct.fence --find split-brain -n 200 --without store-token
+complains 'case c: only an overlap, but it does harm'
+conclude
