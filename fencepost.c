@@ -536,6 +536,8 @@ static const struct option_word options_table[] = {
      "also fail for harm, or for a false line of yours, that the case does not predict; exit with 4 if such a line, or "
      "a rule of --find, was never judged, or if a shard is missing",
      ON_RUN | ON_FUZZ | ON_EXHAUST, .take = take_strict, .traits = MERGE_TOO},
+    {"--strict", 0, NULL, "judge the failure as `fuzz --strict` does, for a shard of such a search", ON_SHRINK,
+     .take = take_strict},
     {"--work", 0, "N",
      "multiply the search budget of each design by N; write 50% for half. The usual budget lasts up to a minute on two "
      "cores",

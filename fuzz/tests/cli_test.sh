@@ -258,7 +258,7 @@ if cmp -s out whole; then bad "all the same"; else good; fi
 check "a shard finds, and goes on to the next case" 1 fuzz turned.fence -n 600 --shard 1/1
 complains 'case open: '
 complains 'case fenced: '
-complains 'to get the failure as a scenario, run `fencepost shrink FILE SHARD-FILE`'
+complains '`fencepost shrink --case open turned.fence SHARD-FILE`'
 cp out found
 check "a record's finding as a scenario" 0 shrink turned.fence found --case open
 complains 'case open: no-stale-write is broken by '

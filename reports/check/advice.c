@@ -69,7 +69,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     text_char(t, '\n');
     if (answered)
         checked_fix_text(t, k);
-    SAY(t, "For [?the table of all faults|a fix]: fencepost check {:shell} --case {}", answered, l->file.path,
+    SAY(t, "For [?the table of all faults|a fix]: {fencepost} check {:shell} --case {}", answered, l->file.path,
         scenario_case_name(l->scenario, case_index));
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, " --set {:shell}", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));

@@ -234,7 +234,8 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
         return PHRASE(
             "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
     if (doubt == DOUBT_TOGETHER)
-        return PHRASE("With other start times, a rule breaks without any fault. `fencepost fuzz --strict` shows how.");
+        return PHRASE(
+            "With other start times, a rule breaks without any fault. `{fencepost} fuzz --strict` shows how.");
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");

@@ -253,7 +253,7 @@ struct text requirements_open(const struct design *d)
         return PHRASE(
             "no two different nodes have led, in any of the runs. Let another node `lead` when the first is gone");
     if (r != NULL && r->wanted == RULE_BIT(INV_AGREEMENT))
-        return PHRASE("no node decided anything, in any of the runs. `fencepost trace` shows what they did instead");
+        return PHRASE("no node decided anything, in any of the runs. `{fencepost} trace` shows what they did instead");
     if (r != NULL && r->wanted == RULE_BIT(INV_ASSERTION))
         return PHRASE("no run reached the `expect` in line {}. Move it to where a program comes, or remove it",
                       answer_untested_step(d->answer, &d->c->model, r));

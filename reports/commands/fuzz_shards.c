@@ -6,6 +6,7 @@
 #include "reports/text/template.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* "shards 3 to 5, 7 of 8 are missing". A file of an earlier version knows only its samples. */
 static struct text missing_text(const struct shard *r)
@@ -40,6 +41,22 @@ static struct text rules_text(const struct shard *r)
     return PHRASE("[, and violates {}]", PHRASE("{}[?, ]{}", strong, strong.n > 0 && others.n > 0, others));
 }
 
+/* A shard file has only a hash of the scenario and the options, so a merge cannot name them. */
+static struct text shrink_advice(const struct options *o, const struct shard *r)
+{
+    const char *file = o->look.merge ? "FILE" : o->operand[0];
+    const char *shard = o->output == NULL || strcmp(o->output, "-") == 0 ? "SHARD-FILE" : o->output;
+    struct options of_shrink = *o;
+    of_shrink.strict = o->look.merge ? STRICT_NOT : o->strict;
+    of_shrink.look.arms = 0;
+    struct text t = PHRASE("to get the failure as a scenario, run `{fencepost} shrink --case {}", r->case_name);
+    looking_add_options(&t, &of_shrink);
+    SAY(&t,
+        "[? --] {:shell} {:shell}`[? with the search's --set, --with, --without, --find, --strict and --rediscover]",
+        file[0] == '-' || shard[0] == '-', file, shard, o->look.merge);
+    return t;
+}
+
 static int say_shards(const struct options *o, const struct shards *all)
 {
     struct text t = front_report(2);
@@ -60,12 +77,10 @@ static int say_shards(const struct options *o, const struct shards *all)
     for (uint32_t i = 0; i < all->n; i++) {
         answer_add(ANSWER_LEFT_OUT, all->row[i].case_name,
                    PHRASE("[?all other schedules (a sample is no proof)]", o->look.merge && status == STATUS_GOOD));
-        answer_add(
-            ANSWER_NEXT, all->row[i].case_name,
-            PHRASE(
-                "[?to get the failure as a scenario, run `{fencepost} shrink FILE SHARD-FILE`|[?join all shards with "
-                "`{fencepost} fuzz --merge`]]",
-                status == STATUS_FAILED, !o->look.merge));
+        answer_add(ANSWER_NEXT, all->row[i].case_name,
+                   shard_fails(&all->row[i]) ? shrink_advice(o, &all->row[i])
+                                             : PHRASE("[?join all shards with `{fencepost} fuzz --merge`]",
+                                                      status == STATUS_GOOD && !o->look.merge));
     }
     answer_take(&t, false);
     status = front_worse(status, front_put_complaint(&t));

@@ -112,8 +112,8 @@ static struct text next_step(const struct looked *k)
         return PHRASE("run `{fencepost} explain` on a finding in {:shown}", k->o->look.state);
     if (looking_stopped())
         return PHRASE("run it again[?, and it goes on from here]", k->keep != NULL);
-    return PHRASE("raise [?--time|--schedules][?, or search systematically with `fencepost exhaust`]", k->cs.timed_out,
-                  !k->o->look.reaches && !plan_is_opaque(&k->cs.search->sp->c.model));
+    return PHRASE("raise [?--time|--schedules][?, or search systematically with `{fencepost} exhaust`]",
+                  k->cs.timed_out, !k->o->look.reaches && !plan_is_opaque(&k->cs.search->sp->c.model));
 }
 
 static struct text unanswered_text(const struct looked *k)

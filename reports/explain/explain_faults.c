@@ -234,15 +234,26 @@ static void tell_no_return(struct telling *k)
         is_timing(x, row), told_line(k, row->line), row->at, told_outcome(x, &x->only_until));
 }
 
+/* Empty if `shrink` cannot play this failure. */
+static struct text shrink_command(const struct telling *k)
+{
+    struct text t = {0};
+    struct options o = *k->o;
+    o.has_seed = true;
+    o.seed = k->x->c->sim.seed;
+    if ((k->x->what == EXPLAINED_RULE || k->x->what == EXPLAINED_ALWAYS) && o.n_only + o.n_revisions == 0)
+        front_add_command(&t, program_name, "shrink", &o, k->x->c->name, k->file->path);
+    return t;
+}
+
 void tell_faults(struct telling *k)
 {
     const struct explanation *x = k->x;
     if (x->c->sim.is_seeded)
         SAY(telling_sentence(k, TOLD_FAULTS, NULL),
-            "Seed {} chose the timing, {#fault|faults} and {#lost message|lost messages}.[? `{fencepost} shrink --seed "
-            "{}` finds the ones that matter.]",
-            x->c->sim.seed, sim_tally(x->run->sim)->faults, sim_tally(x->run->sim)->lost,
-            x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS, x->c->sim.seed);
+            "Seed {} chose the timing, {#fault|faults} and {#lost message|lost messages}.[ `{}` finds the ones that "
+            "matter.]",
+            x->c->sim.seed, sim_tally(x->run->sim)->faults, sim_tally(x->run->sim)->lost, shrink_command(k));
     if (!plan_has_faults(&x->c->sim)) {
         text_add(telling_sentence(k, TOLD_FAULTS, NULL), "This case has no faults.");
         return;

@@ -354,7 +354,7 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
         struct text failover = r->model.n_replicas > 0 ? reason_failover(&stops->failover, f->search) : PHRASE("");
         const bool invites = failover.n + out->n_overlaps + leaders.n == 0 && r->judgement.severity != SEVERITY_HARM;
         SAY(t, "[; {}|, after {}]", failover, recovery_words(r, stops->fault));
-        SAY(t, "[?; [`{}` searches|`fencepost check` and `fencepost fuzz` search] for a run that fails]", invites,
+        SAY(t, "[?; [`{}` searches|`{fencepost} check` and `{fencepost} fuzz` search] for a run that fails]", invites,
             f->search);
     }
     SAY(t, "[, but {}]", leaders);
