@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * policy.h - the way through the search of one case, for `fuzz`, its saved searches and shards, `exhaust` and libFuzzer:
+ * policy.h - the way through the search of one case, for `fuzz`, --state, shards, `exhaust` and libFuzzer:
  *
  *     play the file's own run -> search -> choose a finding -> shrink it
  *

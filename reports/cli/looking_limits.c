@@ -42,7 +42,7 @@ void looking_add_first_limits(struct text *t, const struct target *target, struc
         stops_text(target->seed_stops));
     SAY(&limits, "[[?; ]with some seeds, {}]", limits.n > 0,
         caveats_reasons(&target->not_judged, 1U << CAVEAT_NO_WORKER));
-    SAY(t, "[? and {:grouped} seed[?s]][ ({})]", target->seeds > 0, target->seeds, target->seeds > 1, limits);
+    SAY(t, "[ ({})]", limits);
     arena_free(&arena);
 }
 

@@ -129,6 +129,7 @@ static void add_nothing(struct text *t, const struct looked *k, const struct tex
     struct text verdict = PHRASE(
         "{}{} [?after|in] {:grouped} [?schedule|schedules]", lesser_severity_words(k->severity), end_word(k),
         looking_stopped() || k->cs.timed_out || fuzz_findings(k) > 0, k->cs.search->played, k->cs.search->played == 1);
+    SAY(&verdict, "[? and {:grouped} seed[?s]]", k->cs.target.seeds > 0, k->cs.target.seeds, k->cs.target.seeds > 1);
     add_findings(&verdict, k);
     const struct native_plan *native = k->cs.search->sp->c.model.native;
     if (!k->o->look.reaches)
