@@ -27,13 +27,13 @@ struct cell_run design_with_lines(const struct design *d, const struct check_cel
     struct cell_run x = {0};
     const char *lines[CELL_LINES + IGNORED_MAX];
     char ignore[IGNORED_MAX][CELL_LINE_BYTES];
-    uint32_t n = cell->n_lines;
-    for (uint32_t i = 0; i < n; i++)
-        lines[i] = cell->line[i];
+    uint32_t n = 0;
     for (uint32_t i = 0; d->narrowing != NULL && i < d->narrowing->n_ignored; i++) {
         (void)snprintf(ignore[i], sizeof ignore[i], "ignore %s", d->narrowing->ignored[i]);
         lines[n++] = ignore[i];
     }
+    for (uint32_t i = 0; i < cell->n_lines; i++)
+        lines[n++] = cell->line[i];
     x.text = design_with_faults(d->written, scenario_case_name(d->written, d->case_index), lines, n, &x.length);
     if (x.text != NULL && d->narrowing != NULL)
         comment_out(x.text, x.length, &d->narrowing->without_lines);
@@ -300,4 +300,15 @@ void cell_run_free(struct cell_run *r)
     compiled_free(r->c);
     scenario_free(r->scenario);
     free(r->text);
+}
+
+uint32_t fault_of_line(const struct cell_run *x, const struct check_cell *faults, uint32_t i)
+{
+    uint32_t last = 0;
+    for (size_t at = 0; at < x->length; at++)
+        last += x->text[at] == '\n';
+    for (uint32_t k = 0; k < x->c->sim.n_faults; k++)
+        if (x->c->sim.faults[k].line == last + 1 - faults->n_lines + i)
+            return k;
+    return NONE32;
 }

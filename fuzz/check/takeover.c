@@ -102,10 +102,9 @@ uint32_t endless_fault(struct space *sp, enum fault_kind kind, uint16_t victim, 
 void cell_add_dated(struct check_cell *cell, const struct space *sp, struct step step)
 {
     char line[CELL_LINE_BYTES];
-    size_t n = date_text((ns)step.address, line, sizeof line);
-    n += (size_t)snprintf(line + n, sizeof line - n, ": ");
-    size_t rest = fault_text(&sp->c.sim, &sp->faults[step.fault], line + n, sizeof line - n);
-    if (rest > 0 && rest < sizeof line - n)
+    struct listed_fault f = {.fault = sp->faults[step.fault]};
+    f.fault.at = (ns)step.address;
+    if (fault_line_text(&sp->c.sim, &f, line, sizeof line) > 0)
         cell_add_line(cell, line);
 }
 

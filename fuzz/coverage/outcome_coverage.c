@@ -119,18 +119,6 @@ static void try_faults(struct outcome_search *s, enum row row, const struct chec
 
 /* --- the tests --------------------------------------------------------------------------------------------------- */
 
-/* The index of a cell's line among the faults of its run; they stand at the end of its text. NONE32: it is no fault. */
-static uint32_t fault_of_line(const struct cell_run *x, const struct check_cell *faults, uint32_t i)
-{
-    uint32_t last = 0;
-    for (size_t at = 0; at < x->length; at++)
-        last += x->text[at] == '\n';
-    for (uint32_t k = 0; k < x->c->sim.n_faults; k++)
-        if (x->c->sim.faults[k].line == last + 1 - faults->n_lines + i)
-            return k;
-    return NONE32;
-}
-
 static bool strikes(const struct cell_run *x, uint32_t fault)
 {
     uint32_t n;

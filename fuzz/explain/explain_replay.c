@@ -9,7 +9,6 @@
 
 #include "fuzz/explain/explain_part.h"
 #include "fuzz/schedules/found.h"
-#include "scenarios/language/syntax/lexer.h"
 
 /* --- changes --------------------------------------------------------------------------------- */
 
@@ -34,23 +33,14 @@ struct change change_without(struct explaining *e, const struct fault_fact *cons
 
 const char *explain_line(struct explaining *e, const struct fault_plan *f, const struct trigger_plan *t)
 {
-    const struct sim_plan *plan = &e->x->c->sim;
-    char line[FOUND_LINE_MAX] = "at ";
-    size_t n = 3;
+    char line[FOUND_LINE_MAX];
+    struct listed_fault listed = {.fault = *f};
     if (t != NULL) {
-        n = trigger_text(plan, t, line, sizeof line);
-    } else {
-        duration_format(f->at, line + n, sizeof line - n);
-        n = strlen(line);
+        listed.fault.at = -1;
+        listed.trigger = *t;
     }
-    if (n + 3 >= sizeof line)
-        return NULL;
-    memcpy(line + n, ": ", 3);
-    n += 2;
-    size_t fault = fault_text(plan, f, line + n, sizeof line - n);
-    if (fault == 0 || n + fault >= sizeof line)
-        return NULL;
-    return arena_text(&e->x->arena, line, n + fault);
+    const size_t n = fault_line_text(&e->x->c->sim, &listed, line, sizeof line);
+    return n == 0 ? NULL : arena_text(&e->x->arena, line, n);
 }
 
 /* --- playing ----------------------------------------------------------------------------------- */

@@ -14,6 +14,7 @@
 struct found_lines {
     uint32_t n;
     char (*line)[FOUND_LINE_MAX];
+    struct listed_fault fault[SCHEDULE_MAX];
     struct schedule made; /* by line: its deviation */
     uint32_t inert;       /* deviations that met no point, and have no line */
 };

@@ -13,7 +13,6 @@
  */
 #include "fuzz/shrink/convert.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -356,22 +355,10 @@ static void convert(const struct pair *k, const struct fault_plan *f, struct cho
 
 #define LINE_MAX_BYTES 2048
 
-/* "before w1 writes ledger: pause w1 for 12s", "at 0.5s: ..." */
-static void say_fault(const struct sim_plan *plan, const struct trigger_plan *t, const struct fault_plan *f, char *out)
+static void say_fault(const struct sim_plan *plan, uint32_t fault, char *out)
 {
-    size_t n = t == NULL ? (size_t)snprintf(out, LINE_MAX_BYTES, "at %lld", (long long)f->at)
-                         : trigger_text(plan, t, out, LINE_MAX_BYTES / 2);
-    if (n < LINE_MAX_BYTES / 2)
-        fault_text(plan, f, out + n, LINE_MAX_BYTES - n);
-}
-
-/* Whether line i of the file, by its text, is one that the case has: as often in both up to there. */
-static const struct trigger_plan *trigger_of(const struct sim_plan *plan, uint32_t fault)
-{
-    for (uint32_t i = 0; i < plan->n_triggers; i++)
-        if (plan->triggers[i].fault == fault)
-            return &plan->triggers[i];
-    return NULL;
+    const struct listed_fault f = fault_listed(plan, fault);
+    (void)fault_line_text(plan, &f, out, LINE_MAX_BYTES);
 }
 
 static uint32_t count_lines(const struct sim_plan *plan, uint32_t n_faults, const char *line)
@@ -379,16 +366,17 @@ static uint32_t count_lines(const struct sim_plan *plan, uint32_t n_faults, cons
     char other[LINE_MAX_BYTES];
     uint32_t n = 0;
     for (uint32_t i = 0; i < n_faults; i++) {
-        say_fault(plan, trigger_of(plan, i), &plan->faults[i], other);
+        say_fault(plan, i, other);
         n += strcmp(line, other) == 0;
     }
     return n;
 }
 
+/* Whether line i of the file, by its text, is one that the case has: as often in both up to there. */
 static bool case_has(const struct pair *k, uint32_t i)
 {
     char line[LINE_MAX_BYTES];
-    say_fault(k->file, trigger_of(k->file, i), &k->file->faults[i], line);
+    say_fault(k->file, i, line);
     return count_lines(k->file, i, line) < count_lines(k->plan, k->sp->own, line);
 }
 
@@ -436,7 +424,8 @@ bool convert_from_file(struct space *sp, const struct compiled *file, bool exact
     bool played = watch_run(&w, file);
     for (uint32_t i = 0; played && i < file->sim.n_faults; i++) {
         const struct fault_plan *f = &file->sim.faults[i];
-        const struct trigger_plan *t = trigger_of(&file->sim, i);
+        const struct listed_fault listed = fault_listed(&file->sim, i);
+        const struct trigger_plan *t = f->at < 0 ? &listed.trigger : NULL;
         if (case_has(&k, i) || (f->kind == FAULT_HEAL && t == NULL))
             continue; /* a dated heal is the end of what it heals */
         convert_line(&k, &w, f, t, out);

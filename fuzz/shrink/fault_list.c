@@ -67,12 +67,9 @@ struct recorder {
 static void note_fault(struct sim_observer *self, uint32_t fault)
 {
     struct recorder *x = (struct recorder *)self;
-    const struct sim_plan *plan = &x->l->written->sim;
-    struct listed_fault one = {plan->faults[fault], NONE32, sim_now(x->sim)};
+    struct listed_fault one = fault_listed(&x->l->written->sim, fault);
+    one.at = sim_now(x->sim);
     one.fault.holder_of = 0;
-    for (uint32_t i = 0; one.fault.at < 0 && i < plan->n_triggers; i++)
-        if (plan->triggers[i].fault == fault)
-            one.trigger = i;
     *LIST_ADD(&x->l->arena, &x->l->all) = one;
 }
 
@@ -94,7 +91,7 @@ static void note_draw(struct sim_observer *self, struct draw d)
                                  .ordinal = uses->n,
                                  .text = NONE16};
     if (d.kind != FAULTS)
-        *LIST_ADD(&x->l->arena, &x->l->all) = (struct listed_fault){f, NONE32, now};
+        *LIST_ADD(&x->l->arena, &x->l->all) = (struct listed_fault){.fault = f, .at = now};
 }
 
 /* The plan of the list has an id for each process, behind those of the case. */
@@ -165,8 +162,8 @@ static struct run *play_without(struct fault_list *l, struct removal x)
     for (uint32_t i = 0; i < l->all.n; i++) {
         if (is_removed(l, x, i))
             continue;
-        if (l->all.row[i].trigger != NONE32) {
-            l->triggers[plan->n_triggers] = l->written->sim.triggers[l->all.row[i].trigger];
+        if (l->all.row[i].fault.at < 0) {
+            l->triggers[plan->n_triggers] = l->all.row[i].trigger;
             l->triggers[plan->n_triggers++].fault = plan->n_faults;
         }
         l->faults[plan->n_faults++] = l->all.row[i].fault;
@@ -252,15 +249,10 @@ const char **fault_list_lines(struct fault_list *l)
     const char **lines = arena_alloc(&l->arena, (l->all.n + 1) * sizeof *lines);
     char line[LINE_BYTES];
     for (uint32_t i = 0; lines != NULL && i < l->all.n; i++) {
-        const struct listed_fault *f = &l->all.row[i];
-        size_t n = f->trigger == NONE32
-                       ? date_text(f->fault.at, line, sizeof line)
-                       : trigger_text(&l->plan, &l->written->sim.triggers[f->trigger], line, sizeof line);
-        n = append_text(line, sizeof line, n, ": ");
-        const size_t rest = n >= sizeof line ? 0 : fault_text(&l->plan, &f->fault, line + n, sizeof line - n);
-        if (rest == 0 || n + rest >= sizeof line)
+        const size_t n = fault_line_text(&l->plan, &l->all.row[i], line, sizeof line);
+        if (n == 0)
             return NULL;
-        lines[i] = arena_text(&l->arena, line, n + rest);
+        lines[i] = arena_text(&l->arena, line, n);
     }
     return l->arena.failed ? NULL : lines;
 }

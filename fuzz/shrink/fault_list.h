@@ -9,12 +9,6 @@
 
 #include "fuzz/schedules/found.h"
 
-struct listed_fault {
-    struct fault_plan fault;
-    uint32_t trigger; /* of the case; NONE32: it is dated */
-    ns at;            /* when it struck */
-};
-
 struct fault_list {
     struct sim_plan plan; /* of the case, without its seed and its faults */
     struct until end;

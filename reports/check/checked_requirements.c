@@ -231,7 +231,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     return PHRASE("{:shown} ({:shown})", rule_of(&d->c->model, rule)->holds_when, r->rule);
 }
 
-struct text requirement_cause(const struct requirement *r)
+struct text requirement_cause(const struct design *d, const struct requirement *r)
 {
     struct text t = {0};
     if (r->state != REQUIREMENT_BROKEN)
@@ -240,7 +240,7 @@ struct text requirement_cause(const struct requirement *r)
         SAY(&t, "[?; ]{:shown}", i > 0, (const char *)r->example->line[i]);
     if (t.n == 0)
         return PHRASE("The cause: {}.", row_words[r->row].cause);
-    return PHRASE("The cause: `{}`.[ {}]", t, fault_sentence(r->example->line[r->example->n_lines - 1]));
+    return PHRASE("The cause: `{}`.[ {}]", t, cell_fault_sentence(d, r->example, r->example->n_lines - 1));
 }
 
 struct text requirements_open(const struct design *d)

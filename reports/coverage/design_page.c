@@ -107,13 +107,13 @@ static enum row pictured_row(const struct checked *k, const struct design *d)
 }
 
 /* It frees `heading`. */
-static void draw(struct text *t, struct text heading, const struct check_cell *faults, const struct cell_run *x,
-                 const struct outcome_file *file, const char *link, int width)
+static void draw(struct text *t, struct text heading, const struct design *d, const struct check_cell *faults,
+                 const struct cell_run *x, const struct outcome_file *file, const char *link, int width)
 {
     SAY(t, "<figure>\n<p><b>{:html}</b></p>\n", heading);
     for (uint32_t line = 0; line < faults->n_lines; line++)
         SAY(t, "<p><code>{:html}</code>[<br>{:html}]</p>\n", (const char *)faults->line[line],
-            fault_sentence(faults->line[line]));
+            cell_fault_sentence(d, faults, line));
     timeline_svg(t, x->r, width);
     timeline_svg(t, x->r, SVG_NARROW);
     text_add(t, "<figcaption>");
@@ -163,7 +163,7 @@ static int write_run(struct design_page *p, const struct design *d, const struct
     if (status == STATUS_GOOD)
         status = front_write(o.output, text_c(&path), &t);
     if (status == STATUS_GOOD && heading.n > 0)
-        draw(picture, PHRASE("{}", &heading), faults, &x, &l.file, text_c(&link), width);
+        draw(picture, PHRASE("{}", &heading), d, faults, &x, &l.file, text_c(&link), width);
     text_free(&t);
     text_free(&path);
     text_free(&link);

@@ -7,11 +7,36 @@
 
 #include "sim/tests/test.h"
 
+static struct scenario *scenario;
+
+static const struct compiled *case_with(const char *line)
+{
+    static struct diags diags;
+    struct text t = PHRASE("fencepost 2\nlock account central ttl 5s\nstore db\nnode w1 a b n1 n2 n3 app\n"
+                           "w1, a, b, n1, n2, n3, app:\n  acquire account\n  write db/x 1\n  send others \"hi\"\n"
+                           "  receive within 1s\n{}\n",
+                           line);
+    scenario = scenario_parse_loosely(text_c(&t), t.n, "a.fence", NULL, 0, NULL, &diags);
+    text_free(&t);
+    const struct compiled *c = scenario == NULL ? NULL : scenario_compile(scenario, 0, 0, 0, &diags);
+    ASSERT(c != NULL);
+    return c;
+}
+
+static void close_case(const struct compiled *c)
+{
+    compiled_free(c);
+    scenario_free(scenario);
+}
+
 static void says(const char *line, const char *sentence)
 {
-    struct text t = fault_sentence(line);
+    const struct compiled *c = case_with(line);
+    const struct listed_fault f = fault_listed(&c->sim, 0);
+    struct text t = fault_sentence(c, &f);
     CHECK_STR(text_c(&t), sentence);
     text_free(&t);
+    close_case(c);
 }
 
 TEST("a fault line reads as a sentence, with its moment, its count and its ending")
@@ -27,69 +52,36 @@ TEST("a fault line reads as a sentence, with its moment, its count and its endin
          "Just after app asks for account, db crashes, and restarts 1s later. It loses its disk.");
     says("before db changes w1: drop db -> w1",
          "Just before db changes a row for w1, the next message from db to w1 is lost.");
-    says("after ann inserts: wall ann jumps -2m", "Just after ann inserts, the wall clock of ann jumps back by 2m.");
+    says("after a inserts: wall a jumps -2m", "Just after a inserts, the wall clock of a jumps back by 2m.");
+    says("at 90.000001s: clock a drifts -0.25ppm",
+         "At 1m30.000001s, the clock of a begins to run slow, by 0.25 parts per million.");
+    says("at 1s: partition a b | n1", "At 1s, the network separates a b from n1 for good.");
+    says("at 1s: partition a | b | n1", "At 1s, the network splits into three or more groups.");
+    says("at 1s: cut a -> b", "At 1s, messages from a stop reaching b for good.");
 }
 
-TEST("a name in quotes stays as it is, whatever it holds")
+static void begins_with(const struct compiled *c, const struct listed_fault *f, const char *start)
 {
-    says("after w1 completes \"a: {b} [c] #2\": pause w1",
-         "Just after w1 completes \"a: {b} [c] #2\", w1 pauses, and never resumes.");
+    struct text t = fault_sentence(c, f);
+    if (strncmp(text_c(&t), start, strlen(start)) != 0 || strstr(text_c(&t), "  ") != NULL)
+        test_failed(__FILE__, __LINE__, "`%s` reads \"%s\"", fault_table[f->fault.kind].form, text_c(&t));
+    text_free(&t);
 }
 
-TEST("a line that is no fault has no sentence")
+TEST("each kind of fault has a sentence, and each kind of event can be its moment")
 {
-    says("", "");
-    says("net a - b delay 5ms", "");
-    says("at 5s: reboot w1", "");
-    says("always: pause w1", "");
-}
-
-static const char *example_of_gap(const char *gap, const struct fault_row *row)
-{
-    if (strncmp(gap, "{whom}", 6) == 0 && row->traits & KIND_SIDES)
-        return "a | b";
-    if (strncmp(gap, "{whom}", 6) == 0 && (row->hits == HITS_LINKS || row->hits == HITS_CONNECTIONS))
-        return "a - b";
-    if (strncmp(gap, "{whom}", 6) == 0 && row->hits == HITS_POINT)
-        return row == &fault_table[FAULT_FAIL] ? "a \"alloc\"" : "a 16";
-    if (strncmp(gap, "{whom}", 6) == 0)
-        return row->hits == HITS_MESSAGE ? "a -> b" : "a";
-    static const char *const examples[][2] = {
-        {"{length}", "1s"}, {"{amount}", "1s"}, {"{signed}", "+1s"}, {"{rate}", "+5ppm"}, {"{order}", "timers"}};
-    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++)
-        if (strncmp(gap, examples[i][0], strlen(examples[i][0])) == 0)
-            return examples[i][1];
-    return "";
-}
-
-TEST("each kind of fault has a sentence")
-{
-    for (const struct fault_row *row = fault_table; row < fault_table + FAULTS; row++) {
-        struct text line = PHRASE("at 1s: ");
-        for (const char *form = row->form; *form != '\0'; form++) {
-            if (*form != '{') {
-                text_char(&line, *form);
-                continue;
-            }
-            text_add(&line, example_of_gap(form, row));
-            form = strchr(form, '}');
-        }
-        struct text sentence = fault_sentence(text_c(&line));
-        if (sentence.n == 0)
-            test_failed(__FILE__, __LINE__, "`%s` has no sentence", text_c(&line));
-        text_free(&sentence);
-        text_free(&line);
+    const struct compiled *c = case_with("after a sends b: slow a -> b by 1s for 2s");
+    for (uint32_t kind = 0; kind < FAULTS; kind++) {
+        struct listed_fault f = fault_listed(&c->sim, 0);
+        f.fault.kind = (uint8_t)kind;
+        if (kind != FAULT_PHASE && kind != FAULT_PARTITION)
+            begins_with(c, &f, "Just after a ");
     }
-}
-
-TEST("each kind of event can be the moment of a fault")
-{
     for (uint32_t i = 0; i < 2 * VERBS; i++) {
-        struct text line = PHRASE("after one {}[? two]: heal", verb_table[i / 2].name, i % 2);
-        struct text sentence = fault_sentence(text_c(&line));
-        if (strncmp(text_c(&sentence), "Just after one ", 15) != 0 || strstr(text_c(&sentence), "  ") != NULL)
-            test_failed(__FILE__, __LINE__, "`%s` reads \"%s\"", text_c(&line), text_c(&sentence));
-        text_free(&sentence);
-        text_free(&line);
+        struct listed_fault f = fault_listed(&c->sim, 0);
+        f.trigger.verb = (uint16_t)(i / 2);
+        f.trigger.object = i % 2 ? f.trigger.object : NONE16;
+        begins_with(c, &f, "Just after a ");
     }
+    close_case(c);
 }

@@ -54,17 +54,17 @@ static void say_signed(struct said *s, ns amount)
 }
 
 /* +500ppm, -0.25ppm */
-static void say_rate(struct said *s, int64_t ppb)
+static void say_rate(struct said *s, const char *plus, int64_t ppb, const char *unit)
 {
     char text[32];
     long long size = ppb < 0 ? -ppb : ppb;
-    int n = snprintf(text, sizeof text, "%s%lld", ppb < 0 ? "-" : "+", size / 1000);
+    int n = snprintf(text, sizeof text, "%s%lld", ppb < 0 ? "-" : plus, size / 1000);
     if (size % 1000 != 0)
         n += snprintf(text + n, sizeof text - (size_t)n, ".%03lld", size % 1000);
     while (size % 1000 != 0 && text[n - 1] == '0')
         text[--n] = '\0';
     say(s, text);
-    say(s, "ppm");
+    say(s, unit);
 }
 
 static void say_number(struct said *s, uint32_t ordinal)
@@ -366,13 +366,23 @@ bool take_gap(const char **form, const char *gap)
     return true;
 }
 
-static void say_fault(struct said *s, const struct fault_plan *f)
+static void say_end(struct said *s, const struct fault_plan *f, uint32_t nth)
+{
+    if (kind_has(f->kind, KIND_SIDES))
+        (void)say_side(s, f->a, nth, true);
+    else
+        say_processes(s, nth == 1 ? f->a : f->b);
+}
+
+static void say_fault(struct said *s, const struct fault_plan *f, const char *form)
 {
     ASSERT(f->kind < FAULTS);
     s->unsayable = f->kind == FAULT_RESUME_ORDER && f->order == RESUME_MERGED;
-    for (const char *form = fault_table[f->kind].form; *form != '\0';) {
+    while (*form != '\0') {
         if (take_gap(&form, "{whom}"))
             say_whom(s, f);
+        else if (take_gap(&form, "{a}") || take_gap(&form, "{b}") || take_gap(&form, "{c}"))
+            say_end(s, f, (uint32_t)(form[-2] - 'a') + 1);
         else if (take_gap(&form, "{for}"))
             say_for(s, f->duration);
         else if (take_gap(&form, "{length}"))
@@ -382,7 +392,9 @@ static void say_fault(struct said *s, const struct fault_plan *f)
         else if (take_gap(&form, "{signed}"))
             say_signed(s, f->amount);
         else if (take_gap(&form, "{rate}"))
-            say_rate(s, f->amount);
+            say_rate(s, "+", f->amount, "ppm");
+        else if (take_gap(&form, "{ppm}"))
+            say_rate(s, "", f->amount, "");
         else if (take_gap(&form, "{losing}"))
             say(s, losing_text[f->losing]);
         else if (take_gap(&form, "{holding}"))
@@ -405,7 +417,7 @@ size_t fault_text(const struct sim_plan *plan, const struct fault_plan *f, char 
     struct said s = {.plan = plan, .out = out, .size = size};
     if (size > 0)
         out[0] = '\0';
-    say_fault(&s, f);
+    say_fault(&s, f, fault_table[f->kind].form);
     if (!s.unsayable)
         return s.n;
     if (size > 0)
@@ -437,4 +449,34 @@ size_t trigger_text(const struct sim_plan *plan, const struct trigger_plan *t, c
     say_kind(&s, t->what);
     say_number(&s, t->ordinal);
     return s.n;
+}
+
+struct listed_fault fault_listed(const struct sim_plan *plan, uint32_t fault)
+{
+    struct listed_fault f = {.fault = plan->faults[fault]};
+    for (uint32_t i = 0; f.fault.at < 0 && i < plan->n_triggers; i++)
+        if (plan->triggers[i].fault == fault)
+            f.trigger = plan->triggers[i];
+    return f;
+}
+
+size_t fault_form_text(const struct sim_plan *plan, const struct listed_fault *f, const char *form, char *out,
+                       size_t size)
+{
+    struct sim_plan own = *plan;
+    struct said s = {.plan = &own, .out = out, .size = size};
+    own.ids = f->n_ends > 0 ? f->ends : plan->ids;
+    out[0] = '\0';
+    say_fault(&s, &f->fault, form);
+    return s.unsayable || s.n >= size ? 0 : s.n;
+}
+
+size_t fault_line_text(const struct sim_plan *plan, const struct listed_fault *f, char *out, size_t size)
+{
+    size_t n = f->fault.at < 0 ? trigger_text(plan, &f->trigger, out, size) : date_text(f->fault.at, out, size);
+    n = f->fault.kind == FAULT_PHASE ? 0 : append_text(out, size, n, ": ");
+    const size_t rest = n >= size ? 0 : fault_form_text(plan, f, fault_table[f->fault.kind].form, out + n, size - n);
+    if (rest == 0 && n < size)
+        out[n] = '\0';
+    return rest == 0 ? 0 : n + rest;
 }

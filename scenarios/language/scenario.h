@@ -425,6 +425,23 @@ size_t fault_text(const struct sim_plan *plan, const struct fault_plan *f, char 
 extern const char *const losing_text[LOSINGS]; /* by enum losing: how the line of a crash ends */
 /* `before w1 writes ledger #2`; `#1` is left out. Names as the printed trace has them. */
 size_t trigger_text(const struct sim_plan *plan, const struct trigger_plan *t, char *out, size_t size);
+
+#define LINK_ENDS_MAX 8 /* a name can stand for several processes: a program and a service */
+
+/* A fault with its moment, as all lists of faults hold it. */
+struct listed_fault {
+    struct fault_plan fault;
+    struct trigger_plan trigger;          /* if the fault has no date */
+    ns at;                                /* when it struck, if that is known */
+    uint16_t n_ends, ends[LINK_ENDS_MAX]; /* if there are any, they replace the ids of the plan */
+};
+
+struct listed_fault fault_listed(const struct sim_plan *plan, uint32_t fault);
+/* Its whole line. 0: the language cannot say it, or it does not fit. */
+size_t fault_line_text(const struct sim_plan *plan, const struct listed_fault *f, char *out, size_t size);
+/* Fills the gaps of a form as in fault_table. {a} and {b} are the ends of a link, and with {c} the sides of a split. */
+size_t fault_form_text(const struct sim_plan *plan, const struct listed_fault *f, const char *form, char *out,
+                       size_t size);
 /* The name by which a fault strikes this process and no other of its replica. */
 size_t process_alone_text(const struct sim_plan *plan, uint16_t process, char *out, size_t size);
 size_t date_text(ns at, char *out, size_t size); /* `at 2.5s` */
