@@ -50,7 +50,7 @@ DESIGNS = [
     LOCK + "at end: expect db/n = 2\n",
     BEATS + "at end: expect v.my.got >= {until}\nalways: expect v.my.got >= w.my.sent - 2\n",
     BEATS + "at end: expect w.my.sent = {until} + 1\n",
-    BEATS + 'at end: expect v.my.got >= w.my.sent - 1\nrule few "few beats"\n  always: expect w.my.sent < {until} + 2\n',
+    BEATS + 'at end: expect v.my.got >= w.my.sent - 1\nrule few "few"\n  always: expect w.my.sent < {until} + 2\n',
 ]
 FAULTS = [
     "net loss 30%",
