@@ -22,7 +22,7 @@ const char *shard_result_text(enum shard_result result)
 {
     switch (result) {
     case SHARD_NO_MEMORY: return "out of memory";
-    case SHARD_DAMAGED: return "damaged";
+    case SHARD_DAMAGED: return "damaged: it was cut short or edited, or its line ends were changed";
     case SHARD_FOREIGN: return "this file was not written by --shard";
     case SHARD_OTHER_VERSION: return "another version wrote this shard";
     case SHARD_OTHER_SCENARIO: return "this shard has another scenario or other settings";

@@ -157,7 +157,7 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
     *what = (struct culprit){RULES, NONE16};
     if (plan_is_opaque(&c->model))
         try_servers(t);
-    if (has_own_run && (t->goal.strict || k->samples > 0) && (t->without | t->put_back) == 0)
+    if (has_own_run && c->n_expectations > t->sp->c.n_expectations && (t->without | t->put_back) == 0)
         try_own_lines(t, c);
     enum round_end end = caveats_count(&t->not_judged, 1U << CAVEAT_ALL_DIE) > 0 ? ROUND_DONE : ROUND_MORE;
     if (end == ROUND_MORE && has_own_run && c->sim.is_seeded)

@@ -121,4 +121,28 @@ sed 's/^node w1 w2/& restart after 1s/' soak.fence >cured.fence
 check "the cure works" 0 run cured.fence --seed 4 --strict
 sed 's/^  repeat:$/  repeat 200:/' soak.fence >counted.fence
 check "workers that were to end anyway are not missed" 0 run counted.fence --seed 4 --strict
+
+cat >late.fence <<'END'
+fencepost 2
+store db
+node w z
+until 3s
+may pause z
+z: wait 100s
+w:
+  let n = 0
+  repeat every 1s:
+    let n = n + 1
+    write db/n n
+rule late "the count reaches 20 in time"
+  after w writes db/n within 10s: expect db/n = 20
+END
+check "a deadline beyond the end is not judged by a longer run that cannot break it" 4 fuzz late.fence -n 5 --strict
+{ cat late.fence && echo 'every 1s..2s: pause z for 100ms'; } >longer.fence
+for command in run 'fuzz -n 5' 'fuzz -n 5 --strict' 'fuzz -n 5 --find harm'; do
+    check "$command judges it in a run that a random line makes longer" 1 $command longer.fence
+done
+{ cat late.fence && echo 'at 2s: expect db/n = 7'; } >false.fence
+check "a search names a line that is false in the file's own run" 0 fuzz false.fence -n 5 --json
+says '{"kind":"false-line","name":null,"line":14}'
 conclude

@@ -137,8 +137,7 @@ bool fault_list_record(struct fault_list *l, const struct compiled *c, const str
         keep_failure(l, r, failure);
     run_free(r);
     make_plan(l);
-    if (l->fails && c->model.tied_end > 0 &&
-        (line_is_tied(&l->tied, l->wanted.line) || (sp->c.model.tied_rules & RULES_OF_FILE) >> l->failure.rule & 1))
+    if (l->fails && line_is_tied(&l->tied, l->wanted.line))
         end_at_until(l);
     return played && !l->arena.failed;
 }

@@ -73,7 +73,7 @@ static void change_end(struct replayed_case *k, const struct replay *x)
 static void change_rules(struct compiled *c, const struct replay *x)
 {
     const struct compiled *search = x->rules_of != NULL ? x->rules_of : x->severities_of;
-    if (search != NULL && search->model.tied_end > 0) {
+    if (search != NULL && c->model.tied_end == 0) { /* a run with random lines has its own */
         c->model.tied_rules = search->model.tied_rules;
         c->model.tied_end = search->model.tied_end;
     }
