@@ -262,6 +262,7 @@ bool space_settle_all(struct space *sp);
 
 /* Whether the culprit of the player's last run is gone once that run has settled. */
 bool player_recovers(struct player *p);
+uint64_t player_events(const struct player *p); /* of its runs so far, with settling and reference runs */
 void settler_free(struct settler *s);
 
 #endif

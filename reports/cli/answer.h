@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * answer.h - the short answer of `fuzz` and `exhaust`: four lines for one verdict, and at most eight in all.
- * The finding of a model has two more lines for each of its faults.
+ * The finding of a model has two more lines for each of its faults, and a list of other faults may follow it.
  *
  * Each case adds its verdict and its limits, a few words each. What several cases say is printed once:
  *

@@ -5,7 +5,10 @@
 # a design needs no fault to break.
 . sim/tests/outside.sh
 
-is_short() { if [ "$(cat out err | wc -l)" -le 8 ]; then good; else bad "more than eight lines"; fi; }
+is_short() {
+    lines=$(sed '/^Other single faults/,/^To replay the first/d' out err | wc -l)
+    if [ "$lines" -le 8 ]; then good; else bad "more than eight lines"; fi
+}
 first_line() { if head -n 1 "$1" | grep -qF -- "$2"; then good; else bad "the first line lacks: $2"; fi; }
 write_writers
 sed '/^case open/d' writers.fence >fenced.fence

@@ -18,6 +18,7 @@ struct finding_told {
     const char *how;                 /* where it is from, for the file; NULL: not said */
     uint64_t tried_strong;           /* as in struct case_search */
     bool looks_on;                   /* if it does no harm, a short search for harm follows */
+    bool lists_others;               /* finding_put() adds other single faults */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
     const char *death;       /* of the first node in C that dies, or NULL */
@@ -55,6 +56,8 @@ void finding_add_details(struct text *t, const struct finding_told *f);
 void finding_add_unsearched(struct text *said, struct text names);
 /* What to do with its file. path NULL: it went to standard output. */
 void finding_add_next(struct text *t, const struct finding_told *f, const char *path);
+/* Searches for other single faults, and adds them as lines or as "also". The player of `shown` has just played it. */
+void finding_add_also(struct text *t, const struct finding_told *f, const struct finding_told *shown);
 
 /* Its scenario file, with notes at its top. Where the case breaks without some of its programs or jobs, it is of a
  * scenario without them, shrunk and proved anew. */

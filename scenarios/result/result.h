@@ -110,6 +110,7 @@ static inline uint32_t result_rule(enum result_kind kind)
 /* It plays a few runs of the case, and later whichever a verdict needs. The case outlives it. NULL: no memory. */
 struct result_judge *result_judge_new(const struct compiled *c);
 void result_judge_free(struct result_judge *j);
+uint64_t result_judge_events(const struct result_judge *j); /* of all runs that it has played itself */
 
 /* Every run that it is to judge needs these in its plan. */
 const uint8_t *result_roles(const struct result_judge *j);
