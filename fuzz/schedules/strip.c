@@ -38,7 +38,7 @@ static void add_line(struct stripping *z, const char *text)
     (void)snprintf(z->line[z->n_lines++], LINE_BYTES, "%s", text);
 }
 
-static void allow(struct stripping *z, const struct fault_plan *f)
+static void allow(struct stripping *z, const struct fault_plan *f, bool holding)
 {
     const struct fault_row *row = &fault_table[f->kind];
     char text[LINE_BYTES];
@@ -46,7 +46,7 @@ static void allow(struct stripping *z, const struct fault_plan *f)
         z->drift_ppb = llabs(f->amount) > z->drift_ppb ? llabs(f->amount) : z->drift_ppb;
     } else if (row->may != NULL) {
         (void)snprintf(text, sizeof text, "%s %s%s%s", z->may, row->may, losing_text[f->losing],
-                       f->holding ? " holding" : "");
+                       holding ? " holding" : "");
         add_line(z, text);
     }
 }
@@ -71,7 +71,7 @@ static void strip(struct stripping *z, const struct compiled *c, enum strip_may 
             continue;
         drop_line(z, f->line);
         if (kinds)
-            allow(z, f);
+            allow(z, f, f->holding && may == STRIP_KINDS);
     }
     allow_drift(z);
 }

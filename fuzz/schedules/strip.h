@@ -9,9 +9,10 @@
 
 /* Of a case without `may` lines; what a case has of them stays, and says all of it. */
 enum strip_may {
-    STRIP_KINDS, /* `may` lines for the kinds of faults that the case has, on whatever they could strike */
-    STRIP_ALL,   /* none: everything may go wrong */
-    STRIP_LOOSE  /* as STRIP_KINDS, but what is dated and strikes no message stays: it has its time from a person */
+    STRIP_KINDS,  /* `may` lines for the kinds of faults that the case has, on whatever they could strike */
+    STRIP_ALL,    /* none: everything may go wrong */
+    STRIP_MILDER, /* as STRIP_KINDS, but links may lose the messages that the case's faults hold */
+    STRIP_LOOSE   /* as STRIP_MILDER, but what is dated and strikes no message stays: a person chose its time */
 };
 
 /* STRIP_KINDS and STRIP_ALL, as --rediscover and the fuzz target take them. */

@@ -227,6 +227,20 @@ static bool try_without_late(void *list, uint32_t from, uint32_t n)
     return true;
 }
 
+static bool drop_holding(struct fault_list *l)
+{
+    bool any = false;
+    for (uint32_t i = 0; i < l->all.n && !is_spent(l); i++) {
+        struct fault_plan *f = &l->all.row[i].fault;
+        if (!f->holding || must_hold(l->sp, f->kind))
+            continue;
+        f->holding = false;
+        f->holding = !try_without(l, (struct removal){0});
+        any |= !f->holding;
+    }
+    return any;
+}
+
 bool fault_list_reduce(struct fault_list *l, bool (*stops)(void))
 {
     if (l->tied.n > 0 && l->failure.at < l->written->model.tied_end)
@@ -237,7 +251,7 @@ bool fault_list_reduce(struct fault_list *l, bool (*stops)(void))
     l->stops = stops;
     try_earlier_end(l);
     (void)try_without_late(l, 0, l->all.n);
-    while (reduce_list(&l->all.n, try_without_late, l))
+    while (reduce_list(&l->all.n, try_without_late, l) || drop_holding(l))
         ;
     l->is_minimal = !is_spent(l);
     return !l->arena.failed;

@@ -35,7 +35,7 @@ const struct run_finding *wanted_finding(const struct run *r, const struct space
 
 /* Plays the case, and lists what strikes. c and sp outlive the list, whose arena is to be freed. False: no memory. */
 bool fault_list_record(struct fault_list *l, const struct compiled *c, const struct space *sp, rule_set wanted);
-/* Leaves out faults while the same rule breaks, and ends the run soon after that. False: no memory. */
+/* Leaves out faults and `holding` while the same rule breaks, and ends the run soon after that. False: no memory. */
 bool fault_list_reduce(struct fault_list *l, bool (*stops)(void));
 /* Plays the list to its end. The caller frees the run before the list changes. NULL: no memory. */
 struct run *fault_list_play(struct fault_list *l);

@@ -4,7 +4,7 @@
  *
  * Passes, until none helps: what strikes after the violation; halves, then single deviations; pairs; one
  * moved by up to SHRINK_MOVE points, or to the first time that its label comes, while another goes; a partition for all
- * but one; milder kinds and smaller magnitudes.
+ * but one; milder kinds and smaller magnitudes; no `holding`.
  * At the end each size is a round number from the middle of its window (stretches.h).
  *
  * No single step may lead from three faults to the two that would do. So parts of the menu are exhausted (explore.h),
@@ -56,6 +56,7 @@ struct shrink_options {
     bool (*is_late)(void); /* true: it ends with what it has, as after a signal. NULL: there is no limit of time */
     bool held;             /* to its culprit: nothing smaller by which somebody else breaks it is taken */
     bool chosen;           /* a person chose its sizes: one that is round does not grow */
+    bool widens;           /* a fault with a narrow window may give way to any other with a wide one */
     bool as_is;            /* leaves it as it is, and proves nothing */
     bool counted;          /* only the number of faults is of use: sizes are rounded only if that may lead to fewer */
     bool rough;            /* only the passes that make it smaller: no faults are made up, and nothing is proved */

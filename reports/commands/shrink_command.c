@@ -121,7 +121,8 @@ static int from_lines(struct shrinking *k, const struct compiled *c, enum strip_
     player_free(k->player);
     k->player = NULL;
     target_close(&k->target);
-    o.look.rediscover = 1 + strip;
+    /* A fuzzer input names places on the menu of --rediscover. */
+    o.look.rediscover = 1 + (strip == STRIP_KINDS && !o.look.to_input ? STRIP_MILDER : strip);
     int status = target_open(&k->target, &k->l, k->case_index, &o);
     if (status == STATUS_GOOD && !convert_from_file(k->target.sp, c, true, &from))
         status = front_no_memory();
@@ -301,6 +302,8 @@ static int put_shrunk(struct shrinking *k)
     struct shrunk *z = malloc(sizeof *z);
     so.as_is = k->o->look.as_is;
     so.chosen = true;
+    so.widens = k->bytes != NULL ||
+                (k->listed != NULL && chooses_faults(k->listed)); /* faults that a person placed stay where they are */
     so.replays = so.as_is ? 0 : so.replays;
     if (z == NULL || !prefer_strong(k) || !ordinary_split_brain(k->player, &so, 0, &k->d) ||
         !shrink_settled(k, &so, z)) {
