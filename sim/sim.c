@@ -405,6 +405,11 @@ ns thread_clock(const struct sim *s, uint16_t thread, enum clock_kind clock)
     return clock_now(s, s->thread_machines[thread], clock);
 }
 
+ns clock_due(const struct sim *s, uint16_t machine, enum clock_kind clock, ns deadline)
+{
+    return machine_due(&s->machines[machine], clock, deadline, s->world->now);
+}
+
 bool clock_passed(const struct sim *s, uint16_t machine, enum clock_kind clock, ns deadline)
 {
     return !time_before(s, clock_now(s, machine, clock), deadline);

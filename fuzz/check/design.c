@@ -173,7 +173,7 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
     return d->narrowing != NULL ? d->narrowing->wanted : threshold_rules(c, THRESHOLD_HARM);
 }
 
-/* The mere belief to hold a lock is not shown, because a program that has ended with an error believes for ever. */
+/* The mere belief to hold a lock is not shown, because a program that ends without a release believes for ever. */
 uint64_t design_lesser(const struct design *d, const struct compiled *c)
 {
     if (d->narrowing != NULL)

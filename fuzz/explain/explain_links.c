@@ -118,7 +118,8 @@ static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
         return ALWAYS;
     if (record_is_fault(r))
         return m->distance <= 3 * SLICE_HOP ? ALWAYS : 1u + m->distance;
-    if (line_of_statement(k, m->record) != m->record || (record_is_note(s->p, r) && r->verb != V_RELIES))
+    if (line_of_statement(k, m->record) != m->record ||
+        (record_is_note(s->p, r) && r->verb != V_RELIES && r->verb != V_RENEWS_LEAD))
         return NEVER_TOLD;
     if (is_of_leadership(s->p, r) || is_prompt_receipt(s, m->record))
         return NEVER_TOLD;

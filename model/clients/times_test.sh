@@ -209,4 +209,29 @@ END
 check "two sides that overlap have two masters" 1 fuzz -j 1 --schedules 3000 --case zen -o zen.fence lease.fence
 check "a master that counts on its majority for less time than it is backed is alone" 0 \
     fuzz -j 1 --schedules 3000 --case joins lease.fence
+cat >renews.fence <<'END'
+fencepost 2
+node a drift +250000ppm
+a:
+  lead until boottime + 5s
+  let due = boottime + 10s
+  lead until due
+  lead until due
+  lead until boottime + 5s
+  lead
+  wait 1m
+END
+check "each move of a lease's end is a note, in true time" 0 trace --notes renews.fence
+grep -o 'renews-lead[^)]*' out >moves
+printf 'renews-lead%s\n' ' until 8.000s' ' until 4.000s' '' >wanted
+same moves wanted
+check "the page tells which way it moved" 0 report -o page renews.fence
+holds page/renews.html "a shortens its lease to 4.000s"
+holds page/renews.html "a extends its lease for ever"
+
+cp "$tree/scenarios/traps/t12-early-renewal.fence" early.fence
+check "explain shows the renewal that made two leaders" 0 explain early.fence
+says "300.003s  owner extends its lease to 900.003s"
+check "so does the picture" 0 report -o page --case today early.fence
+holds page/early.svg "lease to 15m0.003s"
 conclude

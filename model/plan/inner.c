@@ -56,3 +56,13 @@ bool is_of_leadership(const struct model_plan *p, const struct record *r)
     name_id name = p->locks[p->leadership - 1].name;
     return r->actor == name || r->object == name;
 }
+
+bool is_last_lead_renewal(const struct record *r, const struct record *end)
+{
+    if (r->verb != V_RENEWS_LEAD)
+        return false;
+    for (const struct record *next = r + 1; next < end && next->verb != V_TAKES_LEAD; next++)
+        if (next->verb == V_RENEWS_LEAD && next->actor == r->actor)
+            return false;
+    return true;
+}

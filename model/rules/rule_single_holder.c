@@ -62,6 +62,15 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     mine->threads++;
 }
 
+/* A worker that an unhandled error has ended holds nothing. While one of its threads runs, that may use the lock. */
+static void forget_failed(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    for (uint32_t i = 0; r->tag[ENDS_FAILED] == TAG_NAME && i < j->p->n_locks * j->p->n_clients; i++)
+        if (believers(j)[i].who.name == r->field[ENDS_FAILED])
+            believers(j)[i].threads = 0;
+}
+
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     const struct roster *p = j->p;
@@ -75,7 +84,7 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
 
 const struct rule rule_single_holder = {
     .needs = HAS_LOCK,
-    .hears = HEARS({V_BELIEVES, check}, {V_DOUBTS, check}),
+    .hears = HEARS({V_BELIEVES, check}, {V_DOUBTS, check}, {V_ENDS, forget_failed}),
     .bytes = bytes,
     .digest = digest,
     .result = "{node} and another process both believed that they held {resource}",

@@ -206,7 +206,8 @@ static void tell(struct text *t, const struct exported *x, struct window *w, uin
         closures(t, w, verb);
     if (is_message(x, i))
         arrow(t, x, i);
-    else if (!export_is_note(x, i) && !(verb == V_GRANTS && is_of_leadership(x->model, &x->record[i])) &&
+    else if ((!export_is_note(x, i) || is_last_lead_renewal(&x->record[i], x->record + x->n)) &&
+             !(verb == V_GRANTS && is_of_leadership(x->model, &x->record[i])) &&
              (!x->sends[i] || is_told_in_place(x, i) || (w->shown != NULL && w->shown[i] == BESIDE)))
         note(t, x->lane[i], words(x, i, i));
     if (!opens)

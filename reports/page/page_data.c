@@ -228,7 +228,8 @@ static void event(const struct data *d, uint32_t which)
     const struct record *r = &d->line->h.records[which - 1];
     struct text words = {0}, caption = event_words(d->r, r);
     lease_words(&words, d->line->h.run, r);
-    bool is_note = line_is_note(d->sim, r) || is_of_leadership(d->model, r);
+    bool is_note = (line_is_note(d->sim, r) || is_of_leadership(d->model, r)) &&
+                   !is_last_lead_renewal(r, d->line->h.records + d->line->h.n_records);
     JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
                window_cause(d->w, d->r, which), r->line, is_note, named(d, r->actor), trigger(d, which), caption);
 }

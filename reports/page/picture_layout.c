@@ -7,6 +7,7 @@
  */
 #include "reports/page/picture_part.h"
 
+#include "model/plan/inner.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/text/line.h"
 #include "reports/verdict/outcome.h"
@@ -229,8 +230,8 @@ static void find_pins(struct picture *p)
         uint16_t lane = on_message ? history_name(h, r->object)->lane : history_lane(h, r);
         if (r->verb == V_RESETS)
             pin_reset(p, r);
-        else if (lane != NONE16 &&
-                 (fault || (!is_hidden(p, lane) && !p->line.folded[r - h->records] && is_noted(p, r, lane))))
+        else if (lane != NONE16 && (fault || is_last_lead_renewal(r, h->records + h->n_records) ||
+                                    (!is_hidden(p, lane) && !p->line.folded[r - h->records] && is_noted(p, r, lane))))
             *LIST_ADD(&h->arena, &p->pins) = (struct pin){r->at, r, NULL, lane, fault ? PIN_FAULT : PIN_NOTE, NULL};
     }
 }

@@ -468,6 +468,9 @@ static struct text pin_words(const struct picture *p, const struct pin *pin, boo
     case V_REFUSES:
         return PHRASE("refused[?: {value}]", sim, r,
                       field_name(r, REFUSES_VALUE) != run->c->model.error_name[ERR_REFUSED]);
+    case V_RENEWS_LEAD:
+        return PHRASE("[?[?shortens|extends] ]lease [?to {}|for ever]", full, r->field[RENEWS_LEAD_SHORTER] != 0,
+                      r->tag[RENEWS_LEAD_UNTIL] != TAG_NONE, time_words(p, r->field[RENEWS_LEAD_UNTIL]));
     case V_REPEATS: return PHRASE("repeat ignored");
     default: break;
     }
@@ -532,6 +535,21 @@ static bool name_clear_of_arrows(struct picture *p, const struct pin *pin, struc
     return done;
 }
 
+/* Captions fill the line of a leader, but its bar has room. */
+static bool name_in_lead(struct picture *p, const struct pin *pin, bool full)
+{
+    if (pin->record == NULL || pin->record->verb != V_RENEWS_LEAD)
+        return false;
+    for (const struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++) {
+        const int y = p->bar_y[b - p->line.bars];
+        if (b->kind != SPAN_LEADS || b->lane != pin->lane || pin->at < b->from || pin->at > b->to || y == 0)
+            continue;
+        const struct box rest = {picture_x(p, pin->at), y, picture_end(p, b, b->to), y + BAR, BY_BAR};
+        return along(p, inside(rest, BY_WORDS), "", pin_words(p, pin, full));
+    }
+    return false;
+}
+
 static void name_pins(struct picture *p, enum pin_kind kind)
 {
     uint32_t named = 0;
@@ -542,8 +560,8 @@ static void name_pins(struct picture *p, enum pin_kind kind)
         const char *look = kind == PIN_NOTE ? "halo" : is_alarm(pin) ? "alarm halo" : "fault halo";
         struct box at = pin_box(p, pin);
         at.by = picture_is_server(p, pin->lane) ? BY_BAR : at.by; /* the next row is another server's */
-        bool done = name_below_caption(p, pin, look) || name_clear_of_arrows(p, pin, at, look) ||
-                    beside(p, at, look, pin_words(p, pin, true), false) ||
+        bool done = name_in_lead(p, pin, true) || name_in_lead(p, pin, false) || name_below_caption(p, pin, look) ||
+                    name_clear_of_arrows(p, pin, at, look) || beside(p, at, look, pin_words(p, pin, true), false) ||
                     beside(p, at, look, pin_words(p, pin, false), must);
         if (done && kind == PIN_NOTE) /* without its words it would say nothing */
             put_pin(p, pin);

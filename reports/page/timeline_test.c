@@ -95,6 +95,16 @@ static bool believes(const struct timeline *t, uint16_t resource, uint16_t lane)
     return false;
 }
 
+/* `NODE believes` stays true of such a node, but it has no bar. */
+static bool has_failed(const struct timeline *t, uint16_t lane)
+{
+    bool failed = false;
+    for (const struct record *r = t->h.records; r < t->h.records + t->h.n_records; r++)
+        if ((r->verb == V_ENDS || r->verb == V_RESTARTS) && history_lane(&t->h, r) == lane)
+            failed = r->verb == V_ENDS && r->tag[ENDS_FAILED] != TAG_NONE;
+    return failed;
+}
+
 /* What the services and the clients themselves say at the end. */
 static void check_end(const struct timeline *t)
 {
@@ -106,7 +116,8 @@ static void check_end(const struct timeline *t)
             bool holds = query_holds(t->h.run->sim, r, t->h.lanes[i].process);
             if (holds != owns(t, r, i))
                 wrong(t, holds ? "a holder without a bar" : "a bar without its holder", r);
-            if (!is_row(p, r) && query_believes(t->h.run->sim, r, t->h.lanes[i].process) != believes(t, r, i))
+            if (!is_row(p, r) &&
+                (query_believes(t->h.run->sim, r, t->h.lanes[i].process) && !has_failed(t, i)) != believes(t, r, i))
                 wrong(t, "a belief that is another at the end", r);
         }
     }

@@ -119,7 +119,10 @@ void line_words_as(struct text *t, const struct sim_plan *plan, const struct rec
             text_add(t, verb->field_name[i]);
         }
         text_char(t, ' ');
-        line_value(t, plan, field_of(r, i));
+        if (r->verb == V_RENEWS_LEAD) /* a moment, where other events have durations */
+            text_time(t, r->field[i]);
+        else
+            line_value(t, plan, field_of(r, i));
     }
     if (r->object != NONE16 && late != NULL)
         add_place(t, plan, late, r->object);

@@ -52,16 +52,16 @@ function sayBeside(p, i) {
   }
 }
 
-const NAMED = { "decides": "", "disk-hangs": "disk hangs", "disk-slows": "disk is slow" };
+const NAMED = { "decides": "", "renews-lead": "", "disk-hangs": "disk hangs", "disk-slows": "disk is slow" };
 
-/* Decisions and faults of a disk have no bar, so they get words before the bars take the room. */
+/* Decisions, renewals and faults of a disk have no bar, so they get words before the bars take the room. */
 function nameStep(p, i) {
   const e = p.run.events[i];
-  if (!(e[2] in NAMED) || !p.places.has(i)) return;
+  if (!(e[2] in NAMED) || e[6] || !p.places.has(i)) return;
   const whole = e[9].slice(e[9].indexOf(" ") + 1), a = p.geo.at(e[0]), c = lineOf(p, e[1]).line + (p.down ? 0 : 18);
   const end = p.down ? p.height : p.width, at = { class: "no-text halo" + (NAMED[e[2]] ? " net-text" : "") };
   for (const reach of [16, 60])
-    for (const text of [whole, NAMED[e[2]] || whole.replace(/ for index .*/, ""), e[2]]) {
+    for (const text of [whole, NAMED[e[2]] || whole.replace(/ for index .*|^\w+ its /, ""), e[2]]) {
       const w = widthOf(text, 11.5, 600) + reach;
       if (labelAlong(p, a, Math.min(end, a + w), c, text, 11.5, at) || labelAlong(p, Math.max(2, a - w), a, c, text, 11.5, at)) return;
     }

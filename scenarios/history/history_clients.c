@@ -156,6 +156,8 @@ static void of_client(struct history *h, uint16_t client, const struct record *r
         span_end(h, of_thread(h, SPAN_WORKS, client));
     if (r->verb == V_ACQUIRES || r->verb == V_FAILED || r->verb == V_STOPS || r->verb == V_ENDS)
         span_end(h, of_thread(h, SPAN_WAITS, client));
+    if (r->verb == V_ENDS && r->tag[ENDS_FAILED] != TAG_NONE)
+        end_on_lane(h, SPAN_BELIEVES, history_lane(h, r));
     switch (r->verb) {
     case V_ASKS:
     case V_CLAIMS:

@@ -197,4 +197,31 @@ for order in timers:2211 messages:1122; do
     check "and its finding replays" 1 run found.fence
 done
 
+cat >lease.c <<'END'
+#include <fencepost.h>
+static void *start(int me, int nodes, const void *disk, size_t size)
+{
+    static int state;
+    (void)nodes, (void)disk, (void)size;
+    if (me == 0)
+        fencepost_lead_for(0, 10000 * FENCEPOST_MS);
+    fencepost_set_timer(0, (me == 0 ? 5000 : 11000) * FENCEPOST_MS);
+    return &state;
+}
+static void timer(void *state, int number)
+{
+    (void)state, (void)number;
+    fencepost_lead_for(0, 10000 * FENCEPOST_MS);
+}
+static void stop(void *state) { (void)state; }
+void fencepost_setup(struct fencepost_node *node)
+{
+    node->start = start, node->stop = stop, node->timer = timer;
+    fencepost_declare_timeout(10000 * FENCEPOST_MS, 10000 * FENCEPOST_MS);
+}
+END
+build "${CC:-cc}" lease.c
+printf 'fencepost 2\ncase c violates single-primary\nnode a b\nuntil 1m\na, b:\n  native\n' >s.fence
+check "explain shows when a node extends its lease" 0 explain s.fence
+says '5.000s  a extends its lease to 15.000s'
 conclude
