@@ -247,8 +247,9 @@ if [ -n "$broken" ]; then
     mkdir -p "$work/found" && : >"$input"
 elif [ -n "$failing_seed" ]; then
     echo "The file's own run fails with seed $failing_seed, so libFuzzer is not needed."
-    input=--seed=$failing_seed
     mkdir -p "$work"
+    fencepost fuzz "$SCENARIO" -o "$work/finding.fence" 2>&1
+    exit
 elif ! search; then
     next=" Raise RUNS to go on from $work/corpus."
     [ "$FLAVOUR" != parser ] || next=
@@ -257,7 +258,7 @@ elif ! search; then
 fi
 shown=finding
 shrink finding
-if [ -z "$failing_seed" ] && is_harmless finding; then
+if is_harmless finding; then
     echo "Two nodes led at once, but harmed no data. Looking for a split-brain that does harm."
     FENCEPOST_FIND=
     if search && shrink harm; then

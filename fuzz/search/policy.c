@@ -196,7 +196,7 @@ static void sweep_singles(struct case_search *k, uint64_t played_before)
     if (!is_due || k->swept_all || s->o.arms != PORTFOLIO || s->o.reach != NULL || plan_is_opaque(&s->sp->c.model))
         return;
     struct explore_options o = {.faults = 1,
-                                .wanted = s->o.wanted,
+                                .wanted = s->player->wanted,
                                 .memory = k->how.memory,
                                 .work = s->steps / (s->sp->c.model.n_sends > 0 ? SWEEP_SHARE_OF_NODES : SWEEP_SHARE) +
                                         1,
@@ -325,10 +325,8 @@ bool policy_prefer_strong(struct case_search *k, struct player *p, struct discov
     how.wanted = STRONG_RULES;
     how.narrow = true;
     how.schedules = how.schedules < STRONG_SCHEDULES ? how.schedules : STRONG_SCHEDULES;
-    bool looks = is_mere_overlap(&k->target, d->culprit), good = true;
-    for (uint32_t i = 0; k->search != NULL && i < k->search->n_known; i++) /* a saved search has shown it before */
-        looks &= !(culprit_bit(k->search->known[i]) & STRONG_RULES);
-    if (looks) {
+    bool good = true;
+    if (is_mere_overlap(&k->target, d->culprit)) {
         p->wanted = STRONG_RULES;
         good = player_play(p, &d->schedule);
         if (p->found)
@@ -370,6 +368,9 @@ static void find_not_compared(struct case_search *k)
 
 void policy_search(struct case_search *k)
 {
+    for (uint32_t i = 0; i < k->search->n_known && asks_for_split_brain(k->target.goal.rules) && !k->keeps_going; i++)
+        if (culprit_bit(k->search->known[i]) & STRONG_RULES) /* a saved search has found it before */
+            k->search->player->wanted &= ~OVERLAP_RULES;
     if (k->target.seeds == 0) /* else they have had a part of --time */
         k->begun = machine_now();
     play_rounds(k);

@@ -103,6 +103,13 @@ if [ "$(uname -s)" = Linux ]; then
     says 'nothing guides it'
     rm build/fuzz/states/schedule_fuzzer
 fi
+printf '%s\n' 'fencepost 2' 'case c without durable-grant' 'lock l central ttl 10s' 'node a b' 'a, b:' '  acquire l' \
+    '  work 3s' '  release l' 'at 1s: pause a for 20s..21s' >seeded.fence
+fuzzes "the overlap of the file's seed does not hide a double grant" 1 SCENARIO="$work/seeded.fence" FIND=split-brain
+says 'single-grant is broken'
+echo 'sometimes: expect a is up and not a is up' >>seeded.fence
+fuzzes "it says what was not judged" 0 SCENARIO="$work/seeded.fence" FIND=owner-releases RUNS=20
+says 'not judged in full: no run made the'
 if samples; then
     conclude
     exit

@@ -60,6 +60,11 @@ for file in half paused seeded; do
     check "and shrinks to it, for $1" 0 shrink "$@" shard --json
     shows_strong out
 done
+for again in 1 2 3 4 5; do
+    check "a resumed search does not fall back to an overlap ($again)" 1 fuzz half.fence --find split-brain -n 1000 --state half
+done
+is_not_there half/c.single-holder.fence
+is_not_there half/c.single-actor.fence
 check "exhaust does" 1 exhaust half.fence --find split-brain -k 1 --json
 shows_strong out
 : >empty.input
@@ -67,6 +72,8 @@ check "an input of libFuzzer with an overlap leads to it" 0 shrink paused.fence 
 shows_strong out
 
 write_lock central once '' >correct.fence
+check "a harmless overlap does not hide harm" 1 fuzz correct.fence --find split-brain -n 200 --without store-token --json
+says '"severity":"harm"'
 echo 'before a writes db/x: pause a for 20s' >>correct.fence
 check "an overlap says so, and that it is harmless" 1 fuzz correct.fence --find split-brain -n 200 --with store-token
 complains 'case c: no harm seen; only an overlap'

@@ -26,6 +26,10 @@ struct finding_told {
     uint64_t looked_on;      /* the schedules of that search */
     bool has_harm_beside;    /* it found some, which does not take this finding's place */
 };
+static inline bool is_only_overlap(const struct finding_told *f)
+{
+    return f->tried_strong > 0 && culprit_bit(f->z->culprit) & OVERLAP_RULES;
+}
 static inline enum severity finding_worst(const struct finding_told *f)
 {
     return f->has_harm_beside ? SEVERITY_HARM : f->severity;
