@@ -56,6 +56,7 @@ struct explorer {
     uint64_t hope_most; /* the work at which a search ends that can no longer be complete */
     uint8_t *aimed;     /* by step: at how many of its points AIM_CHANGES has tried faults */
     bool cuts_wait;     /* in this walk, cuts begin only while a message travels on their links */
+    bool starts_late;   /* its run has no point at 0s at which a clock could begin to drift */
     uint64_t next_report;
     uint32_t bound, passes, passes_done;
     struct pass pass;

@@ -168,3 +168,22 @@ TEST("a mutation puts a timeout before the message that waits, and its bytes kee
     feed_free(f);
     end();
 }
+
+TEST("a mutation makes a clock wrong before the first line reads it, and its bytes keep that")
+{
+    struct diags d = {0};
+    scenario = reads("fencepost 2\nnode a b\nmay step wall a up to 1s\n"
+                     "a:\n  decide wall\nb:\n  decide wall\n");
+    CHECK_EQ(space_new(scenario, 0, 0, 0, 0, &d, &space), SPACE_OK);
+    struct feed *f = feed_new(space, false);
+    bool found = false;
+    for (uint32_t seed = 0; seed < UNITS && !found; seed++) {
+        struct unit u = {0};
+        u.n = feed_mutate(f, u.data, 0, sizeof u.data, seed);
+        found = feed_input(f, u.data, u.n) == FED_RUN && feed_player(f)->found &&
+                step_is_dated(&feed_player(f)->made.row[0]);
+    }
+    CHECK(found);
+    feed_free(f);
+    end();
+}

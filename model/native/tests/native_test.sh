@@ -224,4 +224,7 @@ build "${CC:-cc}" lease.c
 printf 'fencepost 2\ncase c violates single-primary\nnode a b\nuntil 1m\na, b:\n  native\n' >s.fence
 check "explain shows when a node extends its lease" 0 explain s.fence
 says '5.000s  a extends its lease to 15.000s'
+printf 'fencepost 2\nnode a b\nstart b at 5313ms\nuntil 1m\nmay drift up to 5%%\na, b:\n  native\n' >s.fence
+check "a sample runs two clocks at opposite ends of their drift" 1 fuzz s.fence -j 1 -n 100 --strategy swarm
+complains 'with 2 faults'
 conclude
