@@ -85,6 +85,7 @@ struct search_reach {
     struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
     struct line_set changes;  /* writes and side effects */
     struct line_set excused;  /* requirements that were false, and did not count because of a fault */
+    struct line_set overdue;  /* see RAN_OVERDUE */
     struct endings endings;
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */

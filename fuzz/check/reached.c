@@ -88,6 +88,8 @@ void reached_note(const struct compiled *c, struct search_reach *out)
             line_set_put(&out->tested, p->own_lines[i].line, true);
         if (p->ran[ran_trigger(p, i)] & RAN_EXCUSED)
             line_set_put(&out->excused, p->own_lines[i].line, true);
+        if (p->ran[ran_trigger(p, i)] & RAN_OVERDUE)
+            line_set_put(&out->overdue, p->own_lines[i].line, true);
     }
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         if (step_states(&p->code[pc]) != 0 && p->ran[pc])
@@ -116,6 +118,7 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
         all->branches.bits[i] |= more->branches.bits[i];
         all->tested.bits[i] |= more->tested.bits[i];
         all->excused.bits[i] |= more->excused.bits[i];
+        all->overdue.bits[i] |= more->overdue.bits[i];
         all->changes.bits[i] |= more->changes.bits[i];
     }
     endings_join(&all->endings, &more->endings);

@@ -140,7 +140,7 @@ static bool has_always_line(const struct model_plan *p, uint64_t rules)
 {
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
-        if (l->when == OWN_ALWAYS && l->within == 0 && rules >> l->rule & 1)
+        if (l->when == OWN_ALWAYS && (l->within == 0 || l->is_hard) && rules >> l->rule & 1)
             return true;
     }
     return (rules & ALWAYS_WANTED) != 0;

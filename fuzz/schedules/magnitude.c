@@ -120,13 +120,24 @@ static ns longest_by(const struct build *b, ns timer)
     return 3 * timer > run || run > DURATION_LONGEST ? 3 * timer : run;
 }
 
-/* A fault must also outlast the patience of every program, and reach every date, with a timer to spare. */
+static ns longest_hard_deadline(const struct model_plan *p)
+{
+    ns longest = 0;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        if (p->own_lines[i].is_hard && p->own_lines[i].within > longest)
+            longest = p->own_lines[i].within;
+    return longest < DURATION_LONGEST ? longest : DURATION_LONGEST;
+}
+
+/* A fault must also outlast the patience of every program, and reach every date, with a timer to spare. A hard deadline
+ * may only begin then. */
 ns longest_fault(const struct build *b)
 {
     const struct flow *flow = b->sp->c.model.flow;
     ns timer = flow->longest, usual = longest_by(b, timer);
     ns awaited = flow->patience > flow->last_date ? flow->patience : flow->last_date;
-    return awaited + timer <= usual ? usual : (awaited + 2 * timer - 1) / timer * timer;
+    return (awaited + timer <= usual ? usual : (awaited + 2 * timer - 1) / timer * timer) +
+           longest_hard_deadline(&b->c->model);
 }
 
 /* A slow server goes on serving, so its rounds change data, and none of them can be skipped. */
@@ -139,13 +150,16 @@ ns longest_slowness(const struct build *b)
         return b->sp->longest;
     for (uint32_t i = 0; i < b->n_leases; i++)
         timer = b->lease[i] > timer && b->lease[i] / far <= own_run ? b->lease[i] : timer;
-    ns longest = round_up((own_run > flow->patience ? own_run : flow->patience) + 3 * timer);
+    ns longest = round_up((own_run > flow->patience ? own_run : flow->patience) + 3 * timer +
+                          longest_hard_deadline(&b->c->model));
     return longest < b->sp->longest ? longest : b->sp->longest;
 }
 
 void collect_durations(struct build *b)
 {
     collect_leases(b);
+    if (longest_hard_deadline(&b->c->model) > 0)
+        add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, longest_fault(b));
     for (uint32_t i = 0; i < b->n_leases; i++)
         add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(b->lease[i] + b->lease[i] / 5));
     for (uint32_t i = 0; i < b->n_leases; i++) {

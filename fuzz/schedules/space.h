@@ -191,6 +191,7 @@ struct run *space_run(const struct space *sp, struct replay how);
 /* A copy for runs with other ends. It borrows all that the space owns, and has no instruments. */
 void space_copy(struct space *out, const struct space *sp, bool judges_results);
 void space_end_at(struct space *sp, struct until end); /* also between two runs of a player */
+void space_note_arrival(struct space *sp, ns at);      /* see last_arrival in struct model_plan */
 /* Gives the runs that are made from now on these members of a model_plan. Each may be NULL. */
 void space_instrument(struct space *sp, uint8_t *ran, struct difference *differences, struct omission *omission);
 

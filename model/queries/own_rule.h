@@ -23,6 +23,8 @@ bool own_rules_may_wait(struct sim *s); /* false: no rule of this file ever wait
 /* Whether a fault for good that a search has added leaves no worker that reaches its servers. */
 bool own_rules_excused(struct sim *s);
 void own_rules_end(struct sim *s);
+/* How long this line was false, if no line with RAN_OVERDUE was so for longer. Else 0. */
+ns own_line_overdue_for(struct sim *s, uint32_t line);
 /* Whether all lines are `at end` lines about side effects, and about data that only programs change. */
 bool own_rules_read_final_data(const struct model_plan *p);
 /* For such rules: whether an end of the run gives the same verdict now as later, unless another fault strikes. */

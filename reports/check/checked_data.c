@@ -104,6 +104,11 @@ static void json_answer(struct text *t, const struct design *d)
             JSON_ITEMS(t, doubt_text(d, i));
     text_char(t, ']');
     caveats_json(t, "caveats", &d->answer->caveats);
+    json_open(t, "overdue_lines", '[');
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        if (line_set_has(&d->answer->reached.overdue, line))
+            JSON_ITEMS(t, line);
+    text_char(t, ']');
     json_open(t, "never_ran", '[');
     for (uint32_t line = 1; line < LINES_MAX && design_worst(d) < CELL_UNDECIDED; line++)
         if (line_set_has(&d->answer->never_ran, line))

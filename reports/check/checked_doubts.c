@@ -263,6 +263,9 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
         each(t, k, caveats_sentence(d, UINT32_MAX));
         return;
     }
+    for (uint32_t line = 1; d->answer != NULL && line < LINES_MAX; line++)
+        if (line_set_has(&d->answer->reached.overdue, line))
+            each(t, k, PHRASE("In some runs, {}.", overdue_text(line, 0)));
     if (design_doubts(d) >> DOUBT_ONE_RUN & 1)
         each(t, k,
              PHRASE("To have a line judged, indent it below `rule NAME \"what must hold\"`, as an `always`, `after` or "

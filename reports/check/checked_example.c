@@ -6,6 +6,7 @@
 
 #include "model/judge/ledger_trace.h"
 #include "reports/check/checked.h"
+#include "reports/cli/fault_sums.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
@@ -36,6 +37,8 @@ void cell_notes(struct text *t, const struct checked *k, const struct design *d,
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
     if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
         each(t, k, result_note(x.r));
+    if (!cell->own_faults)
+        each(t, k, fault_sums_note(d->c, x.r));
     if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)
         each(t, k, after_restart(d, cell, &x.c->sim.faults[0]));
     if (x.r != NULL && !x.always_false && k->fix.text == NULL)

@@ -21,6 +21,7 @@ struct finding_told {
     bool lists_others;               /* finding_put() adds other single faults */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
+    const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
     const char *death;       /* of the first node in C that dies, or NULL */
     enum severity severity;  /* of its run, once that has settled */
     uint64_t looked_on;      /* the schedules of that search */
@@ -68,7 +69,7 @@ void finding_add_also(struct text *t, const struct finding_told *f, const struct
 struct finding_made {
     char *text;
     size_t length;
-    struct text split_brain;
+    struct text adds_up, split_brain;
     struct finding_told of; /* what the file is of, with all that stands in the notes */
     struct fewer *fewer;    /* owns that, where programs or jobs were left out */
     struct fewer *harmful;  /* the same, where a finding with harm has replaced one without */

@@ -321,7 +321,7 @@ int target_goal(const struct model_plan *p, const struct options *o, struct goal
     return STATUS_GOOD;
 }
 
-int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)
+static int open_target(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o, bool is_quiet)
 {
     static struct diags diags;
     memset(&diags, 0, sizeof diags);
@@ -354,7 +354,17 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         return status;
     const enum space_problem problem = goal_open(&t->goal, t->scenario, t->case_index, front_without(o, t->scenario),
                                                  front_put_back(o, t->scenario), &diags, &t->sp, &t->wanted);
-    return complain_space(t, problem, &diags);
+    return is_quiet && problem != SPACE_OK ? STATUS_WRONG : complain_space(t, problem, &diags);
+}
+
+int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)
+{
+    return open_target(t, l, case_index, o, false);
+}
+
+bool target_try_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)
+{
+    return open_target(t, l, case_index, o, true) == STATUS_GOOD;
 }
 
 int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)

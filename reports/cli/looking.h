@@ -51,6 +51,8 @@ rule_set target_signs(const struct options *o);
 int target_goal(const struct model_plan *p, const struct options *o, struct goal *goal);
 /* The space of a case; complains itself. t is to be closed in any case. */
 int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
+/* For a scenario that the user did not write: if it cannot be searched, there is no complaint. */
+bool target_try_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
 /* The same, but it refuses a search for split-brain where nothing can lead. */
 int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
 /* The cases that a search of this file looks at: of --case; else all that say `holds`, or, where situations are looked

@@ -46,6 +46,13 @@ void caveats_json(struct text *t, const char *key, const struct caveats *all)
     text_char(t, ']');
 }
 
+struct text overdue_text(uint32_t line, ns false_for)
+{
+    return PHRASE("line {} was false for [?{:time}, which is ]longer than its limit, but a fault excused it; to forbid "
+                  "that, write `even during faults` after the limit",
+                  line, false_for > 0, false_for);
+}
+
 struct text mishap_text(uint32_t mishaps)
 {
     if (mishaps & MISHAP_RACE)

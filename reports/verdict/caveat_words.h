@@ -14,6 +14,7 @@ void caveats_json(struct text *t, const char *key, const struct caveats *all);
 
 /* Why these mishaps leave a run undecided; empty if they do not. */
 struct text mishap_text(uint32_t mishaps);
+struct text overdue_text(uint32_t line, ns false_for); /* see RAN_OVERDUE. false_for 0: not known */
 
 /* What the model guarantees, and real machines do not. The manual's page safe.md says more. */
 #define MODEL_ASSUMPTIONS                                                                                          \

@@ -146,9 +146,13 @@ void reason_note_unjudged(struct reason *out, const struct run *r)
     if (p->n_sometimes > 0)
         reason_add_note(out,
                         PHRASE("`sometimes` (line {}) is not judged in one run; `fuzz` judges it", p->sometimes->line));
-    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+    for (uint32_t i = 0, noted = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
         with_lines |= RULE_BIT(l->rule);
+        if (p->ran != NULL && p->ran[ran_trigger(p, i)] & RAN_OVERDUE && l->line > noted) {
+            reason_add_note(out, overdue_text(l->line, own_line_overdue_for(r->sim, l->line)));
+            noted = l->line;
+        }
         if (l->when == OWN_AFTER && !happened(r, &l->after))
             reason_add_note(out,
                             PHRASE("line {} of the rule {} was never judged, because its `after` event did not happen",

@@ -227,6 +227,7 @@ static void top_within(struct compile *c)
 {
     c->t++;
     ns window = take_duration(c, 1);
+    refuse_even_during(c);
     need_symbol(c, T_COLON);
     compile_expectation(c, EXPECT_WITHIN, window, NULL);
 }
@@ -234,6 +235,7 @@ static void top_within(struct compile *c)
 static void top_always(struct compile *c)
 {
     c->t++;
+    refuse_even_during(c);
     need_symbol(c, T_COLON);
     compile_expectation(c, EXPECT_ALWAYS, 0, NULL);
 }

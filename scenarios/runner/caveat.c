@@ -150,7 +150,7 @@ void caveats_add_excused(struct arena *arena, struct caveats *all, const struct 
 {
     if (l->when == OWN_END)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_END, .line = l->line});
-    else if (l->within > 0)
+    else if (l->within > 0 && !l->is_hard)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_EXCUSED_DEADLINE, .line = l->line});
 }
 

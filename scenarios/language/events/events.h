@@ -69,6 +69,8 @@ void check_ask_times(const struct checks *checks, struct diags *d);
 
 /* rule.c */
 void compile_rule(struct compile *c);
+bool at_even_during(const struct compile *c);
+void refuse_even_during(struct compile *c);                           /* complains if `even during faults` is next */
 void read_fault(struct compile *c, ns at, const struct event *event); /* into c->events.fault */
 uint16_t take_message_kind(struct compile *c, bool of_nodes);         /* 1 + its name; 0: no text is next */
 void compile_seed(struct compile *c);

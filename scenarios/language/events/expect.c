@@ -141,7 +141,7 @@ static struct value take_field_value(struct compile *c)
 static bool pattern_ends(const struct compile *c)
 {
     bool goes_on = c->t->kind == T_COLON || c->t->kind == T_ORDINAL || at_word(c, "and") || at_word(c, "or") ||
-                   at_word(c, "within");
+                   at_word(c, "within") || at_even_during(c);
     return c->t->kind == T_END || c->t->kind == T_RPAREN || (c->events.own_line != NULL && goes_on);
 }
 

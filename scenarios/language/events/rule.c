@@ -2,6 +2,8 @@
  *
  * rule.c - `rule NAME "TEXT"`, and the lines below it.
  */
+#include <string.h>
+
 #include "scenarios/language/events/events.h"
 #include "scenarios/language/programs/programs.h"
 #include "scenarios/language/syntax/hints.h"
@@ -75,6 +77,18 @@ uint16_t take_fact(struct compile *c)
 
 /* --- lines -------------------------------------------------------------------------------------- */
 
+bool at_even_during(const struct compile *c)
+{
+    return at_word(c, "even") && token_is(&c->t[1], "during") && token_is(&c->t[2], "faults");
+}
+
+void refuse_even_during(struct compile *c)
+{
+    if (at_even_during(c))
+        complain(c, c->t,
+                 "these words belong in a line below a 'rule': 'always within D even during faults: expect ...'");
+}
+
 static void take_when(struct compile *c, struct own_line *l)
 {
     static const char *const words[] = {"always", "after", "every", "at end", "sometimes"};
@@ -100,6 +114,15 @@ static void take_when(struct compile *c, struct own_line *l)
     }
     if ((l->when == OWN_ALWAYS || l->when == OWN_AFTER) && take_word(c, "within"))
         l->within = take_duration(c, 1);
+    l->is_hard = l->when == OWN_ALWAYS && l->within > 0 && c->t->kind == T_WORD && !at_word(c, "expect");
+    if (l->is_hard) {
+        if (nearest_word(c->t->text, strlen(c->t->text), (const char *[]){"even"}, 1) == NULL && !at_word(c, "even"))
+            complain_expected(c, "':' or 'even during faults:'");
+        need_word(c, "even");
+        need_word(c, "during");
+        need_word(c, "faults");
+    }
+    refuse_even_during(c);
     need_symbol(c, T_COLON);
 }
 
@@ -123,6 +146,7 @@ static void take_own_line(struct compile *c)
     need_word(c, "expect");
     const struct token *from = c->t;
     l->expr = take_expected(c, l->when == OWN_ALWAYS && l->within == 0, &l->reads);
+    refuse_even_during(c);
     if (l->when == OWN_SOMETIMES && c->events.sometimes.n == SOMETIMES_MAX)
         complain(c, from, "a case can have at most %d 'sometimes' lines; each round of a 'for' counts", SOMETIMES_MAX);
     statement_end(c);
