@@ -189,6 +189,7 @@ struct check_cell {
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
+    bool has_skew;     /* some of the lines set the clocks at the start */
     bool timers_first; /* one of the lines makes timers fire first after a pause */
     uint64_t unjudged; /* the user's rules that do not fit this timing, as bits of player.h */
 

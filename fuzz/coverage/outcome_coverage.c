@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "fuzz/check/cell_search.h"
+#include "fuzz/schedules/skew.h"
 #include "model/queries/sometimes.h"
 
 #define ROW_EVENTS (GLANCE_WORK / 16)
@@ -327,6 +328,8 @@ static void search_row(struct outcome_search *s, struct prober *x, enum row row)
         if (!is_worth_trying(x->sp, point, k) || row_of(x->sp, k) != row)
             continue;
         x->fault = (struct step){point->address, x->sp->own + k, 0, 0};
+        if (!skew_clamp(x->sp, &(struct schedule){0}, &x->fault, 0))
+            continue;
         const bool is_new = has_news(s, x);
         events += x->run->events + 1;
         if (!is_new)

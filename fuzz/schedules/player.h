@@ -69,7 +69,8 @@ uint32_t schedule_faults(const struct space *sp, const struct schedule *s); /* i
  * second time. */
 bool schedule_delays_again(const struct space *sp, const struct schedule *s, uint64_t address, uint32_t fault);
 uint32_t schedule_losses(const struct space *sp, const struct schedule *s); /* with the file's faults: see losses.h */
-/* Whether this further fault would lose more nodes than the space allows. A player lets no such fault strike. */
+/* Whether this further fault would be one too many of its kind, or lose more nodes than the space allows. A player lets
+ * no such fault strike. */
 bool schedule_loses_too_many(const struct space *sp, const struct schedule *s, uint32_t fault);
 void schedule_remove(struct schedule *s, uint32_t i);
 uint32_t schedule_find(const struct schedule *s, uint64_t address, uint32_t fault); /* NONE32: it is not there */
@@ -156,7 +157,7 @@ struct player {
     struct situation_set reach; /* and which situations, of a player that reads them */
     draw_fn draw;               /* NULL: nothing besides the schedule */
     void *draw_context;
-    uint64_t phase_seed; /* for the next run alone: if it is odd, and the space draws phases, the run has some */
+    uint64_t phase_seed; /* for the next run alone: it draws clock skew, and if it is odd, phases. 0: neither */
     struct draws draws;  /* for the next run alone */
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
@@ -203,6 +204,7 @@ struct player {
     uint64_t stale_sign;
     uint32_t passed_in_time;        /* the points up to the space's last_start; 0: the run has not come that far */
     uint64_t awaited[SCHEDULE_MAX]; /* the addresses of steps that have not struck */
+    ns skew_kept_until;             /* the dated jumps have kept to `may skew` up to here; NS_NEVER: one has not */
     bool failed;                    /* no memory */
 };
 

@@ -75,6 +75,7 @@ struct space {
     uint32_t first_extra;      /* from this offer to the next mark: timeouts, resets, lost memory, later kinds */
     uint32_t first_added;      /* from this one to the next mark: delays that are overtaken */
     uint32_t n_sampled;        /* the first so many. Those up to the next mark are only swept, as the last fault */
+    uint32_t first_skew;       /* from this offer on: for each clock of `may skew`, a start ahead and one behind */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
     uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
     uint32_t first_phase;      /* from this one on: for each periodic node, a later start. See phases.h */

@@ -43,7 +43,8 @@ static bool is_offered(const struct space *sp, const struct fault_plan *may, uin
 static bool is_ruled_out(const struct compiled *c, const struct fault_plan *may, uint16_t process)
 {
     for (uint32_t i = 0; i < c->n_nots; i++)
-        if (c->nots[i].kind == may->kind && (c->nots[i].all || ids_hold(&c->sim, c->nots[i].a, process)))
+        if (c->nots[i].kind == may->kind && !forbids_restart(&c->nots[i]) &&
+            (c->nots[i].all || ids_hold(&c->sim, c->nots[i].a, process)))
             return true;
     return false;
 }

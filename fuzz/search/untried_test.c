@@ -75,7 +75,8 @@ static bool try_line(const struct fault_row *row, const struct option *o, const 
 {
     char text[2048];
     const char *verb = row->verb != NONE16 ? verb_table[row->verb].name : "loses";
-    const int n = snprintf(text, sizeof text, "%smay %s %s %s\nmay drift b\n", world, row->may, t->written, o->written);
+    const int n = snprintf(text, sizeof text, "%smay %s %s %s\nmay drift b\n", world, row->may, t->written,
+                           row == &fault_table[FAULT_SKEW] ? "up to 1s" : o->written);
     if (problem(text)[0] != '\0')
         return false;
     (void)snprintf(text + n, sizeof text - (size_t)n,

@@ -16,6 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/skew.h"
+
 /* --- the run of a file ----------------------------------------------------------------------------- */
 
 struct watch {
@@ -146,7 +148,10 @@ static bool same_thread(const struct pair *k, uint16_t file, uint16_t plan)
 /* Whom they strike, and how, but for how long or how much. */
 static bool alike(const struct pair *k, const struct fault_plan *file, const struct fault_plan *offer)
 {
-    if (file->kind != offer->kind || file->losing != offer->losing || file->overtaken != offer->overtaken)
+    const bool is_skew = file->kind == FAULT_WALL_JUMP && file->at == 0 && fault_hits(offer, HITS_MACHINES) &&
+                         skew_bound(&k->sp->c, k->plan->processes[k->plan->ids[offer->a.first]].machine) > 0;
+    if ((is_skew ? FAULT_SKEW : file->kind) != offer->kind || file->losing != offer->losing ||
+        file->overtaken != offer->overtaken)
         return false;
     if (fault_hits(file, HITS_MESSAGE) || fault_hits(file, HITS_POINT))
         return true; /* where it stands says which */
@@ -301,6 +306,7 @@ static uint32_t bring(const struct pair *k, const struct fault_plan *f, uint32_t
     if (n >= OWN_ROOM)
         return NONE32;
     struct fault_plan own = nearest != NONE32 ? k->sp->faults[nearest] : *f;
+    own.kind = f->kind;
     own.duration = f->duration;
     own.amount = f->amount;
     if (nearest != NONE32)
@@ -330,19 +336,27 @@ static bool rename_point(const struct pair *k, struct choice_point *p)
     return p->kind != CHOICE_MESSAGE || (p->from != NONE16 && p->to != NONE16);
 }
 
+/* A player would not let it strike, but written faults need not keep to the limits of a search. */
+static bool is_ruled_out(const struct space *sp, const struct schedule *s, struct step step)
+{
+    return schedule_loses_too_many(sp, s, step.fault) ||
+           step_size(sp, step) > skew_room(sp, s, step, step_is_dated(&step) ? (ns)step.address : NS_NEVER);
+}
+
 /* p NULL: at its time. */
 static void convert(const struct pair *k, const struct fault_plan *f, struct choice_point *p, struct converted *out)
 {
     bool known = p == NULL || rename_point(k, p);
     uint64_t distance = 0;
     struct strike strike = known ? nearest_offer(k, f, p, &out->schedule, &distance) : NO_STRIKE;
-    if (known && k->exact && (strike.fault == NONE32 || distance > 0)) {
+    struct step step = {p == NULL ? (uint64_t)f->at : p->address, strike.fault,
+                        p == NULL ? STEP_DATED : out->schedule.n, strike.size};
+    if (known && k->exact && (strike.fault == NONE32 || distance > 0 || is_ruled_out(k->sp, &out->schedule, step))) {
         strike = (struct strike){bring(k, f, strike.fault, out->brought), 0};
+        step = (struct step){step.address, strike.fault, step.at, 0};
         out->brought += strike.fault != NONE32;
         distance = 0;
     }
-    struct step step = {p == NULL ? (uint64_t)f->at : p->address, strike.fault,
-                        p == NULL ? STEP_DATED : out->schedule.n, strike.size};
     if (strike.fault == NONE32)
         leave_out(out, f->line, "it is not a possible fault of this case at that point");
     else if (!schedule_put(&out->schedule, step))

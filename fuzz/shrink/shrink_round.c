@@ -55,6 +55,8 @@ static void round_value(struct shrinker *z, struct step *step, bool start)
         z->no_memory |= z->p->failed;
         return;
     }
+    if (z->sp->faults[step->fault].kind == FAULT_SKEW && try_value(z, step, false, most)) /* the file's own number */
+        return;
     if (find_window(z, *step, start, &w)) {
         ns wide = w.least > WIDE / WIDEST ? WIDEST * w.least : WIDE;
         w.most = w.most == most && w.most > wide ? wide : w.most;

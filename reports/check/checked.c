@@ -442,6 +442,8 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
 /* The samples with several faults can find harm that needs only one. */
 static const char *cause_of(enum row row, const struct check_cell *cell)
 {
+    if (cell->has_skew && cell->faults == 0)
+        return "a run with clock skew alone";
     if (row == ROW_WORKER_PAUSES && cell->only_kinds != 0 && (cell->only_kinds & ~kinds_with(KIND_DISK)) == 0)
         return "one disk that hangs or is slow";
     if (row != ROW_SEVERAL || cell->sample.is_real || cell->faults > 1)

@@ -9,6 +9,7 @@
 #include "fuzz/saved/shard.h"
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/phases.h"
+#include "fuzz/schedules/skew.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/schedules/strip.h"
 #include "fuzz/search/policy.h"

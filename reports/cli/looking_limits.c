@@ -90,6 +90,11 @@ static void answer_limits(const struct target *target)
                       sp->c.model.native != NULL && !(sp->kinds >> FAULT_LOSE_SECTOR & 1)));
     answer_add(ANSWER_LEFT_OUT, name,
                PHRASE("[?more than {#fault|faults} in a run]", sp->at_most < SCHEDULE_MAX, sp->at_most));
+    for (uint32_t kind = 0; kind < FAULTS; kind++)
+        if (sp->c.at_most_of[kind] > 0)
+            answer_add(
+                ANSWER_LEFT_OUT, name,
+                PHRASE("more than {} of `{}` in a run", (uint32_t)sp->c.at_most_of[kind], fault_table[kind].may));
     answer_add(ANSWER_LEFT_OUT, name,
                PHRASE("[?[?faults that begin|whatever happens] after {:duration}]", sp->c.sim.horizon != NS_NEVER,
                       sp->settling == SETTLES_ALL, sp->settling == SETTLES_ALL ? sp->last_start : sp->bounds.horizon));

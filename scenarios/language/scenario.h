@@ -182,6 +182,7 @@ struct compiled {
     struct loss_limit losses;
     const struct fault_plan *mays; /* in file order */
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
+    uint8_t at_most_of[FAULTS];    /* `at most N pauses`, by may_kind(); 0: not said */
     uint32_t without, put_back;    /* as scenario_compile() got them */
     uint32_t lacks;                /* the gates that its locks and queues lack, whatever the case says */
     uint32_t asked_for;            /* the gates that stand behind `with`, or are put back */
@@ -339,6 +340,15 @@ const struct compiled *scenario_compile_unseeded(const struct scenario *s, uint3
 const struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without,
                                                   uint32_t put_back, uint32_t both_ways, struct diags *diags);
 static inline uint32_t n_allowing(const struct compiled *c) { return c->n_mays + c->n_also; }
+/* The kind of fault that a `may` line allows, or that an `at most` line counts. Both timeouts have one word. */
+static inline uint8_t may_kind(uint8_t kind)
+{
+    return kind == FAULT_SKEW ? FAULT_WALL_JUMP : kind == FAULT_TIMEOUT_AFTER ? FAULT_TIMEOUT_BEFORE : kind;
+}
+/* `may not restart` is a `may not crash` for the crashes that have a length. */
+static inline bool forbids_restart(const struct fault_plan *no) { return no->sized == SIZE_LENGTH; }
+bool fault_names_machine(const struct sim_plan *plan, const struct fault_plan *f, uint16_t machine);
+ns skew_bound(const struct compiled *c, uint16_t machine); /* by `may skew`; 0: its clock has none */
 static inline bool restricts_faults(const struct compiled *c) { return c->n_mays + c->n_nots > 0; }
 void compiled_free(const struct compiled *c);
 

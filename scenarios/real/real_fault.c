@@ -64,6 +64,7 @@ static void refuse_model_faults(struct cursor *c)
         {"suspend", "use `pause`"},
         {"slow", "use `pause` or `delay`"},
         {"clock", "use `wall NAME jumps D`"},
+        {"skew", "a search cannot keep their clocks within a bound; use `may step wall up to D`"},
         {"restore", "Fencepost takes no backups of them"}};
     for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
         if (cursor_sees(c, reasons[i][0]))
@@ -170,6 +171,9 @@ void real_read_may(struct cursor *c)
     static const enum real_action kinds[] = {REAL_PAUSE,    REAL_CRASH, REAL_CUT,   REAL_DROP, REAL_DEPLOY,
                                              REAL_FAILOVER, REAL_JUMP,  REAL_CRASH, REAL_DELAY};
     struct real_may may = {.action = REAL_CUT, .nodes = UINT32_MAX, .line = c->first->line};
+    if (cursor_sees(c, "not") || cursor_sees(c, "also"))
+        cursor_fail(c, c->at,
+                    "there is no 'may not' or 'may also' for real programs: list their faults in plain `may` lines");
     refuse_model_faults(c);
     if (cursor_sees(c, "reboot"))
         may.scope = SCOPE_MACHINE;

@@ -195,6 +195,10 @@ static void read_after(struct cursor *c) { real_read_fault(c, REAL_AFTER); }
 
 static void read_at(struct cursor *c)
 {
+    if (cursor_sees(c, "most"))
+        cursor_fail(
+            c, c->at,
+            "there is no 'at most' for real programs: remove this line, and choose their faults with `may` lines");
     if (cursor_takes(c, "end"))
         real_read_check(c);
     else

@@ -27,6 +27,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
                              "the results of over five workers are not compared"},
     [CAVEAT_PHASES_SKIPPED] = {"phases-skipped", "other phases (start times) of {what}", .doubt = DOUBTS},
     [CAVEAT_START_TOGETHER] = {"start-together", "other phases (start times) of {what}", .doubt = DOUBT_TOGETHER},
+    [CAVEAT_SKEW_COMBINATIONS] = {"skew-combinations", "several clocks ahead while several are behind ({what})",
+                                  .doubt = DOUBTS},
     [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", .doubt = DOUBTS},
     [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS,
                               "no run made the `sometimes` of {what} true"},

@@ -299,7 +299,7 @@ TEST("every fault has a complete row")
         /* `may crash keeping unsynced` allows the loss of a sector. */
         const bool is_searched = row->may != NULL || row == &fault_table[FAULT_LOSE_SECTOR];
         CHECK(is_searched == (row->harsh != 0) && row->harsh < 16);
-        CHECK(row->may == NULL || row->symptom != SYMPTOM_NONE);
+        CHECK(row->may == NULL || row->symptom != SYMPTOM_NONE || row->traits & KIND_TIMING);
         CHECK(row->verb == NONE16 || fault_of_verb(row->verb)->event != NULL);
     }
 }

@@ -5,12 +5,14 @@
  * Names stand for what they stand for in a fault (fault.c), and a fault that cannot strike somebody cannot be
  * allowed to either. A line without a name allows everything of its kind.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "scenarios/language/events/events.h"
 #include "scenarios/language/syntax/words.h"
 
 #define AT_MOST_MAX 64
+#define SKEWED_MAX 32 /* each clock takes one step of a schedule, and half of them are left for faults */
 
 /* --- whom ---------------------------------------------------------------------------------------------- */
 
@@ -107,6 +109,59 @@ static void may_fault(struct compile *c)
     take_longest(c);
 }
 
+static void may_not_restart(struct compile *c)
+{
+    c->t++;
+    c->events.may.kind = FAULT_CRASH;
+    c->events.may.sized = SIZE_LENGTH;
+    c->events.may.all = !name_is_next(c);
+    if (!c->events.may.all)
+        take_whom(c);
+}
+
+/* --- lines that contradict each other ----------------------------------------------------------------------- */
+
+static bool share_target(const struct compile *c, const struct fault_plan *x, const struct fault_plan *y)
+{
+    for (uint32_t i = 0; i < x->a.n; i++)
+        for (uint32_t k = 0; k < y->a.n; k++) {
+            const uint16_t a = c->ids.row[x->a.first + i], b = c->ids.row[y->a.first + k];
+            if (fault_hits(x, HITS_MACHINES) ? c->processes.row[a].machine == c->processes.row[b].machine : a == b)
+                return true;
+        }
+    return x->all || y->all;
+}
+
+static void check_restart(struct compile *c, const struct token *at, const struct fault_plan *no,
+                          const struct fault_plan *may)
+{
+    if (forbids_restart(no) && may->kind == FAULT_CRASH && may->amount > 0 && share_target(c, no, may))
+        complain(c, at,
+                 "'may crash ... up to' in line %u restarts a node that 'may not restart' in line %u keeps down; "
+                 "remove the 'up to', or name different nodes",
+                 may->line, no->line);
+}
+
+static void check_allowed(struct compile *c, const struct token *at, const struct fault_plan *may)
+{
+    uint32_t clocks = may->all ? c->machines.n : may->a.n;
+    for (uint32_t i = 0; i < c->events.nots.n; i++)
+        check_restart(c, at, &c->events.nots.row[i], may);
+    for (uint32_t i = 0; i < c->mays.n; i++) {
+        const struct fault_plan *other = &c->mays.row[i];
+        clocks += other->kind == FAULT_SKEW ? other->a.n : 0;
+        if ((may->kind != FAULT_SKEW && other->kind != FAULT_SKEW) || may_kind(may->kind) != may_kind(other->kind) ||
+            !share_target(c, may, other))
+            continue;
+        complain(c, at, "line %u is about the same clock; %s, or name different nodes", other->line,
+                 may->kind == other->kind
+                     ? "remove one 'may skew'"
+                     : "'may skew' includes the jumps within its bound, so remove 'may step wall'");
+    }
+    if (may->kind == FAULT_SKEW && clocks > SKEWED_MAX)
+        complain(c, at, "'may skew' is for at most %d clocks; name those that matter", SKEWED_MAX);
+}
+
 /* --- the lines ---------------------------------------------------------------------------------------------- */
 
 void compile_may(struct compile *c)
@@ -115,6 +170,7 @@ void compile_may(struct compile *c)
 #define X(name, group, built, handler, syntax, sentence, example) {name, built, handler},
         MAY_WORDS(X)
 #undef X
+            {"restart", 1, may_not_restart}, /* only behind `not` */
     };
     const struct token *at = c->t++;
     const bool adds = take_word(c, "also"), removes = !adds && take_word(c, "not");
@@ -125,13 +181,24 @@ void compile_may(struct compile *c)
                  "'may also' adds to the default faults, and a plain 'may' replaces them; write 'also' both here and "
                  "in line %u, or in neither",
                  c->mays.row[0].line);
+    if (removes && at_word(c, "skew"))
+        complain(c, c->t,
+                 "clocks have no skew unless a line asks for it; to keep them right, write 'may not step wall' and "
+                 "'may not drift'");
     if (!c->bad)
-        dispatch_word(c, rows, sizeof rows / sizeof *rows, "fault that may happen");
+        dispatch_word(c, rows, sizeof rows / sizeof *rows - !removes, "fault that may happen");
+    if (c->events.may.kind == FAULT_SKEW && c->events.may.amount == 0)
+        complain(c, c->t,
+                 "'may skew' needs a bound, such as 'up to 100ms'; for jumps of any size, write 'may step wall'");
     statement_end(c);
     if (removes && c->events.may.amount != 0)
         complain(c, at, "'may not' takes no 'up to'; to bound a fault, list all faults in plain 'may' lines");
     if (removes && kind_has(c->events.may.kind, KIND_SIDES) && !c->events.may.all)
         complain(c, at, "'may not partition' takes no names; remove them");
+    for (uint32_t i = 0; removes && !c->bad && !c->arena->failed && i < c->mays.n; i++)
+        check_restart(c, at, &c->events.may, &c->mays.row[i]);
+    if (!removes && !c->bad && !c->arena->failed)
+        check_allowed(c, at, &c->events.may);
     if (c->bad)
         return;
     c->events.has_also |= adds;
@@ -148,7 +215,7 @@ static bool is_removed(const struct compile *c, const struct fault_plan *may)
         bool covers = !may->all && may->b.n == 0;
         for (uint32_t i = 0; covers && i < may->a.n; i++)
             covers = ids_hold(&c->out->sim, no->a, c->ids.row[may->a.first + i]);
-        if (strcmp(fault_table[no->kind].may, fault_table[may->kind].may) == 0 && (no->all || covers) &&
+        if (no->kind == may_kind(may->kind) && !forbids_restart(no) && (no->all || covers) &&
             no->losing == LOSING_VOLATILE && !no->holding)
             return true;
     }
@@ -174,6 +241,22 @@ void finish_mays(struct compile *c)
     if (!any_is_left)
         diag_add(c->diags, token_place(line_start(c->s, source_line(&c->s->src, LIST_END(&c->events.nots)[-1].line))),
                  "this 'may not' leaves no fault for a search to try; remove it, or allow another fault");
+}
+
+bool fault_names_machine(const struct sim_plan *plan, const struct fault_plan *f, uint16_t machine)
+{
+    for (uint32_t i = 0; i < f->a.n; i++)
+        if (plan->processes[plan->ids[f->a.first + i]].machine == machine)
+            return true;
+    return f->all;
+}
+
+ns skew_bound(const struct compiled *c, uint16_t machine)
+{
+    for (uint32_t i = 0; i < n_allowing(c); i++)
+        if (c->mays[i].kind == FAULT_SKEW && fault_names_machine(&c->sim, &c->mays[i], machine))
+            return c->mays[i].amount;
+    return 0;
 }
 
 /* `lost` is no reserved word, so the names are read from a copy of the line that ends before it. */
@@ -213,6 +296,31 @@ static void take_loss_limit(struct compile *c)
     limit->group[limit->n++] = group;
 }
 
+/* The word of a fault, or its plural. FAULTS: all kinds. */
+static uint32_t take_counted_kind(struct compile *c)
+{
+    char text[FAULTS + 1][2][24];
+    const char *words[2 * (FAULTS + 1)];
+    uint32_t n = 0;
+    for (uint32_t kind = 0; kind <= FAULTS; kind++) {
+        const char *word = kind == FAULTS ? "fault" : kind == FAULT_WALL_JUMP ? "jump" : fault_table[kind].may;
+        for (uint32_t plural = 0; word != NULL && may_kind((uint8_t)kind) == kind && plural < 2; plural++) {
+            (void)snprintf(text[kind][plural], sizeof **text, "%s%s", word,
+                           !plural               ? ""
+                           : kind == FAULT_CRASH ? "es"
+                                                 : "s");
+            if (take_word(c, text[kind][plural]))
+                return kind;
+            words[n++] = text[kind][plural];
+        }
+    }
+    if (c->t->kind == T_WORD && nearest_word(c->t->text, strlen(c->t->text), words, n) != NULL)
+        complain_unknown(c, c->t, "kind of fault", words, n);
+    else
+        complain_expected(c, "'faults', or a kind such as 'pauses', 'crashes' or 'jumps'");
+    return FAULTS;
+}
+
 void compile_at_most(struct compile *c)
 {
     const struct token *at = c->t++;
@@ -221,13 +329,16 @@ void compile_at_most(struct compile *c)
         return;
     }
     int64_t n = take_count(c, 1, AT_MOST_MAX, "a number of faults");
-    if (!take_word(c, "fault"))
-        need_word(c, "faults");
-    if (c->events.has_at_most)
+    const uint32_t kind = take_counted_kind(c);
+    if (kind == FAULTS ? c->events.has_at_most : c->out->at_most_of[kind] > 0)
         complain(c, at, "'at most' appears twice in this case; remove one");
     statement_end(c);
     if (c->bad)
         return;
+    if (kind < FAULTS) {
+        c->out->at_most_of[kind] = (uint8_t)n;
+        return;
+    }
     c->events.has_at_most = true;
     c->events.at_most = (uint32_t)n;
 }

@@ -176,8 +176,9 @@ TEST("a scenario allows one to 64 faults at a time, and says so once")
         {"at most 64 faults", ""},
         {"at most 65 faults", "1:9: expected a number of faults from 1 to 64"},
         {"at most 3s faults", "1:9: expected a number of faults, found '3s'"},
-        {"at most 3 fautls", "1:11: unknown word 'fautls'; did you mean 'faults'?"},
-        {"at most 3", "1:10: expected 'faults', found the end of the line"},
+        {"at most 3 fautls", "1:11: unknown kind of fault 'fautls'; did you mean 'faults'?"},
+        {"at most 3",
+         "1:10: expected 'faults', or a kind such as 'pauses', 'crashes' or 'jumps', found the end of the line"},
         {"at most 3 faults more", "1:18: expected the end of the line, found 'more'"},
         {"at most 3 faults\nat most 3 faults", "2:4: 'at most' appears twice in this case; remove one"},
         {"param n = 65\nat most n faults", "2:9: expected a number of faults from 1 to 64"},
@@ -212,7 +213,7 @@ TEST("slips behind `may` are told where they stand")
         {"may drift up to 1ppm", ""},
         {"may heal", "1:5: unknown fault that may happen 'heal'; expected pause, suspend, crash, partition, cut, "
                      "delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
-                     "fail, step or drift"},
+                     "fail, step, skew or drift"},
         {"store seen at box\nmay pause box", ""},
     };
     CHECK_SLIPS(slips, line_problem);

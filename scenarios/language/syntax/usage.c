@@ -112,7 +112,7 @@ static struct usage usage_of_clause(const struct line_words *l, uint32_t head)
     if (strcmp(word, "may") == 0 && head + 1 < l->n && word_among(l->word[head + 1].text, "also not"))
         return find(inner_words, l->word[head + 1].text);
     if (strcmp(word, "at") == 0 && strcmp(l->word[1].text, "most") == 0)
-        return find(inner_words, word_among(l->word[3].text, "fault faults") ? "at most" : "lost");
+        return find(inner_words, l->n <= 4 && strcmp(l->word[3].text, "of") != 0 ? "at most" : "lost");
     if (strcmp(word, "after") == 0 && head + 1 < l->n && strspn(l->word[head + 1].text, "0123456789") > 0)
         return find(statements, "at");
     if (head == 0 && find(statements, word).name != NULL)

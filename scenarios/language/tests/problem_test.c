@@ -258,7 +258,7 @@ TEST("slips in faults and triggers are told where they stand")
          "..."},
         {"may explode w1", "1:5: unknown fault that may happen 'explode'; expected pause, suspend, crash, partition, "
                            "cut, delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
-                           "fail, step or drift"},
+                           "fail, step, skew or drift"},
         {"may drift up to 5s", "1:17: expected a rate, as in +200ppm or +2%, found '5s'"},
         {"at most three faults", "1:9: expected a number of faults, found 'three'"},
         {"at 5s:\n  heal", "1:1: this statement takes no indented lines; continue on the same line after ':'"},
