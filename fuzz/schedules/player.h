@@ -71,7 +71,7 @@ bool schedule_delays_again(const struct space *sp, const struct schedule *s, uin
 uint32_t schedule_losses(const struct space *sp, const struct schedule *s); /* with the file's faults: see losses.h */
 /* Whether this further fault would be one too many of its kind, or lose more nodes than the space allows. A player lets
  * no such fault strike. */
-bool schedule_loses_too_many(const struct space *sp, const struct schedule *s, uint32_t fault);
+bool schedule_exceeds_limit(const struct space *sp, const struct schedule *s, uint32_t fault);
 void schedule_remove(struct schedule *s, uint32_t i);
 uint32_t schedule_find(const struct schedule *s, uint64_t address, uint32_t fault); /* NONE32: it is not there */
 static inline bool schedule_has(const struct schedule *s, uint64_t address, uint32_t fault)

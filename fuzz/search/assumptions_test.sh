@@ -137,6 +137,7 @@ verdict "that lease" 0 SAFE
 says_not skew-combinations
 with lease 'param margin = 200ms' "$skew" 'at 0s: wall server jumps +100ms'
 quiet "the file's own jump uses up the bound"
+says untried-fault
 with lease 'param margin = 200ms' "$skew" 'node x y z' 'x, y, z: wait 1s'
 verdict "with five clocks, it names what it left out" 0 SAFE
 says skew-combinations
@@ -158,7 +159,7 @@ check "the found file replays" 0 run found.fence
 check "it shrinks to the same" 0 shrink --json found.fence
 says '"faults":[]'
 check "the finding names its cause" 1 fuzz -j 1 --find harm -o again.fence f.fence
-says "with clock skew alone"
+complains "with clock skew alone"
 
 with stale "$skew" 'may not step wall' 'may delay up to 2s' 'at most 1 fault'
 found "skew is there before the first line, and is no fault"

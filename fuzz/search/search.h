@@ -21,7 +21,7 @@
 
 #include "fuzz/mixes/mix.h"
 #include "fuzz/schedules/sample.h"
-#include "fuzz/schedules/singles.h"
+#include "fuzz/search/singles.h"
 
 enum arm { ARM_SINGLE, ARM_SWARM, ARM_GUIDED, ARM_BRANCH, ARM_UNIFORM, ARM_PCT, ARM_UNSEAT, ARMS };
 extern const char *const arm_name[ARMS];

@@ -63,6 +63,9 @@ static bool is_tried_in_full(const struct space *sp, const struct fault_plan *ma
 {
     if (kind_has(may->kind, KIND_SIDES))
         return (may->all ? sp->c.sim.n_machines : may->a.n) <= MACHINES_SPLIT && sp->c.sim.n_machines <= 64;
+    for (const struct offer *o = sp->offers + sp->first_skew; o < sp->offers + sp->first_order; o++)
+        if (may->kind == FAULT_SKEW && fault_names_machine(&sp->c.sim, may, o->machine) && o->most < may->amount)
+            return false;                          /* the file's own jumps have used up a part of the bound */
     if (may->all || fault_hits(may, HITS_MESSAGE)) /* the latter is offered wherever a message goes */
         return true;
     return all_are_offered(sp, may, may->a) && (!fault_has_ends(may) || all_are_offered(sp, may, may->b));

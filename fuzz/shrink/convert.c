@@ -339,7 +339,7 @@ static bool rename_point(const struct pair *k, struct choice_point *p)
 /* A player would not let it strike, but written faults need not keep to the limits of a search. */
 static bool is_ruled_out(const struct space *sp, const struct schedule *s, struct step step)
 {
-    return schedule_loses_too_many(sp, s, step.fault) ||
+    return schedule_exceeds_limit(sp, s, step.fault) ||
            step_size(sp, step) > skew_room(sp, s, step, step_is_dated(&step) ? (ns)step.address : NS_NEVER);
 }
 

@@ -2,7 +2,7 @@
  *
  * singles.c - see singles.h. This is a counting sort by rank that keeps only a part of its output.
  */
-#include "fuzz/schedules/singles.h"
+#include "fuzz/search/singles.h"
 
 #include <stdlib.h>
 #include <string.h>
