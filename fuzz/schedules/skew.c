@@ -35,16 +35,23 @@ static ns room_from(const struct offer *clock, ns offset, bool goes_back)
     return goes_back ? clock[BEHIND].most + offset : clock[AHEAD].most - offset;
 }
 
+/* Two at one moment could strike in either order, so a clock has only one. */
+static uint32_t steps_at(const struct space *sp, const struct schedule *s, const struct offer *clock, uint64_t address)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->n; i++)
+        n += s->row[i].address == address && clock_of(sp, s->row[i]) == clock;
+    return n;
+}
+
 ns skew_room(const struct space *sp, const struct schedule *s, struct step step, ns now)
 {
     const struct offer *clock = clock_of(sp, step);
     if (clock == NULL)
         return NS_NEVER;
-    if (step_is_timing(sp, step) != (step_is_dated(&step) && step.address == 0))
+    if (step_is_timing(sp, step) != (step_is_dated(&step) && step.address == 0) ||
+        steps_at(sp, s, clock, step.address) > 0)
         return 0;
-    for (uint32_t i = 0; i < s->n; i++) /* two at one moment may strike in either order */
-        if (s->row[i].address == step.address && clock_of(sp, s->row[i]) == clock)
-            return 0;
     const ns room = room_from(clock, offset_at(sp, s, clock, now), sp->faults[step.fault].amount < 0);
     return room > 0 ? room : 0;
 }
@@ -63,7 +70,8 @@ bool skew_is_kept(const struct space *sp, const struct schedule *s, ns after, ns
         const struct offer *clock = clock_of(sp, *step);
         const ns at = (ns)step->address;
         if (clock != NULL && step_is_dated(step) && at > after && at <= until &&
-            room_from(clock, offset_at(sp, s, clock, at), sp->faults[step->fault].amount < 0) < 0)
+            (steps_at(sp, s, clock, step->address) > 1 ||
+             room_from(clock, offset_at(sp, s, clock, at), sp->faults[step->fault].amount < 0) < 0))
             return false;
     }
     return true;

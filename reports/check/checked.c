@@ -63,6 +63,10 @@ const char *checked_row_title(const struct checked *k, enum row row)
                                                        [ROW_CUT] = "a worker is cut off",
                                                        [ROW_SERVER_HANGS] = "a server pauses",
                                                        [ROW_SEVERAL] = "a fault during a recovery"};
+    for (const struct design *d = k->design; row == ROW_SERVER_RESTARTS && d < k->design + k->n; d++)
+        for (uint32_t i = 0; d->c != NULL && i < d->c->n_nots; i++)
+            if (forbids_restart(&d->c->nots[i]))
+                return "a server crashes";
     return k->design->cell[row].sample.is_real && of_real_programs[row] != NULL ? of_real_programs[row]
                                                                                 : row_words[row].title;
 }
