@@ -721,22 +721,15 @@ static void help_commands(struct text *t, bool all)
 
 enum { HELP_WIDTH = 80, HELP_TERM = 21 };
 
-/* Finishes a line that has `indent` columns already. What does not fit continues below, indented as far. */
 static void help_wrapped(struct text *t, const char *words, size_t indent)
 {
-    for (size_t column = indent; *words != '\0'; words += strspn(words, " ")) {
-        size_t n = strcspn(words, " ");
-        if (column > indent && column + n > HELP_WIDTH) {
-            text_char(t, '\n');
-            text_pad(t, "", (int)indent);
-            column = indent;
-        }
-        text_add(t, column > indent ? " " : "");
-        text_bytes(t, words, n);
-        column += n + 1;
-        words += n;
-    }
+    struct text lines = {0};
+    text_repeat(&lines, ' ', indent); /* the line has so many columns already */
+    text_add(&lines, words);
+    text_wrap(&lines, HELP_WIDTH);
+    text_add(t, lines.failed ? "" : text_c(&lines) + indent);
     text_char(t, '\n');
+    text_done(t, &lines);
 }
 
 static void help_row(struct text *t, const char *term, const char *sentence)

@@ -129,6 +129,19 @@ int front_put_complaint(struct text *t)
     return STATUS_GOOD;
 }
 
+size_t front_columns(int fd)
+{
+    const char *given = getenv("COLUMNS");
+    const long columns = given != NULL ? strtol(given, NULL, 10) : 0;
+    return columns > 0 ? (size_t)columns : terminal_columns(fd);
+}
+
+int front_put_answer(struct text *t, int fd)
+{
+    text_wrap(t, front_columns(fd));
+    return fd == 1 ? front_put(t) : front_put_complaint(t);
+}
+
 static bool wants_colour(int fd)
 {
     before_io();

@@ -10,7 +10,7 @@
 #define FENCEPOST_REPORTS_FRONT_H
 
 #include "reports/export/format.h"
-#include "reports/text/text.h"
+#include "reports/text/wrap.h"
 #include "reports/verdict/outcome.h"
 #include "scenarios/history/situations.h"
 #include "scenarios/runner/files.h"
@@ -144,6 +144,9 @@ int front_no_memory(void);               /* complains, and returns the status */
 struct text front_report(int fd);        /* an empty buffer, coloured if fd is a terminal that wants it */
 int front_put(struct text *t);           /* writes a report out and empties it */
 int front_put_complaint(struct text *t); /* the same to standard error */
+/* For people: wraps it to front_columns(), and writes it to 1 or 2. */
+int front_put_answer(struct text *t, int fd);
+size_t front_columns(int fd); /* COLUMNS, or else the width of the terminal; 0: it is a pipe */
 /* Never over another file, and whole or not at all. */
 int front_write_new(const char *path, const char *text, size_t n);
 /* Whether the folder has such a file without this mark in it, which Fencepost would have put there. */

@@ -5,6 +5,7 @@
 # it has to run as it predicts. Each starter has a recipe, and the pages stay short. Ends with "N passed, N failed".
 # Slow: it runs each command of the manual.
 set -u
+export COLUMNS=80
 fencepost=${FENCEPOST:-build/fencepost}
 case $fencepost in /*) ;; *) fencepost=$PWD/$fencepost ;; esac
 work=$(mktemp -d) || exit 3

@@ -94,6 +94,18 @@ static bool add_value(const struct filling *f, struct value v)
     return v.tag != TAG_NONE;
 }
 
+static void add_moment(struct text *t, ns at) { text_time(t, at - at % NS_PER_MS); }
+
+/* To the largest unit that changes it by at most 2 %. */
+static void add_about(struct text *t, ns length)
+{
+    static const ns units[] = {3600 * NS_PER_S, 60 * NS_PER_S, NS_PER_S, 100 * NS_PER_MS, NS_PER_MS, 1000, 1};
+    const ns *unit = units;
+    while (*unit > 1 && length % *unit > length / 50 && *unit - length % *unit > length / 50)
+        unit++;
+    text_duration(t, length > 0 && length < NS_MAX ? (length + *unit / 2) / *unit * *unit : length);
+}
+
 static const struct form {
     const char *gap;
     void (*of_string)(struct text *t, const char *v);
@@ -105,7 +117,8 @@ static const struct form {
     {":json", text_json, NULL, NULL},         {":time", NULL, text_time, NULL},
     {":duration", NULL, text_duration, NULL}, {":grouped", NULL, NULL, text_grouped},
     {":digest", NULL, NULL, text_digest},     {":html", html_text, NULL, NULL},
-    {":link", html_link, NULL, NULL},         {NULL, NULL, NULL, NULL},
+    {":link", html_link, NULL, NULL},         {":moment", NULL, add_moment, NULL},
+    {":about", NULL, add_about, NULL},        {NULL, NULL, NULL, NULL},
 };
 
 static void write_in_form(struct text *t, const char *gap, const struct template_arg *arg)

@@ -12,6 +12,7 @@
  *     {:html} {:link}                            the same, as html_text() and html_link() print it
  *     {:<18} {:>9}                               a string, integer or text, at the left or right of a column
  *     {:time} {:duration} {:grouped} {:digest}   an integer, as text_time() and so on print it
+ *     {:moment} {:about}                         a time to the millisecond; a length that is rounded, such as 1h
  *     {:name}                                    a name_id
  *     {#case|cases}                              "1 case", "2 cases"
  *     [?this] [?this|that]                       a condition

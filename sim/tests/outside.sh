@@ -2,6 +2,7 @@
 # FENCEPOST names the command. `out` and `err` keep what it said last, `name` what is being checked.
 set -u
 export LC_ALL=C # in other locales, BSD's sed and tr refuse bytes that are not UTF-8
+export COLUMNS=1000 # so that no sentence wraps
 tree=$PWD
 fencepost=${FENCEPOST:-build/fencepost}
 case $fencepost in /*) ;; *) fencepost=$PWD/$fencepost ;; esac
