@@ -76,6 +76,5 @@ const struct rule rule_effect_once = {
     .digest = digest,
     .result = "{node} repeated the side effect {effect}",
     .says = SAYS({ANY_VERB, ANY_VERB,
-                  "{did}[ with key {lasting_key}| for {job}] again at {at}[, after {b.actor} did it at {b.at}]"
-                  "[; the key {changing_key} does not count, because it can differ between attempts]"}),
+                  "{did}[ with key {lasting_key}| for {job}] again at {at}[, after {b.actor} did it at {b.at}]"}),
 };

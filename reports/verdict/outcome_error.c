@@ -79,6 +79,8 @@ static void failed(struct text *t, const struct outcome_file *f, const struct ru
         full(t, r, "calls", "calls", r->c->model.calls);
     else if (r->fail_code == FAIL_EFFECTS)
         full(t, r, "effects", "effects", r->c->model.effects);
+    else if (f == NULL)
+        SAY(t, "error in line {}: {}", r->fail_line, failure_text(r));
     else
         SAY(t, "{:shown}:{}: error: {}, at {:time}[ ({})]", f->path, r->fail_line, failure_text(r), r->end_ns,
             scenario_origin(f->scenario, r->fail_origin));

@@ -17,6 +17,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/caveat_words.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/split_brain_words.h"
 #include "scenarios/facts/needed.h"
 
@@ -155,13 +156,6 @@ static const char *why_failed(const struct model_plan *p, const struct record *f
     return by_condition;
 }
 
-/* A program's own `exit` or `power-off` is no fault. A restart follows a crash, which was counted if it was one. */
-static bool is_fault(const struct model_plan *p, const struct record *first, const struct record *r)
-{
-    return r->verb < V_RECEIVES && r->verb != V_RESTARTS && !(r > first && r[-1].verb == V_EXITS) &&
-           !is_power_off(p, r);
-}
-
 static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked, struct poller *threads)
 {
     const struct model_plan *p = &asked->c->model;
@@ -169,7 +163,7 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
     const struct record *first = sim_trace(asked->sim, &n);
     bool is_early = out->fault != NULL;
     for (const struct record *r = first; r < first + n; r++) {
-        is_early = is_early && !is_fault(p, first, r);
+        is_early = is_early && !record_is_of_fault(p, first, r);
         if (needed_is_poll(threads, p, r) || (r->verb != V_GUARDS && r->verb != V_FAILED))
             continue;
         uint32_t gates = needed_at(s, p, r);
@@ -229,7 +223,7 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
     uint32_t n;
     const struct record *first = sim_trace(r->sim, &n);
     for (uint32_t i = 0; i < n && stops->fault == NULL; i++)
-        if (is_fault(&r->c->model, first, &first[i]))
+        if (record_is_of_fault(&r->c->model, first, &first[i]))
             stops->fault = &first[i];
     if (r->events > REPLAYED_EVENTS / 4) /* too few gates could be tried */
         return;

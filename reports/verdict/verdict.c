@@ -166,8 +166,6 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         verdict_effect(t, f->plan, r);
     else if (strcmp(word, "lasting_key") == 0)
         SAY(t, "[?[{key}]]", f->plan, r, effect_key_counts(r));
-    else if (strcmp(word, "changing_key") == 0)
-        SAY(t, "[?[{key}]]", f->plan, r, !effect_key_counts(r));
     else if (strcmp(word, "shortened") == 0)
         SAY(t, "[?shortened]", f->run != NULL && lease_shortened(f->run, r));
     else if (strcmp(word, "counting_client") == 0)
@@ -249,9 +247,15 @@ struct text assumed_lock_text(const struct model_plan *p, struct assumed_lock a,
                   NAMED("for", PHRASE("[?for {:name}]", p->sim, can_name, lock)));
 }
 
-static void tell_assumption(struct text *t, const struct run *r, const struct record *write)
+void verdict_advice(struct text *t, const struct run *r, const struct violation *v)
 {
+    uint32_t n;
     const struct model_plan *p = &r->model;
+    const struct record *write = &sim_trace(r->sim, &n)[v->record - 1];
+    if (v->invariant == INV_EFFECT_ONCE && !effect_key_counts(write))
+        SAY(t, "[; the key {key} does not count, because it can differ between attempts]", p->sim, write);
+    if (v->invariant != INV_NO_STALE_WRITE)
+        return;
     if (lock_is_assumed(query_assumed(r->sim)))
         SAY(t, "; {}",
             assumed_lock_text(
@@ -278,6 +282,5 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
     }
     uint32_t other = explain_conflict(r, v);
     tell(t, &(struct facts){&r->c->sim, v, &records[v->record - 1], other > 0 ? &records[other - 1] : NULL, r});
-    if (v->invariant == INV_NO_STALE_WRITE)
-        tell_assumption(t, r, &records[v->record - 1]);
+    verdict_advice(t, r, v);
 }

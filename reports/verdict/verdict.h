@@ -10,7 +10,9 @@
 
 /* "w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s" */
 void verdict_sentence(struct text *t, const struct run *r, const struct violation *v);
-/* The same from the two records themselves; b NULL: there is no second fact. */
+/* Its end, if it has one: "; this assumes that ..." */
+void verdict_advice(struct text *t, const struct run *r, const struct violation *v);
+/* The sentence from the two records themselves; b NULL: there is no second fact. */
 void verdict_words(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a,
                    const struct record *b);
 

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * key_events.c - see key_events.h.
+ */
+#include "reports/verdict/key_events.h"
+
+#include "model/plan/inner.h"
+#include "reports/text/template.h"
+#include "reports/verdict/event_words.h"
+#include "reports/verdict/outcome.h"
+#include "reports/verdict/result_words.h"
+#include "reports/verdict/verdict.h"
+
+/* What the later of two events adds, to show the conflict. Two events cannot show the other rules. */
+static const char *const conflict[RULES] = {
+    [INV_NO_STALE_WRITE] = ", which is older",
+    [INV_NO_LOST_UPDATE] = ", based on a read that missed that change",
+    [INV_OWNER_COMPLETES] = ", although the claim of {node} is over",
+    [INV_FINAL_STAYS_FINAL] = "",
+    [INV_EFFECT_ONCE] = " again",
+    [INV_TOKEN_ORDER] = ", and that token is no higher",
+    [INV_ONE_LEADER_PER_TERM] = "",
+    [INV_NO_EARLY_REGRANT] = ", before that lease is really over",
+    [INV_OWNER_RELEASES] = "",
+    [INV_OWNER_EXTENDS] = "",
+    [INV_SINGLE_CLAIM] = ", while that claim is still valid",
+    [INV_NO_ZOMBIE_WRITE] = "",
+    [INV_AGREEMENT] = "",
+};
+
+static struct key_event event_of(const struct run *r, const struct record *e)
+{
+    const char *words = e->verb == V_COMMITS ? "{actor} accepts the write of {object}[ to {key}][ (token {token})]"
+                        : e->verb == V_SETS  ? "[{by}|{actor}] sets {object} = {value}"
+                        : e->verb == V_CUTS  ? "the link {value} is cut[ for {for}]"
+                                             : NULL;
+    return (struct key_event){e->at, words != NULL ? PHRASE(words, &r->c->sim, e) : event_words(r, e)};
+}
+
+static uint32_t events_of_violation(const struct run *r, const struct violation *v, struct key_event *out)
+{
+    uint32_t n;
+    const struct record *first = sim_trace(r->sim, &n);
+    /* A served request is confirmed after it takes effect, so the order of those events proves nothing. */
+    if (conflict[v->invariant] == NULL || v->other == 0 || first[v->record - 1].verb == V_SERVES) {
+        *out = (struct key_event){.at = v->at};
+        verdict_sentence(&out->words, r, v);
+        return 1;
+    }
+    out[0] = event_of(r, &first[v->other - 1]);
+    out[1] = event_of(r, &first[v->record - 1]);
+    SAY(&out[1].words, conflict[v->invariant], NAMED("node", line_who(&r->c->sim, v->node)));
+    verdict_advice(&out[1].words, r, v);
+    return 2;
+}
+
+uint32_t key_events_of(const struct run *r, uint32_t rule, struct key_event out[KEY_EVENTS_MAX])
+{
+    for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
+        if (v->invariant == rule)
+            return events_of_violation(r, v, out);
+    const struct miss *m = outcome_false_always(r);
+    *out = (struct key_event){.at = r->end_ns};
+    if (rule == RULE_ALWAYS && m != NULL) {
+        out->at = m->at;
+        outcome_found(&out->words, r, m);
+    } else if (rule == RULE_ERROR) {
+        outcome_error(&out->words, NULL, r);
+    } else if (rule == result_rule(run_of_result(r)->result.kind)) {
+        out->words = result_sentence(run_of_result(r));
+    }
+    return out->words.n > 0 || out->words.failed;
+}
+
+/* A program's own `exit` or `power-off` is no fault. A restart follows a crash, which was counted if it was one. */
+bool record_is_of_fault(const struct model_plan *p, const struct record *first, const struct record *e)
+{
+    return e->verb < V_RECEIVES && e->verb != V_RESTARTS && !(e > first && e[-1].verb == V_EXITS) &&
+           !is_power_off(p, e);
+}
+
+uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32_t room)
+{
+    uint32_t n, found = 0;
+    const struct record *first = sim_trace(r->sim, &n);
+    for (const struct record *e = first; e < first + n && found < room; e++) {
+        const bool begins = e->verb == V_CRASHES ? record_is_of_fault(&r->model, first, e)
+                            : e->verb == V_LOSES ? e->line != 0
+                                                 : fault_of_verb(e->verb) != NULL || e->verb == V_CALL_FAILS;
+        if (begins && !line_is_echo(&r->c->sim, first, e))
+            out[found++] = (struct key_event){e->at, PHRASE("fault: {}", event_of(r, e).words)};
+    }
+    return found;
+}
+
+void key_events_add(struct text *t, struct key_event *all, uint32_t n, int indent)
+{
+    for (uint32_t i = 1; i < n; i++)
+        for (uint32_t k = i; k > 0 && all[k].at < all[k - 1].at; k--) {
+            const struct key_event later = all[k - 1];
+            all[k - 1] = all[k];
+            all[k] = later;
+        }
+    ns unit = NS_PER_MS;
+    for (uint32_t i = 1; i < n; i++)
+        while (all[i].at != all[i - 1].at && all[i].at / unit == all[i - 1].at / unit)
+            unit /= 1000;
+    size_t width = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        all[i].at -= all[i].at % unit;
+        width = line_wider(width, all[i].at);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        line_time(t, all[i].at, (size_t)indent + width);
+        SAY(t, "  {}\n", all[i].words);
+    }
+}
