@@ -4,7 +4,7 @@
  */
 #include "reports/verdict/key_events.h"
 
-#include "model/plan/inner.h"
+#include "scenarios/facts/failover.h"
 #include "reports/text/template.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/outcome.h"
