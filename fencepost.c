@@ -114,7 +114,7 @@ static const struct command commands[] = {
     {"coverage", "FILE...", "show what your tests never tried", "fencepost coverage -o coverage mine.fence",
      "fencepost coverage -o coverage scenarios/lessons",
      "For one file, it shows the ways in which each line can end, which of them the file's own faults and `test` lines "
-     "reach, and which requirements break. With -o it writes that as a page, and as lcov tracefiles. Several files get "
+     "reach, and which do harm. With -o it writes that as a page, and as lcov tracefiles. Several files get "
      "a row each.",
      NATIVE(command_coverage), ON_COVERAGE, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",

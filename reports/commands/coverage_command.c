@@ -12,6 +12,7 @@
 #include "reports/coverage/design_report.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -184,7 +185,8 @@ static int report_designs(const struct covered *c, struct checked *k)
         protocol_json(&t, c);
     } else {
         design_report_text(&t, r);
-        SAY(&t, "[\nThe report: {:shown}/index.html. For lcov: {:shown}/index.tests/\n]", c->folder, c->folder);
+        SAY(&t, "[\n" PASTED "The report: {:shown}/index.html\n]", c->folder);
+        text_wrap(&t, front_columns(1));
     }
     if (status == STATUS_GOOD)
         status = front_put(&t);

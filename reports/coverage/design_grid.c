@@ -14,7 +14,7 @@ static void add_cell(struct text *t, const struct graded_requirement *one, enum 
     const char *word = "undecided";
     if (one->broken >> row & 1) {
         kind = CELL_HARM;
-        word = "breaks";
+        word = "violated";
     } else if (one->holds >> row & 1) {
         kind = CELL_SAFE;
         word = "holds";
@@ -47,14 +47,11 @@ static void add_table(struct text *t, const struct covered_design *c, uint32_t f
     text_add(t, "</tbody></table>\n");
 }
 
-/* An unsafe design is not searched with other start times, so a column without harm is less than "holds". */
-static const char *state_of(const struct requirement_grid *g, const struct graded_requirement *one)
+static const char *state_of(const struct graded_requirement *one)
 {
-    if (one->broken != 0)
-        return "breaks";
-    if (one->r.state == REQUIREMENT_UNDECIDED && g->rows > 1 && (g->rows & ~one->holds) == 0)
-        return "not broken";
-    return requirement_state_name[one->r.state];
+    if (one->broken != 0 || one->r.state == REQUIREMENT_BROKEN)
+        return "violated";
+    return one->r.state == REQUIREMENT_NOT_TESTED ? "not tried" : requirement_state_name[one->r.state];
 }
 
 void design_grid_html(struct text *t, const struct covered_design *c, const char *role)
@@ -64,7 +61,7 @@ void design_grid_html(struct text *t, const struct covered_design *c, const char
     for (uint32_t i = 0; i < c->grid.n; i++) {
         const struct graded_requirement *one = &c->grid.requirement[i];
         SAY(t, "<li class=\"[?harm|[?safe|open]]\"><b>R{} {}</b> <span>{:html}[? <small>assumed</small>]</span></li>\n",
-            one->broken != 0, one->r.state == REQUIREMENT_HOLDS, one->label, state_of(&c->grid, one),
+            one->broken != 0, one->r.state == REQUIREMENT_HOLDS, one->label, state_of(one),
             requirement_text(c->d, &one->r), one->r.source == SOURCE_ASSUMED);
     }
     SAY(t, "[<li class=\"open\"><b>accepted</b> <span>{:html}</span></li>\n]</ul>\n<div>\n", doubts_text(c->d));
@@ -73,12 +70,13 @@ void design_grid_html(struct text *t, const struct covered_design *c, const char
     for (uint32_t i = 0; i < c->grid.n; i++)
         open |= c->grid.rows & ~(c->grid.requirement[i].holds | c->grid.requirement[i].broken);
     SAY(t,
-        "<p class=\"place\">&#10003; holds[?, with the file's start times] &emsp; &#10007;&nbsp;breaks[?<br>? "
+        "<p class=\"place\">&#10003; holds[?, with the file's start times] &emsp; &#10007;&nbsp;violated[?<br>? "
         "undecided: other harm comes first, or "
         "the search could not say]</p>\n",
         design_worst(c->d) == CELL_HARM, open != 0);
     SAY(t, "[?<p class=\"place\">The file's <code>may</code> lines choose these faults. Others were not tried.</p>\n]",
         restricts_faults(c->d->c));
-    SAY(t, "[?<p class=\"place\">It breaks with no fault at all, so the search ended there.</p>\n]</div>\n</div>\n",
+    SAY(t,
+        "[?<p class=\"place\">It is not safe even without a fault, so the search ended there.</p>\n]</div>\n</div>\n",
         c->d->cell[ROW_NONE].kind == CELL_HARM);
 }

@@ -68,7 +68,7 @@ static void add_outcome(struct text *t, const struct listing *l, const struct co
         one->tests > 0, outcome_text(l->c, one), outcome_harm(l->c, one));
     SAY(t, "</[?summary|div]>", opens);
     if (opens)
-        SAY(t, "<div class=\"run\">[<pre>{:html}</pre>]{}</div>", outcome_test(one), picture);
+        SAY(t, "<div class=\"run\">[<pre>{:html}</pre>]{}</div>", outcome_test(one, ""), picture);
     SAY(t, "</[?details|div]>\n", opens);
 }
 

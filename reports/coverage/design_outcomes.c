@@ -7,6 +7,7 @@
 #include "model/program/summary.h"
 #include "reports/coverage/design_report.h"
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
 
 static bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties)
 {
@@ -28,14 +29,13 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_REPEAT_IGNORED: return PHRASE("is a repeat that the receiver ignores");
     case OUTCOME_REFUSED: return PHRASE("is refused");
     case OUTCOME_INTERRUPTED: return PHRASE("is stopped because the lease is lost");
-    case OUTCOME_TAKES_OVER:
-        return PHRASE("takes over from a [?leader that still leads|holder that has not let go]", leads);
+    case OUTCOME_TAKES_OVER: return PHRASE("takes over [?while another still leads|before the holder lets go]", leads);
     case OUTCOME_NO_ANSWER:
         if (receives)
             return PHRASE("times out");
         return PHRASE("gets no answer[?, and has not happened]",
                       line_does(p, one->at.line, CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE));
-    case OUTCOME_HAPPENS_UNANSWERED: return PHRASE("gets no answer, although it has happened");
+    case OUTCOME_HAPPENS_UNANSWERED: return PHRASE("gets no answer, but has happened");
     case OUTCOME_CRASH_FOLLOWS: return PHRASE("succeeds, and then its worker crashes");
     case OUTCOME_AFTER_LEASE: return PHRASE("runs after [?another leader has taken over|the lease has ended]", leads);
     case OUTCOME_REPEATS: return PHRASE("repeats its side effect");
@@ -53,45 +53,34 @@ struct text outcome_harm(const struct covered_design *c, const struct covered_ou
     if (!one->does_harm)
         return (struct text){0};
     if (one->at.outcome == OUTCOME_REPEATS) /* "repeat a side effect" would only say it again */
-        return PHRASE("break a requirement");
+        return PHRASE("violate a requirement");
     return cell_harm_phrase(c->d, &one->faults);
 }
 
 /* A `test` begins with a fault, so the lines of the timing come last. */
-struct text outcome_test(const struct covered_outcome *one)
+struct text outcome_test(const struct covered_outcome *one, const char *indent)
 {
     struct text t = {0};
     for (uint32_t i = one->faults.n_timing; i < one->faults.n_lines + one->faults.n_timing; i++)
-        SAY(&t, "[?\n  |test ]{:shown}", t.n > 0, (const char *)one->faults.line[i % one->faults.n_lines]);
+        SAY(&t, "[?\n]{}[?  |test ]{:shown}", t.n > 0, indent, t.n > 0,
+            (const char *)one->faults.line[i % one->faults.n_lines]);
     return t;
-}
-
-/* NULL: there is none. */
-static const struct covered_outcome *first_untested_harm(const struct outcome_coverage *all)
-{
-    for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++)
-        if (one->tests == 0 && one->does_harm)
-            return one;
-    return NULL;
 }
 
 struct text design_headline(const struct covered_design *c)
 {
     const struct outcome_coverage *all = &c->outcomes;
-    const struct covered_outcome *worst = first_untested_harm(all);
+    uint32_t harmful = 0, untested = 0;
     if (all->list.n == 0)
         return design_lines_summary(c);
-    struct text t = PHRASE("Your tests reach [?all|{} of] {#outcome|outcomes}.", all->tested == all->list.n,
-                           all->tested, all->list.n);
-    if (worst != NULL)
-        SAY(&t, " No test covers this: line {} {}. That can {}.", worst->at.line, outcome_text(c, worst),
-            outcome_harm(c, worst));
-    for (const struct covered_outcome *one = all->list.row; worst == NULL && one < LIST_END(&all->list); one++)
-        if (one->does_harm) {
-            worst = one;
-            SAY(&t, " In one test, line {} {}. That can {}.", one->at.line, outcome_text(c, one), outcome_harm(c, one));
-        }
-    return t;
+    for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++) {
+        harmful += one->does_harm;
+        untested += one->does_harm && one->tests == 0;
+    }
+    const uint32_t n = untested > 0 ? untested : harmful, others = harmful - n;
+    return PHRASE("Your tests reach [?all|{} of] {#outcome|outcomes}.[? {}[?, and so [?does a tested one|do {} tested ones]].]",
+                  all->tested == all->list.n, all->tested, all->list.n, n > 0,
+                  PHRASE("[?One|{}] [?un]tested [?outcome does|outcomes do] harm", n == 1, n, untested > 0, n == 1), others > 0, others == 1, others);
 }
 
 static const char *idle_reason(const struct idle_fault *f)
@@ -129,24 +118,23 @@ struct text idle_faults_text(const struct checked *k, const struct covered_desig
 static void add_outcome(struct text *t, const struct checked *k, const struct covered_design *c,
                         const struct covered_outcome *one)
 {
-    const bool is_tested = one->tests > 0;
-    text_style(t, one->does_harm ? STYLE_BOLD : STYLE_PLAIN);
-    SAY(t, "         {:<12}{}", is_tested ? "tested" : "NOT TESTED", outcome_text(c, one));
-    if (!is_tested && one->row == ROW_NONE)
-        text_add(t, " (with other timing)");
-    else if (!is_tested && one->row != ROWS)
-        SAY(t, " ([?under several faults|when {}])", one->row == ROW_SEVERAL, row_title(one->row));
-    SAY(t, "[. That can {}]", outcome_harm(c, one));
+    if (one->tests > 0 || one->row == ROWS)
+        SAY(t, "    \\[[?x| ]\\] {}\n", one->tests > 0, outcome_text(c, one));
+    else
+        SAY(t, "    \\[ \\] {:<37}  hint: [?other timing|{}]\n", outcome_text(c, one), one->row == ROW_NONE,
+            row_title(one->row));
+    text_style(t, STYLE_BAD);
+    SAY(t, "[        HARM: it can {}\n]", outcome_harm(c, one));
     text_style(t, STYLE_PLAIN);
-    text_char(t, '\n');
-    struct text test = k->o->verbose ? outcome_test(one) : (struct text){0};
-    for (const char *at = text_c(&test); *at != '\0'; at += strspn(at, "\n")) {
-        text_add(t, "                       ");
-        text_bytes(t, at, strcspn(at, "\n"));
-        text_char(t, '\n');
-        at += strcspn(at, "\n");
-    }
-    text_done(t, &test);
+    SAY(t, "[?[{}\n]]", k->o->verbose, outcome_test(one, "          " PASTED));
+}
+
+static bool is_tested_and_harmless(const struct outcome_coverage *all, uint32_t line)
+{
+    for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++)
+        if (one->at.line == line && (one->tests == 0 || one->does_harm))
+            return false;
+    return true;
 }
 
 /* What a test has reached, and why it may have just missed an outcome that is still untested. */
@@ -173,28 +161,30 @@ static void add_test(struct text *t, const struct covered_design *c, const struc
 }
 
 /* Only a file without tests gets an example, and a harmless one, because finding the faults is the exercise. */
-void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c)
+void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c,
+                          struct text unreached)
 {
     const struct outcome_coverage *all = &c->outcomes;
     const struct covered_outcome *example = NULL;
+    bool is_whole = true;
     for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++) {
-        if (one == all->list.row || one[-1].at.line != one->at.line) {
-            struct text code = source_code(k, one->at.line);
-            SAY(t, "{:>5}  {:shown}\n", one->at.line, text_c(&code) + strspn(text_c(&code), " \t"));
-            text_done(t, &code);
+        if (!k->o->verbose && is_tested_and_harmless(all, one->at.line)) {
+            is_whole = false;
+            continue;
         }
+        if (one == all->list.row || one[-1].at.line != one->at.line)
+            SAY(t, "{}\n", numbered_line(k, one->at.line));
         add_outcome(t, k, c, one);
         if (example == NULL && !all->has_test_lines && one->tests == 0 && !one->does_harm && one->faults.n_lines == 1)
             example = one;
     }
-    SAY(t, "[?\n]", all->list.n > 0);
+    SAY(t, "[?-v adds the fully tested lines.\n][?\n]{}", !is_whole, all->list.n > 0, unreached);
     for (uint32_t i = 0; i < all->tests.n; i++)
         add_test(t, c, &all->tests.row[i]);
     SAY(t, "{}", idle_faults_text(k, c, false));
     if (example != NULL)
-        SAY(t, "Add a `test` line for each outcome. For example, this one tests that line {} {}: `{}`.\n",
-            example->at.line, outcome_text(c, example), outcome_test(example));
+        SAY(t, "To test one more, add this line:\n{}\n", outcome_test(example, "  " PASTED));
     else if (all->tested < all->list.n)
-        text_add(t, "Add a `test` line for each outcome: the word `test`, and then a fault. `fencepost list faults` "
-                    "names them. A second fault goes on the next line, indented.\n");
+        text_add(
+            t, "To test more, add lines of the form `test MOMENT: FAULT`. `fencepost list faults` names the faults.\n");
 }

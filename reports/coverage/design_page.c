@@ -122,7 +122,7 @@ static void draw(struct text *t, struct text heading, const struct design *d, co
     } else if (x->r->verdict == VERDICT_HOLDS && !x->always_false) {
         struct reason reason;
         reason_make(&reason, file, x->r);
-        SAY(t, "No rule is broken.[ This run {:html}.]", &reason.sentence);
+        SAY(t, "No rule is violated.[ This run {:html}.]", &reason.sentence);
         reason_done(t, &reason);
     } else {
         timeline_caption(t, x->r);
@@ -432,7 +432,7 @@ static void put_requirements(struct text *t, const struct design_page *p)
 {
     const struct design_report *r = p->report;
     SAY(t,
-        "<h2>Which fault breaks which requirement?</h2>\n[?<p class=\"answer\">{:html}</p>\n]<div class=\"cards\">\n",
+        "<h2>Which fault violates which requirement?</h2>\n[?<p class=\"answer\">{:html}</p>\n]<div class=\"cards\">\n",
         !p->table_first, checked_headline(p->k));
     design_grid_html(t, &r->design[p->k->shown], "The design");
     if (r->cure == &r->fix)

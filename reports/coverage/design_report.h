@@ -48,16 +48,18 @@ struct text probe_words(const struct line_coverage *c, enum probe probe, uint32_
 /* Whether the line runs, but no run takes this branch of it. The other branches are outcomes. */
 bool branch_is_unreached(const struct line_coverage *c, enum probe probe, uint32_t line);
 struct text source_code(const struct checked *k, uint32_t line); /* without its comment */
+struct text numbered_line(const struct checked *k, uint32_t line);
 static inline const char *row_title(enum row row) { return row == ROW_NONE ? "no fault" : row_words[row].title; }
 
 /* design_outcomes.c */
 struct text design_headline(const struct covered_design *c);
 struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one); /* after "line 7" */
 struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one); /* after "can"; or empty */
-struct text outcome_test(const struct covered_outcome *one);                                 /* its `test` lines */
+struct text outcome_test(const struct covered_outcome *one, const char *indent);             /* its `test` lines */
 /* A line for each fault that tests nothing, or else for each `test` line that does not read. */
 struct text idle_faults_text(const struct checked *k, const struct covered_design *c, bool errors);
-void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c);
+void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c,
+                          struct text unreached);
 
 /* design_page.c. As design_page_write(), but the page begins with the coverage. footer: HTML; NULL: none. */
 int design_report_write(const struct design_report *r, const char *name, const struct text *footer);

@@ -40,12 +40,11 @@ is() { if [ "$1" = "$2" ]; then good; else bad "has '$1', not '$2'"; fi; }
 counts() { sed -n "/^TN:$2\$/,/^end_of_record/p" "one/index.lcov/$1.info" | grep -E "^(BR)?DA:($3)," | xargs; }
 
 check "one file gets its report" 0 coverage deposit.fence -o one -j 1
-headline='Without faults, 7 of 12 lines run. With faults, 2 more lines run. 3 lines never run, and 2 of 5 requirements break.'
-says "today: The file's own faults "
-says 'Your tests reach '
-says "$headline"
+headline='Without faults, 7 of 12 lines run. With faults, 2 more lines run. 3 lines never run, and 2 of 5 requirements are violated.'
+says 'Case today: Your tests reach '
+says 'never runs'
 says 'No test runs lines 12, 13.'
-says "In the design 'compared', "
+holds one/index.html "In the design "
 says 'never true'
 holds one/index.html "$headline"
 holds_not one/index.html '<script'
@@ -57,8 +56,8 @@ is "$(marked one 1 never)" '15 20 21'
 is "$(marked one 2 faulty)" '12 13 20 21'
 sed -n '/<div class="grid">/,$p' one/index.html | sed '/<\/table>/q' >grid
 is "$(grep -c '<li class="harm"' grid) of $(grep -c '<b>R' grid)" '2 of 5'
-is "$(grep 'a worker pauses' grid | grep -o '"breaks"' | xargs)" 'breaks breaks'
-is "$(grep 'no fault' grid | grep -c '"breaks"')" 0
+is "$(grep 'a worker pauses' grid | grep -o '"violated"' | xargs)" 'violated violated'
+is "$(grep 'no fault' grid | grep -c '"violated"')" 0
 
 # A side effect in place of the line shows in the trace, so this does not rely on the record that coverage keeps.
 for line in 13 21; do
@@ -95,7 +94,7 @@ check "a student's further case leaves no line to test" 0 coverage more.fence -j
 says_not 'No test runs'
 sed '/^may /d; s/^node a b/node a b c d/; s/^a, b:/a, b, c, d:/' deposit.fence >large.fence
 check "a search that did not finish never says never" 0 coverage large.fence --case today --work 1% -o short -j 1
-says '3 lines were not reached'
+says 'Not reached: the search did not finish'
 says_not 'never run'
 is "$(marked short 1 unknown)" '15 20 21'
 check "an unknown case" 2 coverage deposit.fence --case compard
@@ -114,7 +113,7 @@ a:
       on timeout: go on
 may drop
 END
-check "a line behind the last write is reached, also if it takes two faults" 0 coverage late.fence -j 1
+check "a line behind the last write is reached, also if it takes two faults" 0 coverage late.fence -v -j 1
 says 'Without faults, 3 of 6 lines run. With faults, 3 more lines run'
 says 'runs under several faults'
 
@@ -137,8 +136,8 @@ a, b:
 may pause a b up to 6s
 END
 check "a branch that needs a fault is part of the exercise" 0 coverage branch.fence -o branch -j 1
-says 'NOT TESTED  finds its condition true (when a worker pauses)'
-says 'tested      finds its condition false'
+says '[ ] finds its condition true               hint: a worker pauses'
+says '[x] finds its condition false'
 name='the cure names the declaration that it changes, and no prediction'
 is "$(grep -o 'With line [0-9]*' branch/index.html)" 'With line 5'
 
@@ -155,9 +154,10 @@ complains 'nothing to check'
 holds idle/index.html 'protocol.html'
 check "a cure that promises less says so" 0 coverage "$tree/scenarios/start/heartbeat.fence" -o terms -j 1
 holds terms/index.html 'It no longer promises that two leaders never act at once'
-check "the terminal counts the requirements that stay open" 0 coverage "$tree/scenarios/start/failover.fence" --case today
-says 'Undecided: 3 other requirements.'
-says 'No other case of this file fixes it'
+{ cat alone.fence && echo 'always: expect db < 100'; } >open.fence
+check "a requirement of the file that stays open stands beside the verdict" 0 coverage open.fence -j 1
+sed '/^$/q' out >verdict
+holds verdict 'db < 100'
 
 check "a report pictures the file's own story, and the cure under the same fault" 0 coverage \
     "$tree/scenarios/start/failover.fence" -o story
@@ -166,8 +166,8 @@ sed -n '/<h2>What goes wrong/,/<h2>Which fault/p' story/index.html >story.html
 is "$(grep -c '^<p><code>after app effects: crash db.1' story.html)" 2
 name='a requirement has the same label in both columns'
 is "$(sed -n '/<h2>Which fault/,/<\/section>/s/.*<b>\(R[0-9]*\) .*has acknowledged is lost.*/\1/p' story/index.html | uniq -c | xargs)" '2 R2'
-check "a crash right after a message loses a value, as a later crash does" 0 coverage "$tree"/scenarios/lessons/13-*.fence
-says 'In one test, line 36 sets a value that a crash then loses'
+check "a crash right after a message loses a value, as a later crash does" 0 coverage -v "$tree"/scenarios/lessons/13-*.fence
+says '[x] sets a value that a crash then loses'
 says_not 'conflicts with'
 
 conclude

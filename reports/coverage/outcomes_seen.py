@@ -17,10 +17,12 @@ def outcomes(lines: list[str]) -> Iterator[tuple[int, str, list[str]]]:
     for i, line in enumerate(lines):
         if step := re.match(r" {0,4}(\d+)  \S", line):
             number = int(step[1])
-        if outcome := re.match(r" {9}(?:tested|NOT TESTED) +(.*)", line):
+        if outcome := re.match(r" {4}\[[x ]\] (.*)", line):
             faults = []
             for below in lines[i + 1:]:
-                if not below.startswith(" " * 23):
+                if below.lstrip().startswith("HARM:"):
+                    continue
+                if not below.startswith(" " * 10):
                     break
                 faults.append(below.strip().removeprefix("test "))
             yield number, outcome[1], faults
@@ -34,7 +36,7 @@ def is_seen(outcome: str, line: int, events: list[Any]) -> bool:
     applied = any(event["verb"] in APPLIED for event in here)
     holders = {event["object"] for event in events if event["verb"] == "grants"}
     needs = {
-        "gets no answer, although": unanswered and applied,
+        "gets no answer, but": unanswered and applied,
         "gets no answer": unanswered,
         "times out": unanswered,
         "is refused": bool(errors - {"timeout", "unreachable", "lease-lost"}),

@@ -12,8 +12,8 @@ for lesson in "$tree"/scenarios/lessons/*.fence; do
     fi
     cp "$lesson" lesson.fence
     check "the outcomes of ${lesson##*/}" 0 coverage lesson.fence --case yours --verbose -j 1
-    says 'NOT TESTED'
-    says '. That can '
+    says '[ ] '
+    says 'HARM: it can '
     name="each fault of ${lesson##*/} leads to its outcome in the trace"
     if ! command -v python3 >/dev/null; then
         skip "python3 is missing"
@@ -22,7 +22,7 @@ for lesson in "$tree"/scenarios/lessons/*.fence; do
     else
         bad "it does not"
     fi
-    sed -n 's/^ \{23\}//p' out >>lesson.fence
+    sed -n 's/^ \{10\}//p' out >>lesson.fence
     check "the faults of ${lesson##*/} as tests reach every outcome" 0 coverage lesson.fence --case yours -j 1
     says 'Your tests reach all'
     check "those tests change no run" 0 run lesson.fence
@@ -51,10 +51,10 @@ with() { { cat base.fence && printf '%s\n' "$@"; } >design.fence; }
 
 with
 check "a file without tests gets an example" 0 coverage design.fence -j 1
-says 'For example'
+says 'add this line'
 with 'test after a writes db/x: pause a for 6s' 'test before a writes db/x: pause a for 1s'
 check "a file with tests gets none, but learns what they reached and why they missed" 0 coverage design.fence -j 1
-says_not 'For example'
+says_not 'add this line'
 says 'The test in line 12 reaches: line 6 takes over'
 says '`after a writes db/x` is the sending of the request of line 7, and not its commit'
 says 'The test in line 13 reaches nothing new'
@@ -63,12 +63,13 @@ tested=$(sed -n '1s/.*reach \([0-9]* of [0-9]*\) outcomes.*/\1/p' out)
 check "the overview has the same count" 0 coverage design.fence base.fence -j 1
 says "  ${tested:-no count}  "
 with 'ignore db' 'ignore rule no-stale-write'
-check "an ignored store has no outcomes" 0 coverage design.fence -j 1
+check "an ignored store has no outcomes" 0 coverage -v design.fence -j 1
 says_not 'write db/x'
 
 with 'test before a writes db/x: pause a for 5s'
 check "a test reaches the outcome that does harm" 0 coverage design.fence -o pages -j 1
-says 'In one test, line 7 runs after the lease has ended'
+says 'One tested outcome does harm'
+says '[x] runs after the lease has ended'
 holds pages/index.html 'class="row wrong"><span>7</span>'
 name='the tracefile of the tests has a branch for each outcome, and no count for what only other faults reach'
 outcomes=$(sed -n 's/^Your tests reach \([0-9]*\) of \([0-9]*\) .*/\1 \2/p' out)
@@ -99,6 +100,6 @@ complains 'design.fence:12:6: error: expected'
 printf '%s\n' 'fencepost 2' 'store db' 'node test' 'test:' '  write db/x 1' 'test at 0s: pause test for 1s' >design.fence
 check "a node may be called test" 0 run design.fence
 printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a:' '  write db/x 1' '  write db/y 1' 'test after db commits a: crash a' >design.fence
-check "a crash between a commit and its answer follows a write that succeeded" 0 coverage design.fence -j 1
-says 'tested      succeeds, and then its worker crashes'
+check "a crash between a commit and its answer follows a write that succeeded" 0 coverage -v design.fence -j 1
+says '[x] succeeds, and then its worker crashes'
 conclude

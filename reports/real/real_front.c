@@ -188,6 +188,7 @@ static int take_file(struct real_file *f, const struct real_command *c)
     f->plan = NULL;
     front_unload(&f->loaded);
     text_free(&f->only);
+    text_wrap(&f->out, f->columns);
     return worse(status, front_put(&f->out));
 }
 
@@ -211,6 +212,7 @@ int command_real(const struct options *o, const char *name)
     if (!check_command_line(o, c))
         return STATUS_WRONG;
     struct real_file f = {.o = o, .out = front_report(1), .points.format = o->format};
+    f.columns = o->format == FORMAT_TEXT && c->run != real_command_trace ? front_columns(1) : SIZE_MAX;
     int status = folder_take(&f.pages, "index.html") ? STATUS_GOOD : front_no_memory();
     interrupt_listen();
     for (uint32_t i = 0; i < o->n_operands && status != STATUS_BROKEN && !interrupted(); i++) {

@@ -201,6 +201,7 @@ int real_write_page(struct real_file *f, const struct trial *t, const char *name
     real_add_verdict(&verdict, f, t);
     SAY(&verdict, "Every event: {}\n", real_again(f, "trace", t));
     text_add(&page, "<h2>The faults and the verdict</h2>\n");
+    text_wrap(&verdict, SIZE_MAX);
     add_lines(&page, verdict.bytes, verdict.n);
     text_done(&page, &verdict);
     text_add(&page, "<h2>The scenario</h2>\n");

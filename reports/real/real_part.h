@@ -13,6 +13,7 @@
 
 /* One file of the command line, and what all of them add to. */
 struct real_file {
+    size_t columns; /* for text_wrap() */
     const struct options *o;
     const char *path;
     struct loaded loaded; /* only its text */

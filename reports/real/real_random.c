@@ -78,7 +78,7 @@ static struct text headline(const struct real_fuzz *z)
         return PHRASE("UNDECIDED: no harm was found in {#schedule|schedules}, but the search was interrupted.",
                       z->played);
     if (z->undecided > 0)
-        return PHRASE("UNDECIDED: no harm was found in {#schedule|schedules}, but {} could not be judged.", z->played,
+        return PHRASE("UNDECIDED: no harm was found in {#schedule|schedules}, but {} stayed undecided.", z->played,
                       z->undecided);
     return PHRASE("NO HARM FOUND in {#schedule|schedules} of up to three faults[?, by the rules of --find]. That is a "
                   "sample, and no proof.{}",
@@ -109,10 +109,10 @@ static void add_run(struct real_file *f, const struct real_fuzz *z, const struct
 static void add_text(struct real_file *f, const struct real_fuzz *z)
 {
     const struct trial *t = finding_of(z) != NULL ? finding_of(z) : z->first_undecided;
-    SAY(&f->out, "{:shown}\n", headline(z));
+    SAY(&f->out, VERDICT "{:shown}\n", headline(z));
     add_run(f, z, t);
     if (t != NULL)
-        SAY(&f->out, "See it: {}\n", real_again(f, "explain", t));
+        SAY(&f->out, PASTED "Next: {}\n", real_again(f, "explain", t));
     if (f->o->verbose)
         real_add_difference(&f->out, z->fault_free, z->fault_free_repeated.different);
     else if (z->fault_free_repeated.different != NULL)

@@ -45,6 +45,7 @@ int real_command_run(struct real_file *f)
         text_key_bool(&f->out, "exact", r.different == NULL);
         text_add(&f->out, "}\n");
     } else if (f->o->format != FORMAT_TEXT) {
+        text_wrap(&told, SIZE_MAX);
         struct text outcome = real_outcome(t), again = real_again(f, "run", t);
         test_points_add(&f->points, &(struct test_point){f->path, "run", status > STATUS_FAILED ? STATUS_WRONG : status,
                                                          text_c(&outcome), text_c(&told), text_c(&again),
@@ -187,7 +188,7 @@ static void explain_in_words(struct real_file *f, const struct trial *t, const s
         SAY(&f->out, "\nWhich faults were needed\n[?  This run has no faults.\n]", t->plan->n_faults == 0);
     for (uint32_t i = 0; i < t->plan->n_faults && trial_harms(t); i++)
         SAY(&f->out, "  {}: {:shown}\n", need[i], t->plan->fault[i].written);
-    SAY(&f->out, "\nEvery event: {}\n", real_again(f, "trace", t));
+    SAY(&f->out, "\n" PASTED "Next: {}\n", real_again(f, "trace", t));
 }
 
 int real_command_explain(struct real_file *f)

@@ -133,7 +133,7 @@ void story_make(struct story *s, const struct trial *t, uint32_t most)
         struct story_row row = {.event = e, .answer = story_answer(t, e), .count = 1, .last = e->at};
         row.is_pipelined = row.answer != NULL && follows_request(t, e);
         if (story_breaks_rule(t, e))
-            row.remark = "this broke the rule";
+            row.remark = "the violation";
         else if (e == mark.event)
             row.remark = mark.remark;
         if (row.remark != NULL || !fold(s, t, &row))

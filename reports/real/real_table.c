@@ -48,7 +48,7 @@ static struct text why_undecided(const struct real_search *s)
                       real_node_name(s->pool->plan, lowest_bit(s->holders)));
     if (untested != NULL)
         return PHRASE("no run printed the lines of this requirement: {}", untested->sentence);
-    return PHRASE("some runs could not be judged");
+    return PHRASE("some runs are undecided");
 }
 
 static struct text headline(const struct real_search *s)
@@ -98,6 +98,7 @@ static void tell_finding(struct real_search *s)
         return;
     looking_progress_end();
     add_head(s);
+    text_wrap(&f->out, f->columns);
     (void)front_put(&f->out);
 }
 
@@ -154,6 +155,13 @@ static struct text notes_of(const struct checked_file *c)
     real_add_lacks(&out, s->pool->plan, &s->pool->lacks);
     text_add(&out, "Not tried: late messages, power loss, most pairs of faults, and most repeats of a request.\n");
     return out;
+}
+
+static struct text plain_notes_of(const struct checked_file *c)
+{
+    struct text notes = notes_of(c);
+    text_wrap(&notes, SIZE_MAX);
+    return notes;
 }
 
 static void add_text(struct checked_file *c)
@@ -242,7 +250,7 @@ static void add_json(const struct checked_file *c)
     checked_requirements_json(out, s->design);
     if (s->fault_free != NULL)
         real_add_problem(&problem, c->file, s->fault_free, &s->fault_free->verdict.problem);
-    JSON_FIELDS(out, "notes", PHRASE("{}{}", problem, notes_of(c)), "not_simulated",
+    JSON_FIELDS(out, "notes", PHRASE("{}{}", problem, plain_notes_of(c)), "not_simulated",
                 real_lacks_text(s->pool->plan, &s->pool->lacks));
     text_add(out, "}\n");
 }
@@ -300,7 +308,7 @@ static int write_pages(const struct checked_file *c)
     checked_requirements_html(&f->index, s->design);
     checked_table_html(&f->index, c->k, &links);
     text_add(&f->index, "<ul class=\"notes\">\n");
-    checked_items_html(&f->index, c->k, notes_of(c));
+    checked_items_html(&f->index, c->k, plain_notes_of(c));
     text_add(&f->index, "</ul>\n");
     return STATUS_GOOD;
 }

@@ -61,7 +61,7 @@ says 'leading &lt;b&gt;'
 check 'trace as JSON' 0 trace --real --json lead.fence
 says '"actor":"w1","verb":"prints","text":"not leading"}'
 check 'explain' 0 explain --real --only "$pause" --only 'at 12s: wall w1 jumps 1s' lead.fence
-says 'w2 prints: leading <b>   <- this broke the rule'
+says 'w2 prints: leading <b>   <- the violation'
 says "  needed: $pause"
 says '  not needed: at 12s'
 check 'report' 1 report --real -o pages --only "$pause" lead.fence

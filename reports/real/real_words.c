@@ -138,18 +138,19 @@ struct text real_violation_text(const struct trial *t, uint32_t promise)
 struct text real_outcome(const struct trial *t)
 {
     if (trial_harms(t))
-        return PHRASE("{}: {}", trial_broken(t, 0)->rule, real_violation_text(t, t->verdict.violation[0].invariant));
+        return PHRASE("violates {}: {}", trial_broken(t, 0)->rule,
+                      real_violation_text(t, t->verdict.violation[0].invariant));
     if (t->verdict.problem.trouble != TROUBLE_NONE)
         return PHRASE("{}", t->verdict.problem.text);
     if (trial_missed(t) != 0)
         return PHRASE("this fault never happened: {}", t->plan->fault[lowest_bit(trial_missed(t))].written);
-    return PHRASE("no harm in this run");
+    return PHRASE("holds: no harm in this run");
 }
 
 void real_add_faults(struct text *out, const struct trial *t, const char *indent)
 {
     for (uint32_t i = 0; i < t->plan->n_faults; i++)
-        SAY(out, "{}{:shown}\n", indent, t->plan->fault[i].written);
+        SAY(out, "{}{:shown}" PASTED "\n", indent, t->plan->fault[i].written);
 }
 
 void real_json_violations(struct text *out, const struct trial *t)
@@ -456,11 +457,12 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
 {
     const struct real_verdict *v = &t->verdict;
     for (uint32_t i = 0; i < v->n_violations; i++)
-        SAY(out, "  HARM  {}: {:shown}[?; both still held at the end]\n", trial_broken(t, i)->rule,
+        SAY(out, "  " VERDICT "violates {}: {:shown}[?; both still held at the end]\n", trial_broken(t, i)->rule,
             real_violation_text(t, v->violation[i].invariant),
             trial_broken(t, i)->harm == HARM_TWO_HOLDERS && v->lasting >> v->violation[i].invariant & 1);
     if (v->problem.trouble != TROUBLE_NONE) {
-        SAY(out, "  [?UNDECIDED|ERROR]  {:shown}\n", v->problem.trouble == TROUBLE_UNDECIDED, v->problem.text);
+        SAY(out, "  " VERDICT "[?undecided|error]: {:shown}\n", v->problem.trouble == TROUBLE_UNDECIDED,
+            v->problem.text);
         real_add_problem(out, f, t, &v->problem);
     }
     for (uint32_t i = 0; i < t->plan->n_faults && t->run->is_whole && v->problem.trouble < TROUBLE_PROGRAM; i++)
@@ -468,7 +470,8 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
             add_missed_fault(out, t, &t->plan->fault[i]);
     if (real_status(t) == STATUS_GOOD)
         SAY(out,
-            "  no harm in this run, which ended at {:time}[?. That may be too soon after the faults to see whether the "
+            "  " VERDICT "holds: no harm in this run, which ended at {:time}[?. That may be too soon after the faults "
+                         "to see whether the "
             "nodes work again; set a later `until`]\n",
             in_milliseconds(t->run->end), ended_too_soon(t));
     if (trial_harms(t) && v->unprinted != NULL && real_printing_server(t->plan, t->run, v->unprinted) != NONE32)

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Sourced by the scripts that write pages.
+# Sourced by the scripts that write pages, after sim/scripts/steps.sh.
 #
-#   at_once FUNCTION...   runs them side by side, and says every ten seconds which are left. What each prints is shown
+#   at_once FUNCTION...   runs them side by side, and shows a terminal which are left. What each prints is shown
 #                         when it ends. It fails if one of them does.
 
 # A pipeline stays in the foreground, so Ctrl-C reaches every part. It would not reach a job that began with "&".
@@ -13,20 +13,19 @@ run_parts() {
     part=$1
     shift
     {
-        result='done'
-        ("$part") >"$logs/$part.log" 2>&1 </dev/null || { result=FAILED && : >"$logs/failed"; }
-        echo "$result: $part, after $(($(date +%s) - begun)) s" | tr _ ' ' | cat "$logs/$part.log" - >&2
+        ("$part") >"$logs/$part.log" 2>&1 </dev/null || echo "FAILED: $part" | tr _ ' ' | tee "$logs/failed" >>"$logs/$part.log"
+        progress
+        cat "$logs/$part.log" >&2
         rm "$logs/$part.log" "$logs/left/$part"
     } | run_parts "$@"
 }
 
 watch_parts() {
-    seconds=0
     while left=$(ls -m "$logs/left") && [ -n "$left" ]; do
-        [ $((seconds % 10)) -ne 0 ] || echo "working on $left" | tr _ ' ' >&2
-        seconds=$((seconds + 1))
+        progress "$(($(date +%s) - begun))s: working on $(echo "$left" | tr '_\n' '  ')"
         sleep 1
     done
+    progress
 }
 
 at_once() {

@@ -93,16 +93,12 @@ pages_by_design() {
 lcov_for_the_designs() { or_note lcov-designs pages_by_design; }
 
 if [ -n "${SCENARIO:-}" ]; then
-    echo "working on the report of $SCENARIO" >&2
-    "$BUILD/fencepost" coverage -o "$out" ${lcov:+--see "$designs_link"} -- "$SCENARIO"
+    COLUMNS=1000 "$BUILD/fencepost" coverage -o "$out" ${lcov:+--see "$designs_link"} -- "$SCENARIO" >"$work/answer"
     status=$?
+    sed -n '/^$/q; 1,3p' "$work/answer" # the verdict and its caveats
     # A folder has its reports although one of its files is wrong.
     [ $status -eq 0 ] || [ -d "$out/designs" ] || exit $status
-    if [ -n "$lcov" ]; then
-        echo "working on lcov's pages" >&2
-        lcov_for_the_designs || exit 1
-        echo "lcov's pages: $out/lcov-designs/index.html"
-    fi
+    [ -z "$lcov" ] || at_once lcov_for_the_designs || exit 1
     echo "Open $out/index.html"
     exit $status
 fi
@@ -163,7 +159,7 @@ the_reports() {
 
 the_first_page() {
     while [ ! -s "$out/index.html" ] && [ -e "$logs/left/the_reports" ]; do sleep 1; done
-    [ ! -s "$out/index.html" ] || echo "The report is ready: open $out/index.html. The lessons' fixes are checked next."
+    [ ! -s "$out/index.html" ] || echo "The report is ready: open $out/index.html. More pages follow."
 }
 
 # Only the counts need the lines of C. Their own first page must not replace that of the reports.
@@ -181,9 +177,8 @@ fi
 # The lines of C need a second build, and nobody should wait for that to read the reports.
 at_once the_reports the_first_page || exit 1
 [ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
-echo "The pages under the report's heading \"More coverage\" need a second build, and about a minute."
 [ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || exit 1
 at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
 [ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C} || exit 1
 head -n 1 "$work/table"
-echo "$out/index.html"
+echo "Open $out/index.html"

@@ -57,6 +57,8 @@ printf '#!/bin/sh\nexit 127\n' >tools/genhtml
 chmod +x tools/genhtml
 make_coverage class/ann/lock.fence bare 0 "$here/tools"
 complains 'there is no genhtml'
+says 'Your tests reach '
+if [ "$(cat out err | wc -l)" -le 5 ]; then good; else bad 'it prints more than five lines'; fi
 holds bare/index.html 'Without faults, '
 holds_not bare/index.html 'lcov-designs'
 
@@ -68,7 +70,7 @@ if command -v genhtml >/dev/null; then
     holds all/lcov-designs/index.html '<a href="1/index.html">ann/lock, yours'
     for page in all/lcov-designs/1/index.html all/lcov-designs/1/*/lock.fence.gcov.html; do
         holds "$page" 'A branch is an outcome of its line.'
-        holds "$page" 'requirements break'
+        holds "$page" ' violated'
     done
     holds_not err 'genhtml'
 else
@@ -81,7 +83,7 @@ says 'minutes'
 
 name='parts that run at once fail if one of them does'
 # shellcheck source=reports/scripts/at_once.sh
-if (BUILD=program && . "$tree/reports/scripts/at_once.sh" && at_once false true) 2>err; then bad 'they pass'; else good; fi
+if (BUILD=program && progress() { :; } && . "$tree/reports/scripts/at_once.sh" && at_once false true) 2>err; then bad 'they pass'; else good; fi
 complains 'FAILED: false'
-complains 'done: true'
+holds_not err true
 conclude

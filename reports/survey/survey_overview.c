@@ -19,7 +19,7 @@ const struct standing_look standing_looks[STANDINGS] = {
     [STANDING_NOT_FIXED] = {"not fixed", NULL, "no harm was found, but `fencepost run --grade` fails it", CELL_HARM},
     [STANDING_TWICE] = {"submitted twice", NULL, NULL, CELL_ABSENT},
     [STANDING_ERRORS] = {"has errors", "with errors", NULL, CELL_ABSENT},
-    [STANDING_NOT_CHECKED] = {"not checked", NULL, NULL, CELL_ABSENT},
+    [STANDING_NOT_CHECKED] = {"not tried", NULL, NULL, CELL_ABSENT},
     [STANDING_MISSING] = {"not submitted", NULL, NULL, CELL_ABSENT}};
 
 /* --- one cell ------------------------------------------------------------------------------------------------- */

@@ -130,7 +130,7 @@ row_is 'student lock.fence'
 row_is 'ada not safe'
 row_is 'bob not safe'
 row_is '<i>dee has errors'
-row_is 'fay not checked'
+row_is 'fay not tried'
 says 'fay: class/fay/lock.fence: there is nothing to check'
 says_not 'from 28s'
 complains "did you mean 'acquire'"
@@ -175,7 +175,7 @@ check "--fix is for one file" 2 check class --fix x.fence
 is_not_there x.fence
 
 check "a student who handed in nothing has a row" 2 check class/ada class/nobody
-row_is 'nobody not checked no such file or folder'
+row_is 'nobody not tried no such file or folder'
 mkdir fewer
 cp class/cy/lock.fence fewer/all.fence
 grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fence

@@ -14,6 +14,7 @@ ends_with() {
     got=$?
     if [ $got -eq "$1" ]; then good; else bad "status $got, not $1"; fi
 }
+is_short() { if [ "$(wc -l <out)" -le 5 ]; then good; else bad 'it prints more than five lines'; fi; }
 
 sed -n 's/ *#.*//; s/^    \(make .*\)/\1/p' copy/README.md >lines
 while read -r name; do
@@ -21,7 +22,7 @@ while read -r name; do
     'make test') ;;
     'make replay')
         ends_with 0
-        says 'compiled 50 of'
+        says_not 'compiling'
         says 'all as expected'
         ;;
     'make fuzz')
@@ -38,13 +39,14 @@ while read -r name; do
         ;;
     'make coverage')
         ends_with 0
-        sed '/compiled /q' out >before-the-build
-        holds before-the-build 'is ready: open build/coverage/index.html'
+        says 'is ready: open build/coverage/index.html'
+        is_short
         is_there copy/build/coverage/designs/13-one-term-two-leaders.html
         says_not 'lcov could not'
         ;;
     'make coverage SCENARIO='*)
         ends_with 0
+        is_short
         holds copy/build/coverage/index.html "$(sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' copy/README.md)"
         ;;
     *) bad "this test does not know what the README claims of it" ;;

@@ -147,7 +147,7 @@ printf '%s\n' 'NOT SAFE: one pause of a worker can lose an update.' 'What broke'
 check README.md "its commands for your own design" "$work/expected" "$work/actual"
 
 sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' README.md >"$work/expected"
-"$fencepost" coverage scenarios/start/failover.fence | sed -n '2s/\..*//p' >"$work/actual"
+"$fencepost" coverage scenarios/start/failover.fence | sed -n '1s/.*\(Your[^.]*\).*/\1/p' >"$work/actual"
 check README.md "the headline in its picture of coverage" "$work/expected" "$work/actual"
 
 # A recipe is a section with the starter's name, which lists the verdict of each case and names the fix.

@@ -44,6 +44,9 @@ postgres_folder() {
 # Debian's redis-server is a link to redis-check-rdb, and a system service. redis-tools has the program alone.
 redis_program() { command -v redis-server || command -v redis-check-rdb; }
 
+# progress [WORDS]: replaces the line of progress, which only a terminal gets. Without words, it clears that line.
+progress() { [ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || printf '\r\033[K%.79s\r' "${1:-}" >&2; }
+
 # make_with_progress ARGUMENT...: make, with a count in place of the name of each file.
 make_with_progress() {
     { $MAKE -s --no-print-directory 'SAY=@echo "compiling $(words $(LIBRARY))";' "$@"; echo "status $?"; } | {
@@ -51,11 +54,13 @@ make_with_progress() {
         while read -r word rest && [ "$word" != status ]; do
             if [ "$word" = compiling ]; then
                 compiled=$((compiled + 1))
-                [ $((compiled % 50)) -ne 0 ] || [ $compiled -gt "$rest" ] || echo "  compiled $compiled of at most $rest files" >&2
+                [ $compiled -gt "$rest" ] || progress "compiling file $compiled of at most $rest"
             else
+                progress
                 echo "$word $rest"
             fi
         done
+        progress
         [ "$word $rest" = 'status 0' ]
     }
 }

@@ -163,15 +163,15 @@ class Design:
         return HOLDS_IF if r.returncode == 0 and r.stdout.startswith("SAFE, if") else self.answer(r)
 
     def coverage(self) -> str:
-        """Neither its status nor its JSON has the requirements."""
+        """Neither its status nor its JSON has the verdict."""
         r = self.ask(f"coverage {self.own}" + self.budget("coverage"))
         text = " ".join(r.stdout.split())
         if r.returncode != 0:
             return self.answer(r)
-        if re.search(r"requirements? breaks?", text):
+        if re.search(r"tested outcomes? do(es)? harm|NOT SAFE", text):
             return FAILS
-        all_hold = re.search(r"\b(\d+) of \1 requirements? holds?[^.,]*(, if)?", text)
-        return UNDECIDED if all_hold is None else HOLDS_IF if all_hold[2] else HOLDS
+        safe = re.search(r"^SAFE(, if)?", r.stdout, re.MULTILINE)
+        return UNDECIDED if safe is None else HOLDS_IF if safe[1] else HOLDS
 
     def libfuzzer(self) -> str:
         r = self.last = self.shell(f"export FENCEPOST_SCENARIO={self.file} FENCEPOST_CASE={self.case} && "

@@ -98,7 +98,7 @@ mkdir lock
 scenario 'node a b runs "if [ -e lock/stale ]; then rm -rf lock; fi; mkdir lock || exit 0; echo in; sleep 1; echo out"'
 check 'a stale lock without a fault' 0 run --real w.fence
 check 'two nodes remove a stale lock' 0 explain --real w.fence --only 'before a does "remove": pause a for 10ms'
-says 'HARM  single-holder'
+says 'violates single-holder'
 says 'a does: rmdir lock'
 
 cat >locks.py <<'END'
