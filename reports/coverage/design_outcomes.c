@@ -78,9 +78,11 @@ struct text design_headline(const struct covered_design *c)
         untested += one->does_harm && one->tests == 0;
     }
     const uint32_t n = untested > 0 ? untested : harmful, others = harmful - n;
-    return PHRASE("Your tests reach [?all|{} of] {#outcome|outcomes}.[? {}[?, and so [?does a tested one|do {} tested ones]].]",
-                  all->tested == all->list.n, all->tested, all->list.n, n > 0,
-                  PHRASE("[?One|{}] [?un]tested [?outcome does|outcomes do] harm", n == 1, n, untested > 0, n == 1), others > 0, others == 1, others);
+    return PHRASE(
+        "Your tests reach [?all|{} of] {#outcome|outcomes}.[? {}[?, and so [?does a tested one|do {} tested ones]].]",
+        all->tested == all->list.n, all->tested, all->list.n, n > 0,
+        PHRASE("[?One|{}] [?un]tested [?outcome does|outcomes do] harm", n == 1, n, untested > 0, n == 1), others > 0,
+        others == 1, others);
 }
 
 static const char *idle_reason(const struct idle_fault *f)

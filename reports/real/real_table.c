@@ -263,6 +263,7 @@ static void add_test_point(struct real_file *f, const char *name, int status, st
     if (t != NULL) {
         real_add_faults(&detail, t, "");
         real_add_verdict(&detail, f, t);
+        text_wrap(&detail, SIZE_MAX);
         again = real_again(f, "run", t);
     }
     test_points_add(&f->points, &(struct test_point){f->path, name, status, text_c(&message), text_c(&detail),
