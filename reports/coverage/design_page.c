@@ -315,7 +315,8 @@ static struct text untested_outcomes(const struct covered_design *c)
 {
     struct text t = PHRASE("{}\n{}\n", design_headline(c), design_lines_summary(c));
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
-        SAY(&t, "[?Not tested: line {} {}.\n]", one->tests == 0, one->at.line, outcome_text(c, one));
+        SAY(&t, "[?Not tested: line {} {}.[ That can {}.]\n]", one->tests == 0, one->at.line, outcome_text(c, one),
+            outcome_harm(c, one));
     return t;
 }
 

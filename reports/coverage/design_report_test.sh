@@ -154,10 +154,10 @@ complains 'nothing to check'
 holds idle/index.html 'protocol.html'
 check "a cure that promises less says so" 0 coverage "$tree/scenarios/start/heartbeat.fence" -o terms -j 1
 holds terms/index.html 'It no longer promises that two leaders never act at once'
-{ cat alone.fence && echo 'always: expect db < 100'; } >open.fence
-check "a requirement of the file that stays open stands beside the verdict" 0 coverage open.fence -j 1
+{ cat large.fence && echo 'always: expect db < 100'; } >open.fence
+check "a requirement of the file that stays open stands beside the verdict" 0 coverage open.fence --case today --work 1% -j 1
 sed '/^$/q' out >verdict
-holds verdict 'db < 100'
+holds verdict 'undecided: always, db < 100'
 
 check "a report pictures the file's own story, and the cure under the same fault" 0 coverage \
     "$tree/scenarios/start/failover.fence" -o story

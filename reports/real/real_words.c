@@ -471,7 +471,7 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
     if (real_status(t) == STATUS_GOOD)
         SAY(out,
             "  " VERDICT "holds: no harm in this run, which ended at {:time}[?. That may be too soon after the faults "
-                         "to see whether the "
+            "to see whether the "
             "nodes work again; set a later `until`]\n",
             in_milliseconds(t->run->end), ended_too_soon(t));
     if (trial_harms(t) && v->unprinted != NULL && real_printing_server(t->plan, t->run, v->unprinted) != NONE32)
