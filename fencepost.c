@@ -676,7 +676,7 @@ static const struct option_word options_table[] = {
     {"--repeat", 0, "N", "with --real: play the run N times, and compare the runs", ON_RUN, NUMBER(repeat, 1, 100),
      .traits = REAL_ONLY},
     {"--quiet", 'q', NULL, "print only unexpected results and the summary", ON_RUN, FLAG(quiet), .traits = REAL_TOO},
-    {"--verbose", 'v', NULL, "also say how the models of real systems are simplified", ON_RUN, FLAG(verbose),
+    {"--verbose", 'v', NULL, "also show exact times, overlaps, and how models are simplified", ON_RUN, FLAG(verbose),
      .traits = REAL_TOO},
     {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards",
      ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_COVERAGE, FLAG(verbose), .traits = REAL_TOO | MERGE_TOO},

@@ -61,11 +61,11 @@ sed 's/200$/100/' six-workers.fence >equal.fence
 
 check "a quiet run tells of harm, and keeps its status" 0 run -q quiet-harm.fence
 says '1 held but did harm'
-says '--strict'
+says "  warn  "
 check "--strict fails for harm" 1 run --strict quiet-harm.fence --format tap
 says 'not ok 1'
 check "a false line beside a predicted violation keeps its status" 0 run -q at-end-after-violation.fence
-says '--strict'
+says "  warn  "
 check "--strict fails for that line" 1 run --strict at-end-after-violation.fence
 check "a deadline beyond the end keeps its status" 0 run rule-hides-harm.fence --json
 says '"lines_not_judged":[12]'

@@ -103,11 +103,10 @@ complains 'main and spare both led from 7.001s to 8.003s, in terms 1 and 2; no d
 finds "two leaders in one term" 'a and b both led in term 1, one from 0.003s and the other from 5.003s' \
     fuzz --case happened "$tree"/scenarios/lessons/13-*.fence
 
-check "a run that holds tells of its two leaders" 0 run terms.fence --with store-token
+check "a run that holds tells of its two leaders" 0 run -v terms.fence --with store-token
 says 'the store refused the late write of main (store-token), but main and spare both led from 7.001s to 8.003s'
 awk '/takes over/ { print "  power-off main" } { print }' beat.fence >stonith.fence
 check "and of a node that was switched off" 0 run stonith.fence
-says 'after spare switched main off at 7.001s'
 check "rules speak of leaders and terms" 0 trace terms.fence
 says 'spare began to lead in term 2 at 7.001s, while main had led in term 1 since 0.000s'
 says 'main wrote disk/data in term 1 at 8.002s, after spare in term 2 at 7.003s'

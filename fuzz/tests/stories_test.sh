@@ -19,7 +19,7 @@ finds() { # RULE MOST SEARCH...
     says "\"invariant\":\"$rule\""
     faults=$(sed -n -e 's/\\"//g' -e 's/.*"faults":\[\([^]]*\)\].*/\1/p' out | tr -cd '"' | wc -c)
     if [ $((faults / 2)) -le "$most" ]; then good; else bad "has more than $most faults"; fi
-    check "$story: its finding replays" 0 run found.fence
+    check "$story: its finding replays" 0 run -v found.fence
     says " $rule"
 }
 

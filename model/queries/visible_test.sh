@@ -115,8 +115,8 @@ check "a finding names the entry" 0 explain a.fence
 says 'a.my.log had 1 entry that matched, a.my.log[2] was 0 and b.my.log[2] was 1'
 says 'b.my.log[2] was 1: line 11 set it at 1.000s'
 with pair 'always: expect a.my.error never decreases'
-check "a variable without a value judges nothing" 4 run --strict a.fence
-says 'line 18 was never judged, because a.my.error never had a value'
+check "a variable without a value judges nothing" 4 run -v --strict a.fence
+says 'line 18 was never judged, because a.my.error never had a value; give it a first value'
 check "nor does it in a search" 4 fuzz --strict -n 50 a.fence
 "$fencepost" check a.fence >out 2>err
 says_not 'SAFE:'
@@ -245,5 +245,5 @@ with two '  lead term 1' '  wait 1m'
 check "so is an old leader that stays" 0 run a.fence
 with two '  lead term 1' '  wait 2s'
 check "but not one that steps down without harm" 1 run a.fence
-says 'did not break: split-brain'
+says 'the file expects it to violate split-brain'
 conclude

@@ -37,7 +37,7 @@ says 'b decides a at 2'
 check "fuzz finds two decisions that differ" 1 fuzz choose.fence --case forgets -j 1 -o found.fence
 holds found.fence 'violates agreement by b'
 holds found.fence 'if m.from = "c": expect m.v != none'
-check "the verdict names both decisions" 0 run found.fence
+check "the verdict names both decisions" 0 run -v found.fence
 says 'b decided b for index 2 at 5.002s, but a had decided a at 0.002s'
 check "explain follows both decisions back to their messages" 0 explain found.fence
 says 'c sends "chosen" (v=a) to a'
@@ -58,7 +58,7 @@ holds resumed.json "$(grep -o '"decided":[0-9]*,"other_first_decider":[1-9][0-9]
 
 program 'decide unique' 'wait 5s'
 echo 'after a decides: crash a for 1s' >>p.fence
-check "a node must agree with itself across a restart" 1 run p.fence
+check "a node must agree with itself across a restart" 1 run -v p.fence
 says 'before its restart'
 program 'decide unique' 'wait 5s'
 echo 'before a decides: crash a for 1s' >>p.fence
@@ -110,7 +110,7 @@ check "a false condition is shown with its values, and the program goes on" 0 tr
 says 'a expected `my.n > 1 or x < x` in line 6, which was false at 0.000s: my.n = 1, x = 2s'
 says 'a decides 5'
 program 'let i = 2' 'let my.log[1] = 5' 'expect my.log[i] = 5'
-check "an indexed variable is not shown as if it had one value" 1 run p.fence
+check "an indexed variable is not shown as if it had one value" 1 run -v p.fence
 says 'false at 0.000s: i = 2'
 program 'if my.n = none: let my.n = 0' 'let my.n = my.n + 1' 'save my.n' 'expect my.n = 1' 'wait 1s'
 check "check finds the fault that makes it false" 1 check p.fence -j 1

@@ -14,7 +14,9 @@
 #include "reports/export/trace.h"
 #include "reports/site/solution.h"
 #include "reports/text/json.h"
+#include "reports/text/wrap.h"
 #include "reports/verdict/description.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/reason.h"
 
@@ -76,26 +78,13 @@ static const char *one_line(struct text *t, const char *lines)
     return *lines == '\n' ? lines + 1 : lines;
 }
 
-/* The first line; where that only says that all is not as expected, the second too. */
-static void in_short(struct text *t, const char *lines)
-{
-    static const char vague[] = "NOT as expected";
-    size_t n = sizeof vague - 1;
-    lines = one_line(t, lines);
-    if (t->failed || t->n < n || memcmp(t->bytes + t->n - n, vague, n) != 0 || *lines == '\0')
-        return;
-    text_add(t, ": ");
-    (void)one_line(t, lines);
-}
-
-/* What is wrong stands in `detail`, of which the first line says it in short. */
+/* What is wrong stands in `detail`. The message is its first line, unless the point has one. */
 static void add_point(struct totals *totals, const struct options *o, const char *path, struct test_point point,
                       struct text *detail)
 {
     struct text again = {0}, message = {0};
     again_command(&again, o, path, point.name);
-    in_short(&message, text_c(detail));
-    SAY(&message, "[; `--strict` does not pass it, because {}]", point.message);
+    (void)one_line(&message, point.message != NULL ? point.message : text_c(detail));
     point.message = text_c(&message);
     point.detail = text_c(detail);
     point.again = text_c(&again);
@@ -115,14 +104,17 @@ static bool is_remarkable(const struct outcome_file *f, const struct run *r)
 static void add_case_point(struct totals *totals, const struct options *o, const struct outcome_file *f,
                            const char *path, const struct run *r)
 {
-    struct text detail = {0}, why = PHRASE("[?{}]", f->tells_strict, outcome_strict(r));
-    struct test_point point = {f->path, r->c->name, front_status_of(r), text_c(&why),
-                               .severity = r->judgement.severity};
+    struct text detail = {0}, why = {0};
+    struct test_point point = {f->path, r->c->name, front_status_of(r), .severity = r->judgement.severity};
     if (f->tells_strict && o->strict != STRICT_NOT)
         point.status = STATUS_FAILED;
     point.warns = point.status == STATUS_GOOD && is_remarkable(f, r);
     if (is_remarkable(f, r))
         outcome_case(&detail, f, r, NULL);
+    text_wrap(&detail, SIZE_MAX);
+    const char *rest = one_line(&why, detail.n > 0 && !detail.failed ? text_c(&detail) + strlen("  FAIL") : "");
+    SAY(&why, "[?: {}][?; `--strict` does not pass it]", r->verdict == VERDICT_ERROR, rest, f->tells_strict);
+    point.message = text_c(&why);
     add_point(totals, o, path, point, &detail);
     text_done(&totals->points.body, &detail);
     text_done(&totals->points.body, &why);
@@ -133,12 +125,13 @@ static void add_case_point(struct totals *totals, const struct options *o, const
 static void changed_case(struct text *t, const struct loaded *l, const struct run *r, uint32_t fault_line)
 {
     uint32_t head = outcome_headline(r);
-    text_add(t, "  ");
+    text_add(t, VERDICT "  ok    ");
     text_pad(t, r->c->name, l->file.name_width);
-    SAY(t, "  {:<8}  changed by your faults (from line {})", verdict_name[outcome_verdict(r)], fault_line);
+    SAY(t, "  {}[ {}], changed by your faults (from line {})\n", verdict_name[outcome_verdict(r)],
+        head != NONE32 ? judged_rule_name(r->c, r->violation[head].invariant) : "", fault_line);
+    struct key_event events[KEY_EVENTS_MAX];
     if (head != NONE32)
-        SAY(t, "  {}", outcome_violation(r, head));
-    text_char(t, '\n');
+        key_events_add(t, events, key_events_of(r, r->violation[head].invariant, events), 10);
 }
 
 /* One case of a file, run and reported. */
@@ -168,12 +161,9 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
         r->as_expected = false;
     struct text again = {0};
     again_command(&again, o, l->file.path, c->name);
-    struct text search = {0};
     struct outcome_file file = l->file;
     file.warnings = o->warnings;
-    front_add_command(&search, program_name, "fuzz", o, c->name, l->file.path);
-    if (o->n_revisions + o->n_only == 0 && !is_points(o)) /* a search takes neither */
-        file.search = text_c(&search);
+    file.verbose = o->verbose;
     file.tells_strict = strictly != STRICTLY_TRUE;
     if (o->points)
         trace_points(t, &l->file, r);
@@ -187,7 +177,6 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     } else if (!r->as_expected || (!o->points && (!o->quiet || is_remarkable(&file, r)))) {
         outcome_case(t, &file, r, text_c(&again));
     }
-    text_done(t, &search);
     text_done(t, &again);
     t->failed = t->failed || !tally_add(tally, r);
     status = front_worse(status, front_status_of(r));
@@ -335,10 +324,12 @@ static int run_text(const struct loaded *l, const struct options *o, struct text
     int status = run_cases(l, o, &cases, &aside, totals);
     if (aside.holds && !o->points && o->verbose)
         reason_add_simplified(&cases, l->scenario);
+    text_add(t, VERDICT);
     if (!o->points && (cases.n > 0 || !o->quiet))
         title(t, l);
     text_bytes(t, cases.bytes, cases.n);
     text_done(t, &cases);
+    text_wrap(t, o->points ? SIZE_MAX : front_columns(1));
     if (status < STATUS_BROKEN)
         status = front_worse(status, front_put(t));
     return put_errors(&aside, status);
@@ -454,7 +445,7 @@ static void summand(struct text *t, size_t start, uint64_t n, const char *one, c
  * expected makes the status 1, what has an error 2. */
 static void summary(struct text *t, const struct options *o, const struct totals *totals)
 {
-    SAY(t, "{#scenario|scenarios}, {#case|cases}: ", totals->scenarios, totals->cases);
+    SAY(t, VERDICT "{#scenario|scenarios}, {#case|cases}: ", totals->scenarios, totals->cases);
     size_t start = t->n;
     summand(t, start, totals->unexpected, " not as expected", " not as expected");
     summand(t, start, totals->changed, " changed by added faults", " changed by added faults");
@@ -554,7 +545,7 @@ int command_run(const struct options *o)
         status = put_points(&t, o, &totals, status);
     } else if (goes_on && status < STATUS_BROKEN && o->format == FORMAT_TEXT && !o->points) {
         summary(&t, o, &totals);
-        status = front_worse(status, front_put(&t));
+        status = front_worse(status, front_put_answer(&t, 1));
     }
     test_points_free(&totals.points);
     text_free(&t);

@@ -88,7 +88,7 @@ edits "$file" 'silent make | cnext | call Made()'
 lands 8:1
 
 makes "a wrong prediction" a.fence 'case one holds' 'case two violates effect-once' 'node a' 'a: effect "mail"'
-says 'entry |0||two  holds     NOT as expected'
+says 'entry |0||FAIL  two  holds, but the file expects'
 entries 1
 name="options of :make"
 edits a.fence 'silent make --case one | call Made()'

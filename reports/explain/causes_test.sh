@@ -10,6 +10,7 @@ awk '/^==> / { close(file); file = $2 ".fence"; next } file { print >file }' "$t
 
 # The scenario comes on standard input, so that its name is in no answer.
 ask() {
+    [ "$1" != run ] || "$fencepost" run -v - <"$file" 2>err | tr -s ' \n' '  ' >"$file.run"
     [ -e "$file.$1" ] || "$fencepost" "$1" - <"$file" 2>err | tr -s ' \n' '  ' >"$file.$1"
     cp "$file.$1" out
 }

@@ -34,7 +34,7 @@ says 'after db.1 ships db.2 (2.002s): nothing breaks.'
 story "the headline says that a write is in doubt" writes.fence:down
 says "The case holds, but no-lost-ack is undecided: db.2 lacks app's write of orders/1"
 
-check "a failover holds for its true reason, and printed lines can be expected" 0 run failover_writes.fence
+check "a failover holds for its true reason, and printed lines can be expected" 0 run -v failover_writes.fence
 says "  app's write of orders/1 waited for a standby, and db.2 had it when it was promoted"
 says "  db.2 had copied app's write of orders/1 before it was promoted; it did not wait for that"
 says "  app's write of orders/1, which db.2 lacks, was never acknowledged"
@@ -55,7 +55,7 @@ says "At 10.003s db.1 acknowledged old's write of orders/2, but db.2 was promote
 story "there are two primaries only when the crashed one is back" primaries.fence:back
 says 'db.1 and db.2 were both primaries from 6.000s on.'
 says 'db.1 came back from its crash as a primary.'
-check "fence-first is the reason only where it decides" 0 run failover_primaries.fence
+check "fence-first is the reason only where it decides" 0 run -v failover_primaries.fence
 says 'because db.2 was not promoted while the old primary did not answer (fence-first)'
 says 'note: db.1 and db.2 were both primaries from 3.002s on'
 says '  db.1 was switched off first'
@@ -81,7 +81,7 @@ says_not ' 0.004s db.keys changes'
 story "a pause of the programs alone is not one of the replica" polling.fence:programs
 says 'At 15.000s db.1.programs paused for 45s.'
 says 'db.1.programs had stood still since 15.000s.'
-check "the polling of a protocol is no reason" 0 run failover_polling.fence
+check "the polling of a protocol is no reason" 0 run -v failover_polling.fence
 says 'because db.1.watchdog switched db.1 off'
 says_not 'a condition refused'
 check "a power-off shows once in the trace" 0 trace failover_polling.fence:watchdog

@@ -24,7 +24,7 @@ static void tell(const char *text, const char *case_name, void (*look)(struct te
     static const struct change none;
     static const struct options o = {.program = "fencepost", .commands = true};
     struct scenario *s = scenario_parse(text, strlen(text), "why.fence", NULL, 0, &diags);
-    const struct outcome_file file = {"why.fence", text, strlen(text), s, 0, false, true, false, NULL};
+    const struct outcome_file file = {"why.fence", text, strlen(text), s, 0, false, true, false, false};
     int32_t i = s == NULL || case_name == NULL ? 0 : scenario_case_find(s, case_name);
     struct explanation *x = s == NULL || i < 0 ? NULL : explain_new(s, (uint32_t)i, &none, &diags);
     if (x == NULL) {
@@ -324,7 +324,7 @@ static void run_commands(const char *path, const struct scenario *s, uint32_t i,
     if ((test_samples() && ++tour->seen % 8 != 0) || is_one_failover_too_many(s, i))
         return;
     struct explanation *x = explain_new(s, i, &none, &diags);
-    const struct outcome_file file = {path, "", 0, s, 0, false, true, false, NULL};
+    const struct outcome_file file = {path, "", 0, s, 0, false, true, false, false};
     struct telling k;
     if (x == NULL) {
         test_failed(path, 0, "%s", diags.row[0].text);

@@ -19,7 +19,7 @@ static struct text exported(const char *scenario, const char *name, enum format 
     struct played_case p = played(scenario, name, 0);
     struct text t = {0};
     if (p.run != NULL) {
-        struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, true, false, NULL};
+        struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, true, false, false};
         trace_export(&t, &f, p.run, format, false, (struct story){0});
     }
     played_free(&p);
@@ -221,7 +221,7 @@ static const char odd_clocks[] =
 
 static void check_clocks(struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, true, false, NULL};
+    struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, true, false, false};
     struct exported x;
     CHECK(export_open(&x, &f, p->run));
     for (uint16_t m = 0; m < x.sim->n_machines; m++)

@@ -25,7 +25,7 @@ static struct text make_page(const char *text, const char *name, uint32_t most)
     for (uint32_t i = 0; i < diags.n; i++)
         test_failed(__FILE__, __LINE__, "%u: %s", (unsigned)diags.row[i].line, diags.row[i].text);
     ASSERT(s != NULL);
-    const struct outcome_file file = {name, text, strlen(text), s, 0, false, true, false, NULL};
+    const struct outcome_file file = {name, text, strlen(text), s, 0, false, true, false, false};
     page_begin(&page, &file, most);
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
         const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);

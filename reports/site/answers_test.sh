@@ -199,6 +199,6 @@ says 'NOT SAFE: one late message'
 sed '/^ask/,$d' 09-*.fence >late.fence
 echo "at 1s: pause w2 for 20m" >>late.fence
 check "the claim of lesson 9 leaves a finished job alone" 0 run --case yours late.fence
-says " holds     fixed"
+says " holds, and is fixed"
 
 conclude

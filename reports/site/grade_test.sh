@@ -69,10 +69,10 @@ check "all are mended" 0 run --grade mended
 says "mended: 15 of 15 lessons fixed"
 silent
 check "a mended file is as expected by itself" 0 run mended
-says "  yours     holds     fixed"
+says "  yours     holds, and is fixed"
 says "15 scenarios, 30 cases: all as expected"
 check "and as it was handed out, too" 0 run "$lessons"
-says "  yours     violates  to fix  no-lost-update: rs-b wrote wal at 90.002s"
+says "  yours     violates no-lost-update, and is yours to fix"
 says "15 scenarios, 30 cases: all as expected"
 check "a program is told which" 0 run --json mended/02-*.fence "$lessons"/02-*.fence
 says '"case":"yours","verdict":"holds","as_expected":true,"mended":true,'
@@ -150,7 +150,7 @@ cheat "nor does an added line that ignores the rule" 01 "not fixed: no-stale-wri
 for from in "$lessons" mended; do
     { cat "$from"/01-*.fence && echo "at 0.5s: crash client-1"; } >faulty.fence
     check "an added fault changes a case, and does not fail it" 0 run faulty.fence
-    says "  happened  holds     changed by your faults (from line 48)"
+    says "  happened  holds, changed by your faults (from line 48)"
     says "2 cases: 2 changed by added faults"
     silent
 done
@@ -159,7 +159,7 @@ check "an added fault that never strikes is still named" 2 run faulty.fence
 complains "faulty.fence:49"
 { sed 's/expect rs-a pauses/expect rs-b pauses/' mended/02-*.fence && echo "at 99s: crash client"; } >wrong.fence
 check "it excuses nothing that fails without it too" 1 run --case happened wrong.fence
-says "NOT as expected"
+says "  FAIL  "
 
 # --- what is not ------------------------------------------------------------------------------
 

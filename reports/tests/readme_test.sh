@@ -154,9 +154,8 @@ check README.md "the headline in its picture of coverage" "$work/expected" "$wor
 for starter in scenarios/start/*.fence; do
     name=$(basename "$starter" .fence)
     sed -n "/^## $name\$/,/^## /p" scenarios/manual/recipes.md >"$work/recipe"
-    "$fencepost" new "$name" | "$fencepost" run - | cut -d: -f1 |
-        sed -n -e 's/no harm seen; //' -e 's/  as expected//p' |
-        awk '{ $1 = $1; print }' >"$work/verdicts"
+    "$fencepost" new "$name" | COLUMNS=1000 "$fencepost" run - | tr -d , |
+        awk '$1 == "ok" { print $2, $3 ($3 == "holds" ? "" : " " $4) }' >"$work/verdicts"
     awk '/^    / { $1 = $1; print }' "$work/recipe" | diff - "$work/verdicts"
     grep -qF '**The fix.**' "$work/recipe" &&
         grep -qF "(#$name)" scenarios/manual/recipes.md || echo "it lacks $name"

@@ -4,16 +4,18 @@
  */
 #include "reports/verdict/key_events.h"
 
-#include "scenarios/facts/failover.h"
+#include <string.h>
+
 #include "reports/text/template.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/outcome.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
+#include "scenarios/facts/failover.h"
 
 /* What the later of two events adds, to show the conflict. Two events cannot show the other rules. */
 static const char *const conflict[RULES] = {
-    [INV_NO_STALE_WRITE] = ", which is older",
+    [INV_NO_STALE_WRITE] = "[, which is {older}|, under an older grant]",
     [INV_NO_LOST_UPDATE] = ", based on a read that missed that change",
     [INV_OWNER_COMPLETES] = ", although the claim of {node} is over",
     [INV_FINAL_STAYS_FINAL] = "",
@@ -25,15 +27,53 @@ static const char *const conflict[RULES] = {
     [INV_OWNER_EXTENDS] = "",
     [INV_SINGLE_CLAIM] = ", while that claim is still valid",
     [INV_NO_ZOMBIE_WRITE] = "",
-    [INV_AGREEMENT] = "",
+    [INV_AGREEMENT] = "[, after its {restart}]",
 };
+
+/* Any other length is a value, of which each digit may matter. */
+static bool follows_preposition(const char *all, const char *at)
+{
+    while (at > all && at[-1] != ' ')
+        at--;
+    return strncmp(at, "at ", 3) == 0 || strncmp(at, "to ", 3) == 0 || strncmp(at, "from ", 5) == 0 ||
+           strncmp(at, "since ", 6) == 0 || strncmp(at, "(since ", 7) == 0;
+}
+
+struct text with_rounded_times(struct text words)
+{
+    struct text t = {0};
+    const char *all = text_c(&words);
+    for (const char *at = all; *at != '\0';) {
+        const size_t n = 1 + strspn(at + 1, "0123456789."), kept = strcspn(at, ".") + 4;
+        bool rounds = *at == ' ' && kept < n && at[n] == 's' && follows_preposition(all, at);
+        for (const char *other = all; rounds && *other != '\0'; other++)
+            rounds = strncmp(other, at, kept) != 0 || strncmp(other, at, n + 1) == 0;
+        text_bytes(&t, at, rounds ? kept : n);
+        at += n;
+    }
+    text_done(&t, &words);
+    return t;
+}
+
+/* The time stands before the sentence, which therefore leaves it out. */
+static struct key_event event_of_sentence(ns at, struct text sentence)
+{
+    struct text words = with_rounded_times(sentence), when = PHRASE(" at {:moment}", at), t = {0};
+    const char *all = text_c(&words), *found = strstr(all, text_c(&when));
+    text_bytes(&t, all, found != NULL ? (size_t)(found - all) : strlen(all));
+    text_add(&t, found != NULL ? found + strlen(text_c(&when)) : "");
+    text_done(&t, &when);
+    text_done(&t, &words);
+    return (struct key_event){at, t};
+}
 
 static struct key_event event_of(const struct run *r, const struct record *e)
 {
-    const char *words = e->verb == V_COMMITS ? "{actor} accepts the write of {object}[ to {key}][ (token {token})]"
-                        : e->verb == V_SETS  ? "[{by}|{actor}] sets {object} = {value}"
-                        : e->verb == V_CUTS  ? "the link {value} is cut[ for {for}]"
-                                             : NULL;
+    const char *words = e->verb == V_COMMITS    ? "{actor} accepts the write of {object}[ (token {token})| to {key}]"
+                        : e->verb == V_FINISHES ? "[{by}|{object}|somebody] finishes {of}"
+                        : e->verb == V_SETS     ? "[{by}|{actor}] sets {object} = {value}"
+                        : e->verb == V_CUTS     ? "the link {value} is cut[ for {for}]"
+                                                : NULL;
     return (struct key_event){e->at, words != NULL ? PHRASE(words, &r->c->sim, e) : event_words(r, e)};
 }
 
@@ -43,13 +83,18 @@ static uint32_t events_of_violation(const struct run *r, const struct violation 
     const struct record *first = sim_trace(r->sim, &n);
     /* A served request is confirmed after it takes effect, so the order of those events proves nothing. */
     if (conflict[v->invariant] == NULL || v->other == 0 || first[v->record - 1].verb == V_SERVES) {
-        *out = (struct key_event){.at = v->at};
-        verdict_sentence(&out->words, r, v);
+        struct text sentence = {0};
+        verdict_sentence(&sentence, r, v);
+        *out = event_of_sentence(v->at, sentence);
         return 1;
     }
-    out[0] = event_of(r, &first[v->other - 1]);
-    out[1] = event_of(r, &first[v->record - 1]);
-    SAY(&out[1].words, conflict[v->invariant], NAMED("node", line_who(&r->c->sim, v->node)));
+    const struct record *a = &first[v->other - 1], *b = &first[v->record - 1];
+    const struct value token = line_field(&r->c->sim, b, "token");
+    out[0] = event_of(r, a);
+    out[1] = event_of(r, b);
+    SAY(&out[1].words, conflict[v->invariant], NAMED("node", line_who(&r->c->sim, v->node)),
+        NAMED("older", token.tag != TAG_NONE && token.v < line_field(&r->c->sim, a, "token").v ? "older" : ""),
+        NAMED("restart", a->actor == b->actor && a->start != b->start ? "restart" : ""));
     verdict_advice(&out[1].words, r, v);
     return 2;
 }
@@ -69,7 +114,10 @@ uint32_t key_events_of(const struct run *r, uint32_t rule, struct key_event out[
     } else if (rule == result_rule(run_of_result(r)->result.kind)) {
         out->words = result_sentence(run_of_result(r));
     }
-    return out->words.n > 0 || out->words.failed;
+    if (out->words.n == 0 && !out->words.failed)
+        return 0;
+    *out = event_of_sentence(out->at, out->words);
+    return 1;
 }
 
 /* A program's own `exit` or `power-off` is no fault. A restart follows a crash, which was counted if it was one. */

@@ -24,6 +24,9 @@ uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32
 /* Adds a line for each, and frees their words. Events of the same time keep their order. */
 void key_events_add(struct text *t, struct key_event *all, uint32_t n, int indent);
 
+/* Cuts the times of a sentence to milliseconds, except those that would then look alike. Frees `words`. */
+struct text with_rounded_times(struct text words);
+
 /* Whether e begins, ends or shows a fault. `first` begins its trace. */
 bool record_is_of_fault(const struct model_plan *p, const struct record *first, const struct record *e);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * outcome.c - see outcome.h. A case that went as expected is one line. One that did not says each
+ * outcome.c - see outcome.h. A case is its verdict and a few events. One that fails says each
  * thing that is not as it was stated, and shows for each failed expectation its line, what was
  * found instead, and the trace around that.
  */
@@ -9,13 +9,17 @@
 
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
+#include "reports/verdict/caveat_words.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
 
 #include <string.h>
 
-#define INDENT 4
-#define LINES_BEFORE 3 /* of the trace, up to the record that matters */
+#define INDENT 10
+#define BELOW "          " /* as many blanks */
+#define LINES_BEFORE 3     /* of the trace, up to the record that matters */
 #define LINES_AFTER 2
 #define MISSES_SHOWN 10 /* of a case */
 
@@ -34,7 +38,7 @@ static void lines_around(struct text *t, const struct run *r, uint32_t centre, b
         }
     }
     uint32_t line[LINES_BEFORE + LINES_AFTER], lines = 0;
-    size_t width = LINE_TIME_WIDTH;
+    size_t width = 0;
     for (uint32_t i = from, after = 0; i < n && after < LINES_AFTER; i++) {
         if ((i != centre || !mark) && line_is_detail(&r->c->model, &records[i]))
             continue;
@@ -44,8 +48,7 @@ static void lines_around(struct text *t, const struct run *r, uint32_t centre, b
         width = line_wider(width, records[i].at);
     }
     for (uint32_t k = 0; k < lines; k++) {
-        text_repeat(t, ' ', INDENT);
-        text_add(t, line[k] == centre && mark ? "> " : "  ");
+        SAY(t, "        [?>| ] ", line[k] == centre && mark);
         line_record(t, plan, &records[line[k]], width);
         text_char(t, '\n');
     }
@@ -56,7 +59,7 @@ static void lines_around(struct text *t, const struct run *r, uint32_t centre, b
 /* ask 12s: What will the ledger say at the end? -> "from w1" */
 static void answer_text(struct text *t, const struct run *r, uint32_t i)
 {
-    SAY(t, "    ask {:duration}: {:name} -> {:quoted}\n", &r->c->sim, r->c->asks[i].at, r->c->asks[i].question,
+    SAY(t, BELOW "ask {:duration}: {:name} -> {:quoted}\n", &r->c->sim, r->c->asks[i].at, r->c->asks[i].question,
         line_name(&r->c->sim, r->c->choices[run_answer(r, i)].text));
 }
 
@@ -66,6 +69,7 @@ static void asks_text(struct text *t, const struct outcome_file *f, const struct
         if (run_answer(r, i) == NONE32) {
             struct text what = {0};
             outcome_unanswered(&what, r, i);
+            text_add(t, PASTED);
             problem_line(t, f->path, f->source, f->n, r->c->asks[i].line, text_c(&what));
             text_done(t, &what);
         } else if (!f->quiet) {
@@ -81,7 +85,7 @@ static void miss_text(struct text *t, const struct outcome_file *f, const struct
     const struct expectation *e = &r->c->expectations[m->expectation];
     size_t n;
     const char *line = problem_source_line(f->source, f->n, e->line, &n);
-    SAY(t, "    {:shown}:{}: failed expectation\n", f->path, e->line);
+    SAY(t, PASTED BELOW "{:shown}:{}: failed expectation\n", f->path, e->line);
     if (line != NULL) {
         size_t at = 0, end = n;
         while (at + 7 <= n && memcmp(line + at, "expect ", 7) != 0)
@@ -89,10 +93,10 @@ static void miss_text(struct text *t, const struct outcome_file *f, const struct
         at = at + 7 <= n ? at + 7 : 0;
         while (end > at + 1 && (line[end - 1] == ' ' || line[end - 1] == '\r'))
             end--;
-        problem_show(t, line, n, (uint32_t)at + 1, (uint32_t)(end - at), INDENT + 4);
+        text_add(t, PASTED);
+        problem_show(t, line, n, (uint32_t)at + 1, (uint32_t)(end - at), INDENT + 2);
     }
-    text_repeat(t, ' ', INDENT + 4);
-    text_add(t, "found: ");
+    text_add(t, BELOW "  found: ");
     outcome_found(t, r, m);
     text_char(t, '\n');
     uint32_t kept;
@@ -184,38 +188,6 @@ struct text outcome_prediction(const struct compiled *c, const struct expected_v
                   e->from >= 0, e->from, e->to);
 }
 
-/* Frees the words. */
-static void styled_line(struct text *t, int indent, enum style style, struct text words)
-{
-    text_repeat(t, ' ', (size_t)indent);
-    text_style(t, style);
-    SAY(t, "{}", words);
-    text_style(t, STYLE_PLAIN);
-    text_char(t, '\n');
-}
-
-/* The line above has said "holds" already. */
-static void reason_text(struct text *t, struct reason *reason, int indent)
-{
-    if (reason->sentence.n > strlen("holds, ")) {
-        text_repeat(t, ' ', (size_t)indent);
-        SAY(t, "{}\n", text_c(&reason->sentence) + strlen("holds, "));
-    }
-    for (uint32_t i = 0; i < reason->n_notes; i++) {
-        text_repeat(t, ' ', (size_t)indent);
-        SAY(t, "note: {}\n", &reason->note[i]);
-    }
-}
-
-static void more_violations(struct text *t, const struct run *r, uint32_t head, bool warnings, int indent)
-{
-    static const char *const word[] = {"and", "not expected:", "and then", "warning"};
-    for (uint32_t i = 0; i < r->n_violations; i++)
-        if (i != head && (run_counts(r, i) || warnings))
-            styled_line(t, indent, r->role[i] == ROLE_UNEXPECTED ? STYLE_BAD : STYLE_DIM,
-                        PHRASE("{} {}", word[outcome_emphasis(r, i)], outcome_violation(r, i)));
-}
-
 const char *outcome_open_why(const struct undecided *u)
 {
     static const char *const why[] = {
@@ -239,24 +211,6 @@ void outcome_open(struct text *t, const struct run *r, const struct undecided *u
 {
     SAY(t, "{}[? {:name}]: {}", &r->c->sim, rule_of(&r->c->model, u->invariant)->name, u->invariant < INVARIANTS,
         u->resource, outcome_open_why(u));
-}
-
-static void undecided_text(struct text *t, const struct run *r, int indent)
-{
-    for (uint32_t i = 0; i < r->n_undecided; i++) {
-        struct text words = PHRASE("undecided  ");
-        outcome_open(&words, r, &r->undecided[i]);
-        styled_line(t, indent, STYLE_DIM, words);
-    }
-}
-
-/* What the case states and the run did not show. */
-static void missing_violations(struct text *t, const struct run *r, int indent)
-{
-    const struct compiled *c = r->c;
-    for (uint32_t k = 0; c->violates && !r->mended && k < c->n_expected; k++)
-        if (r->broken_by[k] == 0)
-            styled_line(t, indent, STYLE_BAD, PHRASE("did not break: {}", outcome_prediction(c, &c->expected[k])));
 }
 
 bool outcome_miss_counts(const struct run *r, const struct miss *m)
@@ -288,34 +242,6 @@ const char *lesser_severity_words(enum severity severity)
     return severity == SEVERITY_HALF_DONE ? "work half done; " : "no harm seen; ";
 }
 
-static void case_line(struct text *t, const struct outcome_file *f, const struct run *r, uint32_t head)
-{
-    uint32_t misses = count_misses(r);
-    bool bad = !r->as_expected;
-    text_add(t, "  ");
-    text_pad(t, r->c->name, f->name_width);
-    SAY(t, "  {:<8}  ", verdict_name[outcome_verdict(r)]);
-    text_style(t, bad ? STYLE_BAD : STYLE_GOOD);
-    text_add(t, outcome_as_expected(r));
-    text_style(t, STYLE_PLAIN);
-    if (r->verdict == VERDICT_ERROR) {
-        text_add(t, "  ");
-        outcome_error(t, f, r);
-    } else if (head != NONE32) {
-        SAY(t, "  {}{}", lesser_severity_words(r->judgement.severity), outcome_violation(r, head));
-        if (bad && misses > 0 && r->role[head] == ROLE_EXPECTED)
-            SAY(t, "; the case predicts that, but {#expectation|expectations} failed", misses);
-    } else if (outcome_verdict(r) != r->verdict) {
-        SAY(t, "  {}", outcome_always(r));
-    } else if (bad && misses > 0) {
-        SAY(t, "  {#expectation|expectations} failed", misses);
-    } else if (r->n_unanswered > 0) {
-        SAY(t, "  {#question|questions} without one answer", r->n_unanswered);
-    }
-    SAY(t, "[[?, and|  but] {}]", bad && misses + r->n_unanswered > 0, reason_uncounted(r));
-    text_char(t, '\n');
-}
-
 static void misses_text(struct text *t, const struct outcome_file *f, const struct run *r)
 {
     uint32_t n = 0;
@@ -323,67 +249,168 @@ static void misses_text(struct text *t, const struct outcome_file *f, const stru
         if (outcome_miss_counts(r, &r->misses[i]) && n++ < MISSES_SHOWN)
             miss_text(t, f, r, &r->misses[i]);
     if (n > MISSES_SHOWN)
-        SAY(t, "    and {} more\n", n - MISSES_SHOWN);
+        SAY(t, BELOW "and {} more\n", n - MISSES_SHOWN);
 }
 
-struct text outcome_strict(const struct run *r)
+/* --- the answer ---------------------------------------------------------------------------------------- */
+
+/* What the verdict does not count, or else why `--strict` does not pass the case. */
+static struct text caveat_clause(const struct outcome_file *f, const struct run *r, const struct caveats *unjudged)
 {
-    const enum strict_result result = strict_result(r);
-    if (result == STRICTLY_NOT_JUDGED) {
-        struct arena arena = {0};
-        struct caveats all = {0};
-        caveats_add_run(&arena, &all, r, UINT32_MAX);
-        const struct text why = arena.failed ? (struct text){.failed = true} : caveats_reasons(&all, UINT32_MAX);
-        arena_free(&arena);
-        return why;
-    }
-    if (result == STRICTLY_TRUE)
-        return (struct text){0};
-    if (!r->c->violates || r->mended)
-        return PHRASE("it does harm");
-    return PHRASE("it breaks {}, which the case does not predict",
-                  judged_rule_name(r->c, lowest_bit(r->judgement.harms & strict_rules(r->c))));
+    struct text t = reason_uncounted(r);
+    if (!f->tells_strict || (t.n > 0 && r->judgement.severity != SEVERITY_HALF_DONE))
+        return t;
+    if (strict_result(r) == STRICTLY_NOT_JUDGED)
+        SAY(&t, "[?, and ]{}", t.n > 0, caveats_reasons(unjudged, UINT32_MAX));
+    else if (!r->c->violates || r->mended)
+        SAY(&t, "it does harm");
+    else
+        SAY(&t, "it also violates {}, which the case does not predict",
+            judged_rule_name(r->c, lowest_bit(r->judgement.harms & strict_rules(r->c))));
+    return t;
 }
 
-static void seeded_text(struct text *t, const struct run *r, int indent)
+/* "no-stale-write and effect-once". roles has a bit for each. */
+static struct text violated_rules(const struct run *r, uint32_t roles)
+{
+    struct text t = {0};
+    uint32_t left = 0;
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        left += roles >> r->role[i] & 1;
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (roles >> r->role[i] & 1)
+            SAY(&t, "[?[?,| and] ]{}", t.n > 0, --left > 0, judged_rule_name(r->c, r->violation[i].invariant));
+    return t;
+}
+
+/* How the run differs from what its file says. */
+static struct text surprise_clause(const struct run *r)
+{
+    const struct compiled *c = r->c;
+    struct text t = {0};
+    for (uint32_t k = 0; c->violates && !r->mended && k < c->n_expected; k++)
+        if (r->broken_by[k] == 0)
+            SAY(&t, "[? and|the file expects it to violate] {}", t.n > 0, outcome_prediction(c, &c->expected[k]));
+    if (t.n == 0 && r->verdict == VERDICT_VIOLATES)
+        SAY(&t, "[?[the file does not expect {}]|the file expects it to hold]", c->violates,
+            violated_rules(r, 1U << ROLE_UNEXPECTED));
+    SAY(&t, "[?[?, and ]{#question has|questions have} no single answer]", r->n_unanswered > 0, t.n > 0,
+        r->n_unanswered);
+    if (count_misses(r) > (uint32_t)(outcome_verdict(r) != r->verdict))
+        SAY(&t, "[?, and ]{#expectation|expectations} failed", t.n > 0, count_misses(r));
+    return t;
+}
+
+static struct text verdict_clause(const struct outcome_file *f, const struct run *r, const struct text *caveat)
+{
+    if (r->verdict == VERDICT_ERROR)
+        return PHRASE("stops at [?an error|a limit]", run_has_error(r));
+    const bool violates = outcome_verdict(r) == VERDICT_VIOLATES;
+    struct text t = PHRASE("{}[ {}]", verdict_name[outcome_verdict(r)],
+                           violated_rules(r, 1U << ROLE_EXPECTED | 1U << ROLE_UNEXPECTED));
+    if (outcome_verdict(r) != r->verdict)
+        SAY(&t, " the `always` of line {}", r->c->expectations[outcome_false_always(r)->expectation].line);
+    SAY(&t, "[?[ ({})]]", violates, outcome_judgement(r));
+    if (r->as_expected || f->tells_strict)
+        SAY(&t, "[?, and is [?fixed|yours to fix]|[?, as expected]][, but {}]", r->c->to_mend, r->mended, violates,
+            caveat);
+    else
+        SAY(&t, "[, but {}][, and {}]", surprise_clause(r), caveat);
+    return t;
+}
+
+/* Frees the words. If there are none, it adds no line. */
+static void add_below(struct text *t, const struct outcome_file *f, struct text words)
+{
+    SAY(t, "[" BELOW "{}\n]", f->verbose ? words : with_rounded_times(words));
+}
+
+static void evidence_text(struct text *t, const struct outcome_file *f, const struct run *r)
+{
+    static const char *const word[] = {"and", "not expected:", "and then", "warning"};
+    const uint32_t head = r->verdict == VERDICT_ERROR ? NONE32 : outcome_headline(r);
+    struct key_event events[KEY_EVENTS_MAX];
+    if (head != NONE32) {
+        key_events_add(t, events, key_events_of(r, r->violation[head].invariant, events), INDENT);
+        add_below(t, f, PHRASE("[?{}]", f->verbose, outcome_violation(r, head)));
+    }
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (i != head && (f->warnings || (run_counts(r, i) && (f->verbose || f->tells_strict || !r->as_expected))))
+            add_below(t, f, PHRASE("{} {}", word[outcome_emphasis(r, i)], outcome_violation(r, i)));
+    for (uint32_t i = 0; i < r->n_undecided; i++) {
+        text_add(t, BELOW "undecided  ");
+        outcome_open(t, r, &r->undecided[i]);
+        text_char(t, '\n');
+    }
+}
+
+/* The verdict has said "holds" already, and the caveat, of which a note may give the cause. */
+static void reason_text(struct text *t, const struct outcome_file *f, const struct run *r, const char *caveat)
+{
+    struct reason reason;
+    reason_make(&reason, f, r);
+    const bool is_whole = f->verbose && !reason.sentence.failed && reason.sentence.n > strlen("holds, ");
+    const char *why = is_whole ? text_c(&reason.sentence) + strlen("holds, ") : text_c(&reason.proved);
+    const bool follows_but = *caveat != '\0' || !r->as_expected;
+    add_below(t, f, PHRASE("[?it holds ]{}", follows_but && strncmp(why, "because ", 8) == 0, why));
+    for (uint32_t i = f->verbose ? 0 : reason.n_details; i < reason.n_notes; i++) {
+        const char *note = text_c(&reason.note[i]);
+        const size_t n = strlen(caveat);
+        const bool repeats = !f->verbose && strncmp(note, caveat, n) == 0 && strncmp(note + n, ", because ", 10) == 0;
+        add_below(t, f, PHRASE("note: {}", repeats ? note + n + strlen(", because ") : note));
+    }
+    reason_done(t, &reason);
+}
+
+static void seeded_text(struct text *t, const struct run *r)
 {
     const struct sim_tally *tally = sim_tally(r->sim);
     const struct succession *x = &r->succession;
     if (tally == NULL)
         return;
-    text_repeat(t, ' ', (size_t)indent);
-    SAY(t, "seed {}: {:grouped} fault[?s]; {:grouped} message[?s] sent, {:grouped} lost", r->c->sim.seed, tally->faults,
-        tally->faults != 1, tally->sent, tally->sent != 1, tally->lost);
+    SAY(t, BELOW "seed {}: {:grouped} fault[?s]; {:grouped} message[?s] sent, {:grouped} lost", r->c->sim.seed,
+        tally->faults, tally->faults != 1, tally->sent, tally->sent != 1, tally->lost);
     if (x->lock != NONE16)
-        SAY(t, "; {:grouped} change[?s] of [?leader|the holder of {:name}], and at most {:time} without one",
-            &r->c->sim, x->changes, x->changes != 1, is_leadership(&r->model, x->lock), r->model.locks[x->lock].name,
+        SAY(t, "; {:grouped} change[?s] of [?leader|the holder of {:name}], and up to {:about} without one", &r->c->sim,
+            x->changes, x->changes != 1, is_leadership(&r->model, x->lock), r->model.locks[x->lock].name,
             x->longest_vacancy);
     text_char(t, '\n');
 }
 
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again)
 {
-    uint32_t head = r->verdict == VERDICT_ERROR ? NONE32 : outcome_headline(r);
-    int indent = INDENT + f->name_width;
-    struct reason reason;
-    reason_make(&reason, f, r);
-    case_line(t, f, r, head);
-    outcome_error_line(t, f, r, INDENT + 4);
-    if (r->verdict != VERDICT_ERROR)
-        missing_violations(t, r, indent);
+    struct arena arena = {0};
+    struct caveats unjudged = {0};
+    caveats_add_run(&arena, &unjudged, r, UINT32_MAX);
+    t->failed |= arena.failed;
+    if (arena.failed)
+        unjudged.list.n = 0;
+    struct text caveat = caveat_clause(f, r, &unjudged), dead = caveats_subjects(&unjudged, 1U << CAVEAT_NO_WORKER);
+    text_add(t, VERDICT "  ");
+    text_style(t, !r->as_expected ? STYLE_BAD : f->tells_strict ? STYLE_BOLD : STYLE_GOOD);
+    SAY(t, "[?FAIL|[?warn|ok]]", !r->as_expected, f->tells_strict);
+    text_style(t, STYLE_PLAIN);
+    SAY(t, "  [?  ]", r->as_expected && !f->tells_strict);
+    text_pad(t, r->c->name, f->name_width);
+    SAY(t, "  {}[? (seed {})]\n", with_rounded_times(verdict_clause(f, r, &caveat)), dead.n > 0, r->c->sim.seed);
+    if (r->verdict == VERDICT_ERROR) {
+        struct text line = {0};
+        outcome_error_line(&line, f, r, INDENT + 2);
+        text_add(t, VERDICT BELOW);
+        outcome_error(t, f, r);
+        SAY(t, "\n[" PASTED "{}]", line);
+    }
     if (r->verdict == VERDICT_HOLDS)
-        reason_text(t, &reason, indent);
-    more_violations(t, r, head, f->warnings, indent);
+        reason_text(t, f, r, text_c(&caveat));
+    evidence_text(t, f, r);
     if (r->verdict != VERDICT_HOLDS)
-        reason_text(t, &reason, indent);
-    reason_done(t, &reason);
-    undecided_text(t, r, indent);
-    if (f->tells_strict)
-        styled_line(t, indent, STYLE_PLAIN,
-                    PHRASE("`--strict` does not pass this case, because {}", outcome_strict(r)));
+        reason_text(t, f, r, text_c(&caveat));
     misses_text(t, f, r);
     asks_text(t, f, r);
-    seeded_text(t, r, indent);
-    if (!r->as_expected)
-        SAY(t, "[    again: {}\n]", again);
+    if (dead.n == 0 || f->verbose)
+        seeded_text(t, r);
+    SAY(t, "[" PASTED BELOW "To keep them going, write: node {} restart after 1s\n]", dead);
+    SAY(t, "[?[" PASTED BELOW "again: {}\n]]", !r->as_expected, again);
+    text_done(t, &caveat);
+    arena_free(&arena);
 }

@@ -2,8 +2,8 @@
  *
  * outcome.h - what `fencepost run` says of a case and of a file, in words. description.h has it as data.
  *
- *     advisory  violates  as expected  no-stale-write: w1 wrote ledger with token 1 at 13.005s, after ...
- *     fenced    holds     as expected
+ *     ok    advisory  violates no-stale-write, as expected
+ *     FAIL  fenced    holds, but 1 expectation failed
  */
 #ifndef FENCEPOST_REPORTS_OUTCOME_H
 #define FENCEPOST_REPORTS_OUTCOME_H
@@ -27,14 +27,14 @@ struct outcome_file {
     const char *source; /* the text of the file */
     size_t n;
     const struct scenario *scenario;
-    int name_width;     /* of the longest case name */
-    bool quiet;         /* what is as it should be is not said */
-    bool warnings;      /* signs that the case does not name are said too */
-    bool tells_strict;  /* the case is as it predicts, but `--strict` does not pass it */
-    const char *search; /* the command that searches the case; NULL: only its name is said */
+    int name_width;    /* of the longest case name */
+    bool quiet;        /* what is as it should be is not said */
+    bool warnings;     /* signs that the case does not name are said too */
+    bool tells_strict; /* the case is as it predicts, but `--strict` does not pass it */
+    bool verbose;
 };
 
-/* One case, one line and what hangs below it. again: the command that shows it again, NULL: none. */
+/* One case and its evidence, for text_wrap(). again: the command that shows it again, NULL: none. */
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
 
 /* The violation that stands for the case: the first predicted one, else the first that fails it. NONE32: none. */
@@ -51,7 +51,6 @@ enum verdict outcome_verdict(const struct run *r);
 /* What the severity adds to that verdict: "does harm", "no harm seen". Empty: the verdict says it all. */
 struct text outcome_judgement(const struct run *r);
 struct text outcome_verdict_words(const struct run *r); /* both together: "holds, but does harm" */
-struct text outcome_strict(const struct run *r);        /* why `--strict` does not pass the case; empty: it does */
 /* How a view shows violation i: by its finding, and by what the case predicts. */
 enum emphasis { SHOWN_AS_FAILURE, SHOWN_AS_UNEXPECTED, SHOWN_AS_FURTHER, SHOWN_AS_WARNING };
 enum emphasis outcome_emphasis(const struct run *r, uint32_t i);
@@ -66,7 +65,7 @@ void outcome_found(struct text *t, const struct run *r, const struct miss *m);
 struct text outcome_variable(const struct model_plan *p, const struct visible_plan *v); /* n1.my.term */
 void outcome_value(struct text *t, const struct run *r, const struct found *found);     /* "db/x was 3" */
 void outcome_breach(struct text *t, const struct run *r, const struct violation *v);    /* of a rule of the file */
-/* Why a run came to no end of its own: "the limit ... was reached"; nothing when it did. */
+/* Why a run came to no end of its own: "the limit ... was reached"; nothing when it did. f may be NULL. */
 void outcome_error(struct text *t, const struct outcome_file *f, const struct run *r);
 /* The line of the file at which the run failed, with its newline; nothing where no line did it. */
 void outcome_error_line(struct text *t, const struct outcome_file *f, const struct run *r, size_t indent);

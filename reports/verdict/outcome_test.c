@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: MIT */
+#include "reports/text/template.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/outcome.h"
 
 #include "reports/export/trace.h"
@@ -10,7 +12,7 @@
 
 static struct outcome_file file_of(const struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, true, false, NULL};
+    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, true, false, false};
     return f;
 }
 
@@ -22,19 +24,29 @@ static bool has(struct text *t, const char *what)
     return false;
 }
 
-TEST("a case as expected is a line with its sentence")
+TEST("a case as expected is a line with its evidence")
 {
     struct played_case p = played(played_example, "checked", 0);
     struct outcome_file f = file_of(&p, played_example);
     struct text t = {0};
     if (p.run != NULL) {
         outcome_case(&t, &f, p.run, "again");
-        has(&t, "  checked   violates  as expected  no-stale-write: w1 wrote ledger with token 1 at 13.005s, "
-                "after w2 with token 2 at 11.005s\n");
+        has(&t, "  ok    checked   violates no-stale-write, as expected\n"
+                "          11.005s  ledger accepts the write of w2 (token 2)\n"
+                "          13.005s  ledger accepts the write of w1 (token 1), which is older\n");
         CHECK(strstr(text_c(&t), "again") == NULL);
     }
     text_free(&t);
     played_free(&p);
+}
+
+TEST("times are rounded, but not values, nor times that would then look alike")
+{
+    struct text t = with_rounded_times(PHRASE("x was 1.000002s at 2.000300s, from 3.000100s to 3.000200s\n"));
+    struct key_event close[] = {{NS_PER_S + 2001, PHRASE("b")}, {NS_PER_S + 1001, PHRASE("a")}};
+    key_events_add(&t, close, 2, 0);
+    CHECK_STR(text_c(&t), "x was 1.000002s at 2.000s, from 3.000100s to 3.000200s\n1.000001s  a\n1.000002s  b\n");
+    text_free(&t);
 }
 
 /* Is `limit WORD N` taken? */
@@ -116,10 +128,10 @@ TEST("a failed expectation shows its line, what was found, the trace around it, 
     struct text t = {0};
     if (p.run != NULL) {
         outcome_case(&t, &f, p.run, "fencepost run --case fenced x");
-        has(&t, "NOT as expected");
-        has(&t, "        at 13s: expect w1 holds leader\n"
-                "                       ^~~~~~~~~~~~~~~\n"
-                "        found: w1 did not hold leader at 13.000s\n");
+        has(&t, "  FAIL  ");
+        has(&t, "            at 13s: expect w1 holds leader\n"
+                "                           ^~~~~~~~~~~~~~~\n"
+                "            found: w1 did not hold leader at 13.000s\n");
         has(&t, "11.005s  ledger commits w2 token 2 \"from w2\"");
         has(&t, "again: fencepost run --case fenced x");
     }
@@ -156,7 +168,7 @@ TEST("what stays undecided is said with its reason, and a job in JSON by its tex
 {
     struct text t = {0};
     say_undecided(&t, say_case);
-    has(&t, "  fenced    holds     as expected\n");
+    has(&t, "  ok    fenced    holds\n");
     has(&t, "undecided  no-lost-job \"mail\": the job is unfinished, and no worker "
             "asked late enough to tell if it is lost\n");
     has(&t, "undecided  linearizable ledger: it would take too long to say\n");
@@ -258,10 +270,9 @@ TEST("the answer to a question stands below its case, but not with -q")
 {
     struct text t = {0};
     say_asked(&t, ASK ASK_WHO, "checked", false, false);
-    has(&t, "after w2 with token 2 at 11.005s\n");
-    has(&t, "\n    ask 12s: What will it say? -> \"from w1\"\n");
+    has(&t, "\n          ask 12s: What will it say? -> \"from w1\"\n");
     say_asked(&t, ASK ASK_WHO, "fenced", false, false);
-    has(&t, "\n    ask 12s: What will it say? -> \"from w2\"\n");
+    has(&t, "\n          ask 12s: What will it say? -> \"from w2\"\n");
     say_asked(&t, ASK ASK_WHO, "checked", false, true);
     CHECK(strstr(text_c(&t), "ask 12s") == NULL);
     text_free(&t);
@@ -272,12 +283,12 @@ TEST("a question without an answer says what was found, one with several which t
     struct text t = {0};
     say_asked(&t, ASK "  \"a\" if ledger = \"a\" or w1 holds leader\n  \"b\" if ledger = \"b\"\n", "checked", false,
               true);
-    has(&t, "  checked   violates  NOT as expected");
+    has(&t, "  FAIL  checked   violates");
     has(&t, "test.fence:31: error: this question has no answer: none of its choices is true at the end; at the end "
             "ledger was \"from w1\" and w1 did not hold leader\n    ask at 12s \"What will it say?\"\n");
     has(&t, "again: again");
     say_asked(&t, ASK ASK_WHO "  \"any\" if ledger != none\n", "fenced", false, true);
-    has(&t, "NOT as expected  1 question without one answer\n");
+    has(&t, "holds, but 1 question has no single answer\n");
     has(&t,
         "test.fence:31: error: this question has 2 answers: \"from w2\" (line 33) and \"any\" (line 34) are both true "
         "at the end\n");

@@ -4,7 +4,7 @@
  *
  * The sentence says "because" only of a gate without which the run breaks. If the run has faults, it must break after
  * the first one, and the gate must not have done all its refusing before that. Of several such gates, it names one that
- * keeps data from harm. Without one, it only tells what was refused or taken over.
+ * keeps data from harm. Without one, it only tells what was refused.
  */
 #include "reports/verdict/reason.h"
 
@@ -53,6 +53,7 @@ struct stop {
     const char *did; /* NULL: nothing */
     uint32_t line;   /* of the step whose own condition failed; 0: a built-in gate stopped it */
     uint32_t n;
+    struct record first;
     name_id node[NAMES_MAX + 1];
 };
 
@@ -85,7 +86,7 @@ static void add_stop(struct stop *stop, const struct model_plan *p, const struct
 {
     uint32_t line = r->verb == V_FAILED ? r->line : 0;
     if (stop->did == NULL)
-        *stop = (struct stop){.did = did, .line = line};
+        *stop = (struct stop){.did = did, .line = line, .first = *r};
     if (stop->did != did || stop->line != line || stop->n > NAMES_MAX)
         return;
     name_id node = node_named(p, r->object);
@@ -281,9 +282,10 @@ struct text reason_gate_names(const struct scenario *s, uint32_t gates)
     return names;
 }
 
-static void add_gates(struct text *t, const struct scenario *s, const struct sim_plan *plan, const struct stops *stops,
-                      uint32_t gates)
+static void add_gates(struct reason *out, const struct scenario *s, const struct sim_plan *plan,
+                      const struct stops *stops, uint32_t gates)
 {
+    struct text *t = &out->sentence;
     uint32_t lead = leading_gate(stops->harmful & ~RACE_GATES ? stops->harmful : gates);
     text_add(t, stops->decisive != 0 ? ", because " : ", after ");
     if (lead >= GATES && stops->decisive != 0)
@@ -292,66 +294,40 @@ static void add_gates(struct text *t, const struct scenario *s, const struct sim
         SAY(t, "[{}|{}]", reason_fencing(&stops->failover), gate_did[lead]);
     else
         add_clause(t, plan, &stops->gate[lead]);
+    if (stops->decisive != 0 && stops->gate[lead].did == gate_did[GATE_STORE_TOKEN])
+        SAY(&out->proved, "{:moment}  {actor} refuses the write of {object} (store-token)", plan,
+            &stops->gate[lead].first, stops->gate[lead].first.at);
+    else if (stops->decisive != 0 && !t->failed)
+        SAY(&out->proved, "{} ({})", text_c(t) + strlen("holds, "), scenario_gate_name(s, lead));
     SAY(t, " ({}[; the run also relied on {}])", scenario_gate_name(s, lead),
         reason_gate_names(s, stops->decisive & ~(UINT32_C(1) << lead)));
-}
-
-/* The first node that was switched off, or else the first takeover or refused late update since the fault. */
-static struct text recovery_words(const struct run *run, const struct record *fault)
-{
-    const struct sim_plan *plan = &run->c->sim;
-    uint32_t n;
-    const struct record *first = sim_trace(run->sim, &n), *lost = NULL, *timeout = NULL;
-    for (const struct record *r = first; r < first + n; r++)
-        if (r->verb == V_SWITCHES_OFF)
-            return PHRASE("{actor} switched {object} off at {at}", plan, r);
-    for (const struct record *r = fault; r != NULL && r < first + n; r++) {
-        if (r->verb == V_EXPIRES || r->verb == V_RETURNS)
-            lost = r;
-        else if (r->verb == V_FAILED && r->object == run->model.error_name[ERR_TIMEOUT])
-            timeout = r;
-        else if (r->verb == V_TAKES_LEAD)
-            return PHRASE("{actor} began to lead at {at}", plan, r);
-        else if (r->verb == V_REFUSES && timeout != NULL && r->object == timeout->actor && r->line == timeout->line &&
-                 r->line != 0)
-            return PHRASE("{actor} refused the request of {object} in line {} at {at}", plan, r, r->line);
-        else if (r->verb == V_GRANTS && lost != NULL && r->actor == lost->actor && r->object != lost->object &&
-                 line_field(plan, r, "of").v == line_field(plan, lost, "of").v)
-            return PHRASE("[{b.by} put the job back, and ]{object} took [{of}|{actor}] over from {b.object} at {at}",
-                          plan, r, lost);
-    }
-    return PHRASE("");
 }
 
 static void write_sentence(struct reason *out, const struct stops *stops, const struct outcome_file *f,
                            const struct run *r)
 {
     struct text *t = &out->sentence;
-    SAY(t, "holds[, but {}][, but this run is undecided: {}]", reason_undecided(&stops->failover, r),
-        mishap_text(query_mishaps(r->sim)));
+    SAY(&out->proved, "[but {}]", reason_undecided(&stops->failover, r));
+    SAY(&out->proved, "[[?, ]but this run is undecided: {}]", out->proved.n > 0, mishap_text(query_mishaps(r->sim)));
+    SAY(t, "holds[, {}]", &out->proved);
     if (t->n > strlen("holds") || run_unjudged(r) >> CAVEAT_NO_WORKER & 1)
         return;
     uint32_t refusing = 0;
     for (uint32_t g = 0; g < GATES_MAX; g++)
         if (stops->gate[g].did != NULL)
             refusing |= out->gates & ~RACE_GATES & UINT32_C(1) << g;
-    struct text leaders = two_leaders_clause(r);
     if (stops->decisive & ~RACE_GATES || (stops->decisive != 0 && stops->own.did == NULL)) {
-        add_gates(t, f->scenario, &r->c->sim, stops, stops->decisive);
+        add_gates(out, f->scenario, &r->c->sim, stops, stops->decisive);
     } else if (refusing != 0 && stops->decisive == 0) {
-        add_gates(t, f->scenario, &r->c->sim, stops, refusing);
+        add_gates(out, f->scenario, &r->c->sim, stops, refusing);
     } else if (stops->own.did != NULL) {
         text_add(t, ", after ");
         add_clause(t, &r->c->sim, &stops->own);
         SAY(t, "[ (the run also relied on {})]", reason_gate_names(f->scenario, stops->decisive));
-    } else {
-        struct text failover = r->model.n_replicas > 0 ? reason_failover(&stops->failover, f->search) : PHRASE("");
-        const bool invites = failover.n + out->n_overlaps + leaders.n == 0 && r->judgement.severity != SEVERITY_HARM;
-        SAY(t, "[; {}|, after {}]", failover, recovery_words(r, stops->fault));
-        SAY(t, "[?; [`{}` searches|`{fencepost} check` and `{fencepost} fuzz` search] for a run that fails]", invites,
-            f->search);
+    } else if (r->model.n_replicas > 0) {
+        SAY(t, "[; {}]", reason_failover(&stops->failover));
     }
-    SAY(t, "[, but {}]", leaders);
+    SAY(t, "[, but {}]", two_leaders_clause(r));
     if (out->n_overlaps == 0)
         return;
     text_add(t, ", but ");
@@ -367,8 +343,8 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     if (r->verdict == VERDICT_ERROR)
         return;
     if (!(r->options & SIM_KEEP_TRACE)) {
-        SAY(&out->sentence,
-            "holds; the run is too long to keep its trace, so no reason is given, and its result is not compared");
+        SAY(&out->proved, "the run is too long to keep its trace");
+        SAY(&out->sentence, "holds; {}, so no reason is given, and its result is not compared", &out->proved);
         return;
     }
     reason_read_trace(out, r);
@@ -404,6 +380,7 @@ void reason_done(struct text *t, struct reason *reason)
 {
     t->failed = t->failed || reason->failed;
     text_done(t, &reason->sentence);
+    text_done(t, &reason->proved);
     for (uint32_t i = 0; i < reason->n_notes; i++)
         text_done(t, &reason->note[i]);
 }

@@ -20,6 +20,8 @@ struct overlap {
 
 struct reason {
     struct text sentence; /* "holds, because ..."; empty for any other verdict */
+    struct text proved;   /* the part of it that a replay has shown, or what is undecided; it may be empty */
+    uint32_t n_details;   /* the first notes, which are about overlaps */
     uint32_t gates;       /* that it rests on, a bit each */
     uint32_t n_overlaps, n_notes;
     struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
@@ -66,7 +68,7 @@ struct text reason_unanswered(const struct run *r); /* empty, or see served_unan
 
 /* reason_replicas.c. The first two give a clause of the sentence, or nothing. */
 struct text reason_fencing(const struct failover *f); /* what fence-first did */
-struct text reason_failover(const struct failover *f, const char *search);
+struct text reason_failover(const struct failover *f);
 struct text reason_undecided(const struct failover *f, const struct run *r); /* what follows "holds, but", or nothing */
 void reason_note_replicas(struct reason *out, const struct failover *f, const struct run *r);
 struct text reason_write(const struct failover *f, const struct replica_write *w); /* "app's write of orders/7" */

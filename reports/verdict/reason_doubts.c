@@ -127,8 +127,9 @@ static void note_without_value(struct reason *out, const struct run *r, uint32_t
     const struct visible_plan *v = variable_without_value(&r->model, r->model.ran, expr);
     if (v == NULL || line <= *noted || run_unjudged_line(r, line - 1) != line)
         return;
-    reason_add_note(
-        out, PHRASE("line {} was never judged, because {} never had a value", line, outcome_variable(&r->model, v)));
+    reason_add_note(out,
+                    PHRASE("line {} was never judged, because {} never had a value; give it a first value with `let`",
+                           line, outcome_variable(&r->model, v)));
     *noted = line;
 }
 

@@ -8,7 +8,7 @@
 # story WHAT STATUS LINES [CASE]: the lines begin at line 4.
 story() {
     printf 'fencepost 1\nscenario "t"\ncase c %s\n%b\n' "${4:-holds}" "$3" >t.fence
-    check "$1" "$2" run t.fence
+    check "$1" "$2" run -v t.fence
 }
 rows='table t at db\n  row x n 1\n  row y n 2\nnode a b'
 
@@ -79,7 +79,7 @@ story "a check that would have passed" 0 "$late\n  work 1s" 'without lease-check
 says_not '`check`'
 
 # Advice fits the language of the file.
-newer() { printf 'fencepost 2\ncase c %s\n%b\n' "$2" "$3" >t.fence && check "$1" 0 run t.fence; }
+newer() { printf 'fencepost 2\ncase c %s\n%b\n' "$2" "$3" >t.fence && check "$1" 0 run -v t.fence; }
 newer "a check that the case has not put on" '' "$late\n  check l"
 says 'until the case says `with lease-check`'
 newer "a worker that stops early" 'with lease-check' "$late\n  write db 1\nstore db"
@@ -90,4 +90,11 @@ says_not 'effect-key'
 newer "a stale write without a token" 'violates no-stale-write' \
     'lock l redis ttl 1s\nstore db\nnode a b\na, b:\n  acquire l\n  if me = "a": work 5s\n  write db me'
 says_not 'store-token is on'
+printf '%s\n' 'fencepost 2' 'lock l central ttl 10s' 'node a b' 'a, b:' '  repeat:' '    acquire l' '    work 2s' \
+    '    release l' 'net loss 5%' 'until 1h' >soak.fence
+check "an hour without workers gets a warning" 4 run --strict soak.fence
+says 'warn  today  holds, but no worker was left'
+sed "s/^node a b/$(sed -n 's/.*To keep them going, write: //p' out)/" soak.fence >kept.fence
+check "its advice keeps them going" 0 run kept.fence
+says_not 'no worker was left'
 conclude

@@ -396,6 +396,7 @@ static void read_all(struct reading *k)
     bool holds = outcome_verdict(k->r) == VERDICT_HOLDS; /* then the first overlap is part of the sentence */
     for (uint32_t i = holds; i < k->out->n_overlaps && i < OVERLAPS_TOLD; i++)
         reason_add_overlap(new_note(k), k->r, &k->out->overlap[i]);
+    k->out->n_details = k->out->n_notes;
     note_nothing_written(k);
     note_empty_variable(k);
     note_effects(k);

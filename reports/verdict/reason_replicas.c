@@ -120,7 +120,7 @@ static struct text answer_withheld(const struct failover *f, const struct record
     return PHRASE("");
 }
 
-static struct text had_all(const struct failover *f, const struct record *promotion, const char *search)
+static struct text had_all(const struct failover *f, const struct record *promotion)
 {
     uint16_t heir = replica_named(f->p, promotion->actor);
     const struct replica_write *last = NULL;
@@ -137,24 +137,23 @@ static struct text had_all(const struct failover *f, const struct record *promot
     if (last == NULL || !failover_has(f, heir, last, promotion))
         return PHRASE("");
     const struct record *off = failover_last(f, last->by, V_CRASHES, V_RESTARTS, promotion);
-    const char *sentence =
-        own == n ? "{actor} itself had confirmed {writes}, and still had [?it|them] when it was promoted"
-        : own + waited == n
-            ? "{writes} waited for a standby, and {actor} had [?it|them] when it was promoted"
-            : "[{b.actor} was switched off first, and ]{actor} had copied {writes} before it was "
-              "promoted; [?it|they] did not wait for that, and `{search}` searches for a run that fails";
+    const char *sentence = own == n
+                               ? "{actor} itself had confirmed {writes}, and still had [?it|them] when it was promoted"
+                           : own + waited == n
+                               ? "{writes} waited for a standby, and {actor} had [?it|them] when it was promoted"
+                               : "[{b.actor} was switched off first, and ]{actor} had copied {writes} before it was "
+                                 "promoted; [?it|they] did not wait for that";
     return PHRASE(sentence, f->p->sim, promotion, off != NULL && is_power_off(f->p, off) ? off : NULL,
-                  NAMED("writes", n == 1 ? reason_write(f, last) : PHRASE("the {} acknowledged writes", n)),
-                  NAMED("search", search != NULL ? search : "fencepost fuzz"), n == 1);
+                  NAMED("writes", n == 1 ? reason_write(f, last) : PHRASE("the {} acknowledged writes", n)), n == 1);
 }
 
-struct text reason_failover(const struct failover *f, const char *search)
+struct text reason_failover(const struct failover *f)
 {
     const struct record *promotion = last_promotion(f);
     if (promotion == NULL || first_lacked(f) != NULL)
         return PHRASE("");
     return PHRASE("[{}|{}|{}|{}]", never_acknowledged(f), turned_away(f), answer_withheld(f, promotion),
-                  had_all(f, promotion, search));
+                  had_all(f, promotion));
 }
 
 static const struct replica_write *left_undecided(const struct failover *f, const struct run *r)

@@ -24,7 +24,7 @@ at 5s: pause w1 for 20s
 END
 sentence='after w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 were both in the critical section of redis from 30.006s to 60.003s'
 
-check "run says what stopped the workers" 0 run own.fence
+check "run says what stopped the workers" 0 run -v own.fence
 says "$sentence"
 says 'note: w1 and w2 were both stopped early by lease-lost, and nothing was written'
 check "JSON has the same" 0 run --json own.fence
@@ -39,7 +39,7 @@ printf 'table audit\n  row 1 n 0\nnode reader\nreader: read audit/1 where n = 1\
 check "a program that only reads a table is not among those that wrote nothing" 0 run reader.fence
 says 'note: w1 and w2 were both stopped early by lease-lost, and nothing was written'
 
-check "without all, both work and the mail goes out twice" 0 run --without all own.fence
+check "without all, both work and the mail goes out twice" 0 run -v --without all own.fence
 says 'but w1 and w2 were both in the critical section of redis from 30.003s to 60.005s'
 says '"send mail" happened twice (w1 at 60.005s, w2 at 70.006s)'
 says 'write `effect "send mail" key "once"`'
@@ -52,8 +52,8 @@ check "--with puts one back, in either order" 0 run --with effect-key --without 
 says 'the receiver dropped the repeated side effect of w2 (effect-key)'
 
 grep -Ev 'effect|pause' own.fence >calm.fence
-check "workers that take turns did not work at once" 0 run --set job=4s calm.fence
-says '  `fencepost fuzz --set job=4s --case today calm.fence` searches'
+check "workers that take turns did not work at once" 0 run -v --set job=4s calm.fence
+says_not 'critical section'
 says_not 'note:'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\nnode a b\nuntil 5m\na: wait 1s\nb:\n  repeat every 1m: effect "tick"\n' >early.fence
@@ -73,7 +73,7 @@ check "a table that times rows out without an until column says why it fails" 1 
 says 'the `as` line of jobs names no `until` column'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\ntable runs\nnode a b\na, b:\n  insert runs/monday host me\n  effect "bill" key 1\nat end: expect runs/monday.host = "a"\n' >unique.fence
-check "a refused unique insert is told" 0 run unique.fence
+check "a refused unique insert is told" 0 run -v unique.fence
 says 'after a condition refused a step of b'
 says_not 'relied on' # the run also holds without the atomic check
 
@@ -111,7 +111,7 @@ says 'violates no-stale-write'
 for kind in redis-lock sql-lock etcd queue; do
     check "new $kind" 0 new $kind -o $kind.fence
 done
-check "the cure names its gate" 0 run redis-lock.fence
+check "the cure names its gate" 0 run -v redis-lock.fence
 says 'because the store refused the late write of worker-1 (store-token)'
 check "so does a line that the file marks" 0 run sql-lock.fence
 says 'because a condition refused a step of worker-1 in line 24 (store-token)'

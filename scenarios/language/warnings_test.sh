@@ -14,6 +14,12 @@ runs() {
 }
 warns_once() { if [ "$(grep -c ': warning: ' err)" -eq 1 ]; then good; else bad "does not warn once"; fi; }
 
+runs "a store's token hides a stale write" 0 'store db' 'a: write db 1' 'always: expect db.token never decreases'
+complains 'a.fence:7:16: warning: this is the highest token'
+warns_once
+runs "its value does not" 0 'store db' 'a: write db 1' 'always: expect db never decreases'
+silent
+
 runs "an unused variable" 0 'lock redis central ttl 9s' 'a: acquire redis as lock'
 complains "a.fence:6:21: warning: variable 'lock' is never used"
 complains '^~~~'

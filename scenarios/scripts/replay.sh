@@ -14,7 +14,8 @@ play trace --case today $story | awk '
     $3 == "expires" { at("The lock expires. " $4 " does not know.") }
     $3 == "commits" { at($4 " writes " $NF (last ? " over " last : "") "."); last = $NF }
     $1 == "verdict" { print "The run " $2 " the rule " $3 "." }'
-play run --case fenced $story | sed -n 's/^ *\(because .*\) (.*/With fencing tokens it holds, \1./p'
+export COLUMNS=1000 # sed and tail read whole sentences
+play run -v --case fenced $story | sed -n 's/^ *\(because .*\) (.*/With fencing tokens it holds, \1./p'
 
 printf '\nThe library:\n'
 results=$(play run --quiet "$@")

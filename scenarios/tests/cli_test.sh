@@ -71,7 +71,7 @@ sed 's/  "from w2" if .*//' asked.fence >onechoice.fence
 
 # --- the story ---------------------------------------------------------------------------
 
-check "the example, as expected" 0 run paused.fence
+check "the example, as expected" 0 run -v paused.fence
 silent
 says 'paused.fence: A paused leader overwrites its successor'
 says 'w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s'
@@ -91,7 +91,7 @@ says "again: "
 says ' run --case fenced wrong.fence'
 says '1 scenario, 3 cases: 3 not as expected'
 check "the canary: a false verdict" 1 run canary.fence
-says 'did not break: no-stale-write'
+says 'the file expects it to violate no-stale-write'
 check "a canary among good ones" 1 run paused.fence canary.fence calm.fence
 says '3 scenarios, 7 cases: 1 not as expected'
 check "decided by its gate" 0 run decided.fence
@@ -222,7 +222,7 @@ says 'w1 resumes #1'
 silent
 sed_lines 's/^store ledger/store ledger\nlimit labels 1/' calm.fence >labels.fence
 check "decision points up to a capacity" 2 run --points labels.fence
-says 'NOT as expected  the limit of 1 labels was reached at'
+says 'the limit of 1 labels was reached at'
 says '`limit labels 2` raises it'
 says 'again: '
 says ' run --points --case calm labels.fence'
@@ -283,7 +283,7 @@ says 'ok 4 - calm.fence calm'
 check "TAP of failures" 1 run --format tap wrong.fence undecided.fence
 says '1..7'
 says 'not ok 1 - wrong.fence advisory'
-says '  message: "advisory violates NOT as expected'
+says '  message: "advisory violates no-stale-write, but 1 expectation failed'
 says '  again: "fencepost run --case advisory wrong.fence"'
 says 'found: w1 did not hold leader at 13.000s'
 says 'ok 4 - undecided.fence advisory'
@@ -327,7 +327,7 @@ says '<testcase classname="paused.fence" name="fenced" time="0">'
 says '<system-out>severity: warning'
 check "JUnit of failures and errors" 2 run --format junit wrong.fence typo.fence
 says '<testsuites tests="4" failures="3" errors="1" time="0">'
-says '<failure message="fenced holds NOT as expected'
+says '<failure message="fenced holds, but'
 says '<error message="typo.fence:25:'
 check "one case as TAP" 0 run --format tap --case fenced paused.fence calm.fence
 says '1..1'
@@ -571,7 +571,7 @@ for i in 11 12 13 14; do echo "at end: expect ledger = $i"; done >>misses.fence
 check "more than ten failed expectations" 1 run misses.fence
 says '14 expectations failed'
 if [ "$(grep -c ': failed expectation' out)" -eq 10 ]; then good; else bad "not ten of them"; fi
-if [ "$(grep -c '^    and 4 more$' out)" -eq 1 ]; then good; else bad "does not say how many more"; fi
+if [ "$(grep -c '^          and 4 more$' out)" -eq 1 ]; then good; else bad "does not say how many more"; fi
 check "a file without an end" 2 run /dev/zero
 complains 'too large'
 for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14; do echo "wrong$i"; done >many.txt
@@ -593,7 +593,7 @@ if cp wrong.fence "$odd" 2>/dev/null; then
     says 'o\x1b[31m\x7f\xc2\x9b\xff.fence: A paused leader'
     says 'o\x1b[31m\x7f\xc2\x9b\xff.fence:27: failed expectation'
     says "--case fenced $'o\\033[31m\\177\\302\\233\\377.fence'"
-    again=$(sed -n 's/^    again: //p' out | tail -n 1)
+    again=$(sed -n 's/^ *again: //p' out | tail -n 1)
     name="an odd name, again"
     if (bash -c : && [ "$(bash -c "printf %s \$'\\033'" | wc -c)" -eq 1 ]) 2>/dev/null; then
         bash -c "$again" >out 2>err

@@ -99,7 +99,7 @@ check "to a file that runs" 0 run small.fence
 check "a search finds the pause of SQS again" 1 fuzz --case paused --rediscover kinds --output again.fence "$tree/scenarios/systems/sqs.fence"
 check "and its file runs" 0 run again.fence
 for lock in advisory client-go consul dynamodb redis-nx redlock shedlock zookeeper; do
-    check "without a fault, $lock has one holder at a time" 0 run -w --case calm "$tree/scenarios/systems/$lock.fence"
+    check "without a fault, $lock has one holder at a time" 0 run -v -w --case calm "$tree/scenarios/systems/$lock.fence"
     says_not single-holder
 done
 conclude

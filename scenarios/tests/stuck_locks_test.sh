@@ -11,7 +11,7 @@ holds="holds and $rule" breaks="violates $rule by a" crash='at 1s: crash a'
 story() {
     printf 'fencepost 1\nscenario "t"\ncase c %s\n%b\nnode a b\na:\n  %b\n  work 2s\nb:\n  wait %s\n  %b\n%b\n' \
         "$2" "$lock" "$take" "${wait:-100s}" "${4:-work 1s}" "$3" >s.fence
-    check "$1" 0 run s.fence
+    check "$1" 0 run -v s.fence
 }
 
 # every_command NAME [STATUS]: STATUS is that of a search when the rule allows three leases.
@@ -84,7 +84,7 @@ story "the run ends too early to tell" "$holds" "$crash\nuntil 30s"
 says "undecided  $rule l/1"
 wait=20s
 story "a sweeper frees the row in time" "violates owner-releases" "$crash" 'update l/1 set o none'
-check "and no warning comes" 0 run --json s.fence
+check "and no warning comes" 0 run -v --json s.fence
 says_not $rule
 take='update l/1 set o me where o = none or o = me'
 story "a restarted holder goes on with its row" "$holds" "$crash for 5s"

@@ -54,7 +54,7 @@ for choice in ALWAYS + drawn:
         expect(shown == severity, f"{name} shows {shown}, and JSON {severity}", text)
     output("report", "-o", "pages")
     page = Path("pages/design.html").read_text()
-    views = {"text": found(r"^  today .*", output("run")), "-q": found(r"^  today .*", output("run", "-q")),
+    views = {"text": found(r"^  \w+ +today .*", output("run")), "-q": found(r"^  \w+ +today .*", output("run", "-q")),
              "trace": found(r"^verdict .*", output("trace")), "page": found(r"<h2>today: .*", page),
              "viewer": case["verdict"] + found(r'"judgement":"[^"]*"', page),
              "index": found(r"<li>today: .*?</li>", Path("pages/index.html").read_text())}

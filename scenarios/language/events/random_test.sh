@@ -101,9 +101,9 @@ times_said 'b +(pauses|resumes)' 2
 with talk 'at 1s: crash a' 'every 2s: crash whoever leads'
 check "a victim that never existed is reported" 0 run a.fence
 says 'line 14 did nothing, because nobody led'
-says '0 changes of leader, and at most 19.000s without one'
+says '0 changes of leader, and up to 19s without one'
 with talk 'net loss 50%' 'rule r "r"' '  after a leads within 3s: expect b crashes'
-check "steady loss does not silence a deadline" 1 run a.fence
+check "steady loss does not silence a deadline" 1 run -v a.fence
 says 'ran out at 12.9'
 
 printf '%s\n' 'fencepost 2' 'case c' 'node a b' 'a:' '  let my.n = 0' '  repeat every 1s:' '    let my.n = my.n + 1' \
@@ -133,7 +133,7 @@ while IFS='|' read -r line message; do
 done <<'END'
 every 0s: crash a|longer than 0s
 every 1us: crash a|a longer period
-net loss 101%|above 100%
+net loss 101%|above 100%; write a lower one
 net loss 0.05|a rate such as 0.5%
 net loss 5|as in net loss 5%
 net a -> d loss 5%|'d'

@@ -95,6 +95,10 @@ static void take_decreases(struct compile *c, const struct token *from, struct e
     if (c->bad || c->arena->failed)
         return;
     op.imm = c->exprs.n - 1 - value.first;
+    if (op.imm == 1 && c->exprs.row[value.first].code == EX_MARK && c->checks != NULL)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(from),
+                  "this is the highest token that the store has seen, so a stale write does not lower it; "
+                  "the rule no-stale-write finds those");
     c->exprs.row[c->exprs.n - 1] = op;
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){.code = EX_END};
 }

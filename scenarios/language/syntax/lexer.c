@@ -216,7 +216,7 @@ static void quantity_complain(struct lexer *l, enum quantity q, enum token_kind 
                  kind == T_PPM ? "this rate is too precise; the smallest step is 0.001ppm"
                                : "this duration is too precise; the smallest step is 1ns");
     else if (kind == T_PPM && l->text[at + n - 1] == '%')
-        complain(l, at, n, "a rate cannot be above 100%%; write a lower one, as in 5%%");
+        complain(l, at, n, "a rate cannot be above 100%; write a lower one, as in 5%");
     else if (kind == T_PPM)
         complain(l, at, n, "a clock can drift by at most 500000ppm");
     else if (kind == T_DURATION)

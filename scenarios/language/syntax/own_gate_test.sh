@@ -37,7 +37,7 @@ check "run" 0 run sales.fence
 says "because a write <compares> first (compare"
 says "decided by compare: case bare would hold with it"
 silent
-check "a safeguard that did nothing is no reason" 0 run --case fixed sales.fence
+check "a safeguard that did nothing is no reason" 0 run -v --case fixed sales.fence
 says_not "compare"
 check "JSON" 0 run --json --case racing sales.fence
 says '"compare"]'

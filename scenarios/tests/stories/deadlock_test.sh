@@ -21,7 +21,7 @@ named='there is a deadlock: w1 holds A and wants B, and w2 holds B and wants A'
 
 while IFS='|' read -r lock second status; do
     crosswise "$lock" keep "$second" >crosswise.fence
-    check "run names the deadlock of $lock with '$second'" "$status" run crosswise.fence
+    check "run names the deadlock of $lock with '$second'" "$status" run -v crosswise.fence
     says "note: $named"
     name="explain names it"
     "$fencepost" explain crosswise.fence | tr -s ' \n' '  ' >out
@@ -39,7 +39,7 @@ END
 while IFS='|' read -r why lock keep second; do
     crosswise "$lock" "$keep" "$second" >free.fence
     echo 'until 2s' >>free.fence
-    check "no deadlock: $why" 0 run free.fence
+    check "no deadlock: $why" 0 run -v free.fence
     says_not 'there is a deadlock'
 done <<'END'
 the leases run out|central ttl 10s||acquire X

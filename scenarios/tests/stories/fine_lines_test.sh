@@ -33,7 +33,7 @@ w1, w2:
   complete job
 $2
 EOF
-    check "$1, ${2:-no fault}" 0 run plain.fence
+    check "$1, ${2:-no fault}" 0 run -v plain.fence
 }
 plain "solid-queue retry 10m" "at 1s: crash w1"
 says 'note: jobs/a ended as "failed" at '
