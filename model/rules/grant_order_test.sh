@@ -19,7 +19,7 @@ design() {
     } | sed_lines 's/;/\n  /g' >d.fence
 }
 stale() {
-    check "$1" 1 run -v --json d.fence
+    check "$1" 1 run --json d.fence
     says "$STALE"
     says_not "$NOTE"
 }

@@ -17,7 +17,7 @@
 static const char *const conflict[RULES] = {
     [INV_NO_STALE_WRITE] = "[, which is {older}|, under an older grant]",
     [INV_NO_LOST_UPDATE] = ", based on a read that missed that change",
-    [INV_OWNER_COMPLETES] = ", although the claim of {node} is over",
+    [INV_OWNER_COMPLETES] = ", but {node} has no valid claim",
     [INV_FINAL_STAYS_FINAL] = "",
     [INV_EFFECT_ONCE] = " again",
     [INV_TOKEN_ORDER] = ", and that token is no higher",

@@ -10,7 +10,7 @@ plays() { # NAME STATUS TEXT LINE...
     what=$1 status=$2 text=$3
     shift 3
     printf '%s\n' 'fencepost 2' "$@" >p.fence
-    check "$what" "$status" run -v --real p.fence
+    check "$what" "$status" run --real p.fence
     cat err >>out
     says "$text"
 }

@@ -84,7 +84,7 @@ story "the run ends too early to tell" "$holds" "$crash\nuntil 30s"
 says "undecided  $rule l/1"
 wait=20s
 story "a sweeper frees the row in time" "violates owner-releases" "$crash" 'update l/1 set o none'
-check "and no warning comes" 0 run -v --json s.fence
+check "and no warning comes" 0 run --json s.fence
 says_not $rule
 take='update l/1 set o me where o = none or o = me'
 story "a restarted holder goes on with its row" "$holds" "$crash for 5s"

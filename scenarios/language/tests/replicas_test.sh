@@ -53,7 +53,7 @@ at end: expect not connect failed refused
 END
 check "the words of replicas are names in a file without replicas" 0 run old.fence
 silent
-check "'without all' takes nothing from replicas that are not there" 0 run -v --json --case read-only old.fence
+check "'without all' takes nothing from replicas that are not there" 0 run --json --case read-only old.fence
 says_not fence-first
 check "fence-first cannot be switched off there" 2 run --without fence-first old.fence
 complains "'fence-first' is a safeguard of replicas, and this file has none"

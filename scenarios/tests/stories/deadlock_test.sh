@@ -21,7 +21,7 @@ named='there is a deadlock: w1 holds A and wants B, and w2 holds B and wants A'
 
 while IFS='|' read -r lock second status; do
     crosswise "$lock" keep "$second" >crosswise.fence
-    check "run names the deadlock of $lock with '$second'" "$status" run -v crosswise.fence
+    check "run names the deadlock of $lock with '$second'" "$status" run crosswise.fence
     says "note: $named"
     name="explain names it"
     "$fencepost" explain crosswise.fence | tr -s ' \n' '  ' >out
