@@ -66,7 +66,7 @@ check "a correct server is quiet" 0 fuzz base.fence -n 3000
 says 'requests were answered or refused'
 holds_not err warning
 check "check gives no SAFE" 2 check base.fence
-complains 'can only be sampled'
+complains 'fencepost: nodes that serve a lock or store can only be sampled'
 for bug in fences:no-stale-write fences:no-lost-update leases:single-grant counts:token-order step:no-lost-ack; do
     check "a server without ${bug%:*} breaks ${bug#*:}" 1 fuzz base.fence --set "${bug%:*}=0" --find "${bug#*:}" -o found.fence
     check "$name, explained" 0 explain found.fence

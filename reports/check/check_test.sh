@@ -41,7 +41,7 @@ row_is "the file's own faults" 'safe'
 row_is 'takeover after a crash' '30s'
 says 'write db n + 10 if unchanged    (line 10)'
 says "no single fault that the \`may\` lines allow does harm"
-sed -n 's/^See it: fencepost explain//p' out >see_it
+sed -n 's/^Next: fencepost explain//p' out >see_it
 eval "check 'the command that it prints shows the failure' 1 run $(cat see_it)"
 says 'no-lost-update'
 eval "check 'explain gives the same fix, and no other advice' 0 explain $(cat see_it)"
@@ -67,11 +67,15 @@ says_not 'lease-check'
 sed_lines 's/^case today .*/case today violates no-stale-write\ncase fenced with store-token/; /^  read /d
     s/write db n + 10/write db me/; /^at 1s/d; /expect/d' balance.fence >two.fence
 check "a cell is taken from another design only if no gate tells them apart" 0 check two.fence -j 1
-row_is 'a worker pauses' '1m STALE from 30s two holders (pause only)'
+row_is 'a worker pauses' '1m STALE from 30s no harm: two holders (pause only)'
 row_is 'a worker crashes' '1m30s safe safe'
 sed '2{h;d;};3G' two.fence >swapped.fence
 check "also where the safe design comes first" 0 check swapped.fence -j 1
-row_is 'a worker pauses' '1m two holders (pause only) STALE from 30s'
+row_is 'a worker pauses' '1m no harm: two holders (pause only) STALE from 30s'
+COLUMNS=80
+check "a design that does not fit goes into a second table" 0 check swapped.fence -j 1
+row_is 'one fault' "$(printf 'up to %s\n' fenced today)"
+COLUMNS=1000
 
 check "one process" 1 check balance.fence -j 1 --json
 mv out one.json
@@ -83,7 +87,7 @@ says 'name="today: a worker pauses"'
 says 'failures="1"'
 check "Markdown has the table" 1 check balance.fence --format markdown
 says '| a worker pauses | 1m | LOST 28s to 30s |'
-says "- See it: \`fencepost explain balance.fence"
+says "- Next: \`fencepost explain balance.fence"
 says_not 'A real cut'
 
 half='A real cut of about half the length shown can do the same harm, because TCP resends with doubling waits.'
@@ -127,7 +131,7 @@ fi
 sed 's/^case today .*/& violates no-lost-update\
 case again with store-token/' balance.fence >known.fence
 check "a design that breaks as a case predicts is no failure, and equal designs share a column" 0 check known.fence
-row_is 'one fault' 'up to today +1'
+row_is 'one fault' 'up to today'
 
 check "an option of a service is varied" 1 check balance.fence --vary ttl=10s,2m
 row_is 'a worker pauses' '1m LOST 8s to 10s safe (pause only)'
@@ -254,6 +258,7 @@ name="a terminal shows harm before the table is complete"
 sed 's/ if unchanged//' polls.fence >unsafe.fence
 if TERM=xterm script -qec "'$fencepost' check unsafe.fence --work 1% >/dev/null || true" /dev/null >out 2>err; then
     says 'NOT SAFE: one pause of a worker'
+    says 'Next: fencepost explain unsafe.fence'
 else
     skip "there is no script command"
 fi

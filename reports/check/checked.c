@@ -56,6 +56,13 @@ const struct row_words row_words[ROWS] = {
     [ROW_OUTAGE_HANG] = {"outage-hang", "outage after a hang", NULL, {NULL}},
 };
 
+struct text checked_design_title(const struct checked *k, uint32_t i)
+{
+    const struct design *d = &k->design[i];
+    return PHRASE("[{}|{:shown}]", d->cases & (d->cases - 1) ? scenario_case_name(d->written, d->case_index) : NULL,
+                  &k->name[i]);
+}
+
 const char *checked_row_title(const struct checked *k, enum row row)
 {
     static const char *const of_real_programs[ROWS] = {[ROW_PRIMARY_CUT] = "the servers are split",
@@ -97,7 +104,7 @@ static const struct harm_words {
     {INV_OWNER_RELEASES, "BROKEN", "wrong release", "let an old holder release another's lock"},
     {INV_OWNER_EXTENDS, "BROKEN", "wrong renewal", "let an old holder renew a lease that another holds"},
     {INV_RIGHT_RESULT, "WRONG", "wrong result", "lead to a wrong result"},
-    {INV_WHOLE_WORK, "HALF DONE", "half-done work", "leave work half done"},
+    {INV_WHOLE_WORK, "BROKEN", "half-done work", "leave work half done"},
     {RULE_ALWAYS, "BROKEN", "false `always` line", "make an `always` line false"},
     {RULE_ERROR, "ERROR", "error", "stop a program with an error"},
     {NONE32, "BROKEN", NULL, NULL},
@@ -403,6 +410,7 @@ struct text checked_harms(const struct checked *k)
 {
     struct text t = {0};
     const char *last = "";
+    rule_set rules = checked_verdict(k).cell.rule_bit;
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct design *d = &k->design[i / ROWS];
         const struct check_cell *cell = &d->cell[i % ROWS];
@@ -411,8 +419,9 @@ struct text checked_harms(const struct checked *k)
         SAY(&t, "[? ][?It can also|{}: such a fault can] {}.", t.n > 0, strcmp(last, words_of(d, cell)->word) == 0,
             words_of(d, cell)->word, cell_harm_phrase(d, cell));
         last = words_of(d, cell)->word;
+        rules |= cell->rule_bit;
     }
-    return t;
+    return PHRASE("[?{}]", k->o->verbose || (rules & (rules - 1)) != 0, t); /* else the first line has said it */
 }
 
 /* The shortest length up to which all undecided rows were searched; 0: there is none. */
@@ -461,7 +470,7 @@ struct text checked_headline(const struct checked *k)
     const struct design_verdict example = checked_verdict(k);
     const enum row row = example.row;
     const struct check_cell *cell = &example.cell;
-    struct text where = PHRASE("[?in the design '{:shown}', ]", k->n > 1, &k->name[k->shown]), t = {0};
+    struct text where = PHRASE("[?in the design '{}', ]", k->n > 1, checked_design_title(k, k->shown)), t = {0};
     if (example.kind == DESIGN_ERROR)
         SAY(&t, "ERROR: {}the run without faults stops with an error, so nothing was checked.", &where);
     else if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
@@ -548,14 +557,18 @@ struct text fix_outcome(const struct checked *k)
     else if (harm.n > 0)
         SAY(&t, "It is the best of the known edits, but not enough. These can still {}, or do other harm: {}.",
             cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
+    else if (several->kind == CELL_HARM && several->faults < 2)
+        SAY(&t, "It is the best of the known edits, but not enough: {} can still {}.", cause_of(ROW_SEVERAL, several),
+            cell_harm_phrase(d, several));
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.", leaves_out(d),
             open.n > 0 || design_gap(d) != GAP_NONE);
     SAY(&t, "[ These can still leave work half done: {}.]", rows_of(d, CELL_HALF_DONE));
-    SAY(&t, "[ Undecided: {}.][ But {}.]", &open, checked_gap(d));
-    if (several->kind == CELL_SAFE)
+    const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
+    SAY(&t, "[? [?Undecided: {}|Some faults are undecided].][ But {}.]", open.n > 0, in_full, &open, checked_gap(d));
+    if (several->kind == CELL_SAFE && in_full)
         SAY(&t, " No harm was found in {:grouped} samples with 2 or 3 faults.", several->sample.played);
-    else if (several->kind == CELL_HARM)
+    else if (several->kind == CELL_HARM && several->faults > 1)
         SAY(&t, " But {#fault|faults} together can still {}.", several->faults, cell_harm_phrase(d, several));
     if (d->cell[ROW_AFTER_CUT].takeover.took > 0 &&
         d->cell[ROW_AFTER_CUT].takeover.took < was->cell[ROW_AFTER_CUT].takeover.took / 2)

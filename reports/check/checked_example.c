@@ -8,8 +8,11 @@
 #include "reports/check/checked.h"
 #include "reports/cli/fault_sums.h"
 #include "reports/text/template.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
+
+#define FAULTS_SHOWN 6
 
 /* For half-done work whose fault is a crash for good. */
 static struct text after_restart(const struct design *d, const struct check_cell *cell, const struct fault_plan *fault)
@@ -28,25 +31,66 @@ static struct text after_restart(const struct design *d, const struct check_cell
                   repairs);
 }
 
-void cell_notes(struct text *t, const struct checked *k, const struct design *d, const struct check_cell *cell,
-                line_fn each)
+static uint32_t rule_shown(const struct check_cell *cell, const struct cell_run *x)
 {
+    const uint32_t broken = cell->kind == CELL_HARM ? x->harm : x->lesser;
+    if (x->always_false && cell->rule_bit == ALWAYS_WANTED)
+        return RULE_ALWAYS;
+    if (x->fails && (cell->rule_bit == ERRORS_WANTED || broken == NONE32))
+        return RULE_ERROR;
+    return broken == NONE32 ? RULE_ALWAYS : x->r->violation[broken].invariant;
+}
+
+/* An event does not say in which order things come after its fault. */
+static bool event_shows(const struct cell_run *x, const struct check_cell *cell, uint32_t line)
+{
+    const uint32_t fault = fault_of_line(x, cell, line);
+    return fault != NONE32 && !x->c->sim.faults[fault].overtaken && !cell->timers_first;
+}
+
+static void add_events(struct text *t, const struct checked *k, const struct design *d, const struct check_cell *cell,
+                       const struct cell_run *x)
+{
+    struct key_event event[FAULTS_SHOWN + KEY_EVENTS_MAX];
+    const uint32_t rule = rule_shown(cell, x), faults = key_events_of_faults(x->r, event, FAULTS_SHOWN);
+    const uint32_t n = faults + key_events_of(x->r, rule, event + faults);
+    for (uint32_t i = 0; i < cell->n_lines; i++)
+        if (k->o->verbose || faults < x->c->sim.n_faults || !event_shows(x, cell, i))
+            SAY(t, "  {:shown} (this line is added to the file)\n", (const char *)cell->line[i]);
+    if (n > faults && rule < RULES) {
+        event[n - 1].words = PHRASE("violation of {}: {}", rule_of(&x->c->model, rule)->name, event[n - 1].words);
+    } else if (n > faults) { /* the story names the line */
+        text_done(t, &event[n - 1].words);
+        event[n - 1].words = cell_story(k, d, cell);
+    }
+    key_events_add(t, event, n, 2);
+    SAY(t, "[?  Any later faults are not shown.\n]", faults == FAULTS_SHOWN);
+}
+
+struct text cell_example(const struct checked *k, const struct design *d, const struct check_cell *cell)
+{
+    struct text t = {0};
     struct reason reason = {0};
     struct cell_run x = design_replay(d, cell);
-    if (x.r != NULL && x.r->options & SIM_KEEP_TRACE)
+    if (x.r != NULL && x.r->options & SIM_KEEP_TRACE) {
+        add_events(&t, k, d, cell, &x);
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
+    } else {
+        SAY(&t, "[  {}\n]", cell_story(k, d, cell));
+    }
     if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
-        each(t, k, result_note(x.r));
+        SAY(&t, "[  {}\n]", result_note(x.r));
     if (!cell->own_faults)
-        each(t, k, fault_sums_note(d->c, x.r));
+        SAY(&t, "[  {}\n]", fault_sums_note(d->c, x.r));
     if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)
-        each(t, k, after_restart(d, cell, &x.c->sim.faults[0]));
-    if (x.r != NULL && !x.always_false && k->fix.text == NULL)
-        each(t, k, result_ignore_advice(x.r));
+        SAY(&t, "[  {}\n]", after_restart(d, cell, &x.c->sim.faults[0]));
+    if (x.r != NULL && !x.always_false && k->fix.text == NULL && d->answer != NULL)
+        SAY(&t, "[  {}\n]", result_ignore_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)
-        each(t, k, PHRASE("note: {}", &reason.note[i]));
-    reason_done(t, &reason);
+        SAY(&t, "  note: {}\n", &reason.note[i]);
+    reason_done(&t, &reason);
     cell_run_free(&x);
+    return t;
 }
 
 struct text checked_old_value(const struct checked *k)
@@ -61,9 +105,9 @@ struct text checked_old_value(const struct checked *k)
     uint32_t broken = old_value_replay(d, example, &x, &repaired);
     if (broken != NONE32)
         SAY(&t,
-            "[?In {:shown}, an|An] old value can come back for a while. `{:shown}` breaks {}. A write at {:time} "
+            "[?In {}, an|An] old value can come back for a while. `{:shown}` breaks {}. A write at {:time} "
             "repairs it.",
-            k->n > 1, &k->name[k->shown], (const char *)example->line[example->n_lines - 1],
+            k->n > 1, checked_design_title(k, k->shown), (const char *)example->line[example->n_lines - 1],
             outcome_violation(x.r, broken), repaired);
     cell_run_free(&x);
     return t;

@@ -1,15 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * checked_notes.c - the notes below the table of `fencepost check`.
- *
- * A *limit* could change the answer, and is always shown. The other notes explain, and fill the room that is left.
  */
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 
-#define CAVEATS_MAX 3
-
-/* The limits come first. Those of one group share a line where room is short. */
 enum note {
     NOTE_UNDECIDED,
     NOTE_PROGRESS,
@@ -20,22 +15,15 @@ enum note {
     NOTE_OLD_VALUE,
     NOTE_NOT_TRIED,
     NOTE_SIMPLIFIED,
-    LIMITS,
-    NOTE_COST = LIMITS,
+    NOTE_COST,
     NOTE_OTHER_LENGTHS,
     NOTE_TWO_HOLDERS,
     NOTE_HALF_DONE,
     NOTE_NOBODY_ASKS,
     NOTE_FAILOVER,
     NOTE_MAY,
-    NOTE_VARY,
     NOTES
 };
-
-static bool begins_group(enum note note)
-{
-    return note == NOTE_UNDECIDED || note == NOTE_NOT_COMPARED || note == NOTE_NOT_TRIED;
-}
 
 static void add_simplified(void *context, const char *protocol, const char *text)
 {
@@ -80,7 +68,7 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
             whys |= UINT32_C(1) << cell->why;
         }
         unproved |= cell_is_partial(cell);
-        said |= cell->said;
+        said |= cell->said && (k->o->verbose || cell->kind == CELL_NOT_TRIED);
         if (cell->kind == CELL_TWO_HOLDERS) {
             holders |= design_has_holders(d);
             leaders |= d->has_leaders;
@@ -88,7 +76,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
         }
         half |= cell->kind == CELL_HALF_DONE;
     }
-    SAY(&note[NOTE_OTHER_LENGTHS], "[?* Other lengths may do harm too. Raise --work to find out.]", unproved);
+    SAY(&note[NOTE_OTHER_LENGTHS], "[?* Other lengths may do harm too.[? Raise --work to find out.]]", unproved,
+        k->o->verbose);
     SAY(&note[NOTE_MAY], "[?The `may` lines choose the faults and their lengths.]", said);
     SAY(&note[NOTE_TWO_HOLDERS],
         "[?two holders: two workers have the same lock or job at once, or it is granted twice. The final data is "
@@ -129,7 +118,6 @@ static void collect(const struct checked *k, uint32_t whys, struct text note[NOT
         "[?The rows \"most writes lost\" and \"outage\" measure a failover after the primary is gone for good. In an "
         "outage, no write succeeds.]",
         checked_has_row(k, ROW_WRITES_LOST));
-    SAY(&note[NOTE_VARY], "[?Without --vary, check also looks for a fix.]", k->o->vary != NULL);
 }
 
 void checked_notes(struct text *t, const struct checked *k, line_fn each)
@@ -148,12 +136,16 @@ struct text checked_real_cut(const struct checked *k)
     return (struct text){0};
 }
 
-static uint32_t count_limits(const struct text note[NOTES])
+/* Whether it could change what the reader does next. */
+static bool is_caveat(const struct checked *k, enum note note)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < LIMITS; i++)
-        n += note[i].n > 0;
-    return n;
+    const enum finding_kind worst = design_worst(&k->design[k->shown]);
+    switch (note) {
+    case NOTE_COST: return worst == CELL_UNDECIDED;
+    case NOTE_SIMPLIFIED: return worst != CELL_HARM || k->n > 1;
+    case NOTE_TWO_HOLDERS: return worst == CELL_TWO_HOLDERS;
+    default: return note != NOTE_FAILOVER;
+    }
 }
 
 void checked_caveats(struct text *t, const struct checked *k, line_fn each)
@@ -161,20 +153,6 @@ void checked_caveats(struct text *t, const struct checked *k, line_fn each)
     const struct design_verdict first = checked_verdict(k);
     struct text note[NOTES] = {{0}};
     collect(k, first.cell.kind == CELL_UNDECIDED ? UINT32_C(1) << first.cell.why : 0, note);
-    if (first.cell.kind == CELL_UNDECIDED) { /* the way to an answer matters most */
-        SAY(&note[NOTE_PROGRESS], "[[? ]{}]", note[NOTE_PROGRESS].n > 0, note[NOTE_COST]);
-        note[NOTE_COST] = (struct text){0};
-    }
-    for (uint32_t i = LIMITS - 1; i > 0 && count_limits(note) > CAVEATS_MAX; i--) {
-        if (begins_group(i))
-            continue;
-        SAY(&note[i - 1], "[[? ]{}]", note[i - 1].n > 0, note[i]);
-        note[i] = (struct text){0};
-    }
-    for (uint32_t i = 0, shown = 0; i < NOTES; i++) {
-        if (note[i].n > 0 && shown++ < CAVEATS_MAX)
-            each(t, k, note[i]);
-        else
-            text_done(t, &note[i]);
-    }
+    for (uint32_t i = 0; i < NOTES; i++)
+        each(t, k, PHRASE("[?{}]", k->o->verbose || is_caveat(k, i), note[i]));
 }

@@ -246,10 +246,7 @@ struct scope_notes checked_scope_notes(const struct checked *k)
         if (left.n[i] > 0)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
     struct scope_notes notes = {.locked_out = locked_out, .not_judged = full_mailbox};
-    SAY(&notes.one_timing,
-        "[?After it finds harm, `check` tries no other start times for the workers. So a \"safe\" row may hide more "
-        "harm: check again after the fix.]",
-        one_timing);
+    SAY(&notes.one_timing, "[?Other start times were not tried: \"safe\" rows may hide harm.]", one_timing);
     SAY(&notes.not_compared, "[Not compared with a run without faults: {}.]", places);
     SAY(&notes.not_judged,
         "[[? ]Not judged: after a takeover, {} can end as in no run without faults. To forbid it, write an `at end` "

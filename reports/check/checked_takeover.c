@@ -27,9 +27,9 @@ static void add_holder_remark(struct text *t, const struct checked *k)
             SAY(&after, "[? or ]{}", missed++ > 0, faults[i]);
     }
     SAY(t,
-        " But [?in the design '{:shown}', ][?nobody takes over from a holder that is gone|no takeover was seen after "
+        " But [?in the design '{}', ][?nobody takes over from a holder that is gone|no takeover was seen after "
         "{}].",
-        designs < k->n, &k->name[d - k->design], missed == 3, after);
+        designs < k->n, checked_design_title(k, (uint32_t)(d - k->design)), missed == 3, after);
 }
 
 /* The standby that is a primary at the end of the run; NONE16: there is none. */

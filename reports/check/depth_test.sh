@@ -14,6 +14,7 @@ says 'NOT SAFE: one crash of a server'
 name='a search that runs out of work names the length that it has finished'
 "$fencepost" check pause.fence --work 1% -j 1 >out 2>err
 says 'UNDECIDED: no harm from faults of up to 16m'
+says 'undecided (no harm up to 16m)'
 says 'Runs that did no harm: a worker pauses'
 says_not 'before the keepalive'
 conclude

@@ -106,7 +106,7 @@ for file in own.fence hopeless.fence; do
     check "check of $file" 1 check "$file"
     fix >checked
     is_there checked
-    eval "check 'explain gives the same answer' 0 explain $(sed -n 's/^See it: fencepost explain//p' out)"
+    eval "check 'explain gives the same answer' 0 explain $(sed -n 's/^Next: fencepost explain//p' out)"
     fix >explained
     same checked explained
     says 'The fault of --only ('
@@ -142,6 +142,35 @@ sed_lines 's/^store db .*/&\nstore other n 0/; s|db/n|other/n|; s|^  release l| 
 check "another store of the file still gets its fix" 1 check mixed.fence
 says 'write other/n n + 1 if unchanged'
 says_not '1 if unchanged    (line 12)'
+
+cat >monitor.fence <<'END'
+fencepost 2
+safeguard skip-scan "the monitor skips one scan if it has overslept"
+case bug violates no-false-death
+rule no-false-death "a worker that is up is not declared dead"
+  for d in workers: always: expect not (d is up and nn.my.dead[d] = 1)
+node nn d1 d2
+group workers = d1 d2
+until 90s
+workers:
+  repeat every 3s: send nn "beat"
+nn:
+  repeat:
+    receive "beat" as m
+    let my.seen[m.from] = monotonic
+    let my.dead[m.from] = 0
+nn.monitor:
+  repeat:
+    let began = monotonic
+    wait 5s
+    [skip-scan] if monotonic - began > 10s: continue
+    for d in workers:
+      if my.seen[d] != none and monotonic - my.seen[d] > 20s: let my.dead[d] = 1
+may pause nn up to 40s
+END
+check "nothing is saved where nothing restarts" 0 check -j 1 --json monitor.fence
+says '"result":"harm"'
+says_not 'save my.'
 
 cat >guests.fence <<'END'
 fencepost 2

@@ -73,10 +73,10 @@ answers "a number of rows is a counter" 1
 says 'a server restarts'
 relay 'table failures' 'if (count failures) >= 14: stop' 'go on' 'may crash directory'
 answers "a count that no fault moves changes nothing" 0
-says '15s         safe'
+says '15s    safe'
 like bound-attempt-counter '' 'may crash directory up to 1m'
 answers "the bound of a may line stays" 0
-says '1m          safe'
+says '1m     safe'
 like bound-attempt-counter 's/< 25/< 900000000/' 'may crash directory'
 answers "a counter that is too far from its limit is undecided" 4
 says 'a fault moves a counter towards its limit'

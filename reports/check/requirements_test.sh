@@ -108,7 +108,7 @@ deliver() {
 }
 deliver 'case today violates effect-once'
 answers "a predicted failure says why its status is 0" 0
-says 'The exit status is 0, because the case predicts a failure. With `--strict=safe` it is 1.'
+says 'only `--strict=safe` exits with 1'
 answers "--strict=safe fails a predicted failure" 1 --strict=safe
 deliver 'ignore rule effect-once'
 answers "at-least-once delivery can be accepted" 0 --strict=safe
@@ -140,8 +140,9 @@ like dual-write-stated ''
 for n in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30; do
     echo "always: expect db/order != \"$n\"" >>design.fence
 done
-answers "many requirements fit on one screen" 1 --work 5%
-if [ "$(wc -l <out)" -le 40 ]; then good; else bad "it has over 40 lines"; fi
+answers "of many requirements, only the first are listed" 1 --work 5%
+says 'more, which -v lists'
+says_not 'db/order != "30"'
 answers "--verbose has them all" 1 --verbose --work 5%
 says 'db/order != "30"'
 

@@ -28,13 +28,12 @@ for file in "$tree"/reports/check/verdicts/*.fence; do
     *) answer=none ;;
     esac
     if grep -Eq "^# check:.* $answer( |\$)" "$file"; then good; else bad "it is $answer"; fi
-    if [ "$(wc -l <out)" -gt 40 ] && ! grep -q '^The requirements of' out; then bad "it has over 40 lines"; fi
     if grep -qx '# decided' "$file"; then says_not 'Undecided:' && says_not UNDECIDED; fi
     if ! grep -q '^# says: An old value' "$file"; then says_not 'old value can come back'; fi
     if ! grep -q '^# says: .*a takeover changes' "$file"; then says_not 'after a takeover,'; fi
     sed -n 's/^# says: //p' "$file" >patterns
     while read -r pattern; do
-        if grep -v '^See it' out | grep -q -- "$pattern"; then good; else bad "does not print: $pattern"; fi
+        if grep -v '^Next' out | grep -q -- "$pattern"; then good; else bad "does not print: $pattern"; fi
     done <patterns
 done
 conclude

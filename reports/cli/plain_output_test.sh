@@ -59,7 +59,7 @@ else
 fi
 
 check "check has a sentence beside its fault" 0 check late.fence --case today
-says ', w1 pauses for '
+says 'fault: w1 pauses for '
 check "fuzz has a sentence beside its fault" 1 fuzz late.fence --case calm -j 1 -o found.fence
 name='fuzz has a sentence beside its fault'
 if grep -Eq '^    (At|Just before|Just after) .*\.$' out err; then good; else bad "has none"; fi

@@ -81,7 +81,7 @@ says 'The finding repeated 3 times in 3.'
 holds table/index.html '<a href="worker-pauses.html">'
 holds table/index.html 'is true of one node at a time'
 cp out first
-again=$(sed -n 's/^See it: fencepost explain/run/p' out)
+again=$(sed -n 's/^Next: fencepost explain/run/p' out)
 eval "check 'its finding replays' 1 $again"
 check 'the number of cores changes nothing' 1 check --real -j 1 -o table lead.fence
 same first out

@@ -11,8 +11,6 @@
 #include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
-#define PROBE_EVENTS 60000
-
 static void start_workers(struct result_judge *j, uint32_t only)
 {
     const struct sim_plan *plan = &j->c->sim;
@@ -101,7 +99,7 @@ static bool settles_before_keepalive(struct result_judge *j, struct history *all
 {
     if (j->flow->far_keepalive == 0 || j->flow->near_recovery >= j->flow->far_keepalive)
         return false;
-    watch_changes(j, observer_later(&j->plain, 6 * j->flow->near_recovery), all);
+    watch_changes(j, observer_later(&j->plain, PROBE_SETTLES * j->flow->near_recovery), all);
     for (uint32_t subject = 0; subject < j->subjects.n; subject++)
         if (all[subject].changed > sim_now(j->plain.r->sim) / 2)
             return false;
@@ -120,7 +118,8 @@ void probe_endless(struct result_judge *j)
         start_workers(j, i == 0 ? NONE32 : j->worker[i - 1]);
         if (settles_before_keepalive(j, all))
             continue;
-        watch_changes(j, observer_later(&j->plain, j->scope.settle < NS_MAX / 6 ? 6 * j->scope.settle : NS_MAX), all);
+        const ns watch = j->scope.settle < NS_MAX / PROBE_SETTLES ? PROBE_SETTLES * j->scope.settle : NS_MAX;
+        watch_changes(j, observer_later(&j->plain, watch), all);
         ns half = sim_now(j->plain.r->sim) / 2;
         for (uint32_t subject = 0; subject < x->n; subject++)
             if (all[subject].changed > half && (subject >= x->columns || may_be_endless(x, subject)))

@@ -139,6 +139,8 @@ ns observer_later(const struct observer *o, ns by); /* a time that far ahead, or
 /* --- probe.c --- */
 
 #define QUIET_EVENTS 30000 /* so many events without a change count as the time in which a run settles */
+#define PROBE_SETTLES 6    /* a place is watched for so many of those times, */
+#define PROBE_EVENTS 60000 /* or for so many events */
 
 void probe_endless(struct result_judge *j);
 void probe_calm(struct result_judge *j);
