@@ -131,9 +131,10 @@ int front_put_complaint(struct text *t)
 
 size_t front_columns(int fd)
 {
-    const char *given = getenv("COLUMNS");
-    const long columns = given != NULL ? strtol(given, NULL, 10) : 0;
-    return columns > 0 ? (size_t)columns : terminal_columns(fd);
+    size_t columns = 0;
+    for (const char *at = getenv("COLUMNS"); at != NULL && *at >= '0' && *at <= '9' && columns < 100000; at++)
+        columns = 10 * columns + (size_t)(*at - '0');
+    return columns > 0 ? columns : terminal_columns(fd);
 }
 
 int front_put_answer(struct text *t, int fd)
