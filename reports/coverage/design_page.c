@@ -204,7 +204,7 @@ static int write_story(struct design_page *p, const struct design *d, uint32_t i
     if (is_cure ? outcome_of(d, &faults) == CELL_ABSENT : d != shown || !is_own)
         return NO_RUN;
     struct text heading = PHRASE("[?The smallest fix|The design '{}'] with [?the same|the file's own] [?fault|faults]",
-                                 i == DESIGNS_MAX, &k->name[i < k->n ? i : k->shown], is_cure,
+                                 i == DESIGNS_MAX, checked_design_title(k, i < k->n ? i : k->shown), is_cure,
                                  faults.n_lines - faults.n_timing == 1);
     return write_run(p, d, &faults, PHRASE("{}-pictured.html", i + 1), heading, &p->picture[i], PICTURE_WIDTH);
 }
@@ -223,10 +223,10 @@ static int write_picture(struct design_page *p, uint32_t i)
         faults = pictured_fault(k, d, row);
     if (!has_run(d, row, &faults))
         return STATUS_GOOD;
-    struct text heading = PHRASE("The design '{}' [?when|with] {}", &k->name[i], row > ROW_NONE && row < ROW_OWN_FAULTS,
-                                 row_title(row));
+    struct text heading = PHRASE("The design '{}' [?when|with] {}", checked_design_title(k, i),
+                                 row > ROW_NONE && row < ROW_OWN_FAULTS, row_title(row));
     if (other != NULL && row != ROW_NONE)
-        SAY(&heading, ": the fault that breaks '{}'", &k->name[other - k->design]);
+        SAY(&heading, ": the fault that breaks '{}'", checked_design_title(k, (uint32_t)(other - k->design)));
     return front_worse(
         write_run(p, d, &faults, PHRASE("{}-pictured.html", i + 1), heading, &p->picture[i], PICTURE_WIDTH),
         STATUS_GOOD);
@@ -361,7 +361,8 @@ static void put_table(struct text *t, const struct design_page *p)
 
 static void put_fix(struct text *t, const struct checked *k)
 {
-    SAY(t, "<h2 id=\"fix\">The smallest fix[? for '{:html}']</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
+    SAY(t, "<h2 id=\"fix\">The smallest fix[? for '{:html}']</h2>\n<ul>\n", k->n > 1,
+        checked_design_title(k, k->shown));
     checked_fix_lines(t, k, checked_items_html);
     text_add(t, "</ul>\n");
 }
@@ -461,7 +462,7 @@ static void put_coverage(struct text *t, const struct design_page *p)
             continue;
         c = &p->report->design[i];
         SAY(t, "<section id=\"design-{}\">\n<details class=\"other\"><summary><b>{:html}</b>: {:html}</summary>\n",
-            i + 1, c->name, design_headline(c));
+            i + 1, &c->name, design_headline(c));
         put_safeguards(t, k, i, 0);
         SAY(t, "{}<div class=\"cards\">\n", &p->program[i]);
         design_grid_html(t, c, "The design");
@@ -481,7 +482,7 @@ static void put_page(struct text *t, const struct design_page *p, const char *ba
         back, export_path(k->l->file.path), title);
     if (p->table_first) {
         put_table(t, p);
-        SAY(t, "<h2>What do the tests of '{:html}' reach?</h2>\n", &k->name[k->shown]);
+        SAY(t, "<h2>What do the tests of '{:html}' reach?</h2>\n", checked_design_title(k, k->shown));
         put_coverage(t, p);
     } else {
         put_coverage(t, p);

@@ -18,7 +18,7 @@
 
 struct covered_design {
     const struct design *d;
-    const struct text *name;
+    struct text name;
     struct line_coverage lines;
     struct outcome_coverage outcomes;
     struct requirement_grid grid;

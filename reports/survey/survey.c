@@ -186,8 +186,8 @@ static int cover_file(struct survey *s, struct survey_file *f, const struct chec
             f->outcomes.untested_harm += all->list.row[i].tests == 0 && all->list.row[i].does_harm;
     }
     if (r != NULL && f->fix.n == 0)
-        f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, &k->name[k->shown], design_headline(&r->design[k->shown]),
-                          design_exercise(&r->design[k->shown]));
+        f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, checked_design_title(k, k->shown),
+                          design_headline(&r->design[k->shown]), design_exercise(&r->design[k->shown]));
     if (r != NULL)
         design_report_free(r);
     if (f->fix.n == 0 && s->o->output != NULL)

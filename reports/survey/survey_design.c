@@ -68,7 +68,7 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     k->shown = i;
     const struct design_verdict example = checked_verdict(k);
     *kept = (struct survey_design){.standing = standing_of[example.kind], .bounded = d->cell[ROW_NONE].said};
-    kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
+    kept->name = PHRASE("[?{}]", k->n > 1, checked_design_title(k, i));
     kept->note = note_of(d, kept->standing, &example);
     kept->headline = checked_headline(k);
     keep_cells(kept, d);
