@@ -534,7 +534,7 @@ struct text checked_choice(const struct checked *k)
         return PHRASE("[?No design is [?known to be ]safe under every single fault.]", n == 0 && k->n > 1, open > 0);
     for (uint32_t i = 0; i < k->n; i++)
         if (design_worst_single(&k->design[i]) < CELL_HALF_DONE) {
-            SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, &k->name[i]);
+            SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, checked_design_title(k, i));
             partly |= leaves_out(&k->design[i]);
             two |= design_worst_single(&k->design[i]) == CELL_TWO_HOLDERS;
             named++;

@@ -126,7 +126,7 @@ void checked_blank_html(struct text *t, const struct checked *k)
     html_thead_end(t);
     text_add(t, "\n<tbody>\n");
     for (uint32_t i = 0; i < k->n; i++) {
-        SAY(t, "<tr><th scope=\"row\">{:html}</th>", &k->name[i]);
+        SAY(t, "<tr><th scope=\"row\">{:html}</th>", checked_design_title(k, i));
         for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
             if (was_tried(k, row))
                 SAY(t, "<td>[?&ndash;]</td>", cell_shown_as(&k->design[i], row) < CELL_SAFE);
@@ -142,7 +142,7 @@ void checked_table_html(struct text *t, const struct checked *k, const struct ta
     html_thead_begin(t, k->design->cell[ROW_NONE].sample.is_real ? "One fault, at some moments"
                                                                  : "One fault, at any moment");
     for (uint32_t i = 0; i < k->n; i++)
-        html_column(t, PHRASE("{}", &k->name[i]));
+        html_column(t, checked_design_title(k, i));
     html_thead_end(t);
     text_add(t, "\n<tbody>\n");
     for (uint32_t row = 0; row < ROWS; row++) {
