@@ -101,13 +101,6 @@ static int write_index(const struct covered *c, const struct survey *s)
     return status;
 }
 
-static void put_summaries(struct text *t, const struct covered *c)
-{
-    protocol_summary(t, c);
-    situation_summary(t, c);
-    text_char(t, '\n');
-}
-
 static int put_survey(const struct covered *c, const struct survey *s, const struct options *o)
 {
     int status = c->folder != NULL ? write_index(c, s) : STATUS_GOOD;
@@ -123,7 +116,10 @@ static int put_survey(const struct covered *c, const struct survey *s, const str
     } else {
         SAY(&t, "[?The overview is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
             !o->counts && c->n_files > 1, SURVEY_FILES_MAX);
-        put_summaries(&t, c);
+        protocol_summary(&t, c);
+        situation_summary(&t, c);
+        text_char(&t, '\n');
+        text_wrap(&t, o->counts ? SIZE_MAX : front_columns(1));
     }
     status = front_put(&t);
     text_free(&t);

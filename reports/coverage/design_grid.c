@@ -10,17 +10,10 @@
 
 static void add_cell(struct text *t, const struct graded_requirement *one, enum row row)
 {
-    enum finding_kind kind = CELL_UNDECIDED;
-    const char *word = "undecided";
-    if (one->broken >> row & 1) {
-        kind = CELL_HARM;
-        word = "violated";
-    } else if (one->holds >> row & 1) {
-        kind = CELL_SAFE;
-        word = "holds";
-    }
-    SAY(t, "<td class=\"{}\"><span role=\"img\" aria-label=\"{}\">{}</span></td>", cell_looks[kind].class, word,
-        cell_looks[kind].sign);
+    const bool is_violated = one->broken >> row & 1, holds = one->holds >> row & 1;
+    const enum finding_kind kind = is_violated ? CELL_HARM : holds ? CELL_SAFE : CELL_UNDECIDED;
+    SAY(t, "<td class=\"{}\"><span role=\"img\" aria-label=\"[?violated|[?holds|undecided]]\">{}</span></td>",
+        cell_looks[kind].class, is_violated, holds, cell_looks[kind].sign);
 }
 
 static void add_table(struct text *t, const struct covered_design *c, uint32_t first)
