@@ -5,26 +5,6 @@
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 
-enum note {
-    NOTE_UNDECIDED,
-    NOTE_PROGRESS,
-    NOTE_ONE_TIMING,
-    NOTE_NOT_COMPARED,
-    NOTE_NOT_JUDGED,
-    NOTE_LOCKED_OUT,
-    NOTE_OLD_VALUE,
-    NOTE_NOT_TRIED,
-    NOTE_SIMPLIFIED,
-    NOTE_COST,
-    NOTE_OTHER_LENGTHS,
-    NOTE_TWO_HOLDERS,
-    NOTE_HALF_DONE,
-    NOTE_NOBODY_ASKS,
-    NOTE_FAILOVER,
-    NOTE_MAY,
-    NOTES
-};
-
 static void add_simplified(void *context, const char *protocol, const char *text)
 {
     struct text *t = context;
@@ -97,27 +77,17 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
 
 static void collect(const struct checked *k, uint32_t whys, struct text note[NOTES])
 {
-    const struct scope_notes scope = checked_scope_notes(k);
+    checked_scope_notes(k, note);
     explain_cells(k, whys, note);
     note[NOTE_PROGRESS] = harmless_runs(&k->design[k->shown]);
-    note[NOTE_ONE_TIMING] = scope.one_timing;
-    note[NOTE_NOT_COMPARED] = scope.not_compared;
-    note[NOTE_NOT_JUDGED] = scope.not_judged;
-    note[NOTE_LOCKED_OUT] = scope.locked_out;
-    note[NOTE_NOT_TRIED] = scope.not_tried;
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
-    const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
-    scenario_simplified(k->l->scenario, in_full ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
+    scenario_simplified(k->l->scenario, k->o->verbose ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
     SAY(&note[NOTE_SIMPLIFIED], "[?[? ]{}]", k->o->verbose, note[NOTE_SIMPLIFIED].n > 0, MODEL_ASSUMPTIONS);
     SAY(&note[NOTE_NOBODY_ASKS],
         "[?nobody asks: when the lease ends, the other workers have stopped, or their claim no longer matches the row. "
         "If yours keep asking, raise their `within`, or let them loop.]",
         checked_lacks_takeover(k) && !k->design->has_leaders);
-    SAY(&note[NOTE_FAILOVER],
-        "[?The rows \"most writes lost\" and \"outage\" measure a failover after the primary is gone for good. In an "
-        "outage, no write succeeds.]",
-        checked_has_row(k, ROW_WRITES_LOST));
 }
 
 void checked_notes(struct text *t, const struct checked *k, line_fn each)
@@ -136,23 +106,15 @@ struct text checked_real_cut(const struct checked *k)
     return (struct text){0};
 }
 
-/* Whether it could change what the reader does next. */
-static bool is_caveat(const struct checked *k, enum note note)
-{
-    const enum finding_kind worst = design_worst(&k->design[k->shown]);
-    switch (note) {
-    case NOTE_COST: return worst == CELL_UNDECIDED;
-    case NOTE_SIMPLIFIED: return worst != CELL_HARM || k->n > 1;
-    case NOTE_TWO_HOLDERS: return worst == CELL_TWO_HOLDERS;
-    default: return note != NOTE_FAILOVER;
-    }
-}
-
 void checked_caveats(struct text *t, const struct checked *k, line_fn each)
 {
     const struct design_verdict first = checked_verdict(k);
+    const enum finding_kind worst = design_worst(&k->design[k->shown]);
+    const bool is_detail[NOTES] = {[NOTE_COST] = worst != CELL_UNDECIDED,
+                                   [NOTE_SIMPLIFIED] = worst == CELL_HARM && k->n == 1,
+                                   [NOTE_TWO_HOLDERS] = worst != CELL_TWO_HOLDERS};
     struct text note[NOTES] = {{0}};
     collect(k, first.cell.kind == CELL_UNDECIDED ? UINT32_C(1) << first.cell.why : 0, note);
     for (uint32_t i = 0; i < NOTES; i++)
-        each(t, k, PHRASE("[?{}]", k->o->verbose || is_caveat(k, i), note[i]));
+        each(t, k, PHRASE("[?{}]", k->o->verbose || !is_detail[i], note[i]));
 }

@@ -214,7 +214,7 @@ static struct text dropped_without_faults(const struct design *d)
     return t;
 }
 
-struct scope_notes checked_scope_notes(const struct checked *k)
+void checked_scope_notes(const struct checked *k, struct text note[NOTES])
 {
     static const char *const because[REASONS] = {
         [LEFT_LEASE] = "notes on the lock or job",
@@ -227,15 +227,15 @@ struct scope_notes checked_scope_notes(const struct checked *k)
         [LEFT_IGNORED] = "ignored",
     };
     struct names_left left = {0};
-    struct text places = {0}, locked_out = {0}, full_mailbox = {0};
+    struct text places = {0};
     bool harmless = false, slows = false, one_timing = false;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         for (uint32_t row = 0; row < ROWS; row++)
             one_timing |= design_worst(d) == CELL_HARM && d->cell[row].kind == CELL_SAFE &&
                           d->cell[row].search.next == TASK_ARRIVALS;
-        SAY(&locked_out, "{}", locked_out.n == 0 ? checked_locked_out(d) : (struct text){0});
-        if (design_worst(d) == CELL_HARM && d->answer != NULL && full_mailbox.n == 0)
-            SAY(&full_mailbox, "[Not judged: {}.]", dropped_without_faults(d));
+        SAY(&note[NOTE_LOCKED_OUT], "{}", note[NOTE_LOCKED_OUT].n == 0 ? checked_locked_out(d) : (struct text){0});
+        if (design_worst(d) == CELL_HARM && d->answer != NULL && note[NOTE_NOT_JUDGED].n == 0)
+            SAY(&note[NOTE_NOT_JUDGED], "[Not judged: {}.]", dropped_without_faults(d));
         if (design_worst(d) == CELL_HARM)
             continue;
         harmless = true;
@@ -245,40 +245,39 @@ struct scope_notes checked_scope_notes(const struct checked *k)
     for (uint32_t i = 0; i < REASONS; i++)
         if (left.n[i] > 0)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
-    struct scope_notes notes = {.locked_out = locked_out, .not_judged = full_mailbox};
-    SAY(&notes.one_timing, "[?Other start times were not tried: \"safe\" rows may hide harm.]", one_timing);
-    SAY(&notes.not_compared, "[Not compared with a run without faults: {}.]", places);
-    SAY(&notes.not_judged,
+    SAY(&note[NOTE_ONE_TIMING], "[?Other start times were not tried: \"safe\" rows may hide harm.]", one_timing);
+    SAY(&note[NOTE_NOT_COMPARED], "[Not compared with a run without faults: {}.]", places);
+    SAY(&note[NOTE_NOT_JUDGED],
         "[[? ]Not judged: after a takeover, {} can end as in no run without faults. To forbid it, write an `at end` "
         "line.]",
-        notes.not_judged.n > 0, left.list[AFTER_TAKEOVER]);
-    SAY(&notes.not_judged,
+        note[NOTE_NOT_JUDGED].n > 0, left.list[AFTER_TAKEOVER]);
+    SAY(&note[NOTE_NOT_JUDGED],
         "[?[? ]Not judged: whether the work goes on while a fault lasts for good. To check that, write a rule with "
         "`always within`.]",
-        left.may_stall, notes.not_judged.n > 0);
-    SAY(&notes.not_tried,
+        left.may_stall, note[NOTE_NOT_JUDGED].n > 0);
+    SAY(&note[NOTE_NOT_TRIED],
         "[?Not tried: a restore from a backup[?; a server that loses its disk][?; a server that answers late {} or "
         "more times in a row, and then recovers].]",
         harmless && left.has_state, !checked_has_row(k, ROW_DISK_LOST), slows, (uint32_t)SLOW_REQUESTS_MAX + 1);
-    SAY(&notes.not_tried,
+    SAY(&note[NOTE_NOT_TRIED],
         "[?[? ]The rows of clocks are about a drift of up to 500ppm, and the file's own is faster. To search that, "
         "write `may drift up to Nppm`.]",
-        has_faster_drift(k), notes.not_tried.n > 0);
+        has_faster_drift(k), note[NOTE_NOT_TRIED].n > 0);
     const struct lengths untried = untried_lengths(k);
     if (untried.most > 0)
-        SAY(&notes.not_tried,
+        SAY(&note[NOTE_NOT_TRIED],
             "[? Also not|Not] tried: faults of {} to {}, which end long before the keepalive, and a cut that holds "
             "messages for over {}.",
-            notes.not_tried.n > 0, length_text(untried.least), length_text(untried.most), length_text(untried.least));
-    SAY(&notes.not_tried,
+            note[NOTE_NOT_TRIED].n > 0, length_text(untried.least), length_text(untried.most),
+            length_text(untried.least));
+    SAY(&note[NOTE_NOT_TRIED],
         "[?[? ]Unequal links between the replicas were tried only in part. Add a line such as `net db.1 - db.2 delay "
         "5ms` to search one in full.]",
-        has_open_links(k), notes.not_tried.n > 0);
-    SAY(&notes.not_tried, "[?[? ]The switch of `power-off` was taken never to fail.]", left.switches_off,
-        notes.not_tried.n > 0);
-    SAY(&notes.not_tried,
+        has_open_links(k), note[NOTE_NOT_TRIED].n > 0);
+    SAY(&note[NOTE_NOT_TRIED], "[?[? ]The switch of `power-off` was taken never to fail.]", left.switches_off,
+        note[NOTE_NOT_TRIED].n > 0);
+    SAY(&note[NOTE_NOT_TRIED],
         "[?[? ]With a fault, each node took its fixed draws of `random`. Without faults, one draw at a time had every "
         "value. `fencepost fuzz` varies many draws together with faults.]",
-        left.draws, notes.not_tried.n > 0);
-    return notes;
+        left.draws, note[NOTE_NOT_TRIED].n > 0);
 }

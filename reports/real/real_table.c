@@ -85,8 +85,7 @@ static void add_head(struct real_search *s)
         add_story(&story, s->findings);
     else if (s->fault_free != NULL)
         real_add_problem(&story, f, s->fault_free, &s->fault_free->verdict.problem);
-    checked_sample_head(&f->out, c->k, PHRASE("[?{:shown}\n]{:shown}", f->o->n_operands > 1, f->path, headline(s)),
-                        story);
+    checked_head(&f->out, c->k, PHRASE("[?{:shown}\n]{:shown}", f->o->n_operands > 1, f->path, headline(s)), story);
 }
 
 static bool is_for_people(const struct options *o) { return o->format == FORMAT_TEXT || o->format == FORMAT_MARKDOWN; }
