@@ -679,7 +679,8 @@ static const struct option_word options_table[] = {
     {"--verbose", 'v', NULL, "also show exact times, overlaps, and how models are simplified", ON_RUN, FLAG(verbose),
      .traits = REAL_TOO},
     {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards",
-     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_COVERAGE, FLAG(verbose), .traits = REAL_TOO | MERGE_TOO},
+     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK | ON_COVERAGE, FLAG(verbose),
+     .traits = REAL_TOO | MERGE_TOO},
     {"--help", 'h', NULL, "show the command's options and an example", ON_ALL, FLAG(help), .traits = REAL_TOO},
 };
 #define OPTIONS (sizeof options_table / sizeof *options_table)
@@ -941,7 +942,6 @@ static int run_command(const struct command *c, const char *program, int argc, c
     struct options o = {.program = program, .tables = &tables, .rounds = 1, .work = 100, .look = looking_defaults()};
     if (c->bit == ON_SHRINK)
         o.look.steps = PROOF_STEPS;
-    o.verbose = c->bit == ON_SHRINK; /* how small the finding is, is its answer */
     if (c->bit == ON_GROWTH)
         o.look.schedules = 10000;
     if (c->bit == ON_GATES) {

@@ -60,10 +60,12 @@ done
 
 take 5ffbf8b6
 check "findings of 5ffbf8b6 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-says 'after 149 schedules; 3 findings in findings: always, no-stale-write by restore, no-stale-write by w1'
+played 149
+says '3 findings in findings: always, no-stale-write by restore, no-stale-write by w1'
 for file in findings/*.fence; do same "$file" "$released/$file"; done
 check "so does a situation" 1 fuzz writers.fence -j 1 -n 1 -k --reach pause:between-check-and-act --state situation
-says 'after 52 schedules; 1 finding in situation: pause:between-check-and-act'
+played 52
+says '1 finding in situation: pause:between-check-and-act'
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of 5ffbf8b6 keeps its counts" 0 "$@" -n 1
 says '"schedules":64,'
@@ -74,13 +76,14 @@ shards_merge 5ffbf8b6 'line before w1 writes ledger: pause w1 for 17.743s'
 take 56c4087a
 set -- election.fence --rediscover all --find one-leader-per-term
 check "findings of 56c4087a in an election keep their nodes" 1 fuzz "$@" --case half -j 1 -n 1 -k --state election
-says 'after 698 schedules; 2 findings in election: one-leader-per-term by n2, one-leader-per-term by n3'
+played 698
+says '2 findings in election: one-leader-per-term by n2, one-leader-per-term by n3'
 for file in election/*.fence; do same "$file" "$released/$file"; done
 check "two shards of 56c4087a merge" 1 fuzz --merge election-1.shard election-2.shard
 says 'range 0 20000'
 for file in election-1.shard election.input; do
     check "$file of 56c4087a names the same faults" 0 shrink "$@" $file --case today --as-is
-    complains 'one-leader-per-term is broken by n2 at 1.504s, with 7 faults'
+    complains 'violates one-leader-per-term, with 7 faults'
     says 'after n2 received: cut n1 - n2 for 4.39s holding'
 done
 set -- fuzz election.fence --case raft --find one-leader-per-term -j 1 --json --state unfinished
@@ -91,11 +94,14 @@ says '"schedules":2000,'
 
 take 4dfad4c6
 check "findings of 4dfad4c6 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-says "after 153 schedules; $all"
+played 153
+says "$all"
 check "so does a situation" 1 fuzz writers.fence -j 1 -n 1 -k --reach pause:between-check-and-act --state situation
-says 'after 49 schedules; 1 finding in situation: pause:between-check-and-act'
+played 49
+says '1 finding in situation: pause:between-check-and-act'
 check "and a finding in Paxos" 1 fuzz paxos.fence --rediscover all --find agreement --case same-ballot -j 1 -n 1 -k --state paxos
-says 'after 712 schedules; 1 finding in paxos: agreement by p1'
+played 712
+says '1 finding in paxos: agreement by p1'
 for file in findings/*.fence situation/*.fence paxos/*.fence; do same "$file" "$released/$file"; done
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of 4dfad4c6 keeps its counts" 0 "$@" -n 1
@@ -112,17 +118,20 @@ says '"schedules":300,'
 shards_merge 4dfad4c6 'line before w1 writes ledger: pause w1 for 24.609s'
 
 check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.fence --case open -j 1 -n 1 -k --state until
-says 'after 150 schedules; 2 findings in until: at-end, no-stale-write by w1'
+played 150
+says '2 findings in until: at-end, no-stale-write by w1'
 for file in until/open.*.fence; do same "$file" "$released/$file"; done
 check "and drops a write that only until cut off" 0 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
-says 'nothing found in 150 schedules'
+says 'Nothing found'
+played 150
 is_there until/fenced.at-end.fence.old
 check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
 says 'before w1 writes ledger: pause w1 for 12s'
 
 take fa435d09
 check "findings of fa435d09 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-says "after 153 schedules; $all"
+played 153
+says "$all"
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of fa435d09 keeps its counts" 0 "$@" -n 1
 says '"schedules":64,'
@@ -130,7 +139,8 @@ check "it goes on" 0 "$@" -n 200
 says '"schedules":200,'
 set -- disks.fence --case open --find harm
 check "a search of fa435d09 for harm keeps its finding" 1 fuzz "$@" -j 1 -n 1 -k --state harm
-says 'after 35 schedules; 1 finding in harm: no-stale-write by w1'
+played 35
+says '1 finding in harm: no-stale-write by w1'
 for file in findings/*.fence harm/*.fence; do same "$file" "$released/$file"; done
 check "its shard names the same fault of a disk" 0 shrink "$@" disks-2.shard --as-is
 says 'after w1 acquires leader: hang-disk w1 for 23.26s'
@@ -142,7 +152,8 @@ done
 
 take ca741a41
 check "findings of ca741a41 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-says "after 153 schedules; $all"
+played 153
+says "$all"
 for file in findings/*.fence; do same "$file" "$released/$file"; done
 check "an unfinished search of ca741a41 keeps its counts" 0 \
     fuzz writers.fence -j 1 -n 1 --json --find single-holder --find token-order --without effect-key --state unfinished
@@ -200,7 +211,8 @@ check "a corrected protocol does not excuse an edit" 2 fuzz edited.fence -j 1 -n
 check "nor other options" 2 fuzz redis.fence --without effect-key -j 1 -n 1 -k --state redis
 check "a folder whose protocol was corrected keeps its finding" 1 fuzz redis.fence -j 1 -n 1 -k --state redis
 complains 'its counts begin again'
-says 'after 1 schedule; 1 finding in redis: no-stale-write by w1'
+played 1
+says '1 finding in redis: no-stale-write by w1'
 same redis/open.no-stale-write.fence "$released/redis/open.no-stale-write.fence"
 check "it goes on as today's" 1 fuzz redis.fence -j 1 -n 2 -k --state redis
 holds_not err 'begin again'

@@ -473,27 +473,3 @@ enum shard_result shards_merge(struct shards *into, const struct shards *from)
 }
 
 /* --- what may be said --------------------------------------------------------------------------------------------- */
-
-/* The rule of three: 1 - 0.05^(1/n) is less than 3 / n for every n. Of n up to 3 that says nothing. */
-size_t shard_statement(const struct shard *r, char *out, size_t size)
-{
-    uint64_t played = shard_set_size(&r->played), endless = shard_set_size(&r->endless), n = played - endless;
-    char beside[64] = "";
-    if (endless > 0)
-        (void)snprintf(beside, sizeof beside, " (and %" PRIu64 " that did not finish)", endless);
-    const char *many = n == 1 ? "" : "s";
-    int length;
-    if (shard_fails(r))
-        length = snprintf(out, size, "%" PRIu64 " random sample%s%s: the case fails", n, many, beside);
-    else if (r->not_judged.list.n > (r->version < 4 ? 1 : 0))
-        length = snprintf(out, size, "%" PRIu64 " random sample%s%s, none failed", n, many, beside);
-    else if (n <= 3)
-        length = snprintf(out, size, "%" PRIu64 " random sample%s%s, none failed. That is too few to say more", n, many,
-                          beside);
-    else
-        length = snprintf(out, size,
-                          "%" PRIu64 " random samples%s, none failed. With 95 %% confidence, fewer than 3 in "
-                          "%" PRIu64 " do",
-                          n, beside, n);
-    return length < 0 ? 0 : (size_t)length;
-}

@@ -139,9 +139,4 @@ void shards_print(const struct shards *f, struct text *out);
  * from 1. */
 enum shard_result shards_read(const char *bytes, size_t n, struct shards *f, uint32_t *line);
 
-/* What may be said of the samples that a record has, as a sentence; as snprintf, returns its length:
- * "6400 independent schedules, none broke it: with 95 % confidence fewer than 3 in 6400 do". Counts those that came to
- * an end alone. */
-size_t shard_statement(const struct shard *r, char *out, size_t size);
-
 #endif

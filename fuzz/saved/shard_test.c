@@ -393,25 +393,3 @@ TEST("records of another scenario, menu, seed or number of samples do not merge,
 }
 
 /* --- what may be said ------------------------------------------------------------------------------------ */
-
-TEST("what a record says rests on the samples that came to an end")
-{
-    struct shard_range all = {0, 6400}, some = {7, 9}, four = {0, 4}, three = {0, 3};
-    struct shard r = {.played = {&all, 1, 1}};
-    char out[256];
-    CHECK_EQ(shard_statement(&r, out, sizeof out), strlen(out));
-    CHECK_STR(out, "6400 random samples, none failed. With 95 % confidence, fewer than 3 in 6400 do");
-    r.endless = (struct shard_set){&some, 1, 1};
-    (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "6398 random samples (and 2 that did not finish), none failed. With 95 % confidence, fewer "
-                   "than 3 in 6398 do");
-    r.n_findings = 1;
-    (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "6398 random samples (and 2 that did not finish): the case fails");
-    r = (struct shard){.played = {&four, 1, 1}};
-    (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "4 random samples, none failed. With 95 % confidence, fewer than 3 in 4 do");
-    r = (struct shard){.played = {&three, 1, 1}};
-    (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "3 random samples, none failed. That is too few to say more");
-}

@@ -1,6 +1,6 @@
 #!/bin/sh
-# make fuzz: a libFuzzer target over so many inputs. Without TARGET and SCENARIO, it fuzzes the parser briefly, and shows
-# how libFuzzer finds the split-brain of the starter `election`. With RUNS, the parser comes last, under sanitizers.
+# make fuzz: a libFuzzer target over so many inputs. Without TARGET and SCENARIO, it shows how libFuzzer finds the
+# split-brain of the starter `election`, and then fuzzes the parser for five seconds; with RUNS, under sanitizers.
 # From the environment:
 #
 #   TARGET     language, or schedule (when there is a SCENARIO; any fuzz/targets/TARGET_fuzz.c)
@@ -21,7 +21,8 @@
 . sim/scripts/steps.sh
 . fuzz/scripts/libfuzzer.sh
 
-is_chosen=${TARGET:-}${SCENARIO:-} is_long=${RUNS:-}${FLAVOUR:-}
+is_chosen=${TARGET:-}${SCENARIO:-} is_brief=
+[ -n "$is_chosen${RUNS:-}${FLAVOUR:-}" ] || is_brief=yes FLAVOUR=parser
 TARGET=${TARGET:-$([ -n "${SCENARIO:-}" ] && echo schedule || echo language)}
 RUNS=${RUNS:-100000} SEED=${SEED:-1}
 FLAVOUR=${FLAVOUR:-$([ "$TARGET" = language ] && echo sanitized || echo states)}
@@ -49,6 +50,9 @@ FENCEPOST_CASE=${CASE:-${FENCEPOST_CASE:-}}
 FENCEPOST_FIND=$(echo "${FIND:-${FENCEPOST_FIND:-}}" | tr -s ', ' ,,)
 export FENCEPOST_CASE FENCEPOST_FIND FENCEPOST_REDISCOVER
 
+# One line on a terminal, which the next one replaces. Without words, it is erased.
+status_line() { [ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || printf '\r\033[K%.79s' "$*" >&2; }
+
 # fencepost COMMAND ARGUMENT...: with the options that stand for the target's environment.
 fencepost() {
     for rule in $(echo "$FENCEPOST_FIND" | tr , ' '); do set -- "$@" --find "$rule"; done
@@ -60,7 +64,6 @@ fencepost() {
 # A program that is up to date stays as it is, whichever compiler and flags made it.
 build_program() {
     if [ -f "$BUILD/flags" ] && $MAKE -q -o "$BUILD/flags" BUILD="$BUILD" "$BUILD/fencepost" >/dev/null 2>&1; then return; fi
-    echo "Building $BUILD/fencepost, which reads the scenario and shrinks a finding."
     make_with_progress -j"$JOBS" BUILD="$BUILD" "$BUILD/fencepost" || exit 3
 }
 
@@ -90,7 +93,7 @@ ask_program() {
 first_value() { grep '^{' | sed -n 1p | grep -o "\"$1\":\"[^\"]*" | sed -n '1s/.*"//p'; }
 
 explain_own_run() {
-    echo "Case $FENCEPOST_CASE breaks $broken before libFuzzer adds a fault, so there is nothing to search for."
+    echo "Case $FENCEPOST_CASE violates $broken before libFuzzer adds a fault, so there is nothing to search for."
     if [ -z "$FENCEPOST_REDISCOVER" ] && [ -z "$(FENCEPOST_REDISCOVER=all && ask_program && echo "$broken")" ]; then
         echo "Add REDISCOVER=all to remove the file's own faults, and let libFuzzer find some."
     else
@@ -111,15 +114,15 @@ build_fuzzer() {
     elif [ "$FLAVOUR" = parser ]; then
         need_libfuzzer fuzzer
         build_program
-        echo "Building the parser with clang and libFuzzer."
         set -- CFLAGS="-O0 $FUZZED" FUZZ_CFLAGS= INSTRUMENTED=scenarios/language
     else
         need_libfuzzer fuzzer
         set -- CFLAGS='-O2 -g' FUZZ_CFLAGS="$FUZZED"
     fi
     if [ "$FLAVOUR" = parser ] || { [ "$FLAVOUR" = states ] && [ -n "${SCENARIO:-}" ]; }; then
-        [ -z "${V:-}" ] || echo "Linking $fuzzer with libFuzzer."
-        make_fuzzer "$@" ENGINE_FROM="$BUILD" >"$BUILD/log/link_fuzzer" 2>&1 && return
+        status_line "Building $fuzzer"
+        make_fuzzer "$@" ENGINE_FROM="$BUILD" >"$BUILD/log/link_fuzzer" 2>&1 && status_line && return
+        status_line
         # This happens if they were made with a sanitizer, say, or with gcc's -flto.
         echo "clang cannot link the objects in $BUILD. The reason is in $BUILD/log/link_fuzzer."
     fi
@@ -134,7 +137,7 @@ prepare() {
     [ "${FRESH:-}" != yes ] || rm -rf "$work/corpus"
     mkdir -p "$work/corpus" "$work/found"
     BUILD="$BUILD/fuzz/seeds" CFLAGS=-O0 sh fuzz/scripts/fuzz_seeds.sh "$TARGET" "$work" || exit 3
-    echo "Fuzzing ${SCENARIO:-$TARGET}${FENCEPOST_CASE:+, case $FENCEPOST_CASE}${FENCEPOST_FIND:+, for $FENCEPOST_FIND}: up to $RUNS inputs from seed $SEED."
+    [ -z "${V:-}" ] || echo "Fuzzing ${SCENARIO:-$TARGET}${FENCEPOST_CASE:+, case $FENCEPOST_CASE}${FENCEPOST_FIND:+, for $FENCEPOST_FIND}: up to $RUNS inputs from seed $SEED."
     [ -z "${V:-}" ] || echo "The flavour is $FLAVOUR, and libFuzzer's log is $work/log."
 }
 
@@ -142,24 +145,16 @@ prepare() {
 options=
 [ ! -f "fuzz/oss-fuzz/$TARGET.options" ] ||
     options=$(sed -n 's/^\([a-z_]*\) *= *\([^ ]*\)$/-\1=\2/p' "fuzz/oss-fuzz/$TARGET.options" | grep -v '^-dict=')
+[ -z "$is_brief" ] || options="$options -max_total_time=4" # it stops once that second is over
 # A small quarantine: memory that was used before is in the cache. A reload would look at the clock.
 export ASAN_OPTIONS=quarantine_size_mb=16:$ASAN_OPTIONS
 
 # Copies libFuzzer's output to the log. It reports its count at each power of two, and with each input that it keeps.
-# The progress shows those lines, but at most one of the latter in each tenth of the run.
 log_and_show_progress() {
-    shown=0
     tee "$work/log" | while read -r count event rest; do
+        [ "$count" != "$TARGET:" ] || status_line
         case $count:$event in
-        \#*:NEW | \#*:REDUCE) [ $((${count#?} - shown)) -le $((RUNS / 10 + 1000)) ] || event=pulse ;;
-        esac
-        case $count:$event in
-        \#*:pulse | \#*:DONE)
-            shown=${count#?} kept=${rest#*corp: } speed=${rest#*exec/s: }
-            speed=", ${speed%% *} a second"
-            [ "$shown" -le "$RUNS" ] || continue # libFuzzer first plays all that earlier runs have kept
-            echo "  ${count#?} of $RUNS inputs, ${kept%%/*} kept${speed#, 0 a second}"
-            ;;
+        \#*:pulse | \#*:NEW | \#*:REDUCE) status_line "Fuzzing ${SCENARIO:-the parser}: ${count#?} inputs" ;;
         "$TARGET::case") [ -z "${V:-}" ] && [ "${rest#*candidate faults}" != "$rest" ] || echo "$count $event $rest" ;;
         "$TARGET::"*) echo "$count $event $rest" ;;
         esac
@@ -174,6 +169,8 @@ search() {
             -artifact_prefix="$work/found/" "$work/corpus" "$work/seeds" 2>&1
         echo $? >"$work/status"
     } | log_and_show_progress
+    status_line
+    played=$(sed -n 's/^stat::number_of_executed_units: *//p' "$work/log")
     input=$(sed -n 's/.*Test unit written to //p' "$work/log" | tail -n 1)
     case $(cat "$work/status"):$input in
     0:*) return 1 ;;
@@ -183,7 +180,7 @@ search() {
         ;;
     esac
     if [ -n "${SCENARIO:-}" ] && grep -aq '^# end of the finding' "$work/log"; then
-        echo "Found after $(sed -n 's/^stat::number_of_executed_units: *//p' "$work/log") inputs${V:+: $input}. Shrinking it."
+        [ -z "${V:-}" ] || echo "Found after $played inputs: $input"
         return 0
     fi
     tail -n 60 "$work/log"
@@ -193,10 +190,11 @@ search() {
 
 # shrink NAME: writes $input as the scenario NAME.fence, and what it breaks as NAME.txt.
 shrink() {
-    fencepost shrink "$SCENARIO" "$input" -o "$work/$1.fence" 2>"$work/$1.txt" || { cat "$work/$1.txt" >&2; exit 1; }
+    COLUMNS=${COLUMNS:-80} fencepost shrink ${V:+-v} "$SCENARIO" "$input" -o "$work/$1.fence" 2>"$work/$1.txt" || { cat "$work/$1.txt" >&2; exit 1; }
 }
 
-is_harmless() { grep -q 'split-brain: .* both led .*no data was harmed' "$work/$1.txt"; }
+# tells NAME PATTERN: wherever the lines of that answer wrap.
+tells() { tr '\n' ' ' <"$work/$1.txt" | grep -Eq "(SPLIT-BRAIN|The overlap)$2"; }
 
 name_other_cases() {
     others=$("$BUILD/fencepost" run --json "$SCENARIO" 2>/dev/null | grep -o '{"case":"[^"]*' | sed 's/.*"//' |
@@ -205,14 +203,14 @@ name_other_cases() {
 }
 
 # This finding is expected, so only the parser decides between the statuses 0 and 1.
-show_election() { # STEP
-    echo "Step $1 of 2: an election in which a node does not save its vote. libFuzzer should find two leaders."
+show_election() {
+    printf 'libFuzzer searches an election in which a node does not save its vote.\n\n'
     set -- SCENARIO=scenarios/start/election.fence CASE=today FIND=split-brain REDISCOVER=all
     finding=$BUILD/fuzz/schedule-election-today-rediscover-all/finding.txt
     rm -f "$finding"
     env "$@" TARGET= FLAVOUR= RUNS= SEED= FRESH=yes sh fuzz/scripts/fuzz.sh
     status=$?
-    if grep -qs 'split-brain: ' "$finding"; then
+    if grep -qs '^SPLIT-BRAIN' "$finding"; then
         printf '\nThat finding is as expected. For a file of your own, change this line:\n  make fuzz %s\n' "$*"
     elif [ $status -eq 0 ]; then
         echo "That is NOT as expected: this libFuzzer has missed the bug."
@@ -221,15 +219,9 @@ show_election() { # STEP
     fi
 }
 
-if [ -z "$is_chosen$is_long" ]; then
-    echo "Step 1 of 2: some seconds on Fencepost's own parser. For a long run under sanitizers, add TARGET=language."
-    TARGET=language FLAVOUR=parser RUNS=10000 sh fuzz/scripts/fuzz.sh || exit
+if [ -z "$is_chosen" ]; then
+    show_election
     echo
-    show_election 2
-    exit 0
-elif [ -z "$is_chosen" ]; then
-    show_election 1
-    printf '\n%s\n' "Step 2 of 2: Fencepost's own parser. Nothing should be found. 100000 inputs take up to 20 minutes."
 fi
 fuzzer= broken= failing_seed=
 if [ -n "${SCENARIO:-}" ]; then
@@ -251,32 +243,24 @@ elif [ -n "$failing_seed" ]; then
     fencepost fuzz "$SCENARIO" -o "$work/finding.fence" 2>&1
     exit
 elif ! search; then
-    next=" Raise RUNS to go on from $work/corpus."
-    [ "$FLAVOUR" != parser ] || next=
-    echo "Nothing found in $RUNS inputs, which is no proof.$next"
+    [ "$TARGET" = language ] && subject=" to Fencepost's parser" || subject=
+    echo "Nothing found in ${played:-$RUNS} inputs$subject. A sample is no proof."
+    [ -n "$is_brief" ] || echo "Next: raise RUNS, to go on from $work/corpus."
     exit 0
 fi
 shown=finding
 shrink finding
-if is_harmless finding; then
+if tells finding '.* both led .*no data was harmed'; then
     echo "Two nodes led at once, but harmed no data. Looking for a split-brain that does harm."
     FENCEPOST_FIND=
     if search && shrink harm; then
-        if grep -q 'split-brain: ' "$work/harm.txt"; then
+        if tells harm ''; then
             shown=harm
         else
             echo "$work/harm.fence has a failure with only one leader."
         fi
     fi
 fi
-echo
-if [ -n "${V:-}" ]; then
-    cat "$work/$shown.fence"
-    echo
-    cat "$work/$shown.txt"
-else
-    grep -Ev '^  (minimal|window): |^To see why' "$work/$shown.txt"
-    grep -E '^(at|before|after) .*: |^start ' "$work/$shown.fence" | grep -v ': expect ' | sed 's/^/  /'
-    echo "To see why, run: $BUILD/fencepost explain $work/$shown.fence"
-fi
+[ -z "${V:-}" ] || { cat "$work/$shown.fence" && echo; }
+cat "$work/$shown.txt"
 exit 1

@@ -46,10 +46,10 @@ without_libfuzzer "the file's own run needs no libFuzzer" 1 SCENARIO=$starter CA
 says 'Add REDISCOVER=all'
 without_libfuzzer "with FIND, that run is the finding" 1 SCENARIO=scenarios/start/heartbeat.fence CASE=today FIND=split-brain
 says 'Add REDISCOVER=all'
-says 'split-brain: main and spare both led from'
+says ': main and spare both led from'
 printf 'fencepost 2\nscenario "Two leaders"\ncase both violates one-leader-per-term\nnode a b\na, b:\n  lead term 1\n  wait 1s\n' >both.fence
 without_libfuzzer "REDISCOVER is not advised where it cannot help" 1 SCENARIO="$work/both.fence"
-says 'Case both breaks one-leader-per-term'
+says 'Case both violates one-leader-per-term'
 says_not 'Add REDISCOVER'
 
 printf '#!/bin/sh\necho "    #0 0x1 in player_play"\necho "Test unit written to crash-1"\nexit 77\n' >given/fuzz/states/schedule_fuzzer
@@ -81,8 +81,8 @@ fuzzes "the manual's example finds the unsaved vote" 1 $example LDFLAGS=-L/opt/l
 holds build/fuzz/states/flags -L/opt/llvm/lib
 says_not 'in an array of'
 says 'both led in term'
-says ': crash n'
-says_not 'at 0s: cut n1 - n2'
+says ' crashes'
+holds_not build/fuzz/schedule-election-today-rediscover-all/finding.fence 'at 0s: cut n1 - n2'
 says_not 'no fault besides'
 says_not 'warning'
 name="it links the objects that exist"
@@ -106,7 +106,7 @@ fi
 printf '%s\n' 'fencepost 2' 'case c without durable-grant' 'lock l central ttl 10s' 'node a b' 'a, b:' '  acquire l' \
     '  work 3s' '  release l' 'at 1s: pause a for 20s..21s' >seeded.fence
 fuzzes "the overlap of the file's seed does not hide a double grant" 1 SCENARIO="$work/seeded.fence" FIND=split-brain
-says 'single-grant is broken'
+says 'violates single-grant'
 echo 'sometimes: expect a is up and not a is up' >>seeded.fence
 fuzzes "it says what was not judged" 0 SCENARIO="$work/seeded.fence" FIND=owner-releases RUNS=20
 says 'not judged in full: no run made the'
@@ -117,14 +117,14 @@ fi
 
 for bug in unsaved-vote unsaved-term old-vote who-answers counted-twice half; do
     fuzzes "libFuzzer finds the bug $bug" 1 CASE=$bug FIND=split-brain RUNS=500000
-    says "case $bug: one-leader-per-term is broken"
+    says "violates one-leader-per-term"
     says 'both led in term'
     says_not 'deadly signal'
 done
 fuzzes "a correct election has two leaders, in different terms" 1 CASE=raft FIND=single-holder RUNS=2000
 says 'no data was harmed'
 fuzzes "but no split-brain" 0 CASE=raft FIND=split-brain RUNS=2000
-says '2000 of 2000 inputs'
+says_not 'Fuzzing '
 says 'Nothing found'
 
 conclude

@@ -58,26 +58,28 @@ says '# no-stale-write is broken by w1 at '
 says '# minimal: without a fault it holds (fully searched: '
 says '# found by: fencepost fuzz open.fence --case open --seed 1 (schedule '
 says ': pause w1 for '
-complains 'case open: no-stale-write is broken by w1 at '
+complains 'Case open violates no-stale-write'
 complains 'minimal: without a fault it holds'
 no_escapes
 reads_back
 check "what was found is found again by the command in it" 1 $(sed -n 's/.*found by: fencepost \(.*\) (schedule.*/\1/p' found.fence)
 if cmp -s out found.fence; then good; else bad "not the same"; fi
 check "fuzz finds nothing" 0 fuzz --verbose fenced.fence -n 2000
-says 'case fenced: nothing found in 2,000 schedules'
+says 'Nothing found'
+played 2,000
 says '  Schedules by strategy: single '
 says 'random samples, none failed. With 95 % confidence, fewer than 3 in '
-says '  The search chose from 2 possible faults of up to 20s (the `may` lines).'
-says 'It did not reorder events that happen at the same instant'
+says '  The search chose from 2 possible faults of up to 20s.'
+says 'other orders of simultaneous events'
 silent
 no_escapes
 check "every case that says holds, until one is broken" 1 fuzz writers.fence -n 500
-complains 'case open: '
+complains 'Case open violates'
 check "one case" 0 fuzz writers.fence -n 500 --case fenced
-says 'case fenced: nothing found in 500 schedules'
+says 'Nothing found in case fenced'
 check "one schedule" 0 fuzz --verbose fenced.fence --schedules 1
-says 'nothing found in 1 schedule'
+says 'Nothing found'
+played 1
 says 'no random samples, so this says nothing about other schedules'
 check "without a gate" 1 fuzz fenced.fence --without store-token
 says 'case fenced without store-token violates no-stale-write by w1'
@@ -89,10 +91,11 @@ says '4 random samples, none failed. With 95 % confidence, fewer than 3 in 4 suc
 check "one sample is one" 0 fuzz --verbose fenced.fence -n 1 --strategy swarm
 says '1 random sample, none failed. That is too few to say more'
 check "the smallest menu and all singles" 0 fuzz fenced.fence --strategy single
-says 'nothing found in'
+says 'Nothing found'
 for arm in portfolio swarm guided branch uniform pct; do
     check "strategy $arm" 0 fuzz fenced.fence --strategy $arm -n 200
-    says 'nothing found in 200 schedules'
+    says 'Nothing found'
+    played 200
 done
 check "a baseline says nothing of what was not played" 0 fuzz --verbose fenced.fence --strategy uniform -n 200
 says 'no random samples'
@@ -157,8 +160,8 @@ same_in_json fuzz open.fence
 
 check "-o writes what was found" 1 fuzz open.fence -o broken.fence
 prints_nothing
-complains 'case open: no-stale-write is broken'
-complains 'To see why, run: fencepost explain broken.fence'
+complains 'Case open violates no-stale-write'
+complains 'Next: fencepost explain broken.fence'
 cp broken.fence out
 reads_back
 check "-o makes no folder" 3 fuzz open.fence -o new/er/broken.fence
@@ -229,7 +232,7 @@ check "split-brain" 1 fuzz fenced.fence --find split-brain
 says 'case fenced violates single-'
 reads_back
 check "one invariant alone" 0 fuzz open.fence --find token-order -n 1000
-says 'nothing found'
+says 'Nothing found'
 check "one sign alone" 1 fuzz fenced.fence --find single-actor
 says 'violates single-actor by '
 reads_back
@@ -245,7 +248,8 @@ says '"own_faults":1'
 # --- kept, divided, merged ---------------------------------------------------------------------------------
 
 check "all samples, as a record" 0 fuzz fenced.fence -n 900 --shard 1/1
-complains 'case fenced: 900 random samples, none failed'
+complains 'Nothing found'
+played 900
 cp out whole
 for i in 1 2 3; do
     check "shard $i of 3" 0 fuzz fenced.fence -n 900 --shard $i/3 -o shard$i
@@ -256,12 +260,12 @@ if cmp -s out whole; then good; else bad "not the record of all samples"; fi
 check "two of three shards" 0 fuzz --merge shard1 shard3
 if cmp -s out whole; then bad "all the same"; else good; fi
 check "a shard finds, and goes on to the next case" 1 fuzz turned.fence -n 600 --shard 1/1
-complains 'case open: '
-complains 'case fenced: '
-complains '`fencepost shrink --case open turned.fence SHARD-FILE`'
+complains 'Case open violates'
+complains 'Nothing found in case fenced'
+complains 'Next: fencepost shrink --case open turned.fence SHARD-FILE'
 cp out found
 check "a record's finding as a scenario" 0 shrink turned.fence found --case open
-complains 'case open: no-stale-write is broken by '
+complains 'Case open violates no-stale-write'
 reads_back
 check "a record of several cases" 2 shrink turned.fence found
 complains 'found: this shard file has 2 cases. Choose one with --case'
@@ -296,7 +300,7 @@ check "kept, with another seed" 2 fuzz fenced.fence -n 1500 --state kept --seed 
 complains 'kept'
 prints_nothing
 check "going on past what is found" 1 fuzz --verbose open.fence -n 3000 --state kept-open --keep-going
-complains 'no-stale-write is broken by w1'
+complains 'violates no-stale-write'
 name="what was found on the way"
 for found in kept-open/*.fence; do
     cp "$found" out
@@ -320,7 +324,7 @@ for kept in kept-two kept-whole; do
     check "findings that somebody took away, or cut short, are written again, and the search goes on as it would have: $kept" 1 \
         fuzz "$tree/scenarios/seeds/f1-paused-leader.fence" --case fenced --without store-token --rediscover kinds --seed 3 \
         -n 4000 --state $kept --keep-going
-    says "; 2 findings in $kept: no-stale-write by w1, no-stale-write by w2"
+    says "has 2 findings in $kept: no-stale-write by w1, no-stale-write by w2"
 done
 if diff -r kept-two kept-whole >/dev/null; then good; else bad "not the same files"; fi
 if [ -e kept-two/fenced.no-stale-write-2.fence ]; then good; else bad "no finding there"; fi
@@ -331,16 +335,16 @@ says 'case watchdog with store-token lease-check stop-on-loss violates single-ac
 reads_back
 
 check "words of cases that hold stay out of the scenario" 1 fuzz words.fence -n 200
-complains 'case one: nothing found in 200 schedules'
-complains 'case two: no-stale-write is broken by '
+complains 'Nothing found in case one'
+complains 'Case two violates no-stale-write'
 if head -n 1 out | grep -qx 'fencepost 1'; then good; else bad "$(head -n 1 out)"; fi
 reads_back
 check "nor do those of exhaust" 1 exhaust words.fence -k 1
-complains 'case one: complete: no schedule with at most 1 fault breaks it'
+complains 'Nothing found in case one. The search is complete: no schedule with at most 1 fault violates a rule'
 if head -n 1 out | grep -qx 'fencepost 1'; then good; else bad "$(head -n 1 out)"; fi
 reads_back
 check "with -o they are all there is" 1 fuzz words.fence -n 200 -o words
-says 'case one: nothing found in 200 schedules'
+says 'Nothing found in case one'
 
 # As many faults as one likes.
 sed '/^at most/d' fenced.fence >wide.fence
@@ -353,7 +357,7 @@ says '# minimal: without a fault it is not reached (fully searched: 1 schedule, 
 says '# found by: fencepost fuzz fenced.fence --case fenced --reach drop:written --seed 1 (schedule '
 says 'case fenced holds'
 says 'drop ledger -> w1'
-complains 'case fenced: drop:written is reached at '
+complains 'Case fenced reaches drop:written'
 no_escapes
 reads_back
 check "what was found is found again by the command in it" 1 $(sed -n 's/.*found by: fencepost \(.*\) (schedule.*/\1/p' found.fence)
@@ -367,7 +371,7 @@ reads_back
 check "fuzz --reach, of several whichever is found" 1 fuzz fenced.fence --reach slow:idle --reach pause:acquiring
 says '# pause:acquiring is reached at '
 check "fuzz --reach finds nothing" 0 fuzz --verbose fenced.fence --reach crash:idle -n 500
-says 'case fenced: nothing found in 500 schedules'
+says 'Nothing found in case fenced'
 says 'random samples, none reached it. With 95 % confidence, fewer than 3 in '
 silent
 check "what no run can reach is searched for all the same, and the reason said" 0 fuzz --verbose fenced.fence --reach slow:idle -n 500
@@ -375,7 +379,7 @@ says '  slow:idle is never reached: only a service can be slow to answer'
 check "all that none can" 0 fuzz --verbose fenced.fence --reach never -n 500
 says '  pause-thread:at-rest is never reached: a service has only one thread'
 check "the file reaches it by itself" 1 fuzz paused.fence --reach pause:between-check-and-act
-complains 'case open reaches pause:between-check-and-act before the search adds a fault'
+complains 'Case open reaches pause:between-check-and-act before the search adds a fault'
 prints_nothing
 check "every case, whatever it says" 1 fuzz paused.fence --reach crash:holding -n 4000
 reads_back
@@ -399,16 +403,17 @@ if [ -e reach-on/fenced.drop-written.fence ]; then good; else bad "no file of it
 # --- exhaust --------------------------------------------------------------------------------------------
 
 check "exhaust is complete" 0 exhaust --verbose fenced.fence
-says 'case fenced: complete: no schedule with at most 2 faults breaks it'
-says '  The search chose from 2 possible faults of up to 20s (the `may` lines).'
-says 'It did not reorder events that happen at the same instant'
+says 'Nothing found in case fenced. The search is complete: no schedule with at most 2 faults violates a rule'
+says '  The search chose from 2 possible faults of up to 20s.'
+says 'other orders of simultaneous events'
 says_not 'linearizable' # nobody reads
 silent
 no_escapes
 check "exhaust finds" 1 exhaust open.fence
 says ' violates no-stale-write by w1'
 says 'found by: fencepost exhaust open.fence --case open --faults 2'
-complains ', with 1 fault. No schedule with fewer faults does that'
+complains ', with 1 fault'
+complains 'No schedule with fewer faults does that'
 no_escapes
 reads_back
 cat >full.fence <<'END'
@@ -433,19 +438,20 @@ may delay up to 2s
 END
 check "exhaust finds what may not have the fewest faults" 1 exhaust full.fence
 says '# may not be minimal: some schedules stopped at an error or a limit; at least 1'
-complains 'with 2 faults. No schedule with fewer faults does that, but some stopped at an error or a limit'
+complains 'with 2 faults'
+complains 'No schedule with fewer faults does that, but some stopped at an error or a limit'
 check "no fault at all" 0 exhaust open.fence --faults 0
-says 'complete: no schedule with at most 0 faults breaks it'
+says 'complete: no schedule with at most 0 faults violates a rule'
 check "one fault" 0 exhaust fenced.fence -k 1
-says 'with at most 1 fault breaks it'
+says 'with at most 1 fault violates a rule'
 check "every schedule for itself" 0 exhaust fenced.fence --faults 1 --enumerate
-says 'complete: no schedule with at most 1 fault breaks it'
+says 'complete: no schedule with at most 1 fault violates a rule'
 check "exhaust is not complete: --steps" 4 exhaust wide.fence --faults 4 --steps 1 --enumerate
-says 'not complete: --steps ran out while trying schedules with '
+says ': --steps ran out while trying schedules with '
 check "exhaust is not complete: --memory" 4 exhaust wide.fence --faults 8 --memory 256K
-says 'not complete: --memory ran out while trying schedules with '
+says ': --memory ran out while trying schedules with '
 check "exhaust is not complete: --time" 4 exhaust wide.fence --faults 8 --enumerate --time 100ms
-says 'not complete: --time ran out while trying schedules with '
+says ': --time ran out while trying schedules with '
 check "JSON of a complete search" 0 exhaust fenced.fence --json
 json
 says '"end":"complete","complete":true,"bound":2,'
@@ -598,9 +604,9 @@ for command in fuzz exhaust; do
     silent
 done
 check "a case whatever it says" 1 fuzz paused.fence --case open
-complains 'paused.fence: case open breaks no-stale-write before the search adds a fault, so there is nothing to search for'
+complains 'Case open violates no-stale-write before the search adds a fault. So there is nothing to search for'
 complains "To search without the file's own faults"
-complains 'To see the run: fencepost trace --case open paused.fence'
+complains 'Next: fencepost trace --case open paused.fence'
 prints_nothing
 sed 's/^lock leader .*/lock leader central ttl 15s margin 5s renew 2s/; /^  lease /,/fencing/d' \
     "$tree/scenarios/start/kubernetes.fence" >central.fence
@@ -608,14 +614,14 @@ set -- --without all --case fenced central.fence
 check "a service breaks a rule before the failure happens" 0 trace "$@"
 says 'verdict violates owner-extends and no-stale-write'
 check "fuzz names the failure" 1 fuzz "$@"
-complains 'breaks no-stale-write before the search adds a fault'
+complains 'violates no-stale-write before the search adds a fault'
 check "unless it is asked for the other rule" 1 fuzz --find owner-extends "$@"
-complains 'owner-extends is broken by pod-1 at 33.003s, with 0 faults'
+complains 'violates owner-extends, with no fault'
 check "a case whatever it says, JSON" 1 fuzz paused.fence --case open --json
 json
 says '"calm":"no-stale-write"'
 check "exhaust of a case that is broken already" 1 exhaust paused.fence --case open
-complains 'no-stale-write is broken by w1 at 13.005s, with 0 faults'
+complains 'violates no-stale-write, with no fault'
 
 # --- time, and interruption ---------------------------------------------------------------------------------
 
@@ -639,7 +645,7 @@ interrupted() {
     if [ $got -eq "$wanted" ]; then good; else bad "status $got, not $wanted"; fi
 }
 interrupted TERM 143 fuzz --verbose fenced.fence -n 1000000000000 -j 2
-says 'case fenced: interrupted after '
+says ' was interrupted'
 says 'random samples, none failed'
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 1 --json
 says '"end":"interrupted"'
@@ -679,10 +685,10 @@ if [ "$hup" = ignored ]; then # as nohup has it, and nothing undoes that
     name="a search that a terminal's end interrupts" && skip "SIGHUP is ignored here"
 else
     interrupted HUP 129 fuzz fenced.fence -n 1000000000000 -j 2
-    says 'case fenced: interrupted after '
+    says ' was interrupted'
 fi
 interrupted TERM 143 exhaust wide.fence --faults 8 --enumerate
-says 'not complete: interrupted while trying schedules with '
+says 'it was interrupted while trying schedules with '
 interrupted TERM 143 exhaust wide.fence --faults 8 --enumerate --json
 says '"end":"interrupted","complete":false'
 check "exhaust says in JSON, too, that its time was over" 4 exhaust wide.fence --faults 8 --enumerate --time 200ms --json
@@ -691,10 +697,10 @@ interrupted TERM 143 fuzz writers.fence --case fenced -n 1000000000000 -o interr
 if [ ! -e interrupted.fence ]; then good; else bad "wrote something"; fi
 
 interrupted TERM 143 fuzz open.fence -n 1000000000000 --state kept-cut --keep-going
-says 'case open: interrupted after '
-says '; 1 finding in kept-cut: no-stale-write'
+says ' was interrupted'
+says 'has 1 finding in kept-cut: no-stale-write'
 check "a time, behind what was found" 1 fuzz open.fence -n 1000000000000 --time 200ms --state kept-cut --keep-going
-says 'case open: out of time after '
+says 'ran out of time'
 
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 --shard 1/2 -o cut-shard
 complains 'the shard was interrupted, so nothing was written. Run it again'
@@ -707,11 +713,11 @@ prints_nothing
 sed_lines 's/^before.*/&\nafter w2 writes ledger: pause w2 for 12s/' paused.fence >two.fence
 check "shrink leaves out a fault that nothing needs" 0 shrink two.fence
 says '# minimal: without a fault it holds (fully searched: '
-complains 'case open: no-stale-write is broken by w1 at 13.005s, with 2 faults, shrunk to 1'
+complains 'It had 2 faults, and was shrunk to 1'
 reads_back
 check "shrink --as-is shrinks nothing, and says that it proved nothing" 0 shrink two.fence --as-is
 says '# may not be minimal: --as-is skips shrinking'
-complains 'no-stale-write is broken by w1 at 13.005s, with 2 faults'
+complains 'violates no-stale-write, with 2 faults'
 reads_back
 check "JSON of what was shrunk" 0 shrink two.fence --json
 json
@@ -763,11 +769,11 @@ END
     sed -n '/^at 0s/p; /^always/p' always.fence | sort -r
 } >faults-first.fence
 check "which line is false, where faults stand before it" 0 shrink faults-first.fence
-complains 'the `always` in line 14 is false at '
+complains 'violates the `always` in line 14'
 check "which line is false, as JSON" 0 shrink faults-first.fence --json
 says '"invariant":"always","line":14,'
 check "which line is false is said of the file that is read" 0 shrink always.fence
-complains 'the `always` in line 13 is false at '
+complains 'violates the `always` in line 13'
 says '# an `always` line is false at '
 shrunk_again always.fence always.fence
 later="$tree/scenarios/faults/verdict-on-a-finished-job.fence"

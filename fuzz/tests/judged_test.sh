@@ -106,7 +106,7 @@ for search in 'fuzz -j 1 -n 300' 'exhaust --faults 1'; do
     check "$search: a sixth worker hides no harm" 1 $search six-workers.fence --find harm --json
     says '"severity":"harm"'
     check "$search: an unknown excuse is undecided" 4 $search equal.fence --find harm -o found.fence
-    complains 'not compared'
+    complains 'whether that does harm is undecided'
     check "$search has written that schedule" 0 run found.fence --json
     says '"severity":"not-compared"'
     check "$search looks on for proved harm in the next case" 1 $search both.fence --find harm -o found.fence

@@ -25,7 +25,7 @@ may pause a b up to 1m
 END
 check "one pause loses an update" 1 exhaust --faults 1 counter.fence
 says 'before a writes db: pause a for 29s'
-complains 'every length in 28.101s..30.104s'
+complains '(28.101s is enough, and it must be under 30.105s)'
 for length in 28100ms:0 28101ms:1 28102ms:1 30103ms:1 30104ms:1 30105ms:0; do
     { cat counter.fence && echo "before a writes db: pause a for ${length%:*}"; } >one.fence
     check "run agrees at ${length%:*}" "${length#*:}" run one.fence
@@ -33,13 +33,13 @@ done
 check "JSON has the window" 1 exhaust --faults 1 --json counter.fence
 says '"least_ns":28101000000,"most_ns":30104000000,"exact":true'
 check "fuzz finds it with one fault" 1 fuzz counter.fence
-complains 'every length in 28.101s..30.104s'
+complains '(28.101s is enough, and it must be under 30.105s)'
 check "gates finds it with one fault" 0 gates --json -n 100 --seeds 1 counter.fence
 says 'no-lost-update'
 if samples; then longest=3s; else longest=27s; fi
 sed "s/up to 1m/up to $longest/" counter.fence >short.fence
 check "shorter pauses are safe" 0 exhaust --faults 1 short.fence
-says 'case c: complete'
+says 'Nothing found in case c. The search is complete'
 
 # --- ranges --------------------------------------------------------------------------------------------
 
@@ -66,8 +66,8 @@ with() { { cat slow.fence && echo "$1"; } >one.fence; }
 check "run takes the lower end" 0 trace slow.fence
 says 'a works for 1s'
 check "slow work needs no fault" 1 exhaust --faults 1 -o found.fence slow.fence
-complains 'Ordinary timing'
-complains 'every length in 30.003s..1m'
+complains 'only ordinary timing'
+complains '(30.003s is enough)'
 check "its finding is explained" 0 explain found.fence
 says_not 'later, nothing breaks'
 check "and drawn" 0 report -o pages found.fence
@@ -103,7 +103,7 @@ undecided() { # NAME WHY ARGUMENTS...
     why=$2 title=$1
     shift 2
     check "$title" 4 exhaust --verbose "$@"
-    says "not complete: "
+    says "Undecided in case "
     says "$why"
     says_not 'had every length'
 }

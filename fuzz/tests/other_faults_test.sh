@@ -70,8 +70,8 @@ all_replay
 check "the list does not depend on -j" 1 "$@" -j 2 --json
 entries >together
 same alone together
-check "the list is no part of the found file" 1 "$@" -j 1
-complains "To replay the first: $(sed -n '1s/^[^ ]* //p' alone)"
+check "the list is no part of the found file" 1 "$@" -j 1 -v
+complains "  $(sed -n '1s/^[^ ]* //p' alone)"
 says_not 'Other single faults'
 
 check "the commands keep the file's own faults" 1 fuzz unlock.fence --case cure -j 1 --json

@@ -25,8 +25,9 @@ spare:
     wait 2s
 END
 check "failovers are counted" 0 fuzz pair.fence -n 3000 -j 1
-says ' of 3,000 runs changed the leader; lines 15 and 17 never ran.'
-says_not 'none of'
+says 'runs in which the leader changed'
+says 'Lines 15 and 17 never ran.'
+says '%'
 mv out one
 check "with two processes" 0 fuzz pair.fence -n 3000 -j 2
 same out one
@@ -38,17 +39,20 @@ says '"lines_never_run":[15,17]'
 
 echo 'may duplicate' >>pair.fence
 check "a spare that starts late misses a beat" 0 fuzz pair.fence -n 200 -j 1
-says ' of 200 runs changed the leader; lines 15 and 17 never ran.'
+says '%'
+says 'Lines 15 and 17 never ran.'
 echo 'ignore rule any-start-time' >>pair.fence
 check "faults that cause no failover" 0 fuzz pair.fence -n 200 -j 1
-says 'Reached: none of 200 runs changed the leader; lines 12, 13, 15 and 17 never ran.'
+says '200  none'
+says 'Lines 12, 13, 15 and 17 never ran.'
 check "the same as data" 0 fuzz pair.fence -n 200 -j 1 --json
 says '"reached":{"runs":200,"handovers":0,"lines_never_run":[12,13,15,17]}'
 
 write_writers
 check "a lock changes its holder" 0 fuzz writers.fence --case fenced -n 50 -j 1
-says ' of 50 runs changed the holder; every line ran.'
+says 'the lock changed hands'
+says_not 'never ran'
 printf 'fencepost 2\nstore db\nnode a\na: write db 1\n' >alone.fence
 check "without a lock there is no holder to count" 0 fuzz alone.fence -n 50 -j 1
-says 'Reached: every line ran.'
+says_not 'runs in which'
 conclude

@@ -11,7 +11,7 @@ finds() {
     title=$1 sentence=$2
     shift 2
     check "$title" 1 "$@" --find split-brain
-    complains "  split-brain: $sentence"
+    complains ": $sentence"
 }
 
 cat >cut.fence <<'END'

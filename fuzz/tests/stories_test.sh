@@ -6,7 +6,7 @@
 #   find RULE [with N]   a finding breaks RULE, has at most N faults, and replays with `run`
 #   pass                 nothing is found
 #   cut runs short       nothing is found, and the result says that `until` cuts runs short
-#   name line N          the first line says that line N was not checked
+#   name line N          the answer says that line N was not tried
 #   error                a run-time error is shown with its line
 # Slow: it runs complete searches.
 # shellcheck source=/dev/null disable=SC2154,SC2034
@@ -35,8 +35,7 @@ judge() { # SEARCH MUST...
         ;;
     name)
         check "$story: $1" 0 $search
-        head -n 1 out >first
-        holds first "line $4 was not checked"
+        says "ine $4 was not tried"
         ;;
     error)
         check "$story: $1" 1 $search

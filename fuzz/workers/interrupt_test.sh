@@ -31,7 +31,7 @@ if env --default-signal=INT true 2>/dev/null; then
     wait_for obeying/fenced.state
     kill -INT $!
     ends_with 130
-    says 'case fenced: interrupted after '
+    says ' was interrupted'
 else
     skip "this env cannot reset a signal"
 fi

@@ -4,10 +4,12 @@
  */
 #include "reports/cli/answer.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
 
 struct item {
     enum answer_part part;
@@ -18,7 +20,11 @@ struct item {
 static struct answer {
     struct item *item;
     uint32_t n, n_cases;
-    bool follows_finding, failed;
+    struct text table; /* a tab ends the first column */
+    const char *heading;
+    size_t widest_name;
+    ns longest_of_all, longest_of_any;
+    bool some_have_bounds, follows_finding, failed;
 } answer;
 
 static struct item *item_for(enum answer_part part, struct text *words)
@@ -34,76 +40,103 @@ static struct item *item_for(enum answer_part part, struct text *words)
     return &grown[answer.n++];
 }
 
-void answer_add(enum answer_part part, const char *case_name, struct text words)
+void answer_add(enum answer_part part, const char *case_name, struct text clause)
 {
-    struct item *item = words.n > 0 ? item_for(part, &words) : NULL;
+    struct item *item = clause.n > 0 ? item_for(part, &clause) : NULL;
     if (item != NULL) {
         SAY(&item->cases, "[?, ]{:shown}", item->n_cases > 0, case_name);
         item->n_cases++;
     }
     answer.n_cases += part == ANSWER_VERDICT;
-    answer.failed |= words.failed || (words.n > 0 && item == NULL);
-    text_free(&words);
+    answer.failed |= clause.failed || (clause.n > 0 && item == NULL);
+    text_free(&clause);
 }
 
 void answer_follows_finding(void) { answer.follows_finding = true; }
 
-uint32_t answer_fold(struct text *t, struct text lines, uint32_t room)
+void answer_add_row(const char *case_name, uint64_t schedules, const char *heading, struct text share)
 {
-    uint32_t added = 0;
-    ASSERT(room > 0);
-    for (const char *at = text_c(&lines); *at != '\0'; at += strspn(at, "\n")) {
-        if (added == room) {
-            t->n -= t->failed ? 0 : 1;
-            text_add(t, t->n > 0 && t->bytes[t->n - 1] == '.' ? " " : "; ");
-            at += strspn(at, " ");
-        }
-        size_t n = strcspn(at, "\n");
-        text_bytes(t, at, n);
-        text_char(t, '\n');
-        added += added < room;
-        at += n;
-    }
-    text_done(t, &lines);
-    return added;
+    SAY(&answer.table, "[?case\tschedules[  runs in which the {}]\n]{}\t{:>9}[  {}]\n",
+        answer.table.n == 0 || (heading != NULL && heading != answer.heading), heading, case_name,
+        PHRASE("{:grouped}", schedules), share);
+    answer.heading = heading != NULL ? heading : answer.heading;
+    answer.widest_name = strlen(case_name) > answer.widest_name ? strlen(case_name) : answer.widest_name;
 }
 
-/* The items of a part, with the names of their cases where they are not true of all. */
+void answer_faults_last(ns longest, bool some_have_bounds)
+{
+    if (answer.longest_of_all == 0 || longest < answer.longest_of_all)
+        answer.longest_of_all = longest;
+    if (longest > answer.longest_of_any)
+        answer.longest_of_any = longest;
+    answer.some_have_bounds |= some_have_bounds;
+}
+
+struct text as_sentence(struct text clause)
+{
+    if (clause.n > 0 && !clause.failed)
+        clause.bytes[0] = (char)toupper((unsigned char)clause.bytes[0]);
+    return PHRASE("[{}.]", clause);
+}
+
 static struct text part_text(enum answer_part part)
 {
     struct text t = {0};
     for (uint32_t i = 0; i < answer.n; i++) {
-        const struct item *item = &answer.item[i];
+        struct item *item = &answer.item[i];
         if (item->part != part)
             continue;
-        bool several = item->n_cases > 1, of_some = item->n_cases < answer.n_cases;
-        if (part == ANSWER_SEEN || part == ANSWER_VERDICT)
-            SAY(&t, "case[?s] {}: {}\n", several, &item->cases, &item->words);
-        else if (part == ANSWER_SAFEGUARD)
-            SAY(&t, "[?, ]{}", t.n > 0, &item->words);
-        else
-            SAY(&t, "[?; ]{}[? (case[?s] {})]", t.n > 0, &item->words, of_some, several, &item->cases);
+        const bool names_cases = item->n_cases < answer.n_cases || answer.follows_finding || part == ANSWER_DETAILS ||
+                                 (part == ANSWER_VERDICT && answer.table.n == 0);
+        const struct text cases = PHRASE("[?case[?s] {}]", names_cases, item->n_cases > 1, &item->cases);
+        const char *words = text_c(&item->words), *gap = strchr(words, IN_CASES[0]);
+        if (gap != NULL) {
+            SAY(&t, "[?\n]" VERDICT, t.n > 0);
+            text_bytes(&t, words, (size_t)(gap - words));
+            SAY(&t, "[ in {}]{}", cases, gap + 1);
+        } else if (part == ANSWER_SEEN || part == ANSWER_NOTE) {
+            SAY(&t, "{}\n", as_sentence(PHRASE("[in {}, ]{}", cases, words)));
+        } else if (part >= ANSWER_DETAILS) {
+            SAY(&t, "[?\nDetails of {}:\n]{}", part == ANSWER_DETAILS, cases, words);
+        } else {
+            SAY(&t, "[?; ]{}[ ({})]", t.n > 0, words, cases);
+        }
     }
     return t;
 }
 
-static struct text verdicts_text(void) { return PHRASE("{}{}", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT)); }
-
-static void add_whole(struct text *t, bool has_details)
+static void add_table(struct text *t)
 {
-    (void)answer_fold(t, verdicts_text(), ANSWER_LINES - 3);
-    SAY(t, "[  Reached: {}.\n]", part_text(ANSWER_REACHED));
-    SAY(t, "[  Left out: {}[; switching off {} (use --without NAME)].\n]", part_text(ANSWER_LEFT_OUT),
-        part_text(ANSWER_SAFEGUARD));
-    SAY(t, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
+    const size_t width = answer.widest_name > strlen("case") ? answer.widest_name : strlen("case");
+    for (const char *row = text_c(&answer.table); !answer.table.failed && *row != '\0'; row = strchr(row, '\n') + 1) {
+        const size_t name = strcspn(row, "\t");
+        text_add(t, "  ");
+        text_bytes(t, row, name);
+        text_repeat(t, ' ', width + 2 - name);
+        text_bytes(t, row + name + 1, strcspn(row + name, "\n"));
+    }
 }
 
-void answer_take(struct text *t, bool has_details)
+static void add_limits(struct text *t, bool verbose)
 {
-    if (answer.n_cases > 0 && answer.follows_finding)
-        (void)answer_fold(t, PHRASE("{}[?--verbose has the limits of that]", verdicts_text(), has_details), 1);
-    else if (answer.n_cases > 0)
-        add_whole(t, has_details);
+    struct text last = PHRASE("[?Faults[? without `up to`] lasted up to {:duration}[?, in some cases {:duration}].]",
+                              answer.longest_of_all > 0, answer.some_have_bounds, answer.longest_of_all,
+                              answer.longest_of_any > answer.longest_of_all, answer.longest_of_any);
+    const struct text details = part_text(ANSWER_DETAILS);
+    SAY(&last, "[?[? ]-v lists all that was not tried.]", !verbose && details.n > 0, last.n > 0);
+    SAY(t, "{}[Not tried: {}.\n][{}\n][?{}]", part_text(ANSWER_NOTE), part_text(ANSWER_NOT_TRIED), last, verbose,
+        details);
+}
+
+void answer_take(struct text *t, bool verbose)
+{
+    SAY(t, "{}[{}[ Undecided: {}.]\n]", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT), part_text(ANSWER_UNDECIDED));
+    if (verbose || !answer.follows_finding) {
+        add_table(t);
+        add_limits(t, verbose);
+        SAY(t, "{}", part_text(ANSWER_NEXT));
+    }
+    text_done(t, &answer.table);
     for (uint32_t i = 0; i < answer.n; i++) {
         text_done(t, &answer.item[i].words);
         text_done(t, &answer.item[i].cases);

@@ -1,43 +1,41 @@
 /* SPDX-License-Identifier: MIT
  *
- * answer.h - the short answer of `fuzz` and `exhaust`: four lines for one verdict, and at most eight in all.
- * The finding of a model has two more lines for each of its faults, and a list of other faults may follow it.
+ * answer.h - what `fuzz` and `exhaust` say of the cases for which they show no finding.
  *
- * Each case adds its verdict and its limits, a few words each. What several cases say is printed once:
+ *     Nothing found. This is a sample, and no proof.
+ *       case    schedules  runs in which the lock changed hands
+ *       open      100,000  90%
+ *       fenced    100,000  88%
+ *     In case fenced, line 12 never ran.
+ *     Faults lasted up to 32s. -v lists what was not tried.
  *
- *     cases open, fenced: nothing found in 2,000 schedules
- *       Reached: every line ran.
- *       Left out: faults that no `may` line allows; the rule linearizable (case fenced).
- *     Next: raise --schedules.
- *
- * Nothing that was added is dropped for want of room: the lines get longer. Only beside a finding do the other cases
- * shrink to their verdicts. A command has one answer, so it is kept here.
+ * Each case adds its clauses, and what several cases say is printed once. A command has one answer, so it is kept here.
  */
 #ifndef FENCEPOST_REPORTS_ANSWER_H
 #define FENCEPOST_REPORTS_ANSWER_H
 
 #include "reports/text/text.h"
 
-#define ANSWER_LINES 8
+#define IN_CASES "\3" /* in a verdict: " in cases a, b", unless the table says that */
 
 enum answer_part {
-    ANSWER_SEEN, /* harm or half-done work that the search does not count. It comes before all verdicts */
+    ANSWER_SEEN, /* harm or half-done work that the search does not count */
     ANSWER_VERDICT,
-    ANSWER_REACHED,
-    ANSWER_LEFT_OUT,
-    ANSWER_SAFEGUARD,
-    ANSWER_NEXT,
-    ANSWER_PARTS
+    ANSWER_UNDECIDED, /* on the verdict's line */
+    ANSWER_NOTE,
+    ANSWER_NOT_TRIED,
+    ANSWER_DETAILS, /* whole lines, for -v */
+    ANSWER_NEXT     /* whole lines */
 };
 
-/* It frees `words`, which may be empty. */
-void answer_add(enum answer_part part, const char *case_name, struct text words);
-/* A finding is printed too, and leaves one line for the answer. */
+/* These free their texts, which may be empty. A clause that becomes a sentence must not begin with a name. */
+void answer_add(enum answer_part part, const char *case_name, struct text clause);
+void answer_add_row(const char *case_name, uint64_t schedules, const char *heading, struct text share);
+struct text as_sentence(struct text clause);
+void answer_faults_last(ns longest, bool some_have_bounds);
+/* A finding is printed too, so all but the verdicts need -v. */
 void answer_follows_finding(void);
-/* Adds the answer to t, and forgets it. has_details: --verbose would say more. */
-void answer_take(struct text *t, bool has_details);
-
-/* Adds `lines` to t, and frees them. Those that exceed `room` continue the last line. Returns how many it added. */
-uint32_t answer_fold(struct text *t, struct text lines, uint32_t room);
+/* Adds the answer to t, and forgets it. */
+void answer_take(struct text *t, bool verbose);
 
 #endif

@@ -1,14 +1,10 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# answer_test.sh: `fuzz` and `exhaust` answer in at most eight lines, which keep every limit, and `check` says once that
-# a design needs no fault to break.
+# answer_test.sh: `fuzz` and `exhaust` keep each limit of a file in their answer, a window has only the ends that the
+# design causes, and `check` says once that a design needs no fault to break.
 . sim/tests/outside.sh
 
-is_short() {
-    lines=$(sed '/^Other single faults/,/^To replay the first/d' out err | wc -l)
-    if [ "$lines" -le 8 ]; then good; else bad "more than eight lines"; fi
-}
 first_line() { if head -n 1 "$1" | grep -qF -- "$2"; then good; else bad "the first line lacks: $2"; fi; }
 write_writers
 sed '/^case open/d' writers.fence >fenced.fence
@@ -17,68 +13,79 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086 # a command with its options
     set -- $search
     check "$1 keeps its limits when it finds nothing" 0 "$@" fenced.fence
-    if [ "$(wc -l <out)" -le 4 ]; then good; else bad "more than four lines"; fi
-    first_line out '(line 23 was not checked'
+    says 'Line 23 was not tried'
+    says_not 'simultaneous events'
+    grep -v '^-v lists' out >brief
+    check "$1 -v adds to the same answer" 0 "$@" -v fenced.fence
+    grep -xFf brief out >shared
+    same brief shared
     says "faults that no \`may\` line allows"
     says 'other orders of simultaneous events'
-    says 'switching off lease-check, store-token'
-    says 'Next: '
-    says_not 'The search chose from'
-    check "$1 --verbose has the rest" 0 "$@" --verbose fenced.fence
-    says 'The search chose from'
-    says_not 'Next: '
+    says '--without store-token'
 
     check "$1 begins with its finding, and names the fault" 1 "$@" -o found.fence writers.fence
-    is_short
-    first_line err 'case open: no-stale-write is broken by w1'
-    complains ': pause w1 for '
-    complains 'fails with every length in '
+    first_line err 'Case open violates no-stale-write'
+    complains 'fault: w1 pauses for '
+    complains 's is enough)'
     complains 'fencepost explain found.fence'
-    says 'case fenced: '
+    says 'Nothing found in case fenced'
     check "$1 prints only the scenario to standard output" 1 "$@" writers.fence
     same out found.fence
-    first_line err 'case open: '
-    complains 'case fenced: '
+    first_line err 'Case open '
+    complains 'Nothing found in case fenced'
 
-    # Each of these cases has another verdict, because each has a line of its own that no search checks.
+    # Each of these cases has a line of its own that no search checks.
     cp fenced.fence many.fence
     for i in 1 2 3 4 5 6 7 8 9; do
         printf 'case c%s holds\n[c%s] at end: expect ledger = "from w2"\n' "$i" "$i" >>many.fence
     done
     echo '[c9] until 5m' >>many.fence
-    check "$1 has room for ten verdicts" 0 "$@" many.fence
-    is_short
-    for i in 1 2 3 4 5 6 7 8 9; do says "case c$i: "; done
+    check "$1 gives each case its own limits" 0 "$@" many.fence
+    for i in 1 2 3 4 5 6 7 8 9; do says "In case c$i, lines 23 and "; done
     says "whatever happens after 5m (case c9)"
 done
 
 echo 'case again holds' | cat fenced.fence - >twice.fence
 check "equal verdicts share a line" 0 fuzz -j 1 -n 50 twice.fence
-first_line out 'cases fenced, again: nothing found in 50 schedules'
-says 'a sample is no proof'
-check "a search for one rule says that it left out the others" 0 fuzz -j 1 -n 50 --find single-grant fenced.fence
+first_line out 'Nothing found. This is a sample, and no proof.'
+says '  again  '
+check "a search for one rule says that it left out the others" 0 fuzz -j 1 -n 50 -v --find single-grant fenced.fence
 says 'rules that --find does not name'
 
 check "fuzz says first that the time ran out" 0 fuzz -j 1 -n 1000000000 --time 1ms fenced.fence
-is_short
 first_line out 'out of time'
 says 'Next: raise --time'
 sed '/^at most/d' fenced.fence >open-ended.fence
 check "exhaust says first that the time ran out" 4 exhaust --faults 8 --time 1ms open-ended.fence
-is_short
-first_line out 'not complete: --time ran out'
+first_line out 'Undecided in case fenced: --time ran out'
 
-check "a finding in a folder is as short" 1 fuzz -j 1 -n 200 --state one writers.fence
-is_short
+check "a finding in a folder names its file" 1 fuzz -j 1 -n 200 --state one writers.fence
 complains 'fencepost explain one/open.no-stale-write.fence'
 check "--keep-going names its findings in the verdict" 1 fuzz -j 1 -n 200 -k --state all writers.fence
-is_short
 says ' in all: no-stale-write by w1'
-check "a shard keeps its limits too" 0 fuzz -j 1 -n 40 --shard 1/2 -o shard many.fence
-is_short
+check "a shard keeps its limits too" 0 fuzz -j 1 -n 40 -v --shard 1/2 -o shard many.fence
 complains 'line allows'
-check "and shards are joined as briefly" 0 fuzz --merge -o joined shard
-is_short
+check "a missing shard stands beside the verdict" 0 fuzz --merge -o joined shard
+first_line err 'Nothing found, but shard 2 of 2 is missing.'
+
+{ grep -v '^may' writers.fence && printf 'until 25s\nat 500ms: pause w1 for 15s\n'; } |
+    sed 's/without store-token/& lease-check/' >late.fence
+check "the end of the run is no end of a window" 0 shrink --case open late.fence
+complains 's is enough)'
+{ sed '/^case fenced/d; s/^case open.*/case open holds/; /^w1:/,$d' writers.fence && cat; } >narrow.fence <<'END'
+w1:
+  wait 1s
+  write ledger 1
+  wait 2s
+  write ledger 0
+w2:
+  wait 10s
+  read ledger as x
+  assert x != 1
+at 500ms: pause w1 for 8s
+END
+check "the design can cause both ends" 0 shrink narrow.fence
+complains 's is enough, and it must be under 9.50'
 
 cat >counter.fence <<'END'
 fencepost 2

@@ -19,6 +19,7 @@ struct finding_told {
     uint64_t tried_strong;           /* as in struct case_search */
     bool looks_on;                   /* if it does no harm, a short search for harm follows */
     bool lists_others;               /* finding_put() adds other single faults */
+    bool says_size;                  /* whether fewer faults might do, also without -v */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
     const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
@@ -40,12 +41,9 @@ static inline enum severity finding_worst(const struct finding_told *f)
 struct shrink_options finding_shrinks(const struct options *o);
 /* A search that begins now, with the budget of the command line. Its target is not open yet. */
 struct case_search finding_search(const struct options *o);
-/* For the first line: that a deadline is missed only under faults that never end, if so. */
-void finding_add_endless(struct text *t, const struct finding_told *f);
 
-/* "no-stale-write is broken by w1 at 13.005s", "pause:holding is reached at 2s". line: of an `always` line, which one;
- * 0: not said. */
-void finding_add_break(struct text *t, const struct space *sp, struct culprit c, ns at, uint32_t line);
+/* "no-stale-write is broken by w1 at 13.005s", "pause:holding is reached at 2s". */
+void finding_add_break(struct text *t, const struct space *sp, struct culprit c, ns at);
 /* The line of the user's file with the false `always` or the error, also where the search is of that file without its
  * faults; 0: it is none. */
 uint32_t finding_line(const struct target *target, struct culprit c);
@@ -53,13 +51,10 @@ uint32_t finding_line(const struct target *target, struct culprit c);
 void finding_add_whom(struct text *t, const struct space *sp, struct culprit c);
 /* "minimal: no schedule with fewer faults ..." or why that is not said. */
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z);
-/* What breaks, with how many faults, and whether fewer might do. */
-void finding_add_words(struct text *t, const struct finding_told *f);
-/* The faults with their windows, what came of the run, and for an error what `run` says of it. */
-void finding_add_details(struct text *t, const struct finding_told *f);
-/* Puts unsearched_text() at the end of the first line, and frees it. */
-void finding_add_unsearched(struct text *said, struct text names);
-/* What to do with its file. path NULL: it went to standard output. */
+struct text finding_predicate(const struct target *target, struct culprit c); /* "violates no-stale-write" */
+const char *finding_harm_words(enum severity severity); /* "but no harm was seen"; NULL for harm */
+#define OTHER_CASES "Not tried: the remaining cases ({}).\n"
+/* What to do with its file. path NULL: it was not saved. */
 void finding_add_next(struct text *t, const struct finding_told *f, const char *path);
 /* Searches for other single faults, and adds them as lines or as "also". The player of `shown` has just played it. */
 void finding_add_also(struct text *t, const struct finding_told *f, const struct finding_told *shown);
@@ -78,9 +73,13 @@ struct finding_made {
 /* Returns STATUS_GOOD, or what went wrong; to be unmade in any case. What f points to outlives it. */
 int finding_make(const struct finding_told *f, struct finding_made *out);
 void finding_unmake(struct finding_made *m);
+/* The verdict, its evidence and its notes. It frees the names of the cases that were not searched. */
+void finding_add_words(struct text *t, const struct finding_made *m, struct text unsearched);
+/* finding_events.c: the faults with their windows, and the events that conflict. The player has just played `lines`. */
+void finding_add_events(struct text *t, const struct finding_made *m, const struct found_lines *lines);
 
-/* Makes the file, tells of it, and writes it where it goes. said: the words behind "case NAME: ", or none, and
- * finding_add_words() has them; with --json an object that was begun, to which "finding":{...} is added, with the file
+/* Makes the file, tells of it, and writes it where it goes. said: further lines for the answer;
+ * with --json an object that was begun, to which "finding":{...} is added, with the file
  * in it. Returns STATUS_GOOD, or what went wrong, or STATUS_UNDONE if the finding counts only as harm and was not
  * compared. */
 int finding_put(const struct finding_told *f, struct text *said);

@@ -13,6 +13,7 @@
 
 struct listing {
     const struct finding_told *f;
+    const char *shown_rule;
     struct text *out, first_command;
 };
 
@@ -42,9 +43,10 @@ static bool list_if_replayed(struct listing *l, const struct player *p, const st
             JSON_BEGIN(l->out, "fault", fault, "rule", rule, "death", finding_death(r), "command", &command);
             text_char(l->out, '}');
         } else {
-            SAY(l->out, "[?Other single faults break it too. Some may have the same cause:\n]",
+            SAY(l->out, "[?Other single faults violate a rule too. Some may have the same cause:\n]",
                 l->first_command.n == 0);
-            SAY(l->out, "  {:shown}  ({})\n[    The C code died {:shown}\n]", fault, rule, finding_death(r));
+            SAY(l->out, "  {:shown}[? ({})]\n[    The C code died {:shown}\n]", fault, strcmp(rule, l->shown_rule) != 0,
+                rule, finding_death(r));
         }
         SAY(&l->first_command, "[?{}]", l->first_command.n == 0, command);
     }
@@ -99,7 +101,7 @@ static bool list_fault(void *context, struct player *p)
 void finding_add_also(struct text *t, const struct finding_told *f, const struct finding_told *shown)
 {
     const bool json = f->o->format == FORMAT_JSON;
-    struct listing l = {.f = f, .out = t};
+    struct listing l = {.f = f, .shown_rule = culprit_name(shown->target->sp, shown->z->culprit), .out = t};
     struct target searched = *f->target; /* --rediscover may have numbered the file's safeguards anew */
     searched.without = front_without(f->o, searched.scenario);
     searched.put_back = front_put_back(f->o, searched.scenario);
@@ -111,6 +113,6 @@ void finding_add_also(struct text *t, const struct finding_told *f, const struct
     if (json)
         text_char(t, ']');
     else
-        SAY(t, "[To replay the first: {}\n]", &l.first_command);
+        SAY(t, "[?[To replay the first:\n  " PASTED "{}\n]]", f->o->verbose, &l.first_command);
     text_free(&l.first_command);
 }

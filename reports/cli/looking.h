@@ -83,12 +83,10 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
 
 /* --- where it goes -------------------------------------------------------------------------------- */
 
-/* All details of a case in which nothing was found: JSON, or the words of --verbose. Without either, the short answer
- * (answer.h) takes their place. Words wait, for standard output is a scenario as soon as one is found:
- * looking_tell_aside() then has them go to standard error; looking_tell_all(), at the end, to standard output. JSON,
- * and details beside an --output, do not wait. */
-int looking_tell(const struct options *o, struct text *t);
-void looking_tell_aside(const struct options *o);
+/* Of a case in which nothing was found: its JSON, or what -v adds to the answer (answer.h). The answer waits, for
+ * standard output may become a scenario: looking_tell_aside() prints it beside one, and looking_tell_all() at the end. */
+int looking_tell(const struct target *target, const struct options *o, struct text *t);
+int looking_tell_aside(const struct options *o);
 int looking_tell_all(const struct options *o);
 /* What the command exits with, unless something has failed it: 1 wins over 4. */
 void looking_leave_status(enum strict_result result);
@@ -109,14 +107,12 @@ bool in_same_folder(const char *a, const char *b); /* of two files, which need n
 /* --- harm that a search does not count (looking_harm.c) ------------------------------------------------ */
 
 struct text common_start_words(const struct space *sp); /* empty, unless phases alone have broken a rule */
-/* Adds that harm to t as JSON, or as a line that the short answer gets too. */
+/* Adds that harm to t as JSON, or else to the answer. */
 void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen);
 
 /* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
 
-/* For the first line of a result: " (line 16 was not checked)", or nothing. It frees the further limits, `more`. */
-void looking_add_first_limits(struct text *t, const struct target *target, struct text more);
-/* The lines that say which faults a search could add, and what it leaves out. The short answer gets them too. */
+/* Adds the limits of this file to the answer, and those that all files share to t, for -v. */
 void looking_add_limits(struct text *t, const struct target *target);
 void looking_json_limits(struct text *t, const struct target *target);
 

@@ -13,20 +13,20 @@ static struct text broken_words(const struct space *sp, rule_set rules)
     if (OVERLAP_RULES >> rule & 1)
         return PHRASE("two nodes hold one lock at once ({})", judged_rule_name(&sp->c, rule));
     if (rule < RULES)
-        return PHRASE("{} is broken", judged_rule_name(&sp->c, rule));
+        return PHRASE("{} is violated", judged_rule_name(&sp->c, rule));
     return PHRASE("[?a program stops with an error|an `always` line is false]", rule == RULE_ERROR);
 }
 
 static struct text uncounted_words(const struct space *sp, struct uncounted seen)
 {
     if (seen.severity == SEVERITY_NOT_COMPARED)
-        return PHRASE("not compared: some runs break a rule or repeat work; {}", WHY_NOT_COMPARED);
+        return PHRASE("some runs violate a rule or repeat work, and are undecided: {}", WHY_NOT_COMPARED);
     if (seen.severity == SEVERITY_HALF_DONE)
         return PHRASE("some runs leave work half done. This search does not count that; `--find whole-work` does");
     if (seen.severity == SEVERITY_NONE)
         return PHRASE("two holders of a lock would be harm here, and only `--find harm` tries all schedules for them");
     return PHRASE(seen.severity == SEVERITY_HARM
-                      ? "harm: in some runs, {}. This search does not count that; `--find harm` does"
+                      ? "some runs do harm: {}. This search does not count that; `--find harm` does"
                       : "in some runs, {}. To learn whether that does harm, use `--find harm`",
                   broken_words(sp, seen.rules));
 }
@@ -53,6 +53,5 @@ void looking_add_seen(struct text *t, const struct target *target, const struct 
         text_free(&words);
         return;
     }
-    SAY(t, "[case {:shown}: {}\n]", target->name, &words);
     answer_add(ANSWER_SEEN, target->name, words);
 }

@@ -11,11 +11,8 @@
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
 #define UNJUDGED                                                                                                  \
     (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM | \
-     1U << CAVEAT_RACED)
-#define LIMITS_OF_MODEL                                                                                    \
-    (1U << CAVEAT_MISREAD | 1U << CAVEAT_LOSS_LIMIT | 1U << CAVEAT_ANY_MEMBER | 1U << CAVEAT_UNTRIED_MAY | \
-     1U << CAVEAT_LOG_IN_FLIGHT | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_PHASES_SKIPPED |                \
-     1U << CAVEAT_START_TOGETHER | 1U << CAVEAT_SOMETIMES | 1U << CAVEAT_RANDOM | 1U << CAVEAT_THROUGH_C | UNJUDGED)
+     1U << CAVEAT_RACED | 1U << CAVEAT_NOT_COMPARED)
+#define USUAL_LIMITS (1U << CAVEAT_EXCUSED_END)
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -26,31 +23,34 @@ struct text bounds_text(struct space_bounds b)
     return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
 }
 
-void looking_add_first_limits(struct text *t, const struct target *target, struct text more)
+static void answer_caveats(const struct target *target, const struct caveats *all)
 {
-    struct arena arena = {0};
-    const struct caveats all = target_caveats(&arena, target);
-    t->failed |= arena.failed;
-    struct text limits = PHRASE("[?faults[? without `up to`] last up to {:duration}]", target->sp->unbounded,
-                                target->sp->said || target->sp->c.n_also > 0, target->sp->longest);
-    SAY(&limits, "[[?; ]{} [?were|was] not checked]", limits.n > 0, caveats_subjects(&all, UNCHECKED_LINES),
-        caveats_count(&all, UNCHECKED_LINES) > 1);
-    SAY(&limits, "[[?; ]the file ignores {}]", limits.n > 0, caveats_subjects(&all, 1U << CAVEAT_IGNORED_RULE));
-    SAY(&limits, "[[?; ]not judged: {}]", limits.n > 0, caveats_text(&all, LIMITS_OF_MODEL));
-    SAY(&limits, "[[?; ]{}]", limits.n > 0, more);
-    SAY(&limits, "[?[?; ]with some seeds, the run {}]", target->seed_stops != 0, limits.n > 0,
-        stops_text(target->seed_stops));
-    SAY(&limits, "[[?; ]with some seeds, {}]", limits.n > 0,
-        caveats_reasons(&target->not_judged, 1U << CAVEAT_NO_WORKER));
-    SAY(t, "[ ({})]", limits);
-    arena_free(&arena);
-}
-
-static void note_simplified(void *case_name, const char *protocol, const char *text)
-{
-    (void)text;
-    answer_add(ANSWER_LEFT_OUT, *(const char **)case_name,
-               PHRASE("details of {:shown} that `fencepost list {:shown}` names", protocol, protocol));
+    const struct space *sp = target->sp;
+    const char *name = target->name;
+    if (sp->unbounded)
+        answer_faults_last(sp->longest, sp->said || sp->c.n_also > 0);
+    answer_add(ANSWER_UNDECIDED, name, caveats_text(all, UNJUDGED));
+    if (target->seed_stops != 0)
+        answer_add(ANSWER_UNDECIDED, name, PHRASE("with some seeds, the run {}", stops_text(target->seed_stops)));
+    answer_add(ANSWER_UNDECIDED, name,
+               PHRASE("[with some seeds, {}]", caveats_reasons(&target->not_judged, 1U << CAVEAT_NO_WORKER)));
+    answer_add(
+        ANSWER_NOTE, name,
+        PHRASE(
+            "[{} [?were not tried, because they describe|was not tried, because it describes] only the file's own run]",
+            caveats_subjects(all, UNCHECKED_LINES), caveats_count(all, UNCHECKED_LINES) > 1));
+    answer_add(ANSWER_NOT_TRIED, name, caveats_text(all, ~(UNCHECKED_LINES | UNJUDGED | USUAL_LIMITS)));
+    if (sp->lacks_cuts)
+        answer_add(ANSWER_NOT_TRIED, name, PHRASE("cuts of single links, because there are too many"));
+    if (sp->c.model.native != NULL && !(sp->kinds >> FAULT_LOSE_SECTOR & 1))
+        answer_add(ANSWER_NOT_TRIED, name, PHRASE("unsynced writes that survive (`may also crash keeping unsynced`)"));
+    if (sp->c.sim.horizon != NS_NEVER)
+        answer_add(ANSWER_NOT_TRIED, name,
+                   PHRASE("[?faults that begin after {:duration}|whatever happens after {:duration}]",
+                          sp->settling == SETTLES_ALL, sp->last_start, sp->bounds.horizon));
+    if (sp->ahead != NULL)
+        answer_add(ANSWER_NOT_TRIED, name,
+                   PHRASE("harmless overlaps of an old leader with a newer term (use --find single-holder)"));
 }
 
 static void answer_unused(const struct target *target)
@@ -61,49 +61,27 @@ static void answer_unused(const struct target *target)
     struct run *r = REPLAY(.c = c);
     if (r == NULL)
         return;
-    answer_add(ANSWER_REACHED, target->name, reason_dropped_messages(r));
+    answer_add(ANSWER_NOTE, target->name, PHRASE("[without further faults, {}]", reason_dropped_messages(r)));
     if (reason_nobody_led(r))
-        answer_add(ANSWER_REACHED, target->name, PHRASE("without further faults, no node reaches a `lead` step"));
+        answer_add(ANSWER_NOTE, target->name, PHRASE("without further faults, no node reaches a `lead` step"));
     if (reason_nobody_decided(r))
-        answer_add(ANSWER_REACHED, target->name, PHRASE("without further faults, no node decides anything"));
+        answer_add(ANSWER_NOTE, target->name, PHRASE("without further faults, no node decides anything"));
     run_free(r);
 }
 
-static struct text end_words(const struct space *sp)
+static void add_usual_limits(struct text *t, const struct space *sp)
 {
-    return PHRASE("[?{:duration}, [?so that the faults of the first {:duration} can settle|the file's `until`]]",
-                  sp->c.sim.horizon != NS_NEVER, sp->bounds.horizon, sp->settling == SETTLES_ALL, sp->last_start);
-}
-
-static void answer_limits(const struct target *target)
-{
-    const struct space *sp = target->sp;
-    const char *name = target->name;
-    answer_add(
-        ANSWER_LEFT_OUT, name,
-        PHRASE("[?faults that no `may` line allows|a lost[?, slow or hanging] disk[?, unless `may also` names it]]",
-               sp->said && (sp->c.n_mays > 0 || sp->c.n_nots == 0), sp->c.model.saves != 0, sp->c.n_also > 0));
-    answer_add(ANSWER_LEFT_OUT, name, PHRASE("[?the faults of `may not`]", sp->c.n_nots > 0));
-    answer_add(ANSWER_LEFT_OUT, name, PHRASE("[?cuts of single links, for there are too many]", sp->lacks_cuts));
-    answer_add(ANSWER_LEFT_OUT, name,
-               PHRASE("[?unsynced writes that survive (`may also crash keeping unsynced`)]",
-                      sp->c.model.native != NULL && !(sp->kinds >> FAULT_LOSE_SECTOR & 1)));
-    answer_add(ANSWER_LEFT_OUT, name,
-               PHRASE("[?more than {#fault|faults} in a run]", sp->at_most < SCHEDULE_MAX, sp->at_most));
+    SAY(t,
+        "  Not tried:\n    [?faults that no `may` line allows|a lost[?, slow or hanging] disk[?, unless `may also` "
+        "names it]]\n",
+        sp->said && (sp->c.n_mays > 0 || sp->c.n_nots == 0), sp->c.model.saves != 0, sp->c.n_also > 0);
+    SAY(t, "[?    the faults of `may not`\n][?    longer faults (write `may ... up to`)\n]", sp->c.n_nots > 0,
+        sp->unbounded);
+    SAY(t, "[?    more than {#fault|faults} in a run\n]", sp->at_most < SCHEDULE_MAX, sp->at_most);
     for (uint32_t kind = 0; kind < FAULTS; kind++)
         if (sp->c.at_most_of[kind] > 0)
-            answer_add(
-                ANSWER_LEFT_OUT, name,
-                PHRASE("more than {} of `{}` in a run", (uint32_t)sp->c.at_most_of[kind], fault_table[kind].may));
-    answer_add(ANSWER_LEFT_OUT, name,
-               PHRASE("[?[?faults that begin|whatever happens] after {:duration}]", sp->c.sim.horizon != NS_NEVER,
-                      sp->settling == SETTLES_ALL, sp->settling == SETTLES_ALL ? sp->last_start : sp->bounds.horizon));
-    answer_add(ANSWER_LEFT_OUT, name, PHRASE("other orders of simultaneous events"));
-    scenario_simplified(target->scenario, note_simplified, &name);
-    answer_unused(target);
-    answer_add(ANSWER_LEFT_OUT, name,
-               PHRASE("[?harmless overlaps of an old leader with a newer term (use --find single-holder)]",
-                      sp->ahead != NULL));
+            SAY(t, "    more than {} of `{}` in a run\n", (uint32_t)sp->c.at_most_of[kind], fault_table[kind].may);
+    text_add(t, "    other orders of simultaneous events\n");
 }
 
 void looking_add_limits(struct text *t, const struct target *target)
@@ -112,17 +90,12 @@ void looking_add_limits(struct text *t, const struct target *target)
     struct arena arena = {0};
     const struct caveats all = target_caveats(&arena, target);
     t->failed |= arena.failed;
-    answer_limits(target);
-    answer_add(ANSWER_LEFT_OUT, target->name,
-               caveats_text(&all, ~(UNCHECKED_LINES | LIMITS_OF_MODEL | 1U << CAVEAT_IGNORED_RULE)));
-    SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
-        sp->said || sp->c.n_also > 0);
-    SAY(t, "[? For longer ones, write `may ... up to`.]\n", sp->unbounded);
-    SAY(t, "[  Each run ended by {}.\n]", end_words(sp));
-    text_add(t, "  It did not reorder events that happen at the same instant.\n");
-    SAY(t, "  {}\n", MODEL_ASSUMPTIONS);
-    SAY(t, "[?  Note: {}.\n]", sp->ahead != NULL, old_leader_note);
-    SAY(t, "[  It did not check {}.\n]", caveats_text(&all, UINT32_MAX));
+    answer_caveats(target, &all);
+    answer_unused(target);
+    add_usual_limits(t, sp);
+    SAY(t, "[    {}\n][?    [?rules that are violated without harm|rules that --find does not name]\n]",
+        caveats_text(&all, USUAL_LIMITS), target->goal.harm || target->goal.rules != 0, target->goal.harm);
+    SAY(t, "  The search chose from {}.\n  {}\n", bounds_text(sp->bounds), MODEL_ASSUMPTIONS);
     if (caveats_count(&all, UNCHECKED_LINES) > 0)
         SAY(t, "  To have an `at end:` or `after` line checked, indent it below a line like: rule NAME \"what must "
                "hold\"\n");

@@ -115,32 +115,26 @@ int write_output(const char *path, const struct text *t)
     return error;
 }
 
-static struct text told;
-
-int looking_tell(const struct options *o, struct text *t)
+int looking_tell(const struct target *target, const struct options *o, struct text *t)
 {
-    if (o->format == FORMAT_JSON || (o->verbose && o->output != NULL))
+    if (o->format == FORMAT_JSON)
         return front_put(t);
-    if (o->verbose)
-        text_bytes(&told, t->bytes, t->n);
-    told.failed |= t->failed;
+    answer_add(ANSWER_DETAILS, target->name, PHRASE("{}", t));
     return STATUS_GOOD;
 }
 
-static void take_answer(const struct options *o)
+static int put_answer(const struct options *o, int fd)
 {
-    struct text brief = {0};
-    answer_take(&brief, true);
-    SAY(&told, "[?{}]", !o->verbose, &brief);
-    text_done(&told, &brief);
+    struct text t = {0};
+    answer_take(&t, o->verbose);
+    const int status = o->format == FORMAT_JSON ? STATUS_GOOD : front_put_answer(&t, fd);
+    text_free(&t);
+    return status;
 }
 
-void looking_tell_aside(const struct options *o)
+int looking_tell_aside(const struct options *o)
 {
-    if (o->format == FORMAT_JSON || o->output != NULL)
-        return;
-    take_answer(o);
-    (void)front_put_complaint(&told);
+    return put_answer(o, o->output == NULL && o->look.state == NULL ? 2 : 1);
 }
 
 static enum status left_status;
@@ -169,14 +163,11 @@ int looking_tell_all(const struct options *o)
 {
     int status = last_file.failed ? front_no_memory() : STATUS_GOOD;
     if (last_file.n > 0 && !last_file.failed) {
-        looking_tell_aside(o);
-        status = write_result_file(o, last_file.bytes, last_file.n);
+        status = looking_tell_aside(o);
+        status = front_worse(status, write_result_file(o, last_file.bytes, last_file.n));
     }
     text_free(&last_file);
-    take_answer(o);
-    status = front_worse(status, front_put(&told));
-    text_free(&told);
-    return status;
+    return front_worse(status, put_answer(o, 1));
 }
 
 /* If the file cannot be written, the text goes to standard output, so it is not lost. */

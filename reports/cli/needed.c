@@ -24,7 +24,8 @@ static void add_command(struct text *t, const struct target *target, const struc
     }
     *other = *o;
     front_turn_gates(other, target->scenario, gates, 0);
-    SAY(t, "fencepost [?fuzz|exhaust] {:shell} --case {:shell}", faults == NONE32, target->l->file.path, target->name);
+    SAY(t, PASTED "fencepost [?fuzz|exhaust] {:shell} --case {:shell}", faults == NONE32, target->l->file.path,
+        target->name);
     looking_add_options(t, other);
     SAY(t, "[? --faults {}]\n", faults != NONE32, faults);
     free(other);
@@ -49,12 +50,6 @@ static uint32_t most_needed(const struct needed *needed)
     return most;
 }
 
-static void add_note(struct text *t, const struct target *target, struct text note)
-{
-    SAY(t, "  Note: {}.\n", &note);
-    answer_add(ANSWER_REACHED, target->name, note);
-}
-
 /* A search says little of a run that ends too early, or never gets to its write. */
 static void add_notes(struct text *t, const struct target *target, uint64_t memory)
 {
@@ -63,14 +58,14 @@ static void add_notes(struct text *t, const struct target *target, uint64_t memo
     bool tight = records < target->sp->whole->sim.limits.records;
     struct run *r = REPLAY(.c = target->sp->whole, .records = tight ? (uint32_t)records : 0, .is_changed = true);
     if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
-        add_note(
-            t, target,
+        answer_add(
+            ANSWER_NOTE, target->name,
             PHRASE("the run's trace does not fit into --memory, so there are no notes on it. `{fencepost} run` shows "
                    "them"));
     else if (r != NULL)
         reason_read_trace(&reason, r);
     for (uint32_t i = 0; i < reason.n_notes; i++)
-        add_note(t, target, PHRASE("without any added fault, {}", &reason.note[i]));
+        answer_add(ANSWER_NOTE, target->name, PHRASE("without any added fault, {}", &reason.note[i]));
     t->failed |= r == NULL;
     reason_done(t, &reason);
     run_free(r);
@@ -82,19 +77,15 @@ static void add_skipped(struct text *t, const struct target *target, const struc
     const struct scenario *s = target->l->scenario;
     bool searched[SCENARIO_CASES_MAX];
     struct text names = {0};
-    uint32_t n = 0;
     if (o->n_cases > 0)
         return;
     t->failed |= target_cases(target->l, o, searched, SCENARIO_CASES_MAX) != STATUS_GOOD;
     for (uint32_t i = 0; i < scenario_cases(s) && i < SCENARIO_CASES_MAX; i++) {
         if (searched[i])
             continue;
-        SAY(&names, "[?, ]{:shown}", n > 0, scenario_case_name(s, i));
-        n++;
+        SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(s, i));
     }
-    SAY(t, "[  It skipped the cases that already predict a failure: {}.\n]", &names);
-    answer_add(ANSWER_LEFT_OUT, target->name,
-               PHRASE("[case[?s] {}, which [?predict|predicts] a failure]", n > 1, names, n > 1));
+    answer_add(ANSWER_NOT_TRIED, target->name, PHRASE("[the cases that already predict a failure ({})]", names));
 }
 
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
@@ -102,28 +93,27 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
 {
     const struct own_gates *own = scenario_gates(target->scenario);
     struct needed needed;
-    if (o->look.find != 0 && o->format != FORMAT_JSON)
-        answer_add(ANSWER_LEFT_OUT, target->name,
-                   PHRASE("[?rules that break without harm|rules that --find does not name]", target->goal.harm));
     if (looking_stopped() || o->look.reaches)
         return;
+    if (o->format != FORMAT_JSON) {
+        add_skipped(t, target, o);
+        add_notes(t, target, o->look.memory);
+        if (!o->verbose)
+            return;
+    }
     t->failed |= !needed_count(target->scenario, target->sp, o->look.seed, faults, played, &needed);
     if (o->format == FORMAT_JSON) {
         add_json(t, own, &needed);
         return;
     }
-    add_skipped(t, target, o);
-    add_notes(t, target, o->look.memory);
     for (uint32_t g = GATES; g < GATES + own->n; g++) {
         /* The samples count refusals, and a file's own gate may help without one. */
         if (needed.in[g] > 0 || target->sp->c.model.removed >> g & 1)
             continue;
-        answer_add(ANSWER_SAFEGUARD, target->name, PHRASE("{}", gate_name(own, g)));
         SAY(t, "  {} was on: does your system have it? If not:\n      ", gate_name(own, g));
         add_command(t, target, o, faults, UINT32_C(1) << g);
     }
     for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
-        answer_add(ANSWER_SAFEGUARD, target->name, PHRASE("{}", gate_name(own, g)));
         SAY(t,
             "  {} was needed in {:grouped} of {:grouped} sampled schedules: does your system have it? If not:\n      ",
             gate_name(own, g), needed.in[g], needed.schedules);

@@ -61,8 +61,14 @@ fi
 check "check has a sentence beside its fault" 0 check late.fence --case today
 says 'fault: w1 pauses for '
 check "fuzz has a sentence beside its fault" 1 fuzz late.fence --case calm -j 1 -o found.fence
-name='fuzz has a sentence beside its fault'
-if grep -Eq '^    (At|Just before|Just after) .*\.$' out err; then good; else bad "has none"; fi
+complains 's  fault: w1 pauses for '
+name='a terminal gets the faults, and not the whole file'
+if command -v python3 >/dev/null; then
+    python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' "$fencepost" fuzz late.fence --case calm -j 1 </dev/null >out
+    says ': pause w1 for '
+    says '-o FILE'
+    says_not 'store db'
+fi
 
 for command in fuzz check; do
     check "the help of $command lists all options" 0 help $command

@@ -36,11 +36,13 @@ static int tell_list(const struct target *t, const struct options *o, const stru
         JSON_FIELDS(&said, "severity", severity_name[l->failure.severity]);
         text_add(&said, "}\n");
     } else {
-        SAY(&said, "case {:shown}: [{} is broken at {:time}|nothing breaks], with {#line|lines} of faults and timing",
-            t->name, rule, l->failure.at, l->all.n);
-        SAY(&said, "[?. [?Each is needed|Shrinking ended early, so fewer may do]]\n", !o->look.as_is, l->is_minimal);
+        SAY(&said,
+            VERDICT "Case {:shown} [violates {} at {:moment}|holds], with {#line|lines} of faults and timing[? from "
+                    "seed {}].\n",
+            t->name, rule, l->failure.at, l->all.n, l->written->sim.is_seeded, l->written->sim.seed);
+        SAY(&said, "[?[?Each is needed|Shrinking ended early, so fewer may do].\n]", !o->look.as_is, l->is_minimal);
     }
-    const int status = is_json ? front_put(&said) : front_put_complaint(&said);
+    const int status = is_json ? front_put(&said) : front_put_answer(&said, 2);
     text_free(&said);
     return status;
 }

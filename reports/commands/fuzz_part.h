@@ -48,7 +48,7 @@ int fuzz_put_nothing(struct looked *k);
 void fuzz_add_object(struct text *t, const struct looked *k);
 
 /* fuzz_reach.c: what the runs have reached, if some were counted. */
-struct text fuzz_reach_text(const struct search *s);
+void fuzz_reach_answer(struct text *details, const char *case_name, const struct search *s);
 void fuzz_reach_json(struct text *t, const struct search *s);
 
 /* --- the folder of --state (fuzz_state.c) ------------------------------------------------------------ */

@@ -47,13 +47,13 @@ static struct unrun lines_never_run(const struct search *s)
     return unrun;
 }
 
-static const char *holder_word(const struct model_plan *p)
+static const char *handover_words(const struct model_plan *p)
 {
     if (p->leadership != 0)
-        return p->served != NULL ? "leader or holder" : "leader";
+        return p->served != NULL ? "leader or holder changed" : "leader changed";
     if (p->n_replicas > 0)
-        return n_grantable(p) > 0 ? "primary or holder" : "primary";
-    return "holder";
+        return n_grantable(p) > 0 ? "primary or holder changed" : "primary changed";
+    return p->n_locks > 0 ? "lock changed hands" : "holder changed";
 }
 
 /* Without `lead`, a first decision by another node is the sign that the proposer has changed. */
@@ -62,42 +62,47 @@ static bool counts_other_deciders(const struct search *s)
     return s->sp->c.model.leadership == 0 && s->sp->calm_decider != NONE16;
 }
 
-static void add_decisions(struct text *t, const struct search *s)
+static struct text decisions_text(const struct search *s)
 {
     const struct search_coverage *c = &s->covered;
-    SAY(t, "[?{:grouped}|none] of {:grouped} run[?s] decided something", c->decided > 0, c->decided, c->runs,
-        c->runs != 1);
+    struct text t = PHRASE("[?{:grouped}|none] of {:grouped} run[?s] decided something", c->decided > 0, c->decided,
+                           c->runs, c->runs != 1);
     if (counts_other_deciders(s))
-        SAY(t, ", and in [?{:grouped}|none] the first to decide was another node than {:name}", &s->sp->c.sim,
+        SAY(&t, ", and in [?{:grouped}|none] the first to decide was another node than {:name}", &s->sp->c.sim,
             c->other_decider > 0, c->other_decider, s->sp->calm_decider);
-    text_add(t, "; ");
+    return t;
 }
 
-struct text fuzz_reach_text(const struct search *s)
+static struct text unrun_text(const struct search *s)
 {
-    const struct model_plan *p = &s->sp->c.model;
     const struct unrun unrun = lines_never_run(s);
     struct text t = {.failed = unrun.line == NULL};
-    if (unrun.line == NULL)
-        return t;
-    for (uint32_t i = 0; i < p->n_sometimes; i++)
-        SAY(&t, "`{:shown}` was true in {:grouped} of {:grouped} run[?s]; ", p->sometimes[i].text,
-            s->covered.sometimes[i], s->covered.runs, s->covered.runs != 1);
-    SAY(&t, "[?{:grouped} of {:grouped} requests were answered or refused; ]", p->served != NULL, s->covered.answered,
-        s->covered.requests);
-    if (can_have_split_brain(p))
-        SAY(&t, "[?{:grouped}|none] of {:grouped} run[?s] changed the {}; ", s->covered.handovers > 0,
-            s->covered.handovers, s->covered.runs, s->covered.runs != 1, holder_word(p));
-    if (p->decisions > 0 &&
-        (p->native == NULL || s->covered.decided > 0 || (s->covered.handovers == 0 && p->served == NULL)))
-        add_decisions(&t, s);
-    SAY(&t, "[?[?only lcov can tell which lines of C ran|every line ran]|line[?s] ]", unrun.n == 0, p->native != NULL,
-        unrun.n > 1);
-    for (uint32_t i = 0; i < unrun.n && i < LINES_TOLD; i++)
+    for (uint32_t i = 0; unrun.line != NULL && i < unrun.n && i < LINES_TOLD; i++)
         SAY(&t, "[?[? and |, ]]{}", i > 0, i + 1 == unrun.n, unrun.line[i]);
-    SAY(&t, "[? and {} more][? never ran]", unrun.n > LINES_TOLD, unrun.n - LINES_TOLD, unrun.n > 0);
     free(unrun.line);
-    return t;
+    return PHRASE("[line[?s] {}[? and {} more] never ran]", unrun.n > 1, t, unrun.n > LINES_TOLD, unrun.n - LINES_TOLD);
+}
+
+void fuzz_reach_answer(struct text *details, const char *case_name, const struct search *s)
+{
+    const struct model_plan *p = &s->sp->c.model;
+    const struct search_coverage *c = &s->covered;
+    const bool has_share = c->runs > 0 && can_have_split_brain(p);
+    const uint64_t percent = has_share ? 100 * c->handovers / c->runs : 0;
+    answer_add_row(case_name, s->played, has_share ? handover_words(p) : NULL,
+                   PHRASE("[?[?{}%|[?under 1%|none]]]", has_share, percent > 0, percent, c->handovers > 0));
+    if (c->runs == 0)
+        return;
+    for (uint32_t i = 0; i < p->n_sometimes; i++)
+        answer_add(ANSWER_NOTE, case_name,
+                   PHRASE("`{:shown}` was true in {:grouped} of {:grouped} run[?s]", p->sometimes[i].text,
+                          c->sometimes[i], c->runs, c->runs != 1));
+    if (p->decisions > 0 && (p->native == NULL || c->decided > 0 || (c->handovers == 0 && p->served == NULL)))
+        answer_add(ANSWER_NOTE, case_name, decisions_text(s));
+    answer_add(ANSWER_NOTE, case_name, unrun_text(s));
+    SAY(details, "[?  {:grouped} of {:grouped} requests were answered or refused.\n]", p->served != NULL, c->answered,
+        c->requests);
+    SAY(details, "[?  Only lcov can tell which lines of C ran.\n]", p->native != NULL);
 }
 
 void fuzz_reach_json(struct text *t, const struct search *s)

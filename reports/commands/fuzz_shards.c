@@ -8,6 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* answer_limits() has the other reasons. */
+#define UNSAID_BY_SEARCH \
+    (1U << CAVEAT_RESULT_OPEN | 1U << CAVEAT_UNANSWERED | 1U << CAVEAT_ALL_DIE | 1U << CAVEAT_STOPPED)
+
 /* "shards 3 to 5, 7 of 8 are missing". A file of an earlier version knows only its samples. */
 static struct text missing_text(const struct shard *r)
 {
@@ -27,7 +31,7 @@ static struct text missing_text(const struct shard *r)
                   samples > 0 && r->own_run != OWN_RUN_FAILS, count > 1, list, n, samples, r->samples, count == 1);
 }
 
-/* ", and violates A, B". The strong rules of split-brain come first. */
+/* The strong rules of split-brain come first. */
 static struct text rules_text(const struct shard *r)
 {
     struct text strong = {0}, others = {0};
@@ -38,7 +42,7 @@ static struct text rules_text(const struct shard *r)
             list = strcmp(name, invariant_table[lowest_bit(left)].name) == 0 ? &strong : list;
         SAY(list, "[?[?, ]{:shown}]", i == 0 || strcmp(name, r->findings[i - 1].invariant) != 0, list->n > 0, name);
     }
-    return PHRASE("[, and violates {}]", PHRASE("{}[?, ]{}", strong, strong.n > 0 && others.n > 0, others));
+    return PHRASE("{}[?, ]{}", strong, strong.n > 0 && others.n > 0, others);
 }
 
 /* A shard file has only a hash of the scenario and the options, so a merge cannot name them. */
@@ -49,10 +53,11 @@ static struct text shrink_advice(const struct options *o, const struct shard *r)
     struct options of_shrink = *o;
     of_shrink.strict = o->look.merge ? STRICT_NOT : o->strict;
     of_shrink.look.arms = 0;
-    struct text t = PHRASE("to get the failure as a scenario, run `{fencepost} shrink --case {}", r->case_name);
+    struct text t = PHRASE(PASTED "Next: {fencepost} shrink --case {}", r->case_name);
     looking_add_options(&t, &of_shrink);
     SAY(&t,
-        "[? --] {:shell} {:shell}`[? with the search's --set, --with, --without, --find, --strict and --rediscover]",
+        "[? --] {:shell} {:shell}\n[?Give it the search's --set, --with, --without, --find, --strict and "
+        "--rediscover.\n]",
         file[0] == '-' || shard[0] == '-', file, shard, o->look.merge);
     return t;
 }
@@ -63,27 +68,30 @@ static int say_shards(const struct options *o, const struct shards *all)
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < all->n; i++) {
         const struct shard *r = &all->row[i];
-        struct text open = o->look.merge ? missing_text(r) : (struct text){0};
-        char statement[256];
-        (void)shard_statement(r, statement, sizeof statement);
+        const struct text missing = o->look.merge ? missing_text(r) : (struct text){0};
+        const uint64_t endless = shard_set_size(&r->endless), n = shard_set_size(&r->played) - endless;
         if (o->look.merge && o->strict != STRICT_NOT) {
             looking_leave_status(strict_answer(&r->not_judged));
-            looking_leave_status(open.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE);
+            looking_leave_status(missing.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE);
         }
-        SAY(&open, "[[?; ]{:shown}]", open.n > 0, caveats_reasons(&r->not_judged, shard_fails(r) ? 0 : UINT32_MAX));
-        answer_add(ANSWER_VERDICT, r->case_name, PHRASE("{}{}[. But {}]", statement, rules_text(r), open));
+        answer_add(ANSWER_VERDICT, r->case_name,
+                   PHRASE("[?Found a violation[ of {}]|Nothing found]" IN_CASES
+                          "[, but {}].[?| This is a sample, and no proof.]",
+                          shard_fails(r), rules_text(r), missing, shard_fails(r)));
+        answer_add_row(r->case_name, n, NULL, (struct text){0});
+        answer_add(ANSWER_UNDECIDED, r->case_name,
+                   PHRASE("{:shown}", caveats_reasons(&r->not_judged, shard_fails(r)  ? 0
+                                                                      : o->look.merge ? UINT32_MAX
+                                                                                      : UNSAID_BY_SEARCH)));
+        answer_add(ANSWER_UNDECIDED, r->case_name,
+                   PHRASE("[?{#further schedule|further schedules} did not finish]", endless > 0, endless));
+        if (shard_fails(r))
+            answer_add(ANSWER_NEXT, r->case_name, shrink_advice(o, r));
         status = shard_fails(r) ? STATUS_FAILED : status;
     }
-    for (uint32_t i = 0; i < all->n; i++) {
-        answer_add(ANSWER_LEFT_OUT, all->row[i].case_name,
-                   PHRASE("[?all other schedules (a sample is no proof)]", o->look.merge && status == STATUS_GOOD));
-        answer_add(ANSWER_NEXT, all->row[i].case_name,
-                   shard_fails(&all->row[i]) ? shrink_advice(o, &all->row[i])
-                                             : PHRASE("[?join all shards with `{fencepost} fuzz --merge`]",
-                                                      status == STATUS_GOOD && !o->look.merge));
-    }
-    answer_take(&t, false);
-    status = front_worse(status, front_put_complaint(&t));
+    answer_take(&t, o->verbose);
+    SAY(&t, "[?Next: join all shards with `{fencepost} fuzz --merge`.\n]", status == STATUS_GOOD && !o->look.merge);
+    status = front_worse(status, front_put_answer(&t, 2));
     text_free(&t);
     return status;
 }
@@ -101,12 +109,10 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
 static int answer_limits(const struct looked *k)
 {
     const struct target *target = &k->cs.target;
-    struct text first = {0}, details = {0};
+    struct text details = {0};
     looking_add_seen(&details, target, k->o, k->cs.uncounted);
-    looking_add_first_limits(&first, target, (struct text){0});
-    answer_add(ANSWER_LEFT_OUT, target->name, PHRASE("all other schedules (a sample is no proof){}", first));
     looking_add_limits(&details, target);
-    int status = details.failed ? front_no_memory() : STATUS_GOOD;
+    int status = looking_tell(target, k->o, &details);
     text_free(&details);
     return status;
 }

@@ -86,14 +86,14 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
     if (result != KEEP_OK) {
         status = front_worse(status, complain_keep(k, result));
     } else if (made.text != NULL && (!k->o->look.keep_going || k->o->verbose || k->o->format == FORMAT_JSON)) {
-        answer_follows_finding(); /* with --keep-going, the short answer names all findings in its verdicts */
-        finding_add_words(&said, &made.of);
-        finding_add_unsearched(&said, unsearched_text(&k->cs.target, k->o));
-        finding_add_details(&said, &made.of);
-        SAY(&said, "  saved as {:shown}\n", k->keep->path);
-        if (!k->o->verbose)
-            finding_add_next(&said, &made.of, k->keep->path);
-        (void)front_put_complaint(&said);
+        finding_add_words(&said, &made, unsearched_text(&k->cs.target, k->o));
+        (void)front_put_answer(&said, 2);
+        if (!k->o->look.keep_going) { /* else the verdicts name all findings, at the end */
+            answer_follows_finding();
+            status = front_worse(status, looking_tell_aside(k->o));
+        }
+        finding_add_next(&said, &made.of, k->keep->path);
+        (void)front_put_answer(&said, 2);
     }
     finding_unmake(&made);
     text_free(&said);

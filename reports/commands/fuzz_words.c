@@ -35,17 +35,13 @@ static void add_never(struct text *t, const struct looked *k)
         last = i;
     }
     if (never == 1)
-        answer_add(ANSWER_REACHED, k->cs.target.name,
-                   PHRASE("{} is never reached: {}", situation_name(last), situation_never(last)));
+        answer_add(ANSWER_NOTE, k->cs.target.name,
+                   PHRASE("the situation {} is never reached: {}", situation_name(last), situation_never(last)));
 }
 
 /* Only the independent arm speaks for what was not played. */
 static void add_statement(struct text *t, const struct search *s)
 {
-    if (s->calm_points == 0) {
-        text_add(t, "  No fault could be added, because nothing happens in this case. Give a node a program.\n");
-        return;
-    }
     uint64_t n = s->played_by[ARM_SWARM];
     n = n > s->errors ? n - s->errors : 0; /* what came to no end shows nothing */
     if (n == 0 || s->found || s->n_known > 0) {
@@ -60,22 +56,23 @@ static void add_statement(struct text *t, const struct search *s)
 static void add_covered(struct text *t, const struct looked *k)
 {
     const struct search *s = k->cs.search;
-    if (k->n_own == 0)
+    const char *name = k->cs.target.name;
+    const struct native_plan *native = s->sp->c.model.native;
+    if (s->calm_points == 0)
+        answer_add(ANSWER_NOTE, name,
+                   PHRASE("no fault could be added, because nothing happens in this case. Give a node a program"));
+    else if (k->n_own == 0)
         add_statement(t, s);
-    add_never(t, k);
-    answer_add(ANSWER_LEFT_OUT, k->cs.target.name, PHRASE("all other schedules (a sample is no proof)"));
-    if (s->covered.runs > 0) {
-        struct text reached = fuzz_reach_text(s);
-        SAY(t, "  Reached: {}.\n", &reached);
-        answer_add(ANSWER_REACHED, k->cs.target.name, reached);
-    }
-    answer_add(ANSWER_LEFT_OUT, k->cs.target.name,
-               PHRASE("[?{#schedule|schedules} that {}]", s->errors > 0, s->errors, stops_text(s->sp->stops)));
-    answer_add(ANSWER_REACHED, k->cs.target.name,
-               PHRASE("[?no fault could be added, because nothing happens in this case. Give a node a program]",
-                      s->calm_points == 0));
     if (s->errors > 0)
-        SAY(t, "  {#schedule|schedules} {}, and gave no verdict.\n", s->errors, stops_text(s->sp->stops));
+        answer_add(ANSWER_UNDECIDED, name,
+                   PHRASE("{#schedule|schedules} that {}", s->errors, stops_text(s->sp->stops)));
+    if (native != NULL && fuzz_findings(k) == 0 && s->covered.ran[native->pc] & RAN_DEATH)
+        answer_add(ANSWER_SEEN, name, PHRASE("in some runs the C code died. To see that, use `--find assertion`"));
+    if (k->cs.target.seeds > 0)
+        answer_add(ANSWER_NOTE, name,
+                   PHRASE("the file's random lines were played with {#seed|seeds}", k->cs.target.seeds));
+    add_never(t, k);
+    fuzz_reach_answer(t, name, s);
     if (k->cs.sweeps > 0)
         SAY(t, "  It also did [?all|a part] of what `exhaust --faults 1` does.\n", k->cs.swept_all);
     looking_add_limits(t, &k->cs.target);
@@ -89,31 +86,32 @@ static const char *end_word(const struct looked *k)
 {
     return looking_stopped()                                      ? "interrupted"
            : k->cs.timed_out                                      ? "out of time"
-           : fuzz_findings(k) > 0                                 ? "finished"
            : k->cs.end == ROUND_DONE || k->cs.end == ROUND_BUDGET ? "nothing found"
                                                                   : "stopped";
 }
 
-static void add_findings(struct text *t, const struct looked *k)
+static struct text verdict_text(const struct looked *k)
 {
+    const char *early = looking_stopped() ? "was interrupted" : k->cs.timed_out ? "ran out of time" : NULL;
     if (fuzz_findings(k) == 0)
-        return;
-    SAY(t, "; {#finding|findings} in {:shown}", fuzz_findings(k), k->o->look.state);
+        return PHRASE("Nothing found" IN_CASES "[, but the search {}]. This is a sample, and no proof.", early);
+    struct text t = PHRASE("The search" IN_CASES "[ {}, and] has {#finding|findings} in {:shown}", early,
+                           fuzz_findings(k), k->o->look.state);
     for (uint32_t i = 0; i < fuzz_findings(k); i++) {
         struct culprit c = i < k->n_own ? k->own[i] : k->found[i - k->n_own].culprit;
-        SAY(t, "[?:|,] {}", i == 0, culprit_name(k->cs.search->sp, c));
-        finding_add_whom(t, k->cs.search->sp, c);
+        SAY(&t, "[?:|,] {}", i == 0, culprit_name(k->cs.search->sp, c));
+        finding_add_whom(&t, k->cs.search->sp, c);
     }
+    return PHRASE("{}[, {}].", t, finding_harm_words(k->severity));
 }
 
 static struct text next_step(const struct looked *k)
 {
     if (fuzz_findings(k) > 0)
-        return PHRASE("run `{fencepost} explain` on a finding in {:shown}", k->o->look.state);
+        return PHRASE("Next: run `{fencepost} explain` on a finding in {:shown}.\n", k->o->look.state);
     if (looking_stopped())
-        return PHRASE("run it again[?, and it goes on from here]", k->keep != NULL);
-    return PHRASE("raise [?--time|--schedules][?, or search systematically with `{fencepost} exhaust`]",
-                  k->cs.timed_out, !k->o->look.reaches && !plan_is_opaque(&k->cs.search->sp->c.model));
+        return PHRASE("[?Next: run it again, and it goes on from here.\n]", k->keep != NULL);
+    return PHRASE("[?Next: raise --time.\n]", k->cs.timed_out);
 }
 
 static struct text unanswered_text(const struct looked *k)
@@ -126,21 +124,8 @@ static struct text unanswered_text(const struct looked *k)
 
 static void add_nothing(struct text *t, const struct looked *k, const struct text *unanswered)
 {
-    struct text verdict = PHRASE(
-        "{}{} [?after|in] {:grouped} [?schedule|schedules]", lesser_severity_words(k->severity), end_word(k),
-        looking_stopped() || k->cs.timed_out || fuzz_findings(k) > 0, k->cs.search->played, k->cs.search->played == 1);
-    SAY(&verdict, "[? and {:grouped} seed[?s]]", k->cs.target.seeds > 0, k->cs.target.seeds, k->cs.target.seeds > 1);
-    add_findings(&verdict, k);
-    const struct native_plan *native = k->cs.search->sp->c.model.native;
-    if (!k->o->look.reaches)
-        looking_add_first_limits(&verdict, &k->cs.target,
-                                 PHRASE("[?{#schedule|schedules} stopped at a limit]",
-                                        native != NULL && k->cs.search->errors > 0, k->cs.search->errors));
-    if (native != NULL && fuzz_findings(k) == 0 && k->cs.search->covered.ran[native->pc] & RAN_DEATH)
-        text_add(&verdict, ", but in some the C code died; to see that, use --find assertion");
-    SAY(&verdict, "[, but even without added faults, {}]", unanswered);
-    SAY(t, "case {:shown}: {}\n", k->cs.target.name, &verdict);
-    answer_add(ANSWER_VERDICT, k->cs.target.name, verdict);
+    answer_add(ANSWER_VERDICT, k->cs.target.name, verdict_text(k));
+    answer_add(ANSWER_UNDECIDED, k->cs.target.name, PHRASE("[even without added faults, {}]", unanswered));
     answer_add(ANSWER_NEXT, k->cs.target.name, next_step(k));
     add_covered(t, k);
 }
@@ -196,7 +181,7 @@ int fuzz_put_nothing(struct looked *k)
     if (!k->cs.search->found && fuzz_findings(k) == 0 && k->cs.search->calm_points > 0)
         looking_add_needed(&t, &k->cs.target, k->o, NONE32, needed_samples(k->cs.search->played));
     text_add(&t, json ? "}\n" : "");
-    int status = looking_tell(k->o, &t);
+    int status = looking_tell(&k->cs.target, k->o, &t);
     text_free(&t);
     return status;
 }

@@ -271,11 +271,18 @@ static bool shrink_settled(struct shrinking *k, const struct shrink_options *so,
 
 static int put_file(const struct shrinking *k, const struct shrunk *z, const struct shrink_options *so)
 {
-    const struct finding_told f = {
-        .target = &k->target, .o = k->o, .player = k->player, .z = z, .so = so, .tried_strong = k->tried_strong};
+    const struct finding_told f = {.target = &k->target,
+                                   .o = k->o,
+                                   .player = k->player,
+                                   .z = z,
+                                   .so = so,
+                                   .tried_strong = k->tried_strong,
+                                   .says_size = k->bytes == NULL};
     bool json = k->o->format == FORMAT_JSON;
     struct text t = front_report(json ? 1 : 2);
     SAY(&t, "[?{}]", json, &k->json);
+    if (!json && k->listed != NULL && k->listed->sim.is_seeded)
+        SAY(&t, "This was shrunk from the run with seed {}.\n", k->listed->sim.seed);
     int status = finding_put(&f, &t);
     text_free(&t);
     return status;
@@ -365,16 +372,11 @@ static int put_list(struct shrinking *k, const struct target *whole, struct faul
         k->target.name = whole->name;
         return complain_whole(k);
     }
-    struct text said = PHRASE("[?case {:shown}: seed {} breaks {} at {:time}. Shrinking its faults gives:\n]",
-                              reduces && k->listed->sim.is_seeded && k->o->format != FORMAT_JSON, whole->name,
-                              k->listed->sim.seed, judged_rule_name(list->written, list->failure.rule),
-                              list->failure.at);
-    int status = front_put_complaint(&said);
-    text_free(&said);
+    int status = STATUS_GOOD;
     if (reduces && !fault_list_reduce(list, must_stop))
         return front_no_memory();
     const char **lines = fault_list_lines(list);
-    if (status == STATUS_GOOD && reduces && lines != NULL && list->all.n <= SCHEDULE_MAX && list->tied.n == 0 &&
+    if (reduces && lines != NULL && list->all.n <= SCHEDULE_MAX && list->tied.n == 0 &&
         list->failure_events < USUAL_EVENTS / 4)
         status = from_reduced(k, list, lines, &breaks);
     if (status == STATUS_GOOD && !breaks && k->o->look.to_input) {

@@ -85,6 +85,29 @@ static struct text headline(const struct real_fuzz *z)
                   z->played, z->wanted != UINT32_MAX, real_doubt_words(z->fault_free));
 }
 
+#define ANSWER_LINES 8
+
+/* Frees `lines`. Those that exceed `room` continue the last line. Returns how many it added. */
+static uint32_t answer_fold(struct text *t, struct text lines, uint32_t room)
+{
+    uint32_t added = 0;
+    ASSERT(room > 0);
+    for (const char *at = text_c(&lines); *at != '\0'; at += strspn(at, "\n")) {
+        if (added == room) {
+            t->n -= t->failed ? 0 : 1;
+            text_add(t, t->n > 0 && t->bytes[t->n - 1] == '.' ? " " : "; ");
+            at += strspn(at, " ");
+        }
+        size_t n = strcspn(at, "\n");
+        text_bytes(t, at, n);
+        text_char(t, '\n');
+        added += added < room;
+        at += n;
+    }
+    text_done(t, &lines);
+    return added;
+}
+
 /* Beside these come the headline, the command, whether the programs repeat, and one or two last lines. */
 static void add_run(struct real_file *f, const struct real_fuzz *z, const struct trial *t)
 {

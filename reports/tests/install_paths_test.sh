@@ -60,7 +60,7 @@ makes 0 install prefix="$work/c"
 name="a node in C builds against what is installed"
 c/bin/fencepost new c-election -o node >out
 PKG_CONFIG_PATH=$work/c/lib/pkgconfig MAKEFLAGS='' "${MAKE:-make}" -C node fuzz >out 2>err
-complains 'one-leader-per-term is broken'
+complains 'violates one-leader-per-term'
 
 # Pages of version 0.1, and a playground that would no longer match the program.
 write_old_pages() {

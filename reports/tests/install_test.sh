@@ -98,8 +98,8 @@ expected() {
     case $1 in
     run) echo "0 all as expected" ;;
     trace) echo "0 verdict violates no-stale-write" ;;
-    fuzz) echo "1 is broken by" ;;
-    exhaust) echo "0 complete: no schedule with at most 2 faults breaks it" ;;
+    fuzz) echo "1 violates" ;;
+    exhaust) echo "0 complete: no schedule with at most 2 faults violates a rule" ;;
     gates) echo "0 store-token  *needed" ;;
     report) echo "0 " ;;
     *) echo "99 (this test does not know the command)" ;;

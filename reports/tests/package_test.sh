@@ -76,7 +76,8 @@ works() {
     check "from the $1: run" 0 run x.fence
     says "all as expected"
     check "from the $1: fuzz" 0 fuzz --schedules 2000 x.fence
-    says "nothing found in 2,000 schedules"
+    says 'Nothing found'
+    played 2,000
     name="from the $1: the manual"
     links_resolve "$work/$2/share/doc/fencepost"
     cd "$work" || exit 3

@@ -29,9 +29,9 @@ while read -r name; do
         ends_with 0
         says 'both led in term 1'
         says 'That finding is as expected'
-        says 'Nothing found in 10000 inputs'
-        tail -n 12 out >last-lines
-        holds last-lines 'split-brain: '
+        says "inputs to Fencepost's parser"
+        tail -n 14 out >last-lines
+        holds last-lines 'SPLIT-BRAIN'
         ;;
     'make fuzz SCENARIO='*)
         ends_with 2

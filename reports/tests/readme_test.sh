@@ -132,7 +132,7 @@ check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/ac
 ) >"$work/actual" 2>&1
 cat >"$work/expected" <<'END'
 At 1.000s w1 paused for 20s, and w1's lease o
-case fenced: nothing found in 100,000 schedul
+Nothing found. This is a sample, and no proof
 Case today: Your tests reach 7 of 12 outcomes
 NOT SAFE: in the design 'today', one pause of
 SAFE: no single fault does harm, though there

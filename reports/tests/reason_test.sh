@@ -84,7 +84,7 @@ says 'of 200 sampled schedules: does your system have it?'
 says 'fencepost fuzz own.fence --case today --without lease-check'
 says 'fencepost fuzz own.fence --case today --without all'
 says_not 'strict-majority'
-says 'Note: without any added fault, w1 and w2 were both stopped early'
+says 'Without any added fault, w1 and w2 were both stopped early'
 check "so does exhaust" 0 exhaust --verbose --faults 1 own.fence
 says 'fencepost exhaust own.fence --case today --without lease-check --faults 1'
 check "and JSON" 0 fuzz -n 200 --json own.fence
@@ -125,7 +125,7 @@ for clause in 'without store-token with store-token' 'with token none' 'without 
     complains 'clause.fence:3:'
 done
 check "a search says which cases it skipped" 0 fuzz --verbose -n 50 redis-lock.fence
-says 'It skipped the cases that already predict a failure: today, restarted.'
+says 'the cases that already predict a failure (today, restarted)'
 sed '/fencing counter/d' redis-lock.fence >tokenless.fence
 check "store-token needs a token" 0 run --with store-token --case today tokenless.fence
 says 'this write carries no fencing token'

@@ -11,6 +11,7 @@
 #include "fuzz/check/check.h"
 #include "reports/text/text.h"
 
+struct text fault_words(const struct compiled *c, struct listed_fault f); /* what it does, and not when */
 struct text fault_sentence(const struct compiled *c, const struct listed_fault *f);
 /* For a line of a cell. It is empty unless that is a fault of a model. */
 struct text cell_fault_sentence(const struct design *d, const struct check_cell *cell, uint32_t line);

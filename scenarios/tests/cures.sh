@@ -8,12 +8,12 @@ last_case() { awk '$1 == "case" { name = $2 } END { print name }' "$1"; }
 # proven FILE: the last case holds, and a complete search finds no single fault that breaks it.
 proven() {
     check "the cure of ${1#"$tree"/} survives every fault" 0 exhaust --faults 1 --steps 20 --case "$(last_case "$1")" "$1"
-    says ': complete: '
+    says 'The search is complete'
     silent
 }
 
 # sampled FILE CASE [SCHEDULES]: a seeded search finds no schedule that breaks it.
 sampled() {
     check "no sample breaks the case $2 of ${1#"$tree"/}" 0 fuzz -j 1 --seed 1 -n "${3:-1000}" --case "$2" "$1"
-    says 'nothing found'
+    says 'Nothing found'
 }

@@ -69,6 +69,7 @@ fed() {
 says() { if grep -qF -- "$1" out; then good; else bad "does not print: $1"; fi; }
 says_not() { if grep -qF -- "$1" out; then bad "prints: $1"; else good; fi; }
 complains() { if grep -qF -- "$1" err; then good; else bad "does not complain: $1"; fi; }
+played() { if grep -Eq "^  [^ ]+ +$1( |\$)" out err; then good; else bad "no case has $1 schedules"; fi; }
 silent() { if [ ! -s err ]; then good; else bad "complains"; fi; }
 prints_nothing() { if [ ! -s out ]; then good; else bad "prints something"; fi; }
 

@@ -28,7 +28,7 @@ each_stage FAIL
 name="and one that is safe, but never ends a lease"
 sed 's/ && now() < s->lease_ends//' "$solution" >changed.c
 grade NODE=changed.c SCHEDULES=100 STAGES=crashes
-says 'is broken'
+says 'violates '
 name="the solution passes"
 grade NODE="$solution" CFLAGS='-O2 -Wall -Wextra -Werror'
 each_stage pass
@@ -46,6 +46,6 @@ while IFS='~' read -r how bug stage edit <&3; do
     name="planted: $bug"
     sed "$edit" "$solution" >changed.c
     grade NODE=changed.c STAGES="$stage"
-    if [ "$how" = missed ]; then says pass; else says 'is broken'; fi
+    if [ "$how" = missed ]; then says pass; else says 'violates '; fi
 done 3<"$tree/model/native/tests/planted.txt"
 conclude

@@ -36,7 +36,6 @@ check "and can be written out" 0 shrink --as-is --case fixed -o plain.fence seed
 check "with the same digest" 0 run --json plain.fence
 says "$digest"
 check "the fixed election shows nothing" 0 fuzz election.fence --case fixed --find split-brain -n 3000
-says_not 'every line ran'
 says_not 'exhaust'
 for command in check exhaust; do
     check "$command refuses it" 2 $command election.fence
@@ -48,7 +47,8 @@ check "and a shard" 0 fuzz election.fence --case fixed -n 100 --shard 1/2 -o 1.s
 sed 's/<= n->nodes \/ 2/<= 9/' election.c >changed.c
 build "${CC:-cc}" changed.c
 check "after a rebuild it counts from zero" 0 fuzz election.fence --case fixed -n 200 --state saved
-says 'in 200 schedules'
+says 'Nothing found'
+played 200
 complains 'built anew'
 check "the other shard" 0 fuzz election.fence --case fixed -n 100 --shard 2/2 -o 2.shard
 check "shards of two programs do not merge" 2 fuzz --merge 1.shard 2.shard
@@ -133,7 +133,7 @@ probe ASSERTS 'at 10ms: crash a b for 10ms'
 check "a search in which every node dies has searched nothing" 4 fuzz s.fence --find agreement
 probe FILLS_JOURNAL 'may crash' 'limit journal 1'
 check "a full journal ends only its own run" 0 fuzz s.fence -n 300
-says 'schedules stopped at a limit)'
+says 'schedules that stopped early'
 says 'limit journal N'
 check "and is not judged" 4 fuzz s.fence -n 300 --strict
 probe FILLS_DISK 'every 200ms: crash a for 1ms' 'limit mailbox 9'

@@ -19,7 +19,8 @@ done
 
 cp -R "$released/saved" "$released/election.fence" .
 check "its saved search keeps its finding" 1 fuzz election.fence --case today --find split-brain -j 1 -n 1 -k --state saved
-says 'after 1 schedule; 1 finding in saved: one-leader-per-term by n2' # other code made its 199
+played 1
+says '1 finding in saved: one-leader-per-term by n2' # other code made its 199
 
 released=$tree/fuzz/tests/released/ca741a41/native
 for headers in "$released" "$tree/model/native"; do

@@ -65,7 +65,7 @@ complains 'write #2'
 
 scenario 'a, b:' '  let due = boottime + 5s' '  wait 1s' '  if boottime > due: expect 1 = 2' 'may pause'
 check "a condition reads a clock, and a search finds the pause that it needs" 1 exhaust --faults 1 t.fence
-complains 'at 500ms: pause a for 10s  (fails with every length in 4.501s'
+complains '0.500s  fault: a pauses for 10s (4.501s is enough'
 scenario 'table t' '  row r seen 0s' 'a: update t/r set seen wall' 'b: wait 1s' 'at 0s: wall a jumps +1h' \
     'at end: expect t/r.seen = 13h'
 check "a statement reads the clock of its client" 0 run t.fence

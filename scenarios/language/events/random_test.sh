@@ -166,14 +166,14 @@ says '`fencepost shrink --seed 1 --case today hour.fence`'
 check "fuzz tries seeds" 1 fuzz --json --case today hour.fence
 says '"run_seed":1'
 check "and says how many" 0 fuzz --case fenced --find no-stale-write --seeds 3 -n 5 hour.fence
-says 'and 3 seeds'
+says 'with 3 seeds'
 
 printf '%s\n' 'fencepost 2' 'store db' 'node a' 'until 9s' 'a: write db/x 1' 'always: expect db/x != 2' 'may pause a' >write.fence
 with write 'every 2s..3s: pause a for 1s'
 check "check leaves random lines out of its searches" 0 check a.fence
 says 'SAFE, if the random faults of line 8'
 check "and so does exhaust" 0 exhaust --faults 1 a.fence
-says 'not judged: the random faults of line 8'
+says 'Not tried: the random faults of line 8'
 with write 'net loss 100%' 'at end: expect db/x = 1'
 check "but it plays the seeded run" 1 check a.fence
 
