@@ -76,7 +76,8 @@ no_escapes
 check "every case that says holds, until one is broken" 1 fuzz writers.fence -n 500
 complains 'Case open violates'
 check "one case" 0 fuzz writers.fence -n 500 --case fenced
-says 'Nothing found in case fenced'
+says 'Nothing found'
+played 500
 check "one schedule" 0 fuzz --verbose fenced.fence --schedules 1
 says 'Nothing found'
 played 1
@@ -260,7 +261,7 @@ if cmp -s out whole; then good; else bad "not the record of all samples"; fi
 check "two of three shards" 0 fuzz --merge shard1 shard3
 if cmp -s out whole; then bad "all the same"; else good; fi
 check "a shard finds, and goes on to the next case" 1 fuzz turned.fence -n 600 --shard 1/1
-complains 'Case open violates'
+complains 'violation of no-stale-write in case open'
 complains 'Nothing found in case fenced'
 complains 'Next: fencepost shrink --case open turned.fence SHARD-FILE'
 cp out found
@@ -371,7 +372,8 @@ reads_back
 check "fuzz --reach, of several whichever is found" 1 fuzz fenced.fence --reach slow:idle --reach pause:acquiring
 says '# pause:acquiring is reached at '
 check "fuzz --reach finds nothing" 0 fuzz --verbose fenced.fence --reach crash:idle -n 500
-says 'Nothing found in case fenced'
+says 'Nothing found'
+played 500
 says 'random samples, none reached it. With 95 % confidence, fewer than 3 in '
 silent
 check "what no run can reach is searched for all the same, and the reason said" 0 fuzz --verbose fenced.fence --reach slow:idle -n 500
@@ -785,7 +787,7 @@ prints_nothing
 sed '/^before/d; s/violates.*/holds/' paused.fence >calm.fence
 check "an input as a finding: the same" 0 shrink calm.fence input --as-is
 if [ "$(grep '^before' out)" = "$(grep '^before' found.fence)" ]; then good; else bad "other faults"; fi
-check "an input, shrunk" 0 shrink calm.fence input
+check "an input, shrunk" 0 shrink -v calm.fence input
 complains 'shrunk to 1'
 reads_back
 sed 's/for 12s/for 100h/' found.fence >beside.fence

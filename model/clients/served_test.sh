@@ -62,7 +62,7 @@ w1, w2:
 END
 with() { { cat base.fence && printf '%s\n' "$@"; } >a.fence; }
 
-check "a correct server is quiet" 0 fuzz base.fence -n 3000
+check "a correct server is quiet" 0 fuzz -v base.fence -n 3000
 says 'requests were answered or refused'
 holds_not err warning
 check "check gives no SAFE" 2 check base.fence

@@ -131,7 +131,7 @@ static void add_limits(struct text *t, bool verbose)
 void answer_take(struct text *t, bool verbose)
 {
     SAY(t, "{}[{}[ Undecided: {}.]\n]", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT), part_text(ANSWER_UNDECIDED));
-    if (verbose || !answer.follows_finding) {
+    if (answer.n_cases > 0 && (verbose || !answer.follows_finding)) {
         add_table(t);
         add_limits(t, verbose);
         SAY(t, "{}", part_text(ANSWER_NEXT));

@@ -81,7 +81,7 @@ w1:
 w2:
   wait 10s
   read ledger as x
-  assert x != 1
+  expect x != 1
 at 500ms: pause w1 for 8s
 END
 check "the design can cause both ends" 0 shrink narrow.fence
