@@ -29,8 +29,7 @@ END
 for search in 'fuzz -j 1' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086
     check "$search: a deadline that only an endless cut breaks" 1 $search deadline.fence
-    head -n 1 err >first
-    holds first 'only under faults that never end'
+    holds err 'only under faults that never end'
 done
 check "JSON says so too" 1 fuzz deadline.fence --json
 says '"needs_endless_faults":true'

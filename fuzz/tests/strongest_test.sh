@@ -14,7 +14,7 @@ write_lock() { # LOCK WORKERS SAFEGUARDS
     renew) printf '  %s\n' 'acquire l' 'keep l' 'repeat every 4s: write db/x me' ;;
     esac
 }
-is_strong() { grep -Eq '("invariant":"|, and violates )(single-grant|one-leader-per-term)' "$1"; }
+is_strong() { grep -Eq '("invariant":"|Found a violation of )(single-grant|one-leader-per-term)' "$1"; }
 shows_strong() { if is_strong "$1"; then good; else bad "no strong rule comes first"; fi; }
 search='fuzz lock.fence -j 1 -n 5000 --json'
 

@@ -124,13 +124,13 @@ static void add_limits(struct text *t, bool verbose)
                               answer.longest_of_any > answer.longest_of_all, answer.longest_of_any);
     const struct text details = part_text(ANSWER_DETAILS);
     SAY(&last, "[?[? ]-v lists all that was not tried.]", !verbose && details.n > 0, last.n > 0);
-    SAY(t, "{}[Not tried: {}.\n][{}\n][?{}]", part_text(ANSWER_NOTE), part_text(ANSWER_NOT_TRIED), last, verbose,
-        details);
+    SAY(t, "{}[{}\n][?{}]", part_text(ANSWER_NOTE), last, verbose, details);
 }
 
 void answer_take(struct text *t, bool verbose)
 {
-    SAY(t, "{}[{}[ Undecided: {}.]\n]", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT), part_text(ANSWER_UNDECIDED));
+    SAY(t, "{}[{}[ Undecided: {}.][ Not tried: {}.]\n]", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT),
+        part_text(ANSWER_UNDECIDED), part_text(ANSWER_NOT_TRIED));
     if (answer.n_cases > 0 && (verbose || !answer.follows_finding)) {
         add_table(t);
         add_limits(t, verbose);

@@ -42,7 +42,7 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     echo '[c9] until 5m' >>many.fence
     check "$1 gives each case its own limits" 0 "$@" many.fence
     for i in 1 2 3 4 5 6 7 8 9; do says "In case c$i, lines 23 and "; done
-    says "whatever happens after 5m (case c9)"
+    says "In case c9, each run ended by 5m"
 done
 
 echo 'case again holds' | cat fenced.fence - >twice.fence
@@ -72,7 +72,7 @@ first_line err 'Nothing found, but shard 2 of 2 is missing.'
     sed 's/without store-token/& lease-check/' >late.fence
 check "the end of the run is no end of a window" 0 shrink --case open late.fence
 complains 's is enough)'
-{ sed '/^case fenced/d; s/^case open.*/case open holds/; /^w1:/,$d' writers.fence && cat; } >narrow.fence <<'END'
+{ sed '/^case fenced/d; /^lock/d; s/^case open.*/case open holds/; /^w1:/,$d' writers.fence && cat; } >narrow.fence <<'END'
 w1:
   wait 1s
   write ledger 1
@@ -85,7 +85,7 @@ w2:
 at 500ms: pause w1 for 8s
 END
 check "the design can cause both ends" 0 shrink narrow.fence
-complains 's is enough, and it must be under 9.50'
+complains 's is enough, and it must be under 9.499s'
 
 cat >counter.fence <<'END'
 fencepost 2

@@ -45,12 +45,13 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     if (sp->c.model.native != NULL && !(sp->kinds >> FAULT_LOSE_SECTOR & 1))
         answer_add(ANSWER_NOT_TRIED, name, PHRASE("unsynced writes that survive (`may also crash keeping unsynced`)"));
     if (sp->c.sim.horizon != NS_NEVER)
-        answer_add(ANSWER_NOT_TRIED, name,
-                   PHRASE("[?faults that begin after {:duration}|whatever happens after {:duration}]",
+        answer_add(ANSWER_NOTE, name,
+                   PHRASE("[?no fault began after {:duration}|each run ended by {:duration}]",
                           sp->settling == SETTLES_ALL, sp->last_start, sp->bounds.horizon));
     if (sp->ahead != NULL)
-        answer_add(ANSWER_NOT_TRIED, name,
-                   PHRASE("harmless overlaps of an old leader with a newer term (use --find single-holder)"));
+        answer_add(
+            ANSWER_NOTE, name,
+            PHRASE("harmless overlaps of an old leader with a newer term count only with `--find single-holder`"));
 }
 
 static void answer_unused(const struct target *target)

@@ -85,7 +85,8 @@ static void add_skipped(struct text *t, const struct target *target, const struc
             continue;
         SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(s, i));
     }
-    answer_add(ANSWER_NOT_TRIED, target->name, PHRASE("[the cases that already predict a failure ({})]", names));
+    answer_add(ANSWER_NOTE, target->name,
+               PHRASE("[the cases that already predict a failure ({}) were not tried]", names));
 }
 
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,

@@ -18,7 +18,7 @@ cp "$designs/in-memory-counter.fence" memory.fence
 while IFS='|' read -r design line story pin; do
     for command in fuzz exhaust; do
         check "$command finds the $design" 1 "$command" "$design.fence" --find right-result -o "$command-$design.fence"
-        complains "$line"
+        holds "$command-$design.fence" "$line"
         check "what $command found replays" 0 run "$command-$design.fence"
     done
     check "the $design is explained" 0 explain "fuzz-$design.fence"
