@@ -23,9 +23,9 @@ enum answer_part {
     ANSWER_VERDICT,
     ANSWER_UNDECIDED, /* on the verdict's line */
     ANSWER_NOTE,
-    ANSWER_NOT_TRIED,
-    ANSWER_DETAILS, /* whole lines, for -v */
-    ANSWER_NEXT     /* whole lines */
+    ANSWER_NOT_TRIED, /* on the verdict's line too */
+    ANSWER_DETAILS,   /* whole lines, for -v */
+    ANSWER_NEXT       /* whole lines */
 };
 
 /* These free their texts, which may be empty. A clause that becomes a sentence must not begin with a name. */

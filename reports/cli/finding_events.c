@@ -105,6 +105,8 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
     uint32_t n = 0;
     if (r != NULL && !is_reached(z->culprit) && !is_error(z->culprit)) /* an error would name the found file's line */
         n = key_events_of(r, lowest_bit(culprit_bit(z->culprit)), all);
+    for (uint32_t i = 0; i < n; i++)
+        SAY(&all[i].words, "[? (the line is that of the found file)]", strstr(text_c(&all[i].words), " line ") != NULL);
     const struct key_event last = n > 0 ? all[--n]
                                         : (struct key_event){
                                               z->at, PHRASE("the run {}", finding_predicate(m->of.target, z->culprit))};

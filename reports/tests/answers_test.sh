@@ -43,7 +43,7 @@ for path in scenarios/start/fencing scenarios/start/balance scenarios/start/elec
         ask "$command" "$scenario.fence" "${cases% *}" "${cases#* }" | sed '$d' >answer
         [ -z "${FENCEPOST_BLESS:-}" ] || { mkdir -p "${kept%/*}" && cp answer "$kept"; }
         if diff "$kept" answer >out; then good; else bad "it has changed; if that is intended, run make bless"; fi
-        grep -Ev '^(\$| *[A-Za-z]+:)? *(fencepost|test) ' answer | awk 'length > 80' >out
+        grep -Ev '^(\$| *[A-Za-z]+:)? *(fencepost:?|test) ' answer | awk 'length > 80' >out
         prints_nothing
     done
 done
