@@ -4,7 +4,6 @@
  */
 #include "reports/cli/answer.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -74,8 +73,8 @@ void answer_faults_last(ns longest, bool some_have_bounds)
 
 struct text as_sentence(struct text clause)
 {
-    if (clause.n > 0 && !clause.failed)
-        clause.bytes[0] = (char)toupper((unsigned char)clause.bytes[0]);
+    if (clause.n > 0 && !clause.failed && clause.bytes[0] >= 'a' && clause.bytes[0] <= 'z')
+        clause.bytes[0] = (char)(clause.bytes[0] - 'a' + 'A');
     return PHRASE("[{}.]", clause);
 }
 

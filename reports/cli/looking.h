@@ -84,7 +84,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
 /* --- where it goes -------------------------------------------------------------------------------- */
 
 /* Of a case in which nothing was found: its JSON, or what -v adds to the answer (answer.h). The answer waits, for
- * standard output may become a scenario: looking_tell_aside() prints it beside one, and looking_tell_all() at the end. */
+ * standard output may become a scenario: looking_tell_aside() prints it beside one, looking_tell_all() at the end. */
 int looking_tell(const struct target *target, const struct options *o, struct text *t);
 int looking_tell_aside(const struct options *o);
 int looking_tell_all(const struct options *o);
