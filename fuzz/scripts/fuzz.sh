@@ -156,6 +156,7 @@ log_and_show_progress() {
         case $count:$event in
         \#*:pulse | \#*:NEW | \#*:REDUCE) status_line "Fuzzing ${SCENARIO:-the parser}: ${count#?} inputs" ;;
         "$TARGET::case") [ -z "${V:-}" ] && [ "${rest#*candidate faults}" != "$rest" ] || echo "$count $event $rest" ;;
+        language::[0-9]*) [ -n "$is_brief" ] || echo "$count $event $rest" ;;
         "$TARGET::"*) echo "$count $event $rest" ;;
         esac
     done
