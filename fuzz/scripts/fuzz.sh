@@ -22,7 +22,7 @@
 . fuzz/scripts/libfuzzer.sh
 
 is_chosen=${TARGET:-}${SCENARIO:-} is_brief=
-[ -n "$is_chosen${RUNS:-}${FLAVOUR:-}" ] || is_brief=yes FLAVOUR=parser
+[ -n "$is_chosen${RUNS:-}${FLAVOUR:-}" ] || is_brief=yes FLAVOUR=parser FRESH=yes
 TARGET=${TARGET:-$([ -n "${SCENARIO:-}" ] && echo schedule || echo language)}
 RUNS=${RUNS:-100000} SEED=${SEED:-1}
 FLAVOUR=${FLAVOUR:-$([ "$TARGET" = language ] && echo sanitized || echo states)}
@@ -137,6 +137,9 @@ prepare() {
     [ "${FRESH:-}" != yes ] || rm -rf "$work/corpus"
     mkdir -p "$work/corpus" "$work/found"
     BUILD="$BUILD/fuzz/seeds" CFLAGS=-O0 sh fuzz/scripts/fuzz_seeds.sh "$TARGET" "$work" || exit 3
+    if [ -n "$is_brief" ]; then # reading all seeds would leave no time to mutate any
+        (cd "$work/seeds" && find . -type f | LC_ALL=C sort | awk 'NR % 10' | tr '\n' '\0' | xargs -0 rm -f)
+    fi
     [ -z "${V:-}" ] || echo "Fuzzing ${SCENARIO:-$TARGET}${FENCEPOST_CASE:+, case $FENCEPOST_CASE}${FENCEPOST_FIND:+, for $FENCEPOST_FIND}: up to $RUNS inputs from seed $SEED."
     [ -z "${V:-}" ] || echo "The flavour is $FLAVOUR, and libFuzzer's log is $work/log."
 }
