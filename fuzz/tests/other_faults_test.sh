@@ -70,7 +70,7 @@ all_replay
 check "the list does not depend on -j" 1 "$@" -j 2 --json
 entries >together
 same alone together
-check "the list is no part of the found file" 1 "$@" -j 1 -v
+check "the list is no part of the found file" 1 "$@" -j 1
 complains "  $(sed -n '1s/^[^ ]* //p' alone)"
 says_not 'Other single faults'
 
