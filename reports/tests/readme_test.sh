@@ -29,8 +29,9 @@ check() { # page name expected actual
 # Splits what a page shows: N.command, N.expected, and its scenarios. A session ends where the indentation does.
 split() { # page folder
     awk -v work="$2" '
+        goes_on             { print > (work "/" n ".command"); goes_on = /\\$/; next }
         /^    \$ /          { n = sprintf("%03d", n + 1); print substr($0, 7) > (work "/" n ".command"); on = 1; blank = 0
-                              printf "" > (work "/" n ".expected"); next }
+                              printf "" > (work "/" n ".expected"); goes_on = /\\$/; next }
         on && /^    /       { while (blank > 0) { print "" > (work "/" n ".expected"); blank-- }
                               print substr($0, 5) > (work "/" n ".expected"); next }
         on && /^$/          { blank++; next }
@@ -128,7 +129,8 @@ check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/ac
         # shellcheck disable=SC2086 # a command with its options
         { "$fencepost" $command lock.fence 2>&1 || echo "$command failed" >&2; } | sed -n 1p | cut -c 1-45
     done
-    cat lock.fence more-lines | "$fencepost" run --quiet -
+    "$fencepost" run --quiet --strict hour.fence
+    "$fencepost" run --json --without store-token hour.fence | grep -c '"failed_expectations":\[{'
 ) >"$work/actual" 2>&1
 cat >"$work/expected" <<'END'
 At 1.000s w1 paused for 20s, and w1's lease o
@@ -136,11 +138,12 @@ Nothing found. This is a sample, and no proof
 Case today: Your tests reach 7 of 12 outcomes
 NOT SAFE: in the design 'today', one pause of
 SAFE: no single fault does harm, though there
-1 scenario, 2 cases: all as expected
+1 scenario, 1 case: all as expected
+1
 END
-check README.md "each command answers for its first file, which takes the further lines" "$work/expected" "$work/actual"
+check README.md "each command answers for its first file, and the invariant of the second can break" "$work/expected" "$work/actual"
 
-sed -n 's|^    \(build/fencepost .*mine\.fence[^#]*\).*|\1|p' README.md >"$work/commands"
+sed -n 's|^    \(fencepost .*mine\.fence[^#]*\).*|build/\1|p' README.md >"$work/commands"
 (cd "$work/README.md" && sh -e "$work/commands" || echo failed) 2>&1 |
     sed -n '/^failed/p; /^NOT SAFE/p; /^What broke/p' >"$work/actual"
 printf '%s\n' 'NOT SAFE: one pause of a worker can lose an update.' 'What broke' >"$work/expected"
