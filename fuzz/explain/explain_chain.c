@@ -29,6 +29,18 @@ static uint32_t last_of(const struct chain *k, uint32_t n)
     return n;
 }
 
+/* For `never decreases`: the change before the decrease left the value at its highest. */
+static void add_peak(struct chain *k, const struct found *found, uint32_t decrease)
+{
+    const struct model_plan *p = k->x->steps.p;
+    if (decrease == 0 || p->exprs[found->op].code != EX_MONOTONIC)
+        return;
+    struct found operand = {.row = NONE16, .value = found->value};
+    for (operand.op = found->op - (uint32_t)p->exprs[found->op].imm; operand.op < found->op; operand.op++)
+        chain_add(k, last_change(p, &operand, k->records, slice_statement_of(&k->x->steps, decrease) - 1),
+                  LINK_CONFLICT);
+}
+
 uint32_t explain_source(const struct run *run, const struct found *found, bool always, uint32_t n)
 {
     uint32_t kept;
@@ -52,6 +64,7 @@ static bool add_sources(struct chain *k, const struct found *found, uint32_t n_f
     for (uint32_t i = 0; i < n_found; i++) {
         chain_add(k, explain_source(run, &found[i], always, n), LINK_CONFLICT);
         chain_add(k, explain_source(run, &found[i], false, n), LINK_CONFLICT);
+        add_peak(k, &found[i], latest);
     }
     return latest != 0;
 }

@@ -20,6 +20,9 @@ static bool same_event(const struct model_plan *p, const struct record *a, const
         !explain_same_name(p, a->object, q, b->object))
         return false;
     for (uint32_t i = 0; i < p->sim->verbs[a->verb].fields; i++) {
+        /* A hidden field is for the rules, unless it is the content of a message. */
+        if (p->sim->verbs[a->verb].field_name[i][0] == '.' && a->verb != V_SENDS)
+            continue;
         bool named = a->tag[i] == TAG_NAME || a->tag[i] == TAG_TEXT;
         if (a->tag[i] != b->tag[i] ||
             (named ? !explain_same_name(p, (name_id)a->field[i], q, (name_id)b->field[i]) : a->field[i] != b->field[i]))
@@ -65,7 +68,8 @@ void explain_divergence(struct explaining *e)
         return;
     struct run *without = replay_open(e, &x->calm.change, 0);
     if (without != NULL) {
-        explain_first_rounds(x, without);
+        if (x->calm.end == REPLAY_HOLDS) /* or else its values may be wrong too */
+            explain_first_rounds(x, without);
         x->divergence = first_difference(x, without);
     }
     run_free(without);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * explain_requests.c - a finding about a served lock or store, as its clients saw it: the few requests that cannot
- * all be
- * true, and each answer to them.
+ * all be true, each answer to them, and the steps by which the server came to it.
  */
 #include "fuzz/explain/explain_part.h"
 #include "model/clients/served.h"
+#include "scenarios/facts/quorum.h"
 
 /* A client's own event comes just before the first message of its request, or just after the answer. */
 static const struct served_request *request_at(const struct chain *k, const struct m *m, uint32_t record)
@@ -30,6 +30,34 @@ static void add_event(struct chain *k, uint32_t record)
         slice_add_record(&k->slice, record, LINK_STATE, 0)->is_evidence = true;
 }
 
+struct reading {
+    struct var_span message;
+    bool reads_more;
+};
+
+static void note_read(void *context, struct var_span read)
+{
+    struct reading *r = context;
+    r->reads_more |= !span_has(r->message, (struct var_ref){read.first, read.shared});
+}
+
+/* What the server tested and set before it answered. An `if` that reads only the message tells requests apart. */
+static void add_handler(struct chain *k, uint32_t send)
+{
+    enum { STEPS_TOLD = 5 };
+    const struct steps *s = &k->x->steps;
+    const uint32_t receive = receive_before(s, send);
+    for (uint32_t i = send, told = 0; receive != 0 && i > receive && told < STEPS_TOLD; i = step_at(s, i)->before) {
+        const struct executed *step = step_at(s, i);
+        struct reading r = {step_sets(s->p, step_at(s, receive)->k), step->compared.n > 0};
+        step_reads(s->p, step->k, note_read, &r);
+        if (step_is_if(step->k) ? r.reads_more : step_is(step->k, ASSIGNS) || step_sets_entries(step->k)) {
+            slice_add_step(&k->slice, i, 0, 0)->is_evidence = true;
+            told++;
+        }
+    }
+}
+
 static void add_request(struct chain *k, const struct served_request *q)
 {
     enum { ANSWERS_TOLD = 3 };
@@ -43,6 +71,7 @@ static void add_request(struct chain *k, const struct served_request *q)
                                           : SERVED_KINDS;
         if ((kind == SERVED_ANSWER || kind == SERVED_GRANT || kind == SERVED_REFUSAL) && r->field[SENDS_1] == q->id) {
             add_event(k, i + 1);
+            add_handler(k, k->x->steps.step_of[i]);
             told++;
         }
     }

@@ -68,8 +68,8 @@ says 'a works for 1s'
 check "slow work needs no fault" 1 exhaust --faults 1 -o found.fence slow.fence
 complains 'only ordinary timing'
 complains '(30.003s is enough)'
-check "its finding is explained" 0 explain found.fence
-says_not 'later, nothing breaks'
+check "its finding is explained" 0 explain -v found.fence
+says_not 'later, the run holds'
 check "and drawn" 0 report -o pages found.fence
 check "and shrunk" 1 fuzz slow.fence
 complains 'only ordinary timing'

@@ -49,4 +49,10 @@ name="a menu does not compare its faults pair by pair"
 grows 6 100 'node n&;n&: write s me' menu_make fuzz
 name="explain reads the trace once for all faults"
 grows 6 100 'at &s: pause w for 1ms' explain_faults explain
+name="explain does not compare the leases of a long run pair by pair"
+scenario() {
+    printf '%s\n' 'fencepost 2' 'lock l central ttl 10s' 'store s' 'node a b' 'a, b:' "  repeat $1:" '    acquire l' \
+        '    write s me' '    release l' "before a writes s #$1: pause a for 20s"
+}
+grows 6 100 '' tell_beliefs report -o pages
 conclude

@@ -69,7 +69,7 @@ check "check gives no SAFE" 2 check base.fence
 complains 'fencepost: nodes that serve a lock or store can only be sampled'
 for bug in fences:no-stale-write fences:no-lost-update leases:single-grant counts:token-order step:no-lost-ack; do
     check "a server without ${bug%:*} breaks ${bug#*:}" 1 fuzz base.fence --set "${bug%:*}=0" --find "${bug#*:}" -o found.fence
-    check "$name, explained" 0 explain found.fence
+    check "$name, explained" 0 explain -v found.fence
     says 's sends "answer" (id='
     says_not store-token
     check "$name, on a page" 0 report -o pages found.fence

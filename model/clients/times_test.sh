@@ -112,7 +112,7 @@ check "the fixed draws of two nodes are apart" 0 run -q close.fence
 check "exhaust makes them nearly equal" 1 exhaust -j 1 --faults 0 close.fence
 check "so does fuzz, with no fault" 1 fuzz -j 1 --schedules 2000 -o found.fence close.fence
 complains "only ordinary timing"
-check "the finding has the draw" 0 explain found.fence
+check "the finding has the draw" 0 explain -v found.fence
 says "came out as"
 
 cat >narrow.fence <<'END'

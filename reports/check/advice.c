@@ -8,6 +8,7 @@
 #include "reports/check/checked.h"
 #include "reports/cli/looking.h"
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
 #include "scenarios/runner/meter.h"
 
 #define ADVICE_EVENTS UINT64_C(8000000) /* about two seconds on two cores */
@@ -58,7 +59,8 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     bool answered = finds_answer(k, case_index, events_allowed(&c->model));
     if (answered && k->fix.text != NULL && !is_acceptable(&as_read, &k->fix.told)) {
         SAY(t,
-            "\nNo fix is shown, because this lesson is to be fixed by changing only line {}. To test yours: fencepost "
+            "\nNo fix is shown, because this lesson is to be fixed by changing only line {}.\n" PASTED
+            "Next: fencepost "
             "run --grade {:shell}\n",
             scenario_change(as_read.scenario), l->file.path);
         checked_free(k);
@@ -69,7 +71,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     text_char(t, '\n');
     if (answered)
         checked_fix_text(t, k);
-    SAY(t, "For [?the table of all faults|a fix]: {fencepost} check {:shell} --case {}", answered, l->file.path,
+    SAY(t, PASTED "Next: {fencepost} check {:shell} --case {}", l->file.path,
         scenario_case_name(l->scenario, case_index));
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, " --set {:shell}", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));

@@ -106,18 +106,18 @@ for file in own.fence hopeless.fence; do
     check "check of $file" 1 check "$file"
     fix >checked
     is_there checked
-    eval "check 'explain gives the same answer' 0 explain $(sed -n 's/^Next: fencepost explain//p' out)"
+    eval "check 'explain gives the same answer' 0 explain -v $(sed -n 's/^Next: fencepost explain//p' out)"
     fix >explained
     same checked explained
     says 'The fault of --only ('
     says_not "line $(($(wc -l <"$file") + 1))"
 done
-check "several faults of --only are numbered" 0 explain inline.fence --only 'at 1m: crash b' \
+check "several faults of --only are numbered" 0 explain -v inline.fence --only 'at 1m: crash b' \
     --only 'after a reads db/n: pause a for 15s'
 says 'Fault 2 of --only (after a reads'
 sed '/^may /d; /^at most/d; s/^node a b$/node a b c d e f/; s/^a, b:/a, b, c, d, e, f:/' own.fence >crowd.fence
 check "past its cap, explain only points to check" 0 explain crowd.fence
-says 'For a fix: fencepost check crowd.fence --case today'
+says 'Next: fencepost check crowd.fence --case today'
 says_not 'Fix:'
 
 sed 's/^store db/& no conditional writes/; s/ token none//' inline.fence >plain.fence

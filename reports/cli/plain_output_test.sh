@@ -30,7 +30,6 @@ says 'fencepost run FILE...'
 
 check "explain names the file's own fix" 0 explain late.fence
 says 'the case fenced holds under the same faults'
-says "w1's lease on leader ran out at 10.002s. At 22.005s db accepted a stale write from w1."
 sed '/^case fenced/d; s/\[today fenced\]/[today]/' late.fence >unfixed.fence
 check "a case that holds only because it lacks the fault is no fix" 0 explain unfixed.fence
 says_not 'own fix'
@@ -51,7 +50,7 @@ says_not 'own fix'
 
 name='on a terminal, explain wraps its sentences'
 if command -v python3 >/dev/null; then
-    TERM=xterm NO_COLOR=1 python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' "$fencepost" explain late.fence </dev/null >out
+    COLUMNS='' TERM=xterm NO_COLOR=1 python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' "$fencepost" explain -v late.fence </dev/null >out
     says 'At 1.000s w1 paused for 20s'
     says_not 'ran out at 10.002s. At 22.005s db accepted a stale write from w1.'
 else

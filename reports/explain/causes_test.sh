@@ -3,6 +3,7 @@
 #
 # causes_test.sh: explanations name the step that decided. In causes.txt, "# run, explain: TEXT" means that these commands
 # print TEXT, and "# never: TEXT" that neither `run` nor `explain` does. Line breaks and runs of blanks count as one blank.
+# "explain-v" is `explain -v`.
 # Slow: each explanation searches for a fix.
 . sim/tests/outside.sh
 
@@ -10,8 +11,9 @@ awk '/^==> / { close(file); file = $2 ".fence"; next } file { print >file }' "$t
 
 # The scenario comes on standard input, so that its name is in no answer.
 ask() {
+    verbose=${1#"${1%-v}"}
     [ "$1" != run ] || "$fencepost" run -v - <"$file" 2>err | tr -s ' \n' '  ' >"$file.run"
-    [ -e "$file.$1" ] || "$fencepost" "$1" - <"$file" 2>err | tr -s ' \n' '  ' >"$file.$1"
+    [ -e "$file.$1" ] || "$fencepost" "${1%-v}" ${verbose:+-v} - <"$file" 2>err | tr -s ' \n' '  ' >"$file.$1"
     cp "$file.$1" out
 }
 
@@ -19,7 +21,7 @@ for file in *.fence; do
     sed -n 's/^# //p' "$file" >wanted
     while IFS= read -r line; do
         commands=${line%%: *} judge=says
-        [ "$commands" != never ] || commands="run explain" judge=says_not
+        [ "$commands" != never ] || commands="run explain-v" judge=says_not
         for command in $commands; do
             name="${command%,} $file"
             ask "${command%,}"
@@ -29,7 +31,7 @@ for file in *.fence; do
 done
 
 check "a diagram has the steps of explain and the fault, and no polls" 0 trace --format mermaid a-diagram-has-the-fault.fence
-says '0.003s pauses for 1m (this fault was needed'
+says '0.003s pauses for 1m (the fault in line'
 says 'asks order (it asks 31 times)'
 says '60.003s a finds #96;paid = 0#96; true'
 says '60.003s violates effect-once'

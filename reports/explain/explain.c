@@ -26,9 +26,8 @@ const char *telling_heading(const struct telling *k, enum told_part part)
         TOLD_PARTS_TABLE(X)
 #undef X
     };
-    static const char *const of_others[TOLD_PARTS] = {[TOLD_RULE] = "The result",
-                                                      [TOLD_FAULTS] = "Which faults happened",
-                                                      [TOLD_GATES] = "Which safeguards it needs"};
+    static const char *const of_others[TOLD_PARTS] = {
+        [TOLD_RULE] = "The result", [TOLD_FAULTS] = "Which faults happened", [TOLD_GATES] = "What the safeguards did"};
     bool broke = k->x->what == EXPLAINED_RULE || k->x->what == EXPLAINED_ALWAYS;
     if (k->x->what == EXPLAINED_HOLDS && part == TOLD_CHAIN)
         return "What was stopped";
@@ -53,7 +52,10 @@ struct text told_line(const struct telling *k, uint32_t line)
 struct told *telling_add(struct telling *k, enum told_part part, enum told_kind kind)
 {
     struct told *row = LIST_ADD(&k->arena, k);
-    *row = (struct told){.part = (uint16_t)part, .kind = (uint16_t)kind, .case_index = k->x->case_index};
+    *row = (struct told){.part = (uint16_t)part,
+                         .kind = (uint16_t)kind,
+                         .is_detail = part == TOLD_FAULTS && kind == TOLD_TRY,
+                         .case_index = k->x->case_index};
     if (row == &k->spare)
         k->failed = row->words.failed = row->command.failed = row->event.failed = row->source.failed = true;
     return row;
@@ -98,11 +100,17 @@ struct told *telling_add_replay(struct telling *k, enum told_part part, enum tol
     return row;
 }
 
+struct text *telling_detail(struct telling *k, enum told_part part, const struct replayed *r, bool is_detail)
+{
+    struct told *row = r == NULL ? telling_add(k, part, TOLD_SENTENCE)
+                                 : telling_add_replay(k, part, TOLD_SENTENCE, r, k->x->case_index);
+    row->is_detail = is_detail;
+    return &row->words;
+}
+
 struct text *telling_sentence(struct telling *k, enum told_part part, const struct replayed *r)
 {
-    if (r == NULL)
-        return &telling_add(k, part, TOLD_SENTENCE)->words;
-    return &telling_add_replay(k, part, TOLD_SENTENCE, r, k->x->case_index)->words;
+    return telling_detail(k, part, r, part == TOLD_BELIEFS || part == TOLD_FAULTS || part == TOLD_NEAREST);
 }
 
 /* --- words ---------------------------------------------------------------------------------------- */
@@ -125,14 +133,14 @@ static struct text rule_name(const struct explanation *x, uint32_t invariant)
 struct text told_outcome(const struct explanation *x, const struct replayed *r)
 {
     switch (r->end) {
-    case REPLAY_HOLDS: return PHRASE("nothing breaks");
+    case REPLAY_HOLDS: return PHRASE("the run holds");
     case REPLAY_NO_END: return PHRASE("the run stops at an error or a limit");
-    case REPLAY_LONG: return PHRASE("the run takes too long, so its result is unknown");
+    case REPLAY_LONG: return PHRASE("the run takes too long, so it is undecided");
     case REPLAY_IMPOSSIBLE: return PHRASE("the case cannot run");
-    case REPLAY_UNASKED: return PHRASE("the result was not checked");
+    case REPLAY_UNASKED: return PHRASE("the run was not tried");
     default: break;
     }
-    return PHRASE("[{:shown} breaks {rule}|{rule} breaks] at {:time}", r->invariant < INVARIANTS ? r->node : NULL,
+    return PHRASE("[{:shown}|the run] violates {rule} at {:time}", r->invariant < INVARIANTS ? r->node : NULL,
                   NAMED("rule", rule_name(x, r->invariant)), r->at);
 }
 
@@ -147,9 +155,9 @@ static void note_failures(struct telling *k)
 }
 
 void telling_make(struct telling *k, const struct explanation *x, const struct outcome_file *file,
-                  const struct options *o, const char *program)
+                  const struct options *o, const char *program, bool is_brief)
 {
-    *k = (struct telling){.x = x, .file = file, .o = o, .program = program};
+    *k = (struct telling){.x = x, .file = file, .o = o, .program = program, .is_brief = is_brief};
     struct reason reason = {0};
     if (x->what == EXPLAINED_HOLDS)
         reason_make(&reason, file, x->run);
@@ -159,7 +167,7 @@ void telling_make(struct telling *k, const struct explanation *x, const struct o
     tell_story(k, &reason);
     tell_rule(k, &reason);
     reason_done(&k->story, &reason);
-    k->failed |= k->story.failed || k->cause.failed;
+    k->failed |= k->verdict.failed || k->story.failed || k->cause.failed;
     tell_replicas(k);
     tell_chain(k);
     tell_beliefs(k);
@@ -177,6 +185,7 @@ void telling_free(struct telling *k)
         text_free(&k->row[i].event);
         text_free(&k->row[i].source);
     }
+    text_free(&k->verdict);
     text_free(&k->cause);
     text_free(&k->story);
     arena_free(&k->arena);

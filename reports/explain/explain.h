@@ -15,13 +15,13 @@
 
 /* X(ID, name in JSON, heading). In the order in which they are read. */
 #define TOLD_PARTS_TABLE(X)                                       \
-    X(TOLD_RULE, "rule", "What broke")                            \
+    X(TOLD_RULE, "rule", "What was violated")                     \
     X(TOLD_REPLICAS, "replicas", "What happened on the replicas") \
     X(TOLD_CHAIN, "chain", "What led to it")                      \
     X(TOLD_BELIEFS, "beliefs", "Who believed what")               \
     X(TOLD_FAULTS, "faults", "Which faults were needed")          \
     X(TOLD_NEAREST, "nearest", "A small change that avoids it")   \
-    X(TOLD_GATES, "gates", "Which safeguards would have stopped it")
+    X(TOLD_GATES, "gates", "What the safeguards would have done")
 
 #define COMMANDS_HEADING "Commands that repeat the numbered results"
 
@@ -41,11 +41,13 @@ enum told_kind {
 
 struct told {
     uint16_t part, kind;
+    bool is_detail;                /* the text has this sentence only with -v */
     uint32_t record;               /* TOLD_EVENT: 1 + index into the trace; 0: such a step */
     uint32_t position;             /* TOLD_EVENT: how many records came before it */
     uint16_t thread;               /* of such a step: its client */
     ns at;                         /* TOLD_EVENT */
-    struct text event, source;     /* TOLD_EVENT: what happened, and the program's line if that says more */
+    struct text event;             /* TOLD_EVENT: what happened */
+    struct text source;            /* below it: the program's line if that says more, or a command to paste */
     const struct replayed *replay; /* the run that shows it; NULL: the run itself does */
     uint32_t case_index;           /* of that run */
     struct text words;             /* TOLD_EVENT: what stands behind the line of the trace */
@@ -58,24 +60,25 @@ struct telling {
     const struct outcome_file *file;
     const struct options *o; /* of the command line: --set, and the change that is explained */
     const char *program;     /* as commands call it */
-    struct text cause;       /* the decisive step, which is read first; empty: none is known */
+    struct text verdict;     /* the first line of the text */
+    struct text cause;       /* the decisive step; empty: none is known */
     struct text story;       /* two sentences: what went wrong for whom, and what came of it */
     uint32_t n, cap, n_commands;
     struct told *row, spare; /* for LIST_ADD */
     struct arena arena;
     bool gives_fix; /* the text leaves out what would have changed this one run, because a fix follows it */
-    size_t columns; /* of the terminal; 0: no line is wrapped */
+    bool is_brief;  /* events and remarks that repeat others are left out */
     bool failed;    /* out of memory: it is not whole */
 };
 
 /* All that there is to say. telling_free() in any case. */
 void telling_make(struct telling *k, const struct explanation *x, const struct outcome_file *file,
-                  const struct options *o, const char *program);
+                  const struct options *o, const char *program, bool is_brief);
 void telling_free(struct telling *k);
 /* The heading of a part: of a case that holds it is another. */
 const char *telling_heading(const struct telling *k, enum told_part part);
 
-/* As text, as one object, and as a section of a page, of whose cases it is the number-th. */
+/* As text for text_wrap(), as one object, and as a section of a page, of whose cases it is the number-th. */
 void explain_text(struct text *t, const struct telling *k);
 void explain_safeguards_text(struct text *t, const struct telling *k); /* for when no fix is found after all */
 void explain_json(struct text *t, const struct telling *k);

@@ -3,12 +3,10 @@
  * explain_beliefs.c - who believed what, by its own clock, and where that parted from what the service knew.
  *
  * What a node believes stands in the trace's notes; the timeline has them as bars, each with the stretches in which
- * the service's word was the same. Told are the nodes of the chain alone: first those that were wrong, the most wrong
- * first. A node can also do right by what it believes and still be late: then the last that it asked is told, and
+ * the service's word was the same. Told are the grants under which the events that conflict
+ * happened. A node can also do right by what it believes and still be late: then the last that it asked is told, and
  * when it acted on that.
  */
-#include <stdio.h>
-
 #include "reports/explain/explain_part.h"
 #include "reports/page/timeline.h"
 #include "reports/text/line.h"
@@ -21,28 +19,11 @@
 struct believing {
     struct telling *k;
     struct timeline line;
-    uint8_t *in_chain; /* by lane */
-    ns until;          /* what is explained happened then: what was believed later led to nothing */
-    bool clocks;       /* some clock is wrong, so what clocks read is told */
+    const struct span *belief[BELIEFS_TOLD];
+    uint32_t n;
+    ns until;    /* what is explained happened then: what was believed later led to nothing */
+    bool clocks; /* some clock is wrong, so what clocks read is told */
 };
-
-static uint16_t lane_of_client(const struct believing *b, uint16_t client)
-{
-    return history_lane(&b->line.h, &(struct record){.actor = doer_name(&b->k->x->c->model, client)});
-}
-
-static void mark_lanes(struct believing *b)
-{
-    const struct explanation *x = b->k->x;
-    for (uint32_t i = 0; i < x->n_links; i++) {
-        uint32_t record = x->link[i].told ? x->link[i].record : 0;
-        const struct record *r = record == 0 ? NULL : &b->line.h.records[record - 1];
-        uint16_t client = r == NULL ? NONE16 : record_client(&x->c->model, r);
-        uint16_t lane = client == NONE16 ? NONE16 : lane_of_client(b, client);
-        if (lane != NONE16)
-            b->in_chain[lane] = 1;
-    }
-}
 
 static bool some_clock_is_wrong(const struct history *h)
 {
@@ -157,21 +138,13 @@ static void tell_belief(struct believing *b, const struct span *bar)
             told_event(b->k, refusal));
 }
 
-/* Two nodes that believed it at one time, whatever the service said. */
-static void tell_both(struct believing *b)
+/* Two nodes that believed it at one time, whatever the service said. With several permits, both may be right. */
+static void tell_both(struct believing *b, const struct span *p, const struct span *q)
 {
-    for (uint32_t i = 0; i < b->line.n_bars; i++)
-        for (uint32_t j = i + 1; j < b->line.n_bars; j++) {
-            const struct span *p = &b->line.bars[i], *q = &b->line.bars[j];
-            ns from = p->from > q->from ? p->from : q->from, to = p->to < q->to ? p->to : q->to;
-            if (!is_belief(p) || !is_belief(q) || p->of != q->of || p->lane == q->lane || from >= to ||
-                !b->in_chain[p->lane] || !b->in_chain[q->lane])
-                continue;
-            if (has_several_holders(ROSTER(b->line.h.plan), b->line.h.names[p->of].resource)) /* two may be right */
-                continue;
-            SAY(sentence(b), "From {:time} to {:time} both believed it.", whole_ms(from), whole_ms(to));
-            return;
-        }
+    ns from = p->from > q->from ? p->from : q->from, to = p->to < q->to ? p->to : q->to;
+    if (p->of == q->of && p->lane != q->lane && from < to &&
+        !has_several_holders(ROSTER(b->line.h.plan), b->line.h.names[p->of].resource))
+        SAY(sentence(b), "From {:time} to {:time} both believed it.", whole_ms(from), whole_ms(to));
 }
 
 /* When the lease ended under which this bar acts, wrongly at `at`. A row's renewals may have raised its token. */
@@ -190,10 +163,18 @@ static ns wrong_since(const struct believing *b, const struct span *bar, ns at)
 }
 
 /* It acted under a grant that was over, whether or not it still believed in it. */
-static void tell_act(struct believing *b, const struct span *bar, const struct interval *wrong)
+static void tell_act(struct believing *b, const struct span *belief)
 {
     const struct history *h = &b->line.h;
-    ns since = wrong_since(b, bar, wrong->from);
+    const struct span *bar = NULL;
+    struct interval wrong;
+    for (const struct span *s = b->line.bars; s < b->line.bars + b->line.n_bars; s++)
+        if (s->kind == SPAN_ACTS && s->lane == belief->lane && s->of == belief->of && s->from >= belief->from &&
+            first_wrong(b, s, &wrong))
+            bar = s;
+    if (bar == NULL || !first_wrong(b, bar, &wrong))
+        return;
+    ns since = wrong_since(b, bar, wrong.from);
     struct text *t = sentence(b);
     SAY(t, "{:name} was still working as the holder of {:name}[ with token {}] at {:time}[? ({} by its {} clock)].",
         h->plan->sim, h->lanes[bar->lane].name, bar->of, bar->token, whole_ms(bar->to), b->clocks,
@@ -201,39 +182,17 @@ static void tell_act(struct believing *b, const struct span *bar, const struct i
     SAY(t, " That was {:duration} after it lost its lease at {:time}.", whole_ms(bar->to - since), whole_ms(since));
 }
 
-/* The bar of this kind that was wrong for longest before it broke, of those not told so far; n_bars: there is none. */
-static uint32_t most_wrong(const struct believing *b, const uint8_t *told, bool acts, struct interval *out)
-{
-    uint32_t best = b->line.n_bars;
-    ns most = 0;
-    for (uint32_t i = 0; i < b->line.n_bars; i++) {
-        const struct span *bar = &b->line.bars[i];
-        struct interval wrong;
-        bool kind = acts ? bar->kind == SPAN_ACTS : is_belief(bar);
-        if (!kind || told[i] || !b->in_chain[bar->lane] || !first_wrong(b, bar, &wrong))
-            continue;
-        ns to = wrong.to < b->until ? wrong.to : b->until;
-        ns since = acts ? wrong_since(b, bar, wrong.from) : wrong.from; /* each step acts anew */
-        if (to - since <= most)
-            continue;
-        most = to - since;
-        best = i;
-        *out = wrong;
-    }
-    return best;
-}
-
 /* The latest spans of a kind that had begun when the rule broke. */
 static void tell_leaders(struct believing *b, enum span_kind kind, uint32_t most)
 {
     const struct history *h = &b->line.h;
+    uint32_t first = NONE32;
+    for (uint32_t next = 0; most-- > 0; first = next, next = 0)
+        for (const struct span *s = b->line.bars; s < b->line.bars + b->line.n_bars; s++)
+            if (s->kind == kind && s->from <= b->until && s->id < first && s->id > next)
+                next = s->id;
     for (const struct span *s = b->line.bars; s < b->line.bars + b->line.n_bars; s++) {
-        uint32_t later = 0;
-        if (s->kind != kind || s->from > b->until)
-            continue;
-        for (const struct span *other = b->line.bars; other < b->line.bars + b->line.n_bars; other++)
-            later += other->kind == kind && other->id > s->id && other->from <= b->until;
-        if (later >= most)
+        if (s->kind != kind || s->from > b->until || s->id < first)
             continue;
         struct text *t = sentence(b);
         if (kind == SPAN_LEADS)
@@ -299,59 +258,62 @@ static ns broke_at(const struct explanation *x, const struct record *records)
     return at;
 }
 
-/* What two threads of a node believe at the same time is told once. */
-static void mark_told(const struct believing *b, uint8_t *told, const struct span *bar)
+/* The grant under which a node made this event: the last one that it got before the step ended. Of several locks that
+ * it held then, one that it had lost goes first. NULL: it had none. */
+static const struct span *belief_behind(const struct believing *b, const struct chain_link *link)
 {
-    for (uint32_t i = 0; i < b->line.n_bars; i++) {
-        const struct span *other = &b->line.bars[i];
-        if (is_belief(other) && other->lane == bar->lane && other->of == bar->of && other->from < bar->to &&
-            bar->from < other->to)
-            told[i] = 1;
-    }
+    const struct steps *s = &b->k->x->steps;
+    const uint16_t client = record_client(s->p, step_record(s, link->record));
+    if (client == NONE16)
+        return NULL;
+    const uint16_t lane = history_lane(&b->line.h, &(struct record){.actor = doer_name(s->p, client)});
+    const struct executed *step = link->step == 0 ? NULL : step_at(s, link->step);
+    const uint32_t end = step == NULL || step->end == NONE32 ? link->record : step->end;
+    const struct span *found = NULL;
+    struct interval wrong;
+    for (const struct span *bar = b->line.bars; bar < b->line.bars + b->line.n_bars; bar++)
+        if (is_belief(bar) && bar->lane == lane && bar->first <= end &&
+            (found == NULL || found->to <= bar->from || !first_wrong(b, found, &wrong)))
+            found = bar;
+    return found;
 }
 
-static void tell_all(struct believing *b, uint8_t *told)
+/* A rule of the file may name no event of a holder. Then the last events of other nodes count. */
+static void choose_beliefs(struct believing *b, bool of_conflict)
 {
-    struct interval wrong = {0, 0};
-    uint32_t n = 0;
-    for (; n < BELIEFS_TOLD; n++) {
-        uint32_t i = most_wrong(b, told, false, &wrong);
-        if (i == b->line.n_bars)
-            break;
-        mark_told(b, told, &b->line.bars[i]);
-        tell_belief(b, &b->line.bars[i]);
-    }
-    for (uint32_t i = 0; i < b->line.n_bars && n < BELIEFS_TOLD; i++) {
-        const struct span *bar = &b->line.bars[i];
-        if (!is_belief(bar) || told[i] || !b->in_chain[bar->lane] || bar->to == bar->from || bar->from > b->until)
+    for (uint32_t i = b->k->x->n_links; i-- > 0 && b->n < BELIEFS_TOLD;) {
+        const struct chain_link *link = &b->k->x->link[i];
+        if (!link->told || link->record == 0 || (link->why <= LINK_CONFLICT) != of_conflict)
             continue;
-        mark_told(b, told, bar);
-        tell_belief(b, bar);
-        n++;
+        const struct span *bar = belief_behind(b, link), *other = b->belief[0];
+        if (bar == NULL || bar == other || (other != NULL && other->lane == bar->lane && !of_conflict))
+            continue;
+        b->belief[b->n++] = bar;
     }
-    tell_both(b);
-    tell_leaders(b, SPAN_LEADS, LEADERS_TOLD);
-    tell_leaders(b, SPAN_LEADERS, 1);
-    uint32_t act = most_wrong(b, told, true, &wrong);
-    if (act < b->line.n_bars)
-        tell_act(b, &b->line.bars[act], &wrong);
-    tell_last_look(b);
 }
 
 void tell_beliefs(struct telling *k)
 {
     struct believing b = {.k = k};
-    if (k->x->n_links == 0)
+    if (k->x->n_links == 0 || k->is_brief)
         return;
     timeline_make(&b.line, k->x->run);
-    b.in_chain = arena_alloc(&b.line.h.arena, b.line.h.n_lanes);
-    uint8_t *told = arena_alloc(&b.line.h.arena, b.line.n_bars);
-    k->failed |= b.line.failed || b.in_chain == NULL || told == NULL;
+    k->failed |= b.line.failed;
     if (!k->failed) {
-        mark_lanes(&b);
         b.clocks = some_clock_is_wrong(&b.line.h);
         b.until = broke_at(k->x, b.line.h.records);
-        tell_all(&b, told);
+        choose_beliefs(&b, true);
+        choose_beliefs(&b, false);
+        const bool swapped = b.n == 2 && b.belief[1]->from < b.belief[0]->from;
+        for (uint32_t i = 0; i < b.n; i++)
+            tell_belief(&b, b.belief[i ^ swapped]);
+        if (b.n == 2)
+            tell_both(&b, b.belief[0], b.belief[1]);
+        tell_leaders(&b, SPAN_LEADS, LEADERS_TOLD);
+        tell_leaders(&b, SPAN_LEADERS, 1);
+        for (uint32_t i = 0; i < b.n && (i == 0 || b.belief[i]->lane != b.belief[0]->lane); i++)
+            tell_act(&b, b.belief[i]);
+        tell_last_look(&b);
     }
     timeline_free(&b.line);
 }

@@ -167,11 +167,11 @@ static void add_cure(struct telling *k, struct text *t, const struct cure *cure)
             &k->x->c->sim, record_at(k, cure->departure), scenario_gate_name(s, cure->gate));
     else if (cure->departure != 0)
         SAY(t,
-            " The step of {actor} at {at} is the first that changes with the safeguard {:shown}, and then nothing "
-            "breaks",
+            " The step of {actor} at {at} is the first that changes with the safeguard {:shown}, and then the run "
+            "holds",
             &k->x->c->sim, record_at(k, cure->departure), scenario_gate_name(s, cure->gate));
     else
-        SAY(t, " Nothing breaks with the safeguard {:shown}", scenario_gate_name(s, cure->gate));
+        SAY(t, " The run holds with the safeguard {:shown}", scenario_gate_name(s, cure->gate));
     SAY(t, "[: {:shown}] (line {}[: `{:shown}`]).", scenario_gate_text(s, cure->gate), cure->line,
         line_words_of_file(k->file, cure->line));
 }

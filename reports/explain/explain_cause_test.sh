@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# explain_cause_test.sh: `explain` begins with the decisive step, and claims no pattern that the run lacks.
+# explain_cause_test.sh: `explain` names the decisive step, and claims no pattern that the run lacks.
 starters=$PWD/scenarios/start
 . sim/tests/outside.sh
 
@@ -26,10 +26,9 @@ answers='    send [m.from] "yes"'
 voter "$once" "$notes" "$answers" 'at 1s: crash v for 1s'
 cause "a crash loses what a node has told another" "lost state"
 says 'Its crash at 1.000s lost my.voted = a, which line 17 had set and no'
-check "the text begins with it, and marks its line" 0 explain --commands s.fence
-head -n 1 out >first
-holds first 'v sent "yes" to b at 3.001s, although it had sent "yes" to a at 0.001s'
-says 'v sends "yes" to b   <- THE STEP DESCRIBED AT THE TOP'
+check "the text has it, and marks its line" 0 explain --commands s.fence
+says 'v sent "yes" to b at 3.001s, although it had sent "yes" to a at 0.001s'
+says 'v sends "yes" to b   <- the deciding step'
 
 voter "$once" "$notes" '    save my.voted' "$answers" 'at 1s: crash v for 1s losing everything'
 cause "a saved value is lost with its disk" "lost state"
@@ -46,7 +45,7 @@ cause "a lost value that nobody has heard of is no cause" none
 voter '    [once] if my.voted != none: continue' "$notes" "$answers" 'safeguard once "a voter answers once"'
 printf '%s\n' 'case c without once violates agreement' >>s.fence
 cause "a safeguard that cures the run is named with its line" "answered both"
-says 'The step of v at 3.001s is the first that changes with the safeguard once, and then nothing breaks'
+says 'The step of v at 3.001s is the first that changes with the safeguard once, and then the run holds'
 says '"gate":"once","line":16'
 
 voter '    [slow] wait 1ms' "$answers" 'safeguard slow "a voter waits"' 'case c without slow violates agreement'

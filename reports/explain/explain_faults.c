@@ -92,7 +92,7 @@ static const struct {
                            [WINDOW_MOMENT] = {"moments", "the only one", "the earliest", "the latest"},
                            [WINDOW_MESSAGE] = {"messages", "the only one", "the first", "the last"}};
 
-/* "10s: nothing breaks"; "10.010s is the shortest that breaks it, at 11.015s". The file's own value has no command. */
+/* "10s: the run holds"; "10.010s is the shortest that breaks it, at 11.015s". The file's own value has no command. */
 static void tell_try(struct telling *k, const struct scanned *w, enum window_of of, uint32_t i, const char *place)
 {
     const struct replayed *r = &w->tried[i].replay;
@@ -212,7 +212,8 @@ static uint32_t count_needed(const struct explanation *x)
 static void tell_fault(struct telling *k, const struct fault_fact *row)
 {
     const struct replayed *r = row->need == NEED_EITHER ? &row->without_both : &row->without;
-    struct text *t = telling_sentence(k, TOLD_FAULTS, row->need == NEED_UNASKED ? NULL : r);
+    struct text *t = telling_detail(k, TOLD_FAULTS, row->need == NEED_UNASKED ? NULL : r,
+                                    row->came || k->x->what == EXPLAINED_HOLDS);
     add_line(t, k, row);
     add_need(t, k, row);
     uint32_t windows = 0;
@@ -249,19 +250,27 @@ static struct text shrink_command(const struct telling *k)
 void tell_faults(struct telling *k)
 {
     const struct explanation *x = k->x;
-    if (x->c->sim.is_seeded)
-        SAY(telling_sentence(k, TOLD_FAULTS, NULL),
-            "Seed {} chose the timing, {#fault|faults} and {#lost message|lost messages}.[ `{}` finds the ones that "
-            "matter.]",
-            x->c->sim.seed, sim_tally(x->run->sim)->faults, sim_tally(x->run->sim)->lost, shrink_command(k));
+    struct text clock = told_wrong_clock(&x->c->sim);
+    if (clock.n > 0)
+        SAY(telling_detail(k, TOLD_FAULTS, NULL, false), "From the start, {}.", &clock);
+    k->failed |= clock.failed;
+    text_free(&clock);
+    if (x->c->sim.is_seeded) {
+        struct told *row = telling_add(k, TOLD_FAULTS, TOLD_SENTENCE);
+        SAY(&row->source, "{}", shrink_command(k));
+        SAY(&row->words,
+            "Seed {} chose the timing, {#fault|faults} and {#lost message|lost messages}.[? To find the ones that "
+            "matter, run:]",
+            x->c->sim.seed, sim_tally(x->run->sim)->faults, sim_tally(x->run->sim)->lost, row->source.n > 0);
+    }
     if (!plan_has_faults(&x->c->sim)) {
-        text_add(telling_sentence(k, TOLD_FAULTS, NULL), "This case has no faults.");
+        text_add(telling_detail(k, TOLD_FAULTS, NULL, false), "This case has no faults.");
         return;
     }
     for (uint32_t i = 0; i < x->n_faults; i++)
         tell_fault(k, &x->fault[i]);
     if (x->calm.end == REPLAY_SAME && x->n_faults > 1)
-        SAY(telling_sentence(k, TOLD_FAULTS, &x->calm), "No fault is needed. Without any of them, {}.",
+        SAY(telling_detail(k, TOLD_FAULTS, &x->calm, false), "No fault is needed. Without any of them, {}.",
             told_outcome(x, &x->calm));
     tell_no_return(k);
 }

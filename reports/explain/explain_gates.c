@@ -33,8 +33,10 @@ static void tell_put_back(struct telling *k, const struct gate_fact *g)
                            : r->end != REPLAY_SAME  ? "{gate} gives no verdict when it is switched on alone: {outcome}."
                            : r->same_trace          ? "{gate} would have changed nothing."
                                                     : "{gate} would not have stopped it: {outcome}.";
-    SAY(add(k, r), sentence, NAMED("gate", scenario_gate_name(k->x->scenario, g->gate)),
-        NAMED("how", gate_text(k->x, g->gate)), NAMED("outcome", told_outcome(k->x, r)));
+    const bool is_told = k->cause.n > 0 && k->x->cure.line != 0 && k->x->cure.gate == g->gate;
+    SAY(telling_detail(k, TOLD_GATES, r, r->end == REPLAY_SAME || is_told), sentence,
+        NAMED("gate", scenario_gate_name(k->x->scenario, g->gate)), NAMED("how", gate_text(k->x, g->gate)),
+        NAMED("outcome", told_outcome(k->x, r)));
 }
 
 static void tell_pair(struct telling *k, const struct gate_pair *p)
@@ -151,7 +153,7 @@ static void tell_save(struct telling *k)
         const struct record *crash = &records[link->crash - 1];
         if (field_name(crash, CRASHES_LOSING) == x->c->sim.losing_name[LOSING_EVERYTHING])
             continue;
-        SAY(add(k, NULL),
+        SAY(telling_detail(k, TOLD_GATES, NULL, x->decisive.kind == DECISIVE_LOST),
             "The crash at {:time} loses what line {} has set. To keep that variable, `save` it before the node acts on "
             "it.",
             crash->at, step_at(&x->steps, link->step)->k->line);
@@ -185,7 +187,7 @@ static void tell_taken(struct telling *k, const struct gate_fact *g)
                        : r->end != REPLAY_HOLDS ? "It may need {}."
                        : r->same_trace          ? "This run does not need {}."
                                                 : "This run uses {}, but does not need it.";
-    SAY(add(k, r), "{} Without it, [?the run is the same|{}].",
+    SAY(telling_detail(k, TOLD_GATES, r, r->end == REPLAY_HOLDS), "{} Without it, [?the run is the same|{}].",
         PHRASE(need, scenario_gate_name(k->x->scenario, g->gate)), r->same_trace, told_outcome(k->x, r));
 }
 
@@ -195,7 +197,7 @@ static void tell_idle(struct telling *k)
     uint32_t left = 0;
     if (x->idle.end == REPLAY_UNASKED)
         return;
-    struct text *t = add(k, &x->idle);
+    struct text *t = telling_detail(k, TOLD_GATES, &x->idle, true);
     for (uint32_t i = 0; i < x->n_gates; i++)
         left += x->gate[i].replay.same_trace;
     text_add(t, "This run never used these safeguards, so switching them off changes nothing: ");
@@ -220,18 +222,10 @@ static void tell_held(struct telling *k)
     tell_idle(k);
 }
 
-/* A re-run judges rules alone: it cannot say whether an expectation would have been met. */
-static void tell_unasked(struct telling *k)
-{
-    text_add(add(k, NULL), "This was not checked. Safeguards are tested against the rules, and no rule broke here.");
-}
-
 void tell_gates(struct telling *k)
 {
     if (is_broken(k->x))
         tell_broken(k);
     else if (k->x->what == EXPLAINED_HOLDS)
         tell_held(k);
-    else
-        tell_unasked(k);
 }

@@ -44,8 +44,8 @@ static void add_row(struct text *t, const struct told *row)
         add_event(t, row);
         return;
     }
-    SAY(t, "<{tag}>{:html}[? \\[{}\\]]</{tag}>\n", NAMED("tag", row->kind == TOLD_TRY ? "li" : "p"), &row->words,
-        row->number > 0, row->number);
+    SAY(t, "<{tag}>{:html}[? \\[{}\\]][ <code>{:html}</code>]</{tag}>\n",
+        NAMED("tag", row->kind == TOLD_TRY ? "li" : "p"), &row->words, row->number > 0, row->number, &row->source);
 }
 
 void explain_page(struct text *t, const struct telling *k, uint32_t number)

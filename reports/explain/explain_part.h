@@ -15,8 +15,9 @@ struct told *telling_add_replay(struct telling *k, enum told_part part, enum tol
                                 uint32_t case_index);
 /* The words of a new sentence. r is the re-run of this case that shows it, or NULL. */
 struct text *telling_sentence(struct telling *k, enum told_part part, const struct replayed *r);
+struct text *telling_detail(struct telling *k, enum told_part part, const struct replayed *r, bool is_detail);
 
-/* "nothing breaks", "w1 breaks no-stale-write at 13.005s" */
+/* "the run holds", "w1 violates no-stale-write at 13.005s" */
 struct text told_outcome(const struct explanation *x, const struct replayed *r);
 /* "the pause of w1", "the delay of w1 -> ledger" */
 struct text told_fault(const struct explanation *x, const struct fault_fact *row);
@@ -29,6 +30,7 @@ struct text told_event(const struct telling *k, const struct record *r);
 
 /* explain_story.c. The reason has a sentence only if the case holds. */
 void tell_story(struct telling *k, struct reason *reason);
+struct text told_wrong_clock(const struct sim_plan *plan); /* empty: all clocks start right */
 /* explain_cause.c */
 void tell_cause(struct telling *k);
 void explain_json_cause(struct text *t, const struct telling *k);

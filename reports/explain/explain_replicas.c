@@ -107,7 +107,8 @@ static void tell_waiting(struct telling *k, const struct replica_write *w, const
 static void tell_lost(struct telling *k)
 {
     const struct failover *f = &k->x->failover;
-    SAY(add(k), "{#acknowledged write was|acknowledged writes were} lost.", f->n_lost);
+    SAY(telling_detail(k, TOLD_REPLICAS, NULL, f->n_lost == 1),
+        "{#acknowledged write was|acknowledged writes were} lost.", f->n_lost);
     for (uint32_t i = 0, n = 0; i < f->logs.writes.n && n < LOST_TOLD; i++)
         if (failover_is_lost(f, &f->logs.writes.row[i])) {
             tell_lost_write(k, &f->logs.writes.row[i]);

@@ -29,8 +29,8 @@ story "a write can be lost without a promotion" writes.fence:wiped
 says "At 1.000s db.1 went back to an earlier state without app's write of orders/1"
 says 'db.1 dropped the last copy at 1.000s.'
 story "a fault is moved to the other moments of a replica" writes.fence:at-once
-says 'before db.1 confirms app (0.002s): nothing breaks.'
-says 'after db.1 ships db.2 (2.002s): nothing breaks.'
+says 'before db.1 confirms app (0.002s): the run holds.'
+says 'after db.1 ships db.2 (2.002s): the run holds.'
 story "the headline says that a write is in doubt" writes.fence:down
 says "The case holds, but no-lost-ack is undecided: db.2 lacks app's write of orders/1"
 

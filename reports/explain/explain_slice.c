@@ -74,7 +74,7 @@ static struct text source_words(struct telling *k, const struct chain_link *link
             return PHRASE("");
     }
     struct protocol_place place = scenario_protocol_at(k->x->scenario, step->k->origin);
-    if (place.of_library && step->k->op == OP_HOLD)
+    if (place.of_library && (step->k->op == OP_HOLD || (k->is_brief && r->verb == V_GRANTS)))
         return PHRASE("");
     return PHRASE("[?a step inside the protocol {:shown}|line {}]: {:shown}", place.line != 0, place.name,
                   step->k->line, step_text(k, step->k));
@@ -196,7 +196,8 @@ static struct text answer_words(const struct telling *k, const struct chain_link
     if (step != NULL && step->k->statement != NONE32 && k->x->c->model.statements[step->k->statement].waits)
         return PHRASE("what {object} waited for is now true", plan, r);
     if (r->tag[ANSWERS_VERSION] != TAG_NONE && (r->tag[ANSWERS_KEY] != TAG_NONE || r->tag[ANSWERS_MARK] == TAG_NONE))
-        return PHRASE("{object} sees [{value}|no value]", plan, r);
+        return PHRASE("[?{object} sees [{value}|no value]]", plan, r,
+                      !k->is_brief || r->tag[ANSWERS_VALUE] == TAG_NONE);
     return PHRASE("{object} [sees {}|sees {value}|sees token {mark}|finds the row]", plan, r, row_seen(k, step));
 }
 
@@ -325,7 +326,7 @@ static struct text divergence_words(const struct telling *k, const struct chain_
                       "[?; this repeats until {:time}]",
                       &k->x->c->sim, record_of(k, link->wrong.record), record_of(k, link->wrong.record)->verb == V_SETS,
                       link->wrong.expected, link->wrong.repeats_until != 0, link->wrong.repeats_until);
-    if (link->record != d->record || k->x->decisive.kind != DECISIVE_NONE)
+    if (k->is_brief || link->record != d->record || k->x->decisive.kind != DECISIVE_NONE)
         return PHRASE("");
     return PHRASE("first difference from the run without faults, which [?has this step at {:time}|has no such step]",
                   d->at != NS_NEVER, d->at == NS_NEVER ? 0 : d->at);
@@ -334,22 +335,27 @@ static struct text divergence_words(const struct telling *k, const struct chain_
 /* Frees the words. */
 static void add_clause(struct text *t, struct text words) { SAY(t, "[?; ]{}", t->n > 0 && words.n > 0, words); }
 
+static struct text told_fault_line(const struct telling *k, uint32_t line)
+{
+    struct text where = told_line(k, line);
+    return PHRASE("[?the fault in ]{}", strstr(text_c(&where), "fault") == NULL, where);
+}
+
 static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record);
     if (r->verb == V_BREAKS)
-        SAY(t, "the rule in line {}", r->line);
+        SAY(t, "the violation, line {}", r->line);
     else if (link->why == LINK_CONFLICT && k->x->invariant >= INVARIANTS)
         SAY(t, "the [?rule|expectation] looks at this", k->x->what == EXPLAINED_RULE);
     else if (link->why == LINK_BROKE)
         text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "the file did not expect this"
                     : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
-                                                        : "this broke the rule");
-    else if (r->verb == V_RELIES)
-        text_add(t, "the write is acknowledged");
-    else if (link->why == LINK_CONFLICT)
-        text_add(t, r->verb == V_ERASES && k->x->invariant == INV_NO_LOST_JOB ? "this delete lost the job"
-                                                                              : "the earlier event in the conflict");
+                                                        : "the violation");
+    else if (link->why == LINK_CONFLICT && r->verb == V_ERASES && k->x->invariant == INV_NO_LOST_JOB)
+        text_add(t, "this delete lost the job");
+    else if (link->why == LINK_CONFLICT && !k->is_brief)
+        text_add(t, "the earlier event in the conflict");
     else if (r->verb == V_EXTENDS && ledger_is_last_renewal(k->x->steps.record, k->x->steps.n_records, link->record) &&
              !lease_shortened(k->x->run, r))
         text_add(t, "the last renewal");
@@ -361,12 +367,10 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         text_add(t, "it is switched off");
     else if (r->verb == V_LEADS)
         text_add(t, "it is now a primary");
-    else if (link->why == LINK_ABSENCE || explain_need_of(k->x, link->record) == NEED_NEEDED)
-        text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
-    else if (explain_need_of(k->x, link->record) == NEED_NOT)
-        text_add(t, "the rule also breaks without this fault");
-    if (record_is_fault(r) && r->line > 0)
-        SAY(t, "[?; ]{}", t->n > 0, told_line(k, r->line));
+    if (record_is_fault(r) && r->line > 0 && r->verb != V_RESUMES && r->verb != V_RESTARTS && r->verb != V_HEALS &&
+        !is_power_off(&k->x->c->model, r))
+        SAY(t, "[?; ]{}[?, which was not needed]", t->n > 0, told_fault_line(k, r->line),
+            explain_need_of(k->x, link->record) == NEED_NOT);
 }
 
 /* --- lines -------------------------------------------------------------------------------------------- */
@@ -385,7 +389,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     else
         SAY(&row->event, "{}", told_event(k, r));
     if (link->record == k->x->decisive.record)
-        text_add(&row->words, "THE STEP DESCRIBED AT THE TOP");
+        text_add(&row->words, "the deciding step");
     add_mark(k, &mark, link);
     add_clause(&row->words, statement_words(k, link));
     add_clause(&row->words, actor_words(k, link));
@@ -473,16 +477,30 @@ static const struct fault_fact *tell_unseen_faults(struct telling *k, const stru
         row->thread = NONE16;
         row->at = f->at;
         SAY(&row->event, "{}", told_fault(k->x, f));
-        SAY(&row->words, "this [?timing|fault] was needed; {}", is_timing(k->x, f), told_line(k, f->line));
+        SAY(&row->words, "[?the timing in {}|{}]", is_timing(k->x, f), told_line(k, f->line),
+            told_fault_line(k, f->line));
     }
     return f;
+}
+
+/* A request for a lock, and its place in the queue, add nothing to the grant that follows. */
+static bool only_awaits_grant(const struct telling *k, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    if (r == NULL || link->step == 0 || link->why <= LINK_CONFLICT || (r->verb != V_ASKS && r->verb != V_QUEUES))
+        return false;
+    for (const struct chain_link *later = link; later < k->x->link + k->x->n_links; later++)
+        if (later->told && later->step == link->step && later->record != 0 &&
+            record_of(k, later->record)->verb == V_GRANTS)
+            return true;
+    return false;
 }
 
 void tell_chain(struct telling *k)
 {
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
-        if (!link->told)
+        if (!link->told || (k->is_brief && only_awaits_grant(k, link)))
             continue;
         fault = k->x->n_faults == 0 ? fault : tell_unseen_faults(k, fault, link);
         struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_story.c - the two sentences that open an explanation: what went wrong for whom, and what came of it.
+ * explain_story.c - the verdict, and two sentences that sum it up: what went wrong for whom, and what came of it.
  *
  * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause.
  */
@@ -125,18 +125,16 @@ static const struct overlap *overlap_before(const struct explanation *x, const s
 }
 
 /* A clock that is wrong from the start is no fault line, and makes no event. */
-static bool add_wrong_clock(struct text *t, const struct sim_plan *plan)
+struct text told_wrong_clock(const struct sim_plan *plan)
 {
     for (const struct machine_plan *m = plan->machines; m < plan->machines + plan->n_machines; m++) {
         if (m->wall_offset != 0)
-            SAY(t, ", but the wall clock of {:name} is {:duration} [?ahead|behind]", plan, m->name,
-                m->wall_offset < 0 ? -m->wall_offset : m->wall_offset, m->wall_offset > 0);
-        else if (m->ppb != 0)
-            SAY(t, ", but the clocks of {:name} run [?fast|slow]", plan, m->name, m->ppb > 0);
-        if (m->wall_offset != 0 || m->ppb != 0)
-            return true;
+            return PHRASE("the wall clock of {:name} is {:duration} [?ahead|behind]", plan, m->name,
+                          m->wall_offset < 0 ? -m->wall_offset : m->wall_offset, m->wall_offset > 0);
+        if (m->ppb != 0)
+            return PHRASE("the clocks of {:name} run [?fast|slow]", plan, m->name, m->ppb > 0);
     }
-    return false;
+    return PHRASE("");
 }
 
 static void add_beginning(struct text *t, const struct explanation *x, const struct reason *reason)
@@ -157,8 +155,9 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
         add_lost_lease(t, x, lost);
     else if (overlap != NULL)
         reason_add_overlap(t, x->run, overlap);
-    else if (x->what == EXPLAINED_RULE && !add_wrong_clock(t, &x->c->sim))
-        text_add(t, ": the normal steps of the programs are enough to break a rule");
+    else if (x->what == EXPLAINED_RULE)
+        SAY(t, "[, but {}|: the normal steps of the programs are enough to break a rule]",
+            told_wrong_clock(&x->c->sim));
 }
 
 /* --- what came of it -------------------------------------------------------------------------------- */
@@ -194,23 +193,33 @@ static void add_violation(struct text *t, const struct explanation *x, const str
     tell_failover_cause(t, x);
 }
 
-static void add_miss(struct text *t, const struct explanation *x, const struct miss *m)
-{
-    SAY(t, "At {:time} the expectation in line {} was false", m->at, x->c->expectations[m->expectation].line);
-}
-
 void tell_story(struct telling *k, struct reason *reason)
 {
     const struct explanation *x = k->x;
     struct text *t = &k->story;
     add_beginning(t, x, reason);
     text_add(t, ". ");
+    SAY(&k->verdict, "Case {:shown} ", x->c->name);
     switch (x->what) {
-    case EXPLAINED_RULE: add_violation(t, x, &x->run->violation[x->index]); break;
+    case EXPLAINED_RULE:
+        SAY(&k->verdict, "violates {}[?, which `run` only notes]:", rule_of(&x->c->model, x->invariant)->name,
+            x->signs != 0);
+        add_violation(t, x, &x->run->violation[x->index]);
+        break;
     case EXPLAINED_ALWAYS:
-    case EXPLAINED_EXPECTATION: add_miss(t, x, &x->run->misses[x->index]); break;
-    case EXPLAINED_END: text_add(t, "The run stopped at an error or a limit, so it has no verdict"); break;
+    case EXPLAINED_EXPECTATION:
+        SAY(&k->verdict,
+            "[?violates an `always` line|holds, but is not what the file expects]:", x->what == EXPLAINED_ALWAYS);
+        SAY(t, "At {:time} the expectation in line {} was false", x->run->misses[x->index].at,
+            x->c->expectations[x->run->misses[x->index].expectation].line);
+        break;
+    case EXPLAINED_END:
+        text_add(&k->verdict, "is undecided.");
+        text_add(t, "The run stopped at an error or a limit, so it has no verdict");
+        break;
     case EXPLAINED_HOLDS:
+        SAY(&k->verdict, "[violates no rule that it counts, but {}. It ]{}.", reason_uncounted(x->run),
+            &reason->sentence);
         SAY(t, "[The case breaks no rule that it counts, but {}. It|The case] {}", reason_uncounted(k->x->run),
             &reason->sentence);
         break;

@@ -108,8 +108,8 @@ END
 story "a refusal that the program ignores is told" c
 says 'no renewal came after 12.005s'
 says '(a.keeper gets the error "not-holder"), and ignored that.'
-check "of many missing gates only the cures are listed" 0 explain --without all story.fence
-says 'store-token would have stopped this, but then a breaks owner-extends'
+check "of many missing gates only the cures are listed" 0 explain -v --without all story.fence
+says 'store-token would have stopped this, but then a violates owner-extends'
 says_not 'would not have stopped it'
 sed 's/ttl 9s/& token none/' story.fence >none.fence
 check "store-token is no cure under a lock without tokens" 0 explain --commands none.fence
@@ -139,7 +139,7 @@ b:
 END
 story "the renewal of another job does not date the loss" c
 says 'on "x" (token 1) <- no renewal came after 2.005s'
-check "effect-key is not offered for an effect without a key" 0 explain --without effect-key story.fence
+check "effect-key is not offered for an effect without a key" 0 explain -v --without effect-key story.fence
 says 'The side effect has no key'
 says_not 'effect-key would'
 
@@ -177,13 +177,13 @@ b:
   work 20s
 at end: expect l extends b
 END
+check "a shorter lease still counts as extends" 0 run --case shorter story.fence
 story "a lease that gets shorter is not extended" shorter
-says ': as expected'
-says 'But l shortened the lease of b'
+says 'l shortened the lease of b'
 says 'l shortens the lease of b on l/1 at the request of a'
 says 'owner of l/1 from 0.003s to 20.006s'
 story "a lease that gets longer is" longer
-says 'But l extended the lease of b'
+says 'l extended the lease of b'
 says_not 'shorten'
 check "the trace keeps the verb of expect lines" 0 trace --case shorter story.fence
 says 'l extends b by a of l/1  # the lease gets shorter'
@@ -215,11 +215,11 @@ for state in waiting running; do
     says 'q deletes q/7 for cleaner <- this delete lost the job'
 done
 
-# begins FILE CASE FIRST SECOND: the text begins with these two sentences, and JSON has them too.
+# begins FILE CASE FIRST SECOND: the details begin with these two sentences, and JSON has them too.
 begins() {
     cp "$tree/scenarios/$1.fence" story.fence
     story "the story of $1, case $2" "$2"
-    case $(cat out) in "$3 $4"*) good ;; *) bad "does not begin with: $3 $4" ;; esac
+    says "In short: $3 $4"
     check "the story of $1 in JSON" 0 explain --json --case "$2" story.fence
     says "\"story\":\"$3 $4"
 }
@@ -237,7 +237,7 @@ story "a fault that was not needed is not blamed" today
 says "No fault was needed: worker-1's lease on redis ran out"
 
 check "explain takes FILE:CASE, as trace does" 0 explain "$tree/scenarios/faults/redis-restarts.fence:on-disk"
-says "The case holds"
+says "Case on-disk holds"
 check "a jump ends a lease" 0 explain "$tree/scenarios/faults/redis-clock-jumps.fence:jump"
 says "cache ends the expired lease of a   <- the service's wall clock had just jumped ahead"
 check "another command says how to choose a case" 2 run "$tree/scenarios/faults/redis-restarts.fence:on-disk"
@@ -261,9 +261,9 @@ check "a step that a crash has prevented did not run" 0 explain ends.fence --onl
 says 'a was about to run'
 sed '/^rule/,$d' ends.fence >lost.fence
 check "a pause that outlasts the run is not called harmless" 0 explain -v lost.fence --only 'before a writes db/n: pause a for 15s'
-says 'nothing breaks, but the run ends before the fault does'
+says 'the run holds, but the run ends before the fault does'
 "$fencepost" new outbox >outbox.fence
-check "a worker that gives up a lock after an error did not act on an old answer" 0 explain outbox.fence --case today
+check "a worker that gives up a lock after an error did not act on an old answer" 0 explain -v outbox.fence --case today
 says 'believed that it held relay'
 says_not 'acted on that'
 conclude

@@ -31,7 +31,7 @@ static void tell(const char *text, const char *case_name, void (*look)(struct te
         test_failed(__FILE__, __LINE__, "%u: %s", (unsigned)diags.row[0].line, diags.row[0].text);
     } else {
         struct telling k;
-        telling_make(&k, x, &file, &o, "fencepost");
+        telling_make(&k, x, &file, &o, "fencepost", false);
         CHECK(!k.failed);
         look(&k, context);
         telling_free(&k);
@@ -60,16 +60,16 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     struct text t = {0};
     tell(played_example, "checked", take_text, &t);
     has(&t, "no-stale-write says: an earlier holder never writes after a later one");
-    has(&t, "But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
-    has(&t, " 1.003s  w1 pauses for 12s   <- this fault was needed; line 25\n");
+    has(&t, "w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
+    has(&t, " 1.003s  w1 pauses for 12s   <- the fault in line 25\n");
     has(&t, "10.002s  leader ends the expired lease of w1 (token 1)   <- nobody renewed it\n");
     has(&t, "w1 believed that it held leader with token 1 from 0.003s to 9.900s.");
-    has(&t, "was needed in this run. Without it, nothing");
+    has(&t, "was needed in this run. Without it, the run holds");
     has(&t, "fencepost run --fault 25=none --case checked why.fence\n");
-    has(&t, "    10s: nothing breaks. [2]\n");
+    has(&t, "    10s: the run holds. [2]\n");
     has(&t, "    10.010s is the shortest that breaks the rule, at 11.015s. [3]\n");
     has(&t, "as in this run, is the only one that breaks the rule,");
-    has(&t, "If the pause of w1 (line 25) is 2s shorter, nothing breaks. [");
+    has(&t, "If the pause of w1 (line 25) is 2s shorter, the run holds. [");
     has(&t, "--fault '25=before w1 writes ledger: pause w1 for 10s' --case checked why.fence\n");
     has(&t, "store-token would have stopped it: the store rejects a write or delete if");
     has(&t, "fencepost run --with store-token --case checked why.fence\n");
@@ -86,33 +86,11 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     text_clear(&t);
     tell(played_example, "fenced", take_text, &t);
     has(&t, "The case holds, because the store refused the late write of w1 (store-token)");
-    has(&t, "It needs store-token. Without it, w1 breaks no-stale-write at 13.005s.");
-    has(&t, "This run uses atomic-check, but does not need it. Without it, nothing breaks.");
+    has(&t, "It needs store-token. Without it, w1 violates no-stale-write at 13.005s.");
+    has(&t, "This run uses atomic-check, but does not need it. Without it, the run holds.");
     has(&t, "changes nothing: monotonic-token");
     has(&t, "This run never used these safeguards");
     has(&t, "ledger rejects the request of w1 (token 1): stale-token   <- stopped here\n");
-    text_free(&t);
-}
-
-static void take_for_terminal(struct telling *k, void *out)
-{
-    k->columns = 200;
-    explain_text(out, k);
-}
-
-TEST("on a terminal, no line of an explanation but a command and an event is wider than a hundred columns")
-{
-    struct text t = {0};
-    tell(played_example, "checked", take_for_terminal, &t);
-    for (const char *line = text_c(&t), *end; *line != '\0'; line = end + 1) {
-        end = strchr(line, '\n');
-        if (end == NULL)
-            break;
-        bool command = strstr(line, "fencepost run") != NULL && strstr(line, "fencepost run") < end;
-        bool event = strstr(line, "   <- ") != NULL && strstr(line, "   <- ") < end;
-        CHECK(command || event || end - line <= 100);
-        CHECK(end == line || end[-1] != ' ');
-    }
     text_free(&t);
 }
 
@@ -141,14 +119,13 @@ TEST("of an expectation that failed, of an `always` and of a run at its limit th
     struct text t = {0};
     (void)snprintf(file, sizeof file, "%sat end: expect s = 2\n", world);
     tell(file, NULL, take_text, &t);
-    has(&t, "No rule broke, but the run is not what the file expects: line 9: at end: expect s = 2: found s");
+    has(&t, "holds, but is not what the file expects:\n  line 9: at end: expect s = 2: found s");
     has(&t, "<- the file did not expect this; the last step of w1, in line 7\n");
-    has(&t, "This was not checked. Safeguards are tested against the rules");
     text_clear(&t);
     (void)snprintf(file, sizeof file, "%salways: expect not s = 1\nat 0s: delay w1 -> s by 1s\n", world);
     tell(file, NULL, take_text, &t);
-    has(&t, "An `always` expectation was false: line 9: always: expect not s = 1");
-    has(&t, "Line 10 (at 0s: delay w1 -> s by 1s) was not needed. Without it, the `always` of line 9 breaks");
+    has(&t, "violates an `always` line:\n  line 9: always: expect not s = 1");
+    has(&t, "Line 10 (at 0s: delay w1 -> s by 1s) was not needed. Without it, the run violates the `always` of line 9");
     text_clear(&t);
     (void)snprintf(file, sizeof file, "%slimit events 3\n", world);
     tell(file, NULL, take_text, &t);
@@ -165,7 +142,7 @@ TEST("the same as a section of a page: headings, events in a table, and what is 
          "  write s \"<b>&\" token 2\n  write s \"<i>\" token 1\n",
          NULL, take_page, &t);
     has(&t, "<section data-case=\"3\">\n<h2>Why case a fails</h2>\n<p>No fault happened");
-    has(&t, "s accepted a stale write from w1.</p>\n<h3>What broke</h3>\n<p>The rule no-stale-write says: ");
+    has(&t, "s accepted a stale write from w1.</p>\n<h3>What was violated</h3>\n<p>w1 wrote s");
     has(&t, "<h3>What led to it</h3>\n<table class=\"events\">\n<tr><td>");
     has(&t, "&lt;b&gt;&amp;");
     has(&t, "<code>fencepost run --with store-token --case a why.fence</code>");
@@ -184,7 +161,7 @@ static void take_failing(struct telling *k, void *context)
         struct text t = {0};
         int64_t before = test_allocations();
         test_fail_allocation(nth);
-        telling_make(&again, k->x, k->file, k->o, "fencepost");
+        telling_make(&again, k->x, k->file, k->o, "fencepost", false);
         if (nth % 3 == 2)
             explain_page(&t, &again, 0);
         else
@@ -330,7 +307,7 @@ static void run_commands(const char *path, const struct scenario *s, uint32_t i,
         test_failed(path, 0, "%s", diags.row[0].text);
         return;
     }
-    telling_make(&k, x, &file, &o, "fencepost");
+    telling_make(&k, x, &file, &o, "fencepost", false);
     CHECK(!k.failed);
     for (uint32_t row = 0; row < k.n; row++) /* of the end of a long one nothing is said */
         if (k.row[row].command.n > 0 && k.row[row].replay->end != REPLAY_LONG)

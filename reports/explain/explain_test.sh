@@ -12,6 +12,7 @@ paste() {
     name="$1: pasted"
     awk -v program="$fencepost run" '
         index($0, program) { number = $1; sub(/^ *[^ ]* /, ""); print; print claim[number]; next }
+        /^$/ { above = "" }
         { sub(/^ */, " "); above = above $0 }
         $NF ~ /^\[[0-9]+\]$/ { claim[$NF] = above; above = "" }' out >pasted
     pasted=0
@@ -21,7 +22,7 @@ paste() {
         pasted=$((pasted + 1))
         [ $status -le 1 ] || bad "status $status: $command"
         case $above in
-        *"nothing breaks."* | *"would have stopped it:"* | *"off changes nothing:"* | *"the run is the same."*)
+        *"the run holds."* | *"would have stopped it:"* | *"off changes nothing:"* | *"the run is the same."*)
             said=' holds  ' ;;
         *) said=' violates  ' ;;
         esac
@@ -36,15 +37,16 @@ paste() {
 f1=$library/seeds/f1-paused-leader.fence
 check "the paused leader" 0 explain --commands --case checked "$f1"
 silent
-says 'But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.'
+says 'w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.'
 says 'was needed in this run'
-says 'is 2s shorter, nothing breaks.'
+says 'is 2s shorter, the run holds.'
 says 'store-token would have stopped it'
 paste "the paused leader" 5
 check "without --case the first that violates" 0 explain "$f1"
 says_not "$fencepost run"
 says_not '[1]'
-says 'case advisory says'
+says_not 'that were tried'
+says 'Case advisory violates'
 check "a case that holds" 0 explain --commands --case fenced "$f1"
 says 'It needs store-token'
 paste "a case that holds" 3
@@ -92,11 +94,10 @@ paste "what a search found" 5
 
 sed 's/^at 13s: expect.*/always: expect not ledger = "from w2"/; s/^\[.*//' "$f1" >always.fence
 check "an always that was false" 0 explain --case fenced always.fence
-says 'An `always` expectation was false: line '
+says 'Case fenced violates an `always` line:'
 sed 's/^at 13s: expect.*/at 13s: expect w1 holds leader/' "$f1" >missed.fence
 check "an expectation that failed" 0 explain --case fenced missed.fence
-says 'No rule broke, but the run is not what the file expects: line '
-says 'This was not checked. Safeguards are tested against the rules'
+says 'Case fenced holds, but is not what the file expects:'
 printf 'fencepost 1\nscenario "x"\ncase a holds\nqueue jobs lease 30s\n  job "mail"\nnode w\nw:\n  claim jobs as j\n  check j\n' >open.fence
 check "an undecided rule" 0 explain open.fence
 says 'Undecided: no-lost-job "mail"'

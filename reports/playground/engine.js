@@ -104,13 +104,13 @@ const engine = {
 
   /**
    * @param {string} text @param {string} caseName @param {boolean} withFix the search for a fix takes some seconds
-   * @returns {Promise<{story: string, text: string}>} the first paragraph of `explain`, and all of it
+   * @returns {Promise<{story: string, text: string}>} the summary of `explain`, and all of it
    */
   async explain(text, caseName, withFix) {
     const options = withFix ? [] : ["--commands"];
     const printed = await engine.threads.aside.run(["explain", ...options, "--case", caseName, "-"], text);
-    const told = printed.replace(/^-: /m, "");
-    return { story: told.split("\n\n")[0].replace(/\s+/g, " "), text: told };
+    const story = printed.split("\nIn short: ")[1] ?? printed;
+    return { story: story.split("\n\n")[0].replace(/\s+/g, " "), text: printed };
   },
 
   /**

@@ -145,8 +145,8 @@ check README.md "each command answers for its first file, and the invariant of t
 
 sed -n 's|^    \(fencepost .*mine\.fence[^#]*\).*|build/\1|p' README.md >"$work/commands"
 (cd "$work/README.md" && sh -e "$work/commands" || echo failed) 2>&1 |
-    sed -n '/^failed/p; /^NOT SAFE/p; /^What broke/p' >"$work/actual"
-printf '%s\n' 'NOT SAFE: one pause of a worker can lose an update.' 'What broke' >"$work/expected"
+    sed -n '/^failed/p; /^NOT SAFE/p; /^Case .* violates/p' >"$work/actual"
+printf '%s\n' 'NOT SAFE: one pause of a worker can lose an update.' 'Case today violates no-lost-update:' >"$work/expected"
 check README.md "its commands for your own design" "$work/expected" "$work/actual"
 
 sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' README.md >"$work/expected"

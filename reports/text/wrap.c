@@ -21,9 +21,11 @@ static size_t width_of(const char *at, const char *end)
     return width;
 }
 
-/* A short quotation of code counts as one word. */
+/* A short quotation of code counts as one word, and so does a remark on an event. */
 static const char *word_end(const char *word, size_t room)
 {
+    if (strncmp(word, "<- ", 3) == 0 && strcspn(word, "\n") <= room)
+        return word + strcspn(word, "\n");
     const size_t code = *word == '`' ? 1 + strcspn(word + 1, "`\n") : 0;
     word += word[code] == '`' && code < room / 2 ? code : 0;
     return word + strcspn(word, " \n");

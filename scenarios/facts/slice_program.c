@@ -201,8 +201,10 @@ static bool follow_control(struct following *f)
     const struct steps *s = f->k->s;
     const struct executed *step = f->step;
     uint32_t i = step->before;
-    for (uint32_t n = 0; i != 0 && i != step->caller && n < LOOKED_BACK_MAX; i = step_at(s, i)->before, n++) {
+    for (uint32_t n = 0; i != 0 && i != step->caller; i = step_at(s, i)->before, n++) {
         const struct executed *earlier = step_at(s, i);
+        if (n == LOOKED_BACK_MAX)
+            return true;
         if (is_hidden_from(earlier, step))
             continue;
         if (earlier->failed || is_condition(s->p, earlier->k) ||

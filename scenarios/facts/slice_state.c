@@ -61,6 +61,20 @@ static void follow_ledger(struct slice *k, struct slice_member m)
         add_state(k, past.transfer, m.distance + (step_record(k->s, past.transfer)->verb == V_ADDS ? SLICE_HOP : 0));
 }
 
+/* Many other holders may have come between the end of a lease and the late act of its holder. */
+static void add_expiry(struct slice *k, struct slice_member m)
+{
+    const struct record *grant = step_record(k->s, m.record);
+    for (uint32_t i = m.record + 1; i <= k->end; i++) {
+        const struct record *r = step_record(k->s, i);
+        if (ledger_is_transfer(r->verb) && r->actor == grant->actor && r->object == grant->object &&
+            same_subject(subject(k, r), subject(k, grant))) {
+            add_state(k, r->verb == V_EXPIRES ? i : 0, m.distance);
+            return;
+        }
+    }
+}
+
 /* "leader.3" is a voter of "leader". */
 static bool is_voter_of(const struct slice *k, name_id voter, name_id lock)
 {
@@ -339,6 +353,8 @@ void slice_follow_state(struct slice *k, struct slice_member m)
         return;
     if (r->verb == V_GRANTS)
         follow_votes(k, m);
+    if (r->verb == V_GRANTS && m.distance <= SLICE_HOP)
+        add_expiry(k, m);
     if ((ledger_is_transfer(r->verb) && r->verb != V_ADDS) || (r->verb == V_REFUSES && !on_data) || r->verb == V_QUEUES)
         follow_ledger(k, m);
     if (r->verb == V_EXPIRES || r->verb == V_DISMISSES)

@@ -33,7 +33,7 @@ check "a search waits for a long rule" 1 fuzz shop.fence --find shipped --output
 holds found.fence "violates shipped"
 check "the finding replays" 0 run --format json found.fence
 says '"invariant":"shipped","kind":"harm","node":null,"resource":"orders"'
-check "explain says who wrote the row" 0 explain found.fence
+check "explain says who wrote the row" 0 explain -v found.fence
 says 'orders/1 matched: a set orders/1.state to "paid"'
 for format in text jsonl perfetto mermaid dot; do
     check "$format names the rule" 0 trace --format $format found.fence

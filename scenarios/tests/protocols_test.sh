@@ -91,7 +91,7 @@ w1, w2:
 for w in w3 w1:
   after w works: pause w for 20s
 END
-check "a fault below a for is explained" 0 explain loop.fence
+check "a fault below a for is explained" 0 explain -v loop.fence
 says "Line 11 (after w works: pause w for 20s) was needed"
 check "and can be replaced" 1 run --fault '11=after w works: pause w for 1s' loop.fence
 check "and shrunk" 0 shrink --output small.fence loop.fence

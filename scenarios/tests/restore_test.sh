@@ -20,7 +20,7 @@ refused 'at 5s: restore ledger' "expected 'to' and the time of the backup"
 refused 'at 5s: restore ledger to 6s' '6:26: error: this backup would be taken after the restore'
 
 scenario 'before w1 writes: pause w1 for 2s' 'at 9s: restore db to 1s'
-check "explain names the restore" 0 explain a.fence
+check "explain names the restore" 0 explain -v a.fence
 says 'db was restored from a backup taken at 1s'
 check "a search keeps the restore and finds the pause again" 1 fuzz --rediscover kinds a.fence
 says 'at 9s: restore db to 1s'

@@ -19,7 +19,7 @@ every_command() {
     story "$1: a living holder breaks nothing" "with $rule 5s $holds" ''
     story "$1: the lease frees the lock" "$holds" "$crash"
     story "$1: the lease is longer than the stated time" "with $rule 5s $breaks" "$crash"
-    check "$1: explain" 0 explain s.fence
+    check "$1: explain" 0 explain -v s.fence
     says "was still locked for a, which had crashed"
     says "a crashed at 1.000s while it held l"
     for search in "fuzz --schedules 100" exhaust; do

@@ -92,7 +92,7 @@ if ! samples; then
         says '"faults":["at 1s: crash a'
     done
     build cc -DBESIDES=HANGS_IN_STOP "$tree/model/native/tests/hang.c"
-    check "a hang in another callback is another failure" 0 explain s.fence
-    says 'this fault was needed'
+    check "a hang in another callback is another failure" 0 explain --json s.fence
+    says '"need":"needed"'
 fi
 conclude

@@ -162,7 +162,7 @@ check "its picture ends at the failure" 0 report -o drawn hour.fence
 holds drawn/hour.svg 'violates no-stale-write'
 holds_not drawn/hour.svg '>1h'
 check "explain names the seed" 0 explain hour.fence
-says '`fencepost shrink --seed 1 --case today hour.fence`'
+says '  fencepost shrink --seed 1 --case today hour.fence'
 check "fuzz tries seeds" 1 fuzz --json --case today hour.fence
 says '"run_seed":1'
 check "and says how many" 0 fuzz --case fenced --find no-stale-write --seeds 3 -n 5 hour.fence

@@ -21,7 +21,7 @@ while IFS='|' read -r design line story pin; do
         holds "$command-$design.fence" "$line"
         check "what $command found replays" 0 run "$command-$design.fence"
     done
-    check "the $design is explained" 0 explain "fuzz-$design.fence"
+    check "the $design is explained" 0 explain -v "fuzz-$design.fence"
     says "$story"
     check "the $design is drawn" 0 report "fuzz-$design.fence" -o "page-$design"
     cat "page-$design"/*.svg >drawn
