@@ -18,7 +18,8 @@ show() {
 
 ask() { # COMMAND FILE FIRST-CASE LAST-CASE
     case $1 in
-    run | explain) show "$1" "$2" ;;
+    run) show run "$2" ;;
+    explain) show explain "$2" --case "$3" ;;
     shrink) show shrink "$2" --case "$3" --steps 1 -o found.fence ;;
     coverage) show coverage "$2" -j 1 --work 2% ;;
     esac
