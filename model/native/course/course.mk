@@ -18,7 +18,7 @@ grade: my-sim
 	    fi; \
 	    failed=1; finding=found/$$stage.fence; [ -f $$finding ] || finding="--case $$stage $(SCENARIO)"; \
 	    printf 'FAIL  %-9s %s\n      ./my-sim explain %s\n' $$stage \
-	        "$$(sed -n "s/no harm seen; //; s/.*case $$stage:* //p; s/^fencepost: //p; /: error: /p" found/$$stage.txt | tail -n 1)" "$$finding"; \
+	        "$$(sed -n "/ --case /d; s/no harm seen; //; s/.*case $$stage:* //p; s/^fencepost: //p; /: error: /p" found/$$stage.txt | tail -n 1)" "$$finding"; \
 	done; exit $$failed
 
 include node.mk
