@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "fuzz/schedules/sample.h"
+#include "fuzz/schedules/skew.h"
 #include "model/world/state.h"
 #include "scenarios/tests/library.h"
 #include "sim/tests/test.h"
@@ -51,13 +52,29 @@ static bool knows_awaited_calls(const struct m *m)
 struct asked {
     struct sample sample;
     struct schedule made;
+    const struct schedule *played;
     uint32_t points;
 };
+
+/* The player, and not the sample, draws the order after a pause, and keeps a jump within the skew. */
+static struct strike as_played(const struct asked *a, const struct choice_point *point, struct strike drawn)
+{
+    const struct space *sp = a->sample.sp;
+    const bool is_bounded = drawn.fault != NONE32 && skewed_clocks(sp) > 0 &&
+                            kind_has(sp->faults[drawn.fault].kind, KIND_STEPS_WALL);
+    for (const struct step *step = a->played->row; step < a->played->row + a->played->n; step++) {
+        const bool is_order = step->fault - sp->own >= sp->first_order && step->fault - sp->own < sp->first_base;
+        if (step->address == point->address &&
+            (is_bounded ? step->fault == drawn.fault : drawn.fault == NONE32 && is_order))
+            return step_strike(*step);
+    }
+    return is_bounded ? NO_STRIKE : drawn;
+}
 
 static uint32_t ask(void *context, const struct choice_point *point, struct strike *strikes)
 {
     struct asked *a = context;
-    strikes[0] = sample_draw(&a->sample, NULL, point, a->points);
+    strikes[0] = as_played(a, point, sample_draw(&a->sample, NULL, point, a->points));
     a->points++;
     return strikes[0].fault != NONE32 &&
            !schedule_delays_again(a->sample.sp, &a->made, point->address, strikes[0].fault) &&
@@ -74,7 +91,7 @@ static void strike_dated(void *context, struct sim *s)
 /* Plays a sample with the sieve, and again without. Returns what is wrong, or NULL. */
 static const char *play_both_ways(struct player *p, struct sample sample, struct tally *tally)
 {
-    struct asked a = {.sample = sample};
+    struct asked a = {.sample = sample, .played = &p->made};
     p->run->idling = IDLE_PLAYED;
     struct sim *s = p->run->sim;
     if (!sample_play(p, &sample))

@@ -153,6 +153,10 @@ static void check_again(const char *path, const struct scenario *s, const struct
         test_failed(path, 0, "case %s: a fault that no line says", c->name);
     struct diags d = {0};
     struct scenario *again = scenario_parse(page.text, page.n, path, NULL, 0, &d);
+    if (again == NULL && strstr(d.row[0].text, "param") != NULL) { /* its value stands in the only line that used it */
+        d = (struct diags){0};
+        again = scenario_parse_loosely(page.text, page.n, path, NULL, 0, NULL, &d);
+    }
     if (again == NULL && strstr(d.row[0].text, "group") != NULL && !texts) {
         free(page.text); /* the group's members stand in its place */
         return;
