@@ -53,10 +53,11 @@ struct explorer {
     struct explored glance; /* the best finding of the glances, */
     uint32_t glanced;       /* up to this bound */
     uint64_t steps_most, work_most;
-    uint64_t hope_most; /* the work at which a search ends that can no longer be complete */
-    uint8_t *aimed;     /* by step: at how many of its points AIM_CHANGES has tried faults */
-    bool cuts_wait;     /* in this walk, cuts begin only while a message travels on their links */
-    bool starts_late;   /* its run has no point at 0s at which a clock could begin to drift */
+    uint64_t hope_most;   /* the work at which a search ends that can no longer be complete */
+    uint8_t *aimed;       /* by step: at how many of its points AIM_CHANGES has tried faults */
+    bool cuts_wait;       /* in this walk, cuts begin only while a message travels on their links */
+    uint32_t calm_points; /* counted only up to FEW_POINTS */
+    bool starts_late;     /* its run has no point at 0s at which a clock could begin to drift */
     uint64_t next_report;
     uint32_t bound, passes, passes_done;
     struct pass pass;
@@ -87,5 +88,7 @@ static inline bool explorer_is_over(const struct explorer *x) { return x->w.stop
 void explorer_stop(struct explorer *x, enum explore_end end);
 /* Tries x->pass with so many faults, from the base that x->schedule has. 0: it plays that base alone. */
 void explorer_walk(struct explorer *x, uint32_t faults);
+/* With no fault, tries more offsets of the clocks than skew_combinations() has. */
+void explorer_try_offsets(struct explorer *x);
 
 #endif

@@ -9,6 +9,8 @@
 /* One sample in so many. Such a run cannot skip its fault-free beginning, nor idle rounds while a clock drifts. */
 enum { NEVER = 0, OFTEN = 4, SELDOM = 32 };
 
+#define DATED_FAULTS_MAX 4
+
 /* A bound of the file's own is likely to be what its design relies on. */
 static uint32_t one_in(const struct compiled *c, enum fault_kind kind)
 {
@@ -71,6 +73,35 @@ const struct schedule *edges_draw(const struct space *sp, uint64_t seed, const s
         add_clocks(sp, kinds[i], sample_hash(~seed, i), out);
     }
     return s;
+}
+
+/* False: the fault that was drawn needs a point. Half of them have their greatest size. */
+static bool draw_dated(const struct space *sp, uint64_t h, ns latest, struct step *out)
+{
+    const struct family *family = &sp->families[sample_below(h, sp->n_families)];
+    const uint32_t offer = family->first + (h & 1 ? family->n - 1 : sample_below(sample_hash(h, 1), family->n));
+    const uint64_t at = sample_hash(h, 2) % ((uint64_t)latest + 1);
+    *out = (struct step){at - at % NS_PER_MS, sp->own + offer, STEP_DATED,
+                         h & 1 ? 0 : sample_size(sp, NULL, sp->own + offer, h).size};
+    return !step_is_timing(sp, *out) && space_allows(sp, NULL, step_strike(*out));
+}
+
+/* Faults add up best back to back, so half of them repeat the one before as it ends. */
+void edges_draw_dated(const struct space *sp, uint64_t seed, struct schedule *out)
+{
+    ns latest = sp->calm_end, length = NS_NEVER;
+    struct step step = {0};
+    out->n = 0;
+    for (uint32_t i = 0; i <= sample_below(seed, DATED_FAULTS_MAX) && out->n < sp->at_most && sp->n_families > 0; i++) {
+        const uint64_t h = sample_hash(seed, i);
+        const bool repeats = length != NS_NEVER && h & 2;
+        if (repeats)
+            step.address += (uint64_t)length;
+        const bool is_put = (repeats || draw_dated(sp, h, latest, &step)) && (ns)step.address <= latest &&
+                            (ns)step.address <= sp->last_start && schedule_put(out, step);
+        length = is_put ? step_fault(sp, step).duration : NS_NEVER;
+        latest = length == NS_NEVER ? latest : time_sum(latest, length);
+    }
 }
 
 struct strike edges_adjust(const struct space *sp, const struct schedule *made, const struct choice_point *p,

@@ -70,4 +70,20 @@ END
 for least in 10s 0s; do
     check "a random time is $least, its lower end, beside a fault" 1 fuzz lowest.fence -j 1 -n 2000 --set least=$least
 done
+
+# needs_two WHAT LINE...
+needs_two() {
+    what=$1
+    shift
+    printf '%s\n' 'fencepost 2' 'node a b' "$@" >waits.fence
+    echo 'at most 1 fault' | cat waits.fence - >one.fence
+    for command in fuzz exhaust check; do
+        check "$command finds two $what" 1 $command waits.fence -j 1 --json
+        check "$command finds nothing with one of them" 0 $command one.fence -j 1 --json
+    done
+}
+needs_two "jumps in a program that only waits" 'may step wall up to 100ms' 'a:' '  let t = wall' '  wait 1s' \
+    '  expect wall - t >= 850ms' 'b: wait 1s'
+needs_two "pauses that are far from the only points" 'may pause up to 1s' 'b: work 1ms' 'a:' '  let t = boottime' \
+    '  repeat 5: wait 2s' '  expect boottime - t <= 11500ms'
 conclude

@@ -158,6 +158,8 @@ holds found.fence 'at 0s: wall client jumps -100ms'
 check "the found file replays" 0 run found.fence
 check "it shrinks to the same" 0 shrink --json found.fence
 says '"faults":[]'
+check "shrink names the cause" 0 shrink found.fence
+complains "with clock skew alone"
 check "the finding names its cause" 1 fuzz -j 1 --find harm -o again.fence f.fence
 complains "with clock skew alone"
 
@@ -175,6 +177,37 @@ with clock 'param travel = 200ms' "$skew" 'at most 1 jump'
 quiet "one jump cannot go back"
 with clock 'param travel = 199ms' "$skew" 'at most 1 jump'
 found "the offset at the start is not that one jump"
+
+with lease 'param margin = 200ms' "$skew" 'may not step wall'
+quiet "constant offsets alone"
+exhausts "constant offsets alone" 0 2
+verdict "constant offsets alone" 0 SAFE
+with lease 'param margin = 100ms' "$skew" 'may not step wall'
+found "constant offsets that outgrow the margin"
+with lease 'param margin = 100ms' "$skew" 'at 1m: wall server jumps +100ms'
+quiet "a late jump of the file uses up the bound too, and the answer says so"
+says untried-fault
+
+printf '%s\n' 'fencepost 2' "$skew" 'may not step wall' >offsets
+with offsets 'node a' 'a: expect wall - 12h != 41500us'
+verdict "one offset between the extremes" 1 "NOT SAFE"
+with offsets 'node a b' 'a: send b "t" t wall' 'b:' '  receive "t" as m' '  expect wall - m.t != 171500us'
+exhausts "such an offset beside an extreme one" 1 1
+with offsets 'node a b c d e' 'a, b, c, d: send e "t" t wall' 'e:' '  repeat 4:' '    receive "t" as m' \
+    '    let x[m.from] = m.t' '  expect (x[a] - x[b]) + (x[c] - x[d]) < 400ms'
+exhausts "two of five clocks are ahead, and two behind" 1 1
+says '"faults":[]'
+verdict "those five clocks" 1 "NOT SAFE"
+says_not skew-combinations
+with offsets 'may crash a' 'table l' '  as lock owner o' '  row 1 o none' 'node a b' 'b: wait 100s' 'a:' \
+    '  if wall < 12h + 50ms: stop' '  update l/1 set o me where o = none' '  work 1s' '  update l/1 set o none where o = me'
+exhausts "skew does not excuse a lock that stays taken" 1 1
+says no-lock-forever
+with offsets 'node a wall +100ms' 'a: wait 1s'
+check "a declared offset would move the bound" 2 run f.fence
+complains "remove 'wall'"
+with stale 'node c wall +1s' 'c: wait 1s' 'may skew a b up to 1s'
+check "another clock may have one" 0 run f.fence
 
 with fischer 'may pause p1 p2 up to 1s' 'at most 1 pause'
 quiet "Fischer's algorithm with one pause"
@@ -209,6 +242,7 @@ refused "remove the 'up to'" 'may not restart a' 'may crash up to 1s'
 refused "remove the 'up to'" 'may crash a up to 1s' 'may not restart'
 refused "did you mean 'restart'" 'may not restrat'
 refused "did you mean 'crashes'" 'at most 2 crashees'
+refused "write 'jump'" 'at most 1 skew'
 refused "appears twice" 'at most 1 pause' 'at most 2 pauses'
 with stale 'may skew a up to 1s' 'may step wall b' 'may not restart a' 'may crash b up to 1s'
 check "lines about different nodes agree" 0 run f.fence

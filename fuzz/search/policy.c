@@ -203,7 +203,7 @@ static void sweep_singles(struct case_search *k, uint64_t played_before)
                                 .tick = has_time,
                                 .context = k};
     struct explored x;
-    if (s->calm_points == 0) /* samples put their faults at events, so only the sweep can add any */
+    if (s->calm_points == 0) /* such samples have too few events to pay for a sweep */
         o.work += SWEEP_WITHOUT_POINTS;
     for (uint32_t i = 0; i < s->n_known; i++)
         o.wanted &= ~culprit_bit(s->known[i]);

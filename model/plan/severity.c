@@ -27,7 +27,7 @@ const struct circumstance_row circumstance_table[CIRCUMSTANCES] = {
      "or the next round of a loop replaces the stale value. To forbid such a value, write an `always` line"},
     {"clock step",
      "A search has stepped a wall clock, so the lock only expires late. It is no excuse if the case or `--find` names "
-     "the rule, or if the file sets its time or steps a clock itself"},
+     "the rule, or if the file sets its time, steps a clock itself, or has `may skew` for that clock"},
 };
 
 enum severity severity_under(uint32_t rule, uint32_t circumstances)

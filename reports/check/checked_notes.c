@@ -71,7 +71,8 @@ static struct text harmless_runs(const struct design *d)
 /* whys: a bit for each reason that has been given already. */
 static void explain_cells(const struct checked *k, uint32_t whys, struct text note[NOTES])
 {
-    bool unproved = false, said = false, holders = false, leaders = false, writers = false, half = false;
+    bool unproved = false, said = false, has_skew = false, holders = false, leaders = false, writers = false,
+         half = false;
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct design *d = &k->design[i / ROWS];
         const struct check_cell *cell = &d->cell[i % ROWS];
@@ -81,6 +82,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
         }
         unproved |= cell_is_partial(cell);
         said |= cell->said;
+        for (uint32_t m = 0; d->c != NULL && m < n_allowing(d->c); m++)
+            has_skew |= d->c->mays[m].kind == FAULT_SKEW && d->cell[ROW_NONE].kind != CELL_HARM;
         if (cell->kind == CELL_TWO_HOLDERS) {
             holders |= design_has_holders(d);
             leaders |= d->has_leaders;
@@ -90,6 +93,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
     }
     SAY(&note[NOTE_OTHER_LENGTHS], "[?* Other lengths may do harm too. Raise --work to find out.]", unproved);
     SAY(&note[NOTE_MAY], "[?The `may` lines choose the faults and their lengths.]", said);
+    SAY(&note[NOTE_MAY], "[?[? ]With a fault, clock offsets between the extremes were at most sampled.]", has_skew,
+        said);
     SAY(&note[NOTE_TWO_HOLDERS],
         "[?two holders: two workers have the same lock or job at once, or it is granted twice. The final data is "
         "right.]",

@@ -25,18 +25,19 @@ static ns bound_of(const struct compiled *c, enum fault_kind kind, uint16_t thre
     return bound;
 }
 
-/* How far the clock was off at most, or how long the thread was paused in all. A fault beyond the bound is the file's
+/* How far the clock was off at most, or how long the thread stood still in all. A fault beyond the bound is the file's
  * own. A found file may have fewer nodes, so names are compared as text. */
-static ns sum_of(const struct run *r, bool jumps, const char *node, const char *thread, ns bound)
+static ns sum_of(const struct run *r, enum fault_kind kind, const char *node, const char *thread, ns bound)
 {
+    const bool jumps = kind == FAULT_WALL_JUMP, pauses = kind == FAULT_PAUSE;
     uint32_t n;
     const struct record *trace = sim_trace(r->sim, &n);
     ns sum = 0, most = 0, paused_until = 0;
     for (const struct record *e = trace; e < trace + n && most < NS_MAX; e++) {
-        if (e->verb != (jumps ? V_JUMPS : V_PAUSES))
+        if (e->verb != (jumps ? V_JUMPS : pauses ? V_PAUSES : V_SUSPENDS))
             continue;
         const char *actor = r->c->sim.names->text[e->actor];
-        const ns size = jumps ? e->field[JUMPS_BY] : e->field[PAUSES_FOR];
+        const ns size = jumps ? e->field[JUMPS_BY] : pauses ? e->field[PAUSES_FOR] : e->field[SUSPENDS_FOR];
         if (llabs(size) > bound || (strcmp(actor, node) != 0 && strcmp(actor, thread) != 0))
             continue;
         if (jumps) {
@@ -50,22 +51,31 @@ static ns sum_of(const struct run *r, bool jumps, const char *node, const char *
     return most;
 }
 
+static struct text advice(const struct compiled *c, enum fault_kind kind)
+{
+    const char *word = fault_table[kind].may;
+    const uint32_t most = c->at_most_of[kind];
+    if (kind == FAULT_WALL_JUMP)
+        return PHRASE("To bound the sum, replace `step wall` with `skew` in the `may` line.");
+    if (most == 1)
+        return PHRASE("`at most 1 {}` does not count the faults that are written in the file.", word);
+    return PHRASE("To bound the sum, [?replace `at most {} {}s` with|add] `at most 1 {}`.", most > 0, most, word, word);
+}
+
 static struct text note_of_kind(const struct compiled *c, const struct run *r, enum fault_kind kind)
 {
     const bool jumps = kind == FAULT_WALL_JUMP;
     for (uint16_t i = 0; i < (uint16_t)c->sim.n_threads; i++) {
         const struct thread_plan *t = &c->sim.threads[i];
         const struct process_plan *p = &c->sim.processes[t->process];
-        const char *node = c->sim.names->text[jumps ? c->sim.machines[p->machine].name : p->name];
+        const char *node = c->sim.names->text[kind != FAULT_PAUSE ? c->sim.machines[p->machine].name : p->name];
         const ns bound = bound_of(c, kind, i);
         const ns sum = bound == 0
                            ? 0
-                           : sum_of(r, jumps, node, t->alone == NONE16 ? node : c->sim.names->text[t->alone], bound);
+                           : sum_of(r, kind, node, t->alone == NONE16 ? node : c->sim.names->text[t->alone], bound);
         if (sum > bound)
-            return PHRASE(
-                "The [?clock jumps|pauses] of {:shown} add up to {:duration}: `up to {:duration}` bounds only each "
-                "one. To bound the sum, [?write `may skew up to {:duration}` instead|add `at most 1 pause`].",
-                jumps, node, sum, bound, jumps, bound);
+            return PHRASE("The {}s of {:shown} add up to {:duration}: `up to {:duration}` bounds only each one. {}",
+                          jumps ? "clock jump" : fault_table[kind].may, node, sum, bound, advice(c, kind));
     }
     return (struct text){0};
 }
@@ -76,5 +86,6 @@ struct text fault_sums_note(const struct compiled *written, const struct run *r)
         return (struct text){0};
     struct text t = note_of_kind(written, r, FAULT_WALL_JUMP);
     SAY(&t, "[[? ]{}]", t.n > 0, note_of_kind(written, r, FAULT_PAUSE));
+    SAY(&t, "[[? ]{}]", t.n > 0, note_of_kind(written, r, FAULT_SUSPEND));
     return t;
 }

@@ -26,13 +26,20 @@ all_say() {
 
 printf '%s\n' 'fencepost 2' 'node a' 'may step wall up to 100ms' 'a:' '  let began = wall' '  work 1s' \
     '  expect wall - began <= 1100ms' >s.fence
-all_say 'clock jumps of a' 'may skew up to 100ms'
+all_say 'clock jumps of a' "replace \`step wall\` with \`skew\`"
 printf '%s\n' 'at 100ms: wall a jumps +80ms' 'at 200ms: wall a jumps +80ms' >>s.fence
 check "shrink says it too" 0 shrink s.fence -o small.fence
 complains 'The clock jumps of a add up to'
 
 beat 1100ms 'may pause a up to 1s'
 all_say 'pauses of a' 'at most 1 pause'
+beat 1100ms 'may pause a up to 1s' 'at most 2 pauses'
+all_say 'pauses of a' "replace \`at most 2 pauses\`"
+beat 1100ms 'may suspend a up to 1s'
+all_say 'suspends of a' 'at most 1 suspend'
+beat 1100ms 'may pause a up to 1s' 'at most 1 pause' 'at 0s: pause a for 900ms' 'after a resumes: pause a for 900ms'
+check "it suggests no line that the file has" 0 shrink --json s.fence
+says 'does not count the faults that are written'
 
 beat 1s 'may pause a up to 2s'
 check "one pause gets no note, and no complaint about the may line" 1 fuzz -j 1 s.fence -o found.fence

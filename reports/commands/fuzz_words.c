@@ -42,7 +42,7 @@ static void add_never(struct text *t, const struct looked *k)
 /* Only the independent arm speaks for what was not played. */
 static void add_statement(struct text *t, const struct search *s)
 {
-    if (s->calm_points == 0) {
+    if (s->sp->calm_steps == 0) {
         text_add(t, "  No fault could be added, because nothing happens in this case. Give a node a program.\n");
         return;
     }
@@ -73,7 +73,7 @@ static void add_covered(struct text *t, const struct looked *k)
                PHRASE("[?{#schedule|schedules} that {}]", s->errors > 0, s->errors, stops_text(s->sp->stops)));
     answer_add(ANSWER_REACHED, k->cs.target.name,
                PHRASE("[?no fault could be added, because nothing happens in this case. Give a node a program]",
-                      s->calm_points == 0));
+                      s->sp->calm_steps == 0));
     if (s->errors > 0)
         SAY(t, "  {#schedule|schedules} {}, and gave no verdict.\n", s->errors, stops_text(s->sp->stops));
     if (k->cs.sweeps > 0)

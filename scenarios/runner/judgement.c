@@ -26,10 +26,19 @@ static uint32_t circumstances_in_case(const struct compiled *c, uint32_t rule, u
     return circumstances;
 }
 
+/* Nearly every run has the skew that the file allows, so that excuses nothing. A suspension still does. */
+static bool is_only_skewed(const struct run *r, uint16_t thread)
+{
+    const struct sim_plan *plan = &r->c->sim;
+    return skew_bound(r->c, plan->processes[plan->threads[thread].process].machine) > 0 &&
+           !(sim_condition(r->sim, thread) & CONDITION_SUSPENDED) &&
+           thread_clock(r->sim, thread, CLOCK_MONOTONIC) == thread_clock(r->sim, thread, CLOCK_BOOTTIME);
+}
+
 static bool has_stepped_clock(const struct run *r)
 {
     for (uint16_t thread = 0; thread < (uint16_t)r->c->sim.n_threads; thread++)
-        if (sim_condition(r->sim, thread) & CONDITION_STEPPED)
+        if (sim_condition(r->sim, thread) & CONDITION_STEPPED && !is_only_skewed(r, thread))
             return true;
     return false;
 }

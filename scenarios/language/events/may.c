@@ -142,6 +142,19 @@ static void check_restart(struct compile *c, const struct token *at, const struc
                  may->line, no->line);
 }
 
+/* A search counts the skew from the clock's declared start, so that must be true time. */
+static void check_offsets(struct compile *c, const struct token *at, const struct fault_plan *skew)
+{
+    for (uint32_t i = 0; i < (skew->all ? c->processes.n : skew->a.n); i++) {
+        const struct process_plan *p = &c->processes.row[skew->all ? i : c->ids.row[skew->a.first + i]];
+        if (c->machines.row[p->machine].wall_offset != 0)
+            complain(c, at,
+                     "'may skew' chooses the offset of each clock, but '%.60s' is declared with one; remove 'wall' "
+                     "from its 'node' line, or name only other nodes here",
+                     c->names.text.row[p->name]);
+    }
+}
+
 static void check_allowed(struct compile *c, const struct token *at, const struct fault_plan *may)
 {
     uint32_t clocks = may->all ? c->machines.n : may->a.n;
@@ -158,6 +171,8 @@ static void check_allowed(struct compile *c, const struct token *at, const struc
                      ? "remove one 'may skew'"
                      : "'may skew' includes the jumps within its bound, so remove 'may step wall'");
     }
+    if (may->kind == FAULT_SKEW)
+        check_offsets(c, at, may);
     if (may->kind == FAULT_SKEW && clocks > SKEWED_MAX)
         complain(c, at, "'may skew' is for at most %d clocks; name those that matter", SKEWED_MAX);
 }
@@ -208,14 +223,14 @@ void compile_may(struct compile *c)
         *LIST_ADD(c->arena, &c->mays) = c->events.may;
 }
 
-/* Whether a `may not` line takes away all that this line allows. */
+/* Whether a `may not` line takes away all that this line allows. `may skew` always keeps its offsets at 0s. */
 static bool is_removed(const struct compile *c, const struct fault_plan *may)
 {
     for (const struct fault_plan *no = c->events.nots.row; no < LIST_END(&c->events.nots); no++) {
         bool covers = !may->all && may->b.n == 0;
         for (uint32_t i = 0; covers && i < may->a.n; i++)
             covers = ids_hold(&c->out->sim, no->a, c->ids.row[may->a.first + i]);
-        if (no->kind == may_kind(may->kind) && !forbids_restart(no) && (no->all || covers) &&
+        if (may->kind != FAULT_SKEW && no->kind == may_kind(may->kind) && !forbids_restart(no) && (no->all || covers) &&
             no->losing == LOSING_VOLATILE && !no->holding)
             return true;
     }
@@ -314,7 +329,9 @@ static uint32_t take_counted_kind(struct compile *c)
             words[n++] = text[kind][plural];
         }
     }
-    if (c->t->kind == T_WORD && nearest_word(c->t->text, strlen(c->t->text), words, n) != NULL)
+    if (at_word(c, "skew") || at_word(c, "skews"))
+        complain(c, c->t, "skew from the start is no fault; to count the later changes of a clock, write 'jump'");
+    else if (c->t->kind == T_WORD && nearest_word(c->t->text, strlen(c->t->text), words, n) != NULL)
         complain_unknown(c, c->t, "kind of fault", words, n);
     else
         complain_expected(c, "'faults', or a kind such as 'pauses', 'crashes' or 'jumps'");
