@@ -58,7 +58,7 @@ static void add_covered(struct text *t, const struct looked *k)
     const struct search *s = k->cs.search;
     const char *name = k->cs.target.name;
     const struct native_plan *native = s->sp->c.model.native;
-    if (s->calm_points == 0)
+    if (s->sp->calm_steps == 0)
         answer_add(ANSWER_NOTE, name,
                    PHRASE("no fault could be added, because nothing happens in this case. Give a node a program"));
     else if (k->n_own == 0)
