@@ -236,7 +236,7 @@ printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 
 check "a cell that uses up its work names the loop, and the lines that would help" 4 check polls.fence --work 1%
 says 'Most events come from line 6, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
-says "As the only \`may\` line, \`may pause up to 40s\`"
+says "make \`may pause up to 40s\`"
 sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
   work 100s/; s/may pause/may cut/' polls.fence >waits.fence
 check "it does not ask for a slower acquire where no option makes one" 4 check waits.fence --work 1%

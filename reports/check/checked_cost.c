@@ -174,8 +174,8 @@ static struct text cost_of(const struct design *d, enum row row)
             SAY(&t, "Letting it repeat only every {} would make the search much shorter. ", &value);
     }
     if (fault_of(row) != NULL && d->cell[row].lengths.bound > 0 && !bounds_its_faults(d))
-        SAY(&t, "As the only `may` line, `may {} up to {:duration}` gives all the work to shorter faults of one kind. ",
-            fault_of(row), round_down(d->cell[row].lengths.bound / 2));
+        SAY(&t, "To search fewer faults, make `may {} up to {:duration}` the only `may` line. ", fault_of(row),
+            round_down(d->cell[row].lengths.bound / 2));
     t.n -= t.n > 0;
     text_done(&t, &value);
     return t;

@@ -32,7 +32,7 @@ static struct text harmless_runs(const struct design *d)
             cell->harmless_runs + cell->sample.played);
         sampled += cell->sample.played;
     }
-    return PHRASE("[Runs that did no harm: {}.][? Of these, {:grouped} were sampled over all moments and lengths.]", t,
+    return PHRASE("[Runs that did no harm: {}.][? Of these, {:grouped} were random, and the others systematic.]", t,
                   sampled > 0, sampled);
 }
 

@@ -113,6 +113,6 @@ void finding_add_also(struct text *t, const struct finding_told *f, const struct
     if (json)
         text_char(t, ']');
     else
-        SAY(t, "[To replay the first:\n  " PASTED "{}\n]", &l.first_command);
+        SAY(t, "[To replay the first of these:\n  " PASTED "{}\n]", &l.first_command);
     text_free(&l.first_command);
 }

@@ -111,7 +111,7 @@ static struct text next_step(const struct looked *k)
         return PHRASE("Next: run `{fencepost} explain` on a finding in {:shown}.\n", k->o->look.state);
     if (looking_stopped())
         return PHRASE("[?Next: run it again, and it goes on from here.\n]", k->keep != NULL);
-    return PHRASE("[?Next: raise --time.\n]", k->cs.timed_out);
+    return PHRASE("Next: raise [?--time|-n] to search longer.\n", k->cs.timed_out);
 }
 
 static struct text unanswered_text(const struct looked *k)

@@ -264,7 +264,8 @@ void tell_faults(struct telling *k)
             x->c->sim.seed, sim_tally(x->run->sim)->faults, sim_tally(x->run->sim)->lost, row->source.n > 0);
     }
     if (!plan_has_faults(&x->c->sim)) {
-        text_add(telling_detail(k, TOLD_FAULTS, NULL, false), "This case has no faults.");
+        SAY(telling_detail(k, TOLD_FAULTS, NULL, false), "This case has no faults.[? `{fencepost} fuzz` adds some.]",
+            x->what == EXPLAINED_HOLDS);
         return;
     }
     for (uint32_t i = 0; i < x->n_faults; i++)

@@ -200,7 +200,7 @@ static void note_repeat(struct reason *out, const struct trace *t)
         r++;
     if (r < t->end)
         reason_add_note(out, PHRASE("{actor} repeated the side effect {:quoted} at {at}; it happens twice unless "
-                                    "the receiver drops a key that it has seen",
+                                    "the receiver ignores a request whose key it has seen",
                                     t->p->sim, r, line_name(t->p->sim, (name_id)r->field[REPEATS_VALUE])));
 }
 

@@ -8,12 +8,12 @@
 #include <string.h>
 
 const struct caveat_row caveat_table[CAVEAT_KINDS] = {
-    [CAVEAT_OUTSIDE_RULE] = {"outside-rule", "{what} (outside a rule, so only about the file's own run)",
+    [CAVEAT_OUTSIDE_RULE] = {"outside-rule", "{what} (outside a rule, so only `run` judges it)",
                              .doubt = DOUBT_ONE_RUN},
-    [CAVEAT_OF_ONE_RUN] = {"one-run", "{what} (only about the file's own run)", .doubt = DOUBTS},
+    [CAVEAT_OF_ONE_RUN] = {"one-run", "{what} (an expectation for `run` only)", .doubt = DOUBTS},
     [CAVEAT_EXCUSED_DEADLINE] = {"excused-deadline", "{what} where a fault stops the work for good",
                                  .doubt = DOUBT_EXCUSED},
-    [CAVEAT_EXCUSED_END] = {"excused-end", "{what} where a fault stops the work up to the end", .doubt = DOUBTS},
+    [CAVEAT_EXCUSED_END] = {"excused-end", "{what} in runs that end during an outage", .doubt = DOUBTS},
     [CAVEAT_IGNORED_RULE] = {"ignored-rule", "{what} (by `ignore rule`)", .doubt = DOUBTS},
     [CAVEAT_IGNORED_PLACE] = {"ignored-place", "the final state of {what} (by `ignore`)", .doubt = DOUBTS},
     [CAVEAT_ANY_MEMBER] = {"any-member",
@@ -32,7 +32,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", .doubt = DOUBTS},
     [CAVEAT_NEVER_REACHED] = {"never-reached", "{what}, whose `sometimes` no run made true", DOUBTS,
                               "no run made the `sometimes` of {what} true"},
-    [CAVEAT_RANDOM] = {"random-lines", "the random faults of {what} together with those of the search",
+    [CAVEAT_RANDOM] = {"random-lines", "the random faults of {what} in combination with other faults",
                        .doubt = DOUBT_RANDOM},
     [CAVEAT_OLD_TERM] = {"old-term", "{what} for a term that is older than the last 32", DOUBT_OLD_TERM,
                          "a term was too old to judge"},
@@ -41,7 +41,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", .doubt = DOUBTS},
     [CAVEAT_LOG_IN_FLIGHT] =
         {"log-in-flight",
-         "a crash of {what} that loses changes on their way to a standby (here a crash never loses what was sent)",
+         "a crash of {what} that loses changes on their way to a standby (here, only unsent changes are lost)",
          .doubt = DOUBTS},
     [CAVEAT_RACED] = {"raced", "{what} for a value that another thread overwrote at once", DOUBTS,
                       "{what} may have missed a value that another thread overwrote at once"},

@@ -13,7 +13,7 @@ while IFS='|' read -r file command status warning answer; do
     says "$answer"
 done <<'END'
 alive-divides-by-zero|run|0|6:21: warning: this is a division by zero|this run is undecided
-crash-keeps-log-in-flight|check|0||here a crash never loses what was sent
+crash-keeps-log-in-flight|check|0||only unsent changes are lost
 decides-unquoted|run|1||violates at-end
 field-of-other-kind|run|0|10:29: warning: m.index is always none|holds
 for-over-set|check|0|8:12: warning: 'votes' is no group|SAFE, if line 8
