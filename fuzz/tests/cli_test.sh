@@ -610,6 +610,8 @@ complains 'Case open violates no-stale-write before the search adds a fault. So 
 complains "To search without the file's own faults"
 complains 'Next: fencepost trace --case open paused.fence'
 prints_nothing
+check "a failing run of the file itself is not saved" 1 fuzz paused.fence --case open -o unsaved.fence
+complains 'Nothing was written to unsaved.fence'
 sed 's/^lock leader .*/lock leader central ttl 15s margin 5s renew 2s/; /^  lease /,/fencing/d' \
     "$tree/scenarios/start/kubernetes.fence" >central.fence
 set -- --without all --case fenced central.fence
