@@ -35,7 +35,7 @@ answers 'a deployment in the middle of a job' 1 'one deployment can make a side 
     "node w runs \"$job\"" 'line "paid" means effect' 'until 20s'
 answers 'a graceful shutdown survives it' 0 'NO HARM FOUND' \
     "node w runs \"trap '' TERM; $job\"" 'line "paid" means effect' 'until 20s' 'may deploy'
-says 'not broken  "paid" happens at most once'
+says 'not violated  "paid" happens at most once'
 
 answers 'a clock that steps back' 1 'one wrong clock of a worker' 'may step wall' 'line "sent" means effect' \
     'node w runs "for i in 1 2 3; do sleep 2; echo sent $(($(date +%s) % 1000)); done"'

@@ -187,7 +187,7 @@ void checked_requirements_html(struct text *t, const struct design *d)
             SAY(t,
                 "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>[?assumed: ]{:html}[. {:html}]"
                 "</span></li>\n",
-                r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_name[r->state],
+                r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_word(r->state),
                 r->source == SOURCE_ASSUMED, requirement_text(d, r), requirement_cause(d, r));
     SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
 }

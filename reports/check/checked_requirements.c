@@ -20,6 +20,13 @@ const char *const requirement_state_name[] = {
 const char *const requirement_source_name[] = {
     [SOURCE_STATED] = "stated", [SOURCE_IMPLIED] = "implied", [SOURCE_ASSUMED] = "assumed"};
 
+const char *requirement_state_word(enum requirement_state state)
+{
+    if (state == REQUIREMENT_BROKEN)
+        return "violated";
+    return state == REQUIREMENT_NOT_BROKEN ? "not violated" : requirement_state_name[state];
+}
+
 /* The other rules keep the sentence of `fencepost list rules`. */
 static const char *const rule_sentence[INVARIANTS] = {
     [INV_NO_STALE_WRITE] = "no old holder[ of {name:shown}] overwrites newer data",

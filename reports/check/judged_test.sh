@@ -143,5 +143,5 @@ answers "a rule that accepts an ending does not excuse a repeat" 1
 says 'repeat a side effect'
 like alarm-compare-and-set 's/ if unchanged//; /on conflict/d' 'at end: expect db/visits >= 0' 'may pause a'
 answers "nor a lost update" 1
-says 'broken      assumed: no update is lost'
+says 'violated    assumed: no update is lost'
 conclude

@@ -12,7 +12,7 @@ answers "a side effect for each start stands in the first line" 0
 says 'SAFE, if "send report" may happen 2 times'
 follow always
 answers "the line that forbids it makes it harm" 1
-says 'broken      "send report" happens at most once'
+says 'violated    "send report" happens at most once'
 like once-cron-no-lock '' 'may crash'
 answers "JUnit fails for SAFE, if" 1 --strict=safe --format junit
 says '<failure'
@@ -57,8 +57,8 @@ answers "any order can be confirmed" 0 --strict=safe
 design 'store db x 0 y 0 z 0' 'node a' 'a:' '  write db/x 1' '  write db/y 1' '  write db/z 1' 'may crash a' \
     'at end: expect db/x = db/y' 'at end: expect db/y = db/z' 'at end: expect db/z <= db/x' 'always: expect db/x < 2'
 answers "one broken requirement hides no other" 1
-says 'broken      at the end, db/x = db/y'
-says 'broken      at the end, db/y = db/z'
+says 'violated    at the end, db/x = db/y'
+says 'violated    at the end, db/y = db/z'
 says 'holds       at the end, db/z <= db/x'
 says 'holds       always, db/x < 2'
 check "exhaust has the same judge" 1 exhaust design.fence --faults 1
@@ -83,7 +83,7 @@ mail '  insert outbox/1 n 1'
 answers "a request that was never made, and a dead last relay, excuse the mail" 0
 mail '  write orders/1 "paid"' '  insert outbox/1 n 1' 'store orders'
 answers "a request that dies part way does not" 1
-says 'broken      "mail" happens at least once'
+says 'violated    "mail" happens at least once'
 
 never() { design 'store db n 0' 'node a' 'a:' '  read db/n as n' '  if n > 5: effect "alarm"' '  write db/n 1' 'may drop' "$@"; }
 never

@@ -42,9 +42,9 @@ static void add_table(struct text *t, const struct covered_design *c, uint32_t f
 
 static const char *state_of(const struct graded_requirement *one)
 {
-    if (one->broken != 0 || one->r.state == REQUIREMENT_BROKEN)
+    if (one->broken != 0)
         return "violated";
-    return one->r.state == REQUIREMENT_NOT_TESTED ? "not tried" : requirement_state_name[one->r.state];
+    return one->r.state == REQUIREMENT_NOT_TESTED ? "not tried" : requirement_state_word(one->r.state);
 }
 
 void design_grid_html(struct text *t, const struct covered_design *c, const char *role)
