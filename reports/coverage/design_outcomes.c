@@ -71,18 +71,20 @@ struct text design_headline(const struct covered_design *c)
 {
     const struct outcome_coverage *all = &c->outcomes;
     uint32_t harmful = 0, untested = 0;
+    struct text doubt = PHRASE("[Coverage is undecided, because {}. ]", c->unfinished);
     if (all->list.n == 0)
-        return design_lines_summary(c);
+        return PHRASE("{}{}", doubt, design_lines_summary(c));
     for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++) {
         harmful += one->does_harm;
         untested += one->does_harm && one->tests == 0;
     }
     const uint32_t n = untested > 0 ? untested : harmful, others = harmful - n;
-    return PHRASE(
-        "Your tests reach [?all|{} of] {#outcome|outcomes}.[? {}[?, and so [?does a tested one|do {} tested ones]].]",
-        all->tested == all->list.n, all->tested, all->list.n, n > 0,
-        PHRASE("[?One|{}] [?un]tested [?outcome does|outcomes do] harm", n == 1, n, untested > 0, n == 1), others > 0,
-        others == 1, others);
+    return PHRASE("{}Your tests reach [?all|{} of] {#outcome|outcomes}[? found so far]."
+                  "[? {}[?, and so [?does a tested one|do {} tested ones]].]",
+                  doubt, c->unfinished == NULL && all->tested == all->list.n, all->tested, all->list.n,
+                  c->unfinished != NULL, n > 0,
+                  PHRASE("[?One|{}] [?un]tested [?outcome does|outcomes do] harm", n == 1, n, untested > 0, n == 1),
+                  others > 0, others == 1, others);
 }
 
 static const char *idle_reason(const struct idle_fault *f)

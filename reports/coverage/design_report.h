@@ -23,6 +23,7 @@ struct covered_design {
     struct outcome_coverage outcomes;
     struct requirement_grid grid;
     uint32_t count[REACHES]; /* of its lines */
+    const char *unfinished;  /* why outcomes may be missing; NULL: nothing ended the search early */
 };
 
 struct design_report {
