@@ -61,7 +61,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
         SAY(t,
             "\nNo fix is shown, because this lesson is to be fixed by changing only line {}.\n" PASTED
             "Next: fencepost "
-            "run --grade {:shell}\n",
+            "run --grade {:path}\n",
             scenario_change(as_read.scenario), l->file.path);
         checked_free(k);
         return;
@@ -71,7 +71,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     text_char(t, '\n');
     if (answered)
         checked_fix_text(t, k);
-    SAY(t, PASTED "Next: {fencepost} check {:shell} --case {}", l->file.path,
+    SAY(t, PASTED "Next: {fencepost} check {:path} --case {}", l->file.path,
         scenario_case_name(l->scenario, case_index));
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, " --set {:shell}", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));

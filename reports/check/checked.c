@@ -367,7 +367,7 @@ struct text cell_command(const struct checked *k, const struct design *d, const 
     struct text t = {0};
     if (d->written != k->l->scenario && !design_has_param(k->l->scenario, k->o->vary))
         return t; /* no command line gives a service another option */
-    SAY(&t, "fencepost explain {:shell} --case {}", k->l->file.path,
+    SAY(&t, "fencepost explain {:path} --case {}", k->l->file.path,
         scenario_case_name(d->written, cell->own_faults ? cell->own_case : d->case_index));
     for (uint32_t i = 0; i < d->o->n_settings; i++)
         SAY(&t, " --set {:shell}", PHRASE("{}={}", d->o->settings[i].name, d->o->settings[i].value));

@@ -24,7 +24,7 @@ static void add_command(struct text *t, const struct target *target, const struc
     }
     *other = *o;
     front_turn_gates(other, target->scenario, gates, 0);
-    SAY(t, PASTED "fencepost [?fuzz|exhaust] {:shell} --case {:shell}", faults == NONE32, target->l->file.path,
+    SAY(t, PASTED "fencepost [?fuzz|exhaust] {:path} --case {:shell}", faults == NONE32, target->l->file.path,
         target->name);
     looking_add_options(t, other);
     SAY(t, "[? --faults {}]\n", faults != NONE32, faults);

@@ -33,6 +33,36 @@ says 'the case fenced holds under the same faults'
 sed '/^case fenced/d; s/\[today fenced\]/[today]/' late.fence >unfixed.fence
 check "a case that holds only because it lacks the fault is no fix" 0 explain unfixed.fence
 says_not 'own fix'
+check "a case is not its own fix" 0 explain late.fence:fenced --without store-token
+says_not 'own fix'
+cat >exits.fence <<'EOF'
+fencepost 2
+lock l central ttl 5s
+store db
+node a b restart after 1s
+a, b:
+  acquire l
+  work 1s
+  write db/x me
+  release l
+at 500ms: pause a for 9s
+EOF
+check "a worker that exits after an error does not go on" 0 explain --with store-token exits.fence
+says 'stopped here; a exits'
+sed 's/ restart after 1s//' exits.fence >./-d.fence
+check "explain's next command does not pass a file as an option" 0 explain -- -d.fence
+says 'Next: fencepost check ./-d.fence'
+check "nor does that of check" 1 check -j 1 -- -d.fence
+says 'Next: fencepost explain ./-d.fence'
+printf '%s\n' 'fencepost 2' 'store db' 'node a restart after 1s' 'a:' '  effect "charge" key "once"' '  write db/x me' \
+    'at 0s: crash db for 2s' >again.fence
+check "an exit after an error is no fault" 0 explain --commands again.fence
+says 'it exits by itself (line 3)'
+says_not 'fault in line 3'
+for command in explain shrink; do
+    check "the default case of $command goes by the prediction" 0 help $command
+    says 'predicts'
+done
 cat >key.fence <<'EOF'
 fencepost 2
 table seen

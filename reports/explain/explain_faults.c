@@ -92,7 +92,7 @@ static const struct {
                            [WINDOW_MOMENT] = {"moments", "the only one", "the earliest", "the latest"},
                            [WINDOW_MESSAGE] = {"messages", "the only one", "the first", "the last"}};
 
-/* "10s: the run holds"; "10.010s is the shortest that breaks it, at 11.015s". The file's own value has no command. */
+/* "10s: the run holds"; "10.010s is the shortest tried that breaks it". The file's own value has no command. */
 static void tell_try(struct telling *k, const struct scanned *w, enum window_of of, uint32_t i, const char *place)
 {
     const struct replayed *r = &w->tried[i].replay;
@@ -105,7 +105,8 @@ static void tell_try(struct telling *k, const struct scanned *w, enum window_of 
     }
     bool last_finite = i + 2 == w->n && w->tried[i + 1].value == NS_NEVER && !breaks_it(&w->tried[i + 1]);
     bool edge = i == 0 || i == w->n - 1 || last_finite; /* beyond it nothing was tried */
-    SAY(&row->words, "{}[?, as in this run,] is {} that [?was tried. It breaks the rule|breaks the rule,] at {:time}.",
+    SAY(&row->words,
+        "{}[?, as in this run,] is {} [?that was tried. It breaks the rule|tried that breaks the rule,] at {:time}.",
         value_words(w, of, i), i == w->own, place, edge && place != window_words[of].only, r->at);
 }
 

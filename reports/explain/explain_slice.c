@@ -9,6 +9,7 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/lease_words.h"
 
 #define COLUMNS_TOLD 3 /* of one statement */
@@ -290,10 +291,11 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     if (r == NULL || !step->failed || step->next == NULL || r->verb == V_REQUIRES || step->k->op == OP_HOLD ||
         step->k->op == OP_RECEIVE)
         return PHRASE("");
+    const char *then = step->next->op == OP_EXIT ? "exits" : step->next->op == OP_STOP ? "stops" : "goes on";
     if (r->verb == V_FAILED || (r->verb == V_REFUSES && step->k->origin == 0 && step->k->op != OP_GET))
-        return PHRASE("{:name} goes on", p->sim, thread);
+        return PHRASE("{:name} {}", p->sim, thread, then);
     if (step->k->flags & STEP_IN_SECTION && count_events(k, link->step, V_REFUSES) == 0)
-        return PHRASE("{:name} gets no answer, and goes on", p->sim, thread);
+        return PHRASE("{:name} gets no answer, and {}", p->sim, thread, then);
     return PHRASE("");
 }
 
@@ -344,6 +346,7 @@ static struct text told_fault_line(const struct telling *k, uint32_t line)
 static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record);
+    const bool is_fault = record_is_of_fault(&k->x->c->model, k->x->steps.record, r);
     if (r->verb == V_BREAKS)
         SAY(t, "the violation, line {}", r->line);
     else if (link->why == LINK_CONFLICT && k->x->invariant >= INVARIANTS)
@@ -367,8 +370,9 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         text_add(t, "it is switched off");
     else if (r->verb == V_LEADS)
         text_add(t, "it is now a primary");
-    if (record_is_fault(r) && r->line > 0 && r->verb != V_RESUMES && r->verb != V_RESTARTS && r->verb != V_HEALS &&
-        !is_power_off(&k->x->c->model, r))
+    else if (r->verb == V_CRASHES && !is_fault)
+        SAY(t, "it exits by itself (line {})", r->line);
+    if (is_fault && r->line > 0 && r->verb != V_RESUMES && r->verb != V_HEALS)
         SAY(t, "[?; ]{}[?, which was not needed]", t->n > 0, told_fault_line(k, r->line),
             explain_need_of(k->x, link->record) == NEED_NOT);
 }

@@ -67,8 +67,8 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     has(&t, "was needed in this run. Without it, the run holds");
     has(&t, "fencepost run --fault 25=none --case checked why.fence\n");
     has(&t, "    10s: the run holds. [2]\n");
-    has(&t, "    10.010s is the shortest that breaks the rule, at 11.015s. [3]\n");
-    has(&t, "as in this run, is the only one that breaks the rule,");
+    has(&t, "    10.010s is the shortest tried that breaks the rule, at 11.015s. [3]\n");
+    has(&t, "as in this run, is the only one tried that breaks the rule,");
     has(&t, "If the pause of w1 (line 25) is 2s shorter, the run holds. [");
     has(&t, "--fault '25=before w1 writes ledger: pause w1 for 10s' --case checked why.fence\n");
     has(&t, "store-token would have stopped it: the store rejects a write or delete if");

@@ -84,8 +84,7 @@ int real_status(const struct trial *t)
 
 struct text real_again(const struct real_file *f, const char *verb, const struct trial *t)
 {
-    struct text line = PHRASE("fencepost {} --real [--user {:shell} ]{:shell}", verb, f->o->user,
-                              PHRASE("[?./]{}", f->path[0] == '-' && f->path[1] != '\0', f->path));
+    struct text line = PHRASE("fencepost {} --real [--user {:shell} ]{:path}", verb, f->o->user, f->path);
     if (t->schedule != NULL && t->schedule[0] == '\0')
         text_add(&line, " --only none");
     for (const char *at = t->schedule; at != NULL && *at != '\0'; at += *at == '\n') {

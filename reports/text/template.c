@@ -94,6 +94,13 @@ static bool add_value(const struct filling *f, struct value v)
     return v.tag != TAG_NONE;
 }
 
+/* As an operand of a command, where a leading dash would make it an option. */
+static void add_path(struct text *t, const char *path)
+{
+    text_add(t, path[0] == '-' && path[1] != '\0' ? "./" : "");
+    text_shell(t, path);
+}
+
 static void add_moment(struct text *t, ns at) { text_time(t, at - at % NS_PER_MS); }
 
 /* To the largest unit that changes it by at most 2 %. */
@@ -112,13 +119,21 @@ static const struct form {
     void (*of_signed)(struct text *t, int64_t v);
     void (*of_unsigned)(struct text *t, uint64_t v);
 } forms[] = {
-    {"", text_add, text_i64, text_u64},       {":shown", text_shown, NULL, NULL},
-    {":quoted", text_quoted, NULL, NULL},     {":shell", text_shell, NULL, NULL},
-    {":json", text_json, NULL, NULL},         {":time", NULL, text_time, NULL},
-    {":duration", NULL, text_duration, NULL}, {":grouped", NULL, NULL, text_grouped},
-    {":digest", NULL, NULL, text_digest},     {":html", html_text, NULL, NULL},
-    {":link", html_link, NULL, NULL},         {":moment", NULL, add_moment, NULL},
-    {":about", NULL, add_about, NULL},        {NULL, NULL, NULL, NULL},
+    {"", text_add, text_i64, text_u64},
+    {":shown", text_shown, NULL, NULL},
+    {":quoted", text_quoted, NULL, NULL},
+    {":shell", text_shell, NULL, NULL},
+    {":json", text_json, NULL, NULL},
+    {":time", NULL, text_time, NULL},
+    {":duration", NULL, text_duration, NULL},
+    {":grouped", NULL, NULL, text_grouped},
+    {":digest", NULL, NULL, text_digest},
+    {":html", html_text, NULL, NULL},
+    {":link", html_link, NULL, NULL},
+    {":moment", NULL, add_moment, NULL},
+    {":about", NULL, add_about, NULL},
+    {":path", add_path, NULL, NULL},
+    {NULL, NULL, NULL, NULL},
 };
 
 static void write_in_form(struct text *t, const char *gap, const struct template_arg *arg)
