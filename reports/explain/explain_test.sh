@@ -23,13 +23,13 @@ paste() {
         [ $status -le 1 ] || bad "status $status: $command"
         case $above in
         *"the run holds."* | *"would have stopped it:"* | *"off changes nothing:"* | *"the run is the same."*)
-            said=' holds  ' ;;
-        *) said=' violates  ' ;;
+            said=holds ;;
+        *) said=violates ;;
         esac
         case $said$above in
-        *"would have changed nothing"* | *"would not have"* | *"did not stop this"*) said=' violates  ' ;;
+        *"would have changed nothing"* | *"would not have"* | *"did not stop this"*) said=violates ;;
         esac
-        grep -qF -- "$said" run.out || bad "not$said: $command"
+        grep -qE "^  (ok|FAIL) +[^ ]+ +$said" run.out || bad "not $said: $command"
     done <pasted
     if [ $pasted -gt "$2" ]; then good; else bad "only $pasted commands"; fi
 }
