@@ -133,7 +133,7 @@ check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/ac
     "$fencepost" run --json --without store-token hour.fence | grep -c '"failed_expectations":\[{'
 ) >"$work/actual" 2>&1
 cat >"$work/expected" <<'END'
-At 1.000s w1 paused for 20s, and w1's lease o
+Case today violates no-stale-write:
 Nothing found. This is a sample, and no proof
 Case today: Your tests reach 7 of 12 outcomes
 NOT SAFE: in the design 'today', one pause of

@@ -9,6 +9,7 @@
  *
  *     {}                                         a string, an integer, a struct value, or a struct text
  *     {:shown} {:quoted} {:shell} {:json}        a string or text, as text_shown() and so on print it
+ *     {:path}                                    the same as {:shell}, with ./ before a leading dash
  *     {:html} {:link}                            the same, as html_text() and html_link() print it
  *     {:<18} {:>9}                               a string, integer or text, at the left or right of a column
  *     {:time} {:duration} {:grouped} {:digest}   an integer, as text_time() and so on print it
