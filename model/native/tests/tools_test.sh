@@ -44,7 +44,7 @@ if has lcov; then
     for compiler in cc clang; do
         has $compiler || continue
         MAKEFLAGS='' make -s coverage CC=$compiler NODE=probe.cpp SCENARIO=s.fence RUNS=50 >out 2>err
-        says 'after 50 schedules'
+        says ' 50  none'
         says "probe.cpp:$(sed -n '/case THROWS/=' probe.cpp): only faults reach this line"
     done
 fi
