@@ -62,7 +62,8 @@ scripts() {
     packed packed-library "$out.library"
     packed packed-program "$wasm"
     echo '<script type="text/plain" id="worker-script">"use strict";'
-    cat $here/wasi.js $here/worker.js
+    echo '/* SPDX-License-Identifier: MIT */'
+    cat $here/wasi.js $here/worker.js | without_comments
     echo '</script><script>"use strict";'
     script_files | xargs cat | without_comments
     echo '</script>'

@@ -11,10 +11,7 @@ fi
 
 # The page has a limit on its size, and unrolled loops only make it larger. All but the core of the simulator is
 # optimised for size.
-small='reports scenarios/language scenarios/facts scenarios/history scenarios/real model/plan'
-small="$small scenarios/result fuzz/check fuzz/exhaust fuzz/explain fuzz/saved fuzz/shrink"
-small="$small fuzz/coverage fuzz/workers model/program fuzz/search fuzz/mixes fuzz/schedules scenarios/runner"
-small="$small model/replicas model/rules model/tables model/queries model/clients model/judge model/services model/world"
+small='reports scenarios fuzz model'
 wasi=reports/playground/wasi
 $MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS='-O2 -fno-unroll-loops' COLD="$small" COLD_CFLAGS=-Oz LDFLAGS= \
     CPPFLAGS="-I$wasi -include $wasi/missing.h -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN -D_WASI_EMULATED_GETPID" \
