@@ -17,7 +17,7 @@ grows() {
     factor=$1 size=$2 text=$3 inside=$4 large=0
     shift 4
     for n in "$size" $((4 * size)); do
-        scenario "$n" "$text" >large.fence
+        "${writer:-scenario}" "$n" "$text" >large.fence
         valgrind --tool=callgrind --callgrind-out-file=counts --toggle-collect="$inside" "$fencepost" "$@" large.fence >out 2>err
         small=$large large=$(sed -n 's/.*Collected : //p' err)
         [ "${large:-0}" -gt 0 ] || { skip "valgrind is missing, or cannot see $inside" && return; }
@@ -50,9 +50,10 @@ grows 6 100 'node n&;n&: write s me' menu_make fuzz
 name="explain reads the trace once for all faults"
 grows 6 100 'at &s: pause w for 1ms' explain_faults explain
 name="explain does not compare the leases of a long run pair by pair"
-scenario() {
+rounds() {
     printf '%s\n' 'fencepost 2' 'lock l central ttl 10s' 'store s' 'node a b' 'a, b:' "  repeat $1:" '    acquire l' \
         '    write s me' '    release l' "before a writes s #$1: pause a for 20s"
 }
+writer=rounds
 grows 6 100 '' tell_beliefs report -o pages
 conclude

@@ -7,6 +7,7 @@
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 export COLUMNS=80
+[ $# -gt 0 ] || set -- run explain fuzz exhaust shrink coverage check
 mkdir bin
 ln -s "$fencepost" bin/fencepost
 
@@ -38,7 +39,7 @@ for path in scenarios/start/fencing scenarios/start/balance scenarios/start/elec
     scenario=${path##*/}
     cp "$tree/$path.fence" .
     cases=$(awk '$1 == "case" { last = $2; if (!first) first = $2 } END { print first, last }' "$scenario.fence")
-    for command in ${*:-run explain fuzz exhaust shrink coverage check}; do
+    for command in "$@"; do
         case $command:$scenario in run:* | *:fencing | fuzz:election | explain:served) ;; *) ! samples || continue ;; esac
         name="$command of $scenario" kept=$tree/reports/tests/answers/$command/$scenario.txt
         ask "$command" "$scenario.fence" "${cases% *}" "${cases#* }" | sed '$d' >answer
