@@ -1,25 +1,28 @@
-# make grade                  searches each stage, and prints a line for it
+# make grade                  searches each stage, and says why it fails
 # make grade STAGES=crashes   one stage
 # make coverage CASE=crashes  lcov's pages of your source
 NODE ?= server.c
 SCENARIO ?= stages.fence
 STAGES ?= pauses messages crashes clocks replicas
 SCHEDULES ?= 20000
+LONG_SCHEDULES ?= 500
 CFLAGS ?= -O2 -g -Wall
-SEARCH = COLUMNS=1000 ./my-sim fuzz $(SCENARIO) --case $$stage --seed 1 -o found/$$stage.fence
+SEARCH = COLUMNS=74 ./my-sim fuzz $(SCENARIO) --case $$stage --seed 1 -o found/$$stage.fence >found/$$stage.txt 2>&1
+# These runs outlast the deadlines, and go on long after their faults. That shows whether work gets done.
+LONG = --strict $(if $(shell grep '^param length' $(SCENARIO)),--set length=6s)
 
 # The seed and the work are fixed, so the same code always gets the same grade.
-# With --strict, runs go on long after their faults, which shows whether work gets done.
 grade: my-sim
-	@mkdir -p found; failed=0; for stage in $(STAGES); do \
+	@mkdir -p found; failed=; for stage in $(STAGES); do \
 	    rm -f found/$$stage.fence; \
-	    if $(SEARCH) -n $(SCHEDULES) >found/$$stage.txt 2>&1 && $(SEARCH) -n 200 --strict >found/$$stage.txt 2>&1; then \
-	        printf 'pass  %s\n' $$stage; continue; \
+	    if $(SEARCH) -n $(SCHEDULES) && $(SEARCH) -n $(LONG_SCHEDULES) $(LONG); then \
+	        echo "pass  $$stage"; \
+	    else \
+	        echo "FAIL  $$stage"; awk '{ print "      " $$0 }' found/$$stage.txt; failed="$$failed $$stage"; \
 	    fi; \
-	    failed=1; finding=found/$$stage.fence; [ -f $$finding ] || finding="--case $$stage $(SCENARIO)"; \
-	    printf 'FAIL  %-9s %s\n      ./my-sim explain %s\n' $$stage \
-	        "$$(sed -n -E "/: (warning|note): |^ |^SPLIT-BRAIN/d; s/^(Case $$stage|It|fencepost:) //; s/, and no harm was seen//; s/.* Undecided:/undecided:/; s/:$$//; p; q" found/$$stage.txt)" "$$finding"; \
-	done; exit $$failed
+	    [ $$stage != replicas ] || ./my-sim trace $(SCENARIO) --case replicas 2>&1 | grep -q ' takes-lead' || \
+	        echo "note  No replica called fencepost_lead, so no fault was aimed at a leader."; \
+	done; [ -z "$$failed" ] || { echo "Stages that fail:$$failed"; false; }
 
 include node.mk
 .PHONY: grade

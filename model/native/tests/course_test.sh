@@ -1,16 +1,16 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# The course project: its naive server fails, its solution passes, and `make grade` notices the bugs of planted.txt.
+# The course project: its naive server fails, two solutions pass, and `make grade` notices the bugs of planted.txt.
 # Slow: it builds and searches many servers. As a sample, it searches less, and plants only the bugs that show at once.
 . sim/tests/outside.sh
 # shellcheck source=model/native/tests/building.sh
 . "$tree/model/native/tests/building.sh"
 solution=$tree/model/native/tests/solution.c
-schedules=20000
-! samples || schedules=1000
+schedules=20000 long_schedules=500
+! samples || schedules=1000 long_schedules=50
 
-grade() { MAKEFLAGS='' make -s grade SCHEDULES=$schedules "$@" >out 2>err; }
+grade() { MAKEFLAGS='' make -s grade SCHEDULES=$schedules LONG_SCHEDULES=$long_schedules "$@" >out 2>err; }
 each_stage() { for stage in pauses messages crashes clocks replicas; do says "$1  $stage"; done; }
 
 check "new writes the project" 0 new c-lock-service
@@ -25,12 +25,32 @@ name="so does one that refuses everything"
 sed 's/^    assert(r->key.*/fencepost_refuse(r->id, FENCEPOST_REFUSED); return;/' server.c >changed.c
 grade NODE=changed.c SCHEDULES=100
 each_stage FAIL
-name="and one that is safe, but never ends a lease"
-sed 's/ && now() < s->lease_ends//' "$solution" >changed.c
-grade NODE=changed.c SCHEDULES=100 STAGES=crashes
-says 'violates '
+name="and one that does the least"
+grade NODE="$tree/model/native/tests/lazy_server.c"
+each_stage FAIL
+name="what the first stage asks for is enough for it, and not for the second"
+sed -e 's/int64_t lease_ends;/int64_t lease_ends, highest;/' \
+    -e '/^static void release/,/^}/s/s->holder = NOBODY/if (s->holder == r->client) &/' \
+    -e 's/case FENCEPOST_FENCE:/& if (r->token > s->highest) s->highest = r->token;/' \
+    -e 's/k->value = /if (r->token < s->highest) { fencepost_refuse(r->id, FENCEPOST_STALE_TOKEN); return; } &/' \
+    server.c >changed.c
+grade NODE=changed.c STAGES='pauses messages'
+says 'pass  pauses'
+says 'FAIL  messages'
 name="the solution passes"
 grade NODE="$solution" CFLAGS='-O2 -Wall -Wextra -Werror'
+each_stage pass
+says_not fencepost_lead
+name="so does one without a leader, with a note"
+grade NODE="$tree/model/native/tests/solution_caspaxos.c" CFLAGS='-O2 -Wall -Wextra -Werror'
+each_stage pass
+says 'No replica called fencepost_lead'
+
+name="the project that ca741a41 wrote keeps its grades"
+cp -R "$tree/fuzz/tests/released/ca741a41/native" released
+grade -C released -f course.mk
+each_stage FAIL
+grade -C released -f course.mk NODE="$solution"
 each_stage pass
 
 sed 's/answer(r->id, s->token/answer(99, s->token/' server.c >changed.c
@@ -46,6 +66,6 @@ while IFS='~' read -r how bug stage edit <&3; do
     name="planted: $bug"
     sed "$edit" "$solution" >changed.c
     grade NODE=changed.c STAGES="$stage"
-    if [ "$how" = missed ]; then says pass; else says 'violates '; fi
+    if [ "$how" = missed ]; then says 'pass  '; else says violates; fi
 done 3<"$tree/model/native/tests/planted.txt"
 conclude
