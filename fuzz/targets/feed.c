@@ -110,7 +110,8 @@ static bool play(struct feed *f, struct player *p, const struct schedule *s)
 enum fed feed_input(struct feed *f, const uint8_t *data, size_t n)
 {
     struct schedule s;
-    if (n > INPUT_MAX || !input_read(f->sp, data, n, &s) || (s.n == 0 && n > 0))
+    const bool has_record = n >= INPUT_RECORD; /* without a corpus, libFuzzer starts from one byte, and must keep it */
+    if (n > INPUT_MAX || !input_read(f->sp, data, n, &s) || (s.n == 0 && has_record))
         return FED_IDLE;
     if (is_last(f, data, n)) {
         f->spared++;
@@ -121,7 +122,7 @@ enum fed feed_input(struct feed *f, const uint8_t *data, size_t n)
         if (!played)
             return FED_BROKEN;
     }
-    return f->player->made.n == 0 && n > 0 ? FED_IDLE : FED_RUN;
+    return f->player->made.n == 0 && has_record ? FED_IDLE : FED_RUN;
 }
 
 /* --- parents ------------------------------------------------------------------------------------------ */

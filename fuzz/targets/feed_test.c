@@ -127,7 +127,7 @@ TEST("the calm run is kept, and what does nothing, or is too long, is not")
     struct feed *f = feed_new(space, true);
     CHECK_EQ(feed_input(f, NULL, 0), FED_RUN);
     CHECK(!feed_player(f)->found);
-    CHECK_EQ(feed_input(f, data, 1), FED_IDLE);
+    CHECK_EQ(feed_input(f, data, 1), FED_RUN);
     CHECK_EQ(feed_input(f, data, INPUT_RECORD), FED_IDLE);
     CHECK_EQ(feed_input(f, data, sizeof data), FED_IDLE);
     CHECK_EQ(feed_mutate(f, data, sizeof data, sizeof data, 1), 0);
