@@ -32,22 +32,40 @@ if has gdb; then
     complains 'Temporary breakpoint 1, on_message'
     same out debugged
 fi
-if has lcov; then
-    name="make coverage names the lines that only faults reach, and those that nothing reached"
-    MAKEFLAGS='' make -s coverage CASE=fixed RUNS=2000 >out 2>err
-    says "election.c:$(sed -n '/memcpy(&n->saved/=' election.c): only faults reach this line"
-    says 'nothing reached this line'
-    is_there coverage/index.html
-    name="it takes C++, goes on past a finding, and counts the line that dies"
+# covers VERDICT SETTING...: the terminal and each page begin with that verdict.
+covers() {
+    verdict=$1
+    shift
+    PATH=${lcov%/*}:$PATH PERL5LIB=${lcov%/bin/*}/share/perl5 MAKEFLAGS='' make -s coverage "$@" >out 2>err || bad "it fails"
+    head -n 1 out >first
+    holds first "$verdict"
+    for page in index.html lcov/index.html; do holds coverage/$page "<h1>$verdict"; done
+}
+
+has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/bin/lcov"; do
+    [ -x "$lcov" ] || continue
+    name="make coverage shows branches, and the lines that only faults reach or nothing reached, with $lcov"
+    covers 'No failure was found' CASE=fixed RUNS=2000
+    grep 'only faults  ' coverage/index.html >out
+    says 'memcpy(&amp;n->saved'
+    says_not fencepost_setup
+    holds coverage/lines.txt 'nothing reached this line'
+    holds coverage/lcov/index.html Branches
+    holds coverage/fuzz.info BRDA:
+    name="it takes C++, goes on past a finding, and counts the line that dies, with $lcov"
     probe THROWS 'may crash'
     cp "$probe_c" probe.cpp
     for compiler in cc clang; do
         has $compiler || continue
-        MAKEFLAGS='' make -s coverage CC=$compiler NODE=probe.cpp SCENARIO=s.fence RUNS=50 >out 2>err
-        says ' 50  none'
-        says "probe.cpp:$(sed -n '/case THROWS/=' probe.cpp): only faults reach this line"
+        covers 'The code FAILED, with 2 findings' CC=$compiler NODE=probe.cpp SCENARIO=s.fence RUNS=50
+        holds coverage/answers.txt ' 50  none'
+        holds coverage/lines.txt "probe.cpp:$(sed -n '/case THROWS/=' probe.cpp): only faults reach this line"
     done
-fi
+    name="a failure that the file expects is a failure, and its faults are faults, with $lcov"
+    probe EXITS 'case calm holds' 'case c violates assertion' '[c] at 10ms: crash a for 10ms' 'may pause'
+    covers 'The code FAILED' NODE="$probe_c" SCENARIO=s.fence RUNS=20
+    holds coverage/lines.txt "probe.c:$(sed -n '/case EXITS:/=' probe.cpp): only faults reach this line"
+done
 if has clang; then
     name="libFuzzer finds the split-brain"
     rm found.fence
