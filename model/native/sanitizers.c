@@ -6,6 +6,7 @@
 
 #include "sim/base.h"
 
+#include <dlfcn.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -22,6 +23,7 @@ OPTIONAL(void, __ubsan_get_current_report_data, const char **kind, const char **
          unsigned *line, unsigned *column, char **address);
 OPTIONAL(int, __sanitizer_install_malloc_and_free_hooks, void (*on_malloc)(const volatile void *, size_t),
          void (*on_free)(const volatile void *));
+OPTIONAL(void, __asan_init, void);
 OPTIONAL(int, __lsan_do_recoverable_leak_check, void);
 OPTIONAL(void, __lsan_ignore_object, const void *block);
 
@@ -72,6 +74,15 @@ void sanitizer_install(void)
 {
     if (__lsan_do_recoverable_leak_check != NULL && __sanitizer_install_malloc_and_free_hooks != NULL)
         (void)__sanitizer_install_malloc_and_free_hooks(count_malloc, count_free);
+}
+
+bool sanitizer_owns_heap(void)
+{
+#ifndef __ELF__
+    if (dlsym(dlopen(NULL, RTLD_LAZY), "__asan_init") != NULL)
+        return true;
+#endif
+    return __asan_init != NULL;
 }
 
 void sanitizer_give_up_state(const void *state)

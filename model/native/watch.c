@@ -20,6 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/time.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -61,6 +62,19 @@ void *watch_shared_memory(size_t size)
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANON, -1, 0);
     need(memory != MAP_FAILED);
     return memory;
+}
+
+int64_t watch_peak_kib(void)
+{
+    static int64_t peak; /* the kernel's count begins anew at each checkpoint */
+    struct rusage usage = {0};
+    (void)getrusage(RUSAGE_SELF, &usage);
+#ifdef __APPLE__
+    usage.ru_maxrss /= 1024;
+#endif
+    if (usage.ru_maxrss > peak)
+        peak = usage.ru_maxrss;
+    return peak;
 }
 
 static pid_t own_fork(void)
@@ -165,6 +179,15 @@ static bool original_is_gone(void)
     return poll(&end, 1, 0) > 0 && end.revents & (POLLERR | POLLHUP);
 }
 
+/* For the kernel, `ulimit -t` begins anew with each player. */
+static void enforce_cpu_limit(void)
+{
+    struct rlimit limit;
+    const rlim_t seconds = watched->cpu_ticks / TICKS_A_SECOND;
+    if (getrlimit(RLIMIT_CPU, &limit) == 0 && seconds >= limit.rlim_cur)
+        watched->signal = seconds >= limit.rlim_max ? SIGKILL : SIGXCPU;
+}
+
 /* False: it has ended instead. A SIGCONT, as `timeout` sends to the whole group, cancels a stop. So this repeats it. */
 static bool stop(pid_t player, int *status)
 {
@@ -185,6 +208,7 @@ static int watch(pid_t player, const sigset_t *unblocked)
             continue;
         if (++ticks == checkpoint_ticks)
             watched->is_checkpoint_due = 1;
+        enforce_cpu_limit();
         if (original_is_gone())
             watched->signal = SIGKILL;
         if (passed_on != watched->signal) {

@@ -52,5 +52,6 @@ bool watch_checkpoint(void);
 bool watch_forked(void);
 bool watch_is_debugged(void);
 void *watch_shared_memory(size_t size); /* zeroed */
+int64_t watch_peak_kib(void);           /* of resident memory */
 
 #endif

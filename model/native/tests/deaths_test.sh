@@ -34,6 +34,10 @@ turn=0
 for sanitizer in '' -fsanitize=address; do
     build clang++ -g $sanitizer -fsanitize=fuzzer -x c++ "$tree/model/native/tests/probe.c" -x none
     mv sim fuzzer
+    probe ASSERTS 'may crash'
+    name="libFuzzer starts without a corpus $sanitizer"
+    FENCEPOST_SCENARIO=s.fence ./fuzzer -seed=1 -runs=5000 >out 2>err
+    complains 'violates assertion'
     probe LEASES 'may crash'
     FENCEPOST_SCENARIO=s.fence FENCEPOST_SEEDS=corpus ./fuzzer >out 2>err
     build clang++ -g $sanitizer -x c++ "$tree/model/native/tests/probe.c" -x none
@@ -84,7 +88,17 @@ mv s.fence hangs.fence
 probe IS_SLOW 'case c holds' 'at 10ms: crash a for 10ms'
 check "a hang in one case leaves the next its full time limit" 0 run hangs.fence s.fence
 
+build cc "$tree/model/native/tests/probe.c"
+probe SYNCS 'may crash'
+name="ulimit -t ends a search, although its process keeps changing"
+sh -c 'ulimit -t 1; ./sim fuzz s.fence -j 1 -n 100000000 -t 60s; echo "status $?"' >out 2>err
+says 'status 137'
+leaves_no_process
+
 if ! samples; then
+    probe NEEDS_MUCH 'at 10ms: crash a for 10ms' 'may pause b'
+    check "much memory is no leak if it is freed" 0 fuzz s.fence -j 1 -n 20
+    holds_not err leaks
     printf '%s\n' 'fencepost 2' 'node a' 'until 2s' 'a: native' 'at 1s: crash a for 10ms' >s.fence
     for slow in SLOW_START SLOW_TIMER; do
         build cc -DBESIDES=$slow "$tree/model/native/tests/hang.c"

@@ -125,6 +125,21 @@ complains 'is not deterministic'
 check "which writes the schedule" 2 run differs.fence
 complains 'is not deterministic'
 
+once() { if [ "$(grep -c "$1" err)" -eq 1 ]; then good; else bad "not once: $1"; fi; }
+probe LEAKS_MUCH 'at 10ms: crash a for 10ms' 'may pause b'
+check "a leak gets one warning, which names stop" 0 fuzz s.fence -j 1 -n 64
+once 'stop. must free'
+
+probe TALKS 'at 10ms: crash a for 10ms'
+name="printf stays out of JSON when standard error is closed"
+./sim run --json s.fence >out 2>&-
+says '"digest"'
+says_not hello
+probe ASSERTS 'at 10ms: crash a for 10ms'
+export FENCEPOST_ONE_PROCESS=0
+check "FENCEPOST_ONE_PROCESS=0 means off" 1 run s.fence
+unset FENCEPOST_ONE_PROCESS
+
 dies PRINTS_ITS_ID 'bad record at'
 check "printf stays out of JSON" 0 run --json found.fence
 says_not hello
@@ -195,6 +210,16 @@ for order in timers:2211 messages:1122; do
     check "fuzz tries that order" 1 fuzz s.fence -j 1 -n 5000 -o found.fence
     holds found.fence "$line"
     check "and its finding replays" 1 run found.fence
+done
+
+build "${CC:-cc}" "$tree/model/native/tests/global.c"
+printf '%s\n' 'fencepost 2' 'node s w1 w2' 'lock l served by s ttl 600ms' 'until 2s' 's: native' 'w1, w2:' '  repeat:' \
+    '    acquire l' '    work 100ms' '    release l' '    on failure: go on' 'may crash' >s.fence
+for jobs in 1 2; do
+    check "a global that differs again while its schedule is saved is told once" 2 fuzz s.fence -j $jobs -o $jobs.fence
+    once 'is not deterministic'
+    check "and the schedule shows it" 2 run $jobs.fence
+    once 'is not deterministic'
 done
 
 cat >lease.c <<'END'

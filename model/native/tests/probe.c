@@ -43,6 +43,9 @@ enum act {
     PRINTS_ITS_ID,
     THROWS,
     LEAKS,
+    LEAKS_MUCH,
+    NEEDS_MUCH,
+    TALKS,
     LIVELOCKS,
     FILLS_JOURNAL,
     FILLS_DISK,
@@ -122,6 +125,15 @@ static void misbehave(struct node *n)
     case THROWS: throw std::runtime_error("bad log");
 #endif
     case LEAKS: memory = malloc(100); break;
+    case LEAKS_MUCH:
+    case NEEDS_MUCH:
+        large = (n->act == LEAKS_MUCH ? 4 : 130) << 20;
+        memory = malloc((size_t)large);
+        memset(memory, 1, (size_t)large);
+        if (n->act == NEEDS_MUCH)
+            free(memory);
+        break;
+    case TALKS: (void)puts("hello"); break;
     case LIVELOCKS: fencepost_set_timer(3, 0); break;
     case FILLS_JOURNAL: fencepost_send(0, 0, block, sizeof block); break;
     case FILLS_DISK:
