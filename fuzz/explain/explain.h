@@ -16,6 +16,7 @@
 #include "scenarios/facts/doers.h"
 #include "scenarios/facts/failover.h"
 #include "scenarios/facts/slice.h"
+#include "scenarios/facts/stall.h"
 #include "scenarios/runner/run.h"
 #include "sim/types/arena.h"
 
@@ -176,6 +177,7 @@ struct explanation {
     uint32_t index;     /* see enum explained */
     uint32_t invariant; /* what re-runs are asked for; RULES + i: expectation i; NONE32: whatever counts */
     struct failover failover;
+    struct stall stall;
     struct steps steps;
     struct divergence divergence;
     struct decisive decisive;

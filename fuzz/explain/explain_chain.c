@@ -271,7 +271,11 @@ void explain_chain(struct explaining *e)
     if (x->what == EXPLAINED_END || !slice_begin(&k.slice, x->run, &x->steps, explain_chain_end(x), &x->arena))
         return;
     x->broke_after = k.slice.end;
-    begin(&k);
+    x->stall = x->what == EXPLAINED_RULE    ? stall_of_violation(x->run, &x->run->violation[x->index])
+               : x->what == EXPLAINED_HOLDS ? stall_of_run(x->run)
+                                            : stall_of_miss(x->run, &x->run->misses[x->index]);
+    if (x->stall.to == 0 || x->invariant >= INVARIANTS) /* the last grant before a stall is no violation */
+        begin(&k);
     if (explain_requests(&k)) {
         add_needed_faults(&k);
         if (!x->arena.failed)

@@ -66,9 +66,7 @@ static void add_request(struct chain *k, const struct served_request *q)
     add_event(k, q->sent_record);
     for (uint32_t i = q->sent_record, told = 0; i < k->slice.end && told < ANSWERS_TOLD; i++) {
         const struct record *r = &k->records[i];
-        const enum served_kind kind = r->verb == V_SENDS
-                                          ? served_kind_of(&k->x->c->model, (uint32_t)r->field[SENDS_SEND])
-                                          : SERVED_KINDS;
+        const enum served_kind kind = served_kind_sent(k->x->run, r);
         if ((kind == SERVED_ANSWER || kind == SERVED_GRANT || kind == SERVED_REFUSAL) && r->field[SENDS_1] == q->id) {
             add_event(k, i + 1);
             add_handler(k, k->x->steps.step_of[i]);
@@ -90,9 +88,45 @@ static void add_lease_changes(struct chain *k, const struct m *m, const struct s
         }
 }
 
+static void add_lost_writes(struct chain *k)
+{
+    enum { CRASHES_TOLD = 3 };
+    for (uint32_t i = k->slice.end, told = 0; i > 0 && told < CRASHES_TOLD; i--)
+        if (k->records[i - 1].verb == V_READS_DISK || k->records[i - 1].verb == V_LOSES_WRITES) {
+            add_event(k, i);
+            told++;
+        }
+}
+
+/* 1 + the last such reply up to the end of the stall; 0: there is none. */
+static uint32_t last_reply(const struct chain *k, enum served_kind kind)
+{
+    uint32_t i = k->slice.end;
+    while (i > 0 && (k->records[i - 1].at > k->x->stall.to || served_kind_sent(k->x->run, &k->records[i - 1]) != kind))
+        i--;
+    return i;
+}
+
+/* Who got a lock last, and why the server refuses. The requests themselves are many, and are told in groups. */
+static void add_stall(struct chain *k)
+{
+    const uint32_t refusal = last_reply(k, SERVED_REFUSAL), grant = last_reply(k, SERVED_GRANT);
+    if (grant != 0 && k->records[grant - 1].at <= k->x->stall.from)
+        add_event(k, grant);
+    if (refusal != 0 && k->records[refusal - 1].at >= k->x->stall.from)
+        add_handler(k, k->x->steps.step_of[refusal - 1]);
+}
+
 bool explain_requests(struct chain *k)
 {
     const struct m *m = m_of(k->x->run->sim);
+    if (k->x->what != EXPLAINED_HOLDS)
+        add_lost_writes(k);
+    if (k->x->stall.to != 0) {
+        add_stall(k);
+        /* A file's own line may be about any program, so the slice goes on where it can follow the servers. */
+        return m->p->native != NULL || k->x->invariant < INVARIANTS || k->x->what == EXPLAINED_HOLDS;
+    }
     if (m->served == NULL || k->x->what != EXPLAINED_RULE || k->x->invariant >= INVARIANTS)
         return false;
     const struct violation *v = &k->x->run->violation[k->x->index];
@@ -105,8 +139,5 @@ bool explain_requests(struct chain *k)
     add_request(k, v->invariant == INV_NO_LOST_UPDATE ? served_basis(m, q) : served_find(m, q->source));
     if (v->invariant == INV_SINGLE_GRANT && other != NULL)
         add_lease_changes(k, m, other, q);
-    for (uint32_t i = 0; i < k->slice.end; i++)
-        if (k->records[i].verb == V_READS_DISK)
-            add_event(k, i + 1);
     return true;
 }

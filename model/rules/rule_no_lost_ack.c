@@ -62,11 +62,13 @@ const struct rule rule_no_lost_ack = {
     .digest = lost_ack_digest,
     .at_end = lost_ack_at_end,
     .server_undecided = lost_ack_undecided,
-    .result = "a write of {node} was gone, although {resource} had confirmed it",
+    .result = "[{actor} answered a {what} of {key} with a version that contradicts an earlier answer"
+              "|a write of {node} was gone, although {resource} had confirmed it]",
     .says = SAYS(
         {V_SERVES, V_SERVES,
-         "{actor} gave the {what} of {object} on {key} version {version} at {at}, but {b.actor} had confirmed a write "
-         "of {b.object} as version {b.version} at {b.at}. So a write was lost or repeated, or a version is wrong"},
+         "{actor} answered {object}'s {what} of {key}[ = {value}] with version {version} at {at}, but {b.actor} had "
+         "confirmed {b.object}'s write[ of {b.value}] as version {b.version} at {b.at}. "
+         "So a write was lost or repeated, or a version is wrong"},
 
         {V_RELIES, V_RELIES,
          "{b.actor}'s write[ of {b.of}] on {b.object} at {b.at} and {actor}'s write[ of {of}] on {object} at {at} were "

@@ -77,7 +77,7 @@ static struct key_event fault_event(const struct finding_made *m, const struct f
         if (schedule_find(&lines->made, w->step.address, w->step.fault) == i && (!w->start || f->o->verbose) &&
             !is_reached(f->z->culprit))
             SAY(&words, "[ ({})]", window_text(m, lines->line[i], lines->fault[i], w));
-    return (struct key_event){step_time(f->player, step), words};
+    return (struct key_event){.at = step_time(f->player, step), .words = words};
 }
 
 /* The faults of the run that are not the search's. */
@@ -107,9 +107,11 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
         n = key_events_of(r, lowest_bit(culprit_bit(z->culprit)), all);
     for (uint32_t i = 0; i < n; i++)
         SAY(&all[i].words, "[? (the line is that of the found file)]", strstr(text_c(&all[i].words), " line ") != NULL);
-    const struct key_event last = n > 0 ? all[--n]
-                                        : (struct key_event){
-                                              z->at, PHRASE("the run {}", finding_predicate(m->of.target, z->culprit))};
+    const struct key_event last = n > 0
+                                      ? all[--n]
+                                      : (struct key_event){
+                                            .at = z->at,
+                                            .words = PHRASE("the run {}", finding_predicate(m->of.target, z->culprit))};
     if (r != NULL && m->of.target->sp->own > 0)
         n += own_faults(r, m->of.player, &lines->made, all + n);
     for (uint32_t i = 0; i < lines->n; i++)

@@ -24,7 +24,7 @@ static void add_command(struct text *t, const struct target *target, const struc
     }
     *other = *o;
     front_turn_gates(other, target->scenario, gates, 0);
-    SAY(t, PASTED "fencepost [?fuzz|exhaust] {:path} --case {:shell}", faults == NONE32, target->l->file.path,
+    SAY(t, PASTED "{fencepost} [?fuzz|exhaust] {:path} --case {:shell}", faults == NONE32, target->l->file.path,
         target->name);
     looking_add_options(t, other);
     SAY(t, "[? --faults {}]\n", faults != NONE32, faults);
@@ -121,7 +121,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
         add_command(t, target, o, faults, UINT32_C(1) << g);
         needed.in[g] = 0;
     }
-    if (target->sp->c.model.removed == gates_all(own))
+    if (target->sp->c.model.removed == gates_all(own) || target->sp->c.model.native != NULL)
         return;
     text_add(t, "  One safeguard can cover for another. To search without any:\n      ");
     add_command(t, target, o, faults, gates_all(own));

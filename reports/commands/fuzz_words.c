@@ -5,6 +5,7 @@
 #include "reports/commands/fuzz_part.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"
 
 /* --- what was covered ------------------------------------------------------------------------------------ */
@@ -114,10 +115,15 @@ static struct text next_step(const struct looked *k)
     return PHRASE("Next: raise [?--time|-n] to search longer.\n", k->cs.timed_out);
 }
 
-static struct text unanswered_text(const struct looked *k)
+/* It also adds the requests of that run to the answer. */
+static struct text tell_unanswered(const struct looked *k)
 {
     struct run *r = k->cs.target.sp->c.model.served != NULL ? REPLAY(.c = k->cs.target.sp->whole) : NULL;
     const struct text t = r != NULL ? reason_unanswered(r) : (struct text){0};
+    struct key_event events[STALL_EVENTS_MAX];
+    const uint32_t n = r != NULL && k->o->format != FORMAT_JSON ? key_events_of_stall(r, stall_of_run(r), events) : 0;
+    for (uint32_t i = 0; i < n; i++)
+        answer_add(ANSWER_SEEN, k->cs.target.name, PHRASE("without added faults, {}", events[i].words));
     run_free(r);
     return t;
 }
@@ -126,7 +132,8 @@ static void add_nothing(struct text *t, const struct looked *k, const struct tex
 {
     answer_add(ANSWER_VERDICT, k->cs.target.name, verdict_text(k));
     answer_add(ANSWER_UNDECIDED, k->cs.target.name, PHRASE("[even without added faults, {}]", unanswered));
-    answer_add(ANSWER_NEXT, k->cs.target.name, next_step(k));
+    if (unanswered->n == 0 || fuzz_findings(k) > 0) /* a longer search would not help */
+        answer_add(ANSWER_NEXT, k->cs.target.name, next_step(k));
     add_covered(t, k);
 }
 
@@ -172,7 +179,7 @@ int fuzz_put_nothing(struct looked *k)
     if (json)
         fuzz_add_object(&t, k);
     looking_add_seen(&t, &k->cs.target, k->o, k->cs.uncounted);
-    struct text unanswered = unanswered_text(k);
+    struct text unanswered = tell_unanswered(k);
     if (!json)
         add_nothing(&t, k, &unanswered);
     else if (unanswered.n > 0)

@@ -122,7 +122,7 @@ static void tell_no_cure(struct telling *k)
     for (uint32_t i = 0; i < x->n_gates; i++)
         if (x->gate[i].replay.end != REPLAY_SAME)
             return;
-    if (x->n_pairs > 0)
+    if (x->n_pairs > 0 || plan_is_opaque(&x->c->model)) /* there the fix belongs in the user's nodes */
         return;
     if (x->n_gates == 0)
         SAY(add(k, NULL), "Every safeguard that applies to this design is on, and none of them prevents this.{}",

@@ -500,16 +500,33 @@ static bool only_awaits_grant(const struct telling *k, const struct chain_link *
     return false;
 }
 
+static void tell_requests(struct telling *k, struct key_event requests)
+{
+    struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
+    while (row->position < k->x->steps.n_records && k->x->steps.record[row->position].at <= requests.at)
+        row->position++;
+    row->thread = NONE16;
+    row->at = requests.at;
+    SAY(&row->event, "{}", requests.words);
+}
+
 void tell_chain(struct telling *k)
 {
+    struct key_event stall[STALL_EVENTS_MAX];
+    const struct key_event *requests = stall, *end = stall + key_events_of_stall(k->x->run, k->x->stall, stall);
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
         if (!link->told || (k->is_brief && only_awaits_grant(k, link)))
             continue;
+        while (requests < end &&
+               (link->position >= k->x->steps.n_records || requests->at < k->x->steps.record[link->position].at))
+            tell_requests(k, *requests++);
         fault = k->x->n_faults == 0 ? fault : tell_unseen_faults(k, fault, link);
         struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
         row->record = link->record;
         row->position = link->position;
         (link->record != 0 ? tell_event : tell_step)(k, row, link);
     }
+    while (requests < end)
+        tell_requests(k, *requests++);
 }

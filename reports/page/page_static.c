@@ -105,7 +105,8 @@ static void events(struct text *t, const struct timeline *line, const struct win
     if (page_has_watchers(line))
         SAY(t, "<p>{:html}</p>\n", PAGE_WATCHERS);
     if (line->n_rounds > 0)
-        text_add(t, "<p>Rounds that only repeat are left out. <code>fencepost trace</code> prints them all.</p>\n");
+        SAY(t, "<p>Rounds that only repeat are left out. <code>{:html} trace</code> prints them all.</p>\n",
+            program_name);
     text_add(t, "<table class=\"events\"><thead><tr><th scope=\"col\">Time<th scope=\"col\">Who<th scope=\"col\">What"
                 "</thead><tbody>\n");
     for (uint32_t i = 0; i < w->n; i++)

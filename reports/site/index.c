@@ -245,9 +245,10 @@ static void put_head(struct text *t, const struct index *x)
     index_front(t, x);
     SAY(t,
         "<h2>All scenarios</h2>\n"
-        "<p>{#scenario|scenarios}, {#case|cases}: [?all|{} not] as expected. Each scenario shows a lock or a job queue "
-        "in trouble. Its cases run the same story with different safeguards switched on.</p>\n",
-        x->n, x->cases, x->unexpected == 0, x->unexpected);
+        "<p>{#scenario|scenarios}, {#case|cases}: [?all|{} not] as expected.[? Each scenario shows a lock or a job "
+        "queue "
+        "in trouble. Its cases run the same story with different safeguards switched on.]</p>\n",
+        x->n, x->cases, x->unexpected == 0, x->unexpected, native_linked == NULL);
     SAY(t,
         "<details id=\"list\"[? open]><summary>The list, by folder</summary>\n"
         "<form id=\"filters\" hidden></form>\n"

@@ -111,7 +111,8 @@ void index_front(struct text *t, const struct index *x)
     text_add(t, "<header>\n<h1>Fencepost</h1>\n<p class=\"tagline\">See how your distributed lock fails, before it "
                 "does so in production.</p>\n");
     text_bytes(t, x->story.n > 0 ? x->story.bytes : "", x->story.n);
-    put_ways(t, x);
+    if (native_linked == NULL) /* `check` takes no C code */
+        put_ways(t, x);
     if (x->also.n > 0)
         SAY(t, "<nav class=\"ways also\" aria-label=\"More pages\">\n{}</nav>\n", &x->also);
     text_add(t, "</header>\n<main>\n");

@@ -68,7 +68,7 @@ static int explain(const struct loaded *l, const struct options *o, uint32_t i, 
         return front_complain_diags(l, l->file.path, &diags);
     struct telling k;
     file.path = export_path(file.path);
-    telling_make(&k, x, &file, o, "fencepost", false);
+    telling_make(&k, x, &file, o, program_name, false);
     explain_page(why, &k, number);
     int status = k.failed || why->failed ? front_no_memory() : STATUS_GOOD;
     telling_free(&k);

@@ -64,7 +64,7 @@ static struct key_event event_of_sentence(ns at, struct text sentence)
     text_add(&t, found != NULL ? found + strlen(text_c(&when)) : "");
     text_done(&t, &when);
     text_done(&t, &words);
-    return (struct key_event){at, t};
+    return (struct key_event){.at = at, .words = t};
 }
 
 static struct key_event event_of(const struct run *r, const struct record *e)
@@ -74,7 +74,7 @@ static struct key_event event_of(const struct run *r, const struct record *e)
                         : e->verb == V_SETS     ? "[{by}|{actor}] sets {object} = {value}"
                         : e->verb == V_CUTS     ? "the link {value} is cut[ for {for}]"
                                                 : NULL;
-    return (struct key_event){e->at, words != NULL ? PHRASE(words, &r->c->sim, e) : event_words(r, e)};
+    return (struct key_event){.at = e->at, .words = words != NULL ? PHRASE(words, &r->c->sim, e) : event_words(r, e)};
 }
 
 static uint32_t events_of_violation(const struct run *r, const struct violation *v, struct key_event *out)
@@ -99,11 +99,35 @@ static uint32_t events_of_violation(const struct run *r, const struct violation 
     return 2;
 }
 
+/* What the user's nodes did before the violation. It need not be the cause, so no sentence says that it is. */
+static uint32_t events_of_nodes(const struct run *r, const struct violation *v, struct key_event *out)
+{
+    uint32_t records, n = 0;
+    const struct record *trace = sim_trace(r->sim, &records);
+    if (!plan_is_opaque(&r->model))
+        return 0;
+    while (records-- > 0 && n < LOST_WRITES_MAX) {
+        const struct record *e = &trace[records];
+        if (e->at <= v->at && (e->verb == V_LOSES_WRITES || (e->verb == V_READS_DISK && e->line != 0)))
+            out[n++] = (struct key_event){.at = e->at, .words = event_words(r, e), .follows_faults = true};
+    }
+    out[n] = key_event_of_repeat(r, v);
+    n += out[n].words.n > 0 || out[n].words.failed;
+    for (uint32_t i = 0; r->model.served != NULL && i < r->n_violations && &r->violation[i] != v; i++)
+        if (run_counts(r, i) && stall_of_violation(r, &r->violation[i]).to == 0) {
+            out[n++] = event_of_sentence(r->violation[i].at, PHRASE("first, it violates {}", outcome_violation(r, i)));
+            break;
+        }
+    return n + key_events_of_stall(r, stall_of_violation(r, v), out + n);
+}
+
 uint32_t key_events_of(const struct run *r, uint32_t rule, struct key_event out[KEY_EVENTS_MAX])
 {
     for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
-        if (v->invariant == rule)
-            return events_of_violation(r, v, out);
+        if (v->invariant == rule) {
+            const uint32_t n = events_of_nodes(r, v, out);
+            return n + events_of_violation(r, v, out + n);
+        }
     const struct miss *m = outcome_false_always(r);
     *out = (struct key_event){.at = r->end_ns};
     if (rule == RULE_ALWAYS && m != NULL) {
@@ -116,8 +140,12 @@ uint32_t key_events_of(const struct run *r, uint32_t rule, struct key_event out[
     }
     if (out->words.n == 0 && !out->words.failed)
         return 0;
-    *out = event_of_sentence(out->at, out->words);
-    return 1;
+    const struct key_event last = event_of_sentence(out->at, out->words);
+    const uint32_t n = rule < INVARIANTS
+                           ? events_of_nodes(r, &(struct violation){.at = last.at, .invariant = rule}, out)
+                           : 0;
+    out[n] = last;
+    return n + 1;
 }
 
 /* A program's own `exit` or `power-off` is no fault. A restart follows a crash, which was counted if it was one. */
@@ -136,19 +164,29 @@ uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32
                             : e->verb == V_LOSES ? e->line != 0
                                                  : fault_of_verb(e->verb) != NULL || e->verb == V_CALL_FAILS;
         if (begins && !line_is_echo(&r->c->sim, first, e))
-            out[found++] = (struct key_event){e->at, PHRASE("fault: {}", event_of(r, e).words)};
+            out[found++] = (struct key_event){.at = e->at, .words = PHRASE("fault: {}", event_of(r, e).words)};
     }
     return found;
 }
 
-void key_events_add(struct text *t, struct key_event *all, uint32_t n, int indent)
+static bool is_before(const struct key_event *a, const struct key_event *b)
+{
+    return a->at != b->at ? a->at < b->at : b->follows_faults && !a->follows_faults;
+}
+
+void key_events_sort(struct key_event *all, uint32_t n)
 {
     for (uint32_t i = 1; i < n; i++)
-        for (uint32_t k = i; k > 0 && all[k].at < all[k - 1].at; k--) {
+        for (uint32_t k = i; k > 0 && is_before(&all[k], &all[k - 1]); k--) {
             const struct key_event later = all[k - 1];
             all[k - 1] = all[k];
             all[k] = later;
         }
+}
+
+void key_events_add(struct text *t, struct key_event *all, uint32_t n, int indent)
+{
+    key_events_sort(all, n);
     ns unit = NS_PER_MS;
     for (uint32_t i = 1; i < n; i++)
         while (all[i].at != all[i - 1].at && all[i].at / unit == all[i - 1].at / unit)

@@ -9,19 +9,29 @@
 #define FENCEPOST_REPORTS_KEY_EVENTS_H
 
 #include "reports/text/line.h"
+#include "scenarios/facts/stall.h"
 
-#define KEY_EVENTS_MAX 3
+#define STALL_EVENTS_MAX 6
+#define LOST_WRITES_MAX 2
+/* Also a repeated request, an earlier violation, and the two events that conflict. */
+#define KEY_EVENTS_MAX (STALL_EVENTS_MAX + LOST_WRITES_MAX + 4)
 
 struct key_event {
     ns at;
     struct text words;
+    bool follows_faults; /* of the same time */
 };
 
 /* The events that conflict. rule may be RULE_ALWAYS or RULE_ERROR. Returns how many; 0: the run did not break it. */
 uint32_t key_events_of(const struct run *r, uint32_t rule, struct key_event out[KEY_EVENTS_MAX]);
 /* "fault: w1 pauses for 20s", for the first faults that have an event of their own. A slower step or link has none. */
 uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32_t room);
-/* Adds a line for each, and frees their words. Events of the same time keep their order. */
+/* The last request that took effect twice on the key or lock of this violation. Without one, the words are empty. */
+struct key_event key_event_of_repeat(const struct run *r, const struct violation *v);
+/* The requests and their replies, with one event for all that are alike. Those without a yes get room first. */
+uint32_t key_events_of_stall(const struct run *r, struct stall stall, struct key_event out[STALL_EVENTS_MAX]);
+void key_events_sort(struct key_event *all, uint32_t n); /* events of the same time keep their order */
+/* Sorts them, adds a line for each, and frees their words. */
 void key_events_add(struct text *t, struct key_event *all, uint32_t n, int indent);
 
 /* Cuts the times of a sentence to milliseconds, except those that would then look alike. Frees `words`. */

@@ -11,6 +11,7 @@
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
 #include "reports/verdict/caveat_words.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
@@ -49,7 +50,12 @@ static void lines_around(struct text *t, const struct run *r, uint32_t centre, b
     }
     for (uint32_t k = 0; k < lines; k++) {
         SAY(t, "        [?>| ] ", line[k] == centre && mark);
-        line_record(t, plan, &records[line[k]], width);
+        if (plan_is_opaque(&r->model)) { /* a line of the trace lacks the fields of a message */
+            line_time(t, records[line[k]].at, width);
+            SAY(t, "  {}", event_words(r, &records[line[k]]));
+        } else {
+            line_record(t, plan, &records[line[k]], width);
+        }
         text_char(t, '\n');
     }
 }
@@ -80,6 +86,15 @@ static void asks_text(struct text *t, const struct outcome_file *f, const struct
 
 /* --- failed expectations ------------------------------------------------------------------------------ */
 
+/* False: it has no requests. */
+static bool add_stall(struct text *t, const struct run *r, struct stall stall)
+{
+    struct key_event events[STALL_EVENTS_MAX];
+    const uint32_t n = key_events_of_stall(r, stall, events);
+    key_events_add(t, events, n, INDENT);
+    return n > 0;
+}
+
 static void miss_text(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m)
 {
     const struct expectation *e = &r->c->expectations[m->expectation];
@@ -102,7 +117,7 @@ static void miss_text(struct text *t, const struct outcome_file *f, const struct
     uint32_t kept;
     (void)sim_trace(r->sim, &kept);
     uint32_t centre = m->near > 0 ? m->near : m->records;
-    if (centre > 0 && centre <= kept)
+    if (!add_stall(t, r, stall_of_miss(r, m)) && centre > 0 && centre <= kept)
         lines_around(t, r, centre - 1, m->near > 0);
 }
 
@@ -333,6 +348,8 @@ static void evidence_text(struct text *t, const struct outcome_file *f, const st
     if (head != NONE32) {
         key_events_add(t, events, key_events_of(r, r->violation[head].invariant, events), INDENT);
         add_below(t, f, PHRASE("[?{}]", f->verbose, outcome_violation(r, head)));
+    } else if (r->verdict == VERDICT_HOLDS && r->n_misses == 0) {
+        (void)add_stall(t, r, stall_of_run(r));
     }
     for (uint32_t i = 0; i < r->n_violations; i++)
         if (i != head && (f->warnings || (run_counts(r, i) && (f->verbose || f->tells_strict || !r->as_expected))))

@@ -43,7 +43,7 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 /* reason_harm.c: notes on harm that no rule counts, for a run that holds. */
 void reason_note_harm(struct reason *out, const struct run *r);
 
-/* reason_result.c: a wrong result of a run that holds, or a right one of a run that broke a rule. */
+/* A wrong result of a run that holds, or a right one of a run that broke a rule. */
 void reason_note_result(struct reason *out, const struct run *r);
 /* "it does harm: ...", if the run holds although it does, or leaves work half done. Else it is empty. */
 struct text reason_uncounted(const struct run *r);
