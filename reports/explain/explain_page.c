@@ -29,6 +29,7 @@ static void add_commands(struct text *t, const struct telling *k)
 
 static void add_event(struct text *t, const struct told *row)
 {
+    SAY(t, "[?<tr><td><td>" ROUNDS_LEFT_OUT "<td>\n]", row->rounds > 0, row->rounds);
     SAY(t, "<tr><td>{:time}<td>{:html}[<br><code>{:html}</code>]<td>{:html}\n", row->at, &row->event, &row->source,
         &row->words);
 }

@@ -510,10 +510,35 @@ static void tell_requests(struct telling *k, struct key_event requests)
     SAY(&row->event, "{}", requests.words);
 }
 
+/* The rounds of the file's own loops that have events, all of them in records[from..to). A node that only takes its
+ * next message has no rounds to a reader. */
+static uint32_t rounds_between(const struct steps *s, uint32_t from, uint32_t to)
+{
+    uint32_t n = 0;
+    for (const struct executed *last = s->list.row; last < LIST_END(&s->list) && last->first <= to; last++) {
+        if (last->k->origin != 0 || last->caller != 0 ||
+            !step_closes_loop(s->p->code, (uint32_t)(last->k - s->p->code)))
+            continue;
+        bool has_events = false;
+        for (uint32_t i = last->before; i != 0; i = step_at(s, i)->before) {
+            const struct executed *step = step_at(s, i);
+            if (step->first < from || step->k->op == OP_RECEIVE)
+                break;
+            has_events |= !step_is(step->k, IS_SILENT);
+            if (step->k == &s->p->code[last->k->jump]) {
+                n += has_events;
+                break;
+            }
+        }
+    }
+    return n;
+}
+
 void tell_chain(struct telling *k)
 {
     struct key_event stall[STALL_EVENTS_MAX];
     const struct key_event *requests = stall, *end = stall + key_events_of_stall(k->x->run, k->x->stall, stall);
+    uint32_t from = 0;
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
         if (!link->told || (k->is_brief && only_awaits_grant(k, link)))
@@ -525,6 +550,9 @@ void tell_chain(struct telling *k)
         struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
         row->record = link->record;
         row->position = link->position;
+        if (end == stall) /* the events of a stall sum up the requests themselves */
+            row->rounds = rounds_between(&k->x->steps, from, link->position);
+        from = link->position + 1;
         (link->record != 0 ? tell_event : tell_step)(k, row, link);
     }
     while (requests < end)

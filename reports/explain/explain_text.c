@@ -11,6 +11,10 @@
 
 static void add_event(struct text *t, const struct told *row, size_t width)
 {
+    if (row->rounds > 0) {
+        text_repeat(t, ' ', width + 2);
+        SAY(t, ROUNDS_LEFT_OUT "\n", row->rounds);
+    }
     line_time(t, row->at, width);
     SAY(t, "  {}", &row->event);
     if (row->words.n > 0) {
