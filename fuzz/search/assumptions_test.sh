@@ -151,6 +151,9 @@ quiet "only the named clock is wrong"
 with lease 'param margin = 100ms' "$skew"
 verdict "a lease that allows for one wrong clock" 1 "NOT SAFE"
 says "with clock skew alone"
+check "an offset at the start is not called a fault" 1 check -j 1 --work 5% f.fence
+says 'clock skew: the wall clock of client starts 100ms behind'
+says_not 's  fault:'
 found "that lease"
 says '"faults":[]'
 holds found.fence 'at 0s: wall server jumps +100ms'

@@ -4,6 +4,7 @@
  */
 #include "reports/verdict/key_events.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "reports/text/template.h"
@@ -155,6 +156,17 @@ bool record_is_of_fault(const struct model_plan *p, const struct record *first, 
            !is_power_off(p, e);
 }
 
+/* Empty, unless the event gives a clock its offset at the start, within the bound of `may skew`. That is no fault. */
+static struct text skew_words(const struct compiled *c, const struct record *e)
+{
+    const ns by = e->field[JUMPS_BY];
+    for (uint16_t m = 0; e->verb == V_JUMPS && e->at == 0 && e->cause == 0 && m < c->sim.n_machines; m++)
+        if (c->sim.machines[m].name == e->actor && llabs(by) <= skew_bound(c, m))
+            return PHRASE("clock skew: the wall clock of {actor} starts {:duration} [?ahead|behind]", &c->sim, e,
+                          (ns)llabs(by), by > 0);
+    return PHRASE("");
+}
+
 uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32_t room)
 {
     uint32_t n, found = 0;
@@ -164,7 +176,8 @@ uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32
                             : e->verb == V_LOSES ? e->line != 0
                                                  : fault_of_verb(e->verb) != NULL || e->verb == V_CALL_FAILS;
         if (begins && !line_is_echo(&r->c->sim, first, e))
-            out[found++] = (struct key_event){.at = e->at, .words = PHRASE("fault: {}", event_of(r, e).words)};
+            out[found++] = (struct key_event){
+                .at = e->at, .words = PHRASE("[{}|fault: {}]", skew_words(r->c, e), event_of(r, e).words)};
     }
     return found;
 }
