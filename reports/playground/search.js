@@ -59,11 +59,11 @@ function searchedRule(rule) {
 
 /** @param {Searched} result  without a finding @param {string} caseName @returns {string} */
 function whyNoBreak({ calm, end, schedules, without_end }, caseName) {
-  if (calm) return `Case ${caseName} already breaks ${searchedRule(calm)}. Remove its faults, or choose a case that holds.`;
+  if (calm) return `Case ${caseName} already violates ${searchedRule(calm)}. Remove its faults, or choose a case that holds.`;
   const opening = { "interrupted": "Stopped. ", "out of time": "The search ran out of time. " }[end] ?? "";
   const unfinished = without_end ? ` ${countRuns(without_end)} stopped at an error or a limit.` : "";
-  return `${opening}No break of case ${caseName} was found in ${countRuns(schedules)}.${unfinished} ` +
-    "That does not prove that it is safe.";
+  return `${opening}Nothing found in case ${caseName} after ${countRuns(schedules)}.${unfinished} ` +
+    "This is a sample, and no proof.";
 }
 
 /**
@@ -96,7 +96,7 @@ async function showFinding(subject, { finding, schedules }) {
     tellSearch("");
     app.say(`${found}. Added \u201c${finding.faults.join("\u201d and \u201c")}\u201d.`);
   } else {
-    tellSearch(`${found}: case ${subject.caseName} breaks ${searchedRule(finding.invariant)}. ${change}`, finding.faults, story);
+    tellSearch(`${found}: case ${subject.caseName} violates ${searchedRule(finding.invariant)}. ${change}`, finding.faults, story);
   }
 }
 

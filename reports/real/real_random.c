@@ -57,32 +57,36 @@ static int status_of(const struct real_fuzz *z)
     return z->played == 0 || z->undecided > 0 || interrupted() ? STATUS_UNDONE : STATUS_GOOD;
 }
 
-static struct text headline(const struct real_fuzz *z)
+/* The first words of the answer. Scripts read those of JSON, so they stay as they were released. */
+static const struct verdict_words {
+    const char *found, *nothing, *undecided, *error;
+} in_text = {"Found a violation", "Nothing found", "Undecided", "Error"},
+  in_json = {"NOT SAFE", "NO HARM FOUND", "UNDECIDED", "ERROR"};
+
+static struct text headline(const struct real_fuzz *z, const struct verdict_words *w)
 {
     static const char *const subjects[] = {"a run with no fault at all", "one fault", "two faults", "three faults"};
     const struct trial *t = finding_of(z);
     if (t != NULL) {
         const struct real_promise *first = trial_broken(t, 0), *last = trial_broken(t, t->verdict.n_violations - 1);
-        return PHRASE("NOT SAFE: {} can {}[?, and {}].", subjects[t->plan->n_faults], real_harm_words(first->harm),
+        return PHRASE("{}: {} can {}[?, and {}].", w->found, subjects[t->plan->n_faults], real_harm_words(first->harm),
                       last->harm != first->harm, real_harm_words(last->harm));
     }
     if (z->fault_free != NULL && real_status(z->fault_free) != STATUS_GOOD)
-        return PHRASE("[?UNDECIDED|ERROR]: {}.", status_of(z) == STATUS_UNDONE, real_outcome(z->fault_free));
+        return PHRASE("{}: {}.", status_of(z) == STATUS_UNDONE ? w->undecided : w->error, real_outcome(z->fault_free));
     if (z->played == 0)
-        return PHRASE("UNDECIDED: no schedule of faults was played, because {}.",
+        return PHRASE("{}: no schedule of faults was played, because {}.", w->undecided,
                       interrupted()          ? "the search was interrupted"
                       : z->pool->has_stopped ? "the time ran out"
                       : z->schedules == 0    ? "this shard has none"
                                              : "the `may` lines allow no fault");
-    if (interrupted())
-        return PHRASE("UNDECIDED: no harm was found in {#schedule|schedules}, but the search was interrupted.",
-                      z->played);
-    if (z->undecided > 0)
-        return PHRASE("UNDECIDED: no harm was found in {#schedule|schedules}, but {} stayed undecided.", z->played,
-                      z->undecided);
-    return PHRASE("NO HARM FOUND in {#schedule|schedules} of up to three faults[?, by the rules of --find]. That is a "
+    if (interrupted() || z->undecided > 0)
+        return PHRASE(
+            "{}: nothing was found in {#schedule|schedules}, but [?the search was interrupted|{} stayed undecided].",
+            w->undecided, z->played, interrupted(), z->undecided);
+    return PHRASE("{} in {#schedule|schedules} of up to three faults[?, by the rules of --find]. This is a "
                   "sample, and no proof.{}",
-                  z->played, z->wanted != UINT32_MAX, real_doubt_words(z->fault_free));
+                  w->nothing, z->played, z->wanted != UINT32_MAX, real_doubt_words(z->fault_free));
 }
 
 #define ANSWER_LINES 8
@@ -132,7 +136,7 @@ static void add_run(struct real_file *f, const struct real_fuzz *z, const struct
 static void add_text(struct real_file *f, const struct real_fuzz *z)
 {
     const struct trial *t = finding_of(z) != NULL ? finding_of(z) : z->first_undecided;
-    SAY(&f->out, VERDICT "{:shown}\n", headline(z));
+    SAY(&f->out, VERDICT "{:shown}\n", headline(z, &in_text));
     add_run(f, z, t);
     if (t != NULL)
         SAY(&f->out, PASTED "Next: {}\n", real_again(f, "explain", t));
@@ -157,7 +161,7 @@ static void add_text(struct real_file *f, const struct real_fuzz *z)
 static void add_json(struct real_file *f, const struct real_fuzz *z)
 {
     const struct trial *t = finding_of(z);
-    JSON_BEGIN(&f->out, "v", 1, "file", f->path, "answer", headline(z), "status", status_of(z), "seed",
+    JSON_BEGIN(&f->out, "v", 1, "file", f->path, "answer", headline(z, &in_json), "status", status_of(z), "seed",
                f->o->look.seed);
     JSON_FIELDS(&f->out, "schedules", z->played, "undecided", z->undecided, "failovers", z->failovers, "repeats",
                 z->repeated.runs, "repeats_with_harm", z->repeated.harmful);

@@ -86,7 +86,7 @@ eval "check 'its finding replays' 1 $again"
 check 'the number of cores changes nothing' 1 check --real -j 1 -o table lead.fence
 same first out
 check 'fuzz finds it too, and shrinks it' 1 fuzz --real -o found.fence lead.fence
-says 'NOT SAFE: one fault can make two holders at once.'
+says 'Found a violation: one fault can make two holders at once.'
 says 'The finding repeated 3 times in 3.'
 cp out first
 check 'its scenario replays' 1 run --real found.fence
@@ -97,6 +97,7 @@ check 'fuzz for an unknown rule' 2 fuzz --real --find effect-onc lead.fence
 echo 'may crash' >>lead.fence
 check 'fuzz in shards' 0 fuzz --real --json -n 9 --shard 2/2 lead.fence
 says '"schedules":4,'
+says '"answer":"NO HARM FOUND in'
 check 'check never says safe' 0 check --real lead.fence
 says 'NO HARM FOUND in'
 if grep -Eqi 'safe|complete' out; then bad 'it does'; else good; fi

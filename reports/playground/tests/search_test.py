@@ -20,7 +20,7 @@ def test_it_finds_the_native_break_adds_it_and_explains_it(tab):
     assert "ledger accepted a stale write from w1" in search(tab)
     assert faults and tab.js("app.text") == CALM + "\n" + "\n".join(faults) + "\n"
     assert tab.js("app.result.cases.map(each => each.verdict)") == ["violates", "violates", "holds"]
-    assert "already breaks the rule no-stale-write" in search(tab)
+    assert "already violates the rule no-stale-write" in search(tab)
     tab.click("#undo")
     assert tab.js("app.text") == CALM and not tab.text("#search-status")
 
@@ -37,7 +37,7 @@ def test_a_long_search_shows_progress_and_can_be_stopped(tab):
     })""")
     tab.wait("!finder.running")
     status = tab.text("#search-status")
-    assert status.startswith("Stopped.") and "does not prove" in status and " 0 runs" not in status, status
+    assert status.startswith("Stopped.") and "no proof" in status and " 0 runs" not in status, status
     assert tab.js("app.text") == CALM
 
 

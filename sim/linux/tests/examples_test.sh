@@ -85,7 +85,7 @@ else
     for seed in 1 2; do
         fuzzes split_brain 1 'one fault can make two primaries, and lose an update' --seed $seed
     done
-    fuzzes orders 0 'NO HARM FOUND in 30 schedules' -n 30
+    fuzzes orders 0 'Nothing found in 30 schedules' -n 30
     fuzzes orders_careless 1 'can lose an update'
     fuzzes lead 1 'can make two holders at once'
     repeats=5 where=
