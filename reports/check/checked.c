@@ -104,7 +104,7 @@ static const struct harm_words {
     {INV_OWNER_RELEASES, "BROKEN", "wrong release", "let an old holder release another's lock"},
     {INV_OWNER_EXTENDS, "BROKEN", "wrong renewal", "let an old holder renew a lease that another holds"},
     {INV_RIGHT_RESULT, "WRONG", "wrong result", "lead to a wrong result"},
-    {INV_WHOLE_WORK, "BROKEN", "half-done work", "leave work half done"},
+    {INV_WHOLE_WORK, "HALF DONE", "half-done work", "leave work half done"},
     {RULE_ALWAYS, "BROKEN", "false `always` line", "make an `always` line false"},
     {RULE_ERROR, "ERROR", "error", "stop a program with an error"},
     {NONE32, "BROKEN", NULL, NULL},

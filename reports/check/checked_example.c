@@ -79,7 +79,7 @@ struct text cell_example(const struct checked *k, const struct design *d, const 
         SAY(&t, "[  {}\n]", cell_story(k, d, cell));
     }
     if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
-        SAY(&t, "[  {}\n]", result_note(x.r));
+        SAY(&t, "[  {}\n]", x.r->result.kind == RESULT_WRONG ? result_sentence(x.r) : result_note(x.r));
     if (!cell->own_faults)
         SAY(&t, "[  {}\n]", fault_sums_note(d->c, x.r));
     if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)

@@ -185,10 +185,10 @@ void checked_requirements_html(struct text *t, const struct design *d)
     for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++)
         if (!requirement_is_redundant(d, r))
             SAY(t,
-                "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>[?assumed: ]{:html}[. {:html}]"
+                "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>{:html}[? (an assumed requirement)][. {:html}]"
                 "</span></li>\n",
                 r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_word(r->state),
-                r->source == SOURCE_ASSUMED, requirement_text(d, r), requirement_cause(d, r));
+                requirement_text(d, r), r->source == SOURCE_ASSUMED, requirement_cause(d, r));
     SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
 }
 

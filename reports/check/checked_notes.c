@@ -48,6 +48,9 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
             SAY(&note[NOTE_UNDECIDED], "[? ]Undecided: {}.", note[NOTE_UNDECIDED].n > 0, cell_why(k, cell));
             whys |= UINT32_C(1) << cell->why;
         }
+        if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_moot(d, i % ROWS))
+            SAY(&note[NOTE_LENGTH], "[?\"{}\" is the fault's length.]", cell->lengths.all.least > NS_PER_MS,
+                length_text(cell->lengths.all.least));
         unproved |= cell_is_partial(cell);
         said |= cell->said && (k->o->verbose || cell->kind == CELL_NOT_TRIED);
         for (uint32_t m = 0; d->c != NULL && m < n_allowing(d->c); m++)

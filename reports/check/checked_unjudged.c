@@ -19,20 +19,18 @@ struct text unjudged_text(const struct design *d)
     for (uint32_t i = 0; i < a->unjudged.n; i++) {
         const struct uncompared *u = &a->unjudged.row[i];
         result_subject(d->judge, u->subject, &s);
-        SAY(&t, "[?it does not matter |[?, or |, ]]", i == 0, i + 1 == a->unjudged.n);
+        SAY(&t, "[?nothing relies on |[?, or |, ]]", i == 0, i + 1 == a->unjudged.n);
         if (u->kind == UNCOMPARED_JOB_END || u->kind == UNCOMPARED_EXPIRES) {
             SAY(&t, "[?which of its `done` values|what] {:shown} [?ends with|holds until its row expires]",
                 u->kind == UNCOMPARED_JOB_END, (const char *)s.text, u->kind == UNCOMPARED_JOB_END);
             continue;
         }
-        SAY(&t, "[?whether][? and ][?how often] ", u->one_may_be_missing, u->one_may_be_missing && u->may_repeat,
-            u->may_repeat);
+        SAY(&t, "[?[?whether and ]how often ]", u->may_repeat, u->one_may_be_missing);
         if (s.is_effect)
-            SAY(&t, "{:quoted} happens", d->c->sim.names->text[s.owner]);
+            SAY(&t, "{:quoted} [?happens|happening]", d->c->sim.names->text[s.owner], u->may_repeat);
         else
-            SAY(&t, "{:shown} is written", (const char *)s.text);
-        if (!u->may_repeat)
-            SAY(&t, "[? at all| every time]", u->may_be_missing);
+            SAY(&t, "{:shown} [?is|being] written", (const char *)s.text, u->may_repeat);
+        SAY(&t, "[? every time]", !u->may_repeat && !u->may_be_missing);
     }
     return t;
 }

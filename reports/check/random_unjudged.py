@@ -60,7 +60,7 @@ def answer(text: str) -> Any:
 
 
 def names(found: Any, step: Step) -> bool:
-    return any("does not matter" in condition and step.name in condition for condition in found["safe_if"])
+    return any("nothing relies on" in condition and step.name in condition for condition in found["safe_if"])
 
 
 def try_advice(seed: int, text: str, step: Step) -> None:

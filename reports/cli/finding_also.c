@@ -8,6 +8,7 @@
 #include "reports/cli/finding.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/fault_words.h"
 #include "scenarios/language/design/design.h"
 #include "scenarios/runner/encoding.h"
 
@@ -18,8 +19,10 @@ struct listing {
 };
 
 /* Plays what `run` would play with these options, and lists the fault only if that run breaks the rule too. */
-static bool list_if_replayed(struct listing *l, const struct player *p, const struct options *o, const char *fault)
+static bool list_if_replayed(struct listing *l, const struct player *p, const struct options *o,
+                             const struct found_lines *lines)
 {
+    const char *fault = lines->line[0];
     const struct target *t = l->f->target;
     const char *path = t->l->file.path, *rule = culprit_name(p->sp, p->culprit);
     struct diags diags = {0};
@@ -45,8 +48,9 @@ static bool list_if_replayed(struct listing *l, const struct player *p, const st
         } else {
             SAY(l->out, "[?Other single faults violate a rule too. Some may have the same cause:\n]",
                 l->first_command.n == 0);
-            SAY(l->out, "  {:shown}[? ({})]\n[    The C code died {:shown}\n]", fault, strcmp(rule, l->shown_rule) != 0,
-                rule, finding_death(r));
+            SAY(l->out, "  {}[? This violates {}.]\n[?    " PASTED "{:shown}\n][    The C code died {:shown}\n]",
+                fault_sentence(&p->sp->c, &lines->fault[0]), strcmp(rule, l->shown_rule) != 0, rule, o->verbose, fault,
+                finding_death(r));
         }
         SAY(&l->first_command, "[?{}]", l->first_command.n == 0, command);
     }
@@ -91,7 +95,7 @@ static bool list_fault(void *context, struct player *p)
     if (file.until > 0 && file.until != p->sp->whole->sim.horizon)
         o.only[o.n_only++] = text_c(&end);
     l->out->failed |= !good || end.failed;
-    const bool is_listed = !l->out->failed && list_if_replayed(l, p, &o, fault);
+    const bool is_listed = !l->out->failed && list_if_replayed(l, p, &o, &lines);
     text_free(&end);
     found_free(&lines);
     arena_free(&own.arena);

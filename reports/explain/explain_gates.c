@@ -28,7 +28,10 @@ static const char *gate_text(const struct explanation *x, uint32_t gate)
 static void tell_put_back(struct telling *k, const struct gate_fact *g)
 {
     const struct replayed *r = &g->replay;
-    const char *sentence = r->end == REPLAY_HOLDS   ? "{gate} would have stopped it: {how:shown}."
+    const char *cure = g->gate == GATE_LEASE_CHECK || g->gate == GATE_STOP_ON_LOSS /* a pause can follow the check */
+                           ? "{gate} helps in this run, but is no guarantee: {how:shown}."
+                           : "{gate} would have stopped it: {how:shown}.";
+    const char *sentence = r->end == REPLAY_HOLDS   ? cure
                            : r->end == REPLAY_OTHER ? "{gate} would have stopped this, but then {outcome}."
                            : r->end != REPLAY_SAME  ? "{gate} gives no verdict when it is switched on alone: {outcome}."
                            : r->same_trace          ? "{gate} would have changed nothing."
@@ -135,7 +138,7 @@ static void tell_no_cure(struct telling *k)
 static void tell_token(struct telling *k)
 {
     if (k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0)
-        text_add(add(k, NULL), "A pause just before the write defeats any check by the worker. To be safe, send a "
+        text_add(add(k, NULL), "A worker can pause between any check and its write. To be safe, send a "
                                "fencing token with each write, and let the store compare it.");
 }
 

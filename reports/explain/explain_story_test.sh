@@ -113,7 +113,7 @@ says 'store-token would have stopped this, but then a violates owner-extends'
 says_not 'would not have stopped it'
 sed 's/ttl 9s/& token none/' story.fence >none.fence
 check "store-token is no cure under a lock without tokens" 0 explain --commands none.fence
-says 'lease-check would have stopped it'
+says 'lease-check helps in this run, but is no guarantee'
 says_not 'store-token would'
 
 scenario <<'END'

@@ -22,7 +22,7 @@ paste() {
         pasted=$((pasted + 1))
         [ $status -le 1 ] || bad "status $status: $command"
         case $above in
-        *"the run holds."* | *"would have stopped it:"* | *"off changes nothing:"* | *"the run is the same."*)
+        *"the run holds."* | *"would have stopped it:"* | *"helps in this run"* | *"off changes nothing:"* | *"the run is the same."*)
             said=holds ;;
         *) said=violates ;;
         esac

@@ -55,7 +55,8 @@ struct text result_value_text(const struct model_plan *p, struct result_place pl
     case PLACE_COUNT: return PHRASE("{#row|rows}", v.v);
     case PLACE_ROW: return PHRASE("[?there|missing]", v.v != 0);
     case PLACE_JOB:
-        return place.tag == TAG_NONE ? PHRASE("{#open job|open jobs}", v.v) : PHRASE("[?open|closed]", v.v != 0);
+        return place.tag == TAG_NONE ? PHRASE("{#open job|open jobs}", v.v)
+                                     : PHRASE("[?unfinished|finished]", v.v != 0);
     default: return PHRASE("{}", p->sim, v);
     }
 }

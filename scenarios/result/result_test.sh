@@ -41,7 +41,7 @@ digest=$(sed 's/.*"digest":"\([^"]*\)".*/\1/' out)
 check "and that changes no digest" 0 run credit.fence --only "$twice" --json
 says "\"digest\":\"$digest\""
 check "explain shows the result without faults beside it" 0 explain credit.fence --only "$twice"
-says 'accounts/ann.balance: 20, but 10 without faults'
+says 'accounts/ann.balance: 20 (without faults, it would be 10)'
 for search in 'fuzz -n 500' 'exhaust --faults 1'; do
     rm -f found.fence
     # shellcheck disable=SC2086
@@ -142,7 +142,7 @@ check "the answer names a write that a restart repeats" 0 check debit.fence
 says 'SAFE, if each start of a worker may change t.n again'
 printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
 check "the first line says that a handler's side effect was not compared" 0 check refund.fence
-begins 'SAFE, if it does not matter whether and how often "refund" happens'
+begins 'SAFE, if nothing relies on whether and how often "refund" happens'
 with refund.fence 'ignore refund'
 check "ignore with the bare name of a side effect" 2 check more.fence
 complains "did you mean 'ignore effect \"refund\"'"
