@@ -260,8 +260,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                     d->c->sim.names->text[repeated.owner], calm_count(d, &repeated) == 1, calm_count(d, &repeated)));
     if (design_worst(d) >= CELL_HALF_DONE) {
         each(t, k,
-             PHRASE("[[?No other harm was found, if|The search assumed that] {}.]", design_worst(d) != CELL_UNDECIDED,
-                    doubts_text(d)));
+             PHRASE("[[?No other harm was found|At best, the answer will be: SAFE], if {}.]",
+                    design_worst(d) != CELL_UNDECIDED, doubts_text(d)));
         if (design_worst(d) != CELL_HARM || k->o->verbose)
             each(t, k, caveats_sentence(d, UINT32_MAX));
         return;

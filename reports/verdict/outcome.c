@@ -206,7 +206,7 @@ struct text outcome_prediction(const struct compiled *c, const struct expected_v
 const char *outcome_open_why(const struct undecided *u)
 {
     static const char *const why[] = {
-        [WHY_NOBODY_ASKED] = "the job is unfinished, but a worker that comes later might still get it",
+        [WHY_NOBODY_ASKED] = "the job is unfinished, but this run does not show whether it is lost",
         [WHY_DOWN] = "its service is down",
         [WHY_KEPT] = "its lease is still being renewed",
         [WHY_FAULT] = "a fault never ends",

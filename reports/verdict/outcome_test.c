@@ -169,16 +169,16 @@ TEST("what stays undecided is said with its reason, and a job in JSON by its tex
     struct text t = {0};
     say_undecided(&t, say_case);
     has(&t, "  ok    fenced    holds\n");
-    has(&t, "undecided  no-lost-job \"mail\": the job is unfinished, but a worker "
-            "that comes later might still get it\n");
+    has(&t, "undecided  no-lost-job \"mail\": the job is unfinished, but this run "
+            "does not show whether it is lost\n");
     has(&t, "undecided  linearizable ledger: it would take too long to say\n");
     say_undecided(&t, say_trace);
-    has(&t, "\nverdict holds\nundecided no-lost-job \"mail\": the job is unfinished, but a worker "
-            "that comes later might still get it\nundecided linearizable ");
+    has(&t, "\nverdict holds\nundecided no-lost-job \"mail\": the job is unfinished, but this run "
+            "does not show whether it is lost\nundecided linearizable ");
     say_undecided(&t, description_object);
     has(&t, "],\"undecided\":[{\"invariant\":\"no-lost-job\",\"resource\":\"mail\",\"text\":\"the job is "
-            "unfinished, but a worker that comes "
-            "later might still get it\"},{\"invariant\":\"linearizable\",");
+            "unfinished, but this run does not "
+            "show whether it is lost\"},{\"invariant\":\"linearizable\",");
     text_free(&t);
 }
 

@@ -94,6 +94,8 @@ check "--strict has no other value" 2 check transfer.fence --strict=half
 complains '--strict=half-done'
 check "a search does not count it" 0 exhaust transfer.fence --faults 1
 sed 's/^case today/& holds and whole-work/' transfer.fence >whole.fence
+check "JSON has the released word for half-done work that is harm" 1 check whole.fence --json
+says '"text":"HALF DONE'
 check "unless the case names it" 1 exhaust whole.fence --faults 1
 sed '/read db/d; /if x/d; s/ if unchanged//; s/^    write/  write/' transfer.fence >repaired.fence
 check "work that a restart repairs is safe" 0 check repaired.fence --strict
