@@ -55,7 +55,7 @@ design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  upd
     '  update runs/b set done now' 'at end: expect runs/a.done != none' 'may drop'
 sed 's/may drop/may duplicate/' design.fence >repeated.fence
 check "a line about one row does not judge its whole column" 0 check repeated.fence
-says 'whether runs.done is written every time'
+says 'runs.done being written every time'
 follow 'at end'
 answers "the advised line judges both rows" 1
 
