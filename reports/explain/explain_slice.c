@@ -272,7 +272,7 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
 {
     const struct model_plan *p = k->x->steps.p;
     const struct executed *step = step_of(k, link);
-    const struct record *r = record_of(k, link->record);
+    const struct record *r = link->record == 0 ? NULL : step_record(&k->x->steps, link->record);
     if (step == NULL || !is_last_told_of_step(k, link))
         return PHRASE("");
     name_id thread = doer_name(p, step->client);
@@ -280,7 +280,7 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
                    !step->failed;
     bool waits = in_lock ||
                  (step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK && step->k->op != OP_STOP);
-    if (r != NULL && r == doer_fatal_error(k->x->run, step->client))
+    if (link->record != 0 && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
     if (link->is_last && crashes_in(k, step))
         return PHRASE("{:name} crashes in line {}", p->sim, thread, step->k->line);
