@@ -21,6 +21,8 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
         caveats_add(arena, all,
                     (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});
+    caveats_add_rules(arena, all, CAVEAT_SERVED,
+                      rules_hidden_by_servers(&sp->c, target->goal.rules | c->required, target->ran));
     caveats_add_sometimes(arena, all, &c->model, target->sometimes);
     if (!sp->draws_phases)
         caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);

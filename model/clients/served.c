@@ -8,6 +8,8 @@
 #include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 
+#include <string.h>
+
 enum { REPLY_ID = 0 }; /* no service uses the `reply` of such a call, so it holds the id of the request under way */
 
 static const enum error refusals[] = {ERR_REFUSED, ERR_STALE_TOKEN, ERR_CONFLICT, ERR_NOT_HOLDER};
@@ -15,12 +17,25 @@ enum { REFUSALS = sizeof refusals / sizeof *refusals };
 
 struct served_request *served_find(const struct m *m, int64_t id)
 {
-    if (m->served == NULL || id < 1)
+    if (m->served == NULL || id < 1 || id > m->served->ids)
         return NULL;
-    FOR_EACH_REQUEST (q, m)
-        if (q->id == id)
-            return q;
-    return NULL;
+    struct served_request *q = served_at(m, m->served->last);
+    while (q->id != id)
+        q = served_at(m, (q->id & (q->id - 1)) >= id ? q->skip : q->previous);
+    return q;
+}
+
+/* A digital search tree. Equal words can have different numbers, so only the key spreads those. */
+uint32_t *served_writes_of(const struct m *m, uint16_t reg, struct value v)
+{
+    uint32_t *link = &m->served->writes;
+    for (uint64_t path = hash_mix(hash_step(reg, value_is_number(v) ? (uint64_t)v.v : 0)); *link != 0; path >>= 1) {
+        struct served_request *q = served_at(m, *link);
+        if (q->call.reg == reg && value_equal(m->p->sim->names, served_field(m, q, SERVED_VALUE), v))
+            break;
+        link = &q->child[path & 1];
+    }
+    return link;
 }
 
 struct value served_field(const struct m *m, const struct served_request *q, enum served_field field)
@@ -68,15 +83,28 @@ static struct served_request *add_request(struct m *m, uint16_t call)
 {
     struct served_state *s = m->served;
     struct call *c = &m->calls[call];
-    const uint32_t place = journal_take(m, (sizeof(struct served_request) + 7) / 8 * 8); /* i686 pads only to 4 */
+    const uint32_t grants = c->traits & WRITE_UNDER_SEVERAL ? m->grantable * (uint32_t)sizeof(struct carried_grant) : 0;
+    const uint32_t place = journal_take(m, ((uint32_t)sizeof(struct served_request) + grants + 7) / 8 * 8);
+    const uint32_t skip = served_place(m, served_find(m, s->ids & (s->ids + 1)));
+    struct served_request *q = served_at(m, place);
     if (c->kind == REQ_ASK)
         c->first_sent = client_clock(m, c->client, CLOCK_BOOTTIME);
     c->reply[REPLY_ID] = ++s->ids;
-    *served_at(m, place) = (struct served_request){
+    *q = (struct served_request){
         .id = s->ids, .previous = s->last, .kind = (uint16_t)kind_of(c), .slot = call, .sent = ++s->moment, .call = *c};
+    memset(q->call.reply, 0, sizeof q->call.reply);
+    memcpy(q->grants, carried_grants(m, c), grants);
+    q->skip = skip;
+    if (q->kind == SERVED_WRITE) {
+        uint32_t *link = served_writes_of(m, c->reg, served_field(m, q, SERVED_VALUE));
+        if (*link != 0)
+            memcpy(q->child, served_at(m, *link)->child, sizeof q->child);
+        q->same_value = *link;
+        *link = place;
+    }
     s->last = place;
     journal_grown(m, c->line);
-    return served_at(m, place);
+    return q;
 }
 
 static uint16_t *route_of(const struct m *m, const struct call *c)
@@ -124,8 +152,11 @@ void served_send(struct m *m, uint16_t call)
 void served_taken(struct m *m, const struct received *got)
 {
     struct served_request *q = served_kind_of(m->p, got->send) < SERVED_ANSWER ? served_find(m, got->value[0]) : NULL;
-    if (q != NULL && q->taken == 0)
-        q->taken = ++m->served->moment;
+    if (q == NULL || q->taken != 0)
+        return;
+    q->taken = ++m->served->moment;
+    if (q->kind == SERVED_WRITE)
+        served_note_grants(m, q);
 }
 
 /* These two return the number of choices if the value names none. */
@@ -145,6 +176,11 @@ static uint32_t server_named(const struct m *m, const struct served_service *s, 
     return i;
 }
 
+static bool grants_no_token(const struct m *m, const struct served_request *q, struct value token)
+{
+    return q->kind == SERVED_ACQUIRE && token.tag == TAG_NONE && is_tokenless(m->p, q->call.about);
+}
+
 bool served_reply_fits(const struct m *m, const struct served_request *q, struct served_reply reply)
 {
     const struct served_service *s = &m->p->served->service[q->call.service];
@@ -152,8 +188,9 @@ bool served_reply_fits(const struct m *m, const struct served_request *q, struct
         return refusal_named(m, reply.value) < REFUSALS;
     if (reply.kind == SERVED_REDIRECT)
         return server_named(m, s, reply.value) < s->servers;
-    return reply.version >= 0 && (q->kind != SERVED_ACQUIRE || (reply.value.tag == TAG_INT && reply.value.v >= 0 &&
-                                                                reply.value.v < INT64_C(1) << 62));
+    return reply.version >= 0 &&
+           (q->kind != SERVED_ACQUIRE || grants_no_token(m, q, reply.value) ||
+            (reply.value.tag == TAG_INT && reply.value.v >= 0 && reply.value.v < INT64_C(1) << 62));
 }
 
 void served_reply(struct m *m, uint16_t server, struct served_request *q, struct served_reply reply)
@@ -169,7 +206,7 @@ void served_reply(struct m *m, uint16_t server, struct served_request *q, struct
     msg.to = client_thread(m, q->call.client);
     msg.buffered = 0; /* it waits for a paused client, and not in its mailbox */
     (void)node_posts_values(m, server, &msg, values);
-    if (is_yes)
+    if (reply.kind != SERVED_REDIRECT)
         served_judge(m, server, q, reply);
 }
 
@@ -263,7 +300,9 @@ void served_hear(struct m *m, const struct message *reply)
     struct served_request *q = served_find(m, reply->arg[arg_of_field(0)]);
     struct call *c = &m->calls[q->slot];
     const enum served_kind kind = served_kind_of(m->p, (uint32_t)reply->arg[ARG_SEND]);
-    const struct value value = {reply->arg[arg_of_field(1)], field_tag(reply->tags, 1)};
+    struct value value = {reply->arg[arg_of_field(1)], field_tag(reply->tags, 1)};
+    if (grants_no_token(m, q, value)) /* renewals and the release still have to name their grant */
+        value = value_int(q->id);
     const struct value f[] = {[RECEIVED_KIND] = value_text(reply->what),
                               [RECEIVED_FROM] = value_name(process_name(m, m->p->sim->threads[reply->from].process))};
     if (!c->waiting || !is_served(m->p, c->service) || c->reply[REPLY_ID] != q->id)

@@ -12,6 +12,8 @@
 
 #include "model/world/call.h"
 
+#include <stddef.h>
+
 struct served_request {
     uint32_t id, previous; /* ids count from 1; the place of the request before it */
     uint16_t kind, slot;   /* enum served_kind; of its call */
@@ -22,13 +24,26 @@ struct served_request {
     uint32_t sent, taken, done;
     /* 1 + the index of an event: its first message; its `serves`; the answer that its client took. */
     uint32_t sent_record, done_record, heard_record;
-    int64_t version;  /* of its key, as the server says; 0: it does not say */
-    uint32_t source;  /* of a read: the id of the latest write that can have given its value, or 0 */
-    struct call call; /* as it was sent. Where a built-in store has the version of a read, this has its id */
+    int64_t version; /* of its key, as the server says; 0: it does not say */
+    uint32_t source; /* of a read: the id of the latest write that can have given its value, or 0 */
+    bool is_refused;
+    bool is_excused; /* it would break a rule, but for what it may have replaced */
+    union {
+        struct call call; /* as it was sent. Where a built-in store has the version of a read, this has its id */
+        struct {          /* in the room of its unused `reply`, so that the journal holds more requests */
+            unsigned char sent_part[offsetof(struct call, reply)];
+            uint32_t skip;                  /* the place of the request whose id lacks the lowest bit of this id */
+            uint32_t child[2], same_value;  /* of a write: see served_writes_of() */
+            uint32_t next_series, subsumes; /* of a confirmed write or fence: see served_rules.c */
+            uint32_t newer_grant, rival;    /* when a server first took the write: see write_rules.h */
+        };
+    };
+    struct carried_grant grants[]; /* with WRITE_UNDER_SEVERAL */
 };
 
 struct served_state {
     uint32_t ids, answered, moment, last; /* last: the place of the latest request */
+    uint32_t writes, series;              /* places: the root of the tree of writes; the first series */
     uint16_t route[];                     /* by client and service: 1 + which of its servers is asked */
 };
 
@@ -36,11 +51,17 @@ static inline struct served_request *served_at(const struct m *m, uint32_t place
 {
     return place == 0 ? NULL : (struct served_request *)(void *)(m->journal + place);
 }
+static inline uint32_t served_place(const struct m *m, const struct served_request *q)
+{
+    return q == NULL ? 0 : (uint32_t)((const unsigned char *)q - m->journal);
+}
 /* The latest comes first. */
 #define FOR_EACH_REQUEST(q, m) \
     for (struct served_request * (q) = served_at(m, (m)->served->last); (q) != NULL; (q) = served_at(m, (q)->previous))
 
 struct served_request *served_find(const struct m *m, int64_t id); /* NULL: no request has it */
+/* Where the place of the latest write of this value is kept. Its `same_value` leads to the earlier ones. */
+uint32_t *served_writes_of(const struct m *m, uint16_t reg, struct value v);
 struct value served_field(const struct m *m, const struct served_request *q, enum served_field field);
 
 void served_send(struct m *m, uint16_t call);
@@ -67,7 +88,8 @@ void served_hear(struct m *m, const struct message *reply);
 const struct served_request *served_unanswered(const struct m *m);
 
 /* served_rules.c */
-void served_judge(struct m *m, uint16_t server, struct served_request *q, struct served_reply yes);
+void served_note_grants(struct m *m, struct served_request *write); /* a server takes it for the first time */
+void served_judge(struct m *m, uint16_t server, struct served_request *q, struct served_reply reply);
 const struct served_request *served_basis(const struct m *m, const struct served_request *write); /* a read, or NULL */
 
 #endif

@@ -138,6 +138,82 @@ sed_lines '/^  send .n.from/d; s/^  write db.x "b" token 2/& within 50ms\n  on t
 check "also of a write that got no answer" 1 run --set first=3 a.fence
 says no-stale-write
 
+cat >a.fence <<'END'
+fencepost 2
+node s a b
+lock l central ttl 1s
+lock k central ttl 1s token none
+store db served by s
+until 5s
+s:
+  repeat:
+    receive as m
+    send [m.from] "answer" id m.id
+a:
+  acquire l
+  wait 3s
+  acquire k
+  write db/x 2
+  write db/x 3 for l
+b:
+  acquire l
+  acquire k
+  write db/x 1
+END
+check "a write that another lock has put in order is the one to compare with" 0 run a.fence
+sed '/write db.x 2/d' a.fence >b.fence
+check "and without it, the next one is stale" 1 run --json b.fence
+says '"invariant":"no-stale-write"'
+
+# The server holds a compare-and-set of the same value, which would excuse the late write of w1. Then it refuses that.
+cat >a.fence <<'END'
+fencepost 2
+node s w1 w2
+lock l central ttl 1s token none
+store db served by s retry 5s
+s:
+  receive as first
+  send [first.from] "answer" id first.id
+  receive as held
+  receive as late
+  send [late.from] "answer" id late.id
+  send [held.from] "refusal" id held.id error "conflict"
+w1:
+  acquire l
+  wait 2s
+  write db/x 1
+w2:
+  acquire l
+  write db/x 2
+  write db/x 1 if unchanged
+END
+check "a refused write excuses no other" 1 run --json a.fence
+says '"invariant":"no-stale-write"'
+sed 's/ version my[^ ]*$//' base.fence >a.fence
+check "no-lost-ack needs versions" 4 fuzz --strict --json --find no-lost-ack -n 20 a.fence
+says '"kind":"served","name":"no-lost-ack"'
+check "and is judged with them" 0 fuzz --strict --find no-lost-ack --find progress -n 20 base.fence
+for rule in no-early-regrant owner-releases owner-extends no-lock-forever right-result whole-work; do
+    check "a search does not pass $rule, which replies do not show" 4 fuzz --strict --json --find $rule -n 20 base.fence
+    says "\"kind\":\"served\",\"name\":\"$rule\""
+done
+with 'case c holds and no-lock-forever'
+check "nor does a run whose case names such a rule" 4 run --strict a.fence
+check "nor its search" 4 fuzz --strict -n 20 a.fence
+sed 's/^lock l .*/lock l central ttl 600ms/' a.fence >b.fence
+check "a built-in lock beside a served store is judged" 0 run --strict b.fence
+
+sed 's/^lock l .*/& token none/; s/ token my.granted//; s/my.granted + counts/m.id * counts/; /fence db/d; /my.highest/d
+    /param fences/d; s/work 300ms/work 900ms/' base.fence >a.fence
+check "a lock without tokens is renewed and released by the id of its acquire" 0 trace a.fence
+says 'l extends w2'
+says_not not-holder
+check "it can be granted twice" 1 run --json --set leases=0 a.fence
+says '"invariant":"single-grant"'
+echo 'before w1 writes: pause w1 for 700ms' >>a.fence
+check "and it fences nothing" 1 run --json a.fence
+says '"invariant":"no-lost-update"'
+
 while IFS='|' read -r edit message; do
     sed "$edit" base.fence >a.fence
     check "refused: $edit" 2 run a.fence

@@ -144,7 +144,7 @@ struct fencepost_request {
  *
  *     read       `value` is that of the key, or FENCEPOST_NONE. `version` is that of its last write, or 0
  *     write      `version` is greater than that of each earlier write of this key, as an index in a log is
- *     acquire    `value` is the token, from 0 to 2^62 - 1
+ *     acquire    `value` is the token, from 0 to 2^62 - 1. With `token none`, FENCEPOST_NONE stands for `id`
  *
  * Pass 0 for the rest. A store may pass 0 for all versions, but then it cannot serve `if unchanged`. */
 void fencepost_answer(int64_t id, int64_t value, int64_t version);

@@ -20,11 +20,16 @@ static int64_t packed(struct value v)
     return v.tag == TAG_INT ? v.v : INT64_MIN + ((int64_t)v.tag << 56 | (v.v & ((INT64_C(1) << 56) - 1)));
 }
 
-static struct value unpacked(const struct m *m, int64_t number)
+static struct value unpacked(const struct m *m, uint16_t reg, int64_t number)
 {
-    if (number >= 0)
+    const struct value v = {number & ((INT64_C(1) << 56) - 1), (uint64_t)number >> 56 ^ 0x80};
+    if (number == FENCEPOST_NONE)
+        return value_none();
+    if (number >= INT64_MIN / 2)
         return value_int(number);
-    FOR_EACH_REQUEST (q, m)
+    if ((!value_is_word(v) || v.v < m->p->sim->names->n) && packed(v) == number && *served_writes_of(m, reg, v) != 0)
+        return v;
+    FOR_EACH_REQUEST (q, m) /* it may be the value of another key */
         if (packed(served_field(m, q, SERVED_VALUE)) == number)
             return served_field(m, q, SERVED_VALUE);
     return value_int(number);
@@ -64,7 +69,8 @@ uint32_t native_add_request(struct m *m, int64_t id)
     return place;
 }
 
-static struct served_reply reply_of(const struct m *m, enum served_kind kind, const int64_t *said)
+static struct served_reply reply_of(const struct m *m, const struct served_request *q, enum served_kind kind,
+                                    const int64_t *said)
 {
     static const enum error errors[] = {[FENCEPOST_REFUSED] = ERR_REFUSED,
                                         [FENCEPOST_STALE_TOKEN] = ERR_STALE_TOKEN,
@@ -72,7 +78,7 @@ static struct served_reply reply_of(const struct m *m, enum served_kind kind, co
                                         [FENCEPOST_NOT_HOLDER] = ERR_NOT_HOLDER};
     struct served_reply reply = {.kind = kind, .version = said[1]};
     if (kind == SERVED_ANSWER)
-        reply.value = unpacked(m, said[0]);
+        reply.value = unpacked(m, q->call.reg, said[0]);
     else if (kind == SERVED_REFUSAL && said[0] >= FENCEPOST_REFUSED && said[0] <= FENCEPOST_NOT_HOLDER)
         reply.value = value_name(m->p->error_name[errors[said[0]]]);
     else if (kind == SERVED_REDIRECT && said[0] >= 0 && said[0] < m->p->native->n_nodes)
@@ -86,7 +92,7 @@ bool native_reply(struct m *m, uint16_t server, const struct entry *e)
     sim_about_to_send(m->s, m->p->served->kind_name[e->b]);
     if (!client_before(m, server, V_SENDS, client_node(m, q->call.client)))
         return false;
-    served_reply(m, server, q, reply_of(m, (enum served_kind)e->b, (const void *)bytes_of(e)));
+    served_reply(m, server, q, reply_of(m, q, (enum served_kind)e->b, (const void *)bytes_of(e)));
     return true;
 }
 
@@ -96,7 +102,7 @@ static void add_reply(const char *call, int64_t id, enum served_kind kind, const
     const struct served_request *q = m == NULL ? NULL : served_find(m, id);
     if (m != NULL && (q == NULL || q->taken == 0))
         guard_misuse(call, "no server has got a request with the id %" PRId64 "; pass request->id", id);
-    if (m != NULL && !served_reply_fits(m, q, reply_of(m, kind, said)))
+    if (m != NULL && !served_reply_fits(m, q, reply_of(m, q, kind, said)))
         guard_misuse(call, "%s", advice);
     (void)journal_call((struct entry){.kind = REPLIES, .size = 2 * sizeof *said, .a = id, .b = kind}, said);
 }

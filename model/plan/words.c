@@ -11,10 +11,12 @@ const struct verb verb_table[VERBS] = {SIM_VERB_TABLE(VERB_ROW, VERB_FIELD_NAME)
 const struct gate_word gate_table[GATES] = {GATE_TABLE(X)};
 #undef X
 
-#define X(id, row, name, kind, usual, raised, excused, holds_when, not_promised) {name, holds_when, not_promised, kind},
+#define X(id, row, name, kind, usual, raised, excused, holds_when, not_promised, if_served) \
+    {name, holds_when, not_promised, kind, if_served},
 const struct invariant_word invariant_table[INVARIANTS] = {INVARIANT_TABLE(X)};
 #undef X
-const struct invariant_word no_lock_forever_as_failure = {"no-lock-forever", FOREVER_HOLDS, FOREVER_BUT, INV_HARM};
+const struct invariant_word no_lock_forever_as_failure = {"no-lock-forever", FOREVER_HOLDS, FOREVER_BUT, INV_HARM,
+                                                          NEEDS_LOCK_STATE};
 
 const char *const invariant_kind_name[3] = {"harm", "protocol", "sign"};
 

@@ -16,7 +16,7 @@
  * The link may be missing only in the model. So a second copy of each place is judged as if such threads acted for all
  * that their node holds. What is stale only there breaks no rule, and is reported as left out.
  */
-#include "model/judge/rule.h"
+#include "model/judge/write_rules.h"
 
 /* The sets have a bit for each resource. */
 struct write {
@@ -162,7 +162,7 @@ static void compare_grants(const struct judge *j, struct write *x)
     }
 }
 
-static void judge_under(struct judge *j, const struct record *r, const struct write *x, uint32_t resource)
+static bool judge_under(struct judge *j, const struct record *r, const struct write *x, uint32_t resource)
 {
     struct inv_writer *w = &writers_of(j, x->data)[resource], next = *w;
     const bool is_late = x->earlier >> resource & 1 && (w->held & x->held & x->later) == 0;
@@ -180,39 +180,41 @@ static void judge_under(struct judge *j, const struct record *r, const struct wr
         note_stale(j, r, x, resource);
     }
     set_writer(j, w, next);
+    return is_late && next.guarded;
 }
 
 /* Judges the write as if it had only these of its grants. */
-static void judge_write(struct judge *j, const struct record *r, struct write x, uint64_t grants)
+static bool judge_write(struct judge *j, const struct record *r, struct write x, uint64_t grants)
 {
     x.under &= grants;
     x.held &= grants;
     if (x.for_node && x.under == 0)
         forget_thread(j, x.data, x.client);
     if (x.for_node && threads_of(j, x.data)[x.client].unguarded)
-        return;
+        return false;
     compare_grants(j, &x);
+    bool is_late = false;
     for (uint64_t left = x.under; left != 0; left &= left - 1)
-        judge_under(j, r, &x, lowest_bit(left));
+        is_late |= judge_under(j, r, &x, lowest_bit(left));
+    return is_late;
 }
 
-void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
+bool grant_order_judge(struct judge *j, const struct record *r)
 {
     const int64_t traits = r->field[OVERWRITES_TRAITS];
     struct write x = {
         .data = j->names[r->object].data, .client = j->names[r->actor].client, .for_node = traits & WRITE_FOR_NODE};
-    (void)number;
     if (x.data == NONE16) /* a note on the grant, which the statement sets beside its data */
-        return;
+        return false;
     if (!record_has(r, OVERWRITES_UNDER)) {
         for (; x.for_node && x.data < j->m.n_places; x.data += j->m.n_data)
             forget_thread(j, x.data, x.client);
-        return;
+        return false;
     }
     const uint16_t resource = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
     j->m.write_grants[resource] = (struct inv_write_grant){(uint32_t)r->field[OVERWRITES_GRANT], (uint32_t)traits};
     if (traits & WRITE_UNDER_SEVERAL)
-        return;
+        return false;
     for (uint32_t i = 0; i < j->m.n_grantable; i++) {
         const struct inv_write_grant told = j->m.write_grants[i];
         if (told.grant == 0)
@@ -230,7 +232,7 @@ void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
     }
     if (!line_has(j->p, r->line, LINE_HAS_FOR))
         x.assumed = ~(own & (x.held | x.with_token));
-    judge_write(j, r, x, own | linked);
+    const bool is_late = judge_write(j, r, x, own | linked);
     if (n_threads(j) > 0) {
         x.data += j->m.n_data;
         x.assumed = ~own;
@@ -238,6 +240,20 @@ void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
     }
     for (uint64_t left = x.under; left != 0; left &= left - 1)
         j->m.write_grants[lowest_bit(left)] = (struct inv_write_grant){0};
+    return is_late;
+}
+
+void grant_order_hear(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    (void)grant_order_judge(j, r);
+}
+
+void grant_order_forget_latest(struct judge *j, name_id key)
+{
+    for (uint32_t data = j->names[key].data; data < j->m.n_places; data += j->m.n_data)
+        for (struct inv_writer *w = writers_of(j, data); w < writers_of(j, data + 1); w++)
+            set_writer(j, w, (struct inv_writer){.guarded = w->guarded});
 }
 
 void inv_forget_writers(struct judge *j, name_id cell)

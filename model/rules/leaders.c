@@ -7,7 +7,7 @@
  * act, and so is leading itself if no leader has either. With terms, no-stale-write judges the writes and effect-once
  * the side effects that have a key. So only the other side effects are acts.
  */
-#include "model/judge/rule.h"
+#include "model/judge/write_rules.h"
 
 #define TERMS_KEPT 32 /* the latest ones */
 
@@ -71,7 +71,7 @@ static void takes_lead(struct judge *j, const struct record *r, uint32_t number)
         violated(j, INV_SINGLE_PRIMARY, r, number, other->record, node, j->p->locks[lock_of(j)].name);
 }
 
-static void acts(struct judge *j, const struct record *r, uint32_t number, name_id node)
+void leader_acts(struct judge *j, const struct record *r, uint32_t number, name_id node)
 {
     uint32_t *acted = leaders_of(j)->acted;
     if (other_leader(j, node) == NULL || !ledger_lists(j, lock_of(j), node))
@@ -83,16 +83,23 @@ static void acts(struct judge *j, const struct record *r, uint32_t number, name_
             violated(j, INV_SINGLE_PRIMARY, r, number, acted[i], node, j->p->locks[lock_of(j)].name);
 }
 
+uint32_t rival_of_writing_leader(const struct judge *j, name_id node)
+{
+    if (j->p->leadership == 0 || has_terms(j) || !ledger_lists(j, lock_of(j), node) || other_leader(j, node) == NULL)
+        return 0;
+    return other_leader(j, node)->record;
+}
+
 static void writes(struct judge *j, const struct record *r, uint32_t number)
 {
     if (!has_terms(j))
-        acts(j, r, number, judge_node(j, record_writer(r)));
+        leader_acts(j, r, number, judge_node(j, record_writer(r)));
 }
 
 static void has_effect(struct judge *j, const struct record *r, uint32_t number)
 {
     if (!has_terms(j) || !effect_key_counts(r) || record_has(r, EFFECTS_VARIES))
-        acts(j, r, number, judge_process(j, r->actor));
+        leader_acts(j, r, number, judge_process(j, r->actor));
 }
 
 /* The acts of the one that stays are forgotten too, unless it still has a rival. */

@@ -11,12 +11,11 @@
  * The columns that `as lock` or `as queue` names are left to the rules for locks and jobs. The steps of a server
  * protocol are ignored.
  */
-#include "model/judge/rule.h"
+#include "model/judge/write_rules.h"
 
 struct inv_save { /* the latest save of a count into a register or cell */
-    struct who process;
-    uint32_t version; /* that it makes; 0: there was none */
-    uint16_t variable, tally;
+    struct saved_count count;
+    uint32_t version;  /* that it makes; 0: there was none */
     uint32_t contains; /* 1: it replaces an earlier save of the same count */
 };
 _Static_assert(sizeof(struct inv_save) == 16, "struct inv_save has no padding");
@@ -25,16 +24,20 @@ static uint32_t n_saves(const struct roster *p) { return p->n_shared > 0 ? p->n_
 static size_t bytes(const struct roster *p) { return n_saves(p) * sizeof(struct inv_save); }
 static struct inv_save *saves(const struct judge *j) { return j->own[INV_NO_LOST_UPDATE]; }
 
+bool count_contains(struct saved_count is, struct saved_count was)
+{
+    return same_who(was.process, is.process) && was.variable == is.variable && was.tally <= is.tally;
+}
+
 static void note_save(struct judge *j, const struct record *r, uint32_t number)
 {
     (void)number;
     uint16_t reg = judge_register(j, r->object);
     struct inv_save *was = &saves(j)[reg], is = {.version = j->m.registers[reg].version + 1};
-    is.process = (struct who){judge_process(j, r->actor), (uint16_t)r->field[SAVES_START]};
-    is.variable = (uint16_t)r->field[SAVES_VARIABLE];
-    is.tally = (uint16_t)r->field[SAVES_TALLY];
-    is.contains = was->version + 1 == is.version && same_who(was->process, is.process) &&
-                  was->variable == is.variable && was->tally <= is.tally;
+    is.count.process = (struct who){judge_process(j, r->actor), (uint16_t)r->field[SAVES_START]};
+    is.count.variable = (uint16_t)r->field[SAVES_VARIABLE];
+    is.count.tally = (uint16_t)r->field[SAVES_TALLY];
+    is.contains = was->version + 1 == is.version && count_contains(is.count, was->count);
     *was = is;
 }
 
@@ -62,18 +65,23 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
         const struct inv_save *save = &saves(j)[i];
         if (save->version != 0 && save->version == j->m.registers[i].version)
             feed(h, FEED_RULE + INV_NO_LOST_UPDATE, i,
-                 both(as_who(as, save->process), (uint32_t)save->variable << 16 | save->tally));
+                 both(as_who(as, save->count.process), (uint32_t)save->count.variable << 16 | save->count.tally));
     }
 }
 
-/* Has another thread written since the version that this one read? A server protocol is judged by what becomes of
- * the server's data, not by its own notes. */
+/* A server protocol is judged by what becomes of the server's data, not by its own notes. */
+bool missed_write_is_lost(const struct judge *j, uint32_t line, bool contains_last_write)
+{
+    return !contains_last_write && !is_inner_line(j->p, line) && !line_has(j->p, line, LINE_SERVER_PROTOCOL);
+}
+
+/* Has another thread written since the version that this one read? */
 static void check(struct judge *j, const struct record *r, uint32_t write, name_id service,
                   const struct inv_register *reg, struct who who, int64_t read)
 {
     bool by_me = same_who(reg->who, who);
-    if ((by_me ? reg->other_version : reg->version) > read && !contains_last_write(j, reg) &&
-        !is_inner_line(j->p, r->line) && !line_has(j->p, r->line, LINE_SERVER_PROTOCOL)) {
+    if ((by_me ? reg->other_version : reg->version) > read &&
+        missed_write_is_lost(j, r->line, contains_last_write(j, reg))) {
         note_overwritten(j, reg);
         violated(j, INV_NO_LOST_UPDATE, r, write, by_me ? reg->other_record : reg->record, judge_node(j, who), service);
     }

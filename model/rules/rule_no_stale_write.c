@@ -11,7 +11,7 @@
  *
  * With or without a token, the order of the grants judges each key too: see grant_order.c.
  */
-#include "model/judge/rule.h"
+#include "model/judge/write_rules.h"
 
 struct inv_mark {   /* one store and issuer */
     uint64_t token; /* largest committed + 1; 0: none */
@@ -38,15 +38,19 @@ static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
     return &marks(j)[store * issuers + issuer];
 }
 
-/* An old leader gets no such excuse, because no comparison of results would notice what it writes. */
-static bool builds_on_other_write(const struct judge *j, const struct record *r)
+/* An old leader gets no excuse, because no comparison of results would notice what it writes. */
+bool lower_token_is_stale(const struct judge *j, uint16_t issuer, bool builds_on, bool is_shared)
+{
+    return !builds_on || !is_shared || (issuer == NONE16 ? j->p->leadership != 0 : is_leadership(j->p, issuer));
+}
+
+static bool is_stale(const struct judge *j, const struct record *r)
 {
     const struct inv_register *reg = judge_written(j, r);
-    const uint16_t issuer = judge_issuer(j, r);
-    const bool by_leader = issuer == NONE16 ? j->p->leadership != 0 : is_leadership(j->p, issuer);
-    return !by_leader && line_has(j->p, r->line, LINE_IF_UNCHANGED) && record_has(r, COMMITS_BASED) &&
-           r->field[COMMITS_BASED] == reg->version &&
-           (same_who(reg->who, record_writer(r)) ? reg->other_version : reg->version) > 0;
+    const bool builds_on = line_has(j->p, r->line, LINE_IF_UNCHANGED) && record_has(r, COMMITS_BASED) &&
+                           r->field[COMMITS_BASED] == reg->version;
+    return lower_token_is_stale(j, judge_issuer(j, r), builds_on,
+                                (same_who(reg->who, record_writer(r)) ? reg->other_version : reg->version) > 0);
 }
 
 /* No write or delete commits on a store, whichever key, after one with a larger token of the same issuer. */
@@ -54,7 +58,7 @@ static void check_token(struct judge *j, const struct record *r, uint32_t number
 {
     struct inv_mark *mark = mark_of(j, r);
     uint64_t token = (uint64_t)r->field[COMMITS_TOKEN] + 1;
-    if (mark && mark->token > token && !builds_on_other_write(j, r)) {
+    if (mark && mark->token > token && is_stale(j, r)) {
         note_overwritten(j, judge_written(j, r));
         violated(j, INV_NO_STALE_WRITE, r, number, mark->record, judge_process(j, r->object), r->actor);
     } else if (mark && mark->token < token) {

@@ -68,7 +68,7 @@ void shared_count_sign(const struct m *m, struct call *c, const struct instr *k)
 }
 
 /* A write's call knows only the line of its step. */
-static uint16_t count_saved(const struct model_plan *p, const struct call *c, uint32_t column)
+uint16_t shared_count_variable(const struct model_plan *p, const struct call *c, uint32_t column)
 {
     if (c->kind == REQ_UPDATE) {
         const struct instr *k = &p->code[c->arg[ARG_INSTR]];
@@ -86,7 +86,7 @@ static uint16_t count_saved(const struct model_plan *p, const struct call *c, ui
 
 void shared_count_saved(struct m *m, const struct call *c, name_id place, uint32_t column)
 {
-    uint16_t variable = c->tally == 0 ? NONE16 : count_saved(m->p, c, column);
+    uint16_t variable = c->tally == 0 ? NONE16 : shared_count_variable(m->p, c, column);
     if (variable == NONE16)
         return;
     struct value f[V_SAVES_FIELDS] = {[SAVES_START] = value_int(c->start),

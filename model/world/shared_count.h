@@ -15,6 +15,7 @@
 /* The .version that a `let my.NAME` gives its variable. Ask before the step changes anything. */
 uint32_t shared_count_after(const struct m *m, uint16_t client, const struct instr *k);
 void shared_count_sign(const struct m *m, struct call *c, const struct instr *k); /* a write or statement is sent */
+uint16_t shared_count_variable(const struct model_plan *p, const struct call *c, uint32_t column); /* or NONE16 */
 /* Tells the rules, before a write to this register or cell is recorded. */
 void shared_count_saved(struct m *m, const struct call *c, name_id place, uint32_t column);
 

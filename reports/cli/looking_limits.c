@@ -11,7 +11,7 @@
 #define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
 #define UNJUDGED                                                                                                  \
     (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM | \
-     1U << CAVEAT_RACED | 1U << CAVEAT_NOT_COMPARED)
+     1U << CAVEAT_RACED | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_SERVED)
 #define USUAL_LIMITS (1U << CAVEAT_EXCUSED_END)
 
 static const char *const old_leader_note =

@@ -45,6 +45,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
          .doubt = DOUBTS},
     [CAVEAT_RACED] = {"raced", "{what} for a value that another thread overwrote at once", DOUBTS,
                       "{what} may have missed a value that another thread overwrote at once"},
+    [CAVEAT_SERVED] = {"served", "{what}, which cannot be judged from the replies of your servers", DOUBTS,
+                       "{what} cannot be judged from the replies of your servers"},
     [CAVEAT_RESULT_OPEN] = {"result-not-compared", NULL, DOUBTS, "its result was not compared"},
     [CAVEAT_UNANSWERED] = {"unanswered", NULL, DOUBTS, "the servers never answered `{what}` with a yes"},
     [CAVEAT_NO_WORKER] = {"no-worker-left", NULL, DOUBTS,
@@ -96,6 +98,27 @@ void caveats_add(struct arena *arena, struct caveats *all, struct caveat c)
     *LIST_ADD(arena, &all->list) = c;
 }
 
+void caveats_add_rules(struct arena *arena, struct caveats *all, enum caveat_kind kind, rule_set built_in)
+{
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (built_in >> i & 1)
+            caveats_add(arena, all, (struct caveat){.kind = kind, .name = invariant_table[i].name});
+}
+
+rule_set rules_hidden_by_servers(const struct compiled *c, rule_set asked, const uint8_t *ran)
+{
+    const struct model_plan *p = &c->model;
+    bool lacks[] = {
+        [NEEDS_VERSIONS] = ran != NULL && ran[ran_mishaps(p)] & MISHAP_NO_VERSION, [NEEDS_ALL_STATE] = true};
+    rule_set hidden = 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        lacks[NEEDS_LOCK_STATE] |= p->locks[i].served != 0;
+    for (uint32_t i = 0; p->served != NULL && i < INVARIANTS; i++)
+        if (lacks[invariant_table[i].if_served] && ((asked | c->required) >> i & 1 || p->stated[i] != 0))
+            hidden |= RULE_BIT(i);
+    return hidden;
+}
+
 bool values_pass_through_c(const struct model_plan *p)
 {
     for (uint32_t i = 0; p->native != NULL && i < p->n_clients; i++)
@@ -117,9 +140,7 @@ void caveats_add_case(struct arena *arena, struct caveats *all, const struct com
         if (e->when != EXPECT_ALWAYS)
             caveats_add(arena, all, (struct caveat){.kind = kind, .line = e->line, .is_at_end = e->when == EXPECT_END});
     }
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (c->ignored_rules >> i & 1)
-            caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = invariant_table[i].name});
+    caveats_add_rules(arena, all, CAVEAT_IGNORED_RULE, c->ignored_rules);
     for (uint32_t i = 0; i < NAMED_DOUBTS; i++)
         if (c->confirmed >> i & 1)
             caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = doubt_rule_name[i]});

@@ -41,6 +41,7 @@ enum caveat_kind {
     CAVEAT_FALSE_LINE,
     CAVEAT_UNCOUNTED_HARM,
     CAVEAT_SKEW_COMBINATIONS,
+    CAVEAT_SERVED,
     CAVEAT_KINDS
 };
 
@@ -71,9 +72,13 @@ struct text caveats_reasons(const struct caveats *all, uint32_t kinds);
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
 bool values_pass_through_c(const struct model_plan *p);
 
+/* The rules that the case or `asked` names, and that the clients of its served locks and stores cannot judge. */
+rule_set rules_hidden_by_servers(const struct compiled *c, rule_set asked, const uint8_t *ran);
+
 /* These leave out what the list has already. The arena owns all. */
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c); /* what its text shows */
 void caveats_add(struct arena *arena, struct caveats *all, struct caveat c);
+void caveats_add_rules(struct arena *arena, struct caveats *all, enum caveat_kind kind, rule_set built_in);
 /* runs: by line, how many have made it true. NULL: the command does not count them. */
 void caveats_add_sometimes(struct arena *arena, struct caveats *all, const struct model_plan *p, const uint64_t *runs);
 void caveats_add_excused(struct arena *arena, struct caveats *all, const struct own_line *l);

@@ -270,6 +270,7 @@ uint32_t run_unjudged(const struct run *r)
         kinds |= r->undecided[i].why == WHY_OLD_TERM ? 1U << CAVEAT_OLD_TERM : 0;
     for (uint32_t i = 0; r->c->sim.is_seeded && i < r->model.n_clients; i++)
         kinds |= work_has_died(m_of(r->sim), (uint16_t)i) ? 1U << CAVEAT_NO_WORKER : 0;
+    kinds |= rules_hidden_by_servers(r->c, 0, r->model.ran) != 0 ? 1U << CAVEAT_SERVED : 0;
     return served_unanswered(m_of(r->sim)) != NULL ? kinds | 1U << CAVEAT_UNANSWERED : kinds;
 }
 
@@ -297,7 +298,9 @@ void caveats_add_run(struct arena *arena, struct caveats *all, const struct run 
             c.name = r->c->sim.names->text[r->model.served->kind_name[served_unanswered(m_of(r->sim))->kind]];
         if (c.kind == CAVEAT_NO_WORKER)
             c.name = dead_nodes(arena, r);
-        if (c.kind != CAVEAT_NEVER_JUDGED)
+        if (c.kind == CAVEAT_SERVED)
+            caveats_add_rules(arena, all, c.kind, rules_hidden_by_servers(r->c, 0, r->model.ran));
+        else if (c.kind != CAVEAT_NEVER_JUDGED)
             caveats_add(arena, all, c);
         while (c.kind == CAVEAT_NEVER_JUDGED && (c.line = run_unjudged_line(r, c.line)) != NONE32)
             caveats_add(arena, all, unjudged_line_caveat(r->c, r->model.ran, c.line));

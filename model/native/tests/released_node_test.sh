@@ -36,6 +36,13 @@ cp -R "$released/saved" served
 check "its saved search keeps its findings" 1 fuzz "$released/stages.fence" --case pauses -j 1 -n 1 -k --state served
 says '6 findings in served'
 
+sed 's/answer(r->id, s->token,/answer(r->id, FENCEPOST_NONE,/' "$released/server.c" >tokenless.c
+sed 's/^lock l .*/& token none/; /^ *fence db/d' "$released/stages.fence" >a.fence
+build "${CC:-cc}" tokenless.c
+check "its grants need a token" 1 run --case pauses "$released/stages.fence"
+says 'the token of a grant'
+check "unless the lock has none" 0 run --case pauses a.fence
+
 # These nodes do not call every function. C refuses a second declaration with another type.
 grep -hE '^[a-z].* fencepost_[a-z_]+\(' "$tree"/fuzz/tests/released/*/native/fencepost.h >declarations
 {

@@ -118,7 +118,8 @@ void tree_add_end_rule(struct scenario *s, struct diags *d)
                  "a scenario can have at most %d rules, and its 'at end' lines are one; indent them below a rule",
                  OWN_RULES_MAX);
     else
-        s->rules[s->n_rules++] = (struct invariant_word){END_RULE, "the `at end` lines are true", "", INV_HARM};
+        s->rules[s->n_rules++] = (struct invariant_word){END_RULE, "the `at end` lines are true", "", INV_HARM,
+                                                         CLIENTS_SEE_IT};
 }
 
 /* --- the case of a file that names none ---------------------------------------------------------------- */

@@ -35,7 +35,7 @@ static void add_rule(struct scenario *s, const struct line *line, const struct t
     if (empty)
         diag_warn(&s->warnings, DIAG_WARNING, token_place(name),
                   "rule '%.60s' can never break; indent a line below it, such as 'at end: expect ...'", name->text);
-    s->rules[s->n_rules++] = (struct invariant_word){name->text, name[1].text, "", INV_HARM};
+    s->rules[s->n_rules++] = (struct invariant_word){name->text, name[1].text, "", INV_HARM, CLIENTS_SEE_IT};
 }
 
 void tree_read_rule(struct scenario *s, struct line *line, struct diags *d)

@@ -18,12 +18,12 @@
      with "; without it: " without,                                                       \
      (id) == GATE_FENCE_FIRST ? "server db replicas 2\ncase other without " name " holds" \
                               : "case other without " name " holds"},
-#define INVARIANT(id, row, name, kind, usual, raised, excused, holds_when, not_promised) \
-    {name,                                                                               \
-     WORDS_INVARIANTS,                                                                   \
-     1,                                                                                  \
-     "case NAME ... violates " name,                                                     \
-     holds_when "; not promised: " not_promised,                                         \
+#define INVARIANT(id, row, name, kind, usual, raised, excused, holds_when, not_promised, if_served) \
+    {name,                                                                                          \
+     WORDS_INVARIANTS,                                                                              \
+     1,                                                                                             \
+     "case NAME ... violates " name,                                                                \
+     holds_when "; not promised: " not_promised,                                                    \
      "case other violates " name},
 #define ERROR(id, name, sentence) \
     {name, WORDS_ERRORS, 1, "on " name ": STEPS", sentence, "at end: expect not w1 failed " name},
