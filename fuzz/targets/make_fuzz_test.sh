@@ -68,12 +68,13 @@ fuzzes "objects that do not link are built again, apart" 1 MAKE="$work/unlinkabl
 says 'cannot link the objects'
 says 'The first build takes'
 
-# The objects of the program under test, with their times. Their flags are not the default ones.
+# The objects of the program under test. Their flags are not the default ones.
 built=$(dirname "$fencepost")
 mkdir build
 (cd "$built" && find fencepost fencepost.o sim model scenarios fuzz reports -type f \
     \( -name '*.o' -o -name embedded.c -o -path fencepost \) ! -path '*/states/*' ! -path '*/sanitized/*' >"$work/objects" &&
     tar -cf - -T "$work/objects") | tar -xf - -C build
+find build -type f -exec touch -r objects {} + # tar rounds times down, so an object could seem older than its source
 echo 'another compiler' >build/flags
 example=$(sed -n 's/^    make fuzz //p' "$tree/scenarios/manual/fuzzing.md")
 # shellcheck disable=SC2086 # a list of variables
