@@ -754,10 +754,13 @@ static void help_status(struct text *t, unsigned bit)
     else if (bit & ON_DIFF)
         text_add(t, "  0  the runs are the same\n  1  the runs differ\n");
     else if (bit & (ON_RUN | ON_REPORT))
-        text_add(t, "  0  everything was as expected\n  1  a result was not as expected\n");
+        SAY(t,
+            "  0  everything was as expected\n  1  a result was not as expected[?, or --strict found harm or a false "
+            "line|]\n",
+            bit == ON_RUN);
     else if (bit & ON_CHECK)
         text_add(t, "  0  each design is safe or only half done, or breaks as a case predicts\n"
-                    "  1  a design is not safe\n");
+                    "  1  a design is not safe, or --strict does not accept it\n");
     else if (bit & ON_UPGRADE)
         text_add(t,
                  "  0  every file is in language 2\n  1  a file was left as it is, because its result would change\n");
@@ -765,12 +768,10 @@ static void help_status(struct text *t, unsigned bit)
         text_add(t, "  0  success\n");
     text_add(t, "  2  the command line or a scenario is wrong\n  3  output could not be written, or memory ran out\n");
     if (bit & (ON_RUN | ON_TELLING | ON_REPORT))
-        text_add(t, "  4  with --real: the run could not be judged\n");
+        SAY(t, "  4  with [?--strict or |]--real: something could not be judged\n", bit == ON_RUN);
     if (bit & (ON_LOOKING | ON_CHECK))
-        SAY(t,
-            "  4  [?no harm was found, but the answer is undecided|an exhaustive search ended before it was complete]\n"
-            "If a signal interrupts it, it prints its results so far and ends by that signal.\n",
-            (bit & ON_CHECK) != 0);
+        text_add(t, "  4  undecided: the search is incomplete, or something was not judged\n"
+                    "If a signal interrupts it, it prints its results so far and ends by that signal.\n");
 }
 
 /* The options that most users need, if a command has too many to read. */

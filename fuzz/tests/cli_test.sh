@@ -602,7 +602,7 @@ for command in fuzz exhaust; do
     wrong "tll" $command open.fence --set tll=5s
     check "help on $command" 0 $command --help
     says "fencepost $command FILE"
-    says '  4  an exhaustive search ended before it was complete'
+    says '  4  undecided: the search is incomplete, or something was not judged'
     silent
 done
 check "a case whatever it says" 1 fuzz paused.fence --case open

@@ -173,7 +173,7 @@ static const char *const status_sentence[] = {
         "A case was not as expected, a search found a failure, two runs differed, or a run hit its event limit.",
     [STATUS_WRONG] = "The command line or a scenario is wrong.",
     [STATUS_BROKEN] = "Output could not be written, or memory ran out.",
-    [STATUS_UNDONE] = "An exhaustive search ended before it was complete.",
+    [STATUS_UNDONE] = "The answer is undecided: a search is incomplete, or something was not judged.",
 };
 
 static void put_status(struct text *t)
