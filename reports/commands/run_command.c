@@ -517,7 +517,7 @@ int command_run(const struct options *o)
         front_complain("--strict does not work with %s. Leave one of them out", o->grade ? "--grade" : "--dry");
         return STATUS_WRONG;
     }
-    if (HAS_FOLDERS && o->grade)
+    if (o->grade)
         return command_grade(o);
     struct files files = {0};
     struct totals totals = {.points.format = o->format};
