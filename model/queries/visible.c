@@ -98,15 +98,17 @@ bool visible_may_hold(struct m *m, uint32_t expr)
 
 /* --- never decreases ---------------------------------------------------------------------------- */
 
-/* While the line holds, its last value is the present one. So no digest needs it. */
+/* While the line holds, its last value is the present one. So no digest needs it, but for a checkpoint. */
 bool visible_never_decreases(struct m *m, const struct expr_op *op, struct value *v)
 {
     struct var_state *last = &m->visible->value[op->arg];
     if (v->tag != TAG_NONE && (!value_is_number(*v) || (last->tag != TAG_NONE && last->tag != v->tag)))
         return false;
     const bool holds = last->tag == TAG_NONE || (v->tag != TAG_NONE && !time_before(m->s, v->v, last->v));
-    if (holds)
-        *last = (struct var_state){.v = v->v, .tag = (uint8_t)v->tag};
+    if (holds) {
+        last->v = v->v;
+        last->tag = (uint8_t)v->tag;
+    }
     *v = (struct value){holds, TAG_BOOL};
     return true;
 }
@@ -130,19 +132,40 @@ static bool is_kept_by(const struct model_plan *p, const struct expr_op *op, uin
     return service < p->n_services && p->sim->threads[p->services[service].thread].process == process;
 }
 
+static bool is_monotonic_in(const struct model_plan *p, const struct expr_op *op, uint16_t process)
+{
+    for (int64_t back = 1; op->code == EX_MONOTONIC && back <= op->imm; back++)
+        if (is_kept_by(p, op - back, process))
+            return true;
+    return false;
+}
+
+/* A crash may take back a value that is not yet saved. So before a line sees one, it keeps a checkpoint: `index` and
+ * `origin` are its last value and tag, and `resource` is 1 + the process. False: a line has one for another process. */
+static bool keep_checkpoints(struct m *m, uint16_t process)
+{
+    for (const struct expr_op *op = m->p->exprs; op < m->p->exprs + m->p->n_exprs; op++) {
+        if (!is_monotonic_in(m->p, op, process))
+            continue;
+        struct var_state *last = &m->visible->value[op->arg];
+        if (last->resource == 0)
+            *last = (struct var_state){last->v, .index = last->v, .tag = last->tag, .origin = last->tag,
+                                       .resource = process + 1};
+        if (last->resource != process + 1)
+            return false;
+    }
+    return true;
+}
+
 void visible_restarted(struct m *m, uint16_t process)
 {
     const struct model_plan *p = m->p;
     if (visible_bytes(p) == 0)
         return;
     note_change(m, UINT64_MAX);
-    for (const struct expr_op *op = p->exprs; p->n_monotonic > 0 && op < p->exprs + p->n_exprs; op++) {
-        if (op->code != EX_MONOTONIC || op->tag != BETWEEN_RESTARTS)
-            continue;
-        for (const struct expr_op *read = op - op->imm; read < op; read++)
-            if (is_kept_by(p, read, process))
-                m->visible->value[op->arg] = (struct var_state){0};
-    }
+    for (const struct expr_op *op = p->exprs; p->n_monotonic > 0 && op < p->exprs + p->n_exprs; op++)
+        if (op->tag == BETWEEN_RESTARTS && is_monotonic_in(p, op, process))
+            m->visible->value[op->arg] = (struct var_state){0};
 }
 
 void visible_crashed(struct m *m, uint16_t process)
@@ -195,6 +218,16 @@ static ALWAYS_INLINE void publish(struct m *m, uint16_t client, uint64_t left_ou
         if (m->p->ran != NULL)
             m->p->ran[ran_visible(m->p, v)] |= copy->tag == TAG_NONE ? RAN_PUBLISHED : RAN_PUBLISHED | RAN_HAD_VALUE;
     }
+    for (struct var_state *last = m->visible->value; last < m->visible->value + m->p->n_monotonic; last++) {
+        if (last->resource != process + 1)
+            continue;
+        if (has_restarted) {
+            last->v = last->index;
+            last->tag = last->origin;
+        }
+        if (left_out == 0)
+            last->resource = 0;
+    }
     if (has_restarted)
         visible_restarted(m, process);
 }
@@ -227,7 +260,6 @@ static bool some_thread_is_updating(const struct m *m, uint16_t process)
 
 struct update {
     uint64_t variables; /* of one node, which lines read together: a variable_bit() each */
-    bool is_monotonic;  /* one of these lines is a `never decreases` */
     bool awaits_save;
     uint32_t steps;
 };
@@ -241,7 +273,6 @@ static struct update update_of(const struct model_plan *p, const struct visible_
             if (op->code == EX_VISIBLE && op->tag == v->process)
                 read |= variable_bit(p->visible[op->arg].variable);
             u.variables |= read & known ? read : 0;
-            u.is_monotonic |= read & known && op->code == EX_MONOTONIC;
             read = op->code == EX_END ? 0 : read;
         }
     }
@@ -275,9 +306,7 @@ COLD static void before_overwrite(struct m *m, uint16_t client, const struct vis
         else if (is_in_private_step(m, copy->resource - 1))
             is_partial |= may_go_on(m->p, m->clients[copy->resource - 1].pc, &u);
     }
-    if (u.is_monotonic && u.awaits_save) /* a crash may still take that value back */
-        return;
-    if (!is_partial)
+    if (!is_partial && (!u.awaits_save || keep_checkpoints(m, v->process)))
         publish(m, client, ~u.variables);
     else if (m->p->ran != NULL)
         m->p->ran[ran_visible(m->p, v)] |= RAN_RACED;

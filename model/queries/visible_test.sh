@@ -157,6 +157,14 @@ check "but not one that its own thread resets" 0 run --strict a.fence
 race 'let my.x = 1\n  save my.x' 'let my.x = 2\n  save my.x' 'always: expect a.my.x never decreases' \
     'a.first:' '  wait 1ms' '  save my.x' 'before a persists: crash a for 1s'
 check "a value that is not yet saved may be lost" 0 run --strict a.fence
+race 'let my.x = 2\n  save my.x' 'let my.x = 1\n  save my.x' 'always: expect a.my.x never decreases'
+check "but another thread must not lower it" 1 run a.fence
+race 'let my.x = 1\n  save my.x' 'let my.x = 2\n  save my.x' 'always: expect a.my.x never decreases' 'always: expect a.my.x != 1'
+check "and other lines see it" 1 run a.fence
+with race 'always: expect a.my.x never decreases' 'before a persists: crash a for 1s'
+check "a crash during both saves goes back to the earlier value" 0 run --strict a.fence
+with race 'always: expect a.my.x never decreases' 'at 2s: crash a for 1s'
+check "a later one must not" 1 run a.fence
 race 'let my.x = 1\n  let my.y = 1' 'let my.x = 1\n  let my.y = 1' 'always: expect a.my.x = a.my.y'
 check "two equal updates lose no value" 0 run --strict a.fence
 race 'let my.x = 1\n  let my.y = 1' 'let my.x = 2\n  let my.y = 2' 'always: expect a.my.x = a.my.y' 'may crash'
