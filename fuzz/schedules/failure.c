@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "model/world/state.h"
+
 struct failure failure_named(const struct compiled *c, struct culprit what)
 {
     if (what.invariant >= RULES && what.invariant < EXCUSED)
@@ -18,6 +20,10 @@ struct failure failure_of(const struct run *r, struct culprit what)
     struct failure f = failure_named(r->c, what);
     if (f.rule == INV_ASSERTION && r->model.native != NULL)
         f.death = r->model.native->code->first_death(r->sim);
+    if (f.rule == INV_ASSERTION)
+        f.line = m_of(r->sim)->state->false_line;
+    else if (f.rule >= INVARIANTS && f.rule < RULES && r->evidence[f.rule - INVARIANTS].breach.line != NULL)
+        f.line = r->evidence[f.rule - INVARIANTS].breach.line->line;
     return f;
 }
 

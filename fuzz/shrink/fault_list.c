@@ -38,8 +38,6 @@ static struct failure failure_found(const struct run *r, const struct run_findin
             found = failure_of(r, (struct culprit){RULES + r->misses[i].expectation, NONE16});
     if (f->rule < RULES)
         found = failure_of(r, (struct culprit){f->rule, NONE16});
-    if (RULES_OF_FILE >> f->rule & 1)
-        found.line = r->evidence[f->rule - INVARIANTS].breach.line->line;
     found.severity = f->severity;
     return found;
 }

@@ -317,7 +317,7 @@ check "each finding keeps its culprit" 1 fuzz "$tree/scenarios/seeds/f1-paused-l
     --without store-token --rediscover kinds --seed 3 -n 3000 --state kept-two --keep-going
 says '2 findings in kept-two: no-stale-write by w1, no-stale-write by w2'
 holds kept-two/fenced.no-stale-write-2.fence '# no-stale-write is broken by w2 at '
-holds kept-two/fenced.no-stale-write-2.fence '# may not be minimal: with fewer faults, another node breaks the rule'
+holds kept-two/fenced.no-stale-write-2.fence '# may not be minimal: with fewer faults, another node or line breaks the rule'
 cp -r kept-two kept-whole
 rm kept-two/fenced.no-stale-write.fence
 head -c 40 kept-whole/fenced.no-stale-write-2.fence >kept-two/fenced.no-stale-write-2.fence

@@ -34,6 +34,8 @@ static void record_false(struct m *m, uint16_t client, const struct instr *k)
                                                             : client_variable(m, client, op->arg);
         f[n++] = (struct value){var->v, var->tag};
     }
+    if (m->state->false_line == 0)
+        m->state->false_line = (uint16_t)k->line;
     client_record(m, client, V_FINDS_FALSE, NONE16, f, n);
 }
 
