@@ -261,6 +261,9 @@ rule_set rules_tied_to_end(const struct run *calm, ns end);
 /* Gives the space a later end and SETTLES_ALL. Rules that are tied to the file's own end keep that. False: no
  * memory. */
 bool space_settle_all(struct space *sp);
+/* A space has no random lines, so its runs lack the time that those add. This gives it back if an `at end` line needs
+ * it. It frees the case. False: no memory. */
+bool space_end_as_seeded(struct space *sp, const struct compiled *seeded);
 
 /* Whether the culprit of the player's last run is gone once that run has settled. */
 bool player_recovers(struct player *p);

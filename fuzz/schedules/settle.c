@@ -111,22 +111,41 @@ static void keep_written_end(struct space *sp, const struct settler *s)
             tie_line(&sp->c.model.tied_lines, sp->c.expectations[calm->misses[i].expectation].line);
 }
 
+static void settle_all_at(struct space *sp, ns end, uint64_t events)
+{
+    const uint64_t steps = sp->sample_steps + 2 * events;
+    sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
+    sp->settling = SETTLES_ALL;
+    sp->bounds.horizon = end;
+    move_end(sp, end);
+}
+
+bool space_end_as_seeded(struct space *sp, const struct compiled *seeded)
+{
+    struct run *r = seeded == NULL ? NULL : REPLAY(.c = sp->whole, .reads = FOR_STATES);
+    bool good = r != NULL;
+    if (good && r->broken_at_end & RULES_OF_FILE && seeded->model.tied_end > 0) {
+        good = find_tied_lines(seeded, &sp->c.model.tied_lines);
+        sp->last_start = sp->c.model.tied_end = seeded->model.tied_end;
+        settle_all_at(sp, seeded->sim.horizon, r->events * (uint64_t)(seeded->sim.horizon / sp->last_start));
+    }
+    run_free(r);
+    compiled_free(seeded);
+    return good;
+}
+
 bool space_settle_all(struct space *sp)
 {
-    if (!space_cuts_runs(sp))
+    if (!space_cuts_runs(sp) || sp->c.model.tied_lines.n > 0) /* a run has only one earlier end */
         return true;
     struct player *p = player_new(sp, 0);
     const struct settler *s = p == NULL ? NULL : settler_of(p);
     bool good = s != NULL && !p->failed;
     if (good && s->tied != UINT64_MAX) {
         keep_written_end(sp, s);
-        const uint64_t steps = sp->sample_steps + 2 * s->player->run->events;
-        sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
-        sp->settling = SETTLES_ALL;
-        sp->last_start = space_written_end(sp);
+        sp->last_start = sp->settling == SETTLES_ALL ? sp->last_start : space_written_end(sp);
         sp->recovers_from = space_longest_fault(sp);
-        sp->bounds.horizon = s->sp.c.sim.horizon;
-        move_end(sp, s->sp.c.sim.horizon);
+        settle_all_at(sp, s->sp.c.sim.horizon, s->player->run->events);
     }
     player_free(p);
     return good;

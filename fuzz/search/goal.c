@@ -11,6 +11,7 @@
 #include "model/judge/linear.h"
 #include "model/judge/rule.h"
 #include "model/program/summary.h"
+#include "scenarios/runner/tied_lines.h"
 
 bool goal_add(struct goal *g, const struct model_plan *p, const char *name)
 {
@@ -77,7 +78,6 @@ static bool find_changing_loops(struct space *sp)
 /* False: no memory. */
 static bool prepare(const struct goal *g, struct space *sp, rule_set only_if_harm)
 {
-    sp->settling = SETTLES_FINDINGS;
     space_count_only_harm(sp, only_if_harm);
     sp->unkeyed = only_if_harm & RULE_BIT(INV_LINEARIZABLE);
     if (sp->c.judge == NULL && g->rules & RULES_OF_FILE && !find_changing_loops(sp))
@@ -110,7 +110,12 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     const rule_set counted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) & ~watched_for_harm : g->rules;
     *wanted = (counted | harms) & ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
     sp->draws_phases = g->phases && space_has_phases(sp);
-    if (prepare(g, sp, harms & ~counted) && (!sp->draws_phases || g->strict || phases_try_alone(sp, *wanted)))
+    sp->settling = SETTLES_FINDINGS;
+    const bool has_end = sp->c.n_random_lines == 0 || !has_end_line(&sp->c) || !(*wanted & RULES_OF_FILE) ||
+                         space_end_as_seeded(sp,
+                                             scenario_compile(s, case_index, without, put_back, &(struct diags){0}));
+    if (has_end && prepare(g, sp, harms & ~counted) &&
+        (!sp->draws_phases || g->strict || phases_try_alone(sp, *wanted)))
         return SPACE_OK;
     space_free(sp);
     *out = NULL;

@@ -120,6 +120,17 @@ for when in 'at end' '[c] at end' always; do
 done
 with count 'at end: expect a.my.n <= 11' 'at end: expect a.my.n >= 20'
 check "another line keeps the later end" 0 run a.fence
+for other in '' 'at end: expect a.my.n <= 11'; do
+    with count 'at end: expect a.my.n >= 20' 'may drop' "$other"
+    check "in fuzz too" 0 fuzz -j 1 -n 50 --seeds 2 a.fence
+    check "in a search for harm" 0 fuzz -j 1 -n 50 --seeds 2 --find harm a.fence
+    check "and in exhaust" 0 exhaust --faults 1 a.fence
+done
+with count 'at end: expect a.my.n >= 20 and not (b restarts)' 'may crash b'
+check "a search can break such a line" 1 fuzz -j 1 -n 200 --seeds 2 -o late.fence a.fence
+check "its file replays" 0 run late.fence
+sed '/: crash /d; s/ violates .*//' late.fence >a.fence
+check "and holds without the fault" 0 run a.fence
 with count 'at end: expect a.my.n = 11' 'at 5s: pause a for 11s'
 check "a fault can still break the count" 1 run a.fence
 with count 'rule r "r"' '  after b receives within 15s: expect b crashes'
