@@ -206,6 +206,12 @@ with offsets 'may crash a' 'table l' '  as lock owner o' '  row 1 o none' 'node 
     '  if wall < 12h + 50ms: stop' '  update l/1 set o me where o = none' '  work 1s' '  update l/1 set o none where o = me'
 exhausts "skew does not excuse a lock that stays taken" 1 1
 says no-lock-forever
+printf '%s\n' 'fencepost 2' 'lock l redis ttl 10s' 'node a' 'a:' '  acquire l' '  release l' 'may crash a' \
+    'may skew l up to 30s' >expires
+with expires 'case c'
+check "skew may let a lock expire late" 0 exhaust --find no-lock-forever --faults 2 f.fence
+with expires 'case c with no-lock-forever 20s'
+check "but not beyond a stated time" 1 exhaust --find no-lock-forever --faults 2 f.fence
 with offsets 'node a wall +100ms' 'a: wait 1s'
 check "a declared offset would move the bound" 2 run f.fence
 complains "remove 'wall'"

@@ -68,15 +68,16 @@ static ns delay(const struct roster *p, uint32_t lock)
     return is_lock(p, lock) ? p->locks[lock].service_margin + p->locks[lock].lock_delay : 0;
 }
 
+/* A lease that begins on a clock that is ahead, and ends on one that is behind, lasts twice the skew longer. */
 static ns allowed(const struct judge *j, uint32_t lock)
 {
     const struct roster *p = j->p;
     if (p->stated[INV_NO_LOCK_FOREVER] != 0)
         return p->stated[INV_NO_LOCK_FOREVER];
     if (is_lock(p, lock))
-        return 2 * p->locks[lock].ttl + delay(p, lock);
+        return 2 * (p->locks[lock].ttl + p->skew) + delay(p, lock);
     ns lease = j->m.voters[table_of_row(p, lock)->service].longest;
-    return lease > 0 ? 2 * lease : WITHOUT_LEASE_NS;
+    return lease > 0 ? 2 * (lease + p->skew) : WITHOUT_LEASE_NS;
 }
 
 static bool is_late(const struct judge *j, uint32_t lock, ns at)

@@ -217,6 +217,8 @@ void compile_may(struct compile *c)
     if (c->bad)
         return;
     c->events.has_also |= adds;
+    if (c->events.may.kind == FAULT_SKEW && c->events.may.amount > c->out->model.skew)
+        c->out->model.skew = c->events.may.amount;
     if (removes)
         *LIST_ADD(c->arena, &c->events.nots) = c->events.may;
     else
