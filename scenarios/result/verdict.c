@@ -3,7 +3,7 @@
  * verdict.c - holds the result of a run against the reference results of its starts. The first line that fits decides:
  *
  *  1. It is the result of a whole reference run: right.
- *  2. It would still change if the run went on, or the server that has the difference is down: unfinished.
+ *  2. It would change or become right if the run went on, or the server that has the difference is down: unfinished.
  *  3. A side effect or an increment has happened more often than in any reference run: wrong.
  *  4. The last service of its kind is down for good, or the nodes are peers (peers.c): nothing else is judged.
  *  5. Some place has a value that no reference run ends with, or no start has stopped and no job is open: wrong.
@@ -290,6 +290,19 @@ static bool waits_for_restart(const struct result_judge *j, struct sim *s, const
     return cast->down_for_good;
 }
 
+static void find_skipped_work(struct result_judge *j, struct sim *s);
+
+/* A worker that still waits may fail later. That changes no data, but its work is then no longer due. */
+static bool is_right_later(struct result_judge *j, bool fault_lasts)
+{
+    const struct cast cast = cast_of(j, j->later.r->sim, fault_lasts, 0, ~j->subjects.hidden);
+    const struct references *all = cast.too_many ? NULL : references_of(j, &cast.starts, SERIAL_WHOLE);
+    const bool is_right = all != NULL && is_whole_result(j, all, all->n_whole);
+    if (is_right && !fault_lasts && j->subjects.hidden == 0)
+        find_skipped_work(j, j->later.r->sim);
+    return is_right;
+}
+
 /* For a result that no whole reference run has. */
 static enum result_kind judge_other(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                                     struct result_verdict *v)
@@ -311,6 +324,8 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
         v->asker = future.job_asker;
         return RESULT_STUCK;
     }
+    if (is_right_later(j, fault_lasts))
+        return RESULT_UNFINISHED;
     return wrong ? RESULT_WRONG : half_done ? RESULT_HALF_DONE : RESULT_UNFINISHED;
 }
 
