@@ -101,8 +101,7 @@ static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culp
     covered->runs++;
     covered->handovers += query_handed_over(r->sim) ? 1 : 0;
     covered->decided += query_first_decider(r->sim) != NONE16;
-    for (uint64_t left = sometimes_reached(r->sim); left != 0; left &= left - 1)
-        covered->sometimes[lowest_bit(left)]++;
+    sometimes_count(r->sim, covered->sometimes);
     const struct run_finding *f = wanted_finding(r, t->sp, t->wanted);
     const bool is_news = f != NULL && !(is_mere_overlap(t, *what) && OVERLAP_RULES >> f->rule & 1);
     if (is_news) {

@@ -430,8 +430,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (fed == FED_IDLE)
         return -1;
     struct player *p = feed_player(feed);
-    for (uint64_t left = sometimes_reached(p->run->sim); left != 0; left &= left - 1)
-        sometimes[lowest_bit(left)]++;
+    sometimes_count(p->run->sim, sometimes);
     if (!blind && p->n_slots > 0) {
         warn_if_unread(p->slots[0]);
         mark(p->slots, p->n_slots);

@@ -20,3 +20,9 @@ void sometimes_after_event(struct sim *s)
 }
 
 uint64_t sometimes_reached(struct sim *s) { return m_of(s)->p->n_sometimes == 0 ? 0 : m_of(s)->sometimes->reached; }
+
+void sometimes_count(struct sim *s, uint64_t runs[SOMETIMES_MAX])
+{
+    for (uint64_t left = sometimes_reached(s); left != 0; left &= left - 1)
+        runs[lowest_bit(left)]++;
+}

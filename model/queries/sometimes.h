@@ -14,5 +14,6 @@ struct sometimes_state {
 
 void sometimes_after_event(struct sim *s);
 uint64_t sometimes_reached(struct sim *s);
+void sometimes_count(struct sim *s, uint64_t runs[SOMETIMES_MAX]); /* adds this run to each line that it made true */
 
 #endif
