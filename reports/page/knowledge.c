@@ -99,7 +99,7 @@ static bool is_same_run(const struct timeline *t, const struct run *again)
     return again->digest == t->h.run->digest && n == t->h.n_records;
 }
 
-/* False: the explanation is not about a failure of this very run. */
+/* False: the explanation is not about a failure of nodes in this very run. */
 static bool from_explanation(struct knowledge *k, const struct timeline *t)
 {
     const struct compiled *c = t->h.run->c;
@@ -111,6 +111,10 @@ static bool from_explanation(struct knowledge *k, const struct timeline *t)
                                         diags);
     bool fits = x != NULL && (x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS) && is_same_run(t, x->run);
     k->arena.failed |= diags->no_memory;
+    k->in_slice = fits ? arena_alloc(&k->arena, t->h.n_records + 1) : NULL;
+    for (uint32_t i = 0; k->in_slice != NULL && i < x->n_links; i++)
+        k->in_slice[x->link[i].record] = true;
+    fits = fits && t->h.plan->n_sends > 0;
     if (fits) {
         read_explanation(k, x);
         knowledge_variables(k, t, &x->steps, x);
@@ -140,10 +144,10 @@ static bool sets_my_variable(const struct model_plan *p)
     return false;
 }
 
-void knowledge_make(struct knowledge *k, const struct timeline *t)
+void knowledge_make(struct knowledge *k, const struct timeline *t, bool with_slice)
 {
     *k = (struct knowledge){.made = true};
-    bool explains = t->h.plan->n_sends > 0 && outcome_verdict(t->h.run) == VERDICT_VIOLATES;
+    bool explains = (with_slice || t->h.plan->n_sends > 0) && outcome_verdict(t->h.run) == VERDICT_VIOLATES;
     if (!(explains && from_explanation(k, t)) && sets_my_variable(t->h.plan))
         from_steps(k, t);
     knowledge_native(k, t);

@@ -5,6 +5,8 @@
  *
  *     {"run":{see description.h},"without":[..],"with":[..],"clause":"with ..","expects":"violates ..","decided":"..",
  *      "broken":[{"role","event","other"}],                                    one for each of the run's violations
+ *      "conflict":{"broken","event","other"},                                  one of those, and its two labels
+ *      "slice":[event,..],                                                     what `explain` says that it depends on
  *      "window":[first,last,total],"omitted":[[from,to],..],"overview":[n,..], only where not every record is shown
  *      "machines":[{"name","mono":[[t,value,ppb],..],"boot":[..],"wall":[..]}],
  *      "lanes":[{"name","kind","about","machine","hidden"}],
@@ -24,6 +26,7 @@
  * and the case's "overwrite" are as in knowledge.h.
  */
 #include "model/plan/inner.h"
+#include "reports/page/conflict.h"
 #include "reports/page/knowledge.h"
 #include "reports/page/page.h"
 #include "reports/text/json.h"
@@ -82,6 +85,24 @@ static void verdict(const struct data *d, const struct outcome_file *f, const ch
         int32_t event = window_index(d->w, v->record), other = window_index(d->w, v->other);
         JSON_OBJECT(d->t, "role", role[outcome_emphasis(d->r, i)], "event", event, "other", other);
     }
+    close(d);
+}
+
+static void evidence(const struct data *d)
+{
+    const struct violation *v = conflict_of(d->r);
+    if (v != NULL) {
+        json_open(d->t, "conflict", '{');
+        JSON_FIELDS(d->t, "broken", (int)(v - d->r->violation), "event", conflict_label(d->line, v->record), "other",
+                    conflict_label(d->line, v->other));
+        text_char(d->t, '}');
+    }
+    if (d->known->in_slice == NULL)
+        return;
+    open(d, "slice");
+    for (uint32_t i = 0; i < d->w->n; i++)
+        if (d->known->in_slice[d->w->number[i]])
+            JSON_ITEMS(d->t, i);
     close(d);
 }
 
@@ -405,6 +426,7 @@ void page_data_case(struct text *t, const struct outcome_file *f, const struct t
     text_comma(t);
     text_char(t, '{');
     verdict(&d, f, decided);
+    evidence(&d);
     window(&d);
     if (page_has_watchers(line))
         JSON_FIELDS(t, "watchers", PAGE_WATCHERS);

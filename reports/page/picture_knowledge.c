@@ -145,7 +145,8 @@ void picture_put_captions(struct picture *p, uint8_t lowest, uint8_t highest)
 {
     for (int part = highest; part >= lowest; part--)
         for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
-            if (c->part == part && p->lane_y[c->lane] != 0 && picture_shows(p, c->at, c->at))
+            if (c->part == part && !picture_in_conflict(p, c->record) && p->lane_y[c->lane] != 0 &&
+                picture_shows(p, c->at, c->at))
                 put_caption(p, c);
 }
 

@@ -196,6 +196,11 @@ static void find_failures(struct picture *p)
             pin_failure(p, &r->violation[i], r->violation[i].at);
     if (outcome_verdict(r) != r->verdict)
         pin_failure(p, NULL, outcome_false_always(r)->at);
+    p->conflict = conflict_of(r);
+    const struct record *e = p->conflict == NULL ? NULL : history_record(&p->line.h, p->conflict->other);
+    if (e != NULL && history_lane(&p->line.h, e) != NONE16)
+        *LIST_ADD(&p->line.h.arena, &p->pins) = (struct pin){e->at,       e,   NULL, history_lane(&p->line.h, e),
+                                                             PIN_EARLIER, NULL};
 }
 
 /* The event names both ends in one text, so its fault says who they are. */
@@ -528,34 +533,38 @@ static int lay_known(struct picture *p, uint32_t lane, int y)
     return y;
 }
 
-static bool has_failure(const struct picture *p, uint32_t lane)
+/* How far below its line a lane must be free for callouts. */
+static int callout_room(const struct picture *p, uint32_t lane)
 {
-    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
-        if (pin->kind == PIN_FAILURE && pin->lane == lane)
-            return true;
-    return false;
+    int room = 0;
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins) && pin->kind <= PIN_EARLIER; pin++)
+        if (pin->lane == lane)
+            room = most(room, p->conflict != NULL && pin->violation == p->conflict ? 50 : 34);
+    return room;
 }
 
 /* Returns where the next lane begins. */
 static int lay_lane(struct picture *p, uint32_t lane, int y)
 {
     bool network = lane == p->line.h.n_lanes, below = picture_is_storage(p, lane);
-    int rows = lay_bars(p, network ? NONE16 : (uint16_t)lane, below ? y + 32 : y);
+    const int room = callout_room(p, lane), values = y + 21 + most(11, room);
+    int rows = lay_bars(p, network ? NONE16 : (uint16_t)lane, below ? values : y);
     if (network && rows == 0)
         return y;
     if (network || picture_is_server(p, lane)) {
         p->lane_y[lane] = y + BAR / 2;
-        return lay_known(p, lane, y + most(1, rows) * ROW) +
+        return lay_known(p, lane, y + most(most(1, rows) * ROW, BAR / 2 + room)) +
                (picture_is_server(p, lane) && picture_is_server(p, lane + 1) ? 0 : LANE_GAP / 2);
     }
     if (below) {
         p->lane_y[lane] = y + 21;
-        return lay_known(p, lane, y + 32 + rows * ROW) + LANE_GAP / 2;
+        return lay_known(p, lane, values + rows * ROW) + LANE_GAP / 2;
     }
     y = p->lane_y[lane] = y + most(10, rows * ROW);
-    if (picture_has_captions(p, lane)) /* a line of captions, and one for a failure */
-        return lay_known(p, lane, y + (has_failure(p, lane) ? 2 : 1) * CAPTION + 7) + LANE_GAP * 2 / 3;
-    return lay_known(p, lane, y + KNOWN_GAP) - KNOWN_GAP + (p->right < SVG_NARROW ? NARROW_GAP : LANE_GAP);
+    if (picture_has_captions(p, lane))
+        return lay_known(p, lane, y + most(CAPTION + 7, room)) + LANE_GAP * 2 / 3;
+    return lay_known(p, lane, y + most(KNOWN_GAP, room)) +
+           (room > 0 ? 6 : (p->right < SVG_NARROW ? NARROW_GAP : LANE_GAP) - KNOWN_GAP);
 }
 
 /* Whether a lock or job is still out when the run ends. */

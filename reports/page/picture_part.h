@@ -7,6 +7,7 @@
 #ifndef FENCEPOST_REPORTS_PICTURE_PART_H
 #define FENCEPOST_REPORTS_PICTURE_PART_H
 
+#include "reports/page/conflict.h"
 #include "reports/page/knowledge.h"
 
 /* Pixels. */
@@ -16,7 +17,7 @@ enum { WORDINGS = 3 }; /* of one label, each shorter than the one before */
 enum { LEVELS = 4 };   /* of a whole picture, likewise */
 
 /* Something that happens at one instant and gets a few words. */
-enum pin_kind { PIN_FAILURE, PIN_FAULT, PIN_NOTE, PIN_TOLD, PIN_GONE };
+enum pin_kind { PIN_FAILURE, PIN_EARLIER /* event of the conflict */, PIN_FAULT, PIN_NOTE, PIN_TOLD, PIN_GONE };
 struct pin {
     ns at;
     const struct record *record;       /* NULL for a failure */
@@ -62,6 +63,7 @@ struct picture {
     struct text words; /* they come last, on top of everything */
     struct timeline line;
     const struct knowledge *knowledge;
+    const struct violation *conflict;     /* or NULL */
     LIST(struct caption) captions;        /* in the order of time */
     LIST(struct pin) pins;                /* failures first */
     struct instant instant[INSTANTS + 1]; /* the last is the right edge */
@@ -78,6 +80,10 @@ struct picture {
 
 static inline int least(int a, int b) { return a < b ? a : b; }
 static inline int most(int a, int b) { return a > b ? a : b; }
+static inline bool picture_in_conflict(const struct picture *p, uint32_t record)
+{
+    return p->conflict != NULL && (record == p->conflict->record || record == p->conflict->other);
+}
 
 /* picture_layout.c */
 void picture_lay(struct picture *p, int width); /* ask the arena whether it failed */
@@ -118,6 +124,7 @@ void picture_text(struct picture *p, int x, int y, const char *kind, const char 
 bool picture_label(struct picture *p, struct box along, const char *kind, const char *words);
 /* Writes beside a thing, as near as there is room. With `must`, even if there is none. */
 bool picture_beside(struct picture *p, struct box thing, const char *kind, const char *words, bool must);
-bool picture_beside_clear_of(struct picture *p, struct box thing, const char *kind, const char *words, unsigned by);
+/* A box at a pin, with a line for each text that is not empty. Without `must`, only if it covers no words. */
+void picture_callout(struct picture *p, const struct pin *pin, const char *event, const char *rule, bool must);
 
 #endif

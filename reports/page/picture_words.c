@@ -5,7 +5,10 @@
 #include "reports/page/picture_part.h"
 
 #include "reports/text/html.h"
+#include "reports/text/template.h"
 
+#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 void picture_put(struct text *t, const char *markup, const int *numbers)
@@ -48,12 +51,17 @@ void picture_text(struct picture *p, int x, int y, const char *kind, const char 
     picture_take(p, (struct box){x - 3, y - 12, x + picture_width(words, kind) + 3, y + 5, BY_WORDS});
 }
 
+static bool overlap(struct box a, struct box b)
+{
+    return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}
+
 static bool is_free(const struct picture *p, struct box b)
 {
     if (p->n_taken == BOXES)
         return false;
     for (const struct box *o = p->taken; o < p->taken + p->n_taken; o++)
-        if (o->by & b.by && b.left < o->right && o->left < b.right && b.top < o->bottom && o->top < b.bottom)
+        if (o->by & b.by && overlap(b, *o))
             return false;
     return true;
 }
@@ -75,7 +83,8 @@ static int centred_on(const struct picture *p, struct box thing, int width)
     return most(p->left, least(p->right + MARGIN / 2 - width, (thing.left + thing.right - width) / 2));
 }
 
-bool picture_beside_clear_of(struct picture *p, struct box thing, const char *kind, const char *words, unsigned by)
+static bool picture_beside_clear_of(struct picture *p, struct box thing, const char *kind, const char *words,
+                                    unsigned by)
 {
     int width = picture_width(words, kind), edge = p->right + MARGIN / 2, middle = (thing.top + thing.bottom) / 2;
     int centred = centred_on(p, thing, width);
@@ -108,4 +117,69 @@ bool picture_beside(struct picture *p, struct box thing, const char *kind, const
     if (must)
         picture_text(p, centred, middle, kind, words);
     return must;
+}
+
+/* --- callouts ---------------------------------------------------------------------------------------------- */
+
+/* How many pixels farther from its pin a callout would rather stand than cover such a thing. */
+static const int detour[] = {[BY_WORDS] = 1000, [BY_BAR] = 50, [BY_ARROW] = 14};
+enum { REACH = 90, LINE = 16, CLEARLY_NEARER = 24 };
+
+static int clamp(int v, int low, int high) { return most(low, least(v, high)); }
+
+static int distance(struct box b, int x, int y)
+{
+    return abs(x - clamp(x, b.left, b.right)) + abs(y - clamp(y, b.top, b.bottom));
+}
+
+/* A rule's name beside another ring would seem to blame that event. */
+static int penalty(const struct picture *p, const struct pin *pin, struct box b, int own)
+{
+    int sum = b.left < p->left - MARGIN ? detour[BY_ARROW] : 0; /* among the names of the lanes */
+    for (const struct box *o = p->taken; o < p->taken + p->n_taken; o++)
+        sum += overlap(b, *o) ? detour[o->by] : 0;
+    for (const struct pin *o = p->pins.row; o < LIST_END(&p->pins) && o->kind <= PIN_EARLIER; o++)
+        if (o != pin)
+            sum += (o->kind == PIN_EARLIER ? 3 : 1) *
+                   most(0, own + CLEARLY_NEARER - distance(b, picture_x(p, o->at), p->lane_y[o->lane]));
+    return sum;
+}
+
+/* A line that is shorter than its box stands as near to the pin as it can. */
+static void put_line(struct picture *p, struct box b, int x, int y, const char *kind, const char *words)
+{
+    const int width = picture_width(words, kind);
+    if (width > 0)
+        picture_text(p, clamp(x - width / 2, b.left + 6, b.right - 4 - width), y, kind, words);
+}
+
+void picture_callout(struct picture *p, const struct pin *pin, const char *event, const char *rule, bool must)
+{
+    const bool both = *event != '\0' && *rule != '\0';
+    const int x = picture_x(p, pin->at), y = p->lane_y[pin->lane], h = (both ? 2 : 1) * LINE + 3;
+    const int w = most(picture_width(event, "name"), picture_width(rule, "name")) + 10;
+    struct box best = {0};
+    int lowest = must ? INT_MAX : detour[BY_WORDS];
+    for (int top = least(y + REACH, p->bottom - h); top >= most(0, y - h - REACH); top -= 2)
+        for (int at = x + REACH; at >= x - w - REACH; at -= 6) {
+            const int left = clamp(at, 2, p->right + MARGIN - 2 - w);
+            const struct box b = {left, top, left + w, top + h, BY_WORDS};
+            const int own = distance(b, x, y), base = own + abs(left + w / 2 - x) / 16 + (top < y + 4 ? 10 : 0);
+            const int cost = base < lowest ? base + penalty(p, pin, b, own) : base;
+            best = cost < lowest ? b : best;
+            lowest = least(lowest, cost);
+        }
+    if (best.by == 0)
+        return;
+    const int dx = clamp(x, best.left + 3, best.right - 3) - x, dy = clamp(y, best.top, best.bottom) - y;
+    const int length = most(8, most(abs(dx), abs(dy)));
+    picture_put(p->t, "<path class=\"alarm\" d=\"M% %L% %\"/>\n",
+                (int[]){x + 7 * dx / length, y + 7 * dy / length, x + dx, y + dy});
+    SAY(&p->words, "<g class=\"callout alarm[? guilty]\">", both);
+    picture_put(&p->words, "<rect x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"4\"/>\n",
+                (int[]){best.left, best.top, w, h});
+    put_line(p, best, x, best.top + LINE - 2, "name", event);
+    put_line(p, best, x, best.bottom - 5, "alarm", rule);
+    text_add(&p->words, "</g>\n");
+    picture_take(p, (struct box){best.left - 2, best.top - 1, best.right + 2, best.bottom + 1, BY_WORDS});
 }

@@ -40,6 +40,8 @@ const char timeline_styles[] =
     ".timeline .entry{fill:currentColor;fill-opacity:.22;stroke:currentColor}.timeline .decided{fill-opacity:1}\n"
     ".timeline text.decided{fill:var(--ground,#fff);font-weight:700}\n"
     ".timeline .replaces{fill:none;stroke:currentColor;stroke-width:2.5}\n"
+    ".timeline .callout rect{fill:var(--ground,#fff);stroke:currentColor}.timeline .guilty rect{fill:currentColor}\n"
+    ".timeline .guilty text{fill:var(--ground,#fff)}.timeline .ring-other{stroke-dasharray:3 2}\n"
     "@media screen and (prefers-color-scheme:dark){\n"
     ".timeline{color:#e7eaed;--ground:#1b2025}\n"
     ".timeline .soft{color:#a9b3bd}.timeline .alarm{color:#ff7fa9}.timeline .fault{color:#d0b0f0}\n"
@@ -382,10 +384,12 @@ static struct text arrow_word(const struct picture *p, const struct flight *f)
 /* Near its head if there is room, else further back. */
 static void name_arrow(struct picture *p, const struct flight *f, bool must)
 {
+    if (picture_in_conflict(p, f->b) && history_record(&p->line.h, f->b)->verb == V_COMMITS && f->fault == 0)
+        return; /* its callout says the same */
     struct box a = arrow_of(p, f);
     bool lost = f->fate != FATE_ARRIVES, done = false;
     bool held = f->fault != 0 && history_record(&p->line.h, f->fault)->verb == V_HOLDS;
-    const char *kind = lost ? "fault halo" : "halo";
+    const char *kind = lost ? "fault halo" : picture_brings_failure(p, f) ? "alarm halo" : "halo";
     const char *fate = lost || held ? fate_name[held ? FATE_HELD : f->fate] : "";
     /* The message of a node has a caption already. */
     struct text words = flight_is_of_nodes(&p->line, f) ? PHRASE("{}", fate)
@@ -449,7 +453,7 @@ static struct text pin_words(const struct picture *p, const struct pin *pin, boo
     if (pin->loss != NULL)
         return page_loss(&p->line, pin->loss, pin->kind == PIN_GONE, full);
     if (pin->violation != NULL)
-        return PHRASE("[?violates ]{}", full, rule_of(p->line.h.plan, pin->violation->invariant)->name);
+        return PHRASE("violates {}", rule_of(p->line.h.plan, pin->violation->invariant)->name);
     if (r == NULL)
         return PHRASE("violates line {}", run->c->expectations[outcome_false_always(run)->expectation].line);
     switch (r->verb) {
@@ -481,7 +485,7 @@ static struct text pin_words(const struct picture *p, const struct pin *pin, boo
 
 static struct box pin_box(const struct picture *p, const struct pin *pin)
 {
-    int x = picture_x(p, pin->at), y = p->lane_y[pin->lane], r = pin->kind == PIN_FAILURE ? 9 : 5;
+    int x = picture_x(p, pin->at), y = p->lane_y[pin->lane], r = pin->kind <= PIN_EARLIER ? 9 : 5;
     return (struct box){x - r, y - r, x + r, y + r, BY_WORDS};
 }
 
@@ -490,10 +494,7 @@ static bool has_pin(const struct picture *p, const struct pin *pin)
     return p->lane_y[pin->lane] != 0 && picture_shows(p, pin->at, pin->at);
 }
 
-static bool is_alarm(const struct pin *pin)
-{
-    return pin->kind == PIN_FAILURE || (pin->loss != NULL && pin->loss->write->acknowledged != 0);
-}
+static bool is_alarm(const struct pin *pin) { return pin->loss != NULL && pin->loss->write->acknowledged != 0; }
 
 static void put_pin(struct picture *p, const struct pin *pin)
 {
@@ -501,6 +502,8 @@ static void put_pin(struct picture *p, const struct pin *pin)
     if (pin->kind == PIN_FAILURE) {
         picture_put(p->t, "<circle class=\"alarm\" cx=\"%\" cy=\"%\" r=\"8\"/>\n", (int[]){x, y});
         picture_put(p->t, "<path class=\"alarm\" d=\"M% %l6 6m0 -6l-6 6\"/>\n", (int[]){x - 3, y - 3});
+    } else if (pin->kind == PIN_EARLIER) {
+        picture_put(p->t, "<circle class=\"alarm ring-other\" cx=\"%\" cy=\"%\" r=\"7\"/>\n", (int[]){x, y});
     } else if (pin->kind == PIN_FAULT) {
         picture_put(p->t, "<path class=\"fault\" d=\"M% %l-6 8h7l-6 8\"/>\n", (int[]){x + 3, y - 8});
     } else if (pin->loss != NULL && !picture_fails_at(p, pin->at, pin->lane)) {
@@ -512,27 +515,19 @@ static void put_pin(struct picture *p, const struct pin *pin)
     picture_take(p, pin_box(p, pin));
 }
 
-/* The lane of a node has a line for the name of its failure, below the captions. */
-static bool name_below_caption(struct picture *p, const struct pin *pin, const char *look)
+static void name_failures(struct picture *p, bool of_conflict)
 {
-    if (pin->kind != PIN_FAILURE || !picture_has_captions(p, pin->lane))
-        return false;
-    struct text words = pin_words(p, pin, true);
-    int width = picture_width(text_c(&words), look), y = p->lane_y[pin->lane] + 2 * CAPTION;
-    int x = most(p->left, least(picture_x(p, pin->at) - 3, p->right + MARGIN / 2 - width));
-    return along(p, (struct box){x, y, p->right + MARGIN / 2, y, BY_WORDS}, look, words);
-}
-
-/* A failure's name that touches another arrow seems to blame that one, so a shorter name is better. */
-static bool name_clear_of_arrows(struct picture *p, const struct pin *pin, struct box at, const char *look)
-{
-    bool done = false;
-    for (int full = 1; pin->kind == PIN_FAILURE && full >= 0 && !done; full--) {
-        struct text words = pin_words(p, pin, full);
-        done = picture_beside_clear_of(p, at, look, text_c(&words), BY_ANY);
-        text_done(p->t, &words);
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins) && pin->kind <= PIN_EARLIER; pin++) {
+        const bool earlier = pin->kind == PIN_EARLIER;
+        if (!has_pin(p, pin) || of_conflict != (p->conflict != NULL && (earlier || pin->violation == p->conflict)))
+            continue;
+        struct text event = {0}, rule = earlier ? event : pin_words(p, pin, true);
+        if (of_conflict)
+            event = conflict_label(&p->line, earlier ? p->conflict->other : p->conflict->record);
+        picture_callout(p, pin, text_c(&event), text_c(&rule), of_conflict || pin - p->pins.row < PINS_NAMED);
+        text_done(p->t, &event);
+        text_done(p->t, &rule);
     }
-    return done;
 }
 
 /* Captions fill the line of a leader, but its bar has room. */
@@ -554,14 +549,15 @@ static void name_pins(struct picture *p, enum pin_kind kind)
 {
     uint32_t named = 0;
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++) {
-        if (pin->kind != kind || !has_pin(p, pin))
+        if (pin->kind != kind || !has_pin(p, pin) ||
+            (kind == PIN_NOTE && picture_in_conflict(p, (uint32_t)(pin->record - p->line.h.records) + 1)))
             continue;
         bool must = kind != PIN_NOTE && named++ < PINS_NAMED;
         const char *look = kind == PIN_NOTE ? "halo" : is_alarm(pin) ? "alarm halo" : "fault halo";
         struct box at = pin_box(p, pin);
         at.by = picture_is_server(p, pin->lane) ? BY_BAR : at.by; /* the next row is another server's */
-        bool done = name_in_lead(p, pin, true) || name_in_lead(p, pin, false) || name_below_caption(p, pin, look) ||
-                    name_clear_of_arrows(p, pin, at, look) || beside(p, at, look, pin_words(p, pin, true), false) ||
+        bool done = name_in_lead(p, pin, true) || name_in_lead(p, pin, false) ||
+                    beside(p, at, look, pin_words(p, pin, true), false) ||
                     beside(p, at, look, pin_words(p, pin, false), must);
         if (done && kind == PIN_NOTE) /* without its words it would say nothing */
             put_pin(p, pin);
@@ -605,8 +601,9 @@ static void put_words(struct picture *p)
     picture_text(p, MARGIN, p->height - 8, "soft", text_c(&note));
     text_done(p->t, &note);
     (void)picture_put_legend(p, p->bottom + 10);
+    name_failures(p, true);
+    name_failures(p, false);
     picture_put_captions(p, PART_TOLD, PART_EVIDENCE + 1);
-    name_pins(p, PIN_FAILURE);
     name_pins(p, PIN_GONE);
     name_pins(p, PIN_TOLD);
     name_pins(p, PIN_FAULT);
@@ -660,7 +657,7 @@ static void draw(struct text *t, const struct run *r, struct knowledge *k, int w
     timeline_story(&p->line, r, ROUNDS_LEAST);
     p->knowledge = k;
     if (!p->line.failed && !k->made)
-        knowledge_make(k, &p->line);
+        knowledge_make(k, &p->line, false);
     if (!p->line.failed)
         picture_lay(p, width);
     if (!p->line.failed && !p->line.h.arena.failed)

@@ -20,7 +20,7 @@ const slideImage = {
   /** @param {SVGElement} svg @param {DrawnRun} run @param {number} top @param {number} room  its height */
   timeline(svg, run, top, room) {
     const pic = pictureOf(run, look.open), view = viewOf(run), { width, margin } = slideImage;
-    const tall = layAcross(pic, AXIS + FLAG_ROW * flagsOf(run).length, false), zoom = Math.min(1.4, room / tall);
+    const tall = layAcross(pic, false), zoom = Math.min(1.4, room / tall);
     const names = 14 + Math.max(0, ...pic.lanes.map(lane => widthOf(lane.name, 14, 650)));
     const factor = ((width - 2 * margin) / zoom - names - LEFT - TAIL - RIGHT) / (view.to - view.from || 1);
     const group = drawn(svg, "g", { transform: `translate(${margin + names * zoom} ${top + (room - tall * zoom) / 2}) scale(${zoom})` });

@@ -5,8 +5,8 @@
   1. No error on the console, no exception, and no request but for the page itself.
   2. The page says data-drawn, unless it has no script, and its table has a row for every event, in each of its cases.
   3. A page has at most 400 KB.
-  4. No arrow crosses a label. At 1280 x 720 the question is on the screen, and the title and the verdict are not.
-     At 400 px the failure is within the screen's width.
+  4. No arrow crosses a label, except behind an opaque box. At 1280 x 720 the question is on the screen, and the
+     title and the verdict are not. At 400 px the failure is within the screen's width.
   5. A run page opens on its first case that fails, but for a class on its first. At both widths the first screen has
      the overview, which names a fault and a failure if the run has them. No words cover others or leave the picture.
 
@@ -88,7 +88,7 @@ LAYOUT = """(() => {
   const rect = e => e.getBoundingClientRect();
   setCase(Math.max(0, data.cases.findIndex(isBad)));
   const p = panels[0], {x: left, y: top} = rect(p.svg);
-  for (const text of p.svg.querySelectorAll("text:not(.unknown, .sign-text, .entry text)")) {
+  for (const text of p.svg.querySelectorAll("text:not(.unknown, .sign-text, .entry text, .flag text)")) {
     const r = rect(text).toJSON();
     const inside = (x, y) => x > r.left + 2 && x < r.right - 2 && y > r.top + 2 && y < r.bottom - 2;
     const through = ({ends: [x1, y1, x2, y2]}) => {

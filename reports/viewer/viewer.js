@@ -33,6 +33,7 @@ function toggle(bar, text, key, at) {
     rebuild();
   });
   page.toggles.push([b, key]);
+  return b;
 }
 
 function buildChoices(root) {
@@ -106,6 +107,7 @@ function buildPage() {
   fill(page.scroll, null, { tabindex: "0", role: "group", "aria-label": "The timeline" });
   page.link = made(page.scrub, "a", { class: "link", href: "#" }, "Link");
   page.link.setAttribute("aria-label", "Link to this moment");
+  page.all = toggle(page.scrub, "All messages (M)", "all", { class: "projector-only" });
   button(page.scrub, { class: "projector-only" }, "Leave (Esc)", () => setProjector(false));
   buildBelow(page.root);
   page.onClick = clickPanel;
@@ -159,6 +161,7 @@ function fillAbout(run) {
 function showChoices(run) {
   page.caseButtons.forEach((b, k) => b.setAttribute("aria-pressed", String(k === look.case)));
   for (const [b, key] of page.toggles) b.setAttribute("aria-pressed", String(look[key]));
+  page.all.hidden = !run.slice && !look.hide; /* during a question, its absence would tell that the case holds */
   if (page.otherPick) page.otherPick.value = String(look.other);
   if (!page.predict) return;
   page.predict.hidden = !run.asks.length;
@@ -168,11 +171,12 @@ function showChoices(run) {
 /* --- keys -------------------------------------------------------------------------------------- */
 
 const KEY_NAMES = [["\u2190", ""], ["\u2192", "previous and next event"], ["Home", ""], ["End", "first and last"], ["space", "play"],
-  ["N", "next case"], ["C", "what led to this"], ["A", "whole run"], ["P", "predict"], ["V", "projector view (there Enter shows the answer)"]];
+  ["N", "next case"], ["C", "what led to this"], ["A", "whole run"], ["P", "predict"], ["V", "projector view (there Enter shows the answer, and M all messages)"]];
 
 const KEYS = {
   ...STEP_KEYS,
   n: () => setCase((look.case + 1) % data.cases.length), c: toggleCause, a: whole, v: () => setProjector(!look.projector),
+  m: () => look.projector && page.all.click(),
   p: () => page.predict && !page.predict.hidden && page.predict.click(),
 };
 

@@ -119,7 +119,7 @@ function clickPanel(p, ev) {
   const [x, y] = pointOf(p, ev), point = pointNear(p, x, y);
   stop();
   if (point && p === panels[0] && p.run.events[point.events[0]][0] <= limit()) {
-    const open = point.events.filter(i => look.notes || !p.run.events[i][6]), at = open.indexOf(look.chosen);
+    const loud = point.events.filter(i => look.notes || !p.run.events[i][6]), open = loud.length ? loud : point.events, at = open.indexOf(look.chosen);
     return moveTo(p.run.events[open[0]][0], open[(at + 1) % open.length]);
   }
   const t = p.geo.time(p.geo.vertical ? y : x);
@@ -152,6 +152,7 @@ function linkOf() {
   else if (!look.whole) parts.set("t", seconds(look.t).slice(0, -1));
   if (look.notes) parts.set("notes", 1);
   if (look.projector) parts.set("projector", 1);
+  if (look.all) parts.set("all", 1);
   if (look.even) parts.set("even", 1);
   if (look.theme) parts.set("theme", ["", "light", "dark"][look.theme]);
   return "#" + parts;
@@ -178,6 +179,7 @@ function readLink() {
   look.other = caseNamed(parts.get("with"));
   if (look.other === look.case) look.other = -1;
   look.notes = parts.has("notes");
+  look.all = parts.has("all");
   look.even = parts.has("even");
   look.projector = parts.get("projector") === "1";
   if (look.projector) look.clocks = false;

@@ -123,7 +123,7 @@ function drawHand(p, row, group) {
 function nameHand(p, row, bar, group, hue) {
   const from = bar.kind === "believes" ? bar.from : group.from;
   const to = bar.kind === "believes" ? Math.max(bar.to, ...group.bars.map(b => b.to)) : group.to;
-  drawBarText(p, row, bar, p.inView(from), endOf(p, to), { class: "in-bar halo " + hue });
+  drawBarText(p, row, bar, p.inView(from), endOf(p, to, Math.min(...group.bars.map(b => b.b))), { class: "in-bar halo " + hue });
 }
 
 /* A box for each entry, on top of the arrows. Boxes that lack room get narrower, and at last lose their words. */

@@ -10,9 +10,9 @@ const NO = new Set(["refuses", "failed", "dead-letters", "overflows"]);
 
 /* Events of one lane at one instant are one dot: the figure's points, each with its events. */
 function pointsOf(p, notes) {
-  const points = new Map();
+  const points = new Map(), flagged = new Set(p.flags.map(f => f.event));
   p.run.events.forEach((e, i) => {
-    if ((e[6] && !notes) || !visible(p, e[0], e[0]) || p.places.has(i) || p.run.lanes[e[1]]?.hidden) return;
+    if ((e[6] && !notes && !flagged.has(i)) || p.run.unneeded?.has(i) || !visible(p, e[0], e[0]) || p.places.has(i) || p.run.lanes[e[1]]?.hidden) return;
     const key = p.pic.laneOf.get(e[1]) + ":" + e[0];
     if (!points.has(key)) points.set(key, { lane: p.pic.lanes[p.pic.laneOf.get(e[1])], at: e[0], events: [] });
     points.get(key).events.push(i);
@@ -57,7 +57,7 @@ const NAMED = { "decides": "", "renews-lead": "", "disk-hangs": "disk hangs", "d
 /* Decisions, renewals and faults of a disk have no bar, so they get words before the bars take the room. */
 function nameStep(p, i) {
   const e = p.run.events[i];
-  if (!(e[2] in NAMED) || e[6] || !p.places.has(i)) return;
+  if (!(e[2] in NAMED) || e[6] || !p.places.has(i) || p.flags.some(f => f.event === i && f.label)) return;
   const whole = e[9].slice(e[9].indexOf(" ") + 1), a = p.geo.at(e[0]), c = lineOf(p, e[1]).line + (p.down ? 0 : 18);
   const end = p.down ? p.height : p.width, at = { class: "no-text halo" + (NAMED[e[2]] ? " net-text" : "") };
   for (const reach of [16, 60])
@@ -92,51 +92,74 @@ function drawLosses(p) {
 
 /* --- what was broken --------------------------------------------------------------------------- */
 
-/* One flag for each event at which something broke, with the names of the rules. */
+/* One flag for each dot at which something broke, with the names of the rules. Those of the conflict come first. */
 function flagsOf(run) {
-  const flags = new Map();
-  for (const s of run.said) {
+  const flags = new Map(), conflict = run.said[run.conflict?.broken];
+  const add = (key, event, label) => flags.set(key, { event, label, at: run.events[event][0], lane: run.events[event][1], names: [] });
+  for (const s of conflict ? new Set([conflict, ...run.said]) : run.said) {
     if (s.event < 0 || s.role === "warning") continue;
-    if (!flags.has(s.event)) flags.set(s.event, { event: s.event, at: run.events[s.event][0], names: [] });
-    flags.get(s.event).names.push(s.invariant);
+    const dot = run.events[s.event].slice(0, 2).join();
+    if (!flags.has(dot)) add(dot, s.event, s === conflict && run.conflict.event);
+    flags.get(dot).names.push(s.invariant);
+    if (s === conflict && s.other >= 0) add("earlier", s.other, run.conflict.other);
   }
-  return [...flags.values()].map(f => Object.assign(f, { text: "\u2717 " + shortList(f.names) }));
+  const rule = ([first, ...more]) => first && "\u2717 " + first + (more.length ? ` and ${more.length} more` : "");
+  return [...flags.values()].map(f => ({ ...f, lines: [f.label, rule(f.names)].filter(Boolean) }));
 }
 
 function shortList(names) {
   return names.slice(0, 2).join(", ") + (names.length > 2 ? " and " + (names.length - 2) + " more" : "");
 }
 
-/* Gives each flag a row and a side, so that none covers another; returns how many rows. */
-function layFlags(flags, geo, width) {
-  const rows = [];
-  for (const f of flags) {
-    const w = widthOf(f.text, 12.5, 700) + 18, a = geo.inView(f.at);
-    f.x = a + w > width - 4 ? Math.max(2, a - w) : a;
-    f.w = w;
-    f.row = rows.findIndex(end => end + 6 < f.x);
-    if (f.row < 0) f.row = rows.push(0) - 1;
-    rows[f.row] = f.x + w;
-  }
-  return rows.length;
+/* How many pixels farther from its event a flag would rather stand than cover such a thing. */
+const DETOUR = { flag: 1000, dot: 70, bar: 50, arrow: 20 };
+const REACH = 90, CLEARLY_NEARER = 24;
+
+/** @param {number[]} box @param {number[]} point */
+function nearestIn([left, top, right, bottom], [x, y]) {
+  return [Math.max(left, Math.min(right, x)), Math.max(top, Math.min(bottom, y))];
 }
 
-/* Above the lanes. In the narrow picture: at the first free place below the event, ending where its lane ends. */
-function placeFlag(p, f) {
-  const lane = lineOf(p, p.run.events[f.event][1]), a = p.inView(f.at), place = p.places.get(f.event);
-  f.y = f.row * FLAG_ROW + 2;
-  if (place) p.room.take([place[0] - 12, place[1] - 10, place[0] + 12, place[1] + 10]);
-  if (!p.down) return;
-  f.x = Math.max(TIME_COLUMN, (lane ? lane.to : p.width - 3) - f.w);
-  for (f.y = a + 14; f.y < p.height - 24 && !p.room.takeIfFree([f.x, f.y, f.x + f.w, f.y + 22]);) f.y += 2;
+/** @param {number[]} box @param {number[]} point */
+function distanceTo(box, point) {
+  const [x, y] = nearestIn(box, point);
+  return Math.hypot(x - point[0], y - point[1]);
+}
+
+/* The cheapest place near its event. A rule's name beside another ring would seem to blame that event. */
+function placeFlag(p, f, rooms) {
+  const w = Math.max(...f.lines.map(text => widthOf(text, 12.5, 700))) + 12, h = f.lines.length * FLAG_LINE + 4, [x, y] = f.place;
+  const edge = p.down ? Math.min(p.width, Math.max(page.shown, lineOf(p, f.lane)?.to ?? 0)) : p.width;
+  let lowest = Infinity;
+  for (let top = Math.min(y + REACH, p.height - h - 1); top >= Math.max(p.down ? 0 : p.lanesFrom, y - h - REACH); top -= 2)
+    for (let at = x + REACH; at >= x - w - REACH; at -= 6) {
+      const left = Math.max(p.down ? TIME_COLUMN : 1, Math.min(at, edge - w - 2)), box = [left, top, left + w, top + h], own = distanceTo(box, f.place);
+      let cost = own + Math.abs(left + w / 2 - x) / 16 + (top < y + 4 ? 10 : 0);
+      for (const o of p.flags) if (o !== f) cost += (o.names.length ? 1 : 3) * Math.max(0, own + CLEARLY_NEARER - distanceTo(box, o.place));
+      for (const kind in rooms) if (cost < lowest && !rooms[kind].isFree(box)) cost += DETOUR[kind];
+      if (cost < lowest) [lowest, f.box] = [cost, box];
+    }
+  p.room.take(rooms.flag.take(f.box.map((side, i) => side + (i < 2 ? -2 : 2))));
+}
+
+function placeFlags(p) {
+  const rooms = { flag: roomOf(), dot: roomOf(), bar: roomOf(), arrow: p.room }, around = ([x, y], r) => [x - r, y - r, x + r, y + r];
+  for (const f of p.flags) {
+    f.place = p.places.get(f.event) || p.geo.xy(p.inView(f.at), netLine(p));
+    p.room.take(rooms.flag.take(around(f.place, 12)));
+  }
+  for (const place of p.places.values()) rooms.dot.take(around(place, 7));
+  for (const lane of p.pic.lanes) takeBars({ ...p, room: rooms.bar }, lane);
+  for (const f of p.flags) placeFlag(p, f, rooms);
 }
 
 function drawFlag(p, f) {
-  const g = drawn(p.svg, "g", { class: "flag spoils" }), place = p.places.get(f.event), a = p.inView(f.at);
-  if (!p.down)
-    p.svg.insertBefore(drawn(null, "line", { class: "lead", x1: a, y1: p.lanesFrom - 8, x2: a, y2: place ? place[1] - 13 : p.lanesTo }), p.arrows);
-  drawn(g, "rect", { x: f.x, y: f.y, width: f.w, height: 22, rx: 5 });
-  label(g, f.x + 9, f.y + 15.5, f.text, {});
+  const g = drawn(p.svg, "g", { class: "flag spoils" + (f.lines.length > 1 ? " guilty" : "") }), [left, top, right, bottom] = f.box;
+  const [x, y] = f.place, [x2, y2] = nearestIn([left + 3, top, right - 3, bottom], f.place), ring = 10 / Math.max(10, Math.hypot(x2 - x, y2 - y));
+  drawn(g, "line", { class: "lead", x1: x + (x2 - x) * ring, y1: y + (y2 - y) * ring, x2, y2 });
+  drawn(g, "rect", { x: left, y: top, width: right - left, height: bottom - top, rx: 4 });
+  const start = (/** @type {number} */ w) => Math.max(left + 6, Math.min(x - w / 2, right - 6 - w)); /* as near to the event as it can */
+  f.lines.forEach((text, i) => label(g, start(widthOf(text, 12.5, 700)), top + (i + 1) * FLAG_LINE - 1.5, text, {}));
 }
 
 function drawBroken(p) {
@@ -149,12 +172,12 @@ function drawBroken(p) {
     else drawn(g, "circle", { class: "ring-bad", cx: place[0], cy: place[1], r: 11 });
     if (s.role !== "warning") drawn(g, "path", { class: "cross-bad", d: crossPath(place[0], place[1], 3.2) });
     const other = p.places.get(s.other);
-    if (other && s.role !== "warning") drawn(g, "circle", { class: "ring-other", cx: other[0], cy: other[1], r: 9.5 });
+    if (other && s === p.run.said[p.run.conflict?.broken]) drawn(g, "circle", { class: "ring-other", cx: other[0], cy: other[1], r: 9.5 });
   }
 }
 
 function warnAt(p, g, s, [x, y]) {
-  if (p.broken.has(s.event)) return;
+  if (p.broken.has(s.event) || p.run.unneeded || p.flags.some(f => distanceTo(f.box, [x, y - 15]) < 8)) return;
   drawn(g, "path", { class: "sign", d: `M${x} ${y - 20}l6 10.5h-12z` });
   label(g, x, y - 11, "!", { class: "sign-text", "text-anchor": "middle" });
 }

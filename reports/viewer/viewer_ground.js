@@ -29,6 +29,7 @@ function drawBreak(p, i, zigzag) {
   const { times } = p.geo.scale;
   if (!visible(p, times[i - 1], times[i])) return;
   const a = (p.geo.at(times[i - 1]) + p.geo.at(times[i])) / 2, [x, y] = p.geo.xy(a, p.lanesFrom);
+  if (look.projector && p.geo.at(times[i]) - p.geo.at(times[i - 1]) < STRETCH) return; /* they would merge into a pattern */
   drawn(p.svg, "path", { class: "break", d: `M${x.toFixed(1)} ${y}` + zigzag });
   const text = span(times[i] - times[i - 1]), shown = p.geo.at(times[i]) - p.geo.at(times[i - 1]);
   if (!p.down && widthOf(text, 9.5) + 6 < shown)

@@ -6,7 +6,7 @@
  * the right, the narrow one downwards; `xy` is the only place that knows which.
  */
 
-const ROW = 22, BAR = 18, THIN = 7, NET_ROW = 20, FLAG_ROW = 25, AXIS = 36;
+const ROW = 22, BAR = 18, THIN = 7, NET_ROW = 20, FLAG_LINE = 16, AXIS = 36;
 const LINE_ROOM = 28, CLOCK_ROOM = 34;
 const LEFT = 12, RIGHT = 16;     /* room before the first instant, and behind all */
 const TAIL = 104;                /* what the end leaves standing goes on so far */
@@ -38,25 +38,28 @@ function layRows(rows, at) {
 }
 
 /* Variables stand below their node, as in the overview. They leave a line free for the names of its steps. */
-function layLane(lane, c, clocks, air) {
+function layLane(lane, c, clocks, air, flagRoom) {
   const below = lane.rows.filter(row => lane.below || row.named), above = lane.rows.filter(row => !below.includes(row));
   lane.from = c;
   lane.line = lane.below ? c + 17 + (lane.kind === "replica" ? 10 : air) : layRows(above, c + 9) + 13;
-  const end = below.length ? layRows(below, lane.line + (lane.below ? 17 : 28)) + 2 : lane.line + LINE_ROOM - 13 + air;
+  const end = below.length ? layRows(below, lane.line + Math.max(flagRoom, lane.below ? 17 : 28)) + 2
+    : lane.line + Math.max(flagRoom - 6, LINE_ROOM - 13 + air);
   lane.rulers = clocks && lane.clocks ? end + 4 : 0;
   lane.to = end + (lane.rulers ? CLOCK_ROOM : 4);
   return lane.to;
 }
 
 /* Time to the right: lanes below one another. Gives the height. */
-function layAcross(pic, top, clocks) {
-  let c = top;
+function layAcross(pic, clocks) {
+  const flags = flagsOf(pic.run);
+  const flagRoom = lane => Math.max(0, ...flags.filter(f => lane.members.includes(f.lane)).map(f => 19 + f.lines.length * FLAG_LINE));
+  let c = AXIS;
   for (const row of pic.net) {
     row.at = c;
     c += NET_ROW;
   }
   const air = pic.lanes.length <= AIRY && !look.projector ? 10 : 0;
-  for (const lane of pic.lanes) c = layLane(lane, c, clocks, air);
+  for (const lane of pic.lanes) c = layLane(lane, c, clocks, air, flagRoom(lane));
   return c + 4;
 }
 

@@ -33,7 +33,7 @@ const SHOWN = Infinity;   /* as look.answered: the answer is shown, and nobody c
 const ZOOMS = [1, 1.6, 2.5, 4, 8, 16, 32, 64];
 
 const look = { case: 0, other: -1, t: 0, chosen: -1, whole: true, ask: -1, answered: -1, hide: false, cause: false,
-  clocks: false, projector: false, notes: false, even: false, zoom: 0, open: new Set(), theme: 0, middle: -1 };
+  clocks: false, projector: false, all: false, notes: false, even: false, zoom: 0, open: new Set(), theme: 0, middle: -1 };
 /** The figure's elements, and what the page around it sets: onClick(panel, event), onMoment(run) and onDrawn().
  * @type {Record<string, any>} */
 const page = { left: 0, shown: 0, wideFrom: WIDE_FROM, fitFrom: SQUEEZE, downFactor: 1.1, rows: [], onDrawn() {} };
@@ -56,7 +56,7 @@ function veil() {
 
 function shownCases() {
   const own = [current()];
-  return (look.other >= 0 && look.other !== look.case ? own.concat(data.cases[look.other]) : own).map(seenOf);
+  return (look.other >= 0 && look.other !== look.case ? own.concat(data.cases[look.other]) : own).map(run => seenOf(look.projector && !look.all ? sliceOf(run) : run));
 }
 
 /* The stretch to draw: all of a short run; of a long one so many events round the middle. */
@@ -161,20 +161,22 @@ function drawCase(run, vertical, room) {
 }
 
 function redraw() {
-  const began = performance.now(), full = paper || page.figure.clientWidth - 2, larger = enlargement(full);
+  const began = performance.now();
+  scale = scaleOf(shownCases(), look.even);
+  if (look.projector && !look.even) favourFailure(scale, shownCases()[0]);
+  fillLegend(page.legend, shownCases(), scale);
+  const full = paper || page.figure.clientWidth - 2, larger = enlargement(full);
   const width = Math.floor(full / larger), vertical = width < page.wideFrom;
   page.scroll.parentNode.style.zoom = larger;
   removeAll(page.plot);
   removeAll(page.names);
   hideTip();
   page.figure.classList.toggle("down", vertical);
-  scale = scaleOf(shownCases(), look.even);
   const room = vertical ? width : width - NAMES;
   page.shown = room;
   panels = shownCases().slice(0, vertical ? 1 : 2).map(run => drawCase(run, vertical, room));
   if (vertical) nameColumns(panels[0].pic);
   else nameAllLanes();
-  fillLegend(page.legend, shownCases(), scale);
   drawStrip();
   page.onDrawn();
   follow();
@@ -283,7 +285,7 @@ function follow() {
 
 /* Only what is new is said: a screen reader repeats whatever is written there. */
 function sayOnce(run, i) {
-  const what = [run.name, i, look.whole, look.hide].join("\n");
+  const what = [run.name, i, look.whole, look.hide, look.projector].join("\n");
   if (what !== page.saidOf) fillSay(page.say, run, look);
   page.saidOf = what;
 }
@@ -334,7 +336,7 @@ function goEvent(i) {
 
 function canStep(i) {
   const e = current().events[i];
-  return (look.notes || !e[6]) && e[0] <= limit();
+  return (look.notes || !e[6]) && e[0] <= limit() && !panels[0].run.unneeded?.has(i);
 }
 
 /* To the next event, or the one before; from the whole run, to its first or last. */

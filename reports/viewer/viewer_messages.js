@@ -19,10 +19,10 @@ function isAlarm(p, m) {
   return p.broken.has(m.b) || [...p.broken].some(e => p.run.events[e][4] === m.b && m.b >= 0);
 }
 
-/* The token that the sending event names, for the label: which write is which. */
+/* The token that the sending event names, for the label. The name of a write has it already. */
 function messageText(run, m) {
   const sent = run.events[m.a] ? /\btoken (\d+)/.exec(run.events[m.a][3]) : null;
-  const bears = sent && !["receives", "sends"].includes(run.events[m.a][2]);
+  const bears = sent && !["receives", "sends", "writes"].includes(run.events[m.a][2]);
   return bears ? m.what + ", token " + sent[1] : m.what;
 }
 
@@ -77,6 +77,7 @@ const SHARES = Array.from({ length: 31 }, (_, i) => 0.5 + (i % 2 ? -i - 1 : i) *
 /* A label goes to the first free place along its arrow, left or right of it; where none is, to none. */
 function nameMessage(p, entry) {
   const { g, ends: [x1, y1, x2, y2] } = entry, size = p.down ? 10 : 11.5;
+  if (p.flags.some(f => f.event === entry.m.b && f.label && f.label.startsWith(entry.m.what))) return null;
   for (const text of sheafTexts(p, entry)) {
     const w = widthOf(text, size, entry.kind === "alarm" ? 650 : 400);
     for (const share of SHARES)
@@ -97,6 +98,6 @@ function drawMessages(p) {
 
 /* The telling ones first, while there is room. */
 function nameMessages(p) {
-  const first = e => (e.kind === "alarm" ? 0 : e.kind === "lost" ? 1 : e.to.below ? 2 : 3);
+  const first = e => (e.kind === "alarm" || p.run.said.some(s => s.other === e.m.b) ? 0 : e.kind === "lost" ? 1 : e.to.below ? 2 : 3);
   for (const entry of p.messages.slice().sort((a, b) => first(a) - first(b))) nameMessage(p, entry);
 }

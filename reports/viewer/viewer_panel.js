@@ -77,7 +77,7 @@ function drawAll(p, notes) {
   p.dots = drawn(null, "g", {});
   drawMessages(p);
   drawPoints(p, notes);
-  for (const f of p.flags) placeFlag(p, f);
+  placeFlags(p);
   if (look.hide) takeLine(p, ...p.geo.xy(p.inView(p.run.end), 0), ...p.geo.xy(p.inView(p.run.end), p.lanesTo));
   p.run.events.forEach((e, i) => nameStep(p, i));
   drawLosses(p);
@@ -100,10 +100,9 @@ function drawPanel(host, pic, how) {
   const vertical = how.vertical, start = vertical ? 26 : LEFT;
   const geo = geometryOf(how.scale, how.view, how.factor, vertical, start, how.tail);
   const along = Math.ceil(geo.start + geo.length + how.tail + RIGHT), flags = flagsOf(pic.run).filter(f => f.at >= geo.first && f.at <= geo.last);
-  const top = layFlags(flags, geo, along) * FLAG_ROW + AXIS;
-  const across = vertical ? layDown(pic, how.width) : layAcross(pic, top, how.clocks);
+  const across = vertical ? layDown(pic, how.width) : layAcross(pic, how.clocks);
   const p = newPanel(pic, geo, vertical ? across : along);
-  Object.assign(p, { flags, lanesFrom: vertical ? TIME_COLUMN : top, lanesTo: across - 4, height: vertical ? along : across });
+  Object.assign(p, { flags, lanesFrom: vertical ? TIME_COLUMN : AXIS, lanesTo: across - 4, height: vertical ? along : across });
   p.svg = drawn(host, "svg", { viewBox: `0 0 ${p.width} ${p.height}`, width: p.width, height: p.height, role: "img",
     "aria-label": how.words, class: vertical ? "down" : "across" });
   drawAll(p, how.notes);

@@ -26,7 +26,7 @@ function unitOf(runs) {
 /* Every instant of a run that the picture shows, in no order. */
 function instantsOf(run) {
   const at = [0, run.end, ...run.omitted.flat()];
-  for (const e of run.events) at.push(e[0]);
+  run.events.forEach((e, i) => run.unneeded?.has(i) || at.push(e[0]));
   for (const b of run.bars) at.push(b.from, b.to);
   for (const m of run.messages) at.push(m.sent, m.at);
   for (const m of run.marks) at.push(m.at);

@@ -156,6 +156,7 @@ function sayWhole(e, run) {
   if (first) sayBroken(e, first);
   else made(e, "b", {}, !isBad(run) ? "\u2713 It " + run.reason + ". " : verdictText(run) + ". ");
   for (const note of run.notes) made(e, "div", { class: "warning" }, "Note: " + note + ".");
+  if (look.projector && !run.window) return;
   made(e, "span", { class: "soft" }, (run.window ? omittedText(run) : "The whole run is shown.") + " Step through it with the arrows, or drag the slider.");
 }
 
@@ -359,13 +360,16 @@ const LEGEND = [
     ["path", { class: "cross-bad", d: dotPath(0, 15, 7, 6) + crossPath(15, 7, 3) }]],
 ];
 
+/* The projector begins without these: they have words in the picture, or do not help to read the failure. */
+const MINOR_KEYS = new Set(["held", "primary", "standby", "leads", "waits", "rounds", "works", "acts", "paused", "net", "break", "sign"]);
+
 /* Of the part of each run that may be seen. */
 function fillLegend(e, runs, scale) {
   removeAll(e);
   const shared = drawn(e, "svg", { class: "nowhere", width: 0, height: 0, "aria-hidden": "true" });
   hatches(shared, "legend-");
   for (const [name, text, has, [tag, at]] of LEGEND) {
-    if (!runs.some(r => has(r, scale))) continue;
+    if (!runs.some(r => has(r, scale)) || (look.projector && !look.all && (runs[0].slice || look.hide) && MINOR_KEYS.has(name))) continue;
     const item = made(e, "span", ["bad", "sign", "star"].includes(name) ? { class: "spoils" } : {});
     const kind = "service " + (name === "message" ? "message" : name === "lost" ? "message lost" : name);
     const g = drawn(drawn(item, "svg", { viewBox: "0 0 30 14", "aria-hidden": "true" }), "g", { class: kind });

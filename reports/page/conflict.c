@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * conflict.c - see conflict.h.
+ */
+#include "reports/page/conflict.h"
+
+#include "reports/text/line.h"
+#include "reports/text/template.h"
+#include "reports/verdict/outcome.h"
+
+#define TOKEN "[, token {token}]"
+/* The event's own token is the holder's, and somebody else may have sent the request. */
+#define SENDER "[ by {by}[, token {sent}]|[ by {object}]" TOKEN "]"
+
+static const char *const labels[VERBS] = {
+    [V_COMMITS] = "write[, token {token}| by {object}]",
+    [V_REMOVES] = "delete[, token {token}| by {object}]",
+    [V_SETS] = "write of {value}",
+    [V_GRANTS] = "grant to {object}" TOKEN,
+    [V_VOTES] = "vote for {object}[, epoch {epoch}]",
+    [V_EXTENDS] = "renewal" SENDER,
+    [V_FREES] = "release" SENDER,
+    [V_FINISHES] = "done" SENDER,
+    [V_REWRITES] = "rewrite" SENDER,
+    [V_RETURNS] = "put back" SENDER,
+    [V_DEAD_LETTERS] = "given up" SENDER,
+    [V_EFFECTS] = "{value}",
+    [V_BELIEVES] = "thinks it holds it" TOKEN,
+    [V_ACTS] = "acts as the holder" TOKEN,
+    [V_RELIES] = "[{of}|write] acknowledged",
+    [V_DISCARDS] = "drops writes",
+    [V_LEADS] = "primary[, term {term}]",
+    [V_TAKES_LEAD] = "leads[, term {term}]",
+    [V_DECIDES] = "decides {value}[ for index {index}]",
+};
+
+const struct violation *conflict_of(const struct run *r)
+{
+    const struct violation *found = NULL;
+    for (uint32_t i = 0; i < r->n_violations; i++) {
+        const struct violation *v = &r->violation[i];
+        if (violation_is_failure(r, i) && v->record != 0 && v->other != 0 && v->other != v->record &&
+            (found == NULL || i == outcome_headline(r)))
+            found = v;
+    }
+    return found;
+}
+
+struct text conflict_label(const struct timeline *t, uint32_t record)
+{
+    const struct sim_plan *sim = t->h.plan->sim;
+    const struct record *e = history_record(&t->h, record);
+    return PHRASE(labels[e->verb] != NULL ? labels[e->verb] : "{does}[ {object}]" TOKEN, sim, e,
+                  NAMED("does", sim->verbs[e->verb].name), NAMED("sent", record_field(sim, e, "by_token")),
+                  NAMED("index", line_field(sim, e, "at")));
+}
