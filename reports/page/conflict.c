@@ -7,6 +7,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/outcome.h"
+#include "scenarios/facts/doers.h"
 
 #define TOKEN "[, token {token}]"
 /* The event's own token is the holder's, and somebody else may have sent the request. */
@@ -15,6 +16,7 @@
 static const char *const labels[VERBS] = {
     [V_COMMITS] = "write[, token {token}| by {object}]",
     [V_REMOVES] = "delete[, token {token}| by {object}]",
+    [V_SERVES] = "{what}[, token {token}| by {object}]",
     [V_SETS] = "write of {value}",
     [V_GRANTS] = "grant to {object}" TOKEN,
     [V_VOTES] = "vote for {object}[, epoch {epoch}]",
@@ -39,8 +41,8 @@ const struct violation *conflict_of(const struct run *r)
     const struct violation *found = NULL;
     for (uint32_t i = 0; i < r->n_violations; i++) {
         const struct violation *v = &r->violation[i];
-        if (violation_is_failure(r, i) && v->record != 0 && v->other != 0 && v->other != v->record &&
-            (found == NULL || i == outcome_headline(r)))
+        if (violation_is_failure(r, i) && !rule_waits(v->invariant) && v->record != 0 && v->other != 0 &&
+            v->other != v->record && (found == NULL || i == outcome_headline(r)))
             found = v;
     }
     return found;

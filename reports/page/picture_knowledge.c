@@ -19,7 +19,7 @@
 enum { LONG_NUMBER = 10, DIGITS_KEPT = 4 };
 
 /* The numbers of `unique` are long, and their first digits tell them apart. It frees the words. */
-static const char *shortened(struct picture *p, struct text words)
+const char *picture_shortened(struct picture *p, struct text words)
 {
     struct text t = {0};
     for (const char *at = text_c(&words); *at != '\0';) {
@@ -109,7 +109,7 @@ static const char *caption_look(const struct picture *p, const struct caption *c
 
 static const char *caption_text(struct picture *p, const struct caption *c, int brevity)
 {
-    return shortened(p, caption_words(p, history_record(&p->line.h, c->record), brevity));
+    return picture_shortened(p, caption_words(p, history_record(&p->line.h, c->record), brevity));
 }
 
 /* When the lane's next caption of at least this part begins. */
@@ -178,7 +178,7 @@ enum { ENTRY_PADDING = 9, LOG_GAP = 12 };
 
 static const char *entry_text(struct picture *p, const struct known_entry *e)
 {
-    return shortened(p, PHRASE("{}", e->words));
+    return picture_shortened(p, PHRASE("{}", e->words));
 }
 
 static int entry_width(struct picture *p, const struct known_entry *e)
@@ -221,7 +221,7 @@ static void put_log(struct picture *p, const struct known *v, int x, int end, in
     }
     if (v->note != NULL)
         (void)picture_label(p, (struct box){x + 4, 0, end, y + KNOWN - 5, BY_WORDS}, "alarm halo",
-                            shortened(p, PHRASE("{}", v->note)));
+                            picture_shortened(p, PHRASE("{}", v->note)));
 }
 
 void picture_put_logs(struct picture *p)
@@ -241,7 +241,7 @@ void picture_put_logs(struct picture *p)
 static int put_sentence(struct picture *p, int y, int lines, struct text sentence)
 {
     enum { INDENT = MARGIN + 24 };
-    for (const char *at = shortened(p, sentence); *at != '\0'; lines++) {
+    for (const char *at = picture_shortened(p, sentence); *at != '\0'; lines++) {
         const char *line = "";
         for (size_t n = 0; at[n] != '\0';) {
             n += 1 + strcspn(at + n + 1, " ");
@@ -302,12 +302,12 @@ int picture_put_legend(struct picture *p, int y)
 static const char *known_text(struct picture *p, const struct known_row *row, const struct known *v, int brevity)
 {
     if (v->lost == NULL && brevity == 0)
-        return shortened(p, PHRASE("{}[ replaces {}]", v->words, v->replaced));
+        return picture_shortened(p, PHRASE("{}[ replaces {}]", v->words, v->replaced));
     if (v->lost == NULL)
-        return shortened(p, PHRASE("{}", brevity == 1 ? v->words : v->brief));
+        return picture_shortened(p, PHRASE("{}", brevity == 1 ? v->words : v->brief));
     if (brevity == 0)
-        return shortened(p, PHRASE("the crash lost {} = {}[, now {}]", row->name, v->lost, v->words));
-    return shortened(p, PHRASE("lost[? {}[, now {}]]", brevity == 1, v->lost, v->words));
+        return picture_shortened(p, PHRASE("the crash lost {} = {}[, now {}]", row->name, v->lost, v->words));
+    return picture_shortened(p, PHRASE("lost[? {}[, now {}]]", brevity == 1, v->lost, v->words));
 }
 
 static const char *known_look(const struct known_row *row, const struct known *v)

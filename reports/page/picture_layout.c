@@ -181,7 +181,10 @@ static void pin_failure(struct picture *p, const struct violation *v, ns at)
     uint16_t lane = v == NULL || v->record == 0 ? NONE16 : history_lane(h, history_record(h, v->record));
     for (uint16_t i = (uint16_t)h->n_lanes; lane == NONE16 && i-- > 0;)
         lane = is_hidden(p, i) ? NONE16 : i;
-    if (lane != NONE16 && !picture_fails_at(p, at, lane))
+    const bool is_conflict = v != NULL && v == p->conflict;
+    if (is_conflict) /* its label names the event, which the rule may have judged later */
+        at = history_record(h, v->record)->at;
+    if (lane != NONE16 && (is_conflict || !picture_fails_at(p, at, lane)))
         *LIST_ADD(&h->arena, &p->pins) = (struct pin){at, NULL, v, lane, PIN_FAILURE, NULL};
 }
 
@@ -189,14 +192,14 @@ static void find_failures(struct picture *p)
 {
     const struct run *r = p->line.h.run;
     uint32_t first = outcome_headline(r);
+    p->conflict = conflict_of(r);
     if (first != NONE32)
         pin_failure(p, &r->violation[first], r->violation[first].at);
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (violation_is_failure(r, i))
+        if (i != first && violation_is_failure(r, i))
             pin_failure(p, &r->violation[i], r->violation[i].at);
     if (outcome_verdict(r) != r->verdict)
         pin_failure(p, NULL, outcome_false_always(r)->at);
-    p->conflict = conflict_of(r);
     const struct record *e = p->conflict == NULL ? NULL : history_record(&p->line.h, p->conflict->other);
     if (e != NULL && history_lane(&p->line.h, e) != NONE16)
         *LIST_ADD(&p->line.h.arena, &p->pins) = (struct pin){e->at,       e,   NULL, history_lane(&p->line.h, e),
@@ -414,7 +417,9 @@ static void lay_time(struct picture *p)
     struct moments m = {.p = p};
     int span = p->right - p->left, total = 0;
     bool fails = p->pins.n > 0 && p->pins.row[0].kind == PIN_FAILURE;
-    int room = span - (!fails ? span / 8 : span > 3 * FAILURE_WORDS ? FAILURE_WORDS : span / 6);
+    const char *rule = p->conflict == NULL ? "" : rule_of(p->line.h.plan, p->conflict->invariant)->name;
+    const int words = most(FAILURE_WORDS, picture_width("violates ", "alarm") + picture_width(rule, "alarm") + MARGIN);
+    int room = span - (!fails ? span / 8 : span > 3 * FAILURE_WORDS ? words : span / 6);
     find_moments(&m);
     if (p->line.h.arena.failed)
         return;

@@ -106,6 +106,7 @@ int picture_end(const struct picture *p, const struct span *b, ns to);
 int picture_spread(struct picture *p, int room);
 
 /* picture_knowledge.c */
+const char *picture_shortened(struct picture *p, struct text words);
 void picture_find_captions(struct picture *p);
 void picture_knowledge_needs(struct picture *p, int level, struct needs *out);
 void picture_put_rows(struct picture *p);

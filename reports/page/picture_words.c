@@ -140,7 +140,7 @@ static int penalty(const struct picture *p, const struct pin *pin, struct box b,
         sum += overlap(b, *o) ? detour[o->by] : 0;
     for (const struct pin *o = p->pins.row; o < LIST_END(&p->pins) && o->kind <= PIN_EARLIER; o++)
         if (o != pin)
-            sum += (o->kind == PIN_EARLIER ? 3 : 1) *
+            sum += (o->kind == PIN_EARLIER ? 3 : 2) *
                    most(0, own + CLEARLY_NEARER - distance(b, picture_x(p, o->at), p->lane_y[o->lane]));
     return sum;
 }

@@ -524,8 +524,8 @@ static void name_failures(struct picture *p, bool of_conflict)
         struct text event = {0}, rule = earlier ? event : pin_words(p, pin, true);
         if (of_conflict)
             event = conflict_label(&p->line, earlier ? p->conflict->other : p->conflict->record);
-        picture_callout(p, pin, text_c(&event), text_c(&rule), of_conflict || pin - p->pins.row < PINS_NAMED);
-        text_done(p->t, &event);
+        picture_callout(p, pin, picture_shortened(p, event), text_c(&rule),
+                        of_conflict || pin - p->pins.row < PINS_NAMED);
         text_done(p->t, &rule);
     }
 }

@@ -24,9 +24,9 @@ function* textFlaws(svg) {
   }
 }
 
-/** What a label must repeat of its event's sentence. @param {string} sentence */
+/** What a label must repeat of its event's sentence. It may shorten a long number. @param {string} sentence */
 function essenceOf(sentence) {
-  return (/at the request of (\S+)/.exec(sentence) || /((?:token|term|epoch|decides) [^\s)]+)/.exec(sentence))?.[1] ?? "";
+  return (/at the request of (\S+)/.exec(sentence) || /((?:token|term|epoch|decides) [^\s)]{1,4})/.exec(sentence))?.[1] ?? "";
 }
 
 /** @param {SVGElement} svg @param {any} failure @param {number[][]} points  of the guilty and the earlier event */

@@ -15,7 +15,7 @@ function setProjector(on) {
 }
 
 /** The run with only the messages that its failure depends on. `unneeded` has the events of the others.
- * A lost message stays, because it works by what does not happen. @param {any} run */
+ * A lost message stays, because it works by what does not happen. A reply keeps its request. @param {any} run */
 function sliceOf(run) {
   if (!run.slice) return run;
   const failing = run.said.filter(s => s.role !== "warning").flatMap(s => [s.event, s.other]).filter(i => i >= 0);
@@ -26,7 +26,9 @@ function sliceOf(run) {
     if (m.fate !== "arrives") return !failing.length || failing.some(i => m.sent <= run.events[i][0]);
     return verb === "sends" ? needed.has(m.a) : needed.has(m.b) || (needed.has(m.a) && ["answers", "votes", "grants"].includes(verb));
   };
-  const messages = run.messages.filter(isNeeded), kept = new Set([...needed, ...messages.flatMap(m => [m.a, m.b])].map(dot));
+  const replies = new Set(run.messages.filter(m => isNeeded(m) && run.lanes[m.from].kind !== "client").map(m => m.to + ":" + dot(m.a)));
+  const messages = run.messages.filter(m => isNeeded(m) || replies.has(m.from + ":" + dot(m.b)));
+  const kept = new Set([...needed, ...messages.flatMap(m => [m.a, m.b])].map(dot));
   const dropped = new Set(run.messages.flatMap(m => [m.a, m.b]).map(dot).filter(each => !kept.has(each)));
   return { ...run, messages, unneeded: new Set([...run.events.keys()].filter(i => dropped.has(dot(i)) && run.events[i][2] !== "effects")) };
 }
