@@ -13,6 +13,7 @@
 /* The event's own token is the holder's, and somebody else may have sent the request. */
 #define SENDER "[ by {by}[, token {sent}]|[ by {object}]" TOKEN "]"
 
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): the strings are joined on purpose */
 static const char *const labels[VERBS] = {
     [V_COMMITS] = "write[, token {token}| by {object}]",
     [V_REMOVES] = "delete[, token {token}| by {object}]",
@@ -35,6 +36,7 @@ static const char *const labels[VERBS] = {
     [V_TAKES_LEAD] = "leads[, term {term}]",
     [V_DECIDES] = "decides {value}[ for index {index}]",
 };
+/* NOLINTEND(bugprone-suspicious-missing-comma) */
 
 const struct violation *conflict_of(const struct run *r)
 {
