@@ -38,6 +38,7 @@ enum open_because {
     OPEN_BY_ORDERS,
     OPEN_BY_OUTAGE,
     OPEN_BY_END,
+    OPEN_BY_SERVED,
     OPEN_BY_COUNTER, /* see counters.c */
     OPEN_BY_STATES,  /* they do not fit into the memory that a search may use */
     OPEN_BY_MEMORY,  /* the machine has no more */

@@ -262,7 +262,7 @@ static void sample(struct coverage_search *s, uint64_t work)
 static bool has_faults(const struct space *sp, enum row row)
 {
     for (uint32_t k = 0; k < sp->n_offers; k++)
-        if (row_of(sp, k) == row || (row == ROW_SEVERAL && sp->at_most > 1))
+        if (row_of(sp, k) == row || (row == ROW_SEVERAL && (sp->at_most > 1 || plan_is_opaque(&sp->c.model))))
             return true;
     return row == ROW_NONE;
 }

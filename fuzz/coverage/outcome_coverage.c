@@ -17,6 +17,9 @@
 #define ROW_EVENTS (GLANCE_WORK / 16)
 #define OCCURRENCES 2 /* of each decision point */
 
+/* A pause at just the right moment reaches these too, but a cut link is the hint that a student can follow. */
+#define BEST_BY_CUT (1U << OUTCOME_RETRIES | 1U << OUTCOME_NO_MAJORITY | 1U << OUTCOME_RENEWAL_UNANSWERED)
+
 struct outcome_search {
     const struct design *d;
     struct outcome_coverage *out;
@@ -55,7 +58,7 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
         if (run_counts(x->r, i))
             line_set_put(&out->breaks, line_of_violation(&steps, &x->r->violation[i]), true);
     if (out->blamed.line != 0)
-        out->outcomes.of_line[out->blamed.line] |= (uint16_t)(1U << out->blamed.outcome);
+        out->outcomes.of_line[out->blamed.line] |= 1U << out->blamed.outcome;
     s->no_memory |= !read;
     arena_free(&arena);
     return read;
@@ -73,20 +76,22 @@ static struct covered_outcome *listed(struct outcome_search *s, struct line_outc
     return added;
 }
 
+static rule_set broken_rule(const struct cell_run *x)
+{
+    const uint32_t broken = x->harm != NONE32 ? x->harm : x->lesser;
+    if (x->always_false)
+        return ALWAYS_WANTED;
+    return broken == NONE32 ? ERRORS_WANTED : RULE_BIT(x->r->violation[broken].invariant);
+}
+
 static void mark_harm(struct covered_outcome *one, const struct cell_run *x, enum row row,
                       const struct check_cell *faults)
 {
-    const uint32_t broken = x->harm != NONE32 ? x->harm : x->lesser;
     one->does_harm = true;
     one->row = row;
     one->faults = *faults;
     one->faults.kind = cell_run_kind(x);
-    if (x->always_false)
-        one->faults.rule_bit = ALWAYS_WANTED;
-    else if (broken == NONE32)
-        one->faults.rule_bit = ERRORS_WANTED;
-    else
-        one->faults.rule_bit = RULE_BIT(x->r->violation[broken].invariant);
+    one->faults.rule_bit = broken_rule(x);
 }
 
 static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,
@@ -104,8 +109,16 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
                 continue;
             struct covered_outcome *one = listed(s, (struct line_outcome){line, outcome}, row, faults);
             one->tests += is_test;
-            if (run->blamed.line == line && run->blamed.outcome == outcome && !one->does_harm)
+            if (BEST_BY_CUT >> outcome & 1 && row == ROW_CUT && one->row != ROW_CUT && one->tests == 0)
+                *one = (struct covered_outcome){.at = one->at, .row = row, .faults = *faults};
+            if (run->blamed.line != line || run->blamed.outcome != outcome)
+                continue;
+            if (!one->does_harm)
                 mark_harm(one, &run->x, row, faults);
+            if (is_test && one->harmful_test.kind == CELL_ABSENT && broken_rule(&run->x) == one->faults.rule_bit) {
+                one->harmful_test = *faults;
+                one->harmful_test.kind = one->faults.kind;
+            }
         }
     }
 }
@@ -207,7 +220,7 @@ static void note_test(struct outcome_search *s, uint32_t line, const struct repl
     struct played_test *test = LIST_ADD(&s->out->arena, &s->out->tests);
     *test = (struct played_test){.line = line};
     for (uint32_t i = 0; i < LINES_MAX; i++)
-        test->news.of_line[i] = run->outcomes.of_line[i] & (uint16_t)~s->calm.of_line[i];
+        test->news.of_line[i] = run->outcomes.of_line[i] & ~s->calm.of_line[i];
     for (uint32_t i = 0; i < plan->n_triggers && test->request_line == 0; i++) {
         test->request_line = request_line_of(&run->x, &plan->triggers[i]);
         (void)trigger_text(plan, &plan->triggers[i], test->trigger, sizeof test->trigger);
@@ -215,6 +228,14 @@ static void note_test(struct outcome_search *s, uint32_t line, const struct repl
     for (uint32_t i = 0; i < plan->n_faults; i++)
         if (is_short_stop(&run->x.c->model, &plan->faults[i]) && strikes(&run->x, i))
             test->short_stop = plan->faults[i].duration;
+}
+
+static bool is_subset(const struct outcomes *some, const struct outcomes *all)
+{
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        if (some->of_line[line] & ~all->of_line[line])
+            return false;
+    return true;
 }
 
 /* The n lines are those of one run. */
@@ -237,7 +258,7 @@ static void try_test(struct outcome_search *s, const struct fault_line *lines, u
     if (played && lines->test != 0) {
         take_run(s, &run, ROW_OWN_FAULTS, faults, true);
         note_test(s, lines->line, &run);
-        if (s->out->idle.n == known && memcmp(&run.outcomes, &s->calm, sizeof s->calm) == 0)
+        if (s->out->idle.n == known && is_subset(&run.outcomes, &s->calm))
             note_idle(s, lines, IDLE_NO_NEWS);
     }
     cell_run_free(&run.x);
@@ -322,6 +343,8 @@ static void search_row(struct outcome_search *s, struct prober *x, enum row row)
 {
     const uint64_t stride = 1000003, n = (uint64_t)x->player->n_points * x->sp->n_frozen;
     uint64_t events = 0;
+    for (uint32_t line = 1; row == ROW_CUT && line < LINES_MAX; line++)
+        s->seen.of_line[line] &= ~BEST_BY_CUT;
     for (uint64_t i = 0; i < n && events < ROW_EVENTS && !s->no_memory; i++) {
         const uint32_t k = (uint32_t)(i * stride % n % x->sp->n_frozen);
         const struct choice_point *point = &x->player->points[i * stride % n / x->sp->n_frozen].p;

@@ -13,10 +13,11 @@
 
 struct covered_outcome {
     struct line_outcome at;
-    uint32_t tests;           /* that have it */
-    bool does_harm;           /* then `faults` is a run in which it does, and names the rule */
-    enum row row;             /* ROWS: no run is known that has it */
-    struct check_cell faults; /* for design_replay() */
+    uint32_t tests;                 /* that have it */
+    bool does_harm;                 /* then `faults` is a run in which it does, and names the rule */
+    enum row row;                   /* ROWS: no run is known that has it */
+    struct check_cell faults;       /* for design_replay() */
+    struct check_cell harmful_test; /* one that does the same harm; kind CELL_ABSENT: none does */
 };
 
 enum idle_because {

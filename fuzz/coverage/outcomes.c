@@ -2,24 +2,12 @@
  *
  * outcomes.c - reads the outcomes of a run from its trace and its executed steps.
  */
-#include "fuzz/coverage/outcomes.h"
+#include "fuzz/coverage/outcomes_part.h"
 
 #include "model/judge/ledger_trace.h"
 #include "model/plan/inner.h"
-
-struct reader {
-    const struct steps *s;
-    const struct model_plan *p;
-    struct outcomes *out;
-    struct arena arena;
-};
-
-/* The steps of a custom lock and of a server's protocol stand on no line of the user's programs. */
-static bool is_users(const struct model_plan *p, const struct executed *step)
-{
-    return step_has_line(step->k) && step->k->line < LINES_MAX && !(step->k->flags & STEP_IN_SECTION) &&
-           !p->clients[step->client].background;
-}
+#include "model/tables/statement.h"
+#include "model/tables/table.h"
 
 static const struct executed *users_step(const struct steps *s, uint32_t step)
 {
@@ -28,24 +16,42 @@ static const struct executed *users_step(const struct steps *s, uint32_t step)
     return step != 0 && is_users(s->p, step_at(s, step)) ? step_at(s, step) : NULL;
 }
 
-/* step may be NULL. */
-static void note(struct reader *x, const struct executed *step, enum outcome outcome)
+bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties)
 {
-    if (step != NULL)
-        x->out->of_line[step->k->line] |= (uint16_t)(1U << outcome);
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->line == line && !(k->flags & STEP_IN_SECTION) && step_is(k, properties))
+            return true;
+    return false;
+}
+
+/* As step_of, but what a node serves belongs to the client's step that asked for it. */
+static uint32_t asking_step(const struct steps *s, const struct record *served)
+{
+    for (const struct record *r = served; served->verb == V_SERVES && r-- > s->record;) {
+        const uint32_t step = s->step_of[r - s->record];
+        if (r->verb == V_SENDS && step != 0 && step_is(step_at(s, step)->k, IS_REQUEST) &&
+            node_of(s->p, step_at(s, step)) == served->object && r->field[SENDS_KIND] == served->field[SERVES_WHAT] &&
+            r->field[SENDS_2] == served->field[SERVES_KEY] &&
+            (!record_has(served, SERVES_VALUE) || r->field[SENDS_3] == served->field[SERVES_VALUE]))
+            return step;
+    }
+    return s->step_of[served - s->record];
 }
 
 static bool takes_effect(uint16_t verb)
 {
     return verb == V_COMMITS || verb == V_REMOVES || verb == V_SETS || verb == V_ADDS || verb == V_ERASES ||
-           verb == V_APPLIES || verb == V_FINISHES || verb == V_FREES || verb == V_EFFECTS || verb == V_LEADS;
+           verb == V_APPLIES || verb == V_FINISHES || verb == V_FREES || verb == V_EFFECTS || verb == V_LEADS ||
+           verb == V_SERVES;
 }
 
 /* --- answers ----------------------------------------------------------------------------------------------------- */
 
 static enum outcome outcome_of_error(const struct model_plan *p, name_id error, bool has_happened)
 {
-    if (error == p->error_name[ERR_TIMEOUT] || error == p->error_name[ERR_UNREACHABLE])
+    if (error == p->error_name[ERR_QUORUM_LOST])
+        return OUTCOME_NO_MAJORITY;
+    if (is_no_answer(p, error))
         return has_happened ? OUTCOME_HAPPENS_UNANSWERED : OUTCOME_NO_ANSWER;
     return error == p->error_name[ERR_LEASE_LOST] ? OUTCOME_INTERRUPTED : OUTCOME_REFUSED;
 }
@@ -70,7 +76,7 @@ static void read_answers(struct reader *x)
         return;
     for (uint32_t i = 0; i < s->n_records; i++)
         if (!is_of_leadership(x->p, &s->record[i])) /* a leader that dies of a timeout gives up its lead in that step */
-            happened[s->step_of[i]] |= takes_effect(s->record[i].verb);
+            happened[asking_step(s, &s->record[i])] |= takes_effect(s->record[i].verb);
     for (uint32_t i = 0; i < s->n_records; i++) {
         const struct executed *step = s->record[i].verb == V_FAILED ? users_step(s, s->step_of[i]) : NULL;
         if (step != NULL && ends_its_line(x->p, step))
@@ -87,6 +93,73 @@ static void read_branches(struct reader *x)
     for (const struct executed *step = x->s->list.row; step < LIST_END(&x->s->list); step++)
         if (is_users(x->p, step) && step_is_if(step->k) && step->k->origin == 0 && step->next != NULL && !step->failed)
             note(x, step, step->next == step->k + 1 ? OUTCOME_TRUE : OUTCOME_FALSE);
+}
+
+/* --- attempts to get a lock or a job ----------------------------------------------------------------------------- */
+
+struct attempt {
+    const struct executed *step;
+    const struct record *first;
+    uint32_t requests, answers, refusals;
+};
+
+static uint32_t voters_asked(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_ACQUIRE && p->locks[k->lock].kind == LOCK_QUORUM ? p->locks[k->lock].voters : 0;
+}
+
+static void note_failed_attempt(struct reader *x, const struct attempt *a)
+{
+    const uint32_t voters = voters_asked(x->p, a->step->k);
+    if (voters > 0)
+        note(x, a->step, 2 * a->refusals > voters ? OUTCOME_WAITS : OUTCOME_NO_MAJORITY);
+    else
+        note(x, a->step, a->answers < a->requests ? OUTCOME_RETRIES : OUTCOME_WAITS);
+}
+
+/* The attempts of an `acquire` or `claim` are one step, but a queue's protocol repeats a statement within its line. */
+static bool is_retry(const struct steps *s, const struct attempt *a, const struct executed *step)
+{
+    while (step != a->step && step->before != 0 && !ends_its_line(s->p, step_at(s, step->before)))
+        step = step_at(s, step->before);
+    return step == a->step && (step->k->step_end == 0 || step->failed);
+}
+
+static void read_attempt(struct reader *x, struct attempt *a, const struct executed *step, const struct record *r)
+{
+    const bool has_voters = voters_asked(x->p, step->k) > 0;
+    const bool asks_next_voter = has_voters && a->step == step && r->field[ASKS_EPOCH] == a->first->field[ASKS_EPOCH];
+    const struct instr *inner = step_at(x->s, x->s->step_of[r - x->s->record])->k;
+    if (r->verb == op_of(step->k)->verb && !asks_next_voter) {
+        if (a->step != NULL && a->step->k == step->k && is_retry(x->s, a, step))
+            note_failed_attempt(x, a);
+        *a = (struct attempt){.step = step, .first = r};
+    }
+    const bool is_woken = r->verb == V_ANSWERS && step_watches(x->p, inner) && r->cause != 0 &&
+                          users_step(x->s, x->s->step_of[r->cause - 1]) != step;
+    note(x, r->verb == V_QUEUES || r->verb == V_BLOCKS || is_woken ? step : NULL, OUTCOME_WAITS);
+    const bool only_enters = inner->op == OP_ACQUIRE && x->p->locks[inner->lock].kind == LOCK_CUSTOM;
+    a->requests += step_is(inner, IS_REQUEST) && !only_enters && r->verb != V_SENDS &&
+                   x->p->sim->verbs[r->verb].flags & VERB_BEFORE && record_thread(x->p, r) == step->client;
+    a->answers += r->verb == V_HEARS || r->verb == V_RECEIVED || r->verb == V_CALLS;
+    a->refusals += r->verb == V_REFUSES;
+}
+
+static void read_attempts(struct reader *x)
+{
+    const struct model_plan *p = x->p;
+    struct attempt *last = arena_alloc(&x->arena, (p->n_clients + 1) * sizeof *last);
+    for (uint32_t i = 0; last != NULL && i < x->s->n_records; i++) {
+        const struct executed *step = users_step(x->s, x->s->step_of[i]);
+        if (step != NULL &&
+            (step_is(step->k, ASKS_FOR_GRANT) || (step->k->step_end != 0 && step_claims_job(p, step->k))))
+            read_attempt(x, &last[step->client], step, &x->s->record[i]);
+    }
+    /* A run ends before the next attempt of a candidate that can never win. A round takes a tenth of the lease. */
+    for (const struct attempt *a = last; last != NULL && a < last + p->n_clients; a++)
+        if (a->step != NULL && a->step->end == NONE32 && voters_asked(p, a->step->k) > 0 &&
+            a->first->at + p->locks[a->step->k->lock].ttl / 10 < p->sim->horizon)
+            note_failed_attempt(x, a);
 }
 
 /* --- leases and side effects ------------------------------------------------------------------------------------- */
@@ -109,10 +182,14 @@ static bool is_shared(const struct model_plan *p, name_id resource)
 static name_id overtaken_by(const struct steps *s, const struct record *grant)
 {
     bool is_over = false;
+    int64_t released = INT64_MIN;
     for (const struct record *r = grant; r-- > s->record;) {
+        if (record_has(grant, GRANTS_QUORUM) && r->verb == V_RELEASES && r->object == grant->actor &&
+            r->field[RELEASES_TOKEN] > released) /* only the voters of such a lock say that they are free */
+            released = r->field[RELEASES_TOKEN];
         if (!ledger_is_transfer(r->verb) || !is_same_resource(s->p, r, grant))
             continue;
-        if (r->verb == V_FREES || r->verb == V_FINISHES)
+        if (r->verb == V_FREES || r->verb == V_FINISHES || (r->verb == V_GRANTS && r->field[GRANTS_TOKEN] == released))
             return NONE16;
         if (r->verb == V_GRANTS)
             return r->object != grant->object && (is_over || !is_shared(s->p, r->actor)) ? r->object : NONE16;
@@ -124,11 +201,6 @@ static name_id overtaken_by(const struct steps *s, const struct record *grant)
 static bool ends_lease(const struct record *r)
 {
     return r->verb == V_RETURNS || r->verb == V_FORCES || (r->verb == V_LAPSES && !record_has(r, LAPSES_VOTER));
-}
-
-static name_id node_of(const struct model_plan *p, const struct executed *step)
-{
-    return p->sim->processes[process_of_client(p, step->client)].name;
 }
 
 static bool is_repeat(const struct steps *s, const struct record *effect)
@@ -148,7 +220,7 @@ static void read_leases(struct reader *x)
     const struct steps *s = x->s;
     uint8_t *is_over = arena_alloc(&x->arena, x->p->sim->names->n); /* by the name of a node: its last lease is */
     for (const struct record *r = s->record; is_over != NULL && r < s->record + s->n_records; r++) {
-        const struct executed *step = users_step(s, s->step_of[r - s->record]);
+        const struct executed *step = users_step(s, asking_step(s, r));
         const bool acts = step != NULL && step_is(step->k, CHANGES_DATA | ENDS_GRANT) && !step_is(step->k, GETS_GRANT);
         if (acts && is_over[node_of(x->p, step)] &&
             (takes_effect(r->verb) || r->verb == V_REFUSES || r->verb == V_REPEATS))
@@ -179,8 +251,8 @@ static const struct executed *last_change_before(const struct steps *s, uint16_t
     if (step == NULL || step->end <= crash || step_ends_thread(step->k))
         return NULL;
     for (uint32_t i = step->first; i < crash && is_users(s->p, step) && step_changes_user_data(s->p, step->k); i++)
-        if (s->step_of[i] != 0 && step_at(s, s->step_of[i]) == step && takes_effect(s->record[i].verb) &&
-            !step_ends_thread(step_parts_end(s->p, step->k)))
+        if (s->step_of[i] != 0 && step_at(s, asking_step(s, &s->record[i])) == step &&
+            takes_effect(s->record[i].verb) && !step_ends_thread(step_parts_end(s->p, step->k)))
             return step; /* only its answer was still on the way */
     while (step != NULL &&
            !(is_users(s->p, step) && step_changes_user_data(s->p, step->k) && step->next != NULL && !step->failed))
@@ -265,6 +337,8 @@ bool outcomes_of_run(const struct steps *s, struct outcomes *out)
     struct reader x = {.s = s, .p = s->p, .out = out};
     *out = (struct outcomes){0};
     read_answers(&x);
+    read_attempts(&x);
+    outcomes_read_renewals(&x);
     read_branches(&x);
     for (uint32_t i = 0; i < s->p->n_sometimes; i++)
         if (s->sometimes >> i & 1 && s->p->sometimes[i].line < LINES_MAX)
@@ -293,7 +367,9 @@ static struct line_outcome gravest(const struct outcomes *got, const struct outc
 
 static uint32_t line_of_record(const struct steps *s, uint32_t record)
 {
-    const struct executed *step = record == 0 || record > s->n_records ? NULL : users_step(s, s->step_of[record - 1]);
+    const struct executed *step = record == 0 || record > s->n_records
+                                      ? NULL
+                                      : users_step(s, asking_step(s, step_record(s, record)));
     return step == NULL ? 0 : step->k->line;
 }
 

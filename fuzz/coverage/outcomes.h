@@ -16,6 +16,12 @@ enum outcome {
     OUTCOME_TRUE, /* this and the next are the branches of an `if`. This is also that of a `sometimes` line */
     OUTCOME_FALSE,
     OUTCOME_SUCCEEDS,
+    OUTCOME_WAITS,   /* for a lock or a job */
+    OUTCOME_RETRIES, /* an `acquire` or `claim` that got no answer */
+    OUTCOME_NO_MAJORITY,
+    OUTCOME_RENEWS, /* this and the next two are those of `keep` */
+    OUTCOME_RENEWAL_REFUSED,
+    OUTCOME_RENEWAL_UNANSWERED,
     OUTCOME_READS_SAVED, /* it reads a `my.` variable that was saved before a restart */
     OUTCOME_REPEAT_IGNORED,
     OUTCOME_REFUSED,
@@ -32,9 +38,9 @@ enum outcome {
 };
 
 struct outcomes {
-    uint16_t of_line[LINES_MAX]; /* a bit for each */
+    uint32_t of_line[LINES_MAX]; /* a bit for each */
 };
-_Static_assert(OUTCOMES <= 16, "struct outcomes has a bit for each");
+_Static_assert(OUTCOMES < 32, "struct outcomes has a bit for each");
 
 static inline bool outcomes_have(const struct outcomes *all, uint32_t line, enum outcome outcome)
 {
@@ -46,6 +52,7 @@ struct line_outcome {
     enum outcome outcome;
 };
 
+bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties);
 /* All but OUTCOME_BREAKS. False: no memory. */
 bool outcomes_of_run(const struct steps *s, struct outcomes *out);
 uint32_t line_of_violation(const struct steps *s, const struct violation *v); /* 0: none */

@@ -202,6 +202,12 @@ static uint64_t cases_to_cover(const struct scenario *s)
     return scenario_cases(s) < DESIGNS_MAX ? ALL_CASES : 1 | UINT64_C(1) << (scenario_cases(s) - 1);
 }
 
+static bool has_nodes_in_c(const struct checked *k)
+{
+    const struct compiled *last = k != NULL && k->n > 0 ? k->design[k->n - 1].c : NULL;
+    return last != NULL && last->model.native != NULL;
+}
+
 /* A file with nothing to check still has its counts. */
 static int cover_file(const struct covered *c, const struct options *o)
 {
@@ -210,10 +216,12 @@ static int cover_file(const struct covered *c, const struct options *o)
     if (status != STATUS_GOOD)
         return status;
     struct checked *k = checked_new(&l, o);
+    if (k != NULL)
+        k->accepts_samples = true;
     status = k == NULL ? front_no_memory() : checked_choose(k, cases_to_cover(l.scenario));
     if (k != NULL && status == STATUS_GOOD)
         status = report_designs(c, k);
-    else if (status == STATUS_WRONG && o->n_cases == 0)
+    else if (status == STATUS_WRONG && o->n_cases == 0 && (o->format == FORMAT_JSON || !has_nodes_in_c(k)))
         status = put_survey(c, &(struct survey){0}, o);
     checked_free(k);
     front_unload(&l);

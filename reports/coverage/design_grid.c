@@ -44,7 +44,7 @@ static const char *state_of(const struct graded_requirement *one)
 {
     if (one->broken != 0)
         return "violated";
-    return one->r.state == REQUIREMENT_NOT_TESTED ? "not tried" : requirement_state_word(one->r.state);
+    return one->r.state == REQUIREMENT_HOLDS ? "holds" : "undecided";
 }
 
 void design_grid_html(struct text *t, const struct covered_design *c, const char *role)

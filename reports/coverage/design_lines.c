@@ -64,9 +64,11 @@ static void add_outcome(struct text *t, const struct listing *l, const struct co
     const bool opens = one->faults.n_lines > 0 || picture->n > 0;
     SAY(t, "<[?details|div] class=\"outcome [?tested|untested][? harm]\" data-outcome=\"{}\"><[?summary|div]>", opens,
         one->tests > 0, one->does_harm, one->at.line, opens);
-    SAY(t, "<b>[?&#10003; tested|not tested]</b> <span>{:html}[. <strong>&#10007; That can {:html}.</strong>]</span>",
-        one->tests > 0, outcome_text(l->c, one), outcome_harm(l->c, one));
-    SAY(t, "</[?summary|div]>", opens);
+    SAY(t, "<b>[?&#10003; tested|not tested]</b> <span>{:html}", one->tests > 0, outcome_text(l->c, one));
+    if (one->does_harm)
+        SAY(t, ". <strong>&#10007; That can {:html}{:html}.</strong>", outcome_harm(l->c, one),
+            outcome_cause(l->c, one));
+    SAY(t, "</span></[?summary|div]>", opens);
     if (opens)
         SAY(t, "<div class=\"run\">[<pre>{:html}</pre>]{}</div>", outcome_test(one, ""), picture);
     SAY(t, "</[?details|div]>\n", opens);
@@ -89,7 +91,7 @@ static void add_probe(struct text *t, const struct listing *l, enum probe probe,
     text_add(t, "<span>");
     if (reach != REACH_WITHOUT_FAULTS || opens)
         SAY(t, "<span class=\"state\">[?its condition is ]{:html}</span>", probe != PROBE_LINE,
-            probe_words(l->lines, probe, line));
+            probe_words(l->c, probe, line));
     if (reach == REACH_BY_FAULT)
         SAY(t, " <span class=\"tag[? tested\">&#10003; tested|\">not tested]</span>", tested);
     SAY(t, "</span></[?summary|div]>", opens);

@@ -4,18 +4,11 @@
  */
 #include <string.h>
 
+#include "fuzz/check/cell_search.h"
 #include "model/program/summary.h"
 #include "reports/coverage/design_report.h"
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
-
-static bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties)
-{
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->line == line && !(k->flags & STEP_IN_SECTION) && step_is(k, properties))
-            return true;
-    return false;
-}
 
 struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one)
 {
@@ -25,6 +18,12 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_TRUE: return PHRASE("finds its condition true");
     case OUTCOME_FALSE: return PHRASE("finds its condition false");
     case OUTCOME_SUCCEEDS: return PHRASE("[?gets a message|succeeds]", receives);
+    case OUTCOME_WAITS: return PHRASE("waits");
+    case OUTCOME_RETRIES: return PHRASE("gets no answer, and retries");
+    case OUTCOME_NO_MAJORITY: return PHRASE("finds no majority");
+    case OUTCOME_RENEWS: return PHRASE("renews the lease");
+    case OUTCOME_RENEWAL_REFUSED: return PHRASE("has a renewal refused");
+    case OUTCOME_RENEWAL_UNANSWERED: return PHRASE("gets no answer until the lease ends");
     case OUTCOME_READS_SAVED: return PHRASE("reads a saved value after a restart");
     case OUTCOME_REPEAT_IGNORED: return PHRASE("is a repeat that the receiver ignores");
     case OUTCOME_REFUSED: return PHRASE("is refused");
@@ -46,6 +45,31 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     if (one->faults.rule_bit == RULE_BIT(INV_NO_LOST_ACK))
         return PHRASE("is acknowledged just before its server fails");
     return PHRASE("conflicts with what another node has done");
+}
+
+struct text fault_kinds_text(const struct design *d, enum row row, const struct check_cell *faults)
+{
+    uint32_t count[ROWS] = {0};
+    struct text t = PHRASE("[?the clocks are skewed]", faults->has_skew);
+    struct cell_run x = row >= ROW_OWN_FAULTS ? design_compile(d, faults) : (struct cell_run){0};
+    count[row] = 1;
+    for (uint32_t i = 0; x.c != NULL && i < x.c->sim.n_faults; i++)
+        count[row_of_written(&x.c->model, &x.c->sim.faults[i])]++;
+    cell_run_free(&x);
+    for (uint32_t i = ROW_NONE + 1; i < ROW_OWN_FAULTS; i++)
+        SAY(&t, "[?[? and ]{}[? ({} faults)]]", count[i] > 0, t.n > 0, row_title(i), count[i] > 1 && row == ROW_SEVERAL,
+            count[i]);
+    return t;
+}
+
+struct text outcome_cause(const struct covered_design *c, const struct covered_outcome *one)
+{
+    if (one->row == ROW_NONE && !one->faults.has_skew)
+        return PHRASE(" without any fault");
+    const bool is_tested = one->harmful_test.kind != CELL_ABSENT;
+    return PHRASE("[ when {}|[ when {}]]",
+                  is_tested ? fault_kinds_text(c->d, ROW_OWN_FAULTS, &one->harmful_test) : PHRASE(""),
+                  fault_kinds_text(c->d, one->row, &one->faults));
 }
 
 struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one)
@@ -79,10 +103,10 @@ struct text design_headline(const struct covered_design *c)
         untested += one->does_harm && one->tests == 0;
     }
     const uint32_t n = untested > 0 ? untested : harmful, others = harmful - n;
-    return PHRASE("{}Your tests reach [?all|{} of] {#outcome|outcomes}[? found so far]."
+    return PHRASE("{}Your tests reach [?all|{} of] {#outcome|outcomes}[? found so far|[? found in samples]]."
                   "[? {}[?, and so [?does a tested one|do {} tested ones]].]",
                   doubt, c->unfinished == NULL && all->tested == all->list.n, all->tested, all->list.n,
-                  c->unfinished != NULL, n > 0,
+                  c->unfinished != NULL, plan_is_opaque(&c->d->c->model), n > 0,
                   PHRASE("[?One|{}] [?un]tested [?outcome does|outcomes do] harm", n == 1, n, untested > 0, n == 1),
                   others > 0, others == 1, others);
 }
@@ -125,10 +149,11 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     if (one->tests > 0 || one->row == ROWS)
         SAY(t, "    \\[[?x| ]\\] {}\n", one->tests > 0, outcome_text(c, one));
     else
-        SAY(t, "    \\[ \\] {:<37}  hint: [?other timing|{}]\n", outcome_text(c, one), one->row == ROW_NONE,
-            row_title(one->row));
+        SAY(t, "    \\[ \\] {:<37}  hint: [{}|other timing]\n", outcome_text(c, one),
+            fault_kinds_text(c->d, one->row, &one->faults));
     text_style(t, STYLE_BAD);
-    SAY(t, "[        HARM: it can {}\n]", outcome_harm(c, one));
+    if (one->does_harm) /* a hint has named the faults already */
+        SAY(t, "        HARM: it can {}[?{}]\n", outcome_harm(c, one), one->tests > 0, outcome_cause(c, one));
     text_style(t, STYLE_PLAIN);
     SAY(t, "[?[{}\n]]", k->o->verbose, outcome_test(one, "          " PASTED));
 }
@@ -148,7 +173,8 @@ static void add_test(struct text *t, const struct covered_design *c, const struc
     bool misses_answer = false, misses_expiry = false, has_expiry = false;
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++) {
         const bool is_reached = outcomes_have(&test->news, one->at.line, one->at.outcome);
-        const bool needs_expiry = one->at.outcome == OUTCOME_AFTER_LEASE || one->at.outcome == OUTCOME_TAKES_OVER;
+        const bool needs_expiry = one->at.outcome == OUTCOME_AFTER_LEASE || one->at.outcome == OUTCOME_TAKES_OVER ||
+                                  one->at.outcome == OUTCOME_RENEWAL_REFUSED;
         SAY(&reached, "[?[?; ]line {} {}]", is_reached, reached.n > 0, one->at.line, outcome_text(c, one));
         misses_answer |= one->tests == 0 && one->at.line == test->request_line;
         misses_expiry |= one->tests == 0 && needs_expiry;
@@ -164,7 +190,7 @@ static void add_test(struct text *t, const struct covered_design *c, const struc
         SAY(t, "  Its node stops for {:duration}, which is shorter than the lease.\n", test->short_stop);
 }
 
-/* Only a file without tests gets an example, and a harmless one, because finding the faults is the exercise. */
+/* Only a file without tests gets an example, the shortest harmless one, because finding faults is the exercise. */
 void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c,
                           struct text unreached)
 {
@@ -179,7 +205,8 @@ void design_outcomes_text(struct text *t, const struct checked *k, const struct 
         if (one == all->list.row || one[-1].at.line != one->at.line)
             SAY(t, "{}\n", numbered_line(k, one->at.line));
         add_outcome(t, k, c, one);
-        if (example == NULL && !all->has_test_lines && one->tests == 0 && !one->does_harm && one->faults.n_lines == 1)
+        if (!all->has_test_lines && one->tests == 0 && !one->does_harm && one->faults.n_lines == 1 &&
+            (example == NULL || strlen(one->faults.line[0]) < strlen(example->faults.line[0])))
             example = one;
     }
     SAY(t, "[?-v adds the fully tested lines.\n][?\n]{}", !is_whole, all->list.n > 0, unreached);

@@ -223,8 +223,8 @@ static int write_picture(struct design_page *p, uint32_t i)
         faults = pictured_fault(k, d, row);
     if (!has_run(d, row, &faults))
         return STATUS_GOOD;
-    struct text heading = PHRASE("The design '{}' [?when|with] {}", checked_design_title(k, i),
-                                 row > ROW_NONE && row < ROW_OWN_FAULTS, row_title(row));
+    struct text heading = PHRASE("The design '{}' [when {}|with {}]", checked_design_title(k, i),
+                                 fault_kinds_text(d, row, &faults), row_title(row));
     if (other != NULL && row != ROW_NONE)
         SAY(&heading, ": the fault that breaks '{}'", checked_design_title(k, (uint32_t)(other - k->design)));
     return front_worse(
@@ -265,10 +265,11 @@ static int write_program(struct design_page *p, uint32_t i)
         return front_no_memory();
     for (uint32_t n = 0; n < n_pictures && status <= STATUS_GOOD; n++) {
         const struct covered_outcome *one = n < c->n_runs ? NULL : &covered->outcomes.list.row[n - c->n_runs];
+        const struct check_cell *faults = one != NULL ? &one->faults : &c->run[n].faults;
         if (one != NULL ? one->does_harm : is_pictured(c, &c->run[n]))
-            status = write_run(p, covered->d, one != NULL ? &one->faults : &c->run[n].faults,
-                               PHRASE("{}-reach-{}.html", i + 1, n + 1),
-                               PHRASE("A run that reaches it: {}", row_title(one != NULL ? one->row : c->run[n].row)),
+            status = write_run(p, covered->d, faults, PHRASE("{}-reach-{}.html", i + 1, n + 1),
+                               PHRASE("A run that reaches it: [{}|no fault]",
+                                      fault_kinds_text(covered->d, one != NULL ? one->row : c->run[n].row, faults)),
                                &pictures[n], SVG_WIDE);
     }
     design_lines_html(&p->program[i], p->k, covered, pictures);

@@ -45,7 +45,7 @@ struct text design_cure(const struct design_report *r);           /* may be empt
 struct text design_limits(const struct covered_design *c); /* what "never" and "not reached" mean; may be empty */
 /* The run to show for it: the shortest to write, and then the most ordinary. NULL: it was not reached. */
 const struct reaching_run *probe_run(const struct line_coverage *c, enum probe probe, uint32_t line);
-struct text probe_words(const struct line_coverage *c, enum probe probe, uint32_t line);
+struct text probe_words(const struct covered_design *design, enum probe probe, uint32_t line);
 /* Whether the line runs, but no run takes this branch of it. The other branches are outcomes. */
 bool branch_is_unreached(const struct line_coverage *c, enum probe probe, uint32_t line);
 struct text source_code(const struct checked *k, uint32_t line); /* without its comment */
@@ -56,7 +56,10 @@ static inline const char *row_title(enum row row) { return row == ROW_NONE ? "no
 struct text design_headline(const struct covered_design *c);
 struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one); /* after "line 7" */
 struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one); /* after "can"; or empty */
-struct text outcome_test(const struct covered_outcome *one, const char *indent);             /* its `test` lines */
+struct text outcome_cause(const struct covered_design *c, const struct covered_outcome *one); /* to append to that */
+struct text outcome_test(const struct covered_outcome *one, const char *indent);              /* its `test` lines */
+/* As words to follow "when". Empty: it has no fault. */
+struct text fault_kinds_text(const struct design *d, enum row row, const struct check_cell *faults);
 /* A line for each fault that tests nothing, or else for each `test` line that does not read. */
 struct text idle_faults_text(const struct checked *k, const struct covered_design *c, bool errors);
 void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c,

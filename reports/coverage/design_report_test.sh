@@ -115,7 +115,7 @@ may drop
 END
 check "a line behind the last write is reached, also if it takes two faults" 0 coverage late.fence -v -j 1
 says 'Without faults, 3 of 6 lines run. With faults, 3 more lines run'
-says 'runs under several faults'
+says 'runs when a message is lost (2 faults)'
 
 cat >branch.fence <<'END'
 fencepost 2

@@ -35,7 +35,11 @@ def is_seen(outcome: str, line: int, events: list[Any]) -> bool:
     unanswered = bool(errors & {"timeout", "unreachable"})
     applied = any(event["verb"] in APPLIED for event in here)
     holders = {event["object"] for event in events if event["verb"] == "grants"}
+    requests = [event["actor"] for event in here if event["verb"] in ("asks", "claims", "updates")]
     needs = {
+        "gets no answer, and retries": len(requests) > len(set(requests)),
+        "gets no answer until": bool({"renews", "heartbeats", "beats"} & set(verbs)),
+        "has a renewal refused": any(e["verb"] == "failed" and e["actor"].endswith(".keeper") for e in events),
         "gets no answer, but": unanswered and applied,
         "gets no answer": unanswered,
         "times out": unanswered,

@@ -68,6 +68,9 @@ void survey_free(struct survey *s)
         text_free(&f->why);
         text_free(&f->fix);
         text_free(&f->lines);
+        text_free(&f->harm_step);
+        text_free(&f->harm_outcome);
+        text_free(&f->harm_note);
         for (uint32_t k = 0; k < f->n; k++)
             survey_design_free(&f->design[k]);
     }
@@ -168,6 +171,42 @@ static struct text lesson_heading(const struct survey_file *f)
     return t;
 }
 
+/* A line without its indentation, and the cases that it is for. */
+static struct text step_words(const struct checked *k, uint32_t line)
+{
+    struct text code = source_code(k, line), t = {0};
+    const char *at = text_c(&code) + strspn(text_c(&code), " \t");
+    while (*at == '[') {
+        at += strcspn(at, "]");
+        at += strspn(at, "] \t");
+    }
+    text_add(&t, at);
+    text_done(&t, &code);
+    return t;
+}
+
+/* Harm comes before half-done work, and then the harm that the file's own story shows. */
+static uint32_t weight_of(const struct covered_outcome *one)
+{
+    return 2U * one->faults.kind + (one->harmful_test.kind != CELL_ABSENT);
+}
+
+static void keep_outcomes(struct survey_file *f, const struct checked *k, const struct covered_design *c)
+{
+    const struct covered_outcome *harm = NULL;
+    f->outcomes = (struct outcome_counts){.all = c->outcomes.list.n, .tested = c->outcomes.tested};
+    for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++) {
+        f->outcomes.untested_harm += one->tests == 0 && one->does_harm;
+        if (one->does_harm && (harm == NULL || weight_of(one) > weight_of(harm)))
+            harm = one;
+    }
+    if (harm == NULL)
+        return;
+    f->harm_step = step_words(k, harm->at.line);
+    f->harm_outcome = outcome_text(c, harm);
+    f->harm_note = PHRASE("{}{}", cell_harm_words(c->d, &harm->faults), outcome_cause(c, harm));
+}
+
 /* Counts the outcomes, and with --output writes their page. */
 static int cover_file(struct survey *s, struct survey_file *f, const struct checked *k)
 {
@@ -179,12 +218,8 @@ static int cover_file(struct survey *s, struct survey_file *f, const struct chec
         show_file(s, "writing the pages of");
         status = design_report_write_row(r, text_c(&name), text_c(&back));
     }
-    if (r != NULL && f->fix.n == 0 && s->ends_only) {
-        const struct outcome_coverage *all = &r->design[k->shown].outcomes;
-        f->outcomes = (struct outcome_counts){.all = all->list.n, .tested = all->tested};
-        for (uint32_t i = 0; i < all->list.n; i++)
-            f->outcomes.untested_harm += all->list.row[i].tests == 0 && all->list.row[i].does_harm;
-    }
+    if (r != NULL && f->fix.n == 0 && s->ends_only)
+        keep_outcomes(f, k, &r->design[k->shown]);
     if (r != NULL && f->fix.n == 0)
         f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, checked_design_title(k, k->shown),
                           design_headline(&r->design[k->shown]), design_exercise(&r->design[k->shown]));
@@ -207,6 +242,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     k->how->work /= SURVEY_SHARE;
     k->progress = show_progress;
     k->context = s;
+    k->accepts_samples = s->ends_only;
     k->how->lines = s->o->output != NULL;
     int status = checked_choose(k, cases);
     if (status == STATUS_GOOD) {

@@ -35,6 +35,7 @@ struct survey_design {
     struct text name;
     enum survey_standing standing;
     struct text note;        /* a few words: what goes wrong, or what limits the answer */
+    struct text tried;       /* the kinds of fault, in a few words */
     struct text headline;    /* of `check` */
     struct text words[ROWS]; /* of each cell; empty: it has no result */
     struct text footnotes;   /* to those words, a line each */
@@ -55,8 +56,9 @@ struct survey_file {
     struct text why; /* it was not checked */
     uint32_t n;      /* its worst design, and its best if that is better */
     struct survey_design design[2];
-    struct text lines;              /* the headline of its report; only with --output */
-    struct outcome_counts outcomes; /* only for `coverage` */
+    struct text lines;                              /* the headline of its report; only with --output */
+    struct outcome_counts outcomes;                 /* only for `coverage` */
+    struct text harm_step, harm_outcome, harm_note; /* of one outcome that does harm; empty: none does */
     bool missing;
     bool refused; /* it is missing, or has errors */
     bool recurs;  /* other folders have a file of this name */

@@ -5,6 +5,8 @@
 #include "reports/survey/survey_part.h"
 #include "reports/text/template.h"
 
+#define KINDS_NAMED 2 /* the details of a file have the rest */
+
 static const enum survey_standing standing_of[] = {
     [DESIGN_SAFE] = STANDING_SAFE,           [DESIGN_SAFE_IF] = STANDING_UNDECIDED,
     [DESIGN_HALF_DONE] = STANDING_HALF_DONE, [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
@@ -30,7 +32,7 @@ static struct text note_of(const struct design *d, enum survey_standing standing
         return PHRASE("{} {}", cell_harm_words(d, &x->cell), cause_of(x->row));
     case STANDING_UNDECIDED:
         if (x->cell.kind == CELL_UNDECIDED)
-            return PHRASE("the search did not finish");
+            return PHRASE("[?it was only sampled|the search did not finish]", x->cell.why == OPEN_BY_SERVED);
         if (design_worst(d) == CELL_UNDECIDED)
             return PHRASE("the runs prove too little");
         return PHRASE("it depends on an assumption");
@@ -38,6 +40,16 @@ static struct text note_of(const struct design *d, enum survey_standing standing
         return PHRASE("[not tried: {}|[?under the faults that it allows]]", rows_of(d, CELL_NOT_TRIED),
                       d->cell[ROW_NONE].said);
     }
+}
+
+static struct text tried_text(const struct design *d)
+{
+    struct text first = PHRASE("[?its own faults]", d->cell[ROW_OWN_FAULTS].kind >= CELL_SAFE);
+    uint32_t n = first.n > 0;
+    for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS; row++)
+        if (d->cell[row].kind >= CELL_SAFE && n++ < KINDS_NAMED)
+            SAY(&first, "[?, ]{}", n > 1, row_title(row));
+    return PHRASE("tried: [{}|no fault][?, and {} more]", first, n > KINDS_NAMED, n - KINDS_NAMED);
 }
 
 static void keep_cells(struct survey_design *kept, const struct design *d)
@@ -70,6 +82,7 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     *kept = (struct survey_design){.standing = standing_of[example.kind], .bounded = d->cell[ROW_NONE].said};
     kept->name = PHRASE("[?{}]", k->n > 1, checked_design_title(k, i));
     kept->note = note_of(d, kept->standing, &example);
+    kept->tried = tried_text(d);
     kept->headline = checked_headline(k);
     keep_cells(kept, d);
     k->shown = shown;
@@ -114,6 +127,7 @@ void survey_design_free(struct survey_design *d)
 {
     text_free(&d->name);
     text_free(&d->note);
+    text_free(&d->tried);
     text_free(&d->headline);
     text_free(&d->footnotes);
     for (uint32_t row = 0; row < ROWS; row++)

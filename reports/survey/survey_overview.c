@@ -87,6 +87,29 @@ struct text overview_note(const struct overview_cell *cell)
     return PHRASE("{}", &cell->design->note);
 }
 
+bool overview_shows_harm(const struct overview_cell *cell)
+{
+    return cell->design == cell->file->design && cell->file->harm_step.n > 0;
+}
+
+struct text overview_coverage_note(const struct overview_cell *cell)
+{
+    if (overview_shows_harm(cell))
+        return PHRASE("{}", &cell->file->harm_note);
+    return cell->standing == STANDING_SAFE ? PHRASE("{}", &cell->design->tried) : overview_note(cell);
+}
+
+struct outcome_counts overview_totals(const struct survey *s)
+{
+    struct outcome_counts sum = {0};
+    for (const struct survey_file *f = s->file; f < s->file + s->n; f++) {
+        sum.all += f->outcomes.all;
+        sum.tested += f->outcomes.tested;
+        sum.untested_harm += f->outcomes.untested_harm;
+    }
+    return sum;
+}
+
 /* --- a class -------------------------------------------------------------------------------------------------- */
 
 static bool is_of_student(const struct survey_file *f) { return f->student[0] != '\0'; }

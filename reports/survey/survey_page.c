@@ -40,20 +40,31 @@ static void add_list(struct text *t, const char *class, struct text lines)
 
 /* --- a table ---------------------------------------------------------------------------------------------------- */
 
+static bool has_bars(const struct overview_table *table) { return table->counts_outcomes && !table->is_class; }
+
+static struct text head_of(const struct overview_table *table, uint32_t column)
+{
+    return has_bars(table) && column == 0 ? PHRASE("an outcome that does harm") : overview_head(table, column);
+}
+
 static void add_cell(const struct overview_page *p, const struct overview_table *table, uint32_t column,
                      const struct overview_cell *cell)
 {
     const enum finding_kind kind = standing_looks[cell->standing].drawn_as;
-    SAY(p->t, "<td class=\"{}\" data-column=\"{:html}\">", cell_looks[kind].class, overview_head(table, column));
+    SAY(p->t, "<td class=\"{}\" data-column=\"{:html}\">", cell_looks[kind].class, head_of(table, column));
     if (cell->file == NULL) {
         SAY(p->t, "<span>{:html}</span></td>", overview_words(cell));
         return;
     }
-    SAY(p->t, "<button popovertarget=\"file-{}\">[?<span aria-hidden=\"true\">{}</span> ]<b>{:html}</b>",
-        cell->file - p->s->file + 1, kind != CELL_ABSENT, cell_looks[kind].sign, overview_words(cell));
+    SAY(p->t, "<button popovertarget=\"file-{}\">", cell->file - p->s->file + 1);
+    if (has_bars(table) && overview_shows_harm(cell))
+        SAY(p->t, "<span class=\"harm-outcome\"><code>{:html}</code> {:html}</span> ", &cell->file->harm_step,
+            &cell->file->harm_outcome);
+    SAY(p->t, "[?<span aria-hidden=\"true\">{}</span> ]<b>{:html}</b>", kind != CELL_ABSENT, cell_looks[kind].sign,
+        overview_words(cell));
     if (!table->is_class) {
         const struct survey_design *d = cell->design;
-        SAY(p->t, "[ <small>{:html}</small>]", overview_note(cell));
+        SAY(p->t, "[ <small>{:html}</small>]", has_bars(table) ? overview_coverage_note(cell) : overview_note(cell));
         if (d != NULL)
             SAY(p->t, "[ <small>in the design '{:html}'</small>]", &d->name);
         if (d != NULL && p->for_teacher && is_fix(cell->file, d))
@@ -79,8 +90,8 @@ static void add_file_name(const struct overview_page *p, const struct survey_fil
         titled ? &f->title : &f->label, f->n > 0, titled ? &f->label : &f->title);
 }
 
-/* The words below the bar are its legend too. */
-static void add_bar(struct text *t, struct outcome_counts n)
+/* With `caption` empty, the words below the bar are its legend. It frees the caption. */
+static void add_bar(struct text *t, struct outcome_counts n, struct text caption)
 {
     static const char *const class[] = {"tested", "untested", "harmful"};
     static const char *const words[] = {"tested", "untested", "untested with harm"};
@@ -90,22 +101,17 @@ static void add_bar(struct text *t, struct outcome_counts n)
         SAY(&bar, "[?<i class=\"{}\" style=\"flex:{}\"></i>]", count[i] > 0, class[i], count[i]);
         SAY(&legend, "[?<span class=\"{}\">{} {}</span> ]", count[i] > 0, class[i], count[i], words[i]);
     }
-    SAY(t, "[<div class=\"outcome-bar\"><div>{}</div>{}</div>]", bar, legend);
+    SAY(t, "[<div class=\"outcome-bar\"><div>{}</div>{}</div>]", bar, PHRASE("[{}|{}]", caption, legend));
 }
 
 static void add_totals(const struct overview_page *p)
 {
-    struct outcome_counts sum = {0};
-    for (const struct survey_file *f = p->s->file; f < p->s->file + p->s->n; f++) {
-        sum.all += f->outcomes.all;
-        sum.tested += f->outcomes.tested;
-        sum.untested_harm += f->outcomes.untested_harm;
-    }
+    const struct outcome_counts sum = overview_totals(p->s);
     SAY(p->t,
         "<p class=\"totals\"><b>The tests reach {} of {#outcome|outcomes}.</b> An outcome is one way in which a line "
         "can end, such as a write that times out.</p>\n",
         sum.tested, sum.all);
-    add_bar(p->t, sum);
+    add_bar(p->t, sum, PHRASE(""));
     for (const struct see_also *see = p->s->o->link; see < p->s->o->link + p->s->o->n_links; see++)
         if (strcmp(see->link, "lcov-designs/index.html") == 0)
             SAY(p->t, "<p class=\"lcov\"><a href=\"[?../]{}\">{:html}</a></p>\n", p->for_teacher, see->link,
@@ -120,9 +126,13 @@ static void add_row(const struct overview_page *p, const struct overview_table *
             overview_tested(row, true));
     } else {
         add_file_name(p, row->file);
-        add_bar(p->t, row->file->outcomes);
     }
     text_add(p->t, "</th>");
+    if (has_bars(table)) {
+        text_add(p->t, "<td data-column=\"" TESTED "\">");
+        add_bar(p->t, row->file->outcomes, overview_tested(row, false));
+        text_add(p->t, "</td>");
+    }
     for (uint32_t column = 0; column < table->n_columns; column++)
         if (column < row->n)
             add_cell(p, table, column, &row->cell[column]);
@@ -136,12 +146,16 @@ static void add_table(const struct overview_page *p, const struct overview_table
     if (table->n_rows == 0)
         return;
     SAY(p->t, "<p class=\"answer\">{:html}</p>\n", overview_summary(table));
-    SAY(p->t, "<div class=\"overview [?students|files]\" style=\"font-size:{}px;--columns:{}\"><table>\n",
-        table->is_class, NAME_PIXELS + table->n_columns * (table->is_class ? LESSON_PIXELS : ANSWER_PIXELS),
+    SAY(p->t, "<div class=\"overview [?students|files][? covered]\" style=\"font-size:{}px;--columns:{}\"><table>\n",
+        table->is_class, has_bars(table),
+        NAME_PIXELS + (has_bars(table) ? ANSWER_PIXELS : 0U) +
+            table->n_columns * (table->is_class ? LESSON_PIXELS : ANSWER_PIXELS),
         table->n_columns);
     html_thead_begin(p->t, table->is_class ? "student" : "file");
+    if (has_bars(table))
+        html_column(p->t, PHRASE(TESTED));
     for (uint32_t column = 0; column < table->n_columns; column++)
-        html_column(p->t, overview_head(table, column));
+        html_column(p->t, head_of(table, column));
     html_thead_end(p->t);
     text_add(p->t, "<tbody>\n");
     for (uint32_t i = 0; i < table->n_rows; i++)

@@ -11,6 +11,7 @@
 #include "reports/survey/survey.h"
 
 #define OVERVIEW_COLUMNS_MAX 40
+#define TESTED "outcomes tested"
 
 struct overview_cell {
     const struct survey_file *file;     /* NULL: nothing was handed in */
@@ -58,6 +59,9 @@ struct text overview_head(const struct overview_table *table, uint32_t column);
 struct text overview_words(const struct overview_cell *cell);
 struct text overview_tested(const struct overview_row *row, bool is_class); /* of a file, or of all of a student's */
 struct text overview_note(const struct overview_cell *cell);
+struct text overview_coverage_note(const struct overview_cell *cell); /* in its place, for `coverage` */
+bool overview_shows_harm(const struct overview_cell *cell);           /* the outcome that its file has kept */
+struct outcome_counts overview_totals(const struct survey *s);
 struct text overview_remarks(const struct overview_table *table); /* of a class: a line for each irregular file */
 struct text overview_legend(const struct overview *v, const struct survey *s); /* a line for each word that it uses */
 

@@ -52,7 +52,7 @@ line_is 1 16 plain
 line_is 1 17 plain
 line_is 2 12 plain
 line_is 2 13 plain
-holds one/index.html 'runs after the lease has ended. <strong>&#10007; That can lose an update.'
+holds one/index.html 'runs after the lease has ended. <strong>&#10007; That can lose an update when a '
 holds_not one/index.html 'a comment'
 name='a handler runs only in the design that can have a conflict'
 line_is 1 15 never
@@ -250,8 +250,13 @@ cp "$tree"/scenarios/lessons/0[46]-* course
 check "a lesson has a cell before its fix, and one after it" 0 coverage course -o taught
 says '2 files: 2 not safe. After the fix: 2 safe.'
 says 'The report: taught/index.html'
-row_is '06-release-is-a-write not safe safe 15 of 28 two holders without any fault'
+row_is '06-release-is-a-write not safe safe 15 of 28 wrong release without any fault'
 holds taught/index.html '>Lesson 6: A slow worker releases its lock</a>'
+holds taught/index.html '<code>update keys/job set owner none</code> runs after the lease has ended'
+holds taught/index.html '</div>15 of 28</div>'
+holds taught/index.html "$(grep '^The tests reach' out || echo no total)"
+holds taught/index.html '<small>tried: its own faults, a worker crashes, and '
+holds_not taught/index.html '<small>not tried'
 holds_not taught/index.html 'primary'
 name='only the pages for the teacher have the fix'
 fix='set owner none where owner = me'
@@ -265,7 +270,7 @@ row_is 'ada not safe 15 of 28'
 says_not 'fter the fix'
 
 check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
-row_is 'unsafe not safe undecided 8 of 9 lost update when a worker pauses'
+row_is 'unsafe not safe undecided 9 of 10 lost update when a worker pauses'
 says_not 'what the safeguards decided'
 holds cov/index.html '<h1>What do the tests cover?</h1>'
 holds cov/index.html '<b>The tests reach '

@@ -101,8 +101,6 @@ static void measure(struct printer *p)
         p->label_width = LABEL_WIDTH_MAX;
 }
 
-#define TESTED "outcomes tested"
-
 /* `check` counts no outcomes. The column follows the last of the tasks. */
 static bool shows_tested(const struct printer *p) { return p->table->counts_outcomes && p->to == p->table->n_columns; }
 
@@ -144,7 +142,8 @@ static void add_row(const struct printer *p, const struct overview_row *row)
     if (shows_tested(p))
         add_field(p, PHRASE("[{}|-]", overview_tested(row, p->table->is_class)), STYLE_PLAIN, sizeof TESTED);
     if (!p->table->is_class)
-        add_field(p, overview_note(row->cell), STYLE_PLAIN, 0);
+        add_field(p, p->table->counts_outcomes ? overview_coverage_note(row->cell) : overview_note(row->cell),
+                  STYLE_PLAIN, 0);
     end_row(p);
 }
 
@@ -200,6 +199,8 @@ void survey_text(struct text *t, const struct survey *s)
     if (overview_make(&v, s)) {
         add_table(p, &v.students);
         add_table(p, &v.files);
+        const struct outcome_counts sum = overview_totals(s);
+        SAY(t, "[?The tests reach {} of {#outcome|outcomes}.\n]", sum.all > 0, sum.tested, sum.all);
         for (uint32_t i = 0; s->o->verbose && i < s->n; i++)
             add_details(&p, &s->file[i]);
         add_lines(

@@ -135,7 +135,7 @@ check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/ac
 cat >"$work/expected" <<'END'
 Case today violates no-stale-write:
 Nothing found. This is a sample, and no proof
-Case today: Your tests reach 7 of 12 outcomes
+Case today: Your tests reach 8 of 14 outcomes
 NOT SAFE: in the design 'today', one pause of
 SAFE: no single fault does harm, though there
 1 scenario, 1 case: all as expected

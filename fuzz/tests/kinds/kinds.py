@@ -18,6 +18,8 @@ RULES = {"lead": "one-leader-per-term", "native": "one-leader-per-term", "invari
 # Every other cell must have the right answer.
 EXCEPTIONS = {(kind, case, command): REFUSES for kind in ("served", "native") for case in ("bug", "fixed")
               for command in ("exhaust", "check", "coverage")}
+del EXCEPTIONS["served", "bug", "coverage"]
+EXCEPTIONS["served", "fixed", "coverage"] = UNDECIDED  # samples prove nothing
 for name in ("check", "coverage"):
     EXCEPTIONS["eight", "fixed", name] = UNDECIDED  # data is compared for at most five workers
     EXCEPTIONS["random", "fixed", name] = UNDECIDED  # within BOUNDS
@@ -167,7 +169,10 @@ class Design:
         r = self.ask(f"coverage {self.own}" + self.budget("coverage"))
         text = " ".join(r.stdout.split())
         if r.returncode != 0:
+            both = self.ask(f"coverage {self.file}")
+            self.expect(both.returncode == 2 and both.stdout == r.stdout and "make coverage" in text, "a table", both)
             return self.answer(r)
+        self.expect(("in samples" in text) == (self.kind == "served"), "it hides that it samples", r)
         if re.search(r"tested outcomes? do(es)? harm|NOT SAFE", text):
             return FAILS
         safe = re.search(r"^SAFE(, if)?", r.stdout, re.MULTILINE)
@@ -204,7 +209,7 @@ COMMANDS: dict[str, Callable[[Design], str]] = {
 def is_left_out(kind: str, command: str) -> bool:
     if SAMPLES and kind in ("loop", "random", "eight") and command in ("explain", "exhaust", "check", "coverage"):
         return True
-    return (kind, command) == ("served", "coverage") or command == "libfuzzer" and not Path("fuzzer").exists()
+    return command == "libfuzzer" and not Path("fuzzer").exists()
 
 
 def main() -> int:

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcomes_part.h - what the readers of a run's outcomes share.
+ */
+#ifndef FENCEPOST_FUZZ_OUTCOMES_PART_H
+#define FENCEPOST_FUZZ_OUTCOMES_PART_H
+
+#include "fuzz/coverage/outcomes.h"
+
+struct reader {
+    const struct steps *s;
+    const struct model_plan *p;
+    struct outcomes *out;
+    struct arena arena;
+};
+
+/* The steps of a custom lock and of a server's protocol stand on no line of the user's programs. */
+static inline bool is_users(const struct model_plan *p, const struct executed *step)
+{
+    return step_has_line(step->k) && step->k->line < LINES_MAX && !(step->k->flags & STEP_IN_SECTION) &&
+           !p->clients[step->client].background;
+}
+
+/* step may be NULL. */
+static inline void note(struct reader *x, const struct executed *step, enum outcome outcome)
+{
+    if (step != NULL)
+        x->out->of_line[step->k->line] |= 1U << outcome;
+}
+
+static inline name_id node_of(const struct model_plan *p, const struct executed *step)
+{
+    return p->sim->processes[process_of_client(p, step->client)].name;
+}
+
+static inline bool is_no_answer(const struct model_plan *p, name_id error)
+{
+    return error == p->error_name[ERR_TIMEOUT] || error == p->error_name[ERR_UNREACHABLE];
+}
+
+void outcomes_read_renewals(struct reader *x);
+
+#endif

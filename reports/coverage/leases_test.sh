@@ -1,0 +1,72 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# leases_test.sh: heartbeats, quorums and served stores have outcomes, and the suggested tests reach them all.
+# Slow: it works out the coverage of each design twice.
+. sim/tests/outside.sh
+
+cover() { check "$1" 0 coverage design.fence -j 1 --work 1% -v -o pages; }
+
+# agrees: the page and the tracefile have the counts of the terminal.
+agrees() {
+    holds pages/index.html "$(sed -n '1s/.*\(Your tests[^.]*\).*/\1/p' out)"
+    listed="$(grep -c '^    \[x\]' out) $(grep -c '^    \[.\]' out)"
+    branches=$(awk -F '[:,]' '$1 == "BRDA" && $3 == 1 { n++; hit += $5 > 0 } END { print hit, n }' pages/index.tests/*.info)
+    if [ "$listed" = "$branches" ]; then good; else bad "the tracefile has $branches, not $listed"; fi
+}
+
+# reaches_all NAME OUTCOME...
+reaches_all() {
+    design=$1
+    shift
+    rm -rf pages
+    cover "the outcomes of $design"
+    for outcome; do says "$outcome"; done
+    if grep '^    \[ \]' out | grep -qv 'hint: .'; then bad "an outcome has no hint"; else good; fi
+    agrees
+    sed -n 's/^ \{10\}//p' out >>design.fence
+    cover "the suggested tests reach every outcome of $design"
+    says 'Your tests reach all'
+    agrees
+    if grep -Eq '^(BR)?DA:.*,0$' pages/index.tests/*.info; then bad "lcov has less than 100 %"; else good; fi
+}
+
+# lease DECLARATION OUTCOME...
+lease() {
+    case $1 in
+    lock*) take='acquire l' held=l end=release ;;
+    *) take='claim q as j' held=j end=complete ;;
+    esac
+    printf '%b\n' 'fencepost 2' "$1" 'store db' 'node a b' 'a, b:' "  $take" "  keep $held" '  work 12s' \
+        '  write db/x me' "  $end $held" >design.fence
+    reaches_all "$@" '[x] waits' '[x] renews the lease' '[ ] has a renewal refused' \
+        '[ ] gets no answer until the lease ends    hint: a link is cut'
+}
+
+lease 'queue q lease 9s\n  job "1"' '[ ] gets no answer, and retries'
+says_not 'majority'
+lease 'lock l quorum voters 3 ttl 9s' '[ ] takes over' '[ ] finds no majority'
+if ! samples; then
+    for service in 'lock l central ttl 9s' 'lock l redis-nx ttl 9s' 'lock l etcd ttl 9s' \
+        'queue q skip-locked lease 9s\n  job "1"\nuntil 40s'; do
+        lease "$service" '[ ] gets no answer, and retries'
+    done
+    grep -Ev '^(until|test)' design.fence >endless.fence
+    check "a worker that polls for ever leaves the coverage undecided" 0 coverage endless.fence -j 1 --work 1%
+    says 'Coverage is undecided'
+fi
+
+printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  keep l' '  work 4s' '  release l' \
+    'may pause a up to 1s' >design.fence
+cover "what no allowed fault reaches is not counted"
+says 'Your tests reach all 3 outcomes'
+
+grep -v '^case fixed' "$tree/fuzz/tests/kinds/served.fence" >design.fence
+reaches_all "a served store" 'found in samples' '[ ] runs after the lease has ended' 'HARM: it can let an old holder'
+
+printf '%s\n' 'fencepost 2' 'node a b' 'a:' '  lead until boottime + 9s' '  wait 3s' '  send b "wait"' '  wait 20s' 'b:' \
+    '  receive within 10s' '  on ok: wait 30s' '  on timeout: go on' '  lead' '  wait 1s' \
+    'may drift up to 200000ppm' 'may partition' >design.fence
+cover "harm that takes several faults names their kinds"
+says "a link is cut and a worker's clock is wrong"
+conclude
