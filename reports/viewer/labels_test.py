@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: MIT
 """labels_test.py PROGRAM: the pictures of the lessons and starters, in a headless Chromium at 1280 by 720."""
 import contextlib
-import os
 import pathlib
 import subprocess
 import sys
@@ -37,12 +36,11 @@ def first_slide_flaws(tab: Tab, out: pathlib.Path) -> list[str]:
 
 
 def main() -> bool:
-    files = FILES[::3] if os.environ.get("FENCEPOST_SHALLOW") else FILES
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         out = pathlib.Path(folder)
         with contextlib.closing(Tab(str(out / "home"), out, PROGRAM)) as tab:
             tab.resize(1280, 720)
-            found = {file.stem: label_flaws(tab, file, out / "pages") for file in files}
+            found = {file.stem: label_flaws(tab, file, out / "pages") for file in FILES}
             found["the projector begins with what the failure depends on"] = first_slide_flaws(tab, out / "pages")
     for name, flaws in found.items():
         for flaw in flaws:
