@@ -261,7 +261,7 @@ if tells finding '.* both led .*no data was harmed'; then
         if tells harm ''; then
             shown=harm
         else
-            echo "$work/harm.fence has a failure with only one leader."
+            echo "$work/harm.fence has a failure that is no split-brain."
         fi
     fi
 fi

@@ -22,6 +22,7 @@ struct finding_told {
     bool says_size;                  /* whether fewer faults might do, also without -v */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
+    bool is_only_stall;      /* progress stops, and its split-brain is a mere overlap */
     const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
     const char *death;       /* of the first node in C that dies, or NULL */
     enum severity severity;  /* of its run, once that has settled */
