@@ -233,6 +233,48 @@ s/"renew" or/"renw" or/|did you mean "renew"
 s/id m.id token/id 99 token/|replies to no request
 s/ token my.granted//|a grant needs a `token`
 END
+for edit in 's/^store db .*/& x 0/' 's/^lock l .*/& permits 2/'; do
+    sed "$edit" base.fence >a.fence
+    check "an error shows the syntax of served by: $edit" 2 run a.fence
+    complains 'NAME served by NODES'
+done
+
+sed 's/if my.v = 0: send.*/& value 0/' base.fence >a.fence
+check "a key does not begin as 0" 1 fuzz a.fence --find linearizable
+complains 'but nobody had written that value, and a key begins as none'
+holds_not err rediscover
+
+cat >stall.fence <<'END'
+fencepost 2
+node a b
+store db
+until 9s
+at 100ms: pause a for 2s
+rule finishes "b finishes"
+  always within 3s: expect db/x = 2
+a:
+  lead term 1
+  wait 500ms
+  write db/y 1
+  resign
+  send b "go"
+b:
+  receive "go" within 1s
+  on timeout:
+    lead term 2
+    write db/y 2
+    wait 1h
+  lead term 2
+  write db/x 2
+END
+check "a stall after an overlap of terms is no split-brain" 1 fuzz -j 1 stall.fence --with store-token --find finishes
+holds_not err SPLIT-BRAIN
+check "though JSON has the overlap" 1 fuzz -j 1 stall.fence --with store-token --find finishes --json
+says '"split_brain":"a and b both led'
+check "a split-brain names its harm once" 1 fuzz -j 1 stall.fence --find no-stale-write
+complains SPLIT-BRAIN
+holds_not err 'broke at'
+
 printf '%s\n' 'fencepost 2' 'store db served 1' 'node served' 'served: read db/served' >a.fence
 check "served is no reserved word" 0 run a.fence
 conclude

@@ -7,7 +7,9 @@
  */
 #include "model/judge/rule.h"
 
-#define READ "{node} read {value} from {resource} at {at}, which contradicts the other reads and writes"
+#define GOT "{node} read {value} from {resource} at {at}, "
+#define CONTRADICTS "which contradicts the other reads and writes"
+#define READ GOT CONTRADICTS
 #define ANSWERED " by {b.actor}, sent at {b.at}, was answered before the read began"
 
 const struct rule rule_linearizable = {
@@ -15,5 +17,6 @@ const struct rule rule_linearizable = {
     .result = "{node} read a value from {resource} that contradicts the other reads and writes",
     .says = SAYS({ANY_VERB, V_GETS, READ ": {b.actor} had read {b.value} at {b.at}"},
                  {ANY_VERB, V_DELETES, READ ": the delete" ANSWERED},
-                 {ANY_VERB, V_WRITES, READ ": the write of {b.value}" ANSWERED}, {ANY_VERB, ANY_VERB, READ}),
+                 {ANY_VERB, V_WRITES, READ ": the write of {b.value}" ANSWERED},
+                 {ANY_VERB, ANY_VERB, GOT "[but {unwritten}, and a key begins as none|" CONTRADICTS "]"}),
 };

@@ -12,6 +12,7 @@
 #include "reports/verdict/outcome.h"
 #include "reports/verdict/result_words.h"
 #include "scenarios/facts/doers.h"
+#include "scenarios/history/history.h"
 
 #include <string.h>
 
@@ -138,6 +139,23 @@ static unsigned permits_of(const struct facts *f)
     return 0;
 }
 
+/* Whether a read of a served key gave a value that no client had sent to it. */
+static bool is_unwritten(const struct facts *f, const struct record *read)
+{
+    if (f->run == NULL || read->verb != V_GETS || read->tag[GETS_VALUE] == TAG_NONE)
+        return false;
+    uint32_t n = 0;
+    for (const struct record *r = sim_trace(f->run->sim, &n); r < read; r++)
+        if (r->verb == V_WRITES && r->object == f->v->resource &&
+            value_equal(f->plan->names, field_value(r, WRITES_VALUE), field_value(read, GETS_VALUE)))
+            return false;
+    const struct model_plan *p = &f->run->model;
+    for (uint32_t i = 0; i < p->n_registers; i++)
+        if (p->registers[i].name == f->v->resource)
+            return is_served(p, p->stores[p->registers[i].store].service);
+    return false;
+}
+
 static void fill(struct text *t, const struct facts *f, const char *text, const struct record *r);
 
 static bool add_phrase(struct text *t, const struct facts *f, const char *word, const struct record *r)
@@ -172,6 +190,8 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "[?{object}]", f->plan, r, is_of_protocol(f));
     else if (strcmp(word, "loss_learned") == 0)
         SAY(t, "[{at}]", f->plan, loss_learned(f, r));
+    else if (strcmp(word, "unwritten") == 0)
+        SAY(t, "[?nobody had written that value]", is_unwritten(f, r));
     else if (strcmp(word, "permits") == 0)
         SAY(t, "[?{}]", permits_of(f) > 0, permits_of(f));
     else if (strcmp(word, "writer_of_same") == 0)

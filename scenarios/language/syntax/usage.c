@@ -115,6 +115,8 @@ static struct usage usage_of_clause(const struct line_words *l, uint32_t head)
         return find(inner_words, l->n <= 4 && strcmp(l->word[3].text, "of") != 0 ? "at most" : "lost");
     if (strcmp(word, "after") == 0 && head + 1 < l->n && strspn(l->word[head + 1].text, "0123456789") > 0)
         return find(statements, "at");
+    if (strcmp(l->word[2].text, "served") == 0 && strcmp(l->word[3].text, "by") == 0)
+        return find(inner_words, "served by");
     if (head == 0 && find(statements, word).name != NULL)
         return find(statements, word);
     const struct usage guess = find_anywhere(l, head);
