@@ -29,6 +29,8 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     const char *name = target->name;
     if (sp->unbounded)
         answer_faults_last(sp->longest, sp->said || sp->c.n_also > 0);
+    else if (sp->said && sp->c.n_mays > 0)
+        answer_add(ANSWER_NOTE, name, PHRASE("the search added only faults that the `may` lines allow"));
     answer_add(ANSWER_UNDECIDED, name, caveats_text(all, UNJUDGED));
     if (target->seed_stops != 0)
         answer_add(ANSWER_UNDECIDED, name, PHRASE("with some seeds, the run {}", stops_text(target->seed_stops)));

@@ -24,8 +24,8 @@ static const char *const conflict[RULES] = {
     [INV_TOKEN_ORDER] = ", and that token is no higher",
     [INV_ONE_LEADER_PER_TERM] = "",
     [INV_NO_EARLY_REGRANT] = ", before that lease is really over",
-    [INV_OWNER_RELEASES] = "",
-    [INV_OWNER_EXTENDS] = "",
+    [INV_OWNER_RELEASES] = "[, but {grantee} did not send it under this grant]",
+    [INV_OWNER_EXTENDS] = "[, but {grantee} did not send it under this grant]",
     [INV_SINGLE_CLAIM] = ", while that claim is still valid",
     [INV_NO_ZOMBIE_WRITE] = "",
     [INV_AGREEMENT] = "[, after its {restart}]",
@@ -95,6 +95,7 @@ static uint32_t events_of_violation(const struct run *r, const struct violation 
     out[1] = event_of(r, b);
     SAY(&out[1].words, conflict[v->invariant], NAMED("node", line_who(&r->c->sim, v->node)),
         NAMED("older", token.tag != TAG_NONE && token.v < line_field(&r->c->sim, a, "token").v ? "older" : ""),
+        NAMED("grantee", a->verb == V_GRANTS && a->object == v->node ? r->c->sim.names->text[v->node] : ""),
         NAMED("restart", a->actor == b->actor && a->start != b->start ? "restart" : ""));
     verdict_advice(&out[1].words, r, v);
     return 2;
