@@ -25,6 +25,7 @@ struct outcome_search {
     struct outcome_coverage *out;
     struct outcomes calm, seen; /* in any run, even if no replay has shown it */
     uint64_t sometimes;         /* the lines that some test has made true */
+    ns calm_end;                /* of the last step without faults */
     bool no_memory;
 };
 
@@ -35,6 +36,7 @@ struct replayed {
     struct outcomes outcomes;
     struct line_set breaks;     /* every line at which a rule breaks, also if another is blamed */
     struct line_outcome blamed; /* line 0: it does no harm, or at no line */
+    ns end;                     /* of its last step; NS_NEVER: a step never ends */
 };
 
 /* False: the faults do not fit the design. out->x is to be freed in any case. */
@@ -53,6 +55,11 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
     if (read && does_harm)
         out->blamed = outcome_to_blame(&steps, &out->outcomes, &s->calm,
                                        x->harm == NONE32 ? NULL : &x->r->violation[x->harm]);
+    out->end = 0;
+    for (uint32_t i = 1; read && i <= steps.list.n; i++) {
+        const ns end = step_at(&steps, i)->end == NONE32 ? NS_NEVER : step_at(&steps, i)->ended;
+        out->end = end > out->end ? end : out->end;
+    }
     out->breaks = (struct line_set){0};
     for (uint32_t i = 0; read && i < x->r->n_violations; i++)
         if (run_counts(x->r, i))
@@ -152,6 +159,11 @@ static void check_syntax(struct outcome_search *s, const struct fault_line *line
 {
     static struct diags diags;
     struct check_cell alone = {0};
+    if (strncmp(line->text, "test ", strlen("test ")) == 0) { /* it would compile, and inject nothing */
+        *LIST_ADD(&s->out->arena, &s->out->idle) = (struct idle_fault){
+            line->line, line->column, IDLE_UNREADABLE, "a 'test' cannot be part of another, so remove its indent"};
+        return;
+    }
     cell_add_line(&alone, line->text);
     struct cell_run x = design_with_lines(s->d, &alone, &diags);
     x.c = x.scenario == NULL ? NULL : scenario_compile(x.scenario, s->d->case_index, 0, 0, &diags);
@@ -180,6 +192,16 @@ static enum idle_because why_idle(struct outcome_search *s, const struct fault_l
     if (fault_hits(f, HITS_MESSAGE) && f->at >= 0)
         return IDLE_NO_MESSAGE;
     return f->at < 0 ? IDLE_NO_EVENT : IDLE_NO_MOMENT;
+}
+
+static enum idle_because why_no_news(const struct outcome_search *s, const struct sim_plan *plan)
+{
+    bool is_late = plan->n_faults > 0, has_length = false;
+    for (const struct fault_plan *f = plan->faults; f < plan->faults + plan->n_faults; f++) {
+        is_late &= f->at > s->calm_end;
+        has_length |= f->amount != 0 || (f->duration > 0 && f->duration != NS_NEVER);
+    }
+    return is_late ? IDLE_TOO_LATE : has_length ? IDLE_NO_NEWS : IDLE_NO_LENGTH;
 }
 
 /* The line that sends the request after which this trigger fires. 0: it fires at another kind of event. */
@@ -259,7 +281,7 @@ static void try_test(struct outcome_search *s, const struct fault_line *lines, u
         take_run(s, &run, ROW_OWN_FAULTS, faults, true);
         note_test(s, lines->line, &run);
         if (s->out->idle.n == known && is_subset(&run.outcomes, &s->calm))
-            note_idle(s, lines, IDLE_NO_NEWS);
+            note_idle(s, lines, why_no_news(s, &run.x.c->sim));
     }
     cell_run_free(&run.x);
 }
@@ -459,6 +481,7 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
     if (plays) {
         take_run(&s, &calm, ROW_NONE, &(struct check_cell){0}, true);
         s.calm = calm.outcomes;
+        s.calm_end = calm.end;
         try_single_faults(&s);
         try_harmful_runs(&s);
         for (uint32_t i = 0; i < lines->n_runs; i++) {

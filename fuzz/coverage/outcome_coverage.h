@@ -26,6 +26,8 @@ enum idle_because {
     IDLE_NO_MESSAGE,
     IDLE_NO_MOMENT, /* the run is over by then, or its victim is down */
     IDLE_CROWDED,   /* it strikes only without the other faults of its run */
+    IDLE_TOO_LATE,  /* as IDLE_NO_NEWS, because all programs have ended */
+    IDLE_NO_LENGTH, /* as IDLE_NO_NEWS, and none of its faults could be longer */
     IDLE_NO_NEWS    /* of a whole test: all lines end as without faults */
 };
 

@@ -6,9 +6,18 @@
 
 #include "fuzz/check/cell_search.h"
 #include "model/program/summary.h"
+#include "model/tables/statement.h"
 #include "reports/coverage/design_report.h"
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
+
+static bool waits_for_grant(const struct model_plan *p, uint32_t line)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->line == line && k->step_end != 0 && step_claims_job(p, k))
+            return true;
+    return line_does(p, line, ASKS_FOR_GRANT);
+}
 
 struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one)
 {
@@ -30,7 +39,7 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_INTERRUPTED: return PHRASE("is stopped because the lease is lost");
     case OUTCOME_TAKES_OVER: return PHRASE("takes over [?while another still leads|before the holder lets go]", leads);
     case OUTCOME_NO_ANSWER:
-        if (receives)
+        if (receives || waits_for_grant(p, one->at.line))
             return PHRASE("times out");
         return PHRASE("gets no answer[?, and has not happened]",
                       line_does(p, one->at.line, CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE));
@@ -76,8 +85,8 @@ struct text outcome_harm(const struct covered_design *c, const struct covered_ou
 {
     if (!one->does_harm)
         return (struct text){0};
-    if (one->at.outcome == OUTCOME_REPEATS) /* "repeat a side effect" would only say it again */
-        return PHRASE("violate a requirement");
+    if (one->at.outcome == OUTCOME_REPEATS && one->faults.rule_bit != 0) /* the harm would only repeat the outcome */
+        return PHRASE("violate {:shown}", cell_rule_name(c->d, &one->faults));
     return cell_harm_phrase(c->d, &one->faults);
 }
 
@@ -122,6 +131,8 @@ static const char *idle_reason(const struct idle_fault *f)
     case IDLE_CROWDED:
         return "this fault never strikes, because the other faults of its run get in the way. Put it on a `test` line "
                "of its own";
+    case IDLE_TOO_LATE: return "this test strikes after all programs have ended. Try an earlier moment";
+    case IDLE_NO_LENGTH: return "this test strikes, but every line ends as it does without faults. Try another moment";
     case IDLE_NO_NEWS:
         return "this test strikes, but every line ends as it does without faults. Try another moment, or a longer "
                "fault";
@@ -149,7 +160,8 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     if (one->tests > 0 || one->row == ROWS)
         SAY(t, "    \\[[?x| ]\\] {}\n", one->tests > 0, outcome_text(c, one));
     else
-        SAY(t, "    \\[ \\] {:<37}  hint: [{}|other timing]\n", outcome_text(c, one),
+        SAY(t, "    \\[ \\] {:<37}  hint: [?most voters are cut off|[{}|other timing]]\n", outcome_text(c, one),
+            one->at.outcome == OUTCOME_NO_MAJORITY && one->row == ROW_CUT,
             fault_kinds_text(c->d, one->row, &one->faults));
     text_style(t, STYLE_BAD);
     if (one->does_harm) /* a hint has named the faults already */

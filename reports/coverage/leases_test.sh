@@ -45,7 +45,7 @@ lease() {
 
 lease 'queue q lease 9s\n  job "1"' '[ ] gets no answer, and retries'
 says_not 'majority'
-lease 'lock l quorum voters 3 ttl 9s' '[ ] takes over' '[ ] finds no majority'
+lease 'lock l quorum voters 3 ttl 9s' '[ ] takes over' '[ ] finds no majority' 'hint: most voters are cut off'
 if ! samples; then
     for service in 'lock l central ttl 9s' 'lock l redis-nx ttl 9s' 'lock l etcd ttl 9s' \
         'queue q skip-locked lease 9s\n  job "1"\nuntil 40s'; do

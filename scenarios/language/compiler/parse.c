@@ -50,15 +50,24 @@ static void token_describe(const struct token *t, char *out, size_t size)
         snprintf(out, size, "'%.40s'", t->text);
 }
 
+/* `coverage` prints its tests indented, and an indented line continues the statement above it. */
+static void complain_indented_test(struct compile *c, const struct token *at)
+{
+    if (token_is(at, "test") && c->line != NULL && at->line > c->line->number)
+        complain(c, at, "a 'test' line belongs at the left margin, so remove its indent");
+}
+
 void complain_expected(struct compile *c, const char *what)
 {
     char found[64];
+    complain_indented_test(c, c->t);
     token_describe(c->t, found, sizeof found);
     complain(c, c->t, "expected %s, found %s", what, found);
 }
 
 void complain_unknown(struct compile *c, const struct token *at, const char *what, const char *const *words, uint32_t n)
 {
+    complain_indented_test(c, at);
     if (c->bad)
         return;
     c->bad = true;

@@ -225,9 +225,9 @@ void symbol_unknown(struct compile *c, const struct token *at, const char *text,
             words[n++] = name_text(c, c->symbols.row[i].name);
     if (n == 0 || (strcmp(what, "node") == 0 && nearest_word(text, strlen(text), words, n) == NULL))
         complain_undeclared(c, at, text, what);
-    if (!c->bad && words != NULL)
-        diag_unknown(c->diags, token_place(at), what, text, words, n);
-    c->bad = true;
+    struct token path = *at;
+    path.text = text;
+    complain_unknown(c, &path, what, words, n);
 }
 
 /* --- paths --------------------------------------------------------------------------------------- */

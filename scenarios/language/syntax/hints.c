@@ -90,7 +90,7 @@ static const struct {
      "write 'queue NAME skip-locked database db', and add the line 'server db replicas 2'"},
     {{"statement"}, "guard", "declare a safeguard as in 'safeguard NAME \"what it does\"'"},
     {{"step", "word below 'scenario'"}, "gate safeguard", "a 'safeguard' line begins at the left margin"},
-    {{"step"}, "ignore", "an 'ignore' line begins at the left margin"},
+    {{"step"}, "test may ignore param node seed net", "this line belongs at the left margin, so remove its indent"},
     {{"rule", "warning"}, "half-done", "did you mean 'whole-work'? That is the warning about half-done work"},
     {{"rule"}, "wrong wrong-result", "did you mean 'right-result'?"},
     {{"change of a clock"},

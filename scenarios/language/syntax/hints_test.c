@@ -18,6 +18,11 @@ TEST("hints: a word from another system leads to ours, not to the nearest spelli
 {
     CHECK_STR(step_problem("sleep 40s"), "1:1: unknown step 'sleep'; did you mean 'wait' (idle) or 'work' (busy)?");
     CHECK_HINT(step_problem("lock leader"), "'acquire'");
+    CHECK_HINT(step_problem("test at 1s: crash w1"), "remove its indent");
+    CHECK_HINT(step_problem("may crash"), "remove its indent");
+    CHECK_HINT(line_problem("may crash\n  test at 1s: crash w1"), "remove its indent");
+    CHECK_HINT(line_problem("at 0s: crash w1\n  test at 1s: crash w1"), "remove its indent");
+    CHECK_HINT(line_problem("until 1m\n  test at 1s: crash w1"), "remove its indent");
     CHECK_HINT(step_problem("unlock leader"), "'release'");
     CHECK_HINT(step_problem("SET leader NX PX 30000"), "'acquire LOCK'");
     CHECK_HINT(step_problem("gc 40s"), "a pause is a fault");
