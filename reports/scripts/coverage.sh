@@ -181,4 +181,5 @@ at_once the_reports the_first_page || exit 1
 at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
 [ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C} || exit 1
 head -n 1 "$work/table"
+grep '^The tests reach ' "$work/table" || true
 echo "Open $out/index.html"
