@@ -88,19 +88,10 @@ static bool share_work(const struct model_plan *p, uint16_t one, uint16_t other)
     return false;
 }
 
-static bool is_server(const struct model_plan *p, uint16_t process)
-{
-    for (uint32_t service = 0; p->served != NULL && service < p->n_services; service++)
-        for (uint32_t i = 0; i < p->served->service[service].servers; i++)
-            if (p->served->service[service].server[i] == process)
-                return true;
-    return false;
-}
-
 static bool is_working_program(const struct m *m, uint16_t client)
 {
     return m->p->clients[client].keeps_for == NONE16 && is_worker(m->p, client_process(m, client)) &&
-           share_work(m->p, client, client) && !is_server(m->p, client_process(m, client));
+           share_work(m->p, client, client) && !process_serves(m->p, client_process(m, client));
 }
 
 static bool loops_for_ever(const struct model_plan *p, uint16_t client)
