@@ -17,7 +17,7 @@ struct text result_value_text(const struct model_plan *p, struct result_place pl
 struct text result_sentence(const struct run *r);
 /* The same, with "the result is wrong" before it. */
 struct text result_note(const struct run *r);
-#define HARMED_NO_DATA "this harmed no data: what it overwrote ends with the same value as in every run without faults"
+#define HARMED_NO_DATA "this harmed no data: what it changed ends with the same value as in every run without faults"
 /* Offers the line `ignore PLACE`, if that would make this run right. Else it is empty. */
 struct text result_ignore_advice(const struct run *r);
 
