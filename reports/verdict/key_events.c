@@ -203,7 +203,7 @@ void key_events_add(struct text *t, struct key_event *all, uint32_t n, int inden
     key_events_sort(all, n);
     ns unit = NS_PER_MS;
     for (uint32_t i = 1; i < n; i++)
-        while (all[i].at != all[i - 1].at && all[i].at / unit == all[i - 1].at / unit)
+        while (unit > 1 && all[i].at != all[i - 1].at && all[i].at / unit == all[i - 1].at / unit)
             unit /= 1000;
     size_t width = 0;
     for (uint32_t i = 0; i < n; i++) {

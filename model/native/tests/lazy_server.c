@@ -19,6 +19,7 @@ static void *start(int me, int nodes, const void *disk, size_t size)
     struct server *s = calloc(1, sizeof *s);
     if (size == sizeof *s)
         memcpy(s, disk, size);
+    (void)nodes;
     s->me = me;
     return s;
 }
