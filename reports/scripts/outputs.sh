@@ -9,7 +9,8 @@ for format in jsonl csv shiviz perfetto edn mermaid dot; do
     "$@" trace --format "$format" --case checked scenarios/seeds/f1-paused-leader.fence >"$dir/f1.$format" || exit 1
 done
 # What a search finds, and how many states there are.
-"$@" fuzz scenarios/seeds/f1-paused-leader.fence --case checked --rediscover all -n 500 -j 2 --json >"$dir/f1.found"
+found=$("$@" fuzz scenarios/seeds/f1-paused-leader.fence --case checked --rediscover all -n 500 -j 2 --json)
 [ $? -eq 1 ] || exit 1
+printf '%s\n' "$found" | sed 's/"command":"[^ ]*/"command":"fencepost/g' >"$dir/f1.found" # each build has its own path
 "$@" exhaust scenarios/seeds/f2-even-split.fence --faults 1 --json >"$dir/f2.exhausted" || exit 1
 cd "$dir" && find . -type f | LC_ALL=C sort | xargs cksum
