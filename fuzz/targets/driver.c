@@ -214,7 +214,7 @@ int main(int argc, char **argv)
         return BAD_USE;
     }
     begin_listening();
-    LLVMFuzzerInitialize(&argc, &argv);
+    LLVMFuzzerInitialize(&(int){argc}, &(char **){argv}); /* copies, as a target may add flags for libFuzzer */
     for (int i = 1; i < argc; i++)
         status = worse(status, feed(argv[i], 0));
     if (status == FED && fed == 0) {

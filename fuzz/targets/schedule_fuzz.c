@@ -21,6 +21,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "fuzz/saved/corpus.h"
 #include "fuzz/schedules/found.h"
@@ -407,11 +408,35 @@ static void report(struct player *p)
 
 /* --- what libFuzzer calls ------------------------------------------------------------------------------------ */
 
+/* For -rss_limit_mb, libFuzzer starts a thread. If a checkpoint forks while that thread holds a lock of ASan, the child
+ * waits for the lock for ever. No thread outlives a checkpoint anyway, so only the limit for one allocation is kept. */
+static void turn_off_memory_thread(int *argc, char ***argv)
+{
+    static char no_limit[] = "-rss_limit_mb=0", malloc_limit[64] = "-malloc_limit_mb=2048";
+    static char **arguments;
+    const size_t flag_length = strlen("-rss_limit_mb=");
+    arguments = calloc((size_t)*argc + 3, sizeof *arguments);
+    if (arguments == NULL)
+        give_up("no memory", "");
+    arguments[0] = (*argv)[0];
+    arguments[1] = no_limit;
+    arguments[2] = malloc_limit; /* the user's own comes later, and wins */
+    for (int i = 1; i < *argc; i++) {
+        const bool is_limit = strncmp((*argv)[i], no_limit, flag_length) == 0;
+        if (is_limit)
+            (void)snprintf(malloc_limit, sizeof malloc_limit, "-malloc_limit_mb=%s", (*argv)[i] + flag_length);
+        arguments[i + 2] = is_limit ? no_limit : (*argv)[i];
+    }
+    *argc += 2;
+    *argv = arguments;
+}
+
 int LLVMFuzzerInitialize(int *argc, char ***argv)
 {
-    (void)argc;
-    (void)argv;
+    const pid_t original = getpid();
     set_up();
+    if (getpid() != original && argc != NULL) /* nodes in C have taken a checkpoint */
+        turn_off_memory_thread(argc, argv);
     do_instead();
     (void)atexit(say_unjudged);
     before_io(); /* libFuzzer sets its signal handlers only where there are none */

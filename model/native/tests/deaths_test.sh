@@ -38,6 +38,18 @@ for sanitizer in '' -fsanitize=address; do
     name="libFuzzer starts without a corpus $sanitizer"
     FENCEPOST_SCENARIO=s.fence ./fuzzer -seed=1 -runs=5000 >out 2>err
     complains 'violates assertion'
+    for option in -seed=1 -rss_limit_mb=1000; do
+        name="no thread of libFuzzer can hold a lock during a checkpoint, with $option $sanitizer"
+        PROBE_COUNTS_THREADS=yes FENCEPOST_SCENARIO=s.fence ./fuzzer $option -runs=20 >out 2>err
+        complains 'a fork of the only thread'
+        holds_not err 'a fork beside another thread'
+    done
+    if [ -n "$sanitizer" ]; then
+        probe NEEDS_MUCH 'may crash'
+        name="libFuzzer's limit of memory applies to a single allocation"
+        FENCEPOST_SCENARIO=s.fence ./fuzzer -seed=1 -rss_limit_mb=120 -runs=200 >out 2>err
+        complains 'out-of-memory (malloc(136314880))'
+    fi
     probe LEASES 'may crash'
     FENCEPOST_SCENARIO=s.fence FENCEPOST_SEEDS=corpus ./fuzzer >out 2>err
     build clang++ -g $sanitizer -x c++ "$tree/model/native/tests/probe.c" -x none

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 #ifdef __cplusplus
@@ -205,8 +206,17 @@ static void stop(void *state)
     free(state);
 }
 
+static void tell_of_other_threads(void)
+{
+    struct stat threads; /* the folder has a link for each thread, and two more */
+    if (stat("/proc/self/task", &threads) == 0)
+        (void)fputs(threads.st_nlink > 3 ? "a fork beside another thread\n" : "a fork of the only thread\n", stderr);
+}
+
 void fencepost_setup(struct fencepost_node *node)
 {
+    if (getenv("PROBE_COUNTS_THREADS") != NULL)
+        (void)pthread_atfork(tell_of_other_threads, NULL, NULL);
     node->start = start;
     node->stop = stop;
     node->timer = on_timer;
