@@ -33,12 +33,11 @@ for name in stories/verdicts stories/queries stories/sessions stories/custom_loc
     echo "  $name" >&2
     FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
 done
-for script in model/conformance/recorded_test.sh model/clients/nodes_test.sh reports/check/requirements_test.sh \
-    model/clients/indexed_test.sh model/clients/times_test.sh model/rules/requirement_steps_test.sh \
-    reports/check/depth_test.sh reports/check/judged_test.sh reports/check/edits_test.sh \
-    fuzz/deep/lasting_faults_test.sh reports/tests/misread/misread_test.sh \
-    scenarios/language/events/random_test.sh model/queries/visible_test.sh model/clients/served_test.sh \
-    model/rules/single_grant_test.sh reports/page/knowledge_test.sh \
+for script in model/clients/*_test.sh model/queries/*_test.sh model/rules/*_test.sh model/conformance/recorded_test.sh \
+    reports/check/requirements_test.sh reports/check/depth_test.sh reports/check/judged_test.sh \
+    reports/check/edits_test.sh fuzz/deep/lasting_faults_test.sh fuzz/tests/excuses_test.sh fuzz/tests/judged_test.sh \
+    fuzz/search/assumptions_test.sh fuzz/search/policy_test.sh reports/tests/misread/misread_test.sh \
+    scenarios/language/events/random_test.sh reports/page/knowledge_test.sh \
     reports/explain/explain_nodes_test.sh reports/explain/explain_replicas_test.sh; do
     FENCEPOST=$dir/mixed_fencepost sh "$script" | grep '^FAIL'
 done
