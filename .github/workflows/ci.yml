@@ -57,7 +57,7 @@ jobs:
           brew install llvm lcov
           echo "$(brew --prefix llvm)/bin" >>"$GITHUB_PATH"
       - name: Fuzz
-        run: make fuzz SCENARIO=scenarios/start/redis-lock.fence CASE=fenced RUNS=2000
+        run: make fuzz SCENARIO=scenarios/start/redis-lock.fence CASE=fenced FIND=harm RUNS=2000
       - name: Write the reports
         run: make coverage report PLAYGROUND=no
       - name: Keep the logs

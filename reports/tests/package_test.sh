@@ -75,7 +75,7 @@ works() {
     check "from the $1: new" 0 new redis-lock -o x.fence
     check "from the $1: run" 0 run x.fence
     says "all as expected"
-    check "from the $1: fuzz" 0 fuzz --schedules 2000 x.fence
+    check "from the $1: fuzz" 0 fuzz --find harm --schedules 2000 x.fence
     says 'Nothing found'
     played 2,000
     name="from the $1: the manual"

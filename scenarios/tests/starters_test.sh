@@ -41,6 +41,12 @@ for file in "$tree"/scenarios/start/*.fence; do
     if head -n 1 out | grep -q '^SAFE:'; then good; else bad "the answer is no plain SAFE"; fi
 done
 
+check "without a margin for drift, the leases of the cured Redis lock can overlap" 1 fuzz -n 2000 -j 1 redis-lock.fence
+complains 'violates single-grant'
+complains 'no harm was seen'
+grep -v '^may drift' redis-lock.fence >exact.fence
+check "without drift they do not" 0 fuzz -n "$schedules" -j 1 exact.fence
+
 sed '/^ *\[fenced\] fence /d; /^at 1s: pause/d; /^case /{/fenced/!d;}; /at end: /d' balance.fence >half.fence
 check "the same search breaks half a cure" 1 exhaust --faults 1 --steps 20 half.fence
 says 'violates no-lost-update'
