@@ -9,13 +9,6 @@
 #include "model/tables/statement.h"
 #include "model/tables/table.h"
 
-static const struct executed *users_step(const struct steps *s, uint32_t step)
-{
-    if (step != 0 && step_at(s, step)->caller != 0)
-        step = step_at(s, step)->caller;
-    return step != 0 && is_users(s->p, step_at(s, step)) ? step_at(s, step) : NULL;
-}
-
 bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)

@@ -21,6 +21,13 @@ static inline bool is_users(const struct model_plan *p, const struct executed *s
            !p->clients[step->client].background;
 }
 
+static inline const struct executed *users_step(const struct steps *s, uint32_t step)
+{
+    if (step != 0 && step_at(s, step)->caller != 0)
+        step = step_at(s, step)->caller;
+    return step != 0 && is_users(s->p, step_at(s, step)) ? step_at(s, step) : NULL;
+}
+
 /* step may be NULL. */
 static inline void note(struct reader *x, const struct executed *step, enum outcome outcome)
 {

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * renewals.c - the outcomes of a `keep`. The step ends at once, and another thread sends its renewals.
+ * Where a protocol renews without that line, as etcd does, they are outcomes of the `acquire`.
  */
 #include "fuzz/coverage/outcomes_part.h"
+
+#include "model/program/graph.h"
 
 struct kept_lease {
     const struct executed *keep;
@@ -112,7 +115,7 @@ static bool stops_keeping(const struct steps *s, const struct kept_lease *l, con
         return r->actor == node_of(s->p, l->keep);
     if (l->name == NONE16)
         return r->verb == V_GRANTS && record_has(r, GRANTS_OF) && r->object == node_of(s->p, l->keep);
-    if (step == 0 || step_at(s, step) == l->keep || step_at(s, step)->client != l->keep->client)
+    if (step == 0 || users_step(s, step) == l->keep || step_at(s, step)->client != l->keep->client)
         return false;
     return r->verb == V_ENDS || (r->object == l->name && (r->verb == V_KEEPS || r->verb == V_CLOSES ||
                                                           step_is(step_at(s, step)->k, ENDS_GRANT | GETS_GRANT)));
@@ -135,13 +138,27 @@ static void follow_lease(struct reader *x, struct kept_lease l, const struct rec
     }
 }
 
+static bool is_acquire_without_keep(const struct model_plan *p, const struct executed *step)
+{
+    if (step == NULL || step->k->op != OP_ACQUIRE || p->clients[step->client].keeper == NONE16)
+        return false;
+    const struct instr *end = &p->code[program_end(p, step->client)];
+    for (const struct instr *k = &p->code[p->clients[step->client].code]; k < end; k++)
+        if (k->op == OP_KEEP && k->lock == step->k->lock && !(k->flags & STEP_IN_SECTION))
+            return false;
+    return true;
+}
+
 void outcomes_read_renewals(struct reader *x)
 {
     const struct steps *s = x->s;
-    for (uint32_t i = 0; i < s->n_records; i++)
-        if (s->record[i].verb == V_KEEPS && s->step_of[i] != 0 && is_users(x->p, step_at(s, s->step_of[i])))
-            follow_lease(x, (struct kept_lease){.keep = step_at(s, s->step_of[i]), .name = s->record[i].object},
-                         &s->record[i]);
+    for (const struct record *r = s->record; r < s->record + s->n_records; r++) {
+        const uint32_t number = s->step_of[r - s->record];
+        const struct executed *step = users_step(s, number);
+        if (r->verb == V_KEEPS ? step != NULL && step == step_at(s, number)
+                               : r->verb == V_ACQUIRES && is_acquire_without_keep(x->p, step))
+            follow_lease(x, (struct kept_lease){.keep = step, .name = r->object}, r + 1);
+    }
     for (const struct executed *step = s->list.row; step < LIST_END(&s->list); step++)
         if (is_users(x->p, step) && step->k->op == OP_SHARE && step->k->step_end != 0 &&
             !line_does(x->p, step->k->line, IS_REQUEST))

@@ -56,6 +56,18 @@ if ! samples; then
     says 'Coverage is undecided'
 fi
 
+for protocol in etcd redisson zookeeper consul client-go dynamodb; do
+    printf '%s\n' 'fencepost 2' "lock l $protocol" 'store db' 'node a b' 'a, b:' '  acquire l' '  work 40s' \
+        '  write db/x me' '  release l' >design.fence
+    reaches_all "$protocol, which renews without keep" '[x] renews the lease' '[ ] has a renewal refused' \
+        '[ ] gets no answer until the lease ends'
+    ! samples || break
+done
+printf '%s\n' 'fencepost 2' 'lock l etcd ttl 9s' 'lock m central ttl 9s' 'node a' 'a:' '  acquire l' '  keep l' \
+    '  acquire m' '  work 4s' '  release m' '  release l' 'may pause a up to 1s' >design.fence
+cover "a renewal counts once, and only for its own lock"
+if [ "$(grep -c 'renews the lease' out)" = 1 ]; then good; else bad "it does not"; fi
+
 printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  keep l' '  work 4s' '  release l' \
     'may pause a up to 1s' >design.fence
 cover "what no allowed fault reaches is not counted"
