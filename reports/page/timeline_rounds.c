@@ -20,7 +20,7 @@ struct burst {
     uint32_t era;  /* how many faults, and grants to its node, came before it */
     uint32_t next; /* 1 + the next of its thread; 0: none */
     name_id thread;
-    bool busy, renews, loses, sends, folded, polls;
+    bool busy, asks_to_renew, renews, loses, sends, folded, polls;
 };
 
 struct thread {
@@ -116,6 +116,7 @@ static void add_to_burst(struct burst *b, const struct record *r, bool matters)
     b->busy = b->busy || matters || is_deed(r) || changes_conditions(r);
     b->loses = b->loses || r->verb == V_LOSES || r->verb == V_HOLDS ||
                (r->verb == V_RECEIVES && r->tag[RECEIVES_BOUNCED] != TAG_NONE);
+    b->asks_to_renew = b->asks_to_renew || r->verb == V_RENEWS || r->verb == V_HEARTBEATS || r->verb == V_BEATS;
     b->renews = b->renews || r->verb == V_EXTENDS || r->verb == V_PROLONGS || r->verb == V_RENEWED;
 }
 
@@ -170,7 +171,7 @@ static void fold(struct folding *k, uint32_t first, uint32_t end, const struct s
     const struct name_ref *who = &k->t->h.names[k->bursts.row[first - 1].thread];
     struct folded_rounds made = {-1, -1, .count = s->most, .thread = k->bursts.row[first - 1].thread,
                                  .lane = who->lane};
-    bool seen[SHAPES] = {0}, renews = false, loses = false, sends = false;
+    bool seen[SHAPES] = {0}, renews = false, in_vain = false, sends = false;
     for (uint32_t at = first; at != end; at = k->bursts.row[at - 1].next) {
         struct burst *b = &k->bursts.row[at - 1];
         uint32_t i = shape_in(s, b);
@@ -183,10 +184,10 @@ static void fold(struct folding *k, uint32_t first, uint32_t end, const struct s
         made.again = made.again < 0 && b->folded ? b->at : made.again;
         made.to = b->at;
         renews = renews || b->renews;
-        loses = loses || b->loses;
+        in_vain = in_vain || b->loses || b->asks_to_renew;
         sends = sends || b->sends;
     }
-    made.kind = renews ? ROUNDS_RENEW : loses ? ROUNDS_LOST : ROUNDS_POLL;
+    made.kind = renews ? ROUNDS_RENEW : in_vain ? ROUNDS_LOST : ROUNDS_POLL;
     if (sends)
         made.kind = ROUNDS_SEND;
     made.of_protocol = timeline_is_protocols_thread(k->t->h.plan, who->client);

@@ -133,4 +133,9 @@ survives 'at 10s: delay w1 -> etcd by 2s' 'keep-alive delayed 2s'
 survives 'before w1 writes db/count: duplicate w1 -> db after 2s' 'write duplicated'
 survives 'at 3s: cut w1 - etcd for 2s' 'cut w1 - etcd for 2s'
 
+printf '%s\n' 'fencepost 2' 'queue jobs lease 9s' '  job "1"' 'node w' 'w:' '  claim jobs as job' '  keep job' \
+    '  work 1m' '  complete job' 'at 1s: pause jobs for 40s' >unanswered.fence
+check "heartbeats that get no answer are no polls" 0 report -o unanswered unanswered.fence
+holds unanswered/unanswered.svg '>tries in vain'
+holds_not unanswered/unanswered.svg '>polls'
 conclude
