@@ -8,6 +8,7 @@ SCENARIO ?= election.fence
 CFLAGS ?= -O2 -g
 RUNS ?= 20000
 OUT ?= coverage
+LONG ?= --strict
 FENCEPOST_FLAGS ?= $(shell pkg-config --cflags --libs fencepost)
 SOURCES = $(NODE) $(FENCEPOST_FLAGS) $(LDLIBS) $(if $(filter %.cpp %.cc %.cxx,$(NODE)),-lstdc++ -lm)
 GCOV ?= $(if $(findstring clang,$(shell $(CC) --version)),$(shell $(CC) -print-prog-name=llvm-cov) gcov,gcov)
@@ -52,7 +53,7 @@ coverage:
 	! grep -q '"verdict":"violates"' $(OUT)/counts/run.json || status=1; \
 	play $(OUT)/counts/sim fuzz -j 1 -n $(RUNS) --keep-going --state $(OUT)/findings; \
 	$(LCOV) -t fuzz -o $(OUT)/fuzz.info $(QUIETLY); \
-	[ $$status = 1 ] || play $(OUT)/sim fuzz -j 1 -n 200 --strict -o $(OUT)/findings/strict.fence; \
+	[ $$status = 1 ] || play $(OUT)/sim fuzz -j 1 -n 200 $(LONG) -o $(OUT)/findings/strict.fence; \
 	awk -F '[:,]' -v status=$$status -v out='$(OUT)' -v here='$(CURDIR)/' -v chosen='$(strip $(CHOSEN))' \
 	    "$$COVERAGE_PAGE" $(OUT)/run.info $(OUT)/fuzz.info
 	@genhtml $(LCOV_FLAGS) --legend --html-prolog $(OUT)/counts/prolog -o $(OUT)/lcov $(OUT)/fuzz.info $(QUIETLY)

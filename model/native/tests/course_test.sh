@@ -41,6 +41,10 @@ name="the solution passes"
 grade NODE="$solution" CFLAGS='-O2 -Wall -Wextra -Werror'
 each_stage pass
 says_not fencepost_lead
+name="so does one with the longest lease allowed"
+sed 's|time / 4|time / 2|' "$solution" >changed.c
+grade NODE=changed.c STAGES=pauses
+says 'pass  pauses'
 name="so does one without a leader, with a note"
 grade NODE="$tree/model/native/tests/solution_caspaxos.c" CFLAGS='-O2 -Wall -Wextra -Werror'
 each_stage pass
