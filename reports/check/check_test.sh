@@ -67,11 +67,11 @@ says_not 'lease-check'
 sed_lines 's/^case today .*/case today violates no-stale-write\ncase fenced with store-token/; /^  read /d
     s/write db n + 10/write db me/; /^at 1s/d; /expect/d' balance.fence >two.fence
 check "a cell is taken from another design only if no gate tells them apart" 0 check two.fence -j 1
-row_is 'a worker pauses' '1m STALE from 30s no harm: two holders (pause only)'
+row_is 'a worker pauses' '1m STALE from 30s no harm: two holders (only pause tried)'
 row_is 'a worker crashes' '1m30s safe safe'
 sed '2{h;d;};3G' two.fence >swapped.fence
 check "also where the safe design comes first" 0 check swapped.fence -j 1
-row_is 'a worker pauses' '1m no harm: two holders (pause only) STALE from 30s'
+row_is 'a worker pauses' '1m no harm: two holders (only pause tried) STALE from 30s'
 COLUMNS=80
 check "a design that does not fit goes into a second table" 0 check swapped.fence -j 1
 row_is 'one fault' "$(printf 'up to %s\n' fenced today)"
@@ -134,7 +134,7 @@ check "a design that breaks as a case predicts is no failure, and equal designs 
 row_is 'one fault' 'up to today'
 
 check "an option of a service is varied" 1 check balance.fence --vary ttl=10s,2m
-row_is 'a worker pauses' '1m LOST 8s to 10s safe (pause only)'
+row_is 'a worker pauses' '1m LOST 8s to 10s safe (only pause tried)'
 row_is 'takeover after a crash' '10s 2m'
 sed 's/^lock l central ttl 30s/param lease = 30s\
 lock l central ttl lease/' balance.fence >param.fence

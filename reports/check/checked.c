@@ -235,14 +235,14 @@ bool cell_is_narrow(const struct check_cell *cell)
     return cell->only_kinds != 0 && (cell->kind == CELL_SAFE || cell_is_lesser(cell->kind));
 }
 
-/* " (pause only)", or nothing. */
+/* " (only pause tried)", or nothing. */
 static struct text only_text(const struct check_cell *cell)
 {
     struct text t = {0};
     for (uint32_t kind = 0; kind < FAULTS && cell_is_narrow(cell); kind++)
         if (cell->only_kinds >> kind & 1)
             SAY(&t, "[?, ]{}", t.n > 0, fault_table[kind].may);
-    return PHRASE("[ ({} only)]", t);
+    return PHRASE("[ (only {} tried)]", t);
 }
 
 static struct text sample_text(const struct check_cell *cell)

@@ -25,11 +25,11 @@ struct text unjudged_text(const struct design *d)
                 u->kind == UNCOMPARED_JOB_END, (const char *)s.text, u->kind == UNCOMPARED_JOB_END);
             continue;
         }
-        SAY(&t, "[?[?whether and ]how often ]", u->may_repeat, u->one_may_be_missing);
+        SAY(&t, "[?[?whether and ]how often|whether] ", u->may_repeat, u->one_may_be_missing);
         if (s.is_effect)
-            SAY(&t, "{:quoted} [?happens|happening]", d->c->sim.names->text[s.owner], u->may_repeat);
+            SAY(&t, "{:quoted} happens", d->c->sim.names->text[s.owner]);
         else
-            SAY(&t, "{:shown} [?is|being] written", (const char *)s.text, u->may_repeat);
+            SAY(&t, "{:shown} is written", (const char *)s.text);
         SAY(&t, "[? every time]", !u->may_repeat && !u->may_be_missing);
     }
     return t;

@@ -25,7 +25,7 @@ answers "the advised line finds the lost message" 1
 says 'can break this requirement: "ship" happens at least once'
 like uncompared-message-lost '' 'always: expect effect "ship" at most once'
 answers "an upper bound says nothing of a side effect that never happens" 0
-says 'SAFE, if nothing relies on "ship" happening'
+says 'SAFE, if nothing relies on whether "ship" happens'
 follow ignore
 answers "a waived side effect is still named" 0 --strict=safe
 says 'SAFE: no single fault breaks a rule. The file ignores `effect "ship"`. This is only about one fault at a time'
@@ -46,7 +46,7 @@ two_orders() {
 two_orders '      break'
 { sed '/may/d; /"ack"/d' design.fence && echo 'may duplicate'; } >repeated.fence
 check "at least once does not judge a second order" 0 check repeated.fence
-says 'SAFE, if nothing relies on "ship" happening every time'
+says 'SAFE, if nothing relies on whether "ship" happens every time'
 says 'expect effect "ship" at least 2 times'
 two_orders "$(printf '%s\n' '      receive "ack" within 5s as a' '      on timeout: continue' '      if a.id = id: break')"
 echo 'at end: expect effect "ship" 2 times' >>design.fence
@@ -55,7 +55,7 @@ design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  upd
     '  update runs/b set done now' 'at end: expect runs/a.done != none' 'may drop'
 sed 's/may drop/may duplicate/' design.fence >repeated.fence
 check "a line about one row does not judge its whole column" 0 check repeated.fence
-says 'runs.done being written every time'
+says 'runs.done is written every time'
 follow 'at end'
 answers "the advised line judges both rows" 1
 

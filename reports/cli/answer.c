@@ -118,9 +118,10 @@ static void add_table(struct text *t)
 
 static void add_limits(struct text *t, bool verbose)
 {
-    struct text last = PHRASE("[?Faults[? without `up to`] lasted up to {:duration}[?, in some cases {:duration}].]",
-                              answer.longest_of_all > 0, answer.some_have_bounds, answer.longest_of_all,
-                              answer.longest_of_any > answer.longest_of_all, answer.longest_of_any);
+    struct text last = PHRASE(
+        "[?[?Where the file sets no limit, faults|Faults] lasted up to {:duration}[?, in some cases {:duration}].]",
+        answer.longest_of_all > 0, answer.some_have_bounds, answer.longest_of_all,
+        answer.longest_of_any > answer.longest_of_all, answer.longest_of_any);
     const struct text details = part_text(ANSWER_DETAILS);
     SAY(&last, "[?[? ]-v lists all that was not tried.]", !verbose && details.n > 0, last.n > 0);
     SAY(t, "{}[{}\n][?{}]", part_text(ANSWER_NOTE), last, verbose, details);
