@@ -10,7 +10,7 @@
 # With FENCEPOST_SHALLOW=yes, tests that repeat one check many times take a sample, and neither a SLOW_TEST nor a
 # fuzz driver runs under sanitizers.
 # LEAVE_OUT is a regular expression for jobs that are not to run, and TAKE for the only ones that are.
-# With TEST_SECONDS, a script or a folder of unit tests that takes longer fails. That needs GNU timeout.
+# TEST_WRAPPER is a command that runs each script and each folder of unit tests. CI sets its time limit with it.
 # test.sh JOB runs one line of a list below.
 . sim/scripts/steps.sh
 
@@ -43,15 +43,14 @@ drivers() { # FOLDER of a build
     done
 }
 
-in_time() {
-    if [ -n "${TEST_SECONDS:-}" ]; then timeout --verbose -k 10 "$TEST_SECONDS" "$@"; else "$@"; fi
-}
+# A test may run `make check` itself, on a PATH without the wrapper.
+wrapped() { ${TEST_WRAPPER:-} env TEST_WRAPPER= "$@"; }
 
 run_job() {
     case $1 in
-    unit:*) step "unit tests of ${1#*:}" in_time "$BUILD/tests" --plain "${1#*:}"/*_test.c ;;
-    slow:*) step "slow unit tests of ${1#*:}" in_time "$BUILD/tests" --slow "${1#*:}"/*_test.c ;;
-    asan:*) step "unit tests of ${1#*:}, sanitized" in_time "$asan/tests" ${FENCEPOST_SHALLOW:+--plain} "${1#*:}"/*_test.c ;;
+    unit:*) step "unit tests of ${1#*:}" wrapped "$BUILD/tests" --plain "${1#*:}"/*_test.c ;;
+    slow:*) step "slow unit tests of ${1#*:}" wrapped "$BUILD/tests" --slow "${1#*:}"/*_test.c ;;
+    asan:*) step "unit tests of ${1#*:}, sanitized" wrapped "$asan/tests" ${FENCEPOST_SHALLOW:+--plain} "${1#*:}"/*_test.c ;;
     library) step "the library, every case as expected" "$fencepost" run scenarios ;;
     golden) step "golden digests and traces" sh scenarios/scripts/golden.sh compare "$fencepost" ;;
     twice) step "the library twice, byte for byte" twice ;;
@@ -59,7 +58,7 @@ run_job() {
     asan-outputs) step "digests, pages, exports and findings, sanitized" sanitized_outputs ;;
     asan-drivers) step "fuzz drivers over their first inputs" drivers "$asan" ;;
     drivers) step "fuzz drivers over their first inputs" drivers "$BUILD" ;;
-    *) step "$1" in_time env FENCEPOST="$fencepost" sh "$1" ;;
+    *) step "$1" wrapped FENCEPOST="$fencepost" sh "$1" ;;
     esac
 }
 
