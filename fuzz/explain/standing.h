@@ -13,8 +13,6 @@
 
 #include "fuzz/schedules/player.h"
 
-#define STANDING_FAULTS 1 /* of the exhaustive search, unless told otherwise */
-
 struct standing_options {
     uint64_t seed;
     uint64_t schedules; /* of a portfolio, all together */

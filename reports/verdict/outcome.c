@@ -248,15 +248,6 @@ const char *outcome_as_expected(const struct run *r)
     return r->mended ? "fixed" : r->c->to_mend ? "to fix" : "as expected";
 }
 
-const char *lesser_severity_words(enum severity severity)
-{
-    if (severity == SEVERITY_HARM || severity == SEVERITY_NONE)
-        return "";
-    if (severity == SEVERITY_NOT_COMPARED)
-        return "not compared; ";
-    return severity == SEVERITY_HALF_DONE ? "work half done; " : "no harm seen; ";
-}
-
 static void misses_text(struct text *t, const struct outcome_file *f, const struct run *r)
 {
     uint32_t n = 0;

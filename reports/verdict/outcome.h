@@ -56,8 +56,6 @@ enum emphasis { SHOWN_AS_FAILURE, SHOWN_AS_UNEXPECTED, SHOWN_AS_FURTHER, SHOWN_A
 enum emphasis outcome_emphasis(const struct run *r, uint32_t i);
 /* "the `always` of line 16: stock/lamp.left was -1 at 4.002s"; empty unless that alone makes the verdict. */
 struct text outcome_always(const struct run *r);
-/* What stands before a broken rule whose run did no harm, as in "no harm seen; ". Empty for harm. */
-const char *lesser_severity_words(enum severity severity);
 /* "as expected", "NOT as expected"; of a case that says `until mended` "to fix", "fixed". */
 const char *outcome_as_expected(const struct run *r);
 /* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */
