@@ -9,7 +9,9 @@
 
 struct kept_lease {
     const struct executed *keep;
-    name_id name; /* of the lock, the job or the session's server. NONE16: a protocol keeps a job */
+    name_id name;                 /* of the lock, the job or the session's server. NONE16: a protocol keeps a job */
+    const struct record *session; /* the start of the session on which the lock depends, or NULL */
+    uint32_t reentries;
     bool is_unanswered, is_over;
     uint32_t lapsed_votes; /* since the last renewal */
 };
@@ -49,9 +51,9 @@ static bool is_renewal(const struct steps *s, const struct kept_lease *l, const 
         return false;
     if (k->op == OP_KEEP_SESSION || k->job_var != NONE16)
         return r->object == l->name;
-    for (uint32_t i = 0; r->verb == V_BEATS && i < p->n_opens; i++)
+    for (uint32_t i = 0; r->verb == V_BEATS && l->session != NULL && i < p->n_opens; i++)
         if (p->opens[i].lock == k->lock && p->servers[p->opens[i].server].name == r->object)
-            return true;
+            return r->field[BEATS_SESSION] == l->session->field[ADMITS_SESSION];
     return r->object == l->name || is_voter(p, k->lock, r->object);
 }
 
@@ -61,13 +63,28 @@ static bool is_request(const struct kept_lease *l, const struct record *r)
                              : r->verb == V_RENEWS || r->verb == V_HEARTBEATS || r->verb == V_BEATS;
 }
 
-/* An answer does not name its lease, but its causes lead back to the request. */
-static bool answers_renewal(const struct steps *s, const struct kept_lease *l, const struct record *answer)
+/* An answer does not name its lease, but its causes lead back to the request. NULL: no server had a part in it. */
+static const struct record *request_of(const struct steps *s, const struct kept_lease *l, const struct record *answer)
 {
     const struct record *r = answer;
-    while (!is_request(l, r) && r->cause != 0)
+    bool has_travelled = false;
+    while (!is_request(l, r) && r->cause != 0) {
         r = step_record(s, r->cause);
-    return is_request(l, r) && (r->actor == answer->actor || answer->verb == V_EXTENDS) && is_renewal(s, l, r);
+        has_travelled |= r->actor != answer->actor;
+    }
+    return is_request(l, r) && has_travelled ? r : NULL;
+}
+
+static bool answers_renewal(const struct steps *s, const struct kept_lease *l, const struct record *answer)
+{
+    const struct record *r = request_of(s, l, answer);
+    return r != NULL && (r->actor == answer->actor || answer->verb == V_EXTENDS) && is_renewal(s, l, r);
+}
+
+static bool follows_other_renewal(const struct steps *s, const struct kept_lease *l, const struct record *failure)
+{
+    const struct record *r = request_of(s, l, failure);
+    return r != NULL && record_thread(s->p, r) == s->p->clients[l->keep->client].keeper && !is_renewal(s, l, r);
 }
 
 static bool is_success(const struct steps *s, const struct kept_lease *l, const struct record *r)
@@ -86,11 +103,12 @@ static bool is_refusal(const struct model_plan *p, const struct instr *keep, con
 }
 
 /* At the server, at too many voters, or by the holder's own clock. */
-static bool runs_out(const struct model_plan *p, struct kept_lease *l, const struct record *r)
+static bool runs_out(const struct steps *s, struct kept_lease *l, const struct record *r)
 {
+    const struct model_plan *p = s->p;
     const uint16_t client = l->keep->client;
     if (r->verb == V_FAILED)
-        return r->object == p->error_name[ERR_LEASE_LOST] &&
+        return r->object == p->error_name[ERR_LEASE_LOST] && !follows_other_renewal(s, l, r) &&
                (record_thread(p, r) == client || record_thread(p, r) == p->clients[client].keeper);
     if ((r->verb != V_LAPSES && r->verb != V_DISMISSES) || r->object != node_of(p, l->keep))
         return false;
@@ -108,7 +126,7 @@ static bool runs_out(const struct model_plan *p, struct kept_lease *l, const str
     return r->actor == l->name;
 }
 
-static bool stops_keeping(const struct steps *s, const struct kept_lease *l, const struct record *r)
+static bool stops_keeping(const struct steps *s, struct kept_lease *l, const struct record *r)
 {
     const uint32_t step = s->step_of[r - s->record];
     if (r->verb == V_CRASHES)
@@ -117,6 +135,11 @@ static bool stops_keeping(const struct steps *s, const struct kept_lease *l, con
         return r->verb == V_GRANTS && record_has(r, GRANTS_OF) && r->object == node_of(s->p, l->keep);
     if (step == 0 || users_step(s, step) == l->keep || step_at(s, step)->client != l->keep->client)
         return false;
+    if (r->object == l->name && r->verb != V_KEEPS && l->keep->k->lock != NONE16 &&
+        s->p->locks[l->keep->k->lock].counted != COUNTED_NEVER) {
+        l->reentries += r->verb == V_ACQUIRES;
+        return r->verb == V_RELEASES && l->reentries-- == 0;
+    }
     return r->verb == V_ENDS || (r->object == l->name && (r->verb == V_KEEPS || r->verb == V_CLOSES ||
                                                           step_is(step_at(s, step)->k, ENDS_GRANT | GETS_GRANT)));
 }
@@ -130,8 +153,8 @@ static void follow_lease(struct reader *x, struct kept_lease l, const struct rec
             l.is_unanswered |= is_renewal(s, &l, r);
         } else if ((succeeds || is_refusal(x->p, l.keep->k, r)) && answers_renewal(s, &l, r)) {
             note(x, l.keep, succeeds ? OUTCOME_RENEWS : OUTCOME_RENEWAL_REFUSED);
-            l = (struct kept_lease){l.keep, l.name, .is_over = !succeeds};
-        } else if (!l.is_over && runs_out(x->p, &l, r)) {
+            l = (struct kept_lease){l.keep, l.name, l.session, l.reentries, .is_over = !succeeds};
+        } else if (!l.is_over && runs_out(s, &l, r)) {
             note(x, l.is_unanswered ? l.keep : NULL, OUTCOME_RENEWAL_UNANSWERED);
             l.is_over = true;
         }
@@ -143,10 +166,20 @@ static bool is_acquire_without_keep(const struct model_plan *p, const struct exe
     if (step == NULL || step->k->op != OP_ACQUIRE || p->clients[step->client].keeper == NONE16)
         return false;
     const struct instr *end = &p->code[program_end(p, step->client)];
-    for (const struct instr *k = &p->code[p->clients[step->client].code]; k < end; k++)
-        if (k->op == OP_KEEP && k->lock == step->k->lock && !(k->flags & STEP_IN_SECTION))
-            return false;
+    for (const struct instr *k = step->k + 1; k < end; k++)
+        if ((k->op == OP_KEEP || k->op == OP_ACQUIRE) && k->lock == step->k->lock && !(k->flags & STEP_IN_SECTION))
+            return k->op == OP_ACQUIRE;
     return true;
+}
+
+static const struct record *session_before(const struct steps *s, const struct executed *keep, const struct record *r)
+{
+    while (s->p->n_opens > 0 && r-- > s->record) {
+        const struct executed *opener = r->verb == V_ADMITS ? users_step(s, s->step_of[r - s->record]) : NULL;
+        if (opener != NULL && opener->client == keep->client && opener->k->lock == keep->k->lock)
+            return r;
+    }
+    return NULL;
 }
 
 void outcomes_read_renewals(struct reader *x)
@@ -157,7 +190,8 @@ void outcomes_read_renewals(struct reader *x)
         const struct executed *step = users_step(s, number);
         if (r->verb == V_KEEPS ? step != NULL && step == step_at(s, number)
                                : r->verb == V_ACQUIRES && is_acquire_without_keep(x->p, step))
-            follow_lease(x, (struct kept_lease){.keep = step, .name = r->object}, r + 1);
+            follow_lease(x, (struct kept_lease){.keep = step, .name = r->object, .session = session_before(s, step, r)},
+                         r + 1);
     }
     for (const struct executed *step = s->list.row; step < LIST_END(&s->list); step++)
         if (is_users(x->p, step) && step->k->op == OP_SHARE && step->k->step_end != 0 &&

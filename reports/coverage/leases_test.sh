@@ -63,10 +63,27 @@ for protocol in etcd redisson zookeeper consul client-go dynamodb; do
         '[ ] gets no answer until the lease ends'
     ! samples || break
 done
-printf '%s\n' 'fencepost 2' 'lock l etcd ttl 9s' 'lock m central ttl 9s' 'node a' 'a:' '  acquire l' '  keep l' \
-    '  acquire m' '  work 4s' '  release m' '  release l' 'may pause a up to 1s' >design.fence
-cover "a renewal counts once, and only for its own lock"
-if [ "$(grep -c 'renews the lease' out)" = 1 ]; then good; else bad "it does not"; fi
+
+# ticks NAME OUTCOME LINES FILE: the tests reach that outcome on just those lines. Semicolons separate the file's lines.
+ticks() {
+    echo "fencepost 2;node a;$4;may pause a up to 1s" | tr ';' '\n' >design.fence
+    cover "$1"
+    lines=$(awk -v outcome="[x] $2" '/^ ?[0-9]+  / { line = $1 } index($0, outcome) { print line }' out | xargs)
+    if [ "$lines" = "$3" ]; then good; else bad "the lines are '$lines', not '$3'"; fi
+}
+both='a:; acquire l; acquire m; work 15s; release m; release l'
+ticks "a keep takes the renewals of its own acquire" renews '5 9' \
+    'lock l etcd ttl 9s;a:; acquire l; work 4s; release l; acquire l; keep l; work 4s; release l'
+ticks "two locks on one server have their own renewals" renews 6 "lock l etcd ttl 9s;lock m etcd ttl 10m;$both"
+ticks "and their own refusals" 'has a renewal refused' 6 \
+    "lock l etcd ttl 9s;lock m etcd ttl 10m;$both;test at 1s: pause a for 20s"
+ticks "the loss of one lock does not end the lease of another" 'gets no answer until' '' \
+    "lock l etcd ttl 9s;lock m redisson;$both;test at 1s: pause a.keeper for 12s"
+ticks "a reentrant lock is renewed until its last release" renews 5 \
+    'lock l redisson;a:; acquire l; acquire l; release l; work 15s; release l'
+cut_off='lock l dynamodb;a:; acquire l; work 50s; release l;test at 1s: cut a - l for 2m'
+ticks "a client that gives up by itself got no answer" 'gets no answer until' 5 "$cut_off"
+ticks "and was not refused" 'has a renewal refused' '' "$cut_off"
 
 printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  keep l' '  work 4s' '  release l' \
     'may pause a up to 1s' >design.fence
