@@ -8,7 +8,7 @@
 #include "model/program/graph.h"
 
 struct kept_lease {
-    const struct executed *keep;
+    const struct executed *keep;  /* or the `acquire`, if no `keep` follows it */
     name_id name;                 /* of the lock, the job or the session's server. NONE16: a protocol keeps a job */
     const struct record *session; /* the start of the session on which the lock depends, or NULL */
     uint32_t reentries;

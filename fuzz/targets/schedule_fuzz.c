@@ -413,7 +413,7 @@ static void report(struct player *p)
 static void turn_off_memory_thread(int *argc, char ***argv)
 {
     static char no_limit[] = "-rss_limit_mb=0", malloc_limit[64] = "-malloc_limit_mb=2048";
-    static char **arguments;
+    static char **arguments; /* static, so that a leak check can still reach it */
     const size_t flag_length = strlen("-rss_limit_mb=");
     arguments = calloc((size_t)*argc + 3, sizeof *arguments);
     if (arguments == NULL)
