@@ -169,6 +169,24 @@ for file in refuses-2.shard again.shard; do
     says 'range 0 200'
 done
 
+take b1f5fa7a
+check "findings of b1f5fa7a keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+played 136
+says "$all"
+for file in findings/*.fence; do same "$file" "$released/$file"; done
+set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
+check "an unfinished search of b1f5fa7a keeps its counts" 0 "$@" -n 1
+says '"schedules":64,'
+check "it goes on" 0 "$@" -n 200
+says '"schedules":200,'
+shards_merge b1f5fa7a 'line before w1 writes ledger: pause w1 for 24.609s'
+check "a search of b1f5fa7a keeps what it has not judged" 4 \
+    fuzz "$released/../ca741a41/refuses.fence" -j 1 -n 1 --json --state unjudged
+says '"schedules":64,'
+says '"not_judged":[{"kind":"unanswered","name":"write"'
+check "so do its shards" 4 fuzz --merge --strict refuses-1.shard refuses-2.shard
+says 'unjudged unanswered 0 0 write'
+
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed_lines '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
 

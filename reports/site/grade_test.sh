@@ -217,7 +217,7 @@ for release in fbe1da6 f8255ad; do
     says "10 of 10 lessons fixed"
     silent
 done
-for release in 4284c17:11 5ffbf8b6:11 56c4087a:13 4dfad4c6:15 fa435d09:15; do
+for release in 4284c17:11 5ffbf8b6:11 56c4087a:13 4dfad4c6:15 fa435d09:15 b1f5fa7a:15; do
     count=${release#*:} release=${release%:*}
     mkdir "$release"
     released_library "$release" |

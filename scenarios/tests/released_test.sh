@@ -5,7 +5,7 @@
 # Slow: it runs the libraries of all releases.
 released=scenarios/tests/released
 
-for release in fbe1da6 f8255ad 4284c17 5ffbf8b6 56c4087a 4dfad4c6 fa435d09 ca741a41; do
+for release in fbe1da6 f8255ad 4284c17 5ffbf8b6 56c4087a 4dfad4c6 fa435d09 ca741a41 b1f5fa7a; do
     sh $released/facts.sh $release | sed "s/^/$release /"
 done | awk -F ' = ' -v machine="$(uname -sm)" '
 / --real / && machine != "Linux x86_64" { next }

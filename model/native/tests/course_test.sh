@@ -50,12 +50,14 @@ grade NODE="$tree/model/native/tests/solution_caspaxos.c" CFLAGS='-O2 -Wall -Wex
 each_stage pass
 says 'No replica called fencepost_lead'
 
-name="the project that ca741a41 wrote keeps its grades"
-cp -R "$tree/fuzz/tests/released/ca741a41/native" released
-grade -C released -f course.mk
-each_stage FAIL
-grade -C released -f course.mk NODE="$solution"
-each_stage pass
+for release in ca741a41 b1f5fa7a; do
+    name="the project that $release wrote keeps its grades"
+    cp -R "$tree/fuzz/tests/released/$release/native" $release
+    grade -C $release -f course.mk
+    each_stage FAIL
+    grade -C $release -f course.mk NODE="$solution"
+    each_stage pass
+done
 
 sed 's/answer(r->id, s->token/answer(99, s->token/' server.c >changed.c
 build "${CC:-cc}" changed.c
