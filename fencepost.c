@@ -5,14 +5,14 @@
  * What a command does is in reports/: run_command.c, grade_command.c (run --grade), case_command.c, explain_command.c,
  * fuzz_command.c, exhaust_command.c, shrink_command.c, gates_command.c, growth_command.c, situations_command.c,
  * report_command.c, coverage_command.c, editors_command.c, list.c, bench.c, completion.c, manual.c. The exit status is
- * described in reports/cli/front.h. The manual and the completions are written from the tables here, as --help is.
+ * described in reports/options/front.h. The manual and the completions are written from the tables here, as --help is.
  */
 #include "reports/bench/bench.h"
-#include "reports/cli/front.h"
-#include "reports/cli/json_errors.h"
-#include "reports/cli/looking.h"
-#include "reports/commands/usage.h"
+#include "reports/cli/usage.h"
+#include "reports/options/front.h"
+#include "reports/options/json_errors.h"
 #include "reports/real/real_commands.h"
+#include "reports/search/looking.h"
 #include "reports/text/template.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #!/bin/sh
 # lint.sh: runs clang-tidy, shellcheck, flake8, mypy and TypeScript's checker on the files that are new since the
 # release, and actionlint on all workflows.
-. sim/scripts/steps.sh
+. .make/steps.sh
 
 new() { sh .ci/new_files.sh "$@"; }
 need() { have "$1" || { echo "skipped: $1 is missing (make deps-ci)" && return 77; }; }
@@ -40,7 +40,7 @@ lint_python_types() {
 # The scripts of a page share their names, so tsc reads the old ones too. Only errors in new ones count.
 lint_browser() {
     need tsc || return
-    { echo "$scripts" && echo reports/viewer/*.js; } |
+    { echo "$scripts" && echo reports/page/viewer/*.js; } |
         xargs tsc --allowJs --checkJs --noEmit --target es2020 --lib es2020,dom,dom.iterable >"$BUILD/log/tsc"
     ! grep '^[^ ]' "$BUILD/log/tsc" | grep -vFf .ci/sources.txt
 }

@@ -5,15 +5,16 @@
 #ifndef FENCEPOST_REPORTS_EMBEDDED_H
 #define FENCEPOST_REPORTS_EMBEDDED_H
 
-#include "scenarios/embedded.h"
+#include "scenarios/src/embedded.h"
 
 /* The first script says "use strict" for all, and the last one starts the viewer. */
-EMBED_PAGE(embedded_viewer_js, "viewer/viewer_time.js", "viewer/viewer_scale.js", "viewer/viewer_lanes.js",
-           "viewer/viewer_svg.js", "viewer/viewer_layout.js", "viewer/viewer_ground.js", "viewer/viewer_bars.js",
-           "viewer/viewer_messages.js", "viewer/viewer_events.js", "viewer/viewer_panel.js", "viewer/viewer_text.js",
-           "viewer/viewer_look.js", "viewer/viewer_acts.js", "viewer/viewer_projector.js", "viewer/viewer_figure.js",
-           "viewer/viewer.js");
-EMBED_PAGE(embedded_viewer_css, "viewer/viewer.css");
+EMBED_PAGE(embedded_viewer_js, "page/viewer/viewer_time.js", "page/viewer/viewer_scale.js",
+           "page/viewer/viewer_lanes.js", "page/viewer/viewer_svg.js", "page/viewer/viewer_layout.js",
+           "page/viewer/viewer_ground.js", "page/viewer/viewer_bars.js", "page/viewer/viewer_messages.js",
+           "page/viewer/viewer_events.js", "page/viewer/viewer_panel.js", "page/viewer/viewer_text.js",
+           "page/viewer/viewer_look.js", "page/viewer/viewer_acts.js", "page/viewer/viewer_projector.js",
+           "page/viewer/viewer_figure.js", "page/viewer/viewer.js");
+EMBED_PAGE(embedded_viewer_css, "page/viewer/viewer.css");
 EMBED_PAGE(embedded_page_css, "page/page.css");
 EMBED_PAGE(embedded_check_css, "check/check.css");
 EMBED_PAGE(embedded_index_js, "site/index.js");
@@ -29,9 +30,9 @@ EMBED_FOLDER(released_lessons, "site/released");
 EMBED_FOLDER_OF(hidden_runs, "../scenarios/lessons", "hidden"); /* see site/hidden_run.h */
 
 /* The parts of `fencepost completion` that no command or option changes. */
-EMBED_FILE(embedded_completion_bash, "commands/completion.bash");
-EMBED_FILE(embedded_completion_zsh, "commands/completion.zsh");
-EMBED_FILE(embedded_completion_fish, "commands/completion.fish");
+EMBED_FILE(embedded_completion_bash, "cli/completion.bash");
+EMBED_FILE(embedded_completion_zsh, "cli/completion.zsh");
+EMBED_FILE(embedded_completion_fish, "cli/completion.fish");
 
 /* The files of `fencepost new c-election`. */
 EMBED_FILE(embedded_node_source, "../model/native/examples/election.c");
@@ -45,12 +46,12 @@ EMBED_FILE(embedded_course_stages, "../model/native/course/stages.fence");
 EMBED_FILE(embedded_course_makefile, "../model/native/course/course.mk");
 
 /* The files of `fencepost editors`, with gaps for the words. */
-EMBED_FILE(embedded_vim_compiler, "editors/vim_compiler.vim");
-EMBED_FILE(embedded_vim_ftdetect, "editors/vim_ftdetect.vim");
-EMBED_FILE(embedded_vim_ftplugin, "editors/vim_ftplugin.vim");
-EMBED_FILE(embedded_vim_syntax, "editors/vim_syntax.vim");
-EMBED_FILE(embedded_vscode_grammar, "editors/vscode_grammar.json");
-EMBED_FILE(embedded_vscode_language, "editors/vscode_language.json");
-EMBED_FILE(embedded_vscode_package, "editors/vscode_package.json");
+EMBED_FILE(embedded_vim_compiler, "cli/editors/vim_compiler.vim");
+EMBED_FILE(embedded_vim_ftdetect, "cli/editors/vim_ftdetect.vim");
+EMBED_FILE(embedded_vim_ftplugin, "cli/editors/vim_ftplugin.vim");
+EMBED_FILE(embedded_vim_syntax, "cli/editors/vim_syntax.vim");
+EMBED_FILE(embedded_vscode_grammar, "cli/editors/vscode_grammar.json");
+EMBED_FILE(embedded_vscode_language, "cli/editors/vscode_language.json");
+EMBED_FILE(embedded_vscode_package, "cli/editors/vscode_package.json");
 
 #endif

@@ -15,7 +15,7 @@
 #ifndef FENCEPOST_SIM_GAUGE_H
 #define FENCEPOST_SIM_GAUGE_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 enum margin_kind {
     MARGIN_SIGN,     /* whether the value is below 0 decided */

@@ -379,7 +379,7 @@ static ns link_delay(struct sim *s, const struct way *way)
 static ns later(ns at, ns by) { return by > NS_MAX - at ? NS_MAX : at + by; }
 
 /* A message that some fault may strike. False: it is not sent yet, because nothing sets it apart from a plain one. Such
- * a message takes the same way whoever looks on, so that the world is the same to the byte (blend.h). */
+ * a message takes the same way whoever looks on, so that the world is the same to the byte (interpolate.h). */
 static bool send_struck(struct sim *s, const struct message *m, const struct way *way)
 {
     struct fate fate = {.message = m, .way = way, .takes = -1, .reorder = NONE32, .cause = s->cause};

@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/blend.h"
 #include "sim/choice.h"
 #include "sim/event.h"
 #include "sim/fault.h"
+#include "sim/interpolate.h"
 #include "sim/lane.h"
 #include "sim/net.h"
 #include "sim/process.h"

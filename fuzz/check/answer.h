@@ -8,7 +8,7 @@
 #define FENCEPOST_FUZZ_CHECK_ANSWER_H
 
 #include "fuzz/check/cell.h"
-#include "scenarios/runner/caveat.h"
+#include "scenarios/src/runner/caveat.h"
 
 enum requirement_source {
     SOURCE_STATED,  /* by an `always`, `at end` or `rule` line, or a `decide` or `expect` step */

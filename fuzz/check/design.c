@@ -9,7 +9,7 @@
 #include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/player.h"
 #include "model/program/summary.h"
-#include "scenarios/runner/encoding.h"
+#include "scenarios/src/files/encoding.h"
 
 static void comment_out(char *text, size_t length, const struct line_set *lines)
 {

@@ -13,7 +13,7 @@
 #include "model/program/graph.h"
 #include "model/program/summary.h"
 #include "model/queries/query.h"
-#include "scenarios/history/history_run.h"
+#include "scenarios/src/history/history_run.h"
 
 #define WRITES_MAX 16 /* moments after a write */
 #define SPREAD 8      /* and others */

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "scenarios/runner/meter.h"
+#include "scenarios/src/runner/meter.h"
 
 struct report {
     struct check_cell cell;

@@ -13,10 +13,10 @@
 #include <stdio.h>
 
 #include "fuzz/check/cell_search.h"
-#include "fuzz/explain/trial.h"
+#include "fuzz/safeguards/trial.h"
 #include "model/program/summary.h"
 #include "model/queries/query.h"
-#include "scenarios/facts/dropped.h"
+#include "scenarios/src/analysis/dropped.h"
 
 #define GRANTS_TRIED 16
 

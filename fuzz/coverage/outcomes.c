@@ -5,7 +5,7 @@
 #include "fuzz/coverage/outcomes_part.h"
 
 #include "model/judge/ledger_trace.h"
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "model/tables/statement.h"
 #include "model/tables/table.h"
 

@@ -9,7 +9,7 @@
 #define FENCEPOST_FUZZ_OUTCOMES_H
 
 #include "fuzz/check/cell.h"
-#include "scenarios/facts/steps.h"
+#include "scenarios/src/analysis/steps.h"
 
 /* Where several could be the cause of some harm, a later one is taken to be. */
 enum outcome {

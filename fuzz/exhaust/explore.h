@@ -9,15 +9,15 @@
  *     between two events                                      every start, for the shortest and the longest size
  *
  * An earlier fault strikes at each decision point. It has the sizes of the frozen menu, its greatest size, and those on
- * both sides of the borders that a sweep of it finds (stretches.h).
+ * both sides of the borders that a sweep of it finds (windows.h).
  *
  * Ranges are searched on bases: all at their lower end, all at their upper end, and each alone at its upper end. On
  * each base, bound 0 also sweeps each single use of a range. After a pause both orders are tried. None of that is a
  * fault.
  *
- * Left out are only states that are known (known.h), also with alike nodes swapped (alike.h), faults after a second
- * record of one event, which do what they do after its first, and cuts that begin while no message travels on their
- * links. `plain` leaves nothing out: the rest is tested against it.
+ * Left out are only states that are known (visited_ranges.h), also with alike nodes swapped (alike.h), faults after a
+ * second record of one event, which do what they do after its first, and cuts that begin while no message travels on
+ * their links. `plain` leaves nothing out: the rest is tested against it.
  * `linearizable` depends on the whole trace, which no state shows. So only `traces` judges it.
  */
 #ifndef FENCEPOST_FUZZ_EXPLORE_H

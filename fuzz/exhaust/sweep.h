@@ -9,8 +9,8 @@
  *     1ns ---------------- 28s | 28s+1ns ----------------- 1m     does it end before the lease does?
  *                                28s+1ns -- 30s | 30s+1ns - 1m     and before the next holder writes?
  *
- * The parts go on from that event, in worlds that are blended from the two (sim/blend.h). A part that reaches the end
- * of its runs is a *stretch*. So each value lies in one stretch, exact to the nanosecond.
+ * The parts go on from that event, in worlds that are blended from the two (sim/interpolate.h). A part that reaches the
+ * end of its runs is a *stretch*. So each value lies in one stretch, exact to the nanosecond.
  *
  * Limits. A clock that drifts rounds its readings, and is linear only on a grid of values: see sweep_grid(). A program
  * that multiplies or divides by something clocked is not linear at all, and its stretch is undecided.
@@ -19,8 +19,8 @@
 #define FENCEPOST_FUZZ_SWEEP_H
 
 #include "fuzz/exhaust/alike.h"
-#include "fuzz/exhaust/known.h"
-#include "fuzz/exhaust/later.h"
+#include "fuzz/exhaust/idle_rounds.h"
+#include "fuzz/exhaust/visited_ranges.h"
 #include "fuzz/schedules/player.h"
 
 enum stretch_end {

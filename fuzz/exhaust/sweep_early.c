@@ -17,9 +17,9 @@ static bool needs_late_end(const struct space *sp, struct sim *s)
     return sim_faults_outstanding(s) || query_faults_end(s) > sp->early_end - m->p->flow->near_recovery;
 }
 
-bool piece_ends_early(struct sweeper *w, struct piece *p)
+bool subrange_ends_early(struct sweeper *w, struct subrange *p)
 {
-    struct sim *a = w->run->sim, *b = w->room->end[piece_ends(p) - 1].run->sim;
+    struct sim *a = w->run->sim, *b = w->room->end[subrange_ends(p) - 1].run->sim;
     const ns end = w->sp->early_end;
     ASSERT(end > 0 && !p->ends_late);
     if (sim_next_at(a) <= end && sim_next_at(b) <= end)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_ends.c - the two runs at the ends of a piece.
+ * sweep_ends.c - the two runs at the ends of a subrange.
  *
- * A piece gets its worlds from a frame, by blending, and plays the events since then again. A bent piece has no frame:
- * it plays all events since the base.
+ * A subrange gets its worlds from a frame, by blending, and plays the events since then again. A bent subrange has no
+ * frame: it plays all events since the base.
  */
 #include "fuzz/exhaust/sweep_part.h"
 
@@ -115,14 +115,14 @@ static bool play_watched(struct sweeper *w, struct end *e)
     return more;
 }
 
-void ends_advance(struct sweeper *w, const struct piece *p, bool *more)
+void ends_advance(struct sweeper *w, const struct subrange *p, bool *more)
 {
     struct sweep_room *room = w->room;
     bool watches = !room->sweep->at_once || ends_events(w) == 0 || sim_next_resumes(w->run->sim);
     if (watches != room->watching)
         watch_points(room, watches);
     room->n_resumes = 0;
-    for (uint32_t k = 0; k < piece_ends(p); k++) {
+    for (uint32_t k = 0; k < subrange_ends(p); k++) {
         struct run *r = room->end[k].run;
         room->end[k].gauge.n = 0;
         room->end[k].at = NULL;
@@ -130,7 +130,7 @@ void ends_advance(struct sweeper *w, const struct piece *p, bool *more)
         if (!more[k] && (r->end == END_IDLE || r->end == END_HORIZON))
             query_end(r->sim, r->end == END_IDLE);
     }
-    w->steps += piece_ends(p);
+    w->steps += subrange_ends(p);
 }
 
 /* --- frames ----------------------------------------------------------------------------------------------- */
@@ -152,7 +152,7 @@ static uint64_t *sample_of(const struct frame *f, const struct run *r)
 }
 
 /* False: the two worlds cannot be blended. */
-static bool keep_moves(struct sweeper *w, const struct piece *p, struct frame *f, size_t words)
+static bool keep_moves(struct sweeper *w, const struct subrange *p, struct frame *f, size_t words)
 {
     struct sweep_room *room = w->room;
     struct sim *other = room->end[1].run->sim;
@@ -160,14 +160,14 @@ static bool keep_moves(struct sweeper *w, const struct piece *p, struct frame *f
         !make_room(w, &room->moves, words * sizeof(struct move)))
         return false;
     sim_sample(other, room->other.bytes);
-    f->n_moves = sample_moves(sample_of(f, w->run), room->other.bytes, words, piece_steps(p), room->moves.bytes);
+    f->n_moves = sample_moves(sample_of(f, w->run), room->other.bytes, words, subrange_steps(p), room->moves.bytes);
     if (f->n_moves == SIZE_MAX || !make_room(w, &f->moves, (f->n_moves + 1) * sizeof(struct move)))
         return false;
     memcpy(f->moves.bytes, room->moves.bytes, f->n_moves * sizeof(struct move));
     return true;
 }
 
-void ends_keep(struct sweeper *w, struct piece *p, struct frame *f)
+void ends_keep(struct sweeper *w, struct subrange *p, struct frame *f)
 {
     size_t words = sim_sample_words(w->run->sim);
     p->bent = p->bent || !make_room(w, &f->sample, 8 * (words + 1) + jury_size(w->run->c));
@@ -181,9 +181,9 @@ void ends_keep(struct sweeper *w, struct piece *p, struct frame *f)
     sim_sample(w->run->sim, sample_of(f, w->run));
     p->bent = !p->single && !keep_moves(w, p, f, words);
     p->from = f;
-    count_chores(w, piece_ends(p));
+    count_chores(w, subrange_ends(p));
     for (uint32_t k = 0; k < 2; k++)
-        w->room->end[k].at = k < piece_ends(p) ? f : NULL;
+        w->room->end[k].at = k < subrange_ends(p) ? f : NULL;
 }
 
 static void load_from_frame(const struct end *e, const struct frame *f)
@@ -202,7 +202,7 @@ static void load_from_base(const struct end *e)
             step_strike_later(step_at(e, i), e->run->sim);
 }
 
-void ends_load(struct sweeper *w, struct piece *p)
+void ends_load(struct sweeper *w, struct subrange *p)
 {
     struct sweep_room *room = w->room;
     bool more[2] = {true, true};
@@ -211,7 +211,7 @@ void ends_load(struct sweeper *w, struct piece *p)
         w->stop = w->stop == SWEEP_GOES_ON ? SWEEP_TOO_WIDE : w->stop;
         return;
     }
-    for (uint32_t k = 0; k < piece_ends(p); k++) {
+    for (uint32_t k = 0; k < subrange_ends(p); k++) {
         struct end *e = &room->end[k];
         ns value = k == 0 ? p->least : p->most;
         bool is_there = e->at == p->from && e->value == value;

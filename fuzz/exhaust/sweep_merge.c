@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_merge.c - whether the states of a piece are known.
+ * sweep_merge.c - whether the states of a subrange are known.
  *
  * Both ends list their times. If all else is the same, and each time moves by equal steps from one end to the other,
- * the piece lies on a line (known.h). Its place there is that of the first time that moves. If none moves, the swept
- * number no longer matters, and one run stands for the piece.
+ * the subrange lies on a line (visited_ranges.h). Its place there is that of the first time that moves. If none moves,
+ * the swept number no longer matters, and one run stands for the subrange.
  *
  * What is judged at the end of a run is judged by whoever was in a state first. A run that comes round to a state of
  * its own has nobody before it, so it goes on.
  */
 #include "fuzz/exhaust/sweep_part.h"
 
-/* A round of retries splits off about three pieces, so this is the third round that comes to one line. */
+/* A round of retries splits off about three subranges, so this is the third round that comes to one line. */
 enum { RECURS_AT = 7 };
 
 struct line {
@@ -62,7 +62,7 @@ static bool follow_words(struct line *l, const struct time_words *a, const struc
 
 static ns time_of(const struct sim *s) { return sim_next_at(s) == NS_NEVER ? sim_now(s) : sim_next_at(s); }
 
-/* Whether the piece has come round to where it was, with nothing older on its way that would tell the two apart. */
+/* Whether the subrange has come round to where it was, with nothing older on its way that would tell the two apart. */
 static bool is_circle(const struct sweeper *w, uint64_t key, ns at)
 {
     for (const struct trodden *t = w->room->path; t != NULL && t < w->room->path + w->room->path_n; t++)
@@ -89,12 +89,12 @@ static enum seen tread(struct sweeper *w, enum seen seen, bool any_known, uint64
 }
 
 /* A state before the early end may have had little time left, so it stands for none behind it. */
-static uint64_t key_with_end(const struct sweeper *w, const struct piece *p, uint64_t key)
+static uint64_t key_with_end(const struct sweeper *w, const struct subrange *p, uint64_t key)
 {
     return w->sp->early_end > 0 && !p->ends_late ? hash_step(key, 1) : key;
 }
 
-static enum merged merge_single(struct sweeper *w, const struct piece *p)
+static enum merged merge_single(struct sweeper *w, const struct subrange *p)
 {
     struct sim *s = w->run->sim;
     if (!w->room->sweep->merges)
@@ -105,7 +105,7 @@ static enum merged merge_single(struct sweeper *w, const struct piece *p)
     return tread(w, seen, seen == SEEN_BEFORE, digest, time_of(s)) == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
 }
 
-enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
+enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns *most)
 {
     struct end *a = &w->room->end[0], *b = &w->room->end[1];
     int64_t margin[2];
@@ -114,11 +114,11 @@ enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
     p->uneven = !p->single && !sim_same_next(a->run->sim, b->run->sim, margin);
     if (p->uneven)
         return MERGED_NOT;
-    count_chores(w, 2 * piece_ends(p));
-    w->chores += piece_ends(p) * (uint64_t)sim_backlog(w->run->sim);
+    count_chores(w, 2 * subrange_ends(p));
+    w->chores += subrange_ends(p) * (uint64_t)sim_backlog(w->run->sim);
     if (p->single)
         return merge_single(w, p);
-    int64_t steps = piece_steps(p);
+    int64_t steps = subrange_steps(p);
     struct gauge *gauges[2] = {sim_gauge(a->run->sim, NULL), sim_gauge(b->run->sim, NULL)};
     a->words.n = b->words.n = 0;
     struct line l = {sim_search_digest(a->run->sim, NULL, &a->words), 0, false};

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_part.h - what the parts of a sweep share: sweep.c follows pieces and splits them, sweep_ends.c plays their two
- * runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, sweep_backlog.c sees when retries only
- * pile up, sweep_steady.c when a leader has nothing left to do, and sweep_early.c when no keepalive runs.
+ * sweep_part.h - what the parts of a sweep share: sweep.c follows subranges and splits them, sweep_ends.c plays their
+ * two runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, sweep_backlog.c sees when retries
+ * only pile up, sweep_steady.c when a leader has nothing left to do, and sweep_early.c when no keepalive runs.
  */
 #ifndef FENCEPOST_FUZZ_SWEEP_PART_H
 #define FENCEPOST_FUZZ_SWEEP_PART_H
 
 #include "fuzz/exhaust/sweep.h"
-#include "scenarios/runner/meter.h"
-#include "sim/types/queue.h"
+#include "scenarios/src/runner/meter.h"
+#include "sim/base/queue.h"
 
 enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
 
@@ -25,14 +25,14 @@ struct frame {
 };
 
 /* Some values that have taken the same decisions so far. */
-struct piece {
+struct subrange {
     ns least, most, step;
     const struct frame *from; /* where its runs can start again; NULL: at the base */
     uint64_t events;          /* since the base, skipped ones too */
     bool single;              /* one run stands for all of it */
     bool bent;                /* it is not exactly linear, so no world of it can be blended */
     bool uneven;              /* it was looked up before this event, and lay on no line */
-    bool recurs;              /* at its last look it was on a line that several pieces have added to */
+    bool recurs;              /* at its last look it was on a line that several subranges have added to */
     bool ends_late;           /* its runs go on beyond the early end of the space */
     uint32_t fresh;           /* so many more instants are looked up, whatever travels */
     uint64_t progress;        /* of its runs when it was looked up */
@@ -46,7 +46,7 @@ struct piece {
     } watch;
 };
 
-/* A state on the way to the piece under way. What follows it is not done yet. */
+/* A state on the way to the subrange under way. What follows it is not done yet. */
 struct trodden {
     uint64_t key;
     ns at;
@@ -92,11 +92,11 @@ struct sweep_room {
     struct time_word times[2][SWEEP_TIMES];
 };
 
-static inline int64_t piece_steps(const struct piece *p)
+static inline int64_t subrange_steps(const struct subrange *p)
 {
     return p->step == 1 ? p->most - p->least : (p->most - p->least) / p->step;
 }
-static inline uint32_t piece_ends(const struct piece *p) { return p->single ? 1 : 2; }
+static inline uint32_t subrange_ends(const struct subrange *p) { return p->single ? 1 : 2; }
 
 /* Most of a large world is never looked at, unless it has replicas and those who watch them. A long queue
  * is sorted and hashed each time. */
@@ -118,48 +118,48 @@ enum merged {
 
 /* --- sweep.c --- */
 
-/* Plays a piece to its end. Its frames are those of this depth. */
-void piece_follow(struct sweeper *w, struct piece p, uint32_t depth);
+/* Plays a subrange to its end. Its frames are those of this depth. */
+void subrange_follow(struct sweeper *w, struct subrange p, uint32_t depth);
 /* Takes off the values whose states are known. */
-enum merged piece_take_off_known(struct sweeper *w, struct piece *p, uint32_t depth);
-/* The last step of the piece at which a linear margin still has the sign of `first`. */
-int64_t piece_last_alike(const struct piece *p, int64_t first, int64_t last);
+enum merged subrange_take_off_known(struct sweeper *w, struct subrange *p, uint32_t depth);
+/* The last step of the subrange at which a linear margin still has the sign of `first`. */
+int64_t subrange_last_alike(const struct subrange *p, int64_t first, int64_t last);
 
 /* --- sweep_ends.c --- */
 
-/* Brings the runs to where the piece is. */
-void ends_load(struct sweeper *w, struct piece *p);
+/* Brings the runs to where the subrange is. */
+void ends_load(struct sweeper *w, struct subrange *p);
 /* Remembers where they are in this frame, so that they can start from there. */
-void ends_keep(struct sweeper *w, struct piece *p, struct frame *f);
+void ends_keep(struct sweeper *w, struct subrange *p, struct frame *f);
 /* Plays an event at each end, and judges the end of a run that is over. more: by end, whether its run goes on. */
-void ends_advance(struct sweeper *w, const struct piece *p, bool *more);
+void ends_advance(struct sweeper *w, const struct subrange *p, bool *more);
 uint64_t ends_events(const struct sweeper *w); /* since the base */
 
 /* --- sweep_merge.c --- */
 
-/* MERGED_PART: *least and *most are the new values. It may find that the piece is single. */
-enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most);
+/* MERGED_PART: *least and *most are the new values. It may find that the subrange is single. */
+enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns *most);
 
 /* --- sweep_widen.c --- */
 
-/* Makes the states further along the line of this piece known, if nothing breaks there. */
-void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth);
+/* Makes the states further along the line of this subrange known, if nothing breaks there. */
+void subrange_widen(struct sweeper *w, struct subrange *p, uint32_t depth);
 
 /* --- sweep_steady.c --- */
 
 /* After each event. Returns whether it gave the runs an end. */
-bool piece_ends_if_steady(struct sweeper *w, struct piece *p);
-bool piece_ends_if_decided(struct sweeper *w, const struct piece *p);
+bool subrange_ends_if_steady(struct sweeper *w, struct subrange *p);
+bool subrange_ends_if_decided(struct sweeper *w, const struct subrange *p);
 
 /* --- sweep_early.c --- */
 
-bool piece_ends_early(struct sweeper *w, struct piece *p); /* the same */
+bool subrange_ends_early(struct sweeper *w, struct subrange *p); /* the same */
 
 /* --- sweep_backlog.c --- */
 
 /* After each instant of a part that was split off. */
 void backlog_watch(struct sweeper *w);
-/* At each rest of the piece that holds the greatest values: whether those can add nothing. */
+/* At each rest of the subrange that holds the greatest values: whether those can add nothing. */
 bool backlog_is_full(struct sweeper *w);
 
 #endif

@@ -14,10 +14,10 @@
 #include "model/queries/steady.h"
 
 /* These questions decide nothing within a run, so their comparisons are no path constraints. */
-static bool holds_at_both_ends(const struct sweeper *w, const struct piece *p, bool (*holds)(struct sim *))
+static bool holds_at_both_ends(const struct sweeper *w, const struct subrange *p, bool (*holds)(struct sim *))
 {
     bool all = true;
-    for (uint32_t k = 0; k < piece_ends(p) && all; k++) {
+    for (uint32_t k = 0; k < subrange_ends(p) && all; k++) {
         struct sim *s = w->room->end[k].run->sim;
         struct gauge *gauge = sim_gauge(s, NULL);
         all = holds(s);
@@ -26,9 +26,9 @@ static bool holds_at_both_ends(const struct sweeper *w, const struct piece *p, b
     return all;
 }
 
-bool piece_ends_if_steady(struct sweeper *w, struct piece *p)
+bool subrange_ends_if_steady(struct sweeper *w, struct subrange *p)
 {
-    struct sim *a = w->run->sim, *b = w->room->end[piece_ends(p) - 1].run->sim;
+    struct sim *a = w->run->sim, *b = w->room->end[subrange_ends(p) - 1].run->sim;
     ASSERT(w->sp->ends_when_steady && w->room->sweep->is_last);
     if (!sim_next_event(a).rests || sim_next_at(a) > sim_horizon(a))
         return false;
@@ -48,12 +48,12 @@ bool piece_ends_if_steady(struct sweeper *w, struct piece *p)
 }
 
 /* Where no program can change any data, the state is steady without a watch. */
-bool piece_ends_if_decided(struct sweeper *w, const struct piece *p)
+bool subrange_ends_if_decided(struct sweeper *w, const struct subrange *p)
 {
     struct sim *s = w->run->sim;
     if (!sim_next_event(s).rests || sim_next_at(s) > sim_horizon(s) || !holds_at_both_ends(w, p, own_rules_are_decided))
         return false;
-    for (uint32_t k = 0; k < piece_ends(p); k++)
+    for (uint32_t k = 0; k < subrange_ends(p); k++)
         sim_end_at(w->room->end[k].run->sim, sim_now(w->room->end[k].run->sim));
     return true;
 }

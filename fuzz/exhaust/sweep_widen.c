@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_widen.c - extrapolation: one piece stands for many rounds of retries.
+ * sweep_widen.c - extrapolation: one subrange stands for many rounds of retries.
  *
  * While a server hangs, its client asks again every 5s, and each retry splits the lengths. But once the server has
- * answered, the pieces of all rounds are on one line (known.h), and each would play the same rest of the run:
+ * answered, the subranges of all rounds are on one line (visited_ranges.h), and each would play the same rest of the
+ * run:
  *
  *     lengths       0s..5s   5s..10s   10s..15s   15s ............................ 1h
  *     the line      known    known     this one   widened, up to the next timer that does not move
  *
- * So when several pieces have come to one line, the sweep follows the rest of that line at once. Later pieces find
- * their states known. This is an over-approximation: it may play states that no length leads to. If anything breaks or
- * stays undecided there, the widening is taken back, and the pieces play on one by one. So it neither hides nor invents
- * a finding.
+ * So when several subranges have come to one line, the sweep follows the rest of that line at once. Later subranges
+ * find their states known. This is an over-approximation: it may play states that no length leads to. If anything
+ * breaks or stays undecided there, the widening is taken back, and the subranges play on one by one. So it neither
+ * hides nor invents a finding.
  */
 #include "fuzz/exhaust/sweep_part.h"
 #include "model/queries/own_rule.h"
@@ -26,13 +27,13 @@ static int64_t steps_with_sign(int64_t value, int64_t slope, int64_t most)
     return steps < most ? steps : most;
 }
 
-/* How far beyond the piece its worlds make sense: each length that moves keeps its sign, and each time stays on its
- * side of now and of the next event. The runs are at the ends of the piece, and its frame has them. */
-static int64_t steps_ahead(const struct sweeper *w, const struct piece *p)
+/* How far beyond the subrange its worlds make sense: each length that moves keeps its sign, and each time stays on its
+ * side of now and of the next event. The runs are at the ends of the subrange, and its frame has them. */
+static int64_t steps_ahead(const struct sweeper *w, const struct subrange *p)
 {
     const struct sim *a = w->run->sim, *b = w->room->end[1].run->sim;
     const struct move *moves = p->from->moves.bytes;
-    const int64_t steps = piece_steps(p), now = sim_now(b), next = sim_next_at(b);
+    const int64_t steps = subrange_steps(p), now = sim_now(b), next = sim_next_at(b);
     const int64_t now_slope = (now - sim_now(a)) / steps, next_slope = (next - sim_next_at(a)) / steps;
     int64_t most = next_slope > 0 && next <= sim_horizon(b) ? (w->room->sweep->most - p->most) / p->step : 0;
     for (const struct move *m = moves; m < moves + p->from->n_moves && most > 0; m++) {
@@ -47,36 +48,36 @@ static int64_t steps_ahead(const struct sweeper *w, const struct piece *p)
 }
 
 /* Loads the values from the greatest of p on, as far as the same event is next. */
-static struct piece load_rest_of_line(struct sweeper *w, const struct piece *p, int64_t most_steps)
+static struct subrange load_rest_of_line(struct sweeper *w, const struct subrange *p, int64_t most_steps)
 {
-    struct piece wide = *p;
+    struct subrange wide = *p;
     int64_t margin[2];
     wide.least = p->most;
     wide.most = wide.least + most_steps * p->step;
     wide.splits = 0;
     ends_load(w, &wide);
     while (!wide.single && !sim_same_next(w->run->sim, w->room->end[1].run->sim, margin)) {
-        wide.most = wide.least + piece_last_alike(&wide, margin[0], margin[1]) * p->step;
+        wide.most = wide.least + subrange_last_alike(&wide, margin[0], margin[1]) * p->step;
         ends_load(w, &wide);
     }
     return wide;
 }
 
-static void try_line(struct sweeper *w, struct piece wide, uint32_t depth)
+static void try_line(struct sweeper *w, struct subrange wide, uint32_t depth)
 {
     struct sweep_room *room = w->room;
     const uint32_t path_n = room->path_n;
     room->widening = true;
     known_begin_trial(w->known);
-    if (piece_take_off_known(w, &wide, depth) != MERGED_ALL)
-        piece_follow(w, wide, depth);
+    if (subrange_take_off_known(w, &wide, depth) != MERGED_ALL)
+        subrange_follow(w, wide, depth);
     known_end_trial(w->known, w->stop == SWEEP_GOES_ON);
     w->stop = w->stop == SWEEP_TOO_WIDE || w->stop == SWEEP_NO_ROOM ? SWEEP_GOES_ON : w->stop;
     room->widening = false;
     room->path_n = path_n;
 }
 
-void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth)
+void subrange_widen(struct sweeper *w, struct subrange *p, uint32_t depth)
 {
     struct sweep_room *room = w->room;
     ASSERT(!p->single && !p->bent && w->stop == SWEEP_GOES_ON);
@@ -87,7 +88,7 @@ void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth)
     const int64_t steps = p->bent ? 0 : steps_ahead(w, p);
     if (steps == 0)
         return;
-    struct piece wide = load_rest_of_line(w, p, steps);
+    struct subrange wide = load_rest_of_line(w, p, steps);
     if (!wide.single)
         try_line(w, wide, depth + 1);
     ends_load(w, p);

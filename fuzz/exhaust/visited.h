@@ -10,7 +10,7 @@
 #ifndef FENCEPOST_FUZZ_VISITED_H
 #define FENCEPOST_FUZZ_VISITED_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 #define VISITED_LEFT_MAX 14 /* faults */
 

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/runner/judgement.h"
 
 /* --- what is explained ------------------------------------------------------------------------- */
 

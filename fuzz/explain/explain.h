@@ -12,13 +12,13 @@
 #ifndef FENCEPOST_FUZZ_EXPLAIN_H
 #define FENCEPOST_FUZZ_EXPLAIN_H
 
-#include "scenarios/facts/decisive.h"
-#include "scenarios/facts/doers.h"
-#include "scenarios/facts/failover.h"
-#include "scenarios/facts/slice.h"
-#include "scenarios/facts/stall.h"
-#include "scenarios/runner/run.h"
-#include "sim/types/arena.h"
+#include "scenarios/src/analysis/decisive.h"
+#include "scenarios/src/analysis/failover.h"
+#include "scenarios/src/analysis/responsible.h"
+#include "scenarios/src/analysis/slice.h"
+#include "scenarios/src/analysis/stall.h"
+#include "scenarios/src/runner/run.h"
+#include "sim/base/arena.h"
 
 #define EXPLAIN_REPLAYS 400  /* of one explanation at most; what is not asked by then stays unasked */
 #define EXPLAIN_EVENTS 10000 /* of one re-run, and EXPLAIN_TIMES the run's own: at most */

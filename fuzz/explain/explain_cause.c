@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_cause.c - chooses the decisive step of a run whose nodes send messages (scenarios/facts/decisive.h).
+ * explain_cause.c - chooses the decisive step of a run whose nodes send messages (scenarios/src/analysis/decisive.h).
  *
  * A safeguard of the file that cures the run knows best: the step is the last one at which it would still have helped
  * (explain_switch.c). One that cannot be turned on during a run, such as a longer timeout, marks the first step that it

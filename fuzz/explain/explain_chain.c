@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_chain.c - what led to a result: where its slice begins (scenarios/facts/slice.h).
+ * explain_chain.c - what led to a result: where its slice begins (scenarios/src/analysis/slice.h).
  *
  * The slice begins with what the broken rule looks at. For something that never happened, it begins with the last
  * steps of whoever could have done it. A fault can work by what does not happen, as a renewal that is never sent.
@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
-#include "model/plan/inner.h"
-#include "scenarios/facts/setter.h"
+#include "model/plan/internal_events.h"
+#include "scenarios/src/analysis/setter.h"
 
 #define DOERS_MAX 3 /* threads that could have done something */
 

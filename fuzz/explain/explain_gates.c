@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
-#include "fuzz/explain/gates.h"
+#include "fuzz/safeguards/gates.h"
 
 static bool is_broken(const struct explanation *x) { return x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS; }
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "fuzz/explain/explain_part.h"
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "model/program/graph.h"
 
 #define TOLD_MAX 20        /* lines, beside those that are always told */

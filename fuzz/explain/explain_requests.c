@@ -5,7 +5,7 @@
  */
 #include "fuzz/explain/explain_part.h"
 #include "model/clients/served.h"
-#include "scenarios/facts/quorum.h"
+#include "scenarios/src/analysis/quorum.h"
 
 /* A client's own event comes just before the first message of its request, or just after the answer. */
 static const struct served_request *request_at(const struct chain *k, const struct m *m, uint32_t record)

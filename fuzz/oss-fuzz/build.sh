@@ -3,7 +3,7 @@
 #
 # build.sh: the fuzz targets as a cluster builds them. It takes no more from outside than the contract names: CC, CFLAGS,
 # CXX, CXXFLAGS, LIB_FUZZING_ENGINE, and the folders SRC (the tree is SRC/fencepost), WORK and OUT. For each
-# fuzz/targets/TARGET_fuzz.c it leaves in OUT:
+# fuzz/libfuzzer/TARGET_fuzz.c it leaves in OUT:
 #
 #   TARGET                   the program; it reads nothing of the tree when it runs
 #   TARGET_seed_corpus.zip   its first inputs
@@ -29,13 +29,13 @@ with zipfile.ZipFile(sys.argv[1], "w", zipfile.ZIP_DEFLATED) as z:
     fi
 }
 
-for source in fuzz/targets/*_fuzz.c; do
+for source in fuzz/libfuzzer/*_fuzz.c; do
     target=$(basename "$source" _fuzz.c)
-    make -s -j"$(nproc)" BUILD="$built" "$built/fuzz/targets/${target}_fuzz.o" "$built/engine.a"
-    $CXX $CXXFLAGS -o "$OUT/$target" "$built/fuzz/targets/${target}_fuzz.o" "$built/engine.a" $LIB_FUZZING_ENGINE
+    make -s -j"$(nproc)" BUILD="$built" "$built/fuzz/libfuzzer/${target}_fuzz.o" "$built/engine.a"
+    $CXX $CXXFLAGS -o "$OUT/$target" "$built/fuzz/libfuzzer/${target}_fuzz.o" "$built/engine.a" $LIB_FUZZING_ENGINE
 
     # The program that writes the seeds runs here, so it gets no sanitizer.
-    BUILD=$built/plain CFLAGS='' sh fuzz/scripts/fuzz_seeds.sh "$target" "$built/$target"
+    BUILD=$built/plain CFLAGS='' sh .make/fuzz_seeds.sh "$target" "$built/$target"
     cp "$built/$target/$target.dict" "$OUT"
     zip_folder "$built/$target/seeds" "$OUT/${target}_seed_corpus.zip"
 

@@ -4,7 +4,7 @@
  */
 #include "fuzz/real/points.h"
 
-#include "scenarios/language/syntax/lexer.h"
+#include "scenarios/src/language/syntax/lexer.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
  */
 #include "fuzz/real/pool.h"
 
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 #include <errno.h>
 #include <stdlib.h>

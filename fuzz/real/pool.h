@@ -10,8 +10,8 @@
 #ifndef FENCEPOST_FUZZ_REAL_POOL_H
 #define FENCEPOST_FUZZ_REAL_POOL_H
 
-#include "scenarios/real/real.h"
-#include "sim/linux/engine.h"
+#include "scenarios/src/real/real.h"
+#include "sim/real/engine.h"
 
 struct trial {
     char *schedule;

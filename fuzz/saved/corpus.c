@@ -11,7 +11,7 @@
 
 #include "fuzz/schedules/sample.h"
 #include "fuzz/shrink/convert.h"
-#include "scenarios/runner/files.h"
+#include "scenarios/src/files/files.h"
 
 #define HEAD "fencepost corpus 1\nspace "
 #define HEAD_BYTES 64

@@ -21,8 +21,8 @@
 #include "fuzz/saved/saved.h"
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/stored.h"
-#include "scenarios/runner/files.h"
-#include "sim/types/arena.h"
+#include "scenarios/src/files/files.h"
+#include "sim/base/arena.h"
 
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"

@@ -20,7 +20,7 @@
 
 #include "fuzz/search/search.h"
 
-/* Raise it when the files change, and go on reading the released formats (fuzz/saved/saved_test.sh). */
+/* Raise it when the files change, and go on reading the released formats (fuzz/tests/saved/saved_test.sh). */
 #define KEEP_VERSION 11
 
 enum keep_result {

@@ -11,7 +11,7 @@
 #define FENCEPOST_FUZZ_LINES_H
 
 #include "fuzz/schedules/player.h"
-#include "scenarios/text_buffer.h"
+#include "scenarios/src/text_buffer.h"
 
 /* --- building --------------------------------------------------------------------------------- */
 

@@ -16,7 +16,7 @@
 #include "fuzz/saved/shard_part.h"
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/stored.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 const char *shard_result_text(enum shard_result result)
 {

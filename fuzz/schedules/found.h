@@ -51,7 +51,7 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
 enum severity found_severity(const struct scenario *file, const struct space *sp, const struct culprit *c,
                              bool *no_memory);
 
-/* --- settle.c: where a finding ends ---------------------------------------------------------------------- */
+/* --- run_end.c: where a finding ends ---------------------------------------------------------------------- */
 
 ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon, bool *no_memory);
 ns found_early_end(const struct player *p);

@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_FUZZ_LOSSES_H
 #define FENCEPOST_FUZZ_LOSSES_H
 
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 #define LOSS_MACHINES_MAX 64
 

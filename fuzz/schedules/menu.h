@@ -6,7 +6,7 @@
 #define FENCEPOST_FUZZ_MENU_H
 
 #include "fuzz/schedules/space.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 #define OFFERED_SLOTS (UINT64_C(2) * OFFERS_MAX)
 #define DURATIONS_MAX 8

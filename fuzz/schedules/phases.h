@@ -13,7 +13,7 @@
 #define FENCEPOST_FUZZ_PHASES_H
 
 #include "fuzz/schedules/player.h"
-#include "scenarios/runner/caveat.h"
+#include "scenarios/src/runner/caveat.h"
 
 /* Its latest start: one period after its own written start, or after that of a node which starts within this
  * period. 0: it has no phase. */

@@ -13,10 +13,10 @@
 #ifndef FENCEPOST_FUZZ_PLAYER_H
 #define FENCEPOST_FUZZ_PLAYER_H
 
-#include "fuzz/schedules/calm.h"
+#include "fuzz/schedules/fault_free_run.h"
 #include "fuzz/schedules/space.h"
 #include "model/abstract.h"
-#include "scenarios/history/situations.h"
+#include "scenarios/src/history/situations.h"
 
 struct schedule {
     uint32_t n;
@@ -244,7 +244,7 @@ ns step_time(const struct player *p, struct step step); /* when it struck in the
 /* All that makes the verdict of the case. */
 static inline uint64_t player_verdict(const struct space *sp) { return threshold_rules(&sp->c, THRESHOLD_RUN); }
 
-/* --- settle.c: letting a run settle ------------------------------------------------------------------- */
+/* --- run_end.c: letting a run settle ------------------------------------------------------------------- */
 
 #define SHORTER_ENDS 4 /* a run that meets a limit is tried so often with a quarter of the extra time */
 

@@ -20,8 +20,8 @@
 #define FENCEPOST_FUZZ_SPACE_H
 
 #include "fuzz/schedules/losses.h"
-#include "scenarios/runner/judgement.h"
-#include "sim/types/arena.h"
+#include "scenarios/src/runner/judgement.h"
+#include "sim/base/arena.h"
 
 #define SCHEDULE_MAX 64          /* deviations of a schedule */
 #define SHORTEST_FAULT NS_PER_MS /* where another number is swept */
@@ -54,7 +54,7 @@ struct offer {
     uint16_t length;    /* with KIND_HOLDS_UP: an index into the space's lengths */
 };
 
-/* Which runs of a search go on until their faults are over and have had their effects: see settle.c. */
+/* Which runs of a search go on until their faults are over and have had their effects: see run_end.c. */
 enum settling {
     SETTLES_NOTHING, /* the runs explain or shrink one that the user wrote */
     SETTLES_FINDINGS,

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_FUZZ_STRIP_H
 #define FENCEPOST_FUZZ_STRIP_H
 
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 /* Of a case without `may` lines; what a case has of them stays, and says all of it. */
 enum strip_may {

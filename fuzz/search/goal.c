@@ -11,7 +11,7 @@
 #include "model/judge/linear.h"
 #include "model/judge/rule.h"
 #include "model/program/summary.h"
-#include "scenarios/runner/tied_lines.h"
+#include "scenarios/src/runner/tied_lines.h"
 
 bool goal_add(struct goal *g, const struct model_plan *p, const char *name)
 {

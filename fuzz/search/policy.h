@@ -10,7 +10,7 @@
 #define FENCEPOST_FUZZ_POLICY_H
 
 #include "fuzz/search/harm.h"
-#include "fuzz/search/ordinary.h"
+#include "fuzz/search/ranking.h"
 #include "fuzz/search/unjudged.h"
 #include "fuzz/workers/interrupt.h"
 

@@ -19,7 +19,7 @@
 #ifndef FENCEPOST_FUZZ_SEARCH_H
 #define FENCEPOST_FUZZ_SEARCH_H
 
-#include "fuzz/mixes/mix.h"
+#include "fuzz/schedules/mix.h"
 #include "fuzz/schedules/sample.h"
 #include "fuzz/search/singles.h"
 

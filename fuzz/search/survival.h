@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_FUZZ_SURVIVAL_H
 #define FENCEPOST_FUZZ_SURVIVAL_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 #define SURVIVAL_MAX 51
 #define SURVIVAL_CENSORED UINT64_MAX

@@ -6,7 +6,7 @@
 #define FENCEPOST_FUZZ_UNTRIED_H
 
 #include "fuzz/schedules/space.h"
-#include "scenarios/runner/caveat.h"
+#include "scenarios/src/runner/caveat.h"
 
 /* written: the case as the user wrote it, for the numbers of its lines. It may be NULL. */
 void caveats_add_untried(struct arena *arena, struct caveats *all, const struct space *sp,

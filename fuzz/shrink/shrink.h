@@ -5,7 +5,7 @@
  * Passes, until none helps: what strikes after the violation; halves, then single deviations; pairs; one
  * moved by up to SHRINK_MOVE points, or to the first time that its label comes, while another goes; a partition for all
  * but one; milder kinds and smaller magnitudes; no `holding`.
- * At the end each size is a round number from the middle of its window (stretches.h).
+ * At the end each size is a round number from the middle of its window (windows.h).
  *
  * No single step may lead from three faults to the two that would do. So parts of the menu are exhausted (explore.h),
  * short enough for it: the faults that are left over, then the greatest of each family. They find, and prove nothing.
@@ -22,7 +22,7 @@
 #define FENCEPOST_FUZZ_SHRINK_H
 
 #include "fuzz/exhaust/explore.h"
-#include "fuzz/exhaust/stretches.h"
+#include "fuzz/exhaust/windows.h"
 
 #define SHRINK_MOVE 12
 #define SHRINK_REPLAYS 5000

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "fuzz/exhaust/explore.h"
-#include "fuzz/exhaust/stretches.h"
+#include "fuzz/exhaust/windows.h"
 #include "fuzz/tests/searched.h"
 #include "model/queries/own_rule.h"
 #include "model/queries/steady.h"

@@ -3,7 +3,7 @@
  * grid_test.c - the check of the checker: sweeps and exhaustive searches against plain runs, over a fine grid of
  * lengths.
  *
- * A plain run has no gauge, no flow, no known states and no skipped rounds. fuzz/scripts/shortcuts.sh breaks those
+ * A plain run has no gauge, no flow, no known states and no skipped rounds. .make/shortcuts.sh breaks those
  * shortcuts on purpose, and expects these tests to fail. FENCEPOST_GRID="FROM N" gives other seeds.
  */
 #include <stdio.h>
@@ -15,8 +15,8 @@
 #include "fuzz/schedules/sample.h"
 #include "fuzz/tests/small.h"
 #include "model/queries/steady.h"
-#include "scenarios/language/design/design.h"
-#include "scenarios/language/tests/reading.h"
+#include "scenarios/src/language/rewrite/design.h"
+#include "scenarios/tests/language/reading.h"
 #include "scenarios/tests/library.h"
 #include "sim/tests/test.h"
 

@@ -4,7 +4,7 @@
 # `run`, `fuzz` and `exhaust` name the harm that `check` finds, and none of them blames a retry that `until` cuts off.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
-cp "$tree"/reports/check/verdicts/lock-only.fence "$tree"/reports/check/verdicts/until-cuts-the-retry.fence .
+cp "$tree"/reports/tests/check/verdicts/lock-only.fence "$tree"/reports/tests/check/verdicts/until-cuts-the-retry.fence .
 
 # shellcheck disable=SC2086 # $search is a list of words
 for search in 'fuzz -j 1 -n 2000' 'exhaust --faults 1'; do

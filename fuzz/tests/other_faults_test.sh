@@ -81,8 +81,8 @@ check "nothing is listed if no single fault breaks it" 1 fuzz "$tree/scenarios/s
     --find split-brain --rediscover all -j 1 --json
 says '"also":[]'
 
-. "$tree/model/native/tests/building.sh"
-build cc "$tree/model/native/tests/probe.c"
+. "$tree/model/tests/native/building.sh"
+build cc "$tree/model/tests/native/probe.c"
 probe EXITS
 exits=$act
 probe ASSERTS 'may crash'

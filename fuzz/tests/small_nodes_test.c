@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "fuzz/tests/small.h"
-#include "scenarios/language/tests/reading.h"
+#include "scenarios/tests/language/reading.h"
 #include "sim/tests/test.h"
 
 static const char *pick(uint64_t *state, const char *const *choices, size_t n)

@@ -11,7 +11,7 @@
 #include "fuzz/tests/small.h"
 
 #include "fuzz/schedules/sample.h"
-#include "scenarios/embedded.h"
+#include "scenarios/src/embedded.h"
 #include "scenarios/tests/played.h"
 #include "sim/tests/test.h"
 

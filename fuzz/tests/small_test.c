@@ -5,7 +5,7 @@
 #include "fuzz/tests/small.h"
 
 #include "fuzz/schedules/sample.h"
-#include "scenarios/language/tests/reading.h"
+#include "scenarios/tests/language/reading.h"
 #include "sim/tests/test.h"
 
 #include <stdarg.h>

@@ -5,8 +5,8 @@
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 
-cp "$tree/reports/check/verdicts/phase-short-lease.fence" lease.fence
-cp "$tree/reports/check/verdicts/phase-time-slots.fence" slots.fence
+cp "$tree/reports/tests/check/verdicts/phase-short-lease.fence" lease.fence
+cp "$tree/reports/tests/check/verdicts/phase-time-slots.fence" slots.fence
 
 check "a phase shows a lease that is trusted for too long" 1 fuzz lease.fence -j 1 -o found.fence
 holds found.fence 'start p2 at '

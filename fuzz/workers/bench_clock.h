@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_FUZZ_BENCH_CLOCK_H
 #define FENCEPOST_FUZZ_BENCH_CLOCK_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 /* The CPU time of this process, in nanoseconds. */
 double bench_cpu_ns(void);

@@ -8,7 +8,7 @@
 #include <signal.h>
 
 #include "fuzz/workers/bench_clock.h"
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 extern volatile sig_atomic_t interrupt_signal; /* 0: none has come */
 

@@ -10,7 +10,7 @@
 
 #include <sys/types.h>
 
-#include "scenarios/text_buffer.h"
+#include "scenarios/src/text_buffer.h"
 
 struct worker {
     pid_t pid; /* 0: this process is it */

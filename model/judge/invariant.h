@@ -15,7 +15,7 @@
 
 #include "model/judge/violation.h"
 #include "model/plan/branch.h"
-#include "sim/types/hasher.h"
+#include "sim/base/hasher.h"
 
 /* One start of one node. */
 struct who {

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_MODEL_ROOM_H
 #define FENCEPOST_MODEL_ROOM_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 struct room {
     uint8_t *base; /* NULL while measuring */

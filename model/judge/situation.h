@@ -10,7 +10,7 @@
  *     messages   what they are: an ask, a grant, a write, ... A closed link strikes what it loses or holds
  *     clocks     whether a lease stands on them, and whose
  *
- * scenarios/history/situations.c reads from the history of a run which cells it reached. Some
+ * scenarios/src/history/situations.c reads from the history of a run which cells it reached. Some
  * cells no run can reach, by how things are made; situation_never() has the reason, and a test attacks it.
  */
 #ifndef FENCEPOST_MODEL_SITUATION_H

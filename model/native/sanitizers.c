@@ -4,7 +4,7 @@
  */
 #include "model/native/guard.h"
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 #include <dlfcn.h>
 #include <stdio.h>

@@ -11,7 +11,7 @@
 #ifndef FENCEPOST_MODEL_BRANCH_H
 #define FENCEPOST_MODEL_BRANCH_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 /* An entry of the log, or the history that ends with it. A branch is its parent up to `position`, then its own. */
 struct log_point {

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * flow.h - what a search knows about the values of a plan, before any run. scenarios/runner/flow.c works it out.
+ * flow.h - what a search knows about the values of a plan, before any run. scenarios/src/runner/flow.c works it out.
  *
  * With it, a search's digest leaves out what no future can depend on. So one round of a poll looks like the next.
  */
 #ifndef FENCEPOST_MODEL_FLOW_H
 #define FENCEPOST_MODEL_FLOW_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 /* What a variable, a column or a capture may hold. */
 enum sort {

@@ -17,7 +17,7 @@
 #ifndef FENCEPOST_MODEL_REPLICA_PLAN_H
 #define FENCEPOST_MODEL_REPLICA_PLAN_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 #define REPLICAS_MAX 9u      /* of one server */
 #define ALL_REPLICAS_MAX 32u /* of a file */

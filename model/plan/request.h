@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_MODEL_REQUEST_H
 #define FENCEPOST_MODEL_REQUEST_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 /* What the trace calls messages. Only a file with transactions, sessions or replicas gets their words as names. */
 /* clang-format off */

@@ -2,7 +2,7 @@
  *
  * severity.h - what counts as harm: the severities that INVARIANT_TABLE gives, and what raises or excuses them.
  *
- * scenarios/runner/judgement.h applies the table to a run, and `make reference` writes it into the manual.
+ * scenarios/src/runner/judgement.h applies the table to a run, and `make reference` writes it into the manual.
  */
 #ifndef FENCEPOST_MODEL_SEVERITY_H
 #define FENCEPOST_MODEL_SEVERITY_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * step_role.h - what a step means for the result of a run. scenarios/result/ works it out.
+ * step_role.h - what a step means for the result of a run. scenarios/src/oracle/ works it out.
  *
  * A *change* is a write of the user's data, a side effect, or taking or ending a job. A *round* is one pass through a
  * loop of the user's. With these roles a run notes how far each start of a program came: see start_notes.h.

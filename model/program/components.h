@@ -10,7 +10,7 @@
 #define FENCEPOST_MODEL_COMPONENTS_H
 
 #include "model/plan/plan.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 /* By process: the number of its component, from 0. NULL: no memory. */
 const uint16_t *find_components(const struct model_plan *p, struct arena *arena);

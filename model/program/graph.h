@@ -9,7 +9,7 @@
 #define FENCEPOST_MODEL_GRAPH_H
 
 #include "model/plan/plan.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 /* --- successors --- */
 

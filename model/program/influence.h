@@ -8,7 +8,7 @@
 
 #include "model/plan/own_line.h"
 #include "model/plan/plan.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 /* A set of processes. The plan has its components already. */
 uint64_t find_cone(const struct model_plan *p, const struct own_line *l, struct arena *arena);

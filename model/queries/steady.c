@@ -9,10 +9,10 @@
 
 #include "model/judge/rule.h"
 #include "model/program/graph.h"
+#include "model/queries/abstract_eval.h"
 #include "model/queries/expr.h"
-#include "model/queries/guess.h"
-#include "model/queries/spent_part.h"
-#include "sim/blend.h"
+#include "model/queries/quiescence_part.h"
+#include "sim/interpolate.h"
 
 enum { LEASE_SPARE_PART = 10 };
 

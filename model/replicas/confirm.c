@@ -5,7 +5,7 @@
  * Writes and checked reads are confirmed in the order in which they came, one in each event.
  * With `async` and `reads late`, a write is confirmed at once, and shown in a second event when all standbys have it.
  *
- * Only direct standbys count for `sync`. For `needs`, a standby is in touch while it runs, has this source, and the
+ * Only direct standbys count for `sync`. For `needs`, a standby is in contact while it runs, has this source, and the
  * link is open both ways. With `reads checked`, refusals and the beats of a session wait as reads do.
  */
 #include "model/queries/query.h"
@@ -52,7 +52,7 @@ static uint32_t standbys_with(const struct replica *r, const struct item *x)
 }
 
 /* A standby that has crashed or left has closed its connection. A silent one may still be there. */
-void touch_look(struct replica *r)
+void contact_look(struct replica *r)
 {
     struct sim *s = r->m->s;
     if (r->set->needs == 0)
@@ -64,20 +64,20 @@ void touch_look(struct replica *r)
         bool follows = r->m->replicas.each[i].source == r->index;
         bool open = sim_link_delay(s, thread, r->thread) != NS_NEVER;
         if (follows && sim_reaches(s, r->thread, thread)) {
-            f->touch = TOUCH_NOW;
+            f->contact = CONTACT_NOW;
         } else if (open && (!follows || (!sim_process_up(s, process) && !sim_is_off(s, process)))) {
-            f->touch = TOUCH_NONE;
-        } else if (f->touch == TOUCH_NOW) {
-            f->touch = TOUCH_FADES;
+            f->contact = CONTACT_NONE;
+        } else if (f->contact == CONTACT_NOW) {
+            f->contact = CONTACT_FADES;
             f->apart_until = thread_clock(s, r->thread, CLOCK_BOOTTIME) + r->set->needs_within;
         }
-        if (f->touch != TOUCH_FADES)
+        if (f->contact != CONTACT_FADES)
             f->apart_until = 0;
     }
 }
 
 /* Where writes are shown late, `needs` holds back the readers instead. */
-bool enough_in_touch(const struct replica *r)
+bool enough_in_contact(const struct replica *r)
 {
     uint32_t n = 0;
     if (shows_late(r))
@@ -85,8 +85,8 @@ bool enough_in_touch(const struct replica *r)
     FOR_SET(r->set, i)
     {
         const struct follower *f = follower_of(r->m, r->index, i);
-        n += counts(r, i) && (f->touch == TOUCH_NOW ||
-                              (f->touch == TOUCH_FADES &&
+        n += counts(r, i) && (f->contact == CONTACT_NOW ||
+                              (f->contact == CONTACT_FADES &&
                                time_before(r->m->s, thread_clock(r->m->s, r->thread, CLOCK_BOOTTIME), f->apart_until)));
     }
     return n >= r->set->needs;
@@ -233,7 +233,7 @@ uint16_t query_writer(struct sim *s, uint32_t set)
     FOR_SET(r->set, i)
     reached += counts(r, i) && r->m->replicas.each[i].source == r->index &&
                sim_reaches(s, r->thread, replica_thread(r->m->p, i));
-    bool can = r->state->primary && sim_thread_runs(s, r->thread) && enough_in_touch(r) &&
+    bool can = r->state->primary && sim_thread_runs(s, r->thread) && enough_in_contact(r) &&
                reached >= standbys_needed(r);
     return can ? r->index : NONE16;
 }

@@ -18,7 +18,7 @@ uint64_t rows_of_set(const struct m *m, uint16_t set)
     return rows;
 }
 
-/* What hear.c keeps in a row stays. */
+/* What notify_rules.c keeps in a row stays. */
 void rows_copy(struct m *to, const struct m *from, uint64_t rows)
 {
     for (; rows != 0; rows &= rows - 1) {

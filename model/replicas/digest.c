@@ -77,8 +77,8 @@ static void digest_replica(struct m *m, uint32_t replica, void (*digest_data)(st
     FOR_SET(set_of_replica(m->p, replica), i)
     {
         const struct follower *f = follower_of(m, replica, i);
-        hash_words(h, point_word(f->has), (uint64_t)f->touch << 1 | f->skipped);
-        if (f->touch == TOUCH_FADES)
+        hash_words(h, point_word(f->has), (uint64_t)f->contact << 1 | f->skipped);
+        if (f->contact == CONTACT_FADES)
             hash_word(h, time_word_left(m->s, f->apart_until -
                                                   thread_clock(m->s, replica_thread(m->p, replica), CLOCK_BOOTTIME)));
     }

@@ -70,7 +70,7 @@ static void set_ready(struct m *m, const struct replica_set *set)
         *follower_of(m, i, k) = (struct follower){.timer = NONE32};
         if (i != set->first)
             *follower_of(m, set->first, i) = (struct follower){
-                .has = LOG_START, .timer = NONE32, .touch = set->needs > 0 ? TOUCH_NOW : TOUCH_NONE};
+                .has = LOG_START, .timer = NONE32, .contact = set->needs > 0 ? CONTACT_NOW : CONTACT_NONE};
     }
 }
 
@@ -132,7 +132,7 @@ void replicas_look(struct m *m)
         if (!sim_process_up(m->s, process_of_replica(m->p, i)))
             continue;
         struct replica *r = replica_of(m, i);
-        touch_look(r);
+        contact_look(r);
         confirm_look(r);
         copy_look(r);
     }

@@ -9,7 +9,7 @@
  *  1. This code copies, confirms and routes. It never decides on a failover: a program or a protocol does.
  *  2. An entry of the log holds the server's whole data after a write. So a standby needs only the newest, however far
  *     behind it is, and there is no undo log. An entry goes when nothing refers to it: log.c.
- *  3. The rules hear of an entry once, when a primary first confirms it: hear.c.
+ *  3. The rules hear of an entry once, when a primary first confirms it: notify_rules.c.
  *
  * Known weakness: a primary knows who copies from it, and whether a link is open, without a message.
  *

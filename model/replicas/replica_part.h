@@ -99,7 +99,7 @@ struct item *entry_add(struct replica *r, uint32_t records, uint32_t line);
 void entry_show(struct replica *r, uint16_t slot); /* the replica's data become those of this entry */
 void mirror_primary(struct m *m, uint16_t set);
 
-/* --- turn.c --- */
+/* --- apply.c --- */
 
 void turn_open(struct replica *r); /* for records alone: no data will be logged */
 void turn_begin(struct replica *r);
@@ -110,7 +110,7 @@ bool request_is_refused(struct replica *r, uint16_t call, bool arrives); /* with
 bool turn_admits(struct m *view, uint16_t call);
 void rows_look(struct replica *r); /* rows have changed outside a turn: for sessions, `alive` and watches */
 
-/* --- hear.c --- */
+/* --- notify_rules.c --- */
 
 void hear_record(struct replica *r, const struct record *record, ns logged);
 void hear_history(struct replica *r, struct log_point at);    /* all of it that the rules have not heard */
@@ -120,13 +120,13 @@ void promise_lapses(struct replica *r, uint32_t row);
 /* --- confirm.c --- */
 
 uint32_t standbys_needed(const struct replica *r);
-bool enough_in_touch(const struct replica *r);
+bool enough_in_contact(const struct replica *r);
 void item_waits(struct replica *r, struct item *x);         /* it begins to */
 void item_stops_waiting(struct replica *r, struct item *x); /* its call gets no answer */
 void confirm_look(struct replica *r);
 void confirm_next(struct replica *r); /* T_CONFIRM */
 void fall_back(struct replica *r, uint32_t slot);
-void touch_look(struct replica *r);
+void contact_look(struct replica *r);
 
 /* --- copy.c --- */
 

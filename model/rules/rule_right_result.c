@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule_right_result.c - the rows of right-result and whole-work. They hear nothing: scenarios/result/ judges them after
- * the run. That judge needs to know where a stale write or a lost update happened, which is kept here.
+ * rule_right_result.c - the rows of right-result and whole-work. They hear nothing: scenarios/src/oracle/ judges them
+ * after the run. That judge needs to know where a stale write or a lost update happened, which is kept here.
  *
  * This breaks it: w1 adds 10 for a job and crashes before it completes the job. w2 adds 10 again.
  * This does not: w1 crashes before it adds anything, and w2 does the job.

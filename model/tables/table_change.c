@@ -193,7 +193,8 @@ void table_set_lease(struct table *t, uint32_t row, struct value until)
     struct row_state *r = &t->m->rows[row];
     r->promised = until.tag == TAG_NS ? until.v : NS_NEVER;
     timer_stop(t->m, &r->lapse_timer);
-    if (t->m->turn == NULL && r->held && until.tag == TAG_NS && until.v <= NS_MAX) /* else see model/replicas/hear.c */
+    if (t->m->turn == NULL && r->held && until.tag == TAG_NS &&
+        until.v <= NS_MAX) /* else see model/replicas/notify_rules.c */
         set_lapse(t->m, t->service, &r->lapse_timer, row, CLOCK_WALL, until.v < -NS_MAX ? -NS_MAX : until.v);
 }
 

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_MODEL_NAMING_H
 #define FENCEPOST_MODEL_NAMING_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 /* n names and their hashes, which are written to `hash`; both tables have to outlive what is returned. */
 static inline struct names named(uint64_t *hash, const char *const *text, uint32_t n)

@@ -6,7 +6,7 @@
  *  2. The model's own copy of a replicated store or table only mirrors the current primary. Expectations and rules of
  *     the file read it, and no service does.
  *  3. A replica acts in *turns*. In a turn, the records of changes and the answer are held back. At its end they go
- *     out, or into the log: model/replicas/turn.c.
+ *     out, or into the log: model/replicas/apply.c.
  *  4. Sessions, connections and transactions are not in the data. They belong to the replica's row of plan->servers.
  */
 #ifndef FENCEPOST_MODEL_REPLICA_STATE_H
@@ -33,13 +33,13 @@ _Static_assert(sizeof(struct replica_state) == 32, "struct replica_state has no 
 /* What a replica knows of one that may copy from it. */
 struct follower {
     struct log_point has; /* by its last answer */
-    ns apart_until;       /* TOUCH_FADES: it counts for `needs` until then, on the source's boottime */
+    ns apart_until;       /* CONTACT_FADES: it counts for `needs` until then, on the source's boottime */
     uint32_t timer;       /* T_RESHIP */
-    uint16_t touch;       /* enum in_touch */
+    uint16_t contact;     /* enum in_contact */
     uint16_t skipped;     /* 1: too much was on its way there to send more */
 };
 _Static_assert(sizeof(struct follower) == 24, "struct follower has no padding");
-enum in_touch { TOUCH_NONE, TOUCH_FADES, TOUCH_NOW };
+enum in_contact { CONTACT_NONE, CONTACT_FADES, CONTACT_NOW };
 
 struct set_state {
     int64_t term; /* the highest so far */

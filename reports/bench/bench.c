@@ -10,7 +10,7 @@
  */
 #include "reports/bench/bench.h"
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 #include <stdio.h>
 #include <stdlib.h>

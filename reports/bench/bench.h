@@ -6,7 +6,7 @@
 #define FENCEPOST_REPORTS_BENCH_H
 
 #include "fuzz/workers/bench_clock.h"
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 struct options;
 

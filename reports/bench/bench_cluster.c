@@ -12,7 +12,7 @@
 
 #include "model/queries/query.h"
 #include "reports/bench/bench.h"
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 /* Five voters, a store, two clients that renew: about ten thousand events. */
 static const char cluster_text[] = "fencepost 1\n"

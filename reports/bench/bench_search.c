@@ -11,7 +11,7 @@
 #include "fuzz/schedules/sample.h"
 #include "fuzz/search/search.h"
 #include "reports/bench/bench.h"
-#include "scenarios/embedded.h"
+#include "scenarios/src/embedded.h"
 #include "sim/bench/bench_floor.h"
 
 /* Two clients that keep a lease and write, on three machines: about 150 events. */

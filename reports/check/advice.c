@@ -6,10 +6,10 @@
  * is capped, and a search that exceeds the cap advises nothing. The total does not depend on the order of the cells.
  */
 #include "reports/check/checked.h"
-#include "reports/cli/looking.h"
+#include "reports/search/looking.h"
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
-#include "scenarios/runner/meter.h"
+#include "scenarios/src/runner/meter.h"
 
 #define ADVICE_EVENTS UINT64_C(8000000) /* about two seconds on two cores */
 

@@ -164,10 +164,10 @@ bool checked_has_row(const struct checked *k, enum row row)
     return false;
 }
 
-bool checked_row_is_moot(const struct checked *k, enum row row)
+bool checked_row_is_redundant(const struct checked *k, enum row row)
 {
     for (uint32_t i = 0; i < k->n; i++)
-        if (k->design[i].cell[row].kind > CELL_SKIPPED && !cell_is_moot(&k->design[i], row))
+        if (k->design[i].cell[row].kind > CELL_SKIPPED && !cell_is_redundant(&k->design[i], row))
             return false;
     return true;
 }
@@ -206,7 +206,7 @@ bool cell_has_shortest_cut(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
     return (row == ROW_CUT || row == ROW_PRIMARY_CUT) && cell->kind == CELL_HARM && has_shortest_length(cell) &&
-           !cell->sample.is_real && !cell_is_moot(d, row);
+           !cell->sample.is_real && !cell_is_redundant(d, row);
 }
 
 /* Adds the lengths to t. */

@@ -10,7 +10,7 @@
 #include "model/program/graph.h"
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
-#include "scenarios/runner/encoding.h"
+#include "scenarios/src/files/encoding.h"
 
 #define SLOWER 10
 #define ROUNDS_LEAST 4

@@ -6,7 +6,7 @@
 
 #include "model/judge/ledger_trace.h"
 #include "reports/check/checked.h"
-#include "reports/cli/fault_sums.h"
+#include "reports/search/fault_sums.h"
 #include "reports/text/template.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"

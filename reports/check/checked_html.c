@@ -74,7 +74,7 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
     bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
     bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->lengths.bound > 0 &&
                    cell->lengths.bound < row_bound(k, row);
-    if (cell_is_moot(d, row)) {
+    if (cell_is_redundant(d, row)) {
         text_add(t, "<td class=\"none\"></td>");
         return;
     }
@@ -146,7 +146,7 @@ void checked_table_html(struct text *t, const struct checked *k, const struct ta
     html_thead_end(t);
     text_add(t, "\n<tbody>\n");
     for (uint32_t row = 0; row < ROWS; row++) {
-        if (!was_tried(k, row) || checked_row_is_moot(k, row) ||
+        if (!was_tried(k, row) || checked_row_is_redundant(k, row) ||
             (one_takeover && (row == ROW_AFTER_CUT || row == ROW_AFTER_HANG)))
             continue;
         SAY(t, "<tr><th scope=\"row\">{:html}[?, cut or hang][? <small>up to {}</small>]</th>",

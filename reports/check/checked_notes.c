@@ -48,7 +48,7 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
             SAY(&note[NOTE_UNDECIDED], "[? ]Undecided: {}.", note[NOTE_UNDECIDED].n > 0, cell_why(k, cell));
             whys |= UINT32_C(1) << cell->why;
         }
-        if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_moot(d, i % ROWS))
+        if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_redundant(d, i % ROWS))
             SAY(&note[NOTE_LENGTH], "[?\"{}\" is the fault's length.]", cell->lengths.all.least > NS_PER_MS,
                 length_text(cell->lengths.all.least));
         unproved |= cell_is_partial(cell);

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/cli/looking.h"
+#include "reports/search/looking.h"
 
 static bool grow(void **rows, uint32_t n, uint32_t *most, size_t size)
 {

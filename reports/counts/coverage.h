@@ -8,10 +8,10 @@
 #ifndef FENCEPOST_REPORTS_COVERAGE_H
 #define FENCEPOST_REPORTS_COVERAGE_H
 
-#include "fuzz/explain/protocol.h"
-#include "reports/cli/front.h"
+#include "fuzz/safeguards/protocol.h"
 #include "reports/counts/matrix.h"
 #include "reports/counts/tracefile.h"
+#include "reports/options/front.h"
 #include "reports/survey/survey.h"
 #include "reports/text/folder.h"
 

@@ -6,9 +6,9 @@
  * Both pictures have schedules on a logarithmic axis: what a search finds in its first hundred schedules and what it
  * finds in its last thousand are as wide.
  */
-#include "reports/cli/looking.h"
 #include "reports/counts/coverage.h"
 #include "reports/counts/search_report.h"
+#include "reports/search/looking.h"
 #include "reports/text/html.h"
 #include "reports/text/html_table.h"
 #include "reports/text/template.h"

@@ -3,7 +3,7 @@
  * search_report.c - see search_report.h: as text and as JSON.
  */
 #include "reports/counts/search_report.h"
-#include "reports/cli/looking.h"
+#include "reports/search/looking.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 

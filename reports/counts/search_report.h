@@ -6,7 +6,7 @@
 #ifndef FENCEPOST_REPORTS_SEARCH_REPORT_H
 #define FENCEPOST_REPORTS_SEARCH_REPORT_H
 
-#include "fuzz/explain/gates.h"
+#include "fuzz/safeguards/gates.h"
 #include "fuzz/search/growth.h"
 #include "reports/text/text.h"
 

@@ -5,8 +5,8 @@
  * A cell belongs to the first case that reached it, in the order in which the scenarios were named; so the same files
  * give the same bytes. What can never be reached is left out of every count.
  */
-#include "reports/cli/json_errors.h"
 #include "reports/counts/coverage.h"
+#include "reports/options/json_errors.h"
 #include "reports/text/json.h"
 
 static enum situation_side side_of(uint32_t cell)

@@ -8,7 +8,7 @@
 #ifndef FENCEPOST_REPORTS_TRACEFILE_H
 #define FENCEPOST_REPORTS_TRACEFILE_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 #define TRACEFILE_LINE_MAX 1000000u
 

@@ -10,8 +10,8 @@
 #define FENCEPOST_REPORTS_EXPLAIN_H
 
 #include "fuzz/explain/explain.h"
-#include "reports/cli/front.h"
-#include "sim/types/arena.h"
+#include "reports/options/front.h"
+#include "sim/base/arena.h"
 
 /* X(ID, name in JSON, heading). In the order in which they are read. */
 #define TOLD_PARTS_TABLE(X)                                       \

@@ -12,7 +12,7 @@
 
 #include "reports/export/format.h"
 #include "reports/verdict/outcome.h"
-#include "scenarios/history/history_run.h"
+#include "scenarios/src/history/history_run.h"
 
 /* A line of an explanation: an event, or a step of a program that makes none. */
 struct story_line {

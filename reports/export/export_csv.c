@@ -10,7 +10,7 @@
 #include "reports/text/line.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
-#include "scenarios/language/syntax/hints.h"
+#include "scenarios/src/language/syntax/hints.h"
 
 #include <string.h>
 

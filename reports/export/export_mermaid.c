@@ -12,7 +12,7 @@
  */
 #include "reports/export/export.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/text/template.h"
 
 #include <stdlib.h>

@@ -11,7 +11,7 @@
  */
 #include "reports/export/export.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/text/json.h"
 #include "reports/text/line.h"
 #include "reports/verdict/verdict.h"

@@ -7,7 +7,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/outcome.h"
-#include "scenarios/facts/doers.h"
+#include "scenarios/src/analysis/responsible.h"
 
 #define TOKEN "[, token {token}]"
 /* The event's own token is the holder's, and somebody else may have sent the request. */

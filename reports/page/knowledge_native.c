@@ -7,8 +7,8 @@
 #include "reports/text/line.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
-#include "scenarios/facts/doers.h"
-#include "scenarios/facts/quorum.h"
+#include "scenarios/src/analysis/quorum.h"
+#include "scenarios/src/analysis/responsible.h"
 
 enum { VARIABLES_SHOWN = 6 };
 

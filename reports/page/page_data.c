@@ -25,7 +25,7 @@
  * A stretch of a log has "entries":[[words,colour,decided,replaces,overwrites],..] and may have a "note". These
  * and the case's "overwrite" are as in knowledge.h.
  */
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/page/conflict.h"
 #include "reports/page/knowledge.h"
 #include "reports/page/page.h"

@@ -7,7 +7,7 @@
  */
 #include "reports/page/picture_part.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/text/line.h"
 #include "reports/verdict/outcome.h"

@@ -7,7 +7,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/outcome.h"
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/runner/judgement.h"
 
 #include <stdlib.h>
 #include <string.h>

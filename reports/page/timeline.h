@@ -6,7 +6,7 @@
 #define FENCEPOST_REPORTS_TIMELINE_H
 
 #include "reports/text/text.h"
-#include "scenarios/history/history_run.h"
+#include "scenarios/src/history/history_run.h"
 
 #define SHORT_NS (NS_PER_S / 10) /* what lasts less is a moment, to the eye */
 

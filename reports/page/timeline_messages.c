@@ -13,7 +13,7 @@
  */
 #include "reports/page/timeline.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/text/line.h"
 
 struct messages {

@@ -10,7 +10,7 @@
 #define FENCEPOST_REPORTS_TIMELINE_SVG_H
 
 #include "reports/text/text.h"
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 
 enum { SVG_WIDE = 960, SVG_NARROW = 440 };
 

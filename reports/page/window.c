@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/page/timeline.h"
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/runner/judgement.h"
 
 /* The first violation that counts; a sign is better than nothing. NULL: nothing broke. */
 static const struct violation *centre(const struct run *r)

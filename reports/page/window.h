@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_WINDOW_H
 #define FENCEPOST_REPORTS_WINDOW_H
 
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 
 #define WINDOW_LEAST 56 /* a window may always show so many */
 

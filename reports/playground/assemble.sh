@@ -13,7 +13,7 @@ policy="$policy; img-src data: blob:; base-uri 'none'; form-action 'none'"
 
 # In order. viewer.js is left out, because it starts a report's page.
 script_files() {
-    grep -o 'viewer_[a-z_]*\.js' reports/embedded.h | sed 's|^|reports/viewer/|'
+    grep -o 'viewer_[a-z_]*\.js' reports/embedded.h | sed 's|^|reports/page/viewer/|'
     printf '%s\n' $here/thread.js $here/engine.js $here/app.js
     printf '%s\n' "$here"/*.js | grep -Ev '/(thread|engine|app|start|wasi|worker|.*_test)\.js$'
     find $here -name start.js
@@ -51,7 +51,7 @@ packed() { # ID FILE
 styles() {
     echo "<meta http-equiv=\"Content-Security-Policy\" content=\"$policy\">"
     echo '<link rel="icon" href="data:,"><style>'
-    cat reports/page/page.css reports/viewer/viewer.css reports/check/check.css "$here"/*.css | without_comments
+    cat reports/page/page.css reports/page/viewer/viewer.css reports/check/check.css "$here"/*.css | without_comments
     echo '</style>'
 }
 

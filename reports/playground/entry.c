@@ -19,7 +19,7 @@
 #include "reports/text/json.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
-#include "scenarios/language/syntax/tree.h"
+#include "scenarios/src/language/syntax/tree.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_PLAYGROUND_ENTRY_H
 #define FENCEPOST_PLAYGROUND_ENTRY_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 /* The playground's file_reader. */
 struct used_file refuse_file(const char *scenario_file, const char *name);

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_REAL_COMMANDS_H
 #define FENCEPOST_REPORTS_REAL_COMMANDS_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 /* Whether the command line has --real or --dry, and names a file with `runs`. Returns a status. */
 int command_is_real(const struct options *o, bool *is_real);

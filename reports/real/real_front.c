@@ -2,10 +2,10 @@
  *
  * real_front.c - checks a command line with --real, and opens each of its files for the command.
  */
-#include "reports/cli/json_errors.h"
-#include "reports/cli/looking.h"
+#include "reports/options/json_errors.h"
 #include "reports/real/real_part.h"
-#include "scenarios/runner/encoding.h"
+#include "reports/search/looking.h"
+#include "scenarios/src/files/encoding.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -7,8 +7,8 @@
 #include "reports/page/timeline_svg.h"
 #include "reports/real/real_part.h"
 #include "reports/text/html.h"
-#include "scenarios/history/history.h"
-#include "scenarios/real/real_trace.h"
+#include "scenarios/src/history/history.h"
+#include "scenarios/src/real/real_trace.h"
 
 #include <string.h>
 

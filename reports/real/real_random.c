@@ -3,8 +3,8 @@
  * real_random.c - `fuzz --real`: its options, and its answer as text, as JSON and as a scenario.
  */
 #include "fuzz/real/random_faults.h"
-#include "reports/cli/looking.h"
 #include "reports/real/real_part.h"
+#include "reports/search/looking.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
  * It starts nothing. It reads the script that the command names, and guesses the server and what harm is.
  */
 #include "reports/real/real_part.h"
-#include "scenarios/runner/encoding.h"
+#include "scenarios/src/files/encoding.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -6,8 +6,8 @@
  */
 #include "fuzz/real/single_faults.h"
 #include "reports/check/checked.h"
-#include "reports/cli/looking.h"
 #include "reports/real/real_part.h"
+#include "reports/search/looking.h"
 
 #include <string.h>
 

@@ -25,8 +25,8 @@
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
-#include "scenarios/runner/encoding.h"
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/files/encoding.h"
+#include "scenarios/src/runner/judgement.h"
 
 const char *const grade_name[GRADES] = {
     [GRADE_MENDED] = "mended",         [GRADE_UNTOUCHED] = "as handed out",

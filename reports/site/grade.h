@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_GRADE_H
 #define FENCEPOST_REPORTS_GRADE_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 enum grade {
     GRADE_MENDED,

@@ -5,8 +5,8 @@
 #include "reports/site/hidden_run.h"
 
 #include "reports/embedded.h"
-#include "scenarios/language/syntax/hints.h"
-#include "scenarios/language/syntax/tree.h"
+#include "scenarios/src/language/syntax/hints.h"
+#include "scenarios/src/language/syntax/tree.h"
 
 #define RUN "run "
 

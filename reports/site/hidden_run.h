@@ -16,7 +16,7 @@
 #define FENCEPOST_REPORTS_HIDDEN_RUN_H
 
 #include "reports/text/text.h"
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 struct hidden_run {
     struct text hint;   /* "in which there is a second shard" */

@@ -10,7 +10,7 @@
 #include "reports/text/html.h"
 #include "reports/text/html_table.h"
 #include "reports/text/template.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 #include <stdlib.h>
 #include <string.h>

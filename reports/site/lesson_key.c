@@ -9,7 +9,7 @@
 
 #include "reports/site/report.h"
 #include "reports/verdict/problem.h"
-#include "scenarios/runner/encoding.h"
+#include "scenarios/src/files/encoding.h"
 
 #define BESIDE_BYTES_MAX (UINT32_C(1) << 20) /* of words, or of a key: they are a page, and a line */
 

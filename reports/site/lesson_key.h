@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_LESSON_KEY_H
 #define FENCEPOST_REPORTS_LESSON_KEY_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 /* "x.fence" and "-lesson.fence" make "x-lesson.fence". */
 void lesson_beside(struct text *t, const char *path, const char *ending);

@@ -12,7 +12,7 @@
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
-#include "scenarios/runner/files.h"
+#include "scenarios/src/files/files.h"
 
 #include <string.h>
 

@@ -4,17 +4,17 @@
  */
 #include "reports/site/lesson_report.h"
 
-#include "reports/cli/looking.h"
 #include "reports/embedded.h"
 #include "reports/export/export.h"
 #include "reports/page/page.h"
+#include "reports/search/looking.h"
 #include "reports/site/lesson_key.h"
 #include "reports/site/lesson_page.h"
 #include "reports/site/report.h"
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
 #include "reports/text/template.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -8,7 +8,7 @@
 #ifndef FENCEPOST_REPORTS_LESSON_REPORT_H
 #define FENCEPOST_REPORTS_LESSON_REPORT_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 #include "reports/text/folder.h"
 
 #define LESSON_LIST "lessons.html" /* the list's name in the folder */

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_REPORT_H
 #define FENCEPOST_REPORTS_REPORT_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 /* A link from one page of the folder to another, both relative to it: as many folders up as `from` has. */
 void report_link(struct text *t, const char *from, const char *to);

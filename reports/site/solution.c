@@ -5,10 +5,10 @@
 #include "reports/site/solution.h"
 
 #include "fuzz/check/check.h"
-#include "scenarios/embedded.h"
-#include "scenarios/language/syntax/hints.h"
-#include "scenarios/language/syntax/tree.h"
-#include "scenarios/runner/encoding.h"
+#include "scenarios/src/embedded.h"
+#include "scenarios/src/files/encoding.h"
+#include "scenarios/src/language/syntax/hints.h"
+#include "scenarios/src/language/syntax/tree.h"
 
 /* --- lines of tokens ----------------------------------------------------------------------------- */
 

@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_REPORTS_SOLUTION_H
 #define FENCEPOST_REPORTS_SOLUTION_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 
 /* The index in `lessons` of the one with this text's title, or else with this file's name. NONE32: there is none.
  * path NULL: only the title counts. */

@@ -10,7 +10,7 @@
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
 #include "reports/verdict/problem.h"
-#include "scenarios/runner/encoding.h"
+#include "scenarios/src/files/encoding.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_WORDS_PAGE_H
 #define FENCEPOST_REPORTS_WORDS_PAGE_H
 
-#include "reports/cli/front.h"
+#include "reports/options/front.h"
 #include "reports/text/folder.h"
 
 struct words_page {

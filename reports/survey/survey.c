@@ -8,15 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/cli/json_errors.h"
-#include "reports/cli/looking.h"
 #include "reports/coverage/design_report.h"
+#include "reports/options/json_errors.h"
+#include "reports/search/looking.h"
 #include "reports/site/lesson_key.h"
 #include "reports/site/report.h"
 #include "reports/survey/survey_part.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 #define SURVEY_SHARE 4 /* one file of many gets this part of the usual work */
 

@@ -58,7 +58,7 @@ static void keep_cells(struct survey_design *kept, const struct design *d)
     bool partial = false, cut = false;
     for (uint32_t row = 0; row < ROWS; row++) {
         const struct check_cell *cell = &d->cell[row];
-        kept->kind[row] = cell_is_moot(d, row) ? CELL_SKIPPED : cell->kind;
+        kept->kind[row] = cell_is_redundant(d, row) ? CELL_SKIPPED : cell->kind;
         if (proves_too_little && cell->kind == CELL_SAFE) {
             kept->kind[row] = CELL_UNDECIDED;
             kept->words[row] = PHRASE("undecided");

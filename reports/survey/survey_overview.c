@@ -8,7 +8,7 @@
 
 #include "reports/survey/survey_part.h"
 #include "reports/text/template.h"
-#include "sim/types/arena.h"
+#include "sim/base/arena.h"
 
 const struct standing_look standing_looks[STANDINGS] = {
     [STANDING_SAFE] = {"safe", NULL, NULL, CELL_SAFE},

@@ -33,7 +33,7 @@ builds() {
     [ "$wanted" = alone ] || PATIENCE=100
     rm -rf first beside alone built
     env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL "$make" -C "$tree" -s SAY=@ BUILD="$work/built" CC="$work/cc" \
-        FOUND="sim/base.c sim/net.c" "$@" >out 2>err
+        FOUND="sim/base/base.c sim/net.c" "$@" >out 2>err
     got=$?
     if [ $got -eq 0 ]; then good; else bad "status $got"; fi
     if [ -e "$wanted" ]; then good; else bad "not $wanted"; fi
@@ -57,10 +57,10 @@ optimises() {
     if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
 }
 for file in sim/sim sim/bench/bench_floor model/digest fuzz/search/search; do optimises $file -O2; done
-optimises sim/linux/engine -O1
+optimises sim/real/engine -O1
 optimises reports/page/page -O0
-optimises scenarios/language/syntax/lexer -O1
-optimises scenarios/language/syntax/lexer -Os CFLAGS=-Os
+optimises scenarios/src/language/syntax/lexer -O1
+optimises scenarios/src/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os
 optimises sim/sim -Os CFLAGS=-Os
 
@@ -68,18 +68,18 @@ name="one line embeds a folder"
 mkdir files
 printf 'a "b"\n' >files/x-1.fence
 : >files/empty.fence
-printf '#include "scenarios/embedded.h"\nEMBED_FOLDER(mine, "files");\n' >mine.h
+printf '#include "scenarios/src/embedded.h"\nEMBED_FOLDER(mine, "files");\n' >mine.h
 cat >main.c <<'END'
 #include "mine.h"
 #include <stdio.h>
 int main(void) { printf("%u %s %zu %s %s", mine_n, mine[0].name, mine[0].n, mine[1].name, mine[1].text); }
 END
-sh "$tree/scenarios/scripts/embed.sh" ./mine.h mine.c && ${CC:-cc} -I"$tree" -o mine main.c mine.c && ./mine >out
+sh "$tree/.make/embed.sh" ./mine.h mine.c && ${CC:-cc} -I"$tree" -o mine main.c mine.c && ./mine >out
 says '2 empty 0 x-1 a "b"'
 
 # What is installed first is no compiler here: all others come behind it, as many at a time as there are cores.
 mkdir bin
-printf '#!/bin/sh\n[ "$1" = sim/scripts/deps.sh ] || exec /bin/sh "$@"\nsleep 0.3\n: >"%s/installed"\n' "$work" >bin/sh
+printf '#!/bin/sh\n[ "$1" = .make/deps.sh ] || exec /bin/sh "$@"\nsleep 0.3\n: >"%s/installed"\n' "$work" >bin/sh
 chmod +x bin/sh
 sed 's,^mkdir "$here/first",[ -e "$here/installed" ] || : >"$here/early"; &,' cc >cc.new && cat cc.new >cc
 PATH=$work/bin:$PATH

@@ -90,7 +90,7 @@ makes 2 install datadir="$work/src"
 complains "holds the sources"
 
 unset WERROR
-makes 0 -n CI=1 CFLAGS= BUILD="$work/dry" "$work/dry/sim/base.o"
+makes 0 -n CI=1 CFLAGS= BUILD="$work/dry" "$work/dry/sim/base/base.o"
 says -Wall
 says_not -Werror
 conclude

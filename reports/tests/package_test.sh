@@ -9,7 +9,7 @@
 # The Debian package's program is always compiled whole.
 # Slow: it builds the program again.
 . reports/tests/links.sh
-. sim/scripts/steps.sh
+. .make/steps.sh
 . sim/tests/outside.sh
 
 if [ "$(uname -s)" != Linux ]; then

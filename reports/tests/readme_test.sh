@@ -11,7 +11,7 @@ case $fencepost in /*) ;; *) fencepost=$PWD/$fencepost ;; esac
 work=$(mktemp -d) || exit 3
 trap 'rm -rf "$work"' EXIT
 passed=0 failed=0
-. sim/scripts/clients.sh
+. .make/clients.sh
 use_clients "$(dirname "$fencepost")" "$work"
 can_run_real=$({ [ "$(uname -sm)" = 'Linux x86_64' ] && command -v redis-server && python3 -c 'import redis'; } 2>/dev/null) ||
     can_run_real=
@@ -188,7 +188,7 @@ With fencing tokens it holds, because the store refused the late write of w1.
 The library:
 20 scenarios, 68 cases: all as expected
 END
-sh scenarios/scripts/replay.sh "$fencepost" scenarios/start | head -n 12 >"$work/actual"
+sh .make/replay.sh "$fencepost" scenarios/start | head -n 12 >"$work/actual"
 check README.md "the story of make replay" "$work/expected" "$work/actual"
 
 # Each scenario that the tables of the seeds name is there.

@@ -89,8 +89,8 @@ for command in 0:run 0:explain '4:fuzz -n 5'; do
     says 'w1 and w2 send `acquire l` 40 times, until 1.950s: refused by s' # one more is on its way
 done
 
-# shellcheck source=model/native/tests/building.sh
-. "$tree/model/native/tests/building.sh"
+# shellcheck source=model/tests/native/building.sh
+. "$tree/model/tests/native/building.sh"
 cat >a.fence <<'END'
 fencepost 2
 case a holds

@@ -4,7 +4,7 @@
  */
 #include "reports/text/folder.h"
 
-#include "scenarios/runner/files.h"
+#include "scenarios/src/files/files.h"
 
 #include <errno.h>
 #include <stdio.h>

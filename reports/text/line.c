@@ -4,7 +4,7 @@
  */
 #include "reports/text/line.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 
 #include <string.h>
 

@@ -13,7 +13,7 @@
 
 #include "model/plan/plan.h"
 #include "reports/text/text.h"
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 
 #define LINE_TIME_WIDTH 12u /* the least for a time, which is aligned right; the actor stands two blanks behind it */
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * text.h - the words, numbers and JSON of reports, added to a buffer (scenarios/text_buffer.h).
+ * text.h - the words, numbers and JSON of reports, added to a buffer (scenarios/src/text_buffer.h).
  *
  * A report is complete before any of it is written. Numbers are integers, and no locale affects them.
  */
 #ifndef FENCEPOST_REPORTS_TEXT_H
 #define FENCEPOST_REPORTS_TEXT_H
 
-#include "scenarios/text_buffer.h"
+#include "scenarios/src/text_buffer.h"
 
 /* As text_add, for what a user, a file or a folder named: each byte that a terminal could obey (a control character,
  * also of the second set), that is no UTF-8, or that text_unseen() finds, becomes \xHH. */

@@ -6,7 +6,7 @@
 #define FENCEPOST_REPORTS_CAVEAT_WORDS_H
 
 #include "reports/text/text.h"
-#include "scenarios/runner/caveat.h"
+#include "scenarios/src/runner/caveat.h"
 
 struct text caveats_subjects(const struct caveats *all, uint32_t kinds); /* "lines 3 and 4", or the names */
 struct text caveats_text(const struct caveats *all, uint32_t kinds);     /* the same for each kind, with its reason */

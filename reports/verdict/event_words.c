@@ -4,7 +4,7 @@
  */
 #include "reports/verdict/event_words.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"

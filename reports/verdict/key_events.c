@@ -12,7 +12,7 @@
 #include "reports/verdict/outcome.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
-#include "scenarios/facts/failover.h"
+#include "scenarios/src/analysis/failover.h"
 
 /* What the later of two events adds, to show the conflict. Two events cannot show the other rules. */
 static const char *const conflict[RULES] = {

@@ -9,7 +9,7 @@
 #define FENCEPOST_REPORTS_KEY_EVENTS_H
 
 #include "reports/text/line.h"
-#include "scenarios/facts/stall.h"
+#include "scenarios/src/analysis/stall.h"
 
 #define STALL_EVENTS_MAX 6
 #define LOST_WRITES_MAX 2

@@ -5,7 +5,7 @@
 #include "reports/verdict/lease_words.h"
 
 #include "reports/text/node_words.h"
-#include "scenarios/history/history_run.h"
+#include "scenarios/src/history/history_run.h"
 
 /* The cell with the end of a row's lease; NULL: `of` names no such row. */
 static const struct cell_plan *until_cell(const struct model_plan *p, struct value of)

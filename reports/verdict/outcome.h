@@ -9,8 +9,8 @@
 #define FENCEPOST_REPORTS_OUTCOME_H
 
 #include "reports/text/text.h"
-#include "scenarios/runner/judgement.h"
-#include "scenarios/runner/replay.h"
+#include "scenarios/src/runner/judgement.h"
+#include "scenarios/src/runner/replay.h"
 
 /* A file being reported. */
 /* The exit status. When several hold, the largest is returned. */

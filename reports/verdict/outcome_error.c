@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* The most that the language takes for a limit. ORDER scenarios/language/top.c */
+/* The most that the language takes for a limit. ORDER scenarios/src/language/passes/top.c */
 static uint64_t most_of(const char *word)
 {
     static const struct {

@@ -10,7 +10,7 @@
 #define FENCEPOST_REPORTS_PROBLEM_H
 
 #include "reports/text/text.h"
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 /* source: the whole file, so that a line can be shown; NULL: lines are not shown. */
 void problem_list(struct text *t, const char *file, const char *source, size_t n, const struct diags *diags);

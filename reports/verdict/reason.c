@@ -19,7 +19,7 @@
 #include "reports/verdict/caveat_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/split_brain_words.h"
-#include "scenarios/facts/needed.h"
+#include "scenarios/src/analysis/needed.h"
 
 #define NAMES_MAX 3             /* in one clause */
 #define REPLAYED_EVENTS 1000000 /* of all replays for one reason */

@@ -7,7 +7,7 @@
 #define FENCEPOST_REPORTS_REASON_H
 
 #include "reports/verdict/outcome.h"
-#include "scenarios/facts/failover.h"
+#include "scenarios/src/analysis/failover.h"
 
 #define NOTES_MAX 20
 

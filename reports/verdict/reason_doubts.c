@@ -10,8 +10,8 @@
 #include "reports/text/template.h"
 #include "reports/verdict/caveat_words.h"
 #include "reports/verdict/reason.h"
-#include "scenarios/facts/doers.h"
-#include "scenarios/history/history_run.h"
+#include "scenarios/src/analysis/responsible.h"
+#include "scenarios/src/history/history_run.h"
 
 #define PROGRAMS_TOLD 3
 

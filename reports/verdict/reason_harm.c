@@ -9,7 +9,7 @@
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
-#include "scenarios/facts/doers.h"
+#include "scenarios/src/analysis/responsible.h"
 
 #define MINUTE (60 * NS_PER_S)
 #define LONG_WAIT (60 * MINUTE)     /* of a job */

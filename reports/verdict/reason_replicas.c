@@ -2,7 +2,7 @@
  *
  * reason_replicas.c - why a run with a failover holds, and what happened on its replicas that no rule counts.
  */
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "model/program/summary.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"

@@ -6,8 +6,8 @@
 #include "model/clients/served.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
-#include "scenarios/facts/dropped.h"
-#include "scenarios/runner/caveat.h"
+#include "scenarios/src/analysis/dropped.h"
+#include "scenarios/src/runner/caveat.h"
 
 #define FAULTS_TOLD 3
 

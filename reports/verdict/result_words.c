@@ -8,7 +8,7 @@
 
 #include "model/tables/statement.h"
 #include "reports/text/template.h"
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/runner/judgement.h"
 
 static struct value text_value(name_id name) { return (struct value){name, TAG_TEXT}; }
 static struct value key_of(struct result_place place) { return (struct value){place.key, place.tag}; }

@@ -6,7 +6,7 @@
 #define FENCEPOST_REPORTS_RESULT_WORDS_H
 
 #include "reports/text/text.h"
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 
 /* `db/balance`, `orders/7.state`, `the side effect "charge card"`. */
 struct text result_place_text(const struct model_plan *p, struct result_place place);

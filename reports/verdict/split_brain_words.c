@@ -4,11 +4,11 @@
  */
 #include "reports/verdict/split_brain_words.h"
 
-#include "model/plan/inner.h"
+#include "model/plan/internal_events.h"
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
-#include "scenarios/history/history_run.h"
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/history/history_run.h"
+#include "scenarios/src/runner/judgement.h"
 
 /* Two spans that should have excluded each other. `older` began first. */
 struct rivals {

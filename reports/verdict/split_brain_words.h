@@ -6,7 +6,7 @@
 #define FENCEPOST_REPORTS_SPLIT_BRAIN_WORDS_H
 
 #include "reports/text/text.h"
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 
 /* "main and spare both led from 5s to 12s, and both wrote disk/data". Empty if the run has no split-brain. The run
  * needs its trace. The caller frees the text. */

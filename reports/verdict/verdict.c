@@ -11,8 +11,8 @@
 #include "reports/verdict/lease_words.h"
 #include "reports/verdict/outcome.h"
 #include "reports/verdict/result_words.h"
-#include "scenarios/facts/doers.h"
-#include "scenarios/history/history.h"
+#include "scenarios/src/analysis/responsible.h"
+#include "scenarios/src/history/history.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "model/queries/query.h"
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 #include "sim/tests/test.h"
 
 static const char text[] = "fencepost 1\n"

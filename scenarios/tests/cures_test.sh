@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # cures_test.sh: no search breaks a case that systems/ or incidents/ offers as a cure.
-# starters_test.sh searches the starters, and reports/site/grade_test.sh the keys of the lessons.
+# starters_test.sh searches the starters, and reports/tests/site/grade_test.sh the keys of the lessons.
 # Slow: it searches the library.
 . scenarios/tests/cures.sh
 

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_SCENARIOS_LIBRARY_H
 #define FENCEPOST_SCENARIOS_LIBRARY_H
 
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 typedef void (*visit_fn)(const char *path, const struct scenario *s, uint32_t i, void *context);
 

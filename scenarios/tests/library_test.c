@@ -8,9 +8,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "scenarios/language/design/design.h"
-#include "scenarios/runner/files.h"
-#include "scenarios/runner/run.h"
+#include "scenarios/src/files/files.h"
+#include "scenarios/src/language/rewrite/design.h"
+#include "scenarios/src/runner/run.h"
 #include "scenarios/tests/verify.h"
 #include "sim/tests/test.h"
 

@@ -2,8 +2,8 @@
  *
  * own_rules_test.c - when each form of `rule` breaks, and what faults do to its time.
  */
-#include "scenarios/language/tests/reading.h"
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
+#include "scenarios/tests/language/reading.h"
 #include "scenarios/tests/story.h"
 #include "sim/tests/test.h"
 

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_SCENARIOS_PLAYED_H
 #define FENCEPOST_SCENARIOS_PLAYED_H
 
-#include "scenarios/runner/replay.h"
+#include "scenarios/src/runner/replay.h"
 
 struct played_case {
     struct scenario *scenario; /* NULL: the text has errors, or there was no memory */

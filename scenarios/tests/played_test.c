@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "scenarios/tests/played.h"
 
-#include "scenarios/runner/judgement.h"
+#include "scenarios/src/runner/judgement.h"
 #include "sim/tests/test.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "scenarios/tests/story.h"
 
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 #include "scenarios/tests/verify.h"
 #include "sim/tests/test.h"
 

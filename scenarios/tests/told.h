@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_SCENARIOS_TOLD_H
 #define FENCEPOST_SCENARIOS_TOLD_H
 
-#include "scenarios/language/scenario.h"
+#include "scenarios/src/language/scenario.h"
 
 struct told {
     struct scenario *scenario;

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_SCENARIOS_TESTS_VERIFY_H
 #define FENCEPOST_SCENARIOS_TESTS_VERIFY_H
 
-#include "scenarios/runner/run.h"
+#include "scenarios/src/runner/run.h"
 
 /* Plays the case twice, and once more from a snapshot taken in mid-run, and compares trace digests,
  * state digests at the end, counts of records and events, verdicts, violations, misses and what stayed

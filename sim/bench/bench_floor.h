@@ -6,7 +6,7 @@
 #ifndef FENCEPOST_SIM_BENCH_FLOOR_H
 #define FENCEPOST_SIM_BENCH_FLOOR_H
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 struct floor_key {
     uint64_t at;

@@ -5,7 +5,7 @@
 counts() { # NAME ALLOWED-SKIPS COMMAND LAST-LINE
     name=$1
     # shellcheck disable=SC2016 # the inner shell expands them
-    BUILD=$work ALLOWED_SKIPS=$2 sh -c '. "$0/sim/scripts/steps.sh"; step one sh -c "$1"; finish' "$tree" "$3" >out
+    BUILD=$work ALLOWED_SKIPS=$2 sh -c '. "$0/.make/steps.sh"; step one sh -c "$1"; finish' "$tree" "$3" >out
     says "$4"
 }
 in_ci=$tree/.ci/allowed_skips.txt

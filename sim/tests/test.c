@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/base.h"
+#include "sim/base/base.h"
 
 static struct test *tests;   /* sorted once all are registered */
 static bool failed;          /* the running test, so far */

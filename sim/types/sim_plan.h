@@ -5,8 +5,8 @@
 #ifndef FENCEPOST_SIM_SIM_PLAN_H
 #define FENCEPOST_SIM_SIM_PLAN_H
 
+#include "sim/base/hasher.h"
 #include "sim/types/fault_table.h"
-#include "sim/types/hasher.h"
 
 /* A span of plan->ids. */
 struct ids {

@@ -7,8 +7,8 @@
 kinds=$tree/fuzz/tests/kinds
 name="kinds of file by commands"
 command -v python3 >/dev/null || { skip "python3 is missing" && conclude && exit; }
-# shellcheck source=model/native/tests/building.sh
-. "$tree/model/native/tests/building.sh"
+# shellcheck source=model/tests/native/building.sh
+. "$tree/model/tests/native/building.sh"
 
 if samples; then
     :

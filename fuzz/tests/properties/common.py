@@ -34,8 +34,8 @@ def expect(holds, what, details=""):
 
 
 def labelled_designs(*always):
-    """These designs of reports/check/verdicts/, and COUNT others in an order that the seed chooses."""
-    texts = {f.stem: f.read_text() for f in sorted((TREE / "reports/check/verdicts").glob("*.fence"))}
+    """These designs of reports/tests/check/verdicts/, and COUNT others in an order that the seed chooses."""
+    texts = {f.stem: f.read_text() for f in sorted((TREE / "reports/tests/check/verdicts").glob("*.fence"))}
     others = [name for name in texts if name not in always and "\n# slow\n" not in texts[name]]
     random.Random(SEED).shuffle(others)
     return [(name, texts[name]) for name in [*always, *others[:COUNT]]]

@@ -11,7 +11,7 @@ for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
 done
 
-designs=$tree/reports/check/verdicts
+designs=$tree/reports/tests/check/verdicts
 cp "$designs/connection-reset.fence" reset.fence
 { cat "$designs/call-timeout-retry.fence" && echo 'may timeout shop'; } >timeout.fence
 cp "$designs/in-memory-counter.fence" memory.fence

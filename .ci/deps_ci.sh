@@ -1,3 +1,0 @@
-#!/bin/sh
-# make deps-ci: installs the test tools, and also the compilers, emulators and linters that CI uses.
-exec sh sim/scripts/deps.sh test ci nightly

@@ -1,0 +1,185 @@
+#!/bin/sh
+# make coverage: writes pages below build/coverage, or OUT; begin with index.html.
+#
+#   make coverage SCENARIO=PATH   only the report of that file or folder, and lcov's pages for each of its designs
+#   make coverage                 the reports of the lessons. For them and some seeds also the runs, and what they cover of
+#                                 the safeguards, the faults, the searches and the simulator's C
+#   make coverage NODE=FILE.c SCENARIO=PATH   lcov's pages of a node in C, below build/node-coverage
+#   make coverage FULL=yes        the reports of the real systems, and the rest for the whole library. It takes very long
+#
+# SCENARIOS names other files or folders, and DESIGNS one for the reports. Two runs write the same bytes.
+# shellcheck disable=SC2086,SC2046 # lists of paths and options
+. .make/steps.sh
+. .make/searched.sh
+. .make/at_once.sh
+
+if [ -n "${NODE:-}" ] && [ "${NODE%.c}" != "$NODE" ]; then # npm sets NODE too
+    exec $MAKE -s -f model/native/examples/node.mk coverage OUT="${OUT:-$BUILD/node-coverage}" \
+        SCENARIO="${SCENARIO:-${NODE%.c}.fence}" FENCEPOST_FLAGS="-Imodel/native $BUILD/libfencepost.a"
+fi
+
+out=${OUT:-$BUILD/coverage}
+work=${out%/}.work
+# A mistyped name or line must not cost the previous report.
+if [ -n "${SCENARIO:-}" ] && [ ! -e "$SCENARIO" ]; then
+    echo "coverage: there is no file $SCENARIO" >&2
+    exit 2
+fi
+if [ -f "${SCENARIO:-}" ] && "$BUILD/fencepost" run -q -- "$SCENARIO" 2>&1 >/dev/null | grep -q ': error: '; then
+    exec "$BUILD/fencepost" coverage -- "$SCENARIO"
+fi
+rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/index.tests" \
+    "$out/index.lines" "$out/lcov-designs" "$work"
+mkdir -p "$out" "$work/notes" || exit 1
+work=$(cd "$work" && pwd -P)
+
+lcov='' designs_link='lcov-designs/index.html=Each design, as lcov shows it'
+if genhtml --version >"$work/version" 2>/dev/null; then
+    lcov=yes
+else
+    echo "skipped: lcov's pages, because there is no genhtml. 'make deps' installs it." >&2
+fi
+
+# Without these variables, genhtml orders rows by a hash, and writes the date.
+lcov_pages() {
+    SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 genhtml -q --branch-coverage --show-details "$@" >&2
+}
+
+# or_note FOLDER COMMAND...: the command writes lcov's pages into that folder. Our own pages need none of them, but link
+# to them. So if it fails, a note takes their place.
+or_note() {
+    folder=$out/$1 log=$work/$1.log
+    shift
+    "$@" >"$log" 2>&1 && return
+    note="lcov could not write these pages ($(cat "$work/version")). Fencepost's own pages are complete."
+    { echo "skipped: $folder: $note It said:" && tail -n 5 "$log"; } >&2
+    rm -rf "$folder"
+    mkdir "$folder" || return
+    cat >"$folder/index.html" <<END
+<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<title>lcov failed</title><body style="font: 16px/1.6 sans-serif"><p>$note
+<p><a href="../index.html">Back to the report</a>
+END
+}
+
+# prolog HEADLINE REST: the top of a page. A green 100 % would otherwise look like a verdict.
+prolog() {
+    echo '<html lang="en"><head><meta charset="utf-8"><title>@pagetitle@</title>'
+    echo '<link rel="stylesheet" href="@basedir@gcov.css"></head><body><p style="font: 22px/1.4 sans-serif">'
+    printf '<b>%s</b></p>\n<p style="font: 16px/1.4 sans-serif; white-space: pre-line">' "$1"
+    printf 'A branch is an outcome of its line. Red is what only other faults reach. Even 100 %% does not mean safe.\n%s</p>\n' "$2"
+}
+
+# Each design gets its own pages, because genhtml would add up the designs of one file. The fixes of lessons get none.
+pages_by_design() {
+    mkdir -p "$out/lcov-designs"
+    (cd "$out" && find . -path './*.tests/*.info' ! -path './answers/*') | LC_ALL=C sort | {
+        echo '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
+        echo '<title>lcov</title><body style="font: 16px/1.6 sans-serif"><h1>Each design, as lcov shows it</h1><ol>'
+        n=0
+        while IFS= read -r info; do
+            n=$((n + 1))
+            name=$(printf '%s\n' "$info" | sed 's|^\./designs/||; s|^\./index\.tests/[0-9]*-||; s|\.tests/[0-9]*-|, |; s|\.info$||' |
+                tr '<>&' ___)
+            sed 's/&/\&amp;/g; s/</\&lt;/g; s/@/\&#64;/g' "$out/${info%.info}.txt" >"$work/words"
+            headline=$(head -n 1 "$work/words")
+            prolog "$headline" "$(sed 1d "$work/words")" >"$work/prolog"
+            lcov_pages --html-prolog "$work/prolog" -t "$name" -o "$out/lcov-designs/$n" "$out/$info" || exit 1
+            printf '<li><a href="%s/index.html">%s</a>: %s\n' $n "$name" "$headline"
+        done
+        echo '</ol><p><a href="../index.html">Back to the report</a>'
+    } >"$out/lcov-designs/index.html"
+}
+lcov_for_the_designs() { or_note lcov-designs pages_by_design; }
+
+if [ -n "${SCENARIO:-}" ]; then
+    COLUMNS=1000 "$BUILD/fencepost" coverage -o "$out" ${lcov:+--see "$designs_link"} -- "$SCENARIO" >"$work/answer"
+    status=$?
+    sed -n '/^$/q; 1,3p' "$work/answer" # the verdict and its caveats
+    # A folder has its reports although one of its files is wrong.
+    [ $status -eq 0 ] || [ -d "$out/designs" ] || exit $status
+    [ -z "$lcov" ] || at_once lcov_for_the_designs || exit 1
+    echo "Open $out/index.html"
+    exit $status
+fi
+
+counted=mixed_fencepost
+if [ "${FULL:-no}" != no ]; then
+    counted=fencepost
+    [ "${SCENARIOS:=scenarios}" != scenarios ] || DESIGNS=${DESIGNS:-scenarios/systems}
+elif [ "${SCENARIOS:-scenarios}" = scenarios ]; then
+    SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons}
+fi
+files=$(find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort)
+rm -rf "$out/index.html" "$out/pages" "$out/code" "$out/lcov" "$out/gates"
+
+test_name() { echo "$1" | tr -c 'A-Za-z0-9\n' _; }
+for file in $files; do
+    echo "TN: $(test_name "$file")"
+    sed -n 's/^scenario "\(.*\)"$/TD: \1/p' "$file"
+done >"$work/titles"
+
+# lcov 2 is stricter about what it does not know.
+lcov_by_scenario() {
+    grep -q ' 1\.' "$work/version" || set -- --ignore-errors unused,mismatch,negative,inconsistent,category "$@"
+    lcov_pages --legend --keep-descriptions --description-file "$work/titles" "$@"
+}
+
+the_runs() { "$BUILD/fencepost" report -o "$out/pages" $SCENARIOS; }
+the_searches() { "$BUILD/fencepost" growth -n 3000 -o "$out" --pages pages $SEARCHED >/dev/null; }
+the_counts() { "$BUILD/fencepost" coverage --counts $SCENARIOS >"$out/summary.txt"; }
+lcov_for_the_safeguards() { or_note gates lcov_by_scenario -t 'Safeguards, by scenario' -o "$out/gates" "$out/protocol.info"; }
+lcov_for_the_C() { or_note lcov lcov_by_scenario -t 'Code, by scenario' -o "$out/lcov" "$work/code.info"; }
+
+# One tracefile, with a record for each scenario and source.
+the_lines_of_C() {
+    cover=$(cd "$BUILD/cover" && pwd -P) || return 1
+    depth=$(($(echo "$cover" | tr -dc / | wc -c)))
+    # gcov wants the compiler's notes beside the counters.
+    (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
+    for file in $files; do
+        find "$work/notes" -name '*.gcda' -exec rm {} +
+        GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$depth "$cover/$counted" run "$file" >/dev/null
+        [ $? -le 1 ] || return 1
+        objects=$(cd "$work/notes" && find . -name '*.gcda' | grep -E '^./(sim|model|scenarios)/' | grep -v '^./sim/real/')
+        gcov -t -b -c $(echo "$objects" | LC_ALL=C sort | sed "s|^|$work/notes/|") 2>/dev/null |
+            awk -v test="$(test_name "$file")" -f .make/gcov_info.awk || return 1
+    done >"$work/code.info"
+}
+
+the_reports() {
+    set -- --pages pages --see 'search.html=What searches cover' ${code:+--see 'covered-lines.html=Which scenarios run this line'}
+    if [ -n "$lcov" ]; then
+        set -- "$@" --see "$designs_link" --see 'gates/index.html=Safeguards and lines of scenarios, as lcov shows them'
+        [ -z "$code" ] || set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
+    fi
+    [ ! -s "$out/tests/index.html" ] || set -- "$@" --see "tests/index.html=What Fencepost's own tests reach"
+    "$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
+}
+
+the_first_page() {
+    while [ ! -s "$out/index.html" ] && [ -e "$logs/left/the_reports" ]; do sleep 1; done
+    [ ! -s "$out/index.html" ] || echo "The report is ready: open $out/index.html. More pages follow."
+}
+
+# Only the counts need the lines of C. Their own first page must not replace that of the reports.
+the_pages_of_C() {
+    "$BUILD/fencepost" coverage --counts -o "$work/counts" --pages pages --code "$work/code.info" $SCENARIOS >/dev/null &&
+        rm "$work/counts/index.html" && cp -R "$work/counts/." "$out"
+}
+
+code=
+if have gcov && can gcc --coverage; then
+    code=yes
+else
+    echo "skipped: the lines of C, because there is no gcc that counts them." >&2
+fi
+# The lines of C need a second build, and nobody should wait for that to read the reports.
+at_once the_reports the_first_page || exit 1
+[ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
+[ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || exit 1
+at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
+[ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C} || exit 1
+head -n 1 "$work/table"
+grep '^The tests reach ' "$work/table" || true
+echo "Open $out/index.html"

@@ -1,0 +1,51 @@
+#!/bin/sh
+# make report: writes the site to build/site. Its pages link only to each other, so they work from a folder or from any
+# address. SCENARIOS: files or folders. DESIGNS: those for the overview; by default the lessons, and with FULL=yes
+# the real systems, which take many minutes. OUT: another folder to write to. PLAYGROUND=no leaves the playground out.
+# STUDENTS=yes writes only the lessons, without answers, to build/students.
+# shellcheck disable=SC2086 # SCENARIOS is a list of paths
+set -eu
+. .make/steps.sh
+. .make/at_once.sh
+SCENARIOS=${SCENARIOS:-scenarios}
+if [ "${STUDENTS:-no}" != no ]; then
+    [ "$SCENARIOS" != scenarios ] || SCENARIOS=scenarios/lessons
+    out=${OUT:-$BUILD/students}
+    [ -n "${OUT:-}" ] || rm -rf "$out"
+    "$BUILD/fencepost" report --students -o "$out" $SCENARIOS
+    echo "$out/index.html"
+    exit
+fi
+if [ "$SCENARIOS" = scenarios ] && [ -z "${DESIGNS:-}" ]; then
+    DESIGNS=scenarios/lessons
+    [ "${FULL:-no}" = no ] || DESIGNS=scenarios/systems
+fi
+out=${OUT:-$BUILD/site}
+rm -rf "$out"
+mkdir -p "$out"
+
+playground=
+if [ "${PLAYGROUND:-}" != no ] && can_wasm; then
+    playground=the_playground
+elif [ "${PLAYGROUND:-}" != no ]; then
+    echo "The site gets no playground: 'make deps' installs the tools that build it." >&2
+fi
+
+# The runs use one core for most of their time. The other parts give way to them, so that all end together.
+the_playground() { nice -n 3 sh .make/playground.sh >/dev/null && cp "$BUILD/playground.html" "$out"; }
+
+the_runs_and_lessons() {
+    set -- --see 'coverage/index.html=What do the tests cover?'
+    [ "$SCENARIOS" != scenarios ] || set -- "$@" --words scenarios/lessons/model-and-real.md
+    [ -z "$playground" ] || set -- "$@" --see 'playground.html=Break a lock in the playground'
+    "$BUILD/fencepost" report -o "$out" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
+}
+
+# The tracefiles are for the files on this machine, and a site may be published.
+the_overview() {
+    nice -n 3 "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
+        find "$out/coverage" \( -name '*.info' -o -name '*.lcov' -o -name '*.lines' \) -prune -exec rm -r {} +
+}
+
+at_once the_runs_and_lessons the_overview $playground
+echo "$out/index.html"

@@ -1,0 +1,59 @@
+#!/bin/sh
+# make shortcuts: breaks each shortcut of the search on purpose, and expects fuzz/tests/grid_test.c to notice.
+# For two guards no search is known that goes wrong without them, so early_end_test.c asks them directly.
+. .make/steps.sh
+
+here=$BUILD/shortcuts
+mkdir -p "$here"
+
+# is_noticed FILE SED-SCRIPT TEST. The changed file comes before the archive, so the linker takes it.
+is_noticed() {
+    sed "$2" "$1" >"$here/broken.c"
+    if cmp -s "$1" "$here/broken.c"; then echo "$1 no longer has the line that '$2' changes" && return 1; fi
+    ${CC:-cc} -std=c11 -O1 -w -I. -D_POSIX_C_SOURCE=200809L -D_DARWIN_C_SOURCE -D_FILE_OFFSET_BITS=64 -o "$here/tests" \
+        "$here/broken.c" sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" "$BUILD/fuzz/tests/early_end_test.o" "$BUILD/all.a" || return
+    "$here/tests" "$3" >"$here/out" 2>&1
+    grep -m 1 -e 'grid_test.c:[0-9]*: seed' -e 'early_end_test.c:[0-9]*: second' "$here/out" || { echo "no plain run differs" && return 1; }
+}
+
+grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
+step "a fast-forward passes a deadline" is_noticed scenarios/src/runner/idle.c \
+    's/if ((first.value >= 0) == (step > 0))/if (true)/' "$rounds"
+step "a search keeps the states on the way to its finding" is_noticed fuzz/exhaust/visited_ranges.c \
+    's/take_back(k, 0, k->marked_spans);/;/' 'a search that builds'
+step "a widening stays though something broke in it" is_noticed fuzz/exhaust/sweep.c \
+    's/? SWEEP_TOO_WIDE : w->stop;/? w->stop : w->stop;/' 'a widening'
+step "a run ends though a snapshot has old rows" is_noticed model/queries/quiescence.c \
+    's/k->begin_mode == BEGIN_REPEATABLE/false/' 'a transaction that finds'
+step "a run ends early though a keepalive runs" is_noticed fuzz/exhaust/sweep_early.c \
+    's/c->why == END_KEEPALIVE/false/' 'an early end'
+step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c \
+    's/other->text == f->text/true/' 'a link that holds'
+step "a run is spent though a line reads a node" is_noticed model/queries/quiescence.c \
+    's/return !p->reads_nodes/return true/' 'a run is not spent while'
+step "an outcome leaves out what lines see of nodes" is_noticed model/queries/query.c \
+    's/i < m->p->n_visible/false/' 'a variable is part of the outcome'
+if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
+    nodes='no shortcut overlooks' few='the few schedules'
+    step "a state leaves out what lines see of nodes" is_noticed model/digest.c 's/digest_visible(m, h);/;/' "$nodes"
+    step "nodes count as symmetric though a line reads one" is_noticed model/twins.c 's/return is_one(x, op->tag)/return false/' "$few"
+    step "nobody asks what a line does with a variable" is_noticed scenarios/src/runner/flow.c '/case EX_VISIBLE/d' "$nodes"
+    step "clocks count as local though a line compares them" is_noticed scenarios/src/runner/flow.c 's/i < x->p->n_visible/false/' "$nodes"
+    step "a run ends while its data can still change" is_noticed model/queries/quiescence.c \
+        's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
+    step "a leader counts as idle whatever its program does" is_noticed model/queries/steady.c \
+        's/if (!follow_step(&a, pc))/if (false)/' 'a steady state'
+    step "a cut waits though a message travels" is_noticed fuzz/exhaust/explore_walk.c \
+        's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
+    step "a slowness never begins" is_noticed fuzz/exhaust/explore_walk.c \
+        's/f->a.first + i] == process)/f->a.first + i] == NONE16)/' 'cuts that begin'
+    step "states are shared whatever time is left" is_noticed fuzz/exhaust/visited_ranges.c \
+        's/(uint64_t)at - (uint64_t)k->end/(uint64_t)at/' 'states of other timings'
+    step "a sweep misses comparisons" is_noticed sim/gauge.c \
+        '/(struct margin){.value = a - b - less/d' "$grid"
+    step "a state leaves out its times" is_noticed sim/gauge.c \
+        's/= (struct time_word){value, least, most}/= (struct time_word){0, 0, 0}/' "$grid"
+    step "a length counts as known beside a known one" is_noticed fuzz/exhaust/visited_ranges.c \
+        's/if (p->first > p->last)/if (true)/' "$merges"
+fi
+finish

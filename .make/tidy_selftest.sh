@@ -1,0 +1,134 @@
+#!/bin/sh
+# A check that never fails is no check: each bad line below, put into an otherwise good tree, must make
+# tidy.sh fail, and by the rule named. The good tree must pass.
+set -u
+BUILD=${BUILD:-build}
+tree=$BUILD/tidy
+here=$(pwd)
+passed=0 failed=0
+
+fresh() {
+    rm -rf "$tree"
+    mkdir -p "$tree/.make" "$tree/sim" "$tree/model/judge" "$tree/scenarios/src/language" "$tree/fuzz/low" "$tree/fuzz/high" "$tree/reports"
+    for room in sim/ model/judge/ model/ scenarios/src/language/ fuzz/low/ fuzz/high/ fuzz/ reports/; do
+        echo "| \`$room\` | what is there |" >>"$tree/${room%%/*}/README.md"
+    done
+    echo '/* SPDX-License-Identifier: MIT */' | tee "$tree/sim/a.c" "$tree/model/a.c" "$tree/model/judge/a.c" "$tree/sim/world.h" \
+        "$tree/scenarios/src/language/a.c" "$tree/fuzz/a.c" "$tree/fuzz/low/a.c" "$tree/fuzz/high/a.c" "$tree/reports/a.c" >"$tree/fencepost.c"
+}
+
+verdict() { # rule, what was tried: reads the output of tidy, and its status
+    if [ "$status" -ne 0 ] && echo "$out" | grep -q -- "$1"; then
+        passed=$((passed + 1))
+    else
+        failed=$((failed + 1))
+        echo "not caught ($1): $2"
+        echo "$out"
+    fi
+}
+
+tidy() {
+    status=0
+    out=$(sh .make/tidy.sh "$tree" 2>&1) || status=$?
+}
+
+bad() { # file, rule, lines
+    fresh
+    printf '%b\n' "$3" >>"$tree/$1"
+    tidy
+    verdict "$2" "$1: $3"
+}
+
+good() {
+    printf '%b\n' "$2" >>"$tree/$1"
+}
+
+fresh
+good sim/a.c '/* malloc(1), 1.0 as a double, "time(0)" */\nconst char *text = "malloc(double) %d";'
+good scenarios/src/language/a.c '#include <stdlib.h>\n#include "model/a.h"\n#include "sim/sim.h"'
+good fuzz/a.c '#include <stdlib.h>\nvoid f(void *p)\n{\n    free(p);\n}'
+good fuzz/high/a.c '#include "fuzz/low/a.h"\n#include "fuzz/high/a_part.h"'
+good sim/a.sh "grep -E 'a\\\\|b' x | sed 's/a/b/' | tr '\\\\n' ' ' # a timeout of 5s"
+good fuzz/a.c 'const struct compiled *c = &sp->c;\nint x = sp->c.signs == 0;'
+good fencepost.c '#include "reports/a.h"'
+good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct tight) == 4, "no padding");'
+tidy
+if [ $status -eq 0 ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "the good tree fails:"; echo "$out"; fi
+
+bad sim/a.c 'lower folder' '#include "model/plan/words.h"'
+bad model/a.c 'lower folder' '#include "scenarios/src/runner/run.h"'
+bad scenarios/src/language/a.c 'lower folder' '#include "fuzz/schedules/sample.h"'
+bad fuzz/a.c 'lower folder' '#include "reports/text/text.h"'
+bad fuzz/low/a.c 'lower folder' '#include "fuzz/high/a.h"'
+bad fuzz/high/a.c 'another folder' '#include "fuzz/low/a_part.h"'
+bad fuzz/high/a.c 'only tests' '#include "fuzz/tests/a.h"'
+bad scenarios/a.c 'in no map' '/* SPDX-License-Identifier: MIT */'
+bad fuzz/README.md 'no folder' '| `fuzz/gone/` | nothing |'
+bad model/a.c 'gate_acts' 'int a = gate_on(p, 0);'
+bad sim/a.c 'names its top folder' '#include "queue.h"'
+bad model/a.c 'only tests' '#include "sim/tests/test.h"'
+bad sim/a.c 'no use for' '#include <stdio.h>'
+bad model/a.c 'no use for' '#include <stdlib.h>'
+bad scenarios/src/language/a.c 'no use for' '#include <ctype.h>'
+bad model/a.c 'allocates' 'void *p(void)\n{\n    return malloc(1);\n}'
+bad model/a.c 'allocates' 'void f(void *p)\n{\n    free(p);\n}'
+bad sim/a.c 'alloca' 'char *p = alloca(1);'
+bad sim/a.c 'stdio' 'int n = snprintf(b, 1, "x");'
+bad model/a.c 'stdio' 'FILE *f;'
+bad scenarios/src/language/a.c 'clock' 'long t = time(NULL);'
+bad sim/a.c 'clock' 'int t = clock_gettime(0, 0);'
+bad fuzz/a.c 'random' 'int r = rand();'
+bad scenarios/src/language/a.c 'environment' 'char *e = getenv("X");'
+bad reports/a.c 'locale' 'int a = setlocale(0, "");'
+bad scenarios/src/language/a.c 'locale' 'int a = isdigit(c);'
+bad sim/a.c 'qsort' 'int f(void)\n{\n    qsort(a, 1, 1, 0);\n}'
+bad scenarios/src/language/a.c 'read by libc' 'int a = atoi(s);'
+bad model/a.c 'floating' 'double x;'
+bad reports/a.c 'floating' 'static const float x = 1;'
+bad sim/a.c '128' '__int128 x;'
+bad sim/a.c 'machine chooses' 'unsigned long x;'
+bad sim/a.c 'a tab' '\tint x;'
+bad sim/a.c 'blanks' 'int x;  '
+bad reports/a.c 'prints an address' 'const char *s = "%p";'
+bad sim/world.h 'does not assert' 'struct loose {\n    int a;\n};'
+bad sim/world.h 'has padding' \
+    'struct wide {\n    int a;\n    long long b;\n};\n_Static_assert(sizeof(struct wide) == 16, "no padding");'
+
+bad sim/a.sh 'basic regular' 'grep -q "a\\|b" x'
+bad sim/a.sh 'in sed' 'x=$(sed "s/a/&\\nb/" x)'
+bad sim/a.sh 'bash 3.2' 'n=${n:-$({ true; } 2>&1)}'
+bad sim/a.sh 'sed -i' 'sed -i s/a/b/ x'
+bad sim/a.sh 'coreutils' 'if timeout 5 x; then :; fi'
+bad sim/a.sh 'nproc' 'n=$(nproc)'
+bad sim/a.sh 'an option' 'x | head -n -1'
+bad sim/a.awk 'parentheses' '{ print a == 1 ? b : c }'
+bad sim/a.sh 'wc pads' '[ "$(wc -l <x)" = 1 ]'
+
+bad reports/a.c 'does not decide again' 'int x = usual_harms();'
+bad reports/a.c 'does not decide again' 'int x = ROLE_WARNING;'
+bad fuzz/a.c 'case is constant' 'struct compiled copy = *c;'
+bad fuzz/a.c 'case is constant' 'void *p = (struct compiled *)c;'
+bad fuzz/a.c 'case is constant' 'struct model_plan *p = &sp->c.model;'
+bad reports/a.c 'case is constant' 'int x = sp->c.signs |= 1;'
+bad reports/a.c 'make a run' 'struct sim *s = sim_new(p, m, q, 0);'
+bad model/judge/a.c 'only a roster' '#include "sim/sim.h"'
+bad model/judge/a.c 'only a roster' 'struct model_plan *p;'
+
+fresh
+echo 'int x;' >"$tree/sim/b.c"
+tidy
+verdict 'SPDX' 'a file without a licence line'
+
+fresh
+for i in $(seq 40); do : >"$tree/fuzz/low/$i.txt"; done
+tidy
+verdict 'more than 40' 'a folder that is too full'
+
+fresh
+mkdir "$tree/src"
+tidy
+verdict 'at the top' 'another folder at the top'
+
+rm -rf "$tree"
+echo "$passed passed, $failed failed"
+[ $failed -eq 0 ]

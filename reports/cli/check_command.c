@@ -1,0 +1,249 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * check_command.c - `fencepost check`: is the design safe, against which faults, and what is the smallest fix?
+ */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "reports/cli/grade_command.h"
+#include "reports/search/looking.h"
+#include "reports/survey/survey.h"
+#include "reports/text/template.h"
+#include "reports/text/wrap.h"
+#include "scenarios/src/files/encoding.h"
+
+/* What the terminal shows. */
+struct showing {
+    uint32_t cells, lines;
+    bool harm;
+};
+
+static void erase_rows(struct showing *c, struct text *t)
+{
+    SAY(t, "[?\033\\[{}A\033\\[J]", c->lines > 0, c->lines);
+    c->lines = 0;
+}
+
+/* The terminal itself wraps a long command. */
+static uint32_t screen_lines(const struct text *t, size_t columns)
+{
+    uint32_t lines = 0;
+    for (size_t i = 0, column = 0; i < t->n; i++) {
+        column += (t->bytes[i] & 0xc0) != 0x80;
+        if (t->bytes[i] == '\n' || column > columns) {
+            column = t->bytes[i] != '\n';
+            lines++;
+        }
+    }
+    return lines;
+}
+
+/* A terminal shows the rows that are known, and an example as soon as there is harm. The answer takes their place. */
+static void show_rows(struct checked *k)
+{
+    struct showing *c = k->context;
+    uint32_t known = 0;
+    uint64_t runs = 0;
+    for (uint32_t i = 0; i < k->n * ROWS; i++) {
+        const struct design *d = &k->design[i / ROWS];
+        known += d->known >> i % ROWS & 1;
+        runs += d->cell[i % ROWS].harmless_runs + d->cell[i % ROWS].sample.played;
+    }
+    bool harm = design_worst(&k->design[k->shown]) == CELL_HARM;
+    if (!c->harm && (known != c->cells || harm) && k->o->format == FORMAT_TEXT && terminal_columns(2) > 0) {
+        struct text t = {0}, so_far = {0};
+        checked_text_so_far(&so_far, k);
+        text_wrap(&so_far, front_columns(2));
+        looking_progress_end();
+        erase_rows(c, &t);
+        c->lines = screen_lines(&so_far, terminal_columns(2));
+        SAY(&t, "{}", so_far);
+        (void)front_put_complaint(&t);
+        text_free(&t);
+    }
+    c->cells = known;
+    c->harm = harm;
+    int64_t seconds = (machine_now() - k->begun) / NS_PER_S;
+    if (k->sought_fix && known == k->n * ROWS)
+        looking_progress("looking for the smallest fix, after %" PRId64 "s", seconds);
+    else if (!harm)
+        looking_progress("harmless runs: %" PRIu64 ", and no proof yet, after %" PRId64 "s", runs, seconds);
+    else
+        looking_progress("%" PRIu32 " of %" PRIu32 " cells, after %" PRId64 "s", known, k->n * ROWS, seconds);
+}
+
+static int write_pages(const struct checked *k)
+{
+    struct text info = {0};
+    int status = design_page_write(k, "index.html");
+    design_lines_info(&info, k);
+    if (status == STATUS_GOOD && (info.n > 0 || info.failed))
+        status = front_write(k->o->output, TRACEFILE_NAME, &info);
+    text_free(&info);
+    return status;
+}
+
+/* The user's file with the fix, in its own encoding. The new case says what it was checked for. */
+static int write_fix(const struct checked *k)
+{
+    static struct diags diags;
+    char place[PLACE_BYTES];
+    const struct design *d = &k->design[k->shown];
+    struct text comment = PHRASE("  # {} with the fix of `check`. {}", scenario_case_name(d->written, d->case_index),
+                                 fix_outcome(k));
+    const struct fix_copy copy = {k->fix.claim[0] == '\0' ? NULL : k->fix.claim, text_c(&comment),
+                                  !in_same_folder(file_on_disk(k->l->file.path, place), k->o->fix)};
+    const struct compiled *c = comment.failed ? NULL : scenario_compile(d->written, d->case_index, 0, 0, &diags);
+    struct text_edits edits = {0};
+    size_t n = k->l->n_saved;
+    bool edited = c != NULL && design_fix_edits(d->written, d->case_index, c, k->fix.fix, copy, &edits);
+    char *bytes = edited ? file_edited(k->l->saved, &n, &edits) : NULL;
+    int status = bytes == NULL ? front_no_memory() : front_write_new(k->o->fix, bytes, n);
+    free(bytes);
+    text_edits_free(&edits);
+    compiled_free(c);
+    text_free(&comment);
+    return status;
+}
+
+static void say_page(struct text *t, const struct options *o, int status)
+{
+    SAY(t, "[?Its page: {:shown}/index.html\n]", o->output != NULL && o->format == FORMAT_TEXT && status == STATUS_GOOD,
+        o->output);
+}
+
+static int answer(struct checked *k)
+{
+    const struct options *o = k->o;
+    struct showing showing = {0};
+    for (uint32_t i = 0; i < k->n; i++)
+        k->how[i].lines = o->output != NULL;
+    k->progress = show_rows;
+    k->context = &showing;
+    checked_work_out(k, o->vary == NULL);
+    struct text t = front_report(2);
+    looking_progress_end();
+    erase_rows(&showing, &t);
+    int status = front_put_complaint(&t);
+    text_free(&t);
+    if (o->fix != NULL && k->fix.text != NULL)
+        status = front_worse(status, write_fix(k));
+    else if (o->fix != NULL)
+        front_complain("there is no fix to write, so %s was not made", o->fix);
+    k->wrote_fix = status == STATUS_GOOD ? o->fix : NULL;
+    if (HAS_FOLDERS && o->output != NULL)
+        status = front_worse(status, write_pages(k));
+    t = o->format == FORMAT_TEXT ? front_report(1) : (struct text){0};
+    (o->format == FORMAT_JSON ? checked_json : o->format == FORMAT_JUNIT ? checked_junit : checked_text)(&t, k);
+    say_page(&t, o, status);
+    status = front_worse(status, o->format == FORMAT_TEXT ? front_put_answer(&t, 1) : front_put(&t));
+    text_free(&t);
+    return status != STATUS_GOOD ? status : checked_status(k);
+}
+
+/* An empty report is no XML. */
+static int report_wrong_file(const char *path)
+{
+    struct test_points points = {.format = FORMAT_JUNIT};
+    struct text t = {0};
+    test_points_add(&points, &(struct test_point){path, NULL, STATUS_WRONG, "it has errors; see standard error", "",
+                                                  NULL, .severity = SEVERITY_NONE});
+    test_points_end_file(&points, path);
+    test_points_put(&t, &points);
+    int status = front_worse(STATUS_WRONG, front_put(&t));
+    text_free(&t);
+    return status;
+}
+
+static int check_one(const struct options *o)
+{
+    struct loaded l;
+    int status = front_load(&l, o->operand[0], o);
+    if (status == STATUS_WRONG && o->format == FORMAT_JUNIT)
+        return report_wrong_file(o->operand[0]);
+    if (status != STATUS_GOOD)
+        return status;
+    struct checked *k = checked_new(&l, o);
+    interrupt_listen();
+    status = k == NULL ? front_no_memory() : checked_choose(k, ALL_CASES);
+    if (k != NULL && status == STATUS_GOOD)
+        status = answer(k);
+    checked_free(k);
+    front_unload(&l);
+    return status;
+}
+
+static int check_many(const struct options *o)
+{
+    struct survey s = {.o = o, .grade = grade_if_lesson};
+    int status = STATUS_GOOD, written = STATUS_GOOD;
+    for (uint32_t i = 0; i < o->n_operands && status != STATUS_BROKEN; i++)
+        status = front_worse(status, survey_add(&s, o->operand[i]));
+    interrupt_listen();
+    int checked = status == STATUS_BROKEN || s.n == 0 ? status : survey_work_out(&s);
+    if (checked != STATUS_BROKEN && s.n > 0) {
+        struct text page = {0}, t = o->format == FORMAT_TEXT ? front_report(1) : (struct text){0};
+        if (o->output != NULL) {
+            survey_html(&page, &s);
+            survey_end_page(&page);
+            written = front_write(o->output, "index.html", &page);
+        }
+        if (o->format == FORMAT_JUNIT)
+            test_points_put(&t, &s.points);
+        else if (o->format != FORMAT_JSON)
+            survey_text(&t, &s);
+        say_page(&t, o, written);
+        written = front_worse(written, front_put(&t));
+        text_free(&page);
+        text_free(&t);
+    }
+    survey_free(&s);
+    return checked == STATUS_BROKEN                      ? checked
+           : front_worse(status, written) != STATUS_GOOD ? front_worse(status, written)
+                                                         : checked;
+}
+
+static bool is_many(const struct options *o)
+{
+    char place[PLACE_BYTES];
+    struct stat st;
+    return o->n_operands > 1 || (stat(file_on_disk(o->operand[0], place), &st) == 0 && S_ISDIR(st.st_mode));
+}
+
+static int check_command_line(const struct options *o)
+{
+    struct stat st;
+    const char *stray = NULL;
+    for (uint32_t i = 0; i < o->n_operands && o->strict == STRICT_ALL; i++)
+        if ((strcmp(o->operand[i], "half-done") == 0 || strcmp(o->operand[i], "safe") == 0) &&
+            stat(o->operand[i], &st) != 0)
+            stray = o->operand[i];
+    if (stray != NULL)
+        front_complain("there is no file '%s'; did you mean --strict=%s?", stray, stray);
+    else if (is_many(o) && (o->fix != NULL || o->vary != NULL))
+        front_complain("%s is for one file, not for several or a folder", o->fix != NULL ? "--fix" : "--vary");
+    else if (o->output != NULL && (o->output[0] == '\0' || (stat(o->output, &st) == 0 && !S_ISDIR(st.st_mode))))
+        front_complain("-o takes a folder to write to, but '%s' is none", o->output);
+    else if (o->output != NULL && front_would_lose(o->output, "index.html", SURVEY_BODY))
+        front_complain("%s/index.html is no page of check, and would be lost; choose another folder", o->output);
+    else if (o->fix != NULL && o->vary != NULL)
+        front_complain("--vary looks for no fix; leave out --fix or --vary");
+    else if (o->fix != NULL && strcmp(o->fix, "-") == 0)
+        front_complain("--fix takes the name of a new file, because standard output has the table");
+    else if (o->fix != NULL && lstat(o->fix, &st) == 0)
+        front_complain("%s exists already; choose another name, or remove it first", o->fix);
+    else
+        return STATUS_GOOD;
+    return STATUS_WRONG;
+}
+
+int command_check(const struct options *o)
+{
+    int status = check_command_line(o);
+    if (status == STATUS_GOOD)
+        status = HAS_FOLDERS && is_many(o) ? check_many(o) : check_one(o);
+    looking_die();
+    return status;
+}

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * front_gates.c - the options --without and --with.
+ *
+ * The command line is read before any file. So it numbers the names that are not built in by itself, and each file
+ * translates these numbers into its own.
+ */
+#include <string.h>
+
+#include "reports/options/front.h"
+#include "scenarios/src/language/syntax/hints.h"
+
+static int complain_unknown(const struct own_gates *own, const char *name, const char *path)
+{
+    const char *names[GATES_MAX], *hint = hint_for_word("safeguard", name);
+    const char *near = nearest_word(name, strlen(name), names, gates_list(own, gates_all(own), names));
+    if (gate_find(own, name) >= 0)
+        front_complain(GATE_NEEDS_REPLICAS, name);
+    else if (hint != NULL)
+        front_complain("unknown safeguard '%s'; %s", name, hint);
+    else if (near != NULL)
+        front_complain("unknown safeguard '%s'; did you mean '%s'?", name, near);
+    else
+        front_complain(
+            "unknown safeguard '%s'; %s has no 'safeguard' line for it, and `fencepost list safeguards` shows "
+            "the built-in ones",
+            name, path);
+    return STATUS_WRONG;
+}
+
+static int32_t find_built(const struct own_gates *own, const char *name)
+{
+    int32_t gate = gate_find(own, name);
+    return gate >= 0 && gate_exists(own, (uint32_t)gate) ? gate : -1;
+}
+
+int front_take_gate(struct options *o, uint32_t *gates, const char *name)
+{
+    int32_t gate = find_built(&o->own_gates, name);
+    if (gate < 0)
+        gate = gate_add(&o->own_gates, name);
+    if (gate < 0) {
+        front_complain("unknown safeguard '%s'; a file has at most %u of its own, with names of up to %u bytes", name,
+                       OWN_GATES_MAX, GATE_NAME_MAX);
+        return STATUS_WRONG;
+    }
+    *gates |= UINT32_C(1) << gate;
+    if (!(o->without & o->put_back))
+        return STATUS_GOOD;
+    front_complain("--with %s contradicts --without %s; remove one", name, name);
+    return STATUS_WRONG;
+}
+
+int front_check_gates(const struct options *o, const struct loaded *l)
+{
+    const struct own_gates *own = scenario_gates(l->scenario);
+    for (uint32_t i = 0; i < o->own_gates.n; i++)
+        if (find_built(own, o->own_gates.name[i]) < 0)
+            return complain_unknown(own, o->own_gates.name[i], l->file.path);
+    return STATUS_GOOD;
+}
+
+static uint32_t translate(const struct options *o, uint32_t gates, const struct scenario *s)
+{
+    uint32_t bits = gates & (ALL_GATES | scenario_gates(s)->built_in);
+    for (uint32_t i = 0; i < o->own_gates.n; i++) {
+        int32_t gate = find_built(scenario_gates(s), o->own_gates.name[i]);
+        if (gate >= 0 && gates >> (GATES + i) & 1)
+            bits |= UINT32_C(1) << gate;
+    }
+    return bits;
+}
+
+uint32_t front_put_back(const struct options *o, const struct scenario *s) { return translate(o, o->put_back, s); }
+
+uint32_t front_without(const struct options *o, const struct scenario *s)
+{
+    return o->without_all ? gates_all(scenario_gates(s)) & ~front_put_back(o, s) : translate(o, o->without, s);
+}
+
+void front_turn_gates(struct options *o, const struct scenario *s, uint32_t without, uint32_t put_back)
+{
+    o->without = (front_without(o, s) & ~put_back) | without;
+    o->put_back = (front_put_back(o, s) & ~without) | put_back;
+    o->own_gates = *scenario_gates(s);
+    o->without_all = gates_are_most(o->without) && (o->without | o->put_back) == gates_all(&o->own_gates);
+}

@@ -1,0 +1,290 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * finding_text.c - the scenario text of a finding: see finding.h.
+ */
+#include "reports/search/finding.h"
+
+#include <stdlib.h>
+
+#include "fuzz/shrink/convert.h"
+#include "fuzz/shrink/parts.h"
+#include "reports/search/fault_sums.h"
+#include "reports/verdict/split_brain_words.h"
+
+/* The search for harm that follows a finding without any. Its events are limited for the sake of very long runs. */
+#define LOOK_ON_SCHEDULES 5000
+#define LOOK_ON_STEPS 20000000
+#define LOOK_ON_WORK 1000000
+
+/* The same case in another space, such as one without the parts that the finding does not need. */
+struct fewer {
+    struct loaded l;
+    struct target target;
+    struct player *player;
+    struct shrunk z;
+};
+
+static int judge_text(struct finding_told *f, const struct space *searched, const char *text, size_t length)
+{
+    struct diags diags = {0};
+    struct scenario *s = scenario_parse(text, length, "found", NULL, 0, &diags);
+    bool no_memory = false;
+    f->severity = found_severity(s, searched, NULL, &no_memory);
+    scenario_free(s);
+    return no_memory ? front_no_memory() : STATUS_GOOD;
+}
+
+/* malloc'd. NULL: *status says why. */
+static char *scenario_text_of(const struct finding_told *f, uint32_t without, uint32_t put_back, size_t *length,
+                              int *status)
+{
+    const struct target *target = f->target;
+    const struct shrunk *z = f->z;
+    struct text what = {0}, proof = {0};
+    char *text = NULL;
+    bool good;
+    finding_add_break(&what, target->sp, z->culprit, z->at);
+    finding_add_certificate(&proof, target, z);
+    const char *notes[] = {text_c(&what), text_c(&proof), f->how};
+    const struct found_file file = {
+        .without = without, .put_back = put_back, .notes = notes, .n_notes = f->how != NULL ? 3 : 2, .settles = true};
+    if (!what.failed && !proof.failed)
+        text = found_text(target->scenario, target->case_index, f->player, &z->schedule, z->culprit, &file, length,
+                          &good);
+    text_free(&what);
+    text_free(&proof);
+    if (text == NULL) {
+        *status = front_no_memory();
+    } else if (!good && target->sp->c.model.native != NULL) {
+        front_complain("case %s: the finding does not repeat, so the C code is not deterministic. Look for a global "
+                       "variable, rand() or a real clock",
+                       target->name);
+        *status = STATUS_WRONG;
+    } else if (!good) {
+        front_complain("case %s: the scenario file does not reproduce the finding. This is a bug in fencepost",
+                       target->name);
+        *status = STATUS_BROKEN;
+    }
+    return text;
+}
+
+/* --- fewer programs and jobs ----------------------------------------------------------------------------------- */
+
+/* The finding without the parts that it does not need. False: it needs all of it. */
+static bool leave_out(const struct finding_told *f, struct loaded *l)
+{
+    const struct culprit c = f->z->culprit;
+    const struct target *target = f->target;
+    const struct found_file plain = {.without = front_without(f->o, target->scenario),
+                                     .put_back = front_put_back(f->o, target->scenario)};
+    if (plan_is_opaque(&target->sp->c.model)) /* nothing shows which parts C code needs */
+        return false;
+    struct scenario *whole = found_scenario(target->scenario, target->case_index, f->player, &f->z->schedule, c,
+                                            &plain);
+    l->scenario = whole == NULL ? NULL : parts_leave_out(whole, target->sp, c);
+    scenario_free(whole);
+    l->file = target->l->file;
+    l->file.scenario = l->scenario;
+    return l->scenario != NULL;
+}
+
+/* False: it is no smaller after all. */
+static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
+{
+    const uint32_t invariant = f->z->culprit.invariant;
+    struct options how = *f->o;
+    struct diags diags = {0};
+    struct converted from;
+    how.look.rediscover = f->o->look.rediscover > 0 ? f->o->look.rediscover : 1 + STRIP_ALL;
+    how.look.harm = f->target->goal.harm;
+    how.n_cases = 0;
+    how.without = how.put_back = 0;
+    how.without_all = false;
+    /* The file says `violates`, and not which signs are looked for. */
+    if (!is_old_leader(f->target->sp, invariant))
+        how.look.signs |= signs_among(RULE_BIT(invariant));
+    const struct compiled *c = scenario_compile(w->l.scenario, 0, 0, 0, &diags);
+    bool good = c != NULL && target_try_open(&w->target, &w->l, 0, &how);
+    if (good)
+        w->target.sp->needs_harm = f->target->sp->needs_harm;
+    good = good && convert_from_file(w->target.sp, c, true, &from) && from.left_out == 0;
+    w->player = good ? player_new(w->target.sp, UINT64_C(1) << invariant) : NULL; /* behind what was brought in */
+    good = w->player != NULL && player_play(w->player, &from.schedule) && w->player->found;
+    good = good && shrink(w->player, &w->player->made, w->player->culprit, f->so, &w->z);
+    w->z.from = f->z->from;
+    compiled_free(c);
+    return good && w->z.schedule.n <= f->z->schedule.n && w->z.faults <= f->z->faults &&
+           w->z.certificate <= f->z->certificate;
+}
+
+static void fewer_free(struct fewer *w)
+{
+    if (w == NULL)
+        return;
+    player_free(w->player);
+    target_close(&w->target);
+    front_unload(&w->l);
+    free(w);
+}
+
+/* In place of the file of all of it. Returns STATUS_GOOD also where there is none. */
+static int take_fewer(struct finding_made *m)
+{
+    struct fewer *w = calloc(1, sizeof *w);
+    struct finding_told of = m->of;
+    int status = STATUS_GOOD;
+    size_t length;
+    char *text = NULL;
+    if (w != NULL && leave_out(&m->of, &w->l) && shrink_fewer(w, &m->of)) {
+        of.target = &w->target;
+        of.player = w->player;
+        of.z = &w->z;
+        text = scenario_text_of(&of, 0, 0, &length, &status);
+    }
+    if (text != NULL && status == STATUS_GOOD)
+        status = judge_text(&of, m->of.target->sp, text, length);
+    /* Without its writers, for example, a lock would protect no data, and two holders would be harm. */
+    if (text == NULL || status != STATUS_GOOD || of.severity != m->of.severity) {
+        free(text);
+        fewer_free(w);
+        return status;
+    }
+    free(m->text);
+    *m = (struct finding_made){.text = text, .length = length, .of = of, .fewer = w};
+    return STATUS_GOOD;
+}
+
+/* --- the file -------------------------------------------------------------------------------------------------- */
+
+const char *finding_death(const struct run *r)
+{
+    uint32_t n = 0;
+    const struct record *trace = r != NULL && r->model.native != NULL ? sim_trace(r->sim, &n) : NULL;
+    for (uint32_t i = 0; i < n; i++)
+        if (trace[i].verb == V_DIES)
+            return r->model.native->code->text(trace[i].field[DIES_TEXT]);
+    return NULL;
+}
+
+static bool is_only_stall(const struct finding_told *f, const struct run *r)
+{
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (STRONG_RULES >> r->violation[i].invariant & 1)
+            return false;
+    const uint32_t rule = f->z->culprit.invariant;
+    return rule == INV_RIGHT_RESULT ? r->result.kind == RESULT_STUCK : is_deadline(&f->target->sp->c.model, rule);
+}
+
+/* The sentence comes from a run of the file itself, so it has the times that the user will see there. */
+static int describe_split_brain(struct finding_made *m)
+{
+    struct run *r = REPLAY(.text = m->text, .length = m->length, .is_changed = true, .judges_result = true,
+                           .reads = FOR_JUDGEMENT);
+    if (r != NULL)
+        m->split_brain = split_brain_sentence(r);
+    if (m->split_brain.n > 0 && blames_old_leader(m->of.target->sp, r, m->of.z->culprit.invariant) &&
+        old_leader_harm(r, true, m->of.z->at) == NS_NEVER)
+        text_add(&m->split_brain, ", but the old leader does not step down once the faults are over");
+    if (m->split_brain.n > 0)
+        m->of.split_brain = text_c(&m->split_brain);
+    m->of.is_only_stall = r != NULL && is_only_stall(&m->of, r);
+    m->of.death = finding_death(r);
+    if (r != NULL && r->model.native != NULL && r->as_expected && !looking_stopped() &&
+        r->model.native->code->differs_afresh(m->text, m->length))
+        front_complain("warning: this finding does not replay in a new process. The node keeps something from one run "
+                       "to the next, such as a global or static variable");
+    int status = r == NULL || m->split_brain.failed ? front_no_memory() : STATUS_GOOD;
+    run_free(r);
+    return status;
+}
+
+static int describe_sums(struct finding_made *m, const struct target *searched)
+{
+    const struct compiled *written = target_as_written(searched);
+    bool no_memory = written == NULL;
+    if (written != NULL && n_allowing(written) > 0) {
+        struct run *r = REPLAY(.text = m->text, .length = m->length, .is_changed = true, .no_memory = &no_memory);
+        m->adds_up = fault_sums_note(written, r);
+        m->of.adds_up = m->adds_up.n > 0 ? text_c(&m->adds_up) : NULL;
+        run_free(r);
+    }
+    compiled_free(written);
+    return no_memory || m->adds_up.failed ? front_no_memory() : STATUS_GOOD;
+}
+
+static int make_file(const struct finding_told *f, struct finding_made *out)
+{
+    int status = STATUS_GOOD;
+    *out = (struct finding_made){.of = *f};
+    out->text = scenario_text_of(f, front_without(f->o, f->target->scenario), front_put_back(f->o, f->target->scenario),
+                                 &out->length, &status);
+    if (status == STATUS_GOOD)
+        status = judge_text(&out->of, f->target->sp, out->text, out->length);
+    /* A rule of the file could break just because a program is gone, so its findings keep all parts. */
+    if (status == STATUS_GOOD && !f->so->as_is && !shrink_is_late(f->so) && f->z->culprit.invariant < INVARIANTS &&
+        !schedule_has_phase(f->target->sp, &f->z->schedule))
+        status = take_fewer(out);
+    if (status == STATUS_GOOD && out->of.z->faults > 1)
+        status = describe_sums(out, f->target);
+    if (status == STATUS_GOOD && (asks_for_split_brain(f->o->look.find) || f->target->sp->c.model.leadership != 0))
+        status = describe_split_brain(out);
+    return status;
+}
+
+/* Puts what the search for harm has found into the place of *out. It takes over that search's target. */
+static int replace_by_harm(const struct finding_told *f, struct harm_search *h, struct finding_made *out)
+{
+    struct fewer *w = calloc(1, sizeof *w);
+    if (w == NULL)
+        return front_no_memory();
+    struct discovery *d = &h->finding;
+    w->target = h->target;
+    h->target = (struct target){0};
+    w->player = player_new(w->target.sp, w->target.wanted);
+    if (w->player == NULL || !ordinary_first(w->player, f->so, 2, d) ||
+        !shrink(w->player, &d->schedule, d->culprit, f->so, &w->z)) {
+        fewer_free(w);
+        return front_no_memory();
+    }
+    struct finding_told harmful = *f;
+    harmful.target = &w->target;
+    harmful.player = w->player;
+    harmful.z = &w->z;
+    finding_unmake(out);
+    const int status = make_file(&harmful, out);
+    out->harmful = w;
+    return status;
+}
+
+int finding_make(const struct finding_told *f, struct finding_made *out)
+{
+    int status = make_file(f, out);
+    if (status != STATUS_GOOD || !(f->looks_on || is_only_overlap(f)) || out->of.severity == SEVERITY_HARM ||
+        looking_stopped())
+        return status;
+    /* The harm may have gone with a fault that shrinking removed. */
+    struct harm_search h = {.seed = f->o->look.seed,
+                            .memory = f->o->look.memory,
+                            .rules = UINT64_MAX,
+                            .suspect = f->by != NULL ? &f->by->schedule : NULL,
+                            .faults = 1,
+                            .work = LOOK_ON_WORK,
+                            .schedules = LOOK_ON_SCHEDULES,
+                            .steps = LOOK_ON_STEPS};
+    status = search_for_harm(&h, f->target) ? STATUS_GOOD : front_no_memory();
+    out->of.looked_on = h.played;
+    out->of.has_harm_beside = h.found;
+    if (status == STATUS_GOOD && h.found && f->looks_on && f->o->look.state == NULL) /* a folder has each broken rule */
+        status = replace_by_harm(f, &h, out);
+    target_close(&h.target);
+    return status;
+}
+
+void finding_unmake(struct finding_made *m)
+{
+    free(m->text);
+    text_free(&m->split_brain);
+    text_free(&m->adds_up);
+    fewer_free(m->fewer);
+    fewer_free(m->harmful);
+}

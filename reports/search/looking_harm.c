@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * looking_harm.c - harm that a search does not count, and has to name all the same: see looking.h.
+ */
+#include "reports/search/finding.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+#include "reports/verdict/result_words.h"
+
+static struct text broken_words(const struct space *sp, rule_set rules)
+{
+    const uint32_t rule = lowest_bit(rules);
+    if (OVERLAP_RULES >> rule & 1)
+        return PHRASE("two nodes hold one lock at once ({})", judged_rule_name(&sp->c, rule));
+    if (rule < RULES)
+        return PHRASE("{} is violated", judged_rule_name(&sp->c, rule));
+    return PHRASE("[?a program stops with an error|an `always` line is false]", rule == RULE_ERROR);
+}
+
+static struct text uncounted_words(const struct space *sp, struct uncounted seen)
+{
+    if (seen.severity == SEVERITY_NOT_COMPARED)
+        return PHRASE("some runs violate a rule or repeat work, and are undecided: {}", WHY_NOT_COMPARED);
+    if (seen.severity == SEVERITY_HALF_DONE)
+        return PHRASE("some runs leave work half done. This search does not count that; `--find whole-work` does");
+    if (seen.severity == SEVERITY_NONE)
+        return PHRASE("two holders of a lock would be harm here, and only `--find harm` tries all schedules for them");
+    return PHRASE(seen.severity == SEVERITY_HARM
+                      ? "some runs do harm: {}. This search does not count that; `--find harm` does"
+                      : "in some runs, {}. To learn whether that does harm, use `--find harm`",
+                  broken_words(sp, seen.rules));
+}
+
+struct text common_start_words(const struct space *sp)
+{
+    if (sp->broken_by_phase == 0)
+        return (struct text){0};
+    return PHRASE(
+        "if the nodes start at different times, {} without any added fault. So the search kept the written starts. "
+        "`--strict` shows that run, and the line `ignore rule {}` confirms a common start",
+        broken_words(sp, sp->broken_by_phase), doubt_rule_name[DOUBT_TOGETHER]);
+}
+
+void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen)
+{
+    struct text words = seen.rules != 0 ? uncounted_words(target->sp, seen) : (struct text){.failed = seen.no_memory};
+    SAY(&words, "[[?; ]{}; `{fencepost} run` shows why]", words.n > 0,
+        caveats_reasons(&target->not_judged, 1U << CAVEAT_FALSE_LINE));
+    SAY(&words, "[[?; ]{}]", words.n > 0, common_start_words(target->sp));
+    t->failed |= words.failed;
+    if (o->format == FORMAT_JSON) {
+        JSON_FIELDS(t, "severity", severity_name[seen.severity], "not_counted", words.n > 0 ? text_c(&words) : NULL);
+        text_free(&words);
+        return;
+    }
+    answer_add(ANSWER_SEEN, target->name, words);
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * looking_output.c - where a search writes what it found, and what it says of cases in which it found nothing: see
+ * looking.h.
+ */
+#define _XOPEN_SOURCE 700 /* realpath */
+#include "reports/search/looking.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "reports/text/folder.h"
+#include "reports/text/template.h"
+
+/* The folder of a file's name; "." where it names none. False: it is too long. */
+static bool folder_of(const char *path, char *out, size_t size)
+{
+    const char *slash = strrchr(path, '/');
+    size_t n = slash == NULL || slash == path ? 1 : (size_t)(slash - path);
+    if (n >= size)
+        return false;
+    memcpy(out, slash == NULL ? "." : path, n);
+    out[n] = '\0';
+    return true;
+}
+
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat x, y;
+    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
+bool in_same_folder(const char *a, const char *b)
+{
+    char x[PATH_MAX], y[PATH_MAX];
+    return folder_of(a, x, sizeof x) && folder_of(b, y, sizeof y) && is_same_file(x, y);
+}
+
+/* A finding has one case and no expectations. So it may replace the input only if that is a finding too. */
+static bool would_lose_input(const struct options *o)
+{
+    char path[PATH_MAX];
+    for (uint32_t i = 0; i < o->n_operands; i++) {
+        (void)snprintf(path, sizeof path, "%s", o->operand[i]);
+        (void)front_split_case(path);
+        if (is_same_file(path, o->output))
+            return front_would_lose("", path, " minimal: ");
+    }
+    return false;
+}
+
+/* A scenario may `use` it. */
+static bool would_lose_protocol(const char *path)
+{
+    return front_would_lose("", path, " minimal: ") && !front_would_lose("", path, "\nprotocol ");
+}
+
+int looking_check_output(const struct options *o)
+{
+    char folder[PATH_MAX];
+    struct stat st;
+    if (o->output == NULL)
+        return STATUS_GOOD;
+    if (o->output[0] == '\0' || !folder_of(o->output, folder, sizeof folder)) {
+        front_complain("--output takes the name of a file");
+        return STATUS_WRONG;
+    }
+    if (stat(folder, &st) != 0 || !S_ISDIR(st.st_mode)) {
+        front_complain("%s: there is no folder %s", o->output, folder);
+        return STATUS_BROKEN;
+    }
+    if (stat(o->output, &st) == 0 && S_ISDIR(st.st_mode)) {
+        front_complain("%s: is a folder", o->output);
+        return STATUS_BROKEN;
+    }
+    if (would_lose_input(o)) {
+        front_complain("%s is the scenario itself, and would be lost; choose another name for -o", o->output);
+        return STATUS_WRONG;
+    }
+    if (would_lose_protocol(o->output)) {
+        front_complain("%s has a protocol, which would be lost; choose another name for -o", o->output);
+        return STATUS_WRONG;
+    }
+    return STATUS_GOOD;
+}
+
+/* A device, a pipe: written to, never replaced. 0, or errno. */
+static int write_through(const char *path, const struct text *t)
+{
+    FILE *f = fopen(path, "wb");
+    if (f == NULL)
+        return errno;
+    bool good = fwrite(t->bytes, 1, t->n, f) == t->n;
+    good = fclose(f) == 0 && good;
+    return good ? 0 : ENOSPC;
+}
+
+int write_output(const char *path, const struct text *t)
+{
+    before_io();
+    char real[PATH_MAX];
+    struct stat st;
+    if (stat(path, &st) == 0 && !S_ISREG(st.st_mode))
+        return write_through(path, t);
+    if (lstat(path, &st) == 0 && S_ISLNK(st.st_mode) && realpath(path, real) != NULL)
+        path = real;
+    bool is_linked = stat(path, &st) == 0 && st.st_nlink > 1;
+    int error = t->failed ? ENOMEM : file_write(path, t->bytes, t->n, FILE_REPLACE);
+    if (error == 0 && is_linked) /* writing in place could leave half a file, and would change a backup by `cp -l` */
+        front_complain("note: %s had other hard links, which keep the old text", path);
+    return error;
+}
+
+int looking_tell(const struct target *target, const struct options *o, struct text *t)
+{
+    if (o->format == FORMAT_JSON)
+        return front_put(t);
+    answer_add(ANSWER_DETAILS, target->name, PHRASE("{}", t));
+    return STATUS_GOOD;
+}
+
+static int put_answer(const struct options *o, int fd)
+{
+    struct text t = {0};
+    answer_take(&t, o->verbose);
+    const int status = o->format == FORMAT_JSON ? STATUS_GOOD : front_put_answer(&t, fd);
+    text_free(&t);
+    return status;
+}
+
+int looking_tell_aside(const struct options *o)
+{
+    return put_answer(o, o->output == NULL && o->look.state == NULL ? 2 : 1);
+}
+
+static enum status left_status;
+static struct text last_file;
+
+void looking_leave_status(enum strict_result result)
+{
+    if (left_status != STATUS_FAILED && result != STRICTLY_TRUE)
+        left_status = result == STRICTLY_FALSE ? STATUS_FAILED : STATUS_UNDONE;
+}
+
+int looking_exit_status(int status)
+{
+    const int left = (int)left_status;
+    left_status = STATUS_GOOD;
+    return status == STATUS_GOOD ? left : status;
+}
+
+void write_result_file_last(const char *text, size_t length)
+{
+    if (last_file.n == 0)
+        text_bytes(&last_file, text, length);
+}
+
+int looking_tell_all(const struct options *o)
+{
+    int status = last_file.failed ? front_no_memory() : STATUS_GOOD;
+    if (last_file.n > 0 && !last_file.failed) {
+        status = looking_tell_aside(o);
+        status = front_worse(status, write_result_file(o, last_file.bytes, last_file.n));
+    }
+    text_free(&last_file);
+    return front_worse(status, put_answer(o, 1));
+}
+
+/* If the file cannot be written, the text goes to standard output, so it is not lost. */
+int write_result_file(const struct options *o, const char *text, size_t length)
+{
+    bool json = o->format == FORMAT_JSON;
+    struct text t = {0};
+    int status = STATUS_GOOD;
+    text_bytes(&t, text, length);
+    text_free(&last_file);
+    int error = o->output == NULL || t.failed ? 0 : write_output(o->output, &t);
+    if (error != 0) {
+        front_complain("%s: %s%s", o->output, strerror(error),
+                       json ? "" : ". The result goes to standard output instead");
+        status = STATUS_BROKEN;
+    }
+    if (o->output == NULL || (error != 0 && !json)) /* JSON has it already */
+        status = front_worse(status, front_put(&t));
+    text_free(&t);
+    return status;
+}

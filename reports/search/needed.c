@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * needed.c - what a search that found nothing says of the gates: how often each was needed, and how to search without.
+ */
+#include "fuzz/safeguards/needed_count.h"
+
+#include <stdlib.h>
+
+#include "reports/search/looking.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+#include "reports/verdict/reason.h"
+
+#define SCENARIO_CASES_MAX 64
+
+/* The same search without these gates too. faults NONE32: it is `fuzz`. */
+static void add_command(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
+                        uint32_t gates)
+{
+    struct options *other = malloc(sizeof *other);
+    if (other == NULL) {
+        t->failed = true;
+        return;
+    }
+    *other = *o;
+    front_turn_gates(other, target->scenario, gates, 0);
+    SAY(t, PASTED "{fencepost} [?fuzz|exhaust] {:path} --case {:shell}", faults == NONE32, target->l->file.path,
+        target->name);
+    looking_add_options(t, other);
+    SAY(t, "[? --faults {}]\n", faults != NONE32, faults);
+    free(other);
+}
+
+static void add_json(struct text *t, const struct own_gates *own, const struct needed *needed)
+{
+    json_open(t, "needed", '{');
+    text_key_u64(t, "samples", needed->schedules);
+    json_open(t, "gates", '{');
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (needed->in[g] > 0)
+            text_key_u64(t, gate_name(own, g), needed->in[g]);
+    text_add(t, "}}");
+}
+
+static uint32_t most_needed(const struct needed *needed)
+{
+    uint32_t most = 0;
+    for (uint32_t g = 1; g < GATES_MAX; g++)
+        most = needed->in[g] > needed->in[most] ? g : most;
+    return most;
+}
+
+/* A search says little of a run that ends too early, or never gets to its write. */
+static void add_notes(struct text *t, const struct target *target, uint64_t memory)
+{
+    struct reason reason = {0};
+    uint64_t records = memory / 2 / sizeof(struct record);
+    bool tight = records < target->sp->whole->sim.limits.records;
+    struct run *r = REPLAY(.c = target->sp->whole, .records = tight ? (uint32_t)records : 0, .is_changed = true);
+    if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
+        answer_add(
+            ANSWER_NOTE, target->name,
+            PHRASE("the run's trace does not fit into --memory, so there are no notes on it. `{fencepost} run` shows "
+                   "them"));
+    else if (r != NULL)
+        reason_read_trace(&reason, r);
+    for (uint32_t i = 0; i < reason.n_notes; i++)
+        answer_add(ANSWER_NOTE, target->name, PHRASE("without any added fault, {}", &reason.note[i]));
+    t->failed |= r == NULL;
+    reason_done(t, &reason);
+    run_free(r);
+}
+
+/* Whoever has written down a failing system and its cure must not take this result for the system's. */
+static void add_skipped(struct text *t, const struct target *target, const struct options *o)
+{
+    const struct scenario *s = target->l->scenario;
+    bool searched[SCENARIO_CASES_MAX];
+    struct text names = {0};
+    if (o->n_cases > 0)
+        return;
+    t->failed |= target_cases(target->l, o, searched, SCENARIO_CASES_MAX) != STATUS_GOOD;
+    for (uint32_t i = 0; i < scenario_cases(s) && i < SCENARIO_CASES_MAX; i++) {
+        if (searched[i])
+            continue;
+        SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(s, i));
+    }
+    answer_add(ANSWER_NOTE, target->name,
+               PHRASE("[the cases that already predict a failure ({}) were not tried]", names));
+}
+
+void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
+                        uint64_t played)
+{
+    const struct own_gates *own = scenario_gates(target->scenario);
+    struct needed needed;
+    if (looking_stopped() || o->look.reaches)
+        return;
+    if (o->format != FORMAT_JSON) {
+        add_skipped(t, target, o);
+        add_notes(t, target, o->look.memory);
+        if (!o->verbose)
+            return;
+    }
+    t->failed |= !needed_count(target->scenario, target->sp, o->look.seed, faults, played, &needed);
+    if (o->format == FORMAT_JSON) {
+        add_json(t, own, &needed);
+        return;
+    }
+    for (uint32_t g = GATES; g < GATES + own->n; g++) {
+        /* The samples count refusals, and a file's own gate may help without one. */
+        if (needed.in[g] > 0 || target->sp->c.model.removed >> g & 1)
+            continue;
+        SAY(t, "  {} was on: does your system have it? If not:\n      ", gate_name(own, g));
+        add_command(t, target, o, faults, UINT32_C(1) << g);
+    }
+    for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
+        SAY(t,
+            "  {} was needed in {:grouped} of {:grouped} sampled schedules: does your system have it? If not:\n      ",
+            gate_name(own, g), needed.in[g], needed.schedules);
+        add_command(t, target, o, faults, UINT32_C(1) << g);
+        needed.in[g] = 0;
+    }
+    if (target->sp->c.model.removed == gates_all(own) || target->sp->c.model.native != NULL)
+        return;
+    text_add(t, "  One safeguard can cover for another. To search without any:\n      ");
+    add_command(t, target, o, faults, gates_all(own));
+}

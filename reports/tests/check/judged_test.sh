@@ -1,0 +1,148 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# judged_test.sh: SAFE means that everything was judged: counters, unequal links, two leaders and each write.
+# And what is right raises no alarm.
+# Slow: it checks many designs.
+# shellcheck disable=SC2016 # backticks are part of the answers
+. sim/tests/outside.sh
+. "$tree/reports/tests/check/designs.sh"
+
+design 'case today with lease-check' 'lock l central ttl 30s' 'store db' 'node w1 w2' 'w1:' '  acquire l' '  check l' \
+    '  work 40s' '  write db/x 1' 'w2:' '  wait 31s' '  acquire l' '  write db/x 2' 'may crash'
+answers "a design with one \`check\` step is told that the model checks at every step" 0
+says 'every step checks the lease, and not only line 8.'
+sed '/^  check l/d' design.fence >implicit.fence
+check "one without that step is not" 0 check implicit.fence -j 1
+says_not 'every step checks the lease'
+
+# --- what nothing judges
+
+like uncompared-message-lost ''
+answers "--strict=safe fails for a side effect that nothing judges" 1 --strict=safe
+follow 'at end'
+answers "the advised line finds the lost message" 1
+says 'can break this requirement: "ship" happens at least once'
+like uncompared-message-lost '' 'always: expect effect "ship" at most once'
+answers "an upper bound says nothing of a side effect that never happens" 0
+says 'SAFE, if nothing relies on whether "ship" happens'
+follow ignore
+answers "a waived side effect is still named" 0 --strict=safe
+says 'SAFE: no single fault breaks a rule. The file ignores `effect "ship"`. This is only about one fault at a time'
+like uncompared-refund ''
+answers "a side effect after a failure is unjudged" 0
+follow 'at end'
+answers "the advised line finds the order that is paid and refunded" 1
+like uncompared-refund '' 'at end: expect orders/1.state = "paid" or effect "refund" at least once' 'may drop'
+answers "a lower bound says nothing of a refund too many" 0
+says 'SAFE, if nothing relies on how often "refund" happens'
+
+two_orders() {
+    design 'case today with effect-key' 'node client restart after 1s' 'node shop restart after 1s' 'until 40s' 'client:' \
+        '  for id in 1..2:' '    repeat:' '      send shop "order" id id' "$1" 'shop:' '  repeat:' '    receive "order" as m' \
+        '    effect "ship" key m.id' '    send client "ack" id m.id' 'at end: expect effect "ship" at least once' 'may drop' \
+        'may crash client'
+}
+two_orders '      break'
+{ sed '/may/d; /"ack"/d' design.fence && echo 'may duplicate'; } >repeated.fence
+check "at least once does not judge a second order" 0 check repeated.fence
+says 'SAFE, if nothing relies on whether "ship" happens every time'
+says 'expect effect "ship" at least 2 times'
+two_orders "$(printf '%s\n' '      receive "ack" within 5s as a' '      on timeout: continue' '      if a.id = id: break')"
+echo 'at end: expect effect "ship" 2 times' >>design.fence
+answers "the death for good of the only sender is excused, as that of any last service" 0 --strict=safe
+design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  update runs/a set done now' \
+    '  update runs/b set done now' 'at end: expect runs/a.done != none' 'may drop'
+sed 's/may drop/may duplicate/' design.fence >repeated.fence
+check "a line about one row does not judge its whole column" 0 check repeated.fence
+says 'runs.done is written every time'
+follow 'at end'
+answers "the advised line judges both rows" 1
+
+# --- counters
+
+relay() { # DECLARATION CONDITION COUNT LINE...
+    declaration=$1 condition=$2 count=$3
+    shift 3
+    design 'case today with effect-key' 'store directory' "$declaration" 'node relay' 'until 30s' 'relay:' \
+        '  repeat every 5s:' "    $condition" '    read directory/address' '    on ok: break' "    on failure: $count" \
+        '  effect "mail" key 1' 'at end: expect effect "mail" once' "$@"
+}
+relay 'table failures' 'if (count failures) >= 14: stop' 'insert failures/[next] n 1' 'may crash directory'
+answers "a number of rows is a counter" 1
+says 'a server restarts'
+relay 'table failures' 'if (count failures) >= 14: stop' 'go on' 'may crash directory'
+answers "a count that no fault moves changes nothing" 0
+says '15s    safe'
+like bound-attempt-counter '' 'may crash directory up to 1m'
+answers "the bound of a may line stays" 0
+says '1m     safe'
+like bound-attempt-counter 's/< 25/< 900000000/' 'may crash directory'
+answers "a counter that is too far from its limit is undecided" 4
+says 'a fault moves a counter towards its limit'
+design 'case today with effect-key' 'queue mails lease 10s attempts 20' '  job "m"' 'store directory' 'node w1 w2' \
+    'until 20s' 'w1, w2:' '  repeat:' '    claim mails as job' '    read directory/address' '    on failure: continue' \
+    '    effect "mail" key job' '    complete job' 'at end: expect effect "mail" once' 'may crash directory'
+answers "the attempts of a job are a counter" 1
+says 'BROKEN from 3m10s'
+
+# --- links
+
+like equal-links-failover '' 'may pause db.1' 'at most 1 faults' 'net db.1 - db.2 delay 1ms' 'net db.1 - db.3 delay 1ms'
+answers "links that the file names keep their delay" 0
+
+# --- two leaders
+
+like uncompared-two-leaders-for-ever '/^store disk1/d; s/disk1/disk2/' 'case today with store-token' \
+    'may cut main - spare'
+answers "an old leader whose writes are refused does no work" 0
+like uncompared-two-leaders-for-ever '/^store/d; s/write disk.\/owner me/work 1s/' 'may cut main - spare'
+answers "two leaders without data do harm too" 1
+says 'two leaders that both go on working'
+check "explain tells of them" 0 explain design.fence --only 'at 1s: cut main - spare for 15s'
+says 'main and spare both still lead'
+
+design 'node main spare client' 'until 30s' 'main:' '  lead term 1' '  repeat every 5s: send spare "beat"' 'spare:' \
+    '  repeat:' '    receive "beat" within 12s' '    on timeout: break' '  lead term 2' '  repeat:' '    receive "ask"' \
+    '    send client "ok"' 'client:' '  send spare "ask"' '  receive "ok"' 'may cut'
+answers "a leader that waits for messages is at work" 1
+
+# --- the first line, and the list
+
+like headline-blind-del 's/redis-nx ttl 30s retry 10s/redis ttl 30s/' 'may pause a' 'at most 1 faults'
+answers "the release of another's lock is named for a built-in lock" 0
+says 'A worker can release the lock that another holds'
+like headline-blind-del '' 'may pause a' 'at most 1 faults'
+answers "and for a protocol" 0
+says 'A worker can release the lock that another holds'
+like headline-blind-del '/^case/d' 'may pause a' 'at most 1 faults'
+answers "but not for its cure" 0
+says_not 'can release'
+check "one fact is one requirement" 0 check "$tree/scenarios/start/failover.fence" --case waited
+if [ "$(grep -c 'at most once' out)" -eq 1 ]; then good; else bad "it is there more than once"; fi
+says '"receipt" happens at least 1 time'
+
+# --- fixes
+
+design 'lock l central ttl 5s' 'store db no conditional writes n 0' 'node a b' 'a, b:' '  acquire l' '  read db/n as n' \
+    '  if n = 0: effect "greet"' '  write db/n n + 1' '  release l' 'at end: expect effect "greet" at most once' 'may pause a'
+answers "a partial fix is shown" 1
+says 'effect "greet" key "request-1"'
+says 'It is a partial fix'
+like fix-transaction-on-redis ''
+answers "a script is written as a fix" 1 --fix fixed.fence
+check "and it is safe" 0 check fixed.fence --case fixed
+
+# --- no alarm for what is right, and no excuse for what is not
+
+design 'store db balance 100' 'node a' 'a:' '  write db/balance 110' '  on failure: go on' '  effect "receipt"' \
+    'at end: expect db/balance >= 100' 'at end: expect effect "receipt" at most once' 'may drop'
+answers "two lines that each read one place do not allow a receipt without a deposit" 1
+like alarm-one-mirror-is-enough 's/if copies >= 1: effect/retry every 1s: effect/' 'may timeout'
+answers "a rule that accepts an ending does not excuse a repeat" 1
+says 'repeat a side effect'
+like alarm-compare-and-set 's/ if unchanged//; /on conflict/d' 'at end: expect db/visits >= 0' 'may pause a'
+answers "nor a lost update" 1
+says 'Assumed requirements:'
+says 'violated    no update is lost'
+conclude

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * stall.h - the time in which a run with a served lock or store waited in vain for what a rule or an expectation asks.
+ */
+#ifndef FENCEPOST_SCENARIOS_STALL_H
+#define FENCEPOST_SCENARIOS_STALL_H
+
+#include "scenarios/src/runner/run.h"
+
+struct stall {
+    ns from, to; /* to is 0: the failure is no stall */
+};
+
+struct stall stall_of_violation(const struct run *r, const struct violation *v);
+struct stall stall_of_miss(const struct run *r, const struct miss *m);
+struct stall stall_of_run(const struct run *r); /* all of it, if some kind of request never got a yes */
+
+/* SERVED_KINDS: the event is neither a request nor a reply. */
+static inline enum served_kind served_kind_sent(const struct run *r, const struct record *e)
+{
+    return e->verb == V_SENDS ? served_kind_of(&r->model, (uint32_t)e->field[SENDS_SEND]) : SERVED_KINDS;
+}
+
+#endif

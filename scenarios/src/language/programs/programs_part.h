@@ -1,0 +1,210 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * programs_part.h - what the files that compile programs share.
+ */
+#ifndef FENCEPOST_LANGUAGE_PROGRAMS_PART_H
+#define FENCEPOST_LANGUAGE_PROGRAMS_PART_H
+
+#include "scenarios/src/language/programs/programs.h"
+
+/* sections.c */
+void compile_custom_locks(struct compile *c); /* those that c->body.program uses */
+void step_hold(struct compile *c);
+void step_keep_itself(struct compile *c); /* behind a `keep` that names nothing */
+void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
+
+/* statement.c */
+void take_rest(struct compile *c, struct instr *i); /* the options, in any order; emits the statement */
+void statement_start(struct compile *c, uint16_t table, bool has_row);
+uint32_t statement_add(struct compile *c); /* c->sql.plan, with its sets and captures */
+void step_update(struct compile *c);
+void step_finish(struct compile *c);
+void step_insert(struct compile *c);
+void step_get(struct compile *c);
+bool row_variable_is_next(const struct compile *c); /* a variable that holds a row */
+void step_erase(struct compile *c);
+
+/* session.c */
+void step_open(struct compile *c);
+void step_close(struct compile *c);
+bool session_is_next(const struct compile *c);
+uint16_t take_session(struct compile *c); /* its first `open`; else NONE16 and a problem */
+void emit_session_step(struct compile *c, enum op op);
+void take_session_clause(struct compile *c, struct instr *i); /* into token_expr */
+
+/* expr.c */
+struct expr take_inner_expr(struct compile *c);        /* a part of the expression under way */
+struct expr take_nested_expr(struct compile *c);       /* the same, one level deeper, as in parentheses */
+void expr_apply(struct compile *c, struct expr_op op); /* an operator, to the values that were pushed last */
+const char *type_name(uint8_t type);                   /* "a number" */
+struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
+
+/* program.c */
+const char *kind_name(uint8_t type); /* what a variable holds: "a grant", "a value" */
+void variable_used(struct compile *c, uint32_t variable);
+void compile_body(struct compile *c);
+void find_variables(struct compile *c, const struct line *line);
+uint32_t block_next(struct compile *c, struct block *b);
+void step_repeat(struct compile *c);
+void step_if(struct compile *c);
+void step_else(struct compile *c);
+void step_on(struct compile *c);
+void step_raise(struct compile *c);
+void step_leave(struct compile *c); /* break, continue */
+void step_let(struct compile *c);
+void step_for(struct compile *c);
+struct instr instr_none(enum op op);
+struct instr *emit(struct compile *c, enum op op);
+void emit_instr(struct compile *c, struct instr i); /* with the line of the statement */
+uint16_t hidden_variable(struct compile *c);
+void variables_set(struct compile *c, uint32_t from, uint32_t to); /* those that these kept lines set have a value */
+bool ok_follows(struct compile *c, struct block b);                /* an `on ok` is among the next lines */
+uint32_t emit_jump(struct compile *c, enum op op, uint32_t to);    /* returns where it stands */
+void jump_here(struct compile *c, uint32_t from);
+bool block_is_next(const struct compile *c); /* a step that has steps of its own */
+bool code_can_fail(const struct compile *c, uint32_t start);
+#define EVERY_ERROR ((1u << ERRORS) - 1)
+uint32_t take_errors(struct compile *c); /* ERROR, ERROR ...: a bit each */
+/* These errors of the code lead to the handler, unless they have one already. */
+void handle_errors(struct compile *c, uint32_t errors, struct ids code, uint32_t handler);
+
+/* indexed.c */
+void find_entries(struct compile *c); /* before any program is compiled */
+bool file_indexes(const struct compile *c,
+                  const struct token *variable); /* some `let` gives NAME or my.NAME an index */
+bool indexed_is_next(struct compile *c);
+struct expr_op take_indexed(struct compile *c);                         /* the operand that stands for the variable */
+bool is_count_operator(const struct compile *c, const struct token *t); /* before an indexed variable or a group */
+bool take_indexed_value(struct compile *c, struct expr *out); /* an entry, `count` or `value`. False: none is next */
+void refuse_index(struct compile *c, const struct token *variable); /* if one follows this plain variable */
+void refuse_count(struct compile *c);                               /* if a plain variable follows it */
+void step_let_indexed(struct compile *c);                           /* c->t is behind `let` */
+
+/* retry.c */
+void step_retry(struct compile *c);
+
+/* query.c */
+void step_wait_for(struct compile *c); /* c->t is behind `wait for` */
+bool is_own_name(struct compile *c);   /* the file uses the word at c->t as a name, which wins over a newer keyword */
+uint16_t next_capture(struct compile *c);                /* the statement's capture for `next` */
+struct expr take_row_key(struct compile *c, bool inner); /* [EXPR] */
+/* A value that only tables have. False: none is next. */
+bool take_table_value(struct compile *c, struct expr *out);
+void emit_hidden_queries(struct compile *c);                   /* those of the expression that has just ended */
+void finish_hidden_queries(struct compile *c, uint32_t start); /* those of the step whose code began there */
+
+/* steps.c */
+void compile_step(struct compile *c); /* the step at c->t, to the end of its line */
+void take_time(struct compile *c, struct instr *i);
+uint16_t take_variable(struct compile *c); /* the one that the line sets */
+/* The variable at c->t, which has to hold one of these types (bits) and have a value; NONE16: there is none of its
+ * name, and nothing is taken. what: "a job" ... */
+uint16_t take_held(struct compile *c, uint32_t types, const char *what);
+void complain_no_variable(struct compile *c);                            /* at c->t should stand one that holds a job */
+bool take_lock_of_write(struct compile *c, struct instr *i);             /* `for ...`; false: that is not next */
+void no_option(struct compile *c, const char *const *words, uint32_t n); /* one of these words, or the end */
+/* `try`, `within D`, `as NAME`; false: none of them is next. */
+bool take_waiting(struct compile *c, struct instr *i);
+
+/* job_steps.c */
+void step_claim(struct compile *c);
+void step_job(struct compile *c);
+void step_enqueue(struct compile *c);
+void step_reap(struct compile *c);
+void step_requeue(struct compile *c);
+
+/* replica_steps.c */
+void step_promote(struct compile *c);
+void step_demote(struct compile *c);
+void step_attach(struct compile *c);
+void step_configure(struct compile *c);
+void step_power_off(struct compile *c);
+void step_connect(struct compile *c);
+bool pings_replica(struct compile *c); /* c->t is behind `ping`, also for the next */
+void step_ping_replica(struct compile *c);
+
+/* times.c */
+struct expr take_random(struct compile *c);
+void take_due(struct compile *c, struct instr *i); /* behind the word `until` */
+void warn_of_equal_timeouts(struct compile *c, const struct token *at, const struct instr *i);
+
+/* node_steps.c and messages.c */
+void step_lead(struct compile *c);
+void step_resign(struct compile *c);
+void step_save(struct compile *c);
+void step_native(struct compile *c);
+#define ONLY_C_SENDS                                                                                                  \
+    "in a case with 'native', only the C code sends, receives and decides. To reach it from a program, write 'store " \
+    "db served by NODE', and use 'write' and 'read'"
+const struct native_code *native_of_file(const struct compile *c); /* NULL: no case of it runs C code */
+uint16_t shared_named(struct compile *c, const char *name);
+bool switches_node_off(struct compile *c); /* c->t is at `power-off` */
+void step_switch_off(struct compile *c);
+void step_send(struct compile *c);
+void step_receive(struct compile *c);
+struct instr begin_node_step(struct compile *c, enum op op);
+/* The first step with this word behind `t`, in whichever case; NULL: there is none. */
+const struct token *next_step(const struct compile *c, const struct token *t, const char *word);
+/* For a step that has no counterpart: whether the file is a finding, which may have lost it. */
+bool excuse_unpaired(struct compile *c, const struct token *at);
+bool has_program(const struct compile *c, uint16_t process);
+void take_node(struct compile *c, struct instr *i); /* NODE or [EXPR] */
+void find_message_fields(struct compile *c);        /* before any program is compiled */
+/* .NAME behind this variable. Returns an enum message_variable. */
+uint32_t take_message_field(struct compile *c, const struct token *variable);
+const struct token *message_kind(const struct token *step); /* of a `send` or `receive`; NULL: it names none */
+/* The name of the next field of a `send`, from its kind or from a field's value on. NULL: there is no more. */
+const struct token *next_message_field(const struct compile *c, const struct token *t);
+/* Whether the step is in a program of this node. True also for one of another case, whose nodes are not known here. */
+bool node_may_run(const struct compile *c, uint32_t node, const struct token *step);
+
+/* requirement_steps.c */
+void step_decide(struct compile *c);
+void step_expect(struct compile *c);
+
+/* message_warnings.c */
+void warn_of_unread_field(struct compile *c, const struct token *kind, const struct token *field);
+void warn_of_missing_field(struct compile *c, const struct token *variable, const struct token *field);
+void warn_of_no_others(struct compile *c, const struct token *others);
+void warn_of_unreceived(struct compile *c, const struct token *recipient, const struct token *kind);
+void finish_node_steps(struct compile *c); /* when all programs are compiled */
+
+/* replica_values.c */
+enum replica_field take_replica_field(struct compile *c, enum value_type *type); /* .FIELD */
+bool take_replica_value(struct compile *c, struct expr *out);                    /* false: no replica is next */
+
+/* shared.c */
+bool shared_is_next(struct compile *c); /* my.NAME */
+uint16_t take_shared(struct compile *c);
+void complain_node_variable(struct compile *c); /* if NODE.NAME stands here as a value */
+
+/* named.c */
+uint32_t take_name_expr(struct compile *c);                  /* [EXPR] */
+void take_step_register(struct compile *c, struct instr *i); /* STORE, STORE/KEY or STORE/[EXPR] */
+void add_named_registers(struct compile *c);                 /* when all programs are compiled */
+
+/* transaction.c */
+void step_transaction(struct compile *c);
+void step_rollback(struct compile *c);
+void name_transaction_events(struct compile *c);
+bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
+void join_transaction(struct compile *c, struct instr *i);
+void warn_of_inner_failure(struct compile *c, const struct token *word);
+void check_inner_handler(struct compile *c, const struct token *word);
+
+/* script.c */
+void step_script(struct compile *c);
+/* At the first word of a block: a server has either scripts or transactions. */
+void check_one_kind_of_block(struct compile *c, const struct token *at, uint16_t server, bool script);
+void join_script(struct compile *c, struct instr *i);
+void check_script_handler(struct compile *c, const struct token *word); /* an `on` line for more than `refused` */
+void refuse_in_script(struct compile *c, const char *what); /* the value at c->t is one that only the node has */
+
+/* variant.c */
+void take_step(struct compile *c, word_handler take);
+void emit_failure(struct compile *c, uint16_t raises); /* a false OP_REQUIRE; see `raises` in instr.h */
+
+/* Whether a node that runs this program has that step, in whichever thread and case. */
+bool is_on_this_node(const struct compile *c, const struct token *step);
+
+#endif

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design.h - a file as a design: without its faults, with other faults, with another value, or with a fix.
+ *
+ * Each function returns a new text of the whole file, malloc'd. NULL: no memory.
+ */
+#ifndef FENCEPOST_LANGUAGE_DESIGN_H
+#define FENCEPOST_LANGUAGE_DESIGN_H
+
+#include "scenarios/src/language/scenario.h"
+#include "sim/base/arena.h"
+
+/* The file's faults become comments, and so do the expectations that describe their runs. Lines keep their numbers.
+ * `lines` are added at the end, for this case alone; case_name NULL: for all. An `until` among them replaces the
+ * file's. Read it with scenario_parse_loosely(). */
+char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
+                         size_t *length);
+
+/* A line with a fault, as `--only` takes it. */
+struct fault_line {
+    uint32_t line, column;
+    uint32_t test; /* which `test` it is part of, from 1; 0: it strikes in the case's own run */
+    const char *text;
+};
+struct fault_lines {
+    struct arena arena; /* to be freed */
+    LIST(struct fault_line) list;
+};
+/* Those that this case has, in the order of the file. */
+struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index);
+
+bool design_has_leaders(const struct scenario *s);
+bool design_has_replicas(const struct scenario *s);
+
+/* The file with this value for an option of its locks, queues and servers. If no line states the option, the first lock
+ * or queue gets it. Only the lines of this case count. *is_set: whether any of them got the value. */
+char *design_with_option(const struct scenario *s, uint32_t case_index, struct setting option, size_t *length,
+                         bool *is_set);
+bool design_has_param(const struct scenario *s, const char *name);
+
+/* --- fixes (design_fix.c) ---------------------------------------------------------------------------------- */
+
+enum edit {
+    EDIT_RELEASE_LAST,
+    EDIT_FOR_UPDATE,
+    EDIT_UNCHANGED,
+    EDIT_TOKEN,
+    EDIT_FENCE,
+    EDIT_KEY,
+    EDIT_TRANSACTION,
+    EDIT_FIFO,
+    EDIT_KEEP,
+    EDIT_KEEPALIVE,
+    EDIT_SYNC_ONE,
+    EDIT_SYNC_ALL,
+    EDIT_NO_FALLBACK,
+    EDIT_TERMS,
+    EDIT_SAVE, /* of the first `my.` variable that the file sets. Each later edit saves the next one */
+    EDITS = EDIT_SAVE + 16
+};
+_Static_assert(EDITS <= 32, "struct fix has a bit for each edit");
+
+struct fix {
+    uint32_t edits; /* a bit for each enum edit */
+    uint32_t gates; /* that it switches on */
+};
+
+#define CHANGES_MAX 12
+struct fix_told {
+    char case_name[32]; /* the new case */
+    uint32_t applied;   /* the edits that found a place */
+    uint32_t gates;     /* all that the new case switches on */
+    uint32_t n;
+    struct fix_change {
+        uint32_t line; /* of the old file */
+        char text[256];
+    } change[CHANGES_MAX];
+};
+
+/* The file with one more case: case i with the fix. c is case i. The new case predicts that it holds, also for the
+ * warnings that case i names behind `holds`. */
+char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
+                      struct fix_told *told, size_t *length);
+
+/* What a user's copy of that file needs besides. It always gets the values of --set. */
+struct fix_copy {
+    const char *claim;       /* what the new case predicts instead; NULL: the same */
+    const char *comment;     /* behind the new case */
+    bool includes_protocols; /* those of its `use` lines, so that it works from any folder */
+};
+/* The copy as edits of the file, which the caller frees in any case. False: no memory. */
+bool design_fix_edits(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
+                      struct fix_copy copy, struct text_edits *out);
+
+#endif

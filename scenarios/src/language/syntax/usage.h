@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * usage.h - gives an error the syntax and the example of the word that its line is about.
+ */
+#ifndef FENCEPOST_LANGUAGE_USAGE_H
+#define FENCEPOST_LANGUAGE_USAGE_H
+
+#include "scenarios/src/language/scenario.h"
+
+/* The errors are sorted, and are about this text. Only the first error that needs an example gets it. */
+void usage_add(struct diags *d, const char *text, size_t length);
+
+#endif

@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * step_warning.c - finds lines that can have no effect: a step that is never reached, a handler for an error that its
+ * `receive` never has, a `my.` variable that nobody reads, a limit of nothing, and a fault or a start after the end.
+ */
+#include "scenarios/src/language/passes/passes.h"
+
+static struct place place_of_line(const struct compile *c, uint32_t number)
+{
+    return token_place(line_start(c->s, source_line(&c->s->src, number)));
+}
+
+static bool has_marks(const struct compile *c, const struct line *line)
+{
+    return line_token(c->s, line, 0)->kind == T_OPEN;
+}
+
+static bool has_word(const struct compile *c, const struct line *head, const char *word)
+{
+    for (const struct line *line = head; line < c->s->src.lines.row + head->end; line++)
+        for (uint32_t i = 0; i < line->n; i++)
+            if (token_is(line_token(c->s, line, i), word))
+                return true;
+    return false;
+}
+
+/* With a mark such as `[today]`, the steps below are there for the other cases. */
+static bool never_goes_on(const struct compile *c, const struct line *line)
+{
+    const struct token *t = line_start(c->s, line);
+    if (t->origin != 0 || has_marks(c, line))
+        return false;
+    if (token_is(t, "repeat"))
+        return (t[1].kind == T_COLON || token_is(&t[1], "every")) && !has_word(c, line, "break");
+    return t[1].kind == T_END && (token_is(t, "stop") || token_is(t, "break") || token_is(t, "continue"));
+}
+
+static void warn_of_unreachable(struct compile *c, const struct line *line)
+{
+    if (!never_goes_on(c, line))
+        return;
+    const struct line *next = line_at(c, line->end);
+    while (next < LIST_END(&c->s->src.lines) && next->n == 0)
+        next++;
+    if (next == LIST_END(&c->s->src.lines) || next->depth != line->depth || token_is(line_start(c->s, next), "on"))
+        return;
+    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, next)),
+              "this step never runs, because no run gets past the '%s' in line %u", line_start(c->s, line)->text,
+              line->number);
+}
+
+static void warn_of_endless_receive(struct compile *c, const struct instr *step)
+{
+    if (step->op != OP_RECEIVE || step->origin != 0 || step->has_limit || step->handlers.n != 1)
+        return;
+    if (c->handlers.row[step->handlers.first].error == ERR_TIMEOUT)
+        diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, step->line),
+                  "this 'receive' waits for ever, so its 'on timeout' never runs; add a limit, as in within 5s");
+}
+
+/* `on failure` gives all errors one block, so a block counts if any of its errors can come. */
+static void warn_of_impossible_errors(struct compile *c, const struct instr *step)
+{
+    if (step->op != OP_RECEIVE || step->origin != 0)
+        return;
+    for (uint32_t i = step->handlers.first; i < step->handlers.first + step->handlers.n; i++) {
+        const struct handler *h = &c->handlers.row[i];
+        bool can_run = false;
+        for (uint32_t k = step->handlers.first; k < step->handlers.first + step->handlers.n; k++) {
+            const uint32_t error = c->handlers.row[k].error;
+            if (c->handlers.row[k].code == h->code)
+                can_run |= error == ERR_TIMEOUT || error == ERR_LEASE_LOST || error == ERR_ZOMBIE;
+        }
+        if (!can_run)
+            diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, step->line),
+                      "a 'receive' never fails with '%s', so that handler never runs", error_table[h->error].name);
+    }
+}
+
+/* Whether some line has `my.NAME` other than to set or to save it. */
+static bool is_shared_read(const struct compile *c, const char *name)
+{
+    bool saves = false;
+    for (const struct token *t = c->s->src.tokens.row + 1; t < LIST_END(&c->s->src.tokens); t++) {
+        if (t->kind == T_END || token_is(t, "save"))
+            saves = t->kind != T_END;
+        if (!saves && !token_is(&t[-1], "let") && token_is(t, "my") && t[1].kind == T_DOT && token_is(&t[2], name))
+            return true;
+    }
+    return false;
+}
+
+static void warn_of_unread_shared(struct compile *c, const char *name)
+{
+    if (is_shared_read(c, name) || c->out->model.native != NULL)
+        return;
+    for (const struct token *t = c->s->src.tokens.row; t < LIST_END(&c->s->src.tokens); t++) {
+        if (!token_is(t, "let") || !token_is(&t[1], "my") || t[2].kind != T_DOT || !token_is(&t[3], name))
+            continue;
+        if (t->origin == 0)
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[3]), "my.%.60s is set, but no line reads it",
+                      name);
+        return;
+    }
+}
+
+static void warn_of_late_fault(struct compile *c, const struct fault_plan *f)
+{
+    char end[32];
+    if (c->until == 0 || f->at <= c->until)
+        return;
+    (void)date_text(c->until, end, sizeof end);
+    diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, f->line),
+              "this fault never happens, because 'until' ends the run %s", end);
+}
+
+static void warn_of_late_start(struct compile *c, const struct line *line)
+{
+    const struct token *t = line_start(c->s, line);
+    if (!token_is(t, "start") || t[1].kind != T_WORD || !line_kept(c->s, line, c->case_index, c->off))
+        return;
+    const uint32_t node = symbol_find(c, t[1].text);
+    const uint16_t process = node == NONE32 ? NONE16 : symbol_at(c, node)->program;
+    if (c->until > 0 && c->begins != NULL && process != NONE16 && c->begins[process] > c->until)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(t),
+                  "'%.60s' never starts, because 'until' ends the run before that", t[1].text);
+}
+
+static bool file_has_word(const struct compile *c, const char *word)
+{
+    for (const struct token *t = c->s->src.tokens.row; t < LIST_END(&c->s->src.tokens); t++)
+        if (token_is(t, word))
+            return true;
+    return false;
+}
+
+static void warn_of_idle_limit(struct compile *c, const struct line *line)
+{
+    static const struct {
+        const char *limit, *needs;
+    } limits[] = {{"mailbox", "send"}, {"decisions", "decide"}, {"rows", "table"},
+                  {"log", "replicas"}, {"terms", "replicas"},   {"journal", "native"}};
+    const struct token *t = line_start(c->s, line);
+    if (token_is(t, "limit") && token_is(&t[1], "entries") && c->entries == 0)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[1]),
+                  "this limit changes nothing, because the file has no indexed variable");
+    for (size_t i = 0; i < sizeof limits / sizeof *limits && token_is(t, "limit"); i++)
+        if (token_is(&t[1], limits[i].limit) && !file_has_word(c, limits[i].needs) && !file_has_word(c, "native") &&
+            !c->has_served)
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&t[1]),
+                      "this limit changes nothing, because the file has no '%s'", limits[i].needs);
+}
+
+void warn_of_idle_lines(struct compile *c)
+{
+    if (scenario_is_finding(c->s))
+        return;
+    for (const struct line *line = c->s->src.lines.row; line < LIST_END(&c->s->src.lines); line++) {
+        if (line->n > 0 && line->depth > 0) {
+            warn_of_unreachable(c, line);
+        } else if (line->n > 0) {
+            warn_of_late_start(c, line);
+            warn_of_idle_limit(c, line);
+        }
+    }
+    for (const struct instr *step = c->code.row; step < LIST_END(&c->code); step++) {
+        warn_of_endless_receive(c, step);
+        warn_of_impossible_errors(c, step);
+    }
+    for (uint32_t i = 0; i < c->shared.n; i++)
+        warn_of_unread_shared(c, c->shared.row[i]);
+    for (uint32_t i = 0; i < c->faults.n; i++)
+        warn_of_late_fault(c, &c->faults.row[i]);
+}

@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * stated.c - which places the requirements of the file read, and the endings that they alone judge.
+ *
+ * A saga that cancels its order ends as no run without faults does. If the file says what must be true of the order,
+ * its word wins over the comparison. But that word may be weak, so such endings are kept for the answer to show.
+ */
+#include "model/queries/scan.h"
+#include "scenarios/src/oracle/result_part.h"
+
+static void mark_event(struct subjects *x, const struct pattern *event, uint8_t trait)
+{
+    for (uint32_t i = 0; i < x->n; i++) {
+        name_id owner = subject_owner(x, i);
+        bool named = event->actor == owner || event->object == owner;
+        if (i < x->columns)
+            named |= event->object == x->p->registers[i].name;
+        else if (i >= x->effects)
+            named = event->verb == V_EFFECTS && (event->n_fields == 0 || event->value[0] == owner);
+        for (uint32_t row = 0; row < x->p->n_rows; row++)
+            named |= event->object == x->p->rows[row].name && x->p->tables[x->p->rows[row].table].name == owner;
+        if (named)
+            x->traits[i] |= trait;
+    }
+}
+
+static void mark_column(struct subjects *x, uint32_t table, uint32_t column, uint8_t trait)
+{
+    x->traits[x->tables + table] |= trait;
+    x->traits[x->columns + x->p->tables[table].first_column + column] |= trait;
+}
+
+static void mark_cell(struct subjects *x, uint16_t cell, uint8_t trait)
+{
+    uint32_t table = table_of_cell(x->p, cell);
+    mark_column(x, table, (uint32_t)(cell - x->p->tables[table].first_cell) % x->p->tables[table].columns, trait);
+}
+
+/* Gives the trait to each subject that a condition reads. */
+static void mark_read(struct subjects *x, uint32_t expr, uint8_t trait)
+{
+    const struct model_plan *p = x->p;
+    uint16_t scanned[SCANS_MAX] = {0}, depth = 0;
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++) {
+        switch (op->code) {
+        case EX_REGISTER: x->traits[op->arg] |= trait; break;
+        case EX_CELL: mark_cell(x, op->arg, trait); break;
+        case EX_CELL_AT: mark_column(x, op->arg, (uint32_t)op->imm, trait); break;
+        case EX_SCAN_COLUMN: mark_column(x, scanned[op->imm], op->arg, trait); break;
+        case EX_SCAN:
+            scanned[depth++] = op->arg;
+            x->traits[x->tables + op->arg] |= trait;
+            break;
+        case EX_SCAN_END: depth--; break;
+        case EX_JOB: x->traits[x->queues + p->jobs[op->arg].queue] |= trait; break;
+        case EX_FACT:
+            if (p->facts[op->arg].kind != FACT_NO_LEADER)
+                mark_event(x, &p->facts[op->arg].pattern, trait);
+            break;
+        default: break;
+        }
+    }
+}
+
+static void mark_line(struct subjects *x, const struct own_line *l, uint8_t trait)
+{
+    mark_read(x, l->expr, trait);
+    if (l->when == OWN_AFTER)
+        mark_event(x, &l->after, trait);
+}
+
+static void clear_marks(struct subjects *x)
+{
+    for (uint32_t subject = 0; subject < x->n; subject++)
+        x->traits[subject] &= (uint8_t)~TRAIT_MARKED;
+}
+
+void find_stated(struct result_judge *j)
+{
+    struct subjects *x = &j->subjects;
+    for (uint32_t i = 0; i < j->c->n_expectations; i++) {
+        const struct expectation *e = &j->c->expectations[i];
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EFFECT)
+            x->traits[subject_of_effect(x, e->text)] |= TRAIT_STATED | TRAIT_BOUNDED;
+        else if (e->when == EXPECT_ALWAYS)
+            mark_read(x, e->expr, TRAIT_STATED);
+    }
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++)
+        mark_line(x, &x->p->own_lines[i], TRAIT_STATED);
+    (void)mark_always_read(j);
+    for (uint32_t subject = 0; subject < x->n; subject++)
+        x->read_midway[subject] = (x->traits[subject] & TRAIT_MARKED) != 0;
+    clear_marks(x);
+}
+
+bool mark_always_read(struct result_judge *j)
+{
+    struct subjects *x = &j->subjects;
+    bool any = false;
+    for (const struct expectation *e = j->c->expectations; e < j->c->expectations + j->c->n_expectations; e++)
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR) {
+            mark_read(x, e->expr, TRAIT_MARKED);
+            any = true;
+        }
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++)
+        if (x->p->own_lines[i].when != OWN_END) {
+            mark_read(x, x->p->own_lines[i].expr, TRAIT_MARKED);
+            any = true;
+        }
+    return any;
+}
+
+name_id result_expired_table_of(struct result_judge *j, uint32_t line)
+{
+    struct subjects *x = &j->subjects;
+    name_id table = NONE16;
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++)
+        if (x->p->own_lines[i].line == line && x->p->own_lines[i].when == OWN_END)
+            mark_read(x, x->p->own_lines[i].expr, TRAIT_MARKED);
+    for (uint32_t i = 0; i < x->p->n_tables; i++)
+        if (x->traits[x->tables + i] & TRAIT_MARKED && x->p->tables[i].expiry != 0)
+            table = x->p->tables[i].name;
+    clear_marks(x);
+    return table;
+}
+
+static bool mentions(const struct model_plan *p, uint32_t expr, struct ids words)
+{
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++)
+        if (op->code == EX_CONST && value_is_among(&p->roster, words, (struct value){op->imm, op->tag}))
+            return true;
+    return false;
+}
+
+bool requirements_mention(const struct result_judge *j, struct ids words)
+{
+    const struct model_plan *p = &j->c->model;
+    for (const struct expectation *e = j->c->expectations; e < j->c->expectations + j->c->n_expectations; e++)
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR && mentions(p, e->expr, words))
+            return true;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        if (mentions(p, p->own_lines[i].expr, words))
+            return true;
+    return false;
+}
+
+static bool reads_an_event(const struct model_plan *p, const struct own_line *l)
+{
+    for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
+        if (p->facts[i].kind == FACT_EVENT)
+            return true;
+    return false;
+}
+
+/* A line that is true from the start, such as `balance >= 0`, also holds if nobody does anything. */
+void find_demanded(struct result_judge *j, struct sim *at_start)
+{
+    struct subjects *x = &j->subjects;
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
+        const struct own_line *l = &x->p->own_lines[i];
+        if (l->when == OWN_AFTER || l->when == OWN_EVERY || !own_line_holds(at_start, l))
+            mark_read(x, l->expr, TRAIT_MARKED);
+    }
+    for (uint32_t subject = 0; subject < x->n; subject++)
+        x->demanded[subject] = (x->traits[subject] & TRAIT_MARKED) != 0;
+    clear_marks(x);
+}
+
+void find_bounded(struct result_judge *j, struct sim *restarted)
+{
+    struct subjects *x = &j->subjects;
+    struct value v;
+    enum model_failure failure;
+    for (uint32_t i = 0; i < j->c->n_expectations; i++) {
+        const struct expectation *e = &j->c->expectations[i];
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR && expr_eval(restarted, NONE16, e->expr, &v, &failure) &&
+            (v.v != 0) == (e->negated != 0))
+            mark_read(x, e->expr, TRAIT_BOUNDED);
+    }
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
+        const struct own_line *l = &x->p->own_lines[i];
+        if ((l->when == OWN_ALWAYS || l->when == OWN_END) && !reads_an_event(x->p, l) && !own_line_holds(restarted, l))
+            mark_read(x, l->expr, TRAIT_BOUNDED);
+    }
+}
+
+/* --- bounds ----------------------------------------------------------------------------------------------------- */
+
+/* What one more occurrence of a side effect can do to a condition. */
+enum { MAKES_TRUE = 1, MAKES_FALSE = 2 };
+
+static uint8_t influence_of_fact(const struct fact *f, name_id effect)
+{
+    if (f->kind == FACT_NO_LEADER || f->pattern.verb != V_EFFECTS ||
+        (f->pattern.n_fields > 0 && f->pattern.value[0] != effect))
+        return 0;
+    if (f->kind == FACT_EVENT)
+        return MAKES_TRUE;
+    return (f->times.least > 0 ? MAKES_TRUE : 0) | (f->times.most != NONE32 ? MAKES_FALSE : 0);
+}
+
+static uint8_t influence_on(const struct model_plan *p, uint32_t expr, name_id effect)
+{
+    uint8_t stack[EXPR_STACK + 1] = {0};
+    uint32_t n = 0;
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++) {
+        if (op->code == EX_SCAN) /* a scan has no facts */
+            op += op->imm;
+        if (is_operand(op) || op->code == EX_SCAN_END) {
+            stack[n++] = op->code == EX_FACT ? influence_of_fact(&p->facts[op->arg], effect) : 0;
+        } else if (op->code == EX_NOT) {
+            ASSERT(n > 0);
+            stack[n - 1] = (stack[n - 1] & MAKES_TRUE ? MAKES_FALSE : 0) |
+                           (stack[n - 1] & MAKES_FALSE ? MAKES_TRUE : 0);
+        } else if (!is_unary(op)) {
+            ASSERT(n > 1);
+            n--;
+            stack[n - 1] |= stack[n];
+            if (op->code != EX_AND && op->code != EX_OR && stack[n - 1] != 0)
+                stack[n - 1] = MAKES_TRUE | MAKES_FALSE;
+        }
+    }
+    return stack[0];
+}
+
+static uint8_t influence_on_rules(const struct model_plan *p, name_id effect)
+{
+    uint8_t influence = 0;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        influence |= influence_on(p, p->own_lines[i].expr, effect);
+    return influence;
+}
+
+bool effect_has_upper_bound(const struct result_judge *j, name_id effect)
+{
+    for (const struct expectation *e = j->c->expectations; e < j->c->expectations + j->c->n_expectations; e++)
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EFFECT && e->text == effect && e->times.most != NONE32)
+            return true;
+    return influence_on_rules(&j->c->model, effect) & MAKES_FALSE;
+}
+
+bool effect_has_lower_bound(const struct result_judge *j, name_id effect)
+{
+    return influence_on_rules(&j->c->model, effect) & MAKES_TRUE;
+}
+
+/* --- other endings -------------------------------------------------------------------------------------------- */
+
+static void add_ending(struct endings *all, const struct other_ending *ending)
+{
+    for (uint32_t i = 0; i < all->n; i++)
+        if (all->ending[i].hash == ending->hash)
+            return;
+    if (all->n < ENDINGS_MAX)
+        all->ending[all->n++] = *ending;
+    else
+        all->more = true;
+}
+
+void endings_join(struct endings *all, const struct endings *more)
+{
+    all->more |= more->more;
+    all->excused |= more->excused;
+    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
+        add_skipped(all, more->skipped[i], &more->skipped_example);
+    for (uint32_t i = 0; i < more->n; i++)
+        add_ending(all, &more->ending[i]);
+}
+
+const struct endings *result_endings(const struct result_judge *j) { return &j->endings; }
+
+/* Its values and side effects. That a row is there shows in its values. */
+static struct other_ending ending_of(const struct result_judge *j)
+{
+    struct other_ending ending = {.hash = j->got.hash};
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);) {
+        bool matters = result_pair_differs(&pair) || pair.a.v != result_at_start(j, pair.place).v;
+        if (matters && pair.place.kind != PLACE_ROW && pair.place.kind != PLACE_ROWS && ending.n < ENDING_PLACES_MAX)
+            ending.entry[ending.n++] = (struct result_entry){pair.place, pair.a};
+    }
+    return ending;
+}
+
+/* A cancelled order is never shipped. So a place that is as it was at the start needs no requirement. */
+static bool all_changes_are_stated(const struct result_judge *j, const struct result *nearest)
+{
+    struct result_pair pair;
+    bool any = false;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, nearest, &i, &k, &pair);) {
+        if (!result_pair_differs(&pair))
+            continue;
+        pair.b = result_at_start(j, pair.place);
+        if (j->subjects.traits[subject_of_place(&j->subjects, pair.place)] & TRAIT_STATED)
+            any = true;
+        else if (result_pair_differs(&pair))
+            return false;
+    }
+    return any;
+}
+
+static bool is_marked(const struct result_judge *j, struct result_place place)
+{
+    return (j->subjects.traits[subject_of_place(&j->subjects, place)] & TRAIT_MARKED) != 0;
+}
+
+static bool shares_component_with_marked(const struct subjects *x, struct result_place place)
+{
+    const uint64_t component = x->component[subject_of_place(x, place)];
+    for (uint32_t i = 0; i < x->n; i++) /* a subject that no node writes counts for all components */
+        if (x->traits[i] & TRAIT_MARKED && (component == 0 || x->component[i] == 0 || x->component[i] & component))
+            return true;
+    return false;
+}
+
+/* Whether the marked places are all that the run has left undone, all related side effects, and one change at least. */
+static bool marks_cover_ending(const struct result_judge *j, const struct result *nearest)
+{
+    struct result_pair pair;
+    bool any_done = false;
+    for (uint32_t i = 0; i < j->subjects.n; i++) /* to end a job as "failed" is a change that no result shows */
+        any_done |= j->subjects.traits[i] & TRAIT_MARKED && subject_has_several_job_ends(&j->subjects, i);
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, nearest, &i, &k, &pair);) {
+        const bool differs = result_pair_differs(&pair);
+        pair.b = result_at_start(j, pair.place);
+        const bool is_done = result_pair_differs(&pair);
+        if (differs && (is_done || pair.place.kind == PLACE_EFFECT || pair.place.kind == PLACE_JOB))
+            return false;
+        const bool is_related_effect = pair.place.kind == PLACE_EFFECT &&
+                                       shares_component_with_marked(&j->subjects, pair.place);
+        if ((differs || is_related_effect) && !is_marked(j, pair.place))
+            return false;
+        any_done |= is_done && is_marked(j, pair.place);
+    }
+    return any_done;
+}
+
+/* Without a failure handler, only writes may be missing, and one line must relate them to what was done. The line
+ * `balance >= 0` does not allow a receipt for a deposit that was never made. */
+static bool one_line_covers_ending(struct result_judge *j, const struct result *nearest)
+{
+    struct subjects *x = &j->subjects;
+    bool covers = false;
+    for (uint32_t i = 0; i < x->p->n_own_lines + j->c->n_expectations && !covers; i++) {
+        const struct expectation *e = i < x->p->n_own_lines ? NULL : &j->c->expectations[i - x->p->n_own_lines];
+        if (e == NULL)
+            mark_line(x, &x->p->own_lines[i], TRAIT_MARKED);
+        else if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR)
+            mark_read(x, e->expr, TRAIT_MARKED);
+        covers = marks_cover_ending(j, nearest);
+        clear_marks(x);
+    }
+    return covers;
+}
+
+bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler)
+{
+    const bool judged = by_handler ? all_changes_are_stated(j, nearest) : one_line_covers_ending(j, nearest);
+    if (judged) {
+        const struct other_ending ending = ending_of(j);
+        add_ending(&j->endings, &ending);
+    }
+    return judged;
+}

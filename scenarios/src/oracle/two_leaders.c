@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * two_leaders.c - two nodes that both lead, and both go on working, long after the faults are over.
+ *
+ * Even a correct election has two leaders for a while. But each may write to a disk of its own, and then no rule about
+ * data ever breaks. So a run that ends with two leaders is played on: for one grace period, in which the old leader can
+ * hear of the new one, and then for a second, in which at most one of them may work.
+ *
+ * A worker that takes a lock and then loops for ever is a leader too. A semaphore may have one for each permit.
+ */
+#include "model/program/graph.h"
+#include "model/program/summary.h"
+#include "scenarios/src/oracle/result_part.h"
+
+#define GRACE_LEAST (60 * NS_PER_S)
+#define GRACE_TIMERS 10
+#define AHEAD_EVENTS 100000
+
+/* How long an old leader may take to hear of a new one, once the faults are over. */
+static ns leader_grace(const struct flow *flow)
+{
+    if (flow->longest > NS_MAX / GRACE_TIMERS)
+        return NS_MAX;
+    return GRACE_TIMERS * flow->longest > GRACE_LEAST ? GRACE_TIMERS * flow->longest : GRACE_LEAST;
+}
+
+static bool leads(const struct model_plan *p, struct sim *s, uint16_t lock, uint16_t process)
+{
+    if (is_leadership(p, lock))
+        return query_believes(s, lock, process);
+    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++)
+        if (process_of_client(p, client) == process && query_has(s, client, lock) && query_step(s, client) != NONE32 &&
+            program_loops_with_lock(p, client))
+            return true;
+    return false;
+}
+
+static uint32_t leaders_allowed(const struct model_plan *p, uint16_t lock)
+{
+    return is_semaphore(p, lock) ? p->locks[lock].permits : 1;
+}
+
+uint64_t rival_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
+{
+    uint32_t leaders = 0;
+    uint64_t components = 0;
+    for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++)
+        if (leads(p, s, lock, process)) {
+            leaders++;
+            components |= component_of(p, process);
+        }
+    return leaders > leaders_allowed(p, lock) ? components : 0;
+}
+
+static bool fault_lasts(const struct sim *s, uint64_t processes, uint64_t dispensable)
+{
+    for (uint64_t left = processes & ~dispensable; left != 0; left &= left - 1)
+        if (!sim_process_up(s, lowest_bit(left)))
+            return true;
+    return sim_impaired_among(s, processes, 0);
+}
+
+/* The grace counts from the last fault, and from where the run ended: the new leader may be just elected. */
+bool two_leaders_persist(const struct run *r, uint16_t lock, uint64_t dispensable, play_fn play, void *copy)
+{
+    const struct model_plan *p = &r->model;
+    struct sim *s = r->sim;
+    const uint64_t processes = processes_in(p, rival_leaders(p, s, lock));
+    const ns grace = leader_grace(p->flow);
+    ns quiet = sim_now(s);
+    for (uint32_t events = 0; events < AHEAD_EVENTS; events++) {
+        const bool disturbed = sim_outstanding_among(s, processes) || sim_held_up(s, processes);
+        if (!disturbed && fault_lasts(s, processes, dispensable))
+            return false;
+        if (!play(copy, disturbed || grace >= NS_MAX - quiet ? NS_MAX - 1 : quiet + grace))
+            break;
+        if (rival_leaders(p, s, lock) == 0)
+            return false;
+        if (disturbed)
+            quiet = sim_now(s);
+    }
+    return sim_fail_code(s) == 0 && !sim_outstanding_among(s, processes);
+}
+
+uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint16_t lock = 0; j->has_leaders && lock < (uint16_t)p->n_locks; lock++)
+        if ((is_leadership(p, lock) || !p->locks[lock].shares) && rival_leaders(p, s, lock) & ~j->subjects.hidden)
+            return lock;
+    return NONE16;
+}
+
+bool plan_has_leaders(const struct model_plan *p)
+{
+    for (uint32_t client = 0; client < p->n_clients; client++)
+        if (program_loops_with_lock(p, client))
+            return true;
+    return p->leadership != 0;
+}
+
+bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
+{
+    return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_outstanding_among(s, j->judged);
+}
+
+/* The properties of the steps that are a leader's work. Where a store refuses the old leader's writes, that leader may
+ * still compute and send, and does no harm by it. But a single write before the loop is not that work. */
+static uint32_t work_of_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
+{
+    uint32_t work = AFFECTS_PEERS;
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        const struct ids code = program_code(p, client);
+        if (!leads(p, s, lock, process_of_client(p, client)))
+            continue;
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
+            const struct instr *k = &p->code[pc];
+            if (step_is(k, CHANGES_DATA) && !(k->flags & STEP_IN_SECTION) && loop_around(p, pc) != NONE32)
+                return CHANGES_DATA;
+            if (step_is(k, ACTS_AS_HOLDER))
+                work = ACTS_AS_HOLDER;
+        }
+    }
+    return work;
+}
+
+/* A leader that waits for requests works as soon as one comes, unless the store is going to refuse its writes. */
+static bool awaits_work(const struct model_plan *p, const struct observer *o, uint16_t lock, uint16_t process)
+{
+    if (work_of_leaders(p, o->r->sim, lock) == CHANGES_DATA && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
+        return false;
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        const uint32_t pc = o->step[client];
+        if (pc != NONE32 && process_of_client(p, client) == process && p->code[pc].op == OP_RECEIVE &&
+            !p->code[pc].has_limit)
+            return true;
+    }
+    return false;
+}
+
+static uint16_t next_at_work(const struct model_plan *p, const struct observer *o, const uint8_t *worked, uint16_t lock,
+                             uint16_t from)
+{
+    for (uint16_t process = from; process < (uint16_t)p->sim->n_processes; process++)
+        if (leads(p, o->r->sim, lock, process) && (worked[process] || awaits_work(p, o, lock, process)))
+            return process;
+    return NONE16;
+}
+
+static bool play_observed(void *observer, ns until) { return observer_step(observer, until); }
+
+bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
+{
+    const struct model_plan *p = &j->c->model;
+    const uint16_t lock = lock_with_two_leaders(j, o->r->sim);
+    ASSERT(lock != NONE16);
+    const uint32_t work = work_of_leaders(p, o->r->sim, lock);
+    if (!two_leaders_persist(o->r, lock, ALL_PROCESSES, play_observed, o))
+        return false;
+    const uint64_t end = o->events + QUIET_EVENTS;
+    memset(j->worked, 0, p->sim->n_processes);
+    o->served = 0;
+    for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);)
+        if (o->done_by != NONE16 && step_is(&p->code[o->done], work))
+            j->worked[process_of_client(p, o->done_by)] = 1;
+    if (o->served >> lock & 1) /* they take turns, and only let each lease run out */
+        return false;
+    const uint16_t first = next_at_work(p, o, j->worked, lock, 0);
+    uint16_t second = first;
+    for (uint32_t i = 0; i < leaders_allowed(p, lock) && second != NONE16; i++)
+        second = next_at_work(p, o, j->worked, lock, (uint16_t)(second + 1));
+    if (second == NONE16)
+        return false;
+    *v = (struct result_verdict){.about = p->locks[lock].name,
+                                 .asker = NONE16,
+                                 .leaders = {p->sim->processes[first].name, p->sim->processes[second].name},
+                                 .of_semaphore = is_semaphore(p, lock),
+                                 .got = &j->got};
+    return true;
+}

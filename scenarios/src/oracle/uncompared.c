@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * uncompared.c - the writes and side effects that the comparison of results does not judge in full.
+ *
+ * A step can go wrong in two ways: it never happens, or it happens too often. The comparison sees both if a place
+ * that the step changes is part of the result. The rules for locks and jobs judge the steps of a lock or queue. For any
+ * other step, only a rule or a requirement of the file can.
+ */
+#include "model/program/access.h"
+#include "model/tables/row_data.h"
+#include "model/tables/statement.h"
+#include "scenarios/src/oracle/result_part.h"
+
+static uint32_t table_of_subject(const struct subjects *x, uint32_t subject)
+{
+    if (subject < x->columns || subject >= x->queues)
+        return NONE32;
+    return subject < x->tables ? x->p->columns[subject - x->columns].table : subject - x->tables;
+}
+
+bool subject_expires(const struct subjects *x, uint32_t subject)
+{
+    const uint32_t table = table_of_subject(x, subject);
+    return table != NONE32 && x->p->tables[table].expiry != 0 && x->left_out[subject] == LEFT_IN &&
+           !(subject >= x->tables && x->p->tables[table].kind == TABLE_QUEUE);
+}
+
+/* As in `set paid max(paid, now) + 1h`. Such a column counts its writes, whoever reads it. */
+static bool adds_to_itself(const struct subjects *x, uint32_t subject)
+{
+    const struct model_plan *p = x->p;
+    const uint32_t table = table_of_subject(x, subject), column = subject - x->columns - p->tables[table].first_column;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        const uint32_t value = k->table == table && k->origin == 0 ? statement_sets(p, k, column) : NONE32;
+        if (expr_reads_column(p, value, column) && expr_adds(p, value))
+            return true;
+    }
+    return false;
+}
+
+/* A time, token or expiring value that a program reads back, or the state of a peer, matters only by what the programs
+ * do with it. */
+static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    if (subject < x->columns || subject >= x->tables)
+        return false;
+    const uint32_t column = subject - x->columns;
+    const bool is_of_peer = x->component[subject] & j->of_peers && table_is_at_node(x->p, x->p->columns[column].table);
+    const bool is_read_back = j->flow->columns[column] & SORT_READ && !(x->traits[subject] & TRAIT_STATED);
+    const bool is_temporary = x->left_out[subject] == LEFT_VARIES || subject_expires(x, subject);
+    return (is_of_peer || (is_temporary && !adds_to_itself(x, subject))) && is_read_back;
+}
+
+static bool is_table_with_as(const struct subjects *x, uint32_t subject)
+{
+    return subject >= x->tables && subject < x->queues && x->p->tables[subject - x->tables].kind != TABLE_PLAIN;
+}
+
+/* It also holds for a subject that no step writes. */
+static bool belongs_to_grant(const struct subjects *x, uint32_t subject)
+{
+    return x->left_out[subject] == LEFT_UNWRITTEN || x->left_out[subject] == LEFT_LEASE || is_table_with_as(x, subject);
+}
+
+/* A job that is added twice, or never, shows only in what its workers change. */
+static bool adds_job_that_leaves_no_trace(const struct subjects *x, const struct instr *k)
+{
+    if (k->op != OP_INSERT || x->p->tables[k->table].kind != TABLE_QUEUE ||
+        !(x->traits[x->tables + k->table] & TRAIT_KEYS_VARY))
+        return false;
+    for (uint32_t i = 0; i < x->n; i++)
+        if (!belongs_to_grant(x, i))
+            return false;
+    return true;
+}
+
+static bool is_step_of_grant(const struct subjects *x, const struct instr *k)
+{
+    return k->origin != 0 || (statement_serves_grant(x->p, k) && !adds_job_that_leaves_no_trace(x, k));
+}
+
+static bool needs_no_judge(const struct result_judge *j, const struct instr *k, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    if (x->ignored[subject] || (subject >= x->queues && subject < x->effects))
+        return true;
+    if (subject_expires(x, subject) && (subject >= x->tables || x->read_midway[subject]))
+        return true;
+    if (!belongs_to_grant(x, subject))
+        return is_state_of_protocol(j, subject);
+    /* The answer names an update by a column, and an insert or delete by its table. */
+    const bool names_step = k->op == OP_UPDATE ? subject < x->tables : subject >= x->tables;
+    return !names_step || is_step_of_grant(x, k);
+}
+
+static bool is_compared(const struct result_judge *j, const struct instr *k, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    if (x->left_out[subject] != LEFT_IN || x->component[subject] & j->of_peers || subject_expires(x, subject))
+        return false;
+    return !is_table_with_as(x, subject) || is_step_of_grant(x, k);
+}
+
+/* Writing the same value again changes nothing. */
+static bool adds_up(const struct subjects *x, const struct instr *k, uint32_t subject, uint32_t value)
+{
+    if (subject >= x->tables && subject < x->queues)
+        return k->op == OP_INSERT && x->traits[subject] & TRAIT_KEYS_VARY;
+    if (x->left_out[subject] == LEFT_VARIES)
+        return subject >= x->columns && subject < x->tables && adds_to_itself(x, subject);
+    return expr_adds(x->p, value);
+}
+
+static bool effect_may_repeat(const struct result_judge *j, const struct instr *k, uint32_t subject)
+{
+    const enum left_out why = (enum left_out)j->subjects.left_out[subject];
+    if (effect_has_upper_bound(j, k->text))
+        return false;
+    if (why == LEFT_AFTER_FAILURE) /* even once can be too often, as a refund of an order that stands */
+        return true;
+    if (j->c->ignored_rules >> INV_EFFECT_ONCE & 1 || effect_has_stable_key(&j->subjects, k))
+        return false;
+    return why != LEFT_UNSETTLED || j->c->model.leadership == 0; /* single-primary judges a leader's endless loop */
+}
+
+static bool may_repeat(const struct result_judge *j, const struct instr *k, uint32_t subject, uint32_t value)
+{
+    const struct subjects *x = &j->subjects;
+    if (belongs_to_grant(x, subject))
+        return !(x->traits[subject] & TRAIT_STATED);
+    if (x->left_out[subject] == LEFT_IN)
+        return false;
+    if (subject >= x->effects)
+        return effect_may_repeat(j, k, subject);
+    return !(x->traits[subject] & TRAIT_STATED) &&
+           (x->left_out[subject] == LEFT_AFTER_FAILURE || adds_up(x, k, subject, value));
+}
+
+static enum uncompared_kind kind_of(const struct subjects *x, uint32_t subject)
+{
+    if (subject_expires(x, subject))
+        return UNCOMPARED_EXPIRES;
+    return belongs_to_grant(x, subject) ? UNCOMPARED_IN_GRANT : UNCOMPARED_STEP;
+}
+
+bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out)
+{
+    const struct subjects *x = &j->subjects;
+    const struct instr *k = &x->p->code[pc];
+    uint32_t cursor = 0, value, subject;
+    *out = (struct uncompared){.subject = NONE32};
+    while (x->of_user[pc] && (subject = step_target(x, k, &cursor, &value)) != NONE32) {
+        if (!step_can_write(x->p, pc, subject))
+            continue;
+        if (is_compared(j, k, subject))
+            return false;
+        if (out->subject == NONE32 && !needs_no_judge(j, k, subject))
+            *out = (struct uncompared){.subject = subject,
+                                       .may_be_missing = true,
+                                       .one_may_be_missing = true,
+                                       .may_repeat = may_repeat(j, k, subject, value),
+                                       .kind = kind_of(x, subject)};
+    }
+    return out->subject != NONE32 && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
+}
+
+bool result_job_end(const struct result_judge *j, uint32_t pc, struct job_end *out)
+{
+    const struct subjects *x = &j->subjects;
+    const struct instr *k = &x->p->code[pc];
+    if (!statement_ends_job_as(x->p, k, &out->state))
+        return false;
+    const struct table_plan *t = &x->p->tables[k->table];
+    out->subject = x->columns + t->first_column + t->state;
+    const bool is_judged = x->traits[out->subject] & TRAIT_STATED && requirements_mention(j, t->done);
+    return !is_judged && !x->ignored[out->subject] && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
+}
+
+static bool some_column_expires(const struct subjects *x, uint32_t table)
+{
+    const struct table_plan *t = &x->p->tables[table];
+    for (uint32_t i = 0; i < t->columns; i++)
+        if (subject_expires(x, x->columns + t->first_column + i))
+            return true;
+    return false;
+}
+
+enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    if (x->ignored[subject])
+        return UNSEEN_NONE;
+    if (subject_notes_grant(x, subject) || (x->left_out[subject] == LEFT_LEASE && subject < x->tables))
+        return UNSEEN_NOTE;
+    if (subject_expires(x, subject) && (subject < x->tables || !some_column_expires(x, subject - x->tables)))
+        return UNSEEN_EXPIRES;
+    if (x->left_out[subject] == LEFT_VARIES && !is_state_of_protocol(j, subject))
+        return UNSEEN_VARIES;
+    return subject_has_several_job_ends(x, subject) ? UNSEEN_JOB_END : UNSEEN_NONE;
+}

@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * promises.c - reads `line "TEXT" means ...` and `ignore rule NAME`, and lists what the file's runs are judged on.
+ */
+#include "scenarios/src/real/real_part.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+/* By enum real_harm. */
+static const char *const rule_names[] = {
+    "progress", "single-primary", "one-leader-per-term", "single-holder", "effect-once", "no-lost-job", END_RULE, NULL};
+
+static enum real_harm rule_of_harm(enum real_harm harm) { return harm == HARM_WRONG_RESULT ? HARM_LOST_UPDATE : harm; }
+
+/* --- reading ------------------------------------------------------------------------------------------------- */
+
+static void read_hold_options(struct cursor *c, struct real_line *line)
+{
+    const char *const options[] = {"per", line->meaning == MEANS_HOLDING ? "unless" : NULL, NULL};
+    while (c->at->kind != T_END) {
+        if (cursor_choice(c, "word", options) == 0) {
+            cursor_need(c, "key");
+            line->is_per_key = true;
+        } else {
+            cursor_need(c, "paused");
+            line->excuses_pauses = true;
+        }
+    }
+}
+
+void real_read_meaning(struct cursor *c)
+{
+    static const char *const meanings[] = {"effect", "job", "holding", "not", "leading", "progress", NULL};
+    struct real_rules *rules = c->plan->rules;
+    const struct token *text = cursor_token(c, T_STRING, "a text in quotes that your program prints");
+    struct real_line line = {.text = text->text, .line = text->line, .column = text->column};
+    if (text->text[0] == '\0')
+        cursor_fail(c, text, "this text is empty, so every line would match");
+    for (uint32_t i = 0; i < rules->n_lines; i++)
+        if (strcmp(rules->line[i].text, text->text) == 0)
+            cursor_fail(c, text, "this text has a meaning already; for a second one, print another line");
+    cursor_need(c, "means");
+    line.meaning = MEANS_EFFECT + cursor_choice(c, "meaning", meanings);
+    if (line.meaning == MEANS_NOT_HOLDING)
+        cursor_need(c, "holding");
+    if (line.meaning == MEANS_HOLDING || line.meaning == MEANS_NOT_HOLDING)
+        read_hold_options(c, &line);
+    if (line.meaning == MEANS_LEADING && !(cursor_takes(c, "in") && cursor_takes(c, "term")))
+        cursor_expected(c, "`leading in term`, or `holding` for a leader without terms");
+    line.may_repeat = line.meaning == MEANS_EFFECT && c->at->kind != T_END;
+    if (line.may_repeat && !(cursor_takes(c, "at") && cursor_takes(c, "least") && cursor_takes(c, "once")))
+        cursor_expected(c, "`at least once` or the end of the line");
+    if (cursor_has_room(c, rules->n_lines, REAL_LIST_MAX, "`line` lines"))
+        rules->line[rules->n_lines++] = line;
+}
+
+void real_read_ignore(struct cursor *c)
+{
+    cursor_need(c, "rule");
+    c->plan->rules->ignored |= 1U << cursor_choice(c, "rule of real programs", rule_names);
+}
+
+/* --- the list ------------------------------------------------------------------------------------------------ */
+
+__attribute__((format(printf, 5, 6))) static struct real_promise *
+promise(struct real_plan *plan, enum real_harm harm, uint32_t source, uint32_t line, const char *format, ...)
+{
+    struct real_rules *rules = plan->rules;
+    char sentence[400];
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(sentence, sizeof sentence, format, args);
+    va_end(args);
+    ASSERT(rules->n_promises < REAL_PROMISES_MAX);
+    struct real_promise *p = &rules->promise[rules->n_promises++];
+    *p = (struct real_promise){.rule = rule_names[rule_of_harm(harm)],
+                               .sentence = arena_text(&plan->arena, sentence, strlen(sentence)),
+                               .line = line,
+                               .is_stated = line != 0,
+                               .is_ignored = rules->ignored >> rule_of_harm(harm) & 1,
+                               .harm = harm,
+                               .source = source};
+    return p;
+}
+
+uint32_t real_lines_meaning(const struct real_rules *rules, enum real_meaning meaning)
+{
+    uint32_t lines = 0;
+    for (uint32_t i = 0; i < rules->n_lines; i++)
+        lines |= (uint32_t)(rules->line[i].meaning == meaning) << i;
+    return lines;
+}
+
+static void promise_effects(struct real_plan *plan, struct diags *diags)
+{
+    const struct real_line *lines = plan->rules->line;
+    const uint32_t jobs = real_lines_meaning(plan->rules, MEANS_JOB);
+    const uint32_t effects = real_lines_meaning(plan->rules, MEANS_EFFECT);
+    bool names_effect_of_jobs = false;
+    for (uint32_t rest = effects; rest != 0; rest &= rest - 1) {
+        const uint32_t i = lowest_bit(rest);
+        const struct real_line *l = &lines[i];
+        names_effect_of_jobs |= l->may_repeat;
+        if (!l->may_repeat)
+            promise(plan, HARM_TWICE, i, l->line, "\"%s\" happens at most once for each key", l->text)->lines = 1U << i;
+        else if (jobs == 0)
+            diag_add(diags, (struct place){.line = l->line, .column = l->column},
+                     "nothing says for which keys this must happen; add `line \"TEXT\" means job`");
+        else
+            promise(plan, HARM_LOST_JOB, i, l->line, "each \"%s\" is followed by \"%s\" at least once",
+                    lines[lowest_bit(jobs)].text, l->text)
+                ->lines = jobs | 1U << i;
+    }
+    if (jobs == 0 || names_effect_of_jobs)
+        return;
+    const struct real_line *job = &lines[lowest_bit(jobs)];
+    if (effects == 0)
+        diag_add(diags, (struct place){0}, "no job could ever be done; add `line \"TEXT\" means effect`");
+    else
+        promise(plan, HARM_LOST_JOB, lowest_bit(jobs), job->line, "each \"%s\" is followed by \"%s\"%s", job->text,
+                lines[lowest_bit(effects)].text, (effects & (effects - 1)) != 0 ? " or another effect" : "")
+            ->lines = jobs | effects;
+}
+
+static void promise_lock(struct real_plan *plan, uint32_t holds, uint32_t releases)
+{
+    if (holds == 0)
+        return;
+    const struct real_line *l = &plan->rules->line[lowest_bit(holds)];
+    promise(plan, HARM_TWO_HOLDERS, lowest_bit(holds), l->line, "\"%s\" is true of one node at a time%s%s", l->text,
+            l->is_per_key ? " for each key" : "", l->excuses_pauses ? ", not counting a paused one" : "")
+        ->lines = holds | releases;
+}
+
+/* A `not holding` line has to say `per key` only in a file with both kinds of lock. */
+static void promise_locks(struct real_plan *plan, struct diags *diags)
+{
+    const uint32_t holds = real_lines_meaning(plan->rules, MEANS_HOLDING);
+    const uint32_t releases = real_lines_meaning(plan->rules, MEANS_NOT_HOLDING);
+    uint32_t keyed = 0;
+    for (uint32_t i = 0; i < plan->rules->n_lines; i++)
+        keyed |= (uint32_t)plan->rules->line[i].is_per_key << i;
+    if (keyed != 0 && (keyed & holds) == 0) {
+        const struct real_line *l = &plan->rules->line[lowest_bit(keyed)];
+        diag_add(diags, (struct place){.line = l->line, .column = l->column}, "no line means `holding per key`");
+    }
+    if ((holds & ~keyed) == 0)
+        keyed |= releases;
+    promise_lock(plan, holds & ~keyed, releases & ~keyed);
+    promise_lock(plan, holds & keyed, releases & keyed);
+}
+
+static void promise_leaders(struct real_plan *plan)
+{
+    const uint32_t leads = real_lines_meaning(plan->rules, MEANS_LEADING);
+    if (leads != 0) {
+        const struct real_line *l = &plan->rules->line[lowest_bit(leads)];
+        promise(plan, HARM_TWO_LEADERS, lowest_bit(leads), l->line, "at most one node prints \"%s\" for each term",
+                l->text)
+            ->lines = leads;
+    }
+    for (uint32_t i = 0; i < plan->n_clusters; i++)
+        (void)promise(plan, HARM_TWO_PRIMARIES, i, 0,
+                      plan->cluster[i].has_terms ? "%s has at most one primary in each term"
+                                                 : "no old primary of %s confirms a write",
+                      plan->cluster[i].name);
+}
+
+static void promise_results(struct real_plan *plan)
+{
+    for (uint32_t i = 0; i < plan->rules->n_checks; i++) {
+        const struct real_check *k = &plan->rules->check[i];
+        const bool is_sum = k->comparison == REAL_GE && k->left.term->kind == TERM_OUTPUT;
+        (void)promise(plan, is_sum ? HARM_LOST_UPDATE : HARM_WRONG_RESULT, i, k->line, "at the end, %s", k->written);
+    }
+}
+
+static void promise_progress(struct real_plan *plan)
+{
+    const struct real_rules *rules = plan->rules;
+    for (uint32_t i = 0; i < rules->n_lines; i++)
+        if (rules->line[i].meaning == MEANS_PROGRESS)
+            promise(plan, HARM_STALL, i, rules->line[i].line, "\"%s\" keeps being printed", rules->line[i].text)
+                ->lines = 1U << i;
+    if (plan->until_is_given && (rules->n_checks > 0 || real_lines_meaning(rules, MEANS_JOB) != 0))
+        (void)promise(plan, HARM_STALL, NONE32, 0, "the nodes work again once the faults are over");
+}
+
+void real_list_promises(struct real_plan *plan, struct diags *diags)
+{
+    uint32_t judged = 0;
+    plan->rules->n_promises = 0;
+    promise_effects(plan, diags);
+    promise_locks(plan, diags);
+    promise_leaders(plan);
+    promise_results(plan);
+    promise_progress(plan);
+    for (uint32_t i = 0; i < plan->rules->n_promises; i++)
+        judged += !plan->rules->promise[i].is_ignored;
+    if (judged == 0 && diags->total == 0)
+        diag_add(diags, (struct place){0},
+                 "%s; add `at end: expect output \"COMMAND\" >= count prints \"TEXT\"`, "
+                 "or `line \"TEXT\" means effect`, or `line \"TEXT\" means holding`",
+                 plan->rules->n_promises == 0 ? "nothing says what harm is" : "every rule is ignored");
+}

@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * result.h - judges a run by its result: final-state serializability, with failure transparency.
+ *
+ * The *result* of a run is its final data, its open jobs, and how often each side effect happened. It is right if the
+ * workers also give it without faults, one after another in some order. A start that crashed or failed may count or
+ * not.
+ *
+ * Example: a job adds 10 to a balance, and then completes. Worker a crashes between the two steps, and b repeats the
+ * job. Every order of a and b gives 10, so 20 is wrong. A transfer that crashes between its two writes does nothing
+ * twice. Each of its values is where some start could have stopped, so it is only half done.
+ *
+ * The verdict depends only on the state in which the run ends, so a search may still merge equal states.
+ */
+#ifndef FENCEPOST_SCENARIOS_RESULT_H
+#define FENCEPOST_SCENARIOS_RESULT_H
+
+#include "model/plan/severity.h"
+#include "scenarios/src/language/scenario.h"
+
+#define RESULT_WORKERS_MAX 5 /* the number of orders grows as the factorial */
+
+/* In the order in which a finding prefers to name them. */
+enum place_kind {
+    PLACE_EFFECT, /* how often the effect with the name `index` happened with this key, or with any if there is none */
+    PLACE_ROWS,   /* the number of rows of table `index` */
+    PLACE_KEY,    /* register `index` */
+    PLACE_ROW,    /* 1 if table `index` has a row with this key */
+    PLACE_CELL,   /* a column of that row */
+    PLACE_COUNT,  /* in a table whose keys differ from run to run: how many rows have the value `key` in this column */
+    PLACE_JOB /* 1 if this job is open; without a key, how many are. `index` is a queue, or a table if `column` is 1 */
+};
+
+struct result_place {
+    uint16_t kind, index, column;
+    uint16_t tag; /* of the key */
+    int64_t key;
+};
+
+struct result_entry {
+    struct result_place place;
+    struct value value;
+};
+
+/* Stands for any time that a claim has written into a column with `is_claim_time`. */
+#define RESULT_NEW_TIME ((struct value){NS_NEVER, TAG_NS})
+
+/* Sorted by place. A place that is not listed is none, or 0 if it counts something. */
+struct result {
+    uint32_t n;
+    struct result_entry *entry;
+    uint64_t hash;
+};
+
+/* Goes through two results side by side. *i and *k are 0 at first. False: both are at their end. */
+struct result_pair {
+    struct result_place place;
+    struct value a, b;
+};
+bool result_next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k,
+                      struct result_pair *out);
+static inline bool result_pair_differs(const struct result_pair *p) { return p->a.tag != p->b.tag || p->a.v != p->b.v; }
+
+enum result_kind {
+    RESULT_UNJUDGED,     /* nobody asked, or the run came to no end of its own */
+    RESULT_NOT_COMPARED, /* there are too many starts or orders, or a run without faults does not settle */
+    RESULT_RIGHT,
+    RESULT_OTHER_ENDING, /* no run without faults has it, but the requirements of the file judge it */
+    RESULT_UNFINISHED,   /* a fault lasts, a job is open, a service is down, or the result is still changing */
+    RESULT_HALF_DONE,
+    RESULT_WRONG,
+    RESULT_LATE_EFFECT, /* two workers had a side effect without a key under one lock, one of them after its lease */
+    RESULT_STUCK,       /* the faults are over and a worker still asks, but nobody gets the lock, job or primary */
+    RESULT_TWO_LEADERS  /* the faults are long over, and two leaders both go on working */
+};
+
+#define DEADLOCK_TOLD_MAX 8
+/* One thread of a deadlock. The next one holds what it wants, and the first follows the last. */
+struct deadlocked {
+    name_id thread, wants;
+};
+
+struct result_verdict {
+    enum result_kind kind;
+    rule_set excused;  /* see WITH_ONLY_RESULT: the rules that broke, but left the only result that is possible */
+    rule_set unproved; /* the same for rules that may have done so, where there are too many starts to tell */
+    bool may_be_wrong; /* there are too many workers to compare, and a number exceeds that of the run without faults */
+    /* From RESULT_HALF_DONE on. */
+    name_id about;              /* the store, table, queue, effect, lock or server */
+    name_id asker;              /* RESULT_STUCK: the worker that still asks */
+    name_id leaders[2];         /* RESULT_TWO_LEADERS */
+    bool of_semaphore;          /* likewise: they are two of more holders than it has permits */
+    struct result_pair differs; /* a is this run's value, and b that of `nearest` */
+    struct result_pair beside;  /* if each value is possible: one that does not go with it. Else a equals b */
+    bool each_is_possible;      /* every value can occur without faults, but not all together */
+    bool by_handler;            /* a failure handler has led to this ending, and nothing happened too often */
+    bool only_difference;       /* without this key, column or effect the result would be right */
+    uint32_t n_deadlocked;      /* RESULT_STUCK: so many threads wait for each other; 0: it is no deadlock */
+    struct deadlocked deadlocked[DEADLOCK_TOLD_MAX]; /* the first of them */
+    /* This run's result, and the most similar one without faults, or NULL. They last until the judge's next verdict. */
+    const struct result *got, *nearest;
+};
+
+/* The rule that a verdict breaks; NONE32: none. */
+static inline uint32_t result_rule(enum result_kind kind)
+{
+    return kind > RESULT_HALF_DONE ? INV_RIGHT_RESULT : kind == RESULT_HALF_DONE ? INV_WHOLE_WORK : NONE32;
+}
+
+/* It plays a few runs of the case, and later whichever a verdict needs. The case outlives it. NULL: no memory. */
+struct result_judge *result_judge_new(const struct compiled *c);
+void result_judge_free(struct result_judge *j);
+uint64_t result_judge_events(const struct result_judge *j); /* of all runs that it has played itself */
+
+/* Every run that it is to judge needs these in its plan. */
+const uint8_t *result_roles(const struct result_judge *j);
+/* s: a run of the case that has ended. It is not changed. False: no memory. */
+bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
+/* For a run whose data can no longer change: whether it will end as right, with all of its rules excused. */
+bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *out);
+
+/* --- what is judged, and what is not ------------------------------------------------------------------- */
+
+/* Why a key, column, table, queue or effect is no part of results. */
+enum left_out {
+    LEFT_IN,
+    LEFT_UNWRITTEN,     /* no step of the user's writes it, or it belongs to a lock or queue */
+    LEFT_LEASE,         /* the owner or the end of a lease in a plain table */
+    LEFT_VARIES,        /* it holds times, tokens or `unique` values */
+    LEFT_AFTER_FAILURE, /* only failure handlers write it */
+    LEFT_UNSETTLED,     /* it never stops changing */
+    LEFT_PEERS,         /* the nodes talk to each other, so they cannot run one after another */
+    LEFT_IGNORED,
+    LEFT_REASONS
+};
+
+struct result_scope {
+    uint32_t workers;
+    bool compares; /* there is a place to compare, and there are few enough workers */
+    bool has_places;
+    bool has_peers;    /* nodes without a lock or queue ping each other, or use tables at each other */
+    bool settles;      /* the run without faults does */
+    bool meets_outage; /* in a reference run so far, a write found no primary. Such a run is no measure of others */
+    bool judges_whole_work; /* some of the places are not those of peers */
+    bool loops_change;      /* a loop that keeps no run going can make a change */
+    rule_set excusable;     /* the rules that some run may be excused for */
+    ns settle;              /* after so long without a change, none is to come */
+};
+const struct result_scope *result_scope(const struct result_judge *j);
+const struct result *result_without_faults(const struct result_judge *j); /* with the file's own timing */
+bool result_is_worker(const struct result_judge *j, uint32_t process);
+/* By process. A service never ends without faults, claims jobs, or has `restart after`. */
+const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
+
+/* The different results with RESULT_OTHER_ENDING. It has no pointers, so that a process can tell it to another. */
+#define ENDINGS_MAX 4
+#define ENDING_PLACES_MAX 6
+#define SKIPPED_SUBJECTS_MAX 4
+struct endings {
+    uint32_t n;
+    bool more;        /* than there is room for */
+    rule_set excused; /* the rules that some run broke, and was excused for by its result */
+    /* 1 + a subject whose change a worker has skipped in a right run (skipped_work.c), highest first; 0: no more */
+    uint32_t skipped[SKIPPED_SUBJECTS_MAX];
+    struct result_entry skipped_example; /* a place of the first such subject, and what it ended as */
+    struct other_ending {
+        uint64_t hash;
+        uint32_t n;
+        struct result_entry entry[ENDING_PLACES_MAX];
+    } ending[ENDINGS_MAX];
+};
+const struct endings *result_endings(const struct result_judge *j); /* of its verdicts so far */
+bool each_start_is_a_request(const struct compiled *c);
+void endings_join(struct endings *all, const struct endings *more);
+
+/* Why no comparison sees a place that the programs write, although a user may take it for judged. */
+enum unseen_because {
+    UNSEEN_NONE,
+    UNSEEN_NOTE,    /* a column of a lock's or job's row that is no data, or one that only looks like a lease */
+    UNSEEN_VARIES,  /* LEFT_VARIES, and no mere state of a protocol */
+    UNSEEN_EXPIRES, /* data in rows that expire; their table, if they have no data */
+    UNSEEN_JOB_END, /* the state of a job, which can end with different `done` values */
+    UNSEEN_REASONS
+};
+
+#define PLACE_TEXT_BYTES 256
+/* One key, column, table, queue or effect. */
+struct subject {
+    enum left_out left_out;
+    enum unseen_because unseen;
+    bool expires;     /* its rows are gone when a run ends, unless a fault has left one without a time */
+    bool grows;       /* endless: a number that grows, or an effect without a key */
+    bool repeats;     /* a worker that restarts has this effect, or changes this value, again: result_try_restarts() */
+    bool by_takeover; /* a takeover alone gives it a value that no run without faults has: result_try_takeovers() */
+    bool bounded;     /* a requirement of the file forbids what such a restart does */
+    bool stated;      /* a requirement of the file reads it */
+    bool unwatched;   /* peers share it, and no requirement is about it */
+    bool is_effect, is_queue;
+    name_id owner;               /* its store, table, queue or effect */
+    char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
+};
+uint32_t result_subjects(const struct result_judge *j);
+void result_subject(const struct result_judge *j, uint32_t i, struct subject *out);
+uint32_t result_subject_of(const struct result_judge *j, struct result_place place);
+/* A table with `expire at` that the `at end` line with this number reads. NONE16: there is none. */
+name_id result_expired_table_of(struct result_judge *j, uint32_t line);
+/* The results of the runs without faults, in which each worker starts once. NULL: there are no more than i. */
+const struct result *result_reference(struct result_judge *j, uint32_t i);
+/* The value of a place after one start of the first worker that changes it. */
+struct value result_of_one_start(struct result_judge *j, struct result_place place);
+struct value result_at_start(const struct result_judge *j, struct result_place place);
+struct value result_value(const struct result *r, struct result_place place);
+int64_t result_effects(const struct result *r, name_id effect); /* how often it happened, with any key */
+void result_try_restarts(struct result_judge *j);
+void result_try_takeovers(struct result_judge *j);
+
+enum uncompared_kind {
+    UNCOMPARED_STEP,
+    UNCOMPARED_IN_GRANT, /* the place is part of a lock or queue, but the step is none of its steps */
+    UNCOMPARED_EXPIRES,  /* the value is gone when the run ends */
+    UNCOMPARED_JOB_END   /* which `done` value a job gets */
+};
+
+/* A write or side effect that the comparison does not judge in full. */
+struct uncompared {
+    uint32_t subject;
+    bool may_be_missing;     /* the comparison would not notice if it never happened, */
+    bool one_may_be_missing; /* or if only one of several did not */
+    bool may_repeat;         /* neither the comparison nor a rule would notice if it happened too often */
+    enum uncompared_kind kind;
+};
+/* For the step of the user's at this instruction. False: it changes nothing, or all of that is compared or ignored. */
+bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out);
+struct job_end {
+    uint32_t subject; /* the column with the state */
+    int64_t state;    /* one of its `done` values */
+};
+/* False: this is no step of the user's that finishes a job, or the file judges or ignores the job's state. */
+bool result_job_end(const struct result_judge *j, uint32_t pc, struct job_end *out);
+/* For a side effect that has come after its lock had gone to another. NONE32: that is judged, or cannot matter. */
+uint32_t result_late_subject(const struct result_judge *j, uint32_t pc);
+/* Whether the run without faults has several side effects, which a fault may put into another order. */
+bool result_has_effects_in_order(const struct result_judge *j);
+/* What the run without faults does to one subject. */
+struct subject_change {
+    struct result_pair first; /* a is its value at the end, and b that at the start */
+    int64_t n;                /* the places that changed, or how often the side effect happened; 0: none */
+};
+struct subject_change result_change_of(struct result_judge *j, uint32_t subject);
+/* A hash of what this subject is in a run of the case. */
+uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t subject);
+
+/* --- two_leaders.c ------------------------------------------------------------------------------------- */
+
+struct run;
+/* If more nodes lead under this lock than it allows: their components. Else 0. */
+uint64_t rival_leaders(const struct model_plan *p, struct sim *s, uint16_t lock);
+/* Plays the next event of a copy of a run. False: none is due by that time. */
+typedef bool (*play_fn)(void *copy, ns until);
+/* Plays a copy with rival leaders on. True: the faults in their component end, and they still lead a grace period
+ * later. A process that stays down is a fault that lasts, unless it is among `dispensable`. */
+bool two_leaders_persist(const struct run *r, uint16_t lock, uint64_t dispensable, play_fn play, void *copy);
+
+#endif

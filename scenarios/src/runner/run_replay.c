@@ -1,0 +1,342 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * run_replay.c - see run.h. From the value of a replay to its run: the case, its changes, and what the run must keep.
+ */
+#include <stdlib.h>
+
+#include "model/judge/linear.h"
+#include "scenarios/src/runner/judgement.h"
+#include "scenarios/src/runner/tied_lines.h"
+
+/* --- the case -------------------------------------------------------------------------------------------------- */
+
+struct replayed_case {
+    struct scenario *scenario; /* owned, as the next one. NULL: the caller has it */
+    const struct compiled *compiled;
+    const struct compiled *c; /* what is played. Without a change it is no copy, so that a search can move its end */
+    struct compiled copy;
+    bool is_cut;
+};
+
+static void close_case(struct replayed_case *k)
+{
+    if (k == NULL)
+        return;
+    compiled_free(k->compiled);
+    scenario_free(k->scenario);
+    free(k);
+}
+
+static const struct compiled *compile(struct replayed_case *k, const struct replay *x, struct diags *diags)
+{
+    const struct scenario *s = x->scenario;
+    if (x->text != NULL)
+        s = k->scenario = scenario_parse(x->text, x->length, "found", NULL, 0, diags);
+    else if (x->n_revisions > 0)
+        s = k->scenario = scenario_revised(s, x->revisions, x->n_revisions, diags);
+    const int32_t i = s != NULL && x->case_name != NULL ? scenario_case_find(s, x->case_name) : (int32_t)x->case_index;
+    return s == NULL || i < 0 ? NULL : scenario_compile(s, (uint32_t)i, x->without, x->put_back, diags);
+}
+
+/* Copy on write. */
+static struct compiled *changed(struct replayed_case *k)
+{
+    if (k->c != &k->copy) {
+        k->copy = *k->c;
+        k->copy.model.sim = &k->copy.sim;
+        k->c = &k->copy;
+    }
+    return &k->copy;
+}
+
+static void change_end(struct replayed_case *k, const struct replay *x)
+{
+    if (x->until != NULL) {
+        changed(k)->sim.horizon = x->until->horizon;
+        changed(k)->lasts_until = x->until->lasts_until;
+    }
+    k->is_cut = x->most_events != NULL && k->c->sim.limits.steps > *x->most_events;
+    if (k->is_cut)
+        changed(k)->sim.limits.steps = *x->most_events;
+    if (x->records > 0)
+        changed(k)->sim.limits.records = x->records;
+    if (x->is_endless) {
+        struct compiled *c = changed(k);
+        c->sim.horizon = NS_MAX;
+        c->sim.limits.steps = UINT64_MAX;
+        c->model.ran = NULL;
+        c->model.omission = NULL;
+        c->model.differences = NULL;
+    }
+}
+
+static void change_rules(struct compiled *c, const struct replay *x)
+{
+    const struct compiled *search = x->rules_of != NULL ? x->rules_of : x->severities_of;
+    if (search != NULL && c->model.tied_end == 0) { /* a run with random lines has its own */
+        c->model.tied_rules = search->model.tied_rules;
+        c->model.tied_end = search->model.tied_end;
+    }
+    if (x->rules_of != NULL) {
+        c->signs = x->rules_of->signs;
+        c->expectations = x->rules_of->expectations;
+        c->n_expectations = x->rules_of->n_expectations;
+        c->n_asks = c->n_choices = 0;
+    }
+    if (x->severities_of != NULL) {
+        c->is_lesson = x->severities_of->is_lesson;
+        c->required = x->severities_of->required;
+    }
+    c->signs |= x->signs;
+}
+
+static void remove_faults(struct sim_plan *plan)
+{
+    plan->n_faults = plan->n_triggers = 0;
+    plan->is_seeded = false;
+}
+
+static void make_reference(struct compiled *c, const struct reference_run *reference)
+{
+    c->model.flow = reference->flow;
+    c->model.roles = reference->roles;
+    c->judge = NULL;
+    c->signs &= reference->is_plain ? 0 : ~RULES_OF_RESULTS;
+    c->n_expectations = c->n_asks = c->n_choices = 0;
+    if (!reference->is_plain)
+        return;
+    remove_faults(&c->sim);
+    c->sim.n_backups = c->model.n_own_lines = 0;
+    c->sim.model_bytes = model_bytes(&c->model);
+}
+
+static void change_case(struct replayed_case *k, const struct replay *x)
+{
+    if (x->faults != NULL)
+        changed(k)->sim = *x->faults;
+    if (x->is_fault_free) {
+        remove_faults(&changed(k)->sim);
+        changed(k)->model.ran = NULL;
+        changed(k)->model.tied_rules = 0;
+    }
+    if (x->begins != NULL)
+        changed(k)->sim.begins = x->begins;
+    change_end(k, x);
+    if (x->signs != 0 || x->rules_of != NULL || x->severities_of != NULL)
+        change_rules(changed(k), x);
+    if (x->tied_lines != NULL)
+        changed(k)->model.tied_lines = *x->tied_lines;
+    if (x->reference != NULL)
+        make_reference(changed(k), x->reference);
+    if (x->ran != NULL) {
+        changed(k)->model.ran = x->ran;
+        changed(k)->model.omission = x->omission;
+    }
+}
+
+/* --- the run --------------------------------------------------------------------------------------------------- */
+
+static void keep_evidence(void *run, const struct breach *b)
+{
+    struct run *r = run;
+    struct evidence *e = &r->evidence[b->line->rule - INVARIANTS];
+    e->breach = *b;
+    e->n_found = expect_found(r->c, r->sim, b->line->expr, e->found, 0);
+}
+
+static struct run *new_with(const struct compiled *c, const struct replay *x, unsigned options, rule_set unjudged)
+{
+    struct run *r = calloc(1, sizeof *r);
+    if (r == NULL)
+        return NULL;
+    r->c = c;
+    r->model = c->model;
+    r->model.unjudged = unjudged;
+    r->options = options |= x->more;
+    r->idling = x->idling;
+    r->lasts_until = c->lasts_until;
+    r->succession.lock = NONE16;
+    if (c->sim.is_seeded && options & SIM_DIGEST && c->model.n_locks > 0)
+        r->succession.lock = (uint16_t)(c->model.leadership != 0 ? c->model.leadership - 1 : 0);
+    r->counted = threshold_rules(c, THRESHOLD_RUN);
+    bool judges = x->judges_result || c->signs & RULES_OF_RESULTS;
+    r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
+    r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
+    const bool notes_lines = options & SIM_DIGEST && r->model.ran == NULL && stated_rules(c) != 0;
+    if (notes_lines)
+        r->model.ran = r->ran = calloc(ran_bytes(&r->model), 1);
+    r->jury = malloc(jury_size(c));
+    r->choice = calloc(c->n_choices + 1, 1);
+    r->sim = sim_new(&c->sim, x->model != NULL ? x->model : &fencepost_model, &r->model, r->options);
+    if (r->jury == NULL || r->choice == NULL || r->sim == NULL || (judges && r->judge == NULL) ||
+        (notes_lines && r->ran == NULL)) {
+        run_free(r);
+        return NULL;
+    }
+    own_rules_report_to(r->sim, keep_evidence, r);
+    return r;
+}
+
+static void free_one(struct run *r)
+{
+    if (r == NULL)
+        return;
+    if (r->sim != NULL)
+        sim_free(r->sim);
+    if (r->judge != r->c->judge)
+        result_judge_free(r->judge);
+    idle_room_free(r->room);
+    free(r->ran);
+    free(r->jury);
+    free(r->choice);
+    close_case(r->replayed);
+    free(r);
+}
+
+void run_free(struct run *r)
+{
+    free_one(r == NULL ? NULL : r->compared);
+    free_one(r);
+}
+
+bool run_judges_history(const struct compiled *c) { return linear_bytes(&c->model.roster, NULL, 0) > 0; }
+
+static struct run *unplayed(const struct compiled *c, const struct replay *x)
+{
+    const rule_set unasked = x->model != NULL ? 0 : RULES_ON_REQUEST & ~signs_judged(c);
+    if (x->reads == FOR_STATES)
+        return new_with(c, x, 0, unasked | (RULES_OF_WAITING & ~signs_judged(c)));
+    if (x->reads != FOR_FINDINGS)
+        return new_with(c, x, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES, 0);
+    return new_with(c, x, !x->skips_history && run_judges_history(c) ? SIM_KEEP_TRACE | SIM_NOTES : 0, unasked);
+}
+
+static struct run *kept_if(bool is_good, struct run *r)
+{
+    if (is_good)
+        return r;
+    run_free(r);
+    return NULL;
+}
+
+static bool play(struct run *r, const struct replay *x)
+{
+    const bool is_plain = !x->is_changed && x->reads != FOR_DIGEST && x->reads != FOR_EVENTS;
+    return r != NULL && run_play(r, &(struct run_options){.plain = is_plain});
+}
+
+/* A `within` line keeps a run going until the trace shows its event. */
+static bool verdict_needs_trace(const struct compiled *c)
+{
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        if (c->expectations[i].when == EXPECT_WITHIN)
+            return true;
+    return run_judges_history(c);
+}
+
+/* A trace is reserved whole, and a million records are a hundred megabytes. So the run begins with a short one. */
+static struct run *played_for_trace(const struct compiled *c, const struct replay *x)
+{
+    const unsigned length = c->sim.limits.records > SHORT_TRACE ? SIM_SHORT_TRACE : 0;
+    struct run *r = new_with(c, x, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES | length, 0);
+    r = kept_if(play(r, x), r);
+    if (r == NULL || !x->may_lose_trace || r->end != END_FULL || sim_listed(r->sim) < c->sim.limits.records ||
+        !c->may_outgrow_trace || x->more != 0 || verdict_needs_trace(c))
+        return r;
+    struct run *bare = new_with(c, x, SIM_DIGEST | SIM_NOTES, 0);
+    const bool holds = play(bare, x) && bare->as_expected && bare->verdict == VERDICT_HOLDS &&
+                       bare->n_violations + bare->n_undecided + c->sim.n_triggers == 0; /* the trace tells these */
+    run_free(holds ? r : bare);
+    return holds ? bare : r;
+}
+
+static bool play_events(struct run *r, const struct replay *x)
+{
+    if (r->model.n_own_lines > 0)
+        return play(r, x);
+    run_begin(r, &(struct run_options){.plain = false});
+    for (r->events = 0; r->events < x->events && sim_step(r->sim, NS_NEVER) == SIM_RAN;)
+        r->events++;
+    return true;
+}
+
+/* A limit of records can be a gigabyte, so beyond a point they are counted first. */
+static struct run *played_for_events(const struct compiled *c, const struct replay *x)
+{
+    uint32_t records = c->sim.limits.records;
+    if (records > 128 * SHORT_TRACE && !(c->model.n_own_lines > 0 && verdict_needs_trace(c))) {
+        struct run *counted = new_with(c, x, SIM_NOTES, 0);
+        const uint32_t needed = counted != NULL && play_events(counted, x) ? sim_listed(counted->sim) + 1 : 0;
+        records = needed < records ? needed : records;
+        run_free(counted);
+    }
+    struct run *r = records == 0 ? NULL : new_with(c, x, SIM_KEEP_TRACE | SIM_SHORT_TRACE | SIM_NOTES, 0);
+    if (r != NULL)
+        r->options &= ~(unsigned)SIM_SHORT_TRACE; /* a longer one would not help */
+    return kept_if(r != NULL && sim_resize_trace(r->sim, records) && play_events(r, x), r);
+}
+
+static struct run *played(const struct compiled *c, const struct replay *x)
+{
+    if (x->reads == FOR_EVENTS)
+        return played_for_events(c, x);
+    if (x->reads == FOR_FINDINGS || x->reads == FOR_STATES) {
+        struct run *r = unplayed(c, x);
+        return kept_if(play(r, x), r);
+    }
+    if (x->reads == FOR_DIGEST && !verdict_needs_trace(c)) {
+        struct run *r = new_with(c, x, SIM_DIGEST | SIM_NOTES, 0);
+        if (r == NULL || (play(r, x) && sim_listed(r->sim) <= c->sim.limits.records))
+            return r;
+        run_free(r); /* only a kept trace stops at `limit records` */
+    }
+    struct run *r = played_for_trace(c, x);
+    return kept_if(r == NULL || x->reads != FOR_JUDGEMENT || complete_judgement(r), r);
+}
+
+/* The tied lines cost a run. One that breaks no line does not depend on them, unless it has an `at end` line. */
+static struct run *with_tied_lines(struct compiled *c, const struct replay *x,
+                                   struct run *(*make)(const struct compiled *, const struct replay *))
+{
+    c->model.tied_lines.is_known = true;
+    if (make == played && !has_end_line(c)) {
+        struct run *r = played(c, x);
+        if (r == NULL || (r->n_misses == 0 && !(r->judgement.damage & RULES_OF_FILE)))
+            return r;
+        run_free(r);
+    }
+    return find_tied_lines(c, &c->model.tied_lines) ? make(c, x) : NULL;
+}
+
+static struct run *open_run(const struct replay *x, struct run *(*make)(const struct compiled *, const struct replay *))
+{
+    static struct diags unread;
+    struct diags *diags = x->diags != NULL ? x->diags : &unread;
+    struct replayed_case *k = calloc(1, sizeof *k);
+    struct run *r = NULL;
+    unread.no_memory = false;
+    if (k != NULL) {
+        k->c = x->c != NULL ? x->c : compile(k, x, diags);
+        k->compiled = x->c == NULL || x->frees_case ? k->c : NULL;
+    } else if (x->frees_case) {
+        compiled_free(x->c);
+    }
+    if (k != NULL && k->c != NULL) {
+        change_case(k, x);
+        r = x->reference == NULL && may_have_tied_lines(k->c) ? with_tied_lines(changed(k), x, make) : make(k->c, x);
+    }
+    if (r != NULL) {
+        r->replayed = k;
+        r->is_cut = k->is_cut;
+        return r;
+    }
+    diags->no_memory |= k == NULL || k->c != NULL;
+    if (x->no_memory != NULL)
+        *x->no_memory |= diags->no_memory;
+    close_case(k);
+    return NULL;
+}
+
+struct run *run_replay(const struct replay *x) { return open_run(x, played); }
+
+struct run *run_new(const struct replay *x) { return open_run(x, unplayed); }

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * hasher.h - the digest of a state, by which a search knows a state that it has seen.
+ */
+#ifndef FENCEPOST_SIM_HASHER_H
+#define FENCEPOST_SIM_HASHER_H
+
+#include "sim/base/base.h"
+
+/* Words are fed to a state digest through this. Times must be fed relative to now.
+ *
+ * What is added up for a word depends on where it stands, or on its tag, and on every bit of it: no word waits for the
+ * one before, so that a processor works on several at once. Whatever stands at its default in most states is fed under
+ * a tag of its own where it differs, and not at all else. */
+struct hasher {
+    uint64_t h;
+    uint64_t at; /* where the next word stands */
+};
+
+static inline uint64_t hash_mix(uint64_t word)
+{
+    word *= UINT64_C(0xBF58476D1CE4E5B9);
+    word = (word ^ word >> 32) * UINT64_C(0x94D049BB133111EB);
+    return word ^ word >> 29;
+}
+
+static inline void hash_word(struct hasher *h, uint64_t word)
+{
+    h->at += UINT64_C(0x9E3779B97F4A7C15);
+    h->h += hash_mix(word ^ h->at);
+}
+
+static inline void hash_words(struct hasher *h, uint64_t a, uint64_t b)
+{
+    hash_word(h, a);
+    hash_word(h, b);
+}
+
+/* Four words for the price of two. Each is spread by a factor of its own, as in the digest of a trace. */
+static inline void hash_four(struct hasher *h, uint64_t a, uint64_t b, uint64_t c, uint64_t d)
+{
+    hash_word(h, a + hash_spread(b, UINT64_C(0x9FB21C651E98DF25)) + hash_spread(c, UINT64_C(0xC2B2AE3D27D4EB4F)) +
+                     hash_spread(d, UINT64_C(0xA0761D6478BD642F)));
+}
+
+/* Tags below 2^40 are the model's. */
+static inline void hash_tagged(struct hasher *h, uint64_t tag, uint64_t word)
+{
+    h->h += hash_mix(word ^ (tag + 1) * UINT64_C(0xD6E8FEB86659FD93));
+}
+
+/* Digests of a state can tell nodes apart by these numbers in place of their own: two states that differ in nothing but
+ * which of some nodes is where have the same digest under the right two renamings. Each is a map by index, or by name;
+ * whatever is not renamed maps to itself. */
+struct renaming {
+    const uint16_t *machine, *process, *thread, *conn;
+    const name_id *name; /* of the machines, processes and threads */
+    const void *model;   /* the model's own */
+};
+
+#endif
