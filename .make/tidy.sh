@@ -4,6 +4,9 @@
 #   top level   only the folders and the files named below
 #   files       an SPDX line; no tabs, no blanks at a line's end, no line over 120 columns
 #   folders     each C file stands in a folder of the map in its top folder's README.md; a folder has at most 40 names
+#   layout      the three rules in CONTRIBUTING.md: where tests and scripts stand, where the C of scenarios/ stands, and
+#               the names of the features' folders
+#   paths       each path that a document or .ci/sources.txt names exists
 #   includes    one way: fencepost.c -> reports -> fuzz -> scenarios -> model -> sim, and within these a folder includes
 #               only those above it in the map. A *_part.h is for its own folder and those inside it. Tests are free
 #   judge       the judge, the rules and the history include nothing that knows the kernel or a program: see `stands_alone`
@@ -39,6 +42,67 @@ for room in $ROOMS; do
     [ -e "$room" ] || echo "${room%%/*}/README.md: there is no folder $room" >>"$bad"
     [ ! -d "$room" ] || [ "$(ls "$room" | wc -l)" -le 40 ] || echo "$room: more than 40 names; split the folder" >>"$bad"
 done
+
+# --- the three rules of the layout ------------------------------------------------------
+
+# complain WHAT: about each path that it reads.
+complain() { sed "s|\$|: $1|" >>"$bad"; }
+tops='sim model scenarios fuzz reports'
+outside_tests=$(find $tops -type f | grep -Ev '^[a-z]+/tests/')
+code_folders=$(echo "$outside_tests" | sed -n 's|/[^/]*\.[ch]$||p' | LC_ALL=C sort -u)
+
+# 1. A code folder holds only code. The starters of nodes in C are for users, and the playground embeds its first file.
+echo "$outside_tests" | grep -E '_test\.[a-z]+$|/tests/|\.stories$' | complain 'tests and their data belong in TOP/tests/FOLDER/'
+for folder in $code_folders; do
+    echo "$outside_tests" | grep -E "^$folder/[^/]*\.(fence|real|trace|shard|state)\$"
+done | grep -Ev '^model/native/(examples|course)/|^reports/playground/first\.fence$' | complain 'a code folder holds only code'
+for folder in */tests/*/; do
+    top=${folder%%/*} name=$(basename "$folder")
+    [ ! -d "$folder" ] || [ -d "$top/$name" ] || [ -d "$top/src/$name" ] || grep -qF "\`$folder\`" "$top/README.md" || echo "$folder"
+done | complain 'it has the name of no code folder, and is in no map'
+if [ -f Makefile ]; then
+    for target in $(echo 'scripted: ; @echo $(SCRIPTED)' | "${MAKE:-make}" -s --no-print-directory -f Makefile -f - scripted); do
+        [ -f ".make/$(echo "$target" | tr - _).sh" ] || echo "make $target"
+    done | complain 'there is no script of that name in .make/'
+    grep -oE '[A-Za-z0-9_./-]+\.sh' Makefile | grep -E '^[a-z.]+/' | grep -v '^\.make/' | complain 'the Makefile runs only scripts in .make/'
+fi
+
+# 2. scenarios/ is the library and the manual.
+echo "$code_folders" | grep -E '^scenarios(/|$)' | grep -Ev '^scenarios/src(/|$)' | complain 'the C of scenarios/ belongs in scenarios/src/'
+echo "$outside_tests" | grep -E '^scenarios/src/.*\.(fence|real)$' | complain 'scenario files belong in the library'
+
+# 3. A feature has the same folder name in every layer. Its command is in reports/cli/, reports/counts/ is frozen, and
+# the compiler has to tell files with real programs from models.
+features='real search check explain coverage'
+for feature in $features; do
+    layers='fuzz reports'
+    [ "$feature" != real ] || layers="sim scenarios/src $layers"
+    for layer in $layers; do [ -d "$layer/$feature" ] || echo "$layer/$feature"; done |
+        complain 'a feature has a folder of this name in each of its layers'
+    echo "$outside_tests" | grep -E "/$feature(_[a-z_]*)?\.[ch]\$" |
+        grep -Ev "/$feature/|^reports/cli/${feature}_command\.c\$|^reports/counts/|/passes/real_text\.c\$" |
+        complain "it belongs in the folder $feature of its layer"
+done
+
+# --- paths ------------------------------------------------------------------------------
+
+# A word in capitals stands for any name, as in scenarios/protocols/NAME.fence.
+documents=$(find .github README.md $tops -name '*.md' 2>/dev/null)
+grep -noE '(^|[][ `("=])(sim|model|scenarios|fuzz|reports|\.ci|\.make|\.github)/[A-Za-z0-9_./*-]*' $documents /dev/null |
+    sed -E 's/^([^:]*:[0-9]*):[][ `("=]?/\1 /; s/\.$//' | grep -Ev ' .*[/_](X|NAME|FOLDER)([/.]|$)' | while read -r place path; do
+    set -- $path
+    [ -e "$1" ] || [ -e "$(dirname "$place")/$path" ] || echo "$place: there is no $path"
+done >>"$bad"
+# The maps and CONTRIBUTING.md also name source files and folders by the end of their path.
+{
+    find .ci .make fencepost.c $tops
+    grep -noE '`[a-z][a-z0-9_/-]*(\.(c|h|py|sh|txt|digests)|/)`' [a-z]*/README.md .github/CONTRIBUTING.md | grep -v '`build/'
+} 2>/dev/null | awk -F '`' '
+NF == 1 { do known[$0] = known[$0 "/"] = 1; while (sub(/^[^\/]*\//, "")); next }
+!($2 in known) { print $1 " there is no " $2 }' >>"$bad"
+[ ! -f .ci/sources.txt ] || while read -r path; do
+    [ -e "$path" ] || echo ".ci/sources.txt: there is no $path"
+done <.ci/sources.txt >>"$bad"
 
 # --- line by line -----------------------------------------------------------------------
 
@@ -218,7 +282,7 @@ find .make sim model scenarios fuzz reports -name '*.sh' -o -name '*.awk' |
     grep -Ev '/(real|conformance/protocols|bench|oss-fuzz)/|/(bench[a-z_]*|deb|dist|package_test|tidy_selftest)\.sh$|/gnu_only\.awk$' |
     xargs awk -f "$checks/gnu_only.awk" /dev/null >>"$bad" || exit 3
 
-# --- layout -----------------------------------------------------------------------------
+# --- formatting -------------------------------------------------------------------------
 
 # Versions of clang-format differ; this is the one that the committed layout was made by.
 if [ -f .clang-format ] && [ -n "$sources" ]; then
@@ -229,7 +293,7 @@ if [ -f .clang-format ] && [ -n "$sources" ]; then
             clang-format --dry-run -Werror "$file" >/dev/null 2>&1 || echo "$file: make format" >>"$bad"
         done
         ;;
-    *) echo "skipped: layout: no clang-format 14" ;;
+    *) echo "skipped: formatting: no clang-format 14" ;;
     esac
 fi
 

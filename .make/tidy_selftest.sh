@@ -13,6 +13,10 @@ fresh() {
     for room in sim/ model/judge/ model/ scenarios/src/language/ fuzz/low/ fuzz/high/ fuzz/ reports/; do
         echo "| \`$room\` | what is there |" >>"$tree/${room%%/*}/README.md"
     done
+    mkdir -p "$tree/.ci" "$tree/.github" "$tree/sim/real" "$tree/scenarios/src/real" "$tree/scenarios/start" "$tree/fuzz/tests/low"
+    for feature in real search check explain coverage; do mkdir "$tree/fuzz/$feature" "$tree/reports/$feature"; done
+    printf 'SCRIPTED = my-test\n' >"$tree/Makefile"
+    : >"$tree/.make/my_test.sh"
     echo '/* SPDX-License-Identifier: MIT */' | tee "$tree/sim/a.c" "$tree/model/a.c" "$tree/model/judge/a.c" "$tree/sim/world.h" \
         "$tree/scenarios/src/language/a.c" "$tree/fuzz/a.c" "$tree/fuzz/low/a.c" "$tree/fuzz/high/a.c" "$tree/reports/a.c" >"$tree/fencepost.c"
 }
@@ -50,6 +54,11 @@ good fuzz/a.c '#include <stdlib.h>\nvoid f(void *p)\n{\n    free(p);\n}'
 good fuzz/high/a.c '#include "fuzz/low/a.h"\n#include "fuzz/high/a_part.h"'
 good sim/a.sh "grep -E 'a\\\\|b' x | sed 's/a/b/' | tr '\\\\n' ' ' # a timeout of 5s"
 good fuzz/a.c 'const struct compiled *c = &sp->c;\nint x = sp->c.signs == 0;'
+good fuzz/tests/low/a_test.sh ': a test'
+good fuzz/tests/low/a.fence 'fencepost 2'
+good scenarios/start/a.fence 'fencepost 2'
+good .github/CONTRIBUTING.md 'See `fuzz/low/a.c`, `high/a.c`, `world.h`, `judge/` and `fuzz/NAME.c`. Run scenarios/start/a.fence.'
+good .ci/sources.txt sim/a.c
 good fencepost.c '#include "reports/a.h"'
 good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct tight) == 4, "no padding");'
 tidy
@@ -113,6 +122,28 @@ bad reports/a.c 'case is constant' 'int x = sp->c.signs |= 1;'
 bad reports/a.c 'make a run' 'struct sim *s = sim_new(p, m, q, 0);'
 bad model/judge/a.c 'only a roster' '#include "sim/sim.h"'
 bad model/judge/a.c 'only a roster' 'struct model_plan *p;'
+bad fuzz/low/a_test.sh 'belong in TOP/tests' ': a test'
+bad fuzz/low/a.fence 'holds only code' 'fencepost 2'
+bad Makefile 'no script of that name' 'SCRIPTED += other'
+bad Makefile 'only scripts in .make' 'other: ; sh fuzz/other.sh'
+bad scenarios/start/a.c 'belongs in scenarios/src' '/* SPDX-License-Identifier: MIT */'
+bad scenarios/src/real/a.fence 'belong in the library' 'fencepost 2'
+bad fuzz/low/explain_more.c 'in the folder explain' '/* SPDX-License-Identifier: MIT */'
+bad README.md 'there is no scenarios/gone.fence' '    fencepost run scenarios/gone.fence'
+bad scenarios/start/README.md 'there is no .make/gone.sh' 'See `.make/gone.sh`.'
+bad .github/CONTRIBUTING.md 'there is no gone.c' 'See `gone.c`.'
+bad fuzz/README.md 'there is no low/world.h' 'See `low/world.h`.'
+bad .ci/sources.txt 'there is no sim/gone.c' sim/gone.c
+
+fresh
+mv "$tree/sim/real" "$tree/sim/linux"
+tidy
+verdict 'in each of its layers' 'a feature with another name in one layer'
+
+fresh
+mkdir "$tree/fuzz/tests/other"
+tidy
+verdict 'name of no code folder' 'a folder of tests with a name of its own'
 
 fresh
 echo 'int x;' >"$tree/sim/b.c"

@@ -105,10 +105,6 @@ links() { # page
         [ -e "$file" ] || echo "there is no $link"
         [ -z "$anchor" ] || anchors "$file" | grep -qx -e "$anchor" || echo "there is no $link#$anchor"
     done
-    # Source files that it names.
-    grep -oE '`(sim|model|scenarios|fuzz|reports|\.ci)/[a-z_/-]*(\.[a-z]+)?`' "$1" | tr -d '`' | while read -r file; do
-        [ -e "$file" ] || echo "there is no $file"
-    done
 }
 
 : >"$work/nothing"
