@@ -262,7 +262,7 @@ static void say_unjudged(void)
 {
     struct text why = {0};
     if (target_list_unjudged(&search.target))
-        why = caveats_reasons(&search.target.not_judged, UINT32_MAX);
+        why = caveats_reasons(&search.target.not_judged, ALL_CAVEATS);
     if (why.n > 0)
         fprintf(stderr, "schedule: not judged in full: %s\n", text_c(&why));
     text_free(&why);

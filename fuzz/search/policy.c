@@ -97,7 +97,7 @@ static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culp
         return ROUND_NO_MEMORY;
     t->seeds++;
     t->seed_stops |= run_stop(r);
-    caveats_add_run(&t->sp->arena, &t->not_judged, r, 1U << CAVEAT_NO_WORKER);
+    caveats_add_run(&t->sp->arena, &t->not_judged, r, CAVEAT_BIT(CAVEAT_NO_WORKER));
     covered->runs++;
     covered->handovers += query_handed_over(r->sim) ? 1 : 0;
     covered->decided += query_first_decider(r->sim) != NONE16;
@@ -129,7 +129,7 @@ static void try_servers(struct target *t)
     struct run *r = REPLAY(.c = t->sp->whole);
     t->sp->arena.failed |= r == NULL;
     if (r != NULL)
-        caveats_add_run(&t->sp->arena, &t->not_judged, r, 1U << CAVEAT_UNANSWERED);
+        caveats_add_run(&t->sp->arena, &t->not_judged, r, CAVEAT_BIT(CAVEAT_UNANSWERED));
     if (r != NULL && !(t->wanted >> INV_ASSERTION & 1) && all_nodes_die(r))
         target_note(t, CAVEAT_ALL_DIE);
     run_free(r);
@@ -158,7 +158,7 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
         try_servers(t);
     if (has_own_run && c->n_expectations > t->sp->c.n_expectations && (t->without | t->put_back) == 0)
         try_own_lines(t, c);
-    enum round_end end = caveats_count(&t->not_judged, 1U << CAVEAT_ALL_DIE) > 0 ? ROUND_DONE : ROUND_MORE;
+    enum round_end end = caveats_count(&t->not_judged, CAVEAT_BIT(CAVEAT_ALL_DIE)) > 0 ? ROUND_DONE : ROUND_MORE;
     if (end == ROUND_MORE && has_own_run && c->sim.is_seeded)
         end = try_seed(k, c->sim.seed, what);
     const uint32_t seeds = has_own_run && c->n_random_lines > 0 ? k->seeds : 0;
@@ -413,12 +413,12 @@ enum strict_result policy_conclude(struct case_search *k, const struct explored 
 {
     struct target *t = &k->target;
     const bool has_stops = x == NULL && plan_is_opaque(&t->sp->c.model) && k->search->errors > 0;
-    uint32_t never_pass = 1U << CAVEAT_UNANSWERED | 1U << CAVEAT_ALL_DIE |
-                          (t->goal.harm ? 1U << CAVEAT_RESULT_OPEN : 0);
+    caveat_set never_pass = CAVEAT_BIT(CAVEAT_UNANSWERED) | CAVEAT_BIT(CAVEAT_ALL_DIE) |
+                            (t->goal.harm ? CAVEAT_BIT(CAVEAT_RESULT_OPEN) : 0);
     if (has_stops)
         target_note(t, CAVEAT_STOPPED);
     if (has_stops && k->search->errors == k->search->played)
-        never_pass |= 1U << CAVEAT_STOPPED;
+        never_pass |= CAVEAT_BIT(CAVEAT_STOPPED);
     if (!t->goal.situations)
         k->uncounted = find_uncounted(t, &k->how, x != NULL ? x->bound : NONE32,
                                       x != NULL ? x->steps : k->search->steps);

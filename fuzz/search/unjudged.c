@@ -71,7 +71,7 @@ bool target_list_unjudged(struct target *t)
 
 enum strict_result strict_answer(const struct caveats *not_judged)
 {
-    if (caveats_count(not_judged, 1U << CAVEAT_FALSE_LINE) > 0)
+    if (caveats_count(not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)) > 0)
         return STRICTLY_FALSE;
     return not_judged->list.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
 }

@@ -448,7 +448,7 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
         checked_unjudged_data(k));
     const struct answer *a = k->design[k->shown].answer;
     SAY(t, "[? Some phases (start times) of the periodic nodes were skipped; a higher --work tries more.]",
-        a != NULL && caveats_count(&a->caveats, 1U << CAVEAT_PHASES_SKIPPED) > 0);
+        a != NULL && caveats_count(&a->caveats, CAVEAT_BIT(CAVEAT_PHASES_SKIPPED)) > 0);
     SAY(t, "[? This is only about one fault at a time. For several, run `{fencepost} fuzz`.]",
         result_scope(k->design[k->shown].judge)->has_peers);
 }

@@ -131,20 +131,20 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return unjudged_text(d);
     if (doubt == DOUBT_EXCUSED)
         return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
-                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_EXCUSED_DEADLINE));
+                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_EXCUSED_DEADLINE)));
     if (doubt == DOUBT_TOGETHER)
         return PHRASE("the nodes start together");
     if (doubt == DOUBT_RANDOM)
         return PHRASE("the random faults of {} do no harm with other seeds either (`fuzz` tries those)",
-                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_RANDOM));
+                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_RANDOM)));
     if (doubt == DOUBT_OLD_TERM)
         return PHRASE("no term that is older than the last 32 has two leaders");
     if (doubt == DOUBT_MISREAD)
         return PHRASE("{} is meant as its warning describes it",
-                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_MISREAD));
+                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_MISREAD)));
     if (doubt == DOUBT_ONE_RUN)
         return PHRASE("{} (not judged) need not hold under faults",
-                      caveats_subjects(&d->answer->caveats, 1U << CAVEAT_OUTSIDE_RULE));
+                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OUTSIDE_RULE)));
     return PHRASE("a transaction may fail in a deadlock, and not be tried again");
 }
 
@@ -157,11 +157,11 @@ struct text doubts_text(const struct design *d)
     return t;
 }
 
-struct text caveats_sentence(const struct design *d, uint32_t kinds)
+struct text caveats_sentence(const struct design *d, caveat_set kinds)
 {
     for (uint32_t kind = 0; kind < CAVEAT_KINDS; kind++)
         if (design_doubts(d) >> caveat_table[kind].doubt & 1)
-            kinds &= ~(1U << kind);
+            kinds &= ~CAVEAT_BIT(kind);
     return d->answer == NULL ? (struct text){0} : PHRASE("[Not judged: {}.]", caveats_text(&d->answer->caveats, kinds));
 }
 
@@ -263,7 +263,7 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
              PHRASE("[[?No other harm was found|At best, the answer will be: SAFE], if {}.]",
                     design_worst(d) != CELL_UNDECIDED, doubts_text(d)));
         if (design_worst(d) != CELL_HARM || k->o->verbose)
-            each(t, k, caveats_sentence(d, UINT32_MAX));
+            each(t, k, caveats_sentence(d, ALL_CAVEATS));
         return;
     }
     for (uint32_t line = 1; d->answer != NULL && line < LINES_MAX; line++)

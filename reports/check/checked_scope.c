@@ -146,8 +146,8 @@ struct text checked_unjudged_data(const struct checked *k)
     const struct design *shown = &k->design[k->shown];
     SAY(&left.list[IN_FIRST_LINE], "[[?, and ]the order of {}]", left.n[IN_FIRST_LINE] > 0, unordered(shown));
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
-    const uint32_t said_elsewhere = 1U << CAVEAT_PHASES_SKIPPED |
-                                    (left.n[LEFT_IGNORED] > 0 ? 1U << CAVEAT_IGNORED_PLACE : 0);
+    const caveat_set said_elsewhere = CAVEAT_BIT(CAVEAT_PHASES_SKIPPED) |
+                                      (left.n[LEFT_IGNORED] > 0 ? CAVEAT_BIT(CAVEAT_IGNORED_PLACE) : 0);
     SAY(&rest, "[ {}]", caveats_sentence(shown, ~said_elsewhere));
     SAY(&rest, "[ {}]", checks_at_every_step(shown));
     for (uint32_t i = 0; i < LISTS; i++)

@@ -9,8 +9,9 @@
 #include <string.h>
 
 /* answer_limits() has the other reasons. */
-#define UNSAID_BY_SEARCH \
-    (1U << CAVEAT_RESULT_OPEN | 1U << CAVEAT_UNANSWERED | 1U << CAVEAT_ALL_DIE | 1U << CAVEAT_STOPPED)
+#define UNSAID_BY_SEARCH                                                                           \
+    (CAVEAT_BIT(CAVEAT_RESULT_OPEN) | CAVEAT_BIT(CAVEAT_UNANSWERED) | CAVEAT_BIT(CAVEAT_ALL_DIE) | \
+     CAVEAT_BIT(CAVEAT_STOPPED))
 
 /* "shards 3 to 5, 7 of 8 are missing". A file of an earlier version knows only its samples. */
 static struct text missing_text(const struct shard *r)
@@ -81,7 +82,7 @@ static int say_shards(const struct options *o, const struct shards *all)
         answer_add_row(r->case_name, n, NULL, (struct text){0});
         answer_add(ANSWER_UNDECIDED, r->case_name,
                    PHRASE("{:shown}", caveats_reasons(&r->not_judged, shard_fails(r)  ? 0
-                                                                      : o->look.merge ? UINT32_MAX
+                                                                      : o->look.merge ? ALL_CAVEATS
                                                                                       : UNSAID_BY_SEARCH)));
         answer_add(ANSWER_UNDECIDED, r->case_name,
                    PHRASE("[?{#further schedule|further schedules} did not finish]", endless > 0, endless));

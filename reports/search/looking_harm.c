@@ -45,7 +45,7 @@ void looking_add_seen(struct text *t, const struct target *target, const struct 
 {
     struct text words = seen.rules != 0 ? uncounted_words(target->sp, seen) : (struct text){.failed = seen.no_memory};
     SAY(&words, "[[?; ]{}; `{fencepost} run` shows why]", words.n > 0,
-        caveats_reasons(&target->not_judged, 1U << CAVEAT_FALSE_LINE));
+        caveats_reasons(&target->not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)));
     SAY(&words, "[[?; ]{}]", words.n > 0, common_start_words(target->sp));
     t->failed |= words.failed;
     if (o->format == FORMAT_JSON) {

@@ -8,11 +8,12 @@
 #include "reports/verdict/caveat_words.h"
 #include "reports/verdict/reason.h"
 
-#define UNCHECKED_LINES (1U << CAVEAT_OUTSIDE_RULE | 1U << CAVEAT_OF_ONE_RUN)
-#define UNJUDGED                                                                                                  \
-    (1U << CAVEAT_CANNOT_BREAK | 1U << CAVEAT_NEVER_JUDGED | 1U << CAVEAT_NEVER_REACHED | 1U << CAVEAT_OLD_TERM | \
-     1U << CAVEAT_RACED | 1U << CAVEAT_NOT_COMPARED | 1U << CAVEAT_SERVED)
-#define USUAL_LIMITS (1U << CAVEAT_EXCUSED_END)
+#define UNCHECKED_LINES (CAVEAT_BIT(CAVEAT_OUTSIDE_RULE) | CAVEAT_BIT(CAVEAT_OF_ONE_RUN))
+#define UNJUDGED                                                                                            \
+    (CAVEAT_BIT(CAVEAT_CANNOT_BREAK) | CAVEAT_BIT(CAVEAT_NEVER_JUDGED) | CAVEAT_BIT(CAVEAT_NEVER_REACHED) | \
+     CAVEAT_BIT(CAVEAT_OLD_TERM) | CAVEAT_BIT(CAVEAT_RACED) | CAVEAT_BIT(CAVEAT_NOT_COMPARED) |             \
+     CAVEAT_BIT(CAVEAT_SERVED))
+#define USUAL_LIMITS (CAVEAT_BIT(CAVEAT_EXCUSED_END))
 
 static const char *const old_leader_note =
     "an old leader may overlap with a newer term. That is a failure only if it does harm, or if both still lead after "
@@ -35,7 +36,7 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     if (target->seed_stops != 0)
         answer_add(ANSWER_UNDECIDED, name, PHRASE("with some seeds, the run {}", stops_text(target->seed_stops)));
     answer_add(ANSWER_UNDECIDED, name,
-               PHRASE("[with some seeds, {}]", caveats_reasons(&target->not_judged, 1U << CAVEAT_NO_WORKER)));
+               PHRASE("[with some seeds, {}]", caveats_reasons(&target->not_judged, CAVEAT_BIT(CAVEAT_NO_WORKER))));
     answer_add(
         ANSWER_NOTE, name,
         PHRASE(

@@ -7,7 +7,7 @@
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
-struct text caveats_subjects(const struct caveats *all, uint32_t kinds)
+struct text caveats_subjects(const struct caveats *all, caveat_set kinds)
 {
     const uint32_t n = caveats_count(all, kinds);
     struct text t = {0};
@@ -22,14 +22,14 @@ struct text caveats_subjects(const struct caveats *all, uint32_t kinds)
     return t;
 }
 
-struct text caveats_text(const struct caveats *all, uint32_t kinds)
+struct text caveats_text(const struct caveats *all, caveat_set kinds)
 {
     struct text t = {0};
     for (uint32_t kind = 0; kind < CAVEAT_KINDS; kind++) {
-        if (caveats_count(all, kinds & 1U << kind) == 0)
+        if (caveats_count(all, kinds & CAVEAT_BIT(kind)) == 0)
             continue;
         SAY(&t, "[?; ]", t.n > 0);
-        SAY(&t, caveat_table[kind].words, NAMED("what", caveats_subjects(all, 1U << kind)));
+        SAY(&t, caveat_table[kind].words, NAMED("what", caveats_subjects(all, CAVEAT_BIT(kind))));
     }
     return t;
 }

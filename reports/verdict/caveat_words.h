@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * caveat_words.h - the caveats of an answer, in words and as JSON. `kinds` has a bit for each enum caveat_kind.
+ * caveat_words.h - the caveats of an answer, in words and as JSON.
  */
 #ifndef FENCEPOST_REPORTS_CAVEAT_WORDS_H
 #define FENCEPOST_REPORTS_CAVEAT_WORDS_H
@@ -8,8 +8,8 @@
 #include "reports/text/text.h"
 #include "scenarios/src/runner/caveat.h"
 
-struct text caveats_subjects(const struct caveats *all, uint32_t kinds); /* "lines 3 and 4", or the names */
-struct text caveats_text(const struct caveats *all, uint32_t kinds);     /* the same for each kind, with its reason */
+struct text caveats_subjects(const struct caveats *all, caveat_set kinds); /* "lines 3 and 4", or the names */
+struct text caveats_text(const struct caveats *all, caveat_set kinds);     /* the same for each kind, with its reason */
 void caveats_json(struct text *t, const char *key, const struct caveats *all);
 
 /* Why these mishaps leave a run undecided; empty if they do not. */

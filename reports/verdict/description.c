@@ -112,7 +112,7 @@ void description_fields(struct text *t, const struct outcome_file *f, const stru
     }
     struct arena arena = {0};
     struct caveats unjudged = {0};
-    caveats_add_run(&arena, &unjudged, r, UINT32_MAX);
+    caveats_add_run(&arena, &unjudged, r, ALL_CAVEATS);
     t->failed |= arena.failed;
     if (unjudged.list.n > 0 && !arena.failed)
         caveats_json(t, "not_judged", &unjudged);

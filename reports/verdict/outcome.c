@@ -267,7 +267,7 @@ static struct text caveat_clause(const struct outcome_file *f, const struct run 
     if (!f->tells_strict || (t.n > 0 && r->judgement.severity != SEVERITY_HALF_DONE))
         return t;
     if (strict_result(r) == STRICTLY_NOT_JUDGED)
-        SAY(&t, "[?, and ]{}", t.n > 0, caveats_reasons(unjudged, UINT32_MAX));
+        SAY(&t, "[?, and ]{}", t.n > 0, caveats_reasons(unjudged, ALL_CAVEATS));
     else if (!r->c->violates || r->mended)
         SAY(&t, "it does harm");
     else
@@ -389,11 +389,12 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
 {
     struct arena arena = {0};
     struct caveats unjudged = {0};
-    caveats_add_run(&arena, &unjudged, r, UINT32_MAX);
+    caveats_add_run(&arena, &unjudged, r, ALL_CAVEATS);
     t->failed |= arena.failed;
     if (arena.failed)
         unjudged.list.n = 0;
-    struct text caveat = caveat_clause(f, r, &unjudged), dead = caveats_subjects(&unjudged, 1U << CAVEAT_NO_WORKER);
+    struct text caveat = caveat_clause(f, r, &unjudged),
+                dead = caveats_subjects(&unjudged, CAVEAT_BIT(CAVEAT_NO_WORKER));
     text_add(t, VERDICT "  ");
     text_style(t, !r->as_expected ? STYLE_BAD : f->tells_strict ? STYLE_BOLD : STYLE_GOOD);
     SAY(t, "[?FAIL|[?warn|ok]]", !r->as_expected, f->tells_strict);

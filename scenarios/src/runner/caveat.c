@@ -58,7 +58,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_UNCOUNTED_HARM] = {"uncounted-harm", NULL, DOUBTS, "some runs do harm that only `--find harm` counts"},
 };
 
-uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
+uint32_t caveats_count(const struct caveats *all, caveat_set kinds)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < all->list.n; i++)
@@ -66,7 +66,7 @@ uint32_t caveats_count(const struct caveats *all, uint32_t kinds)
     return n;
 }
 
-struct text caveats_reasons(const struct caveats *all, uint32_t kinds)
+struct text caveats_reasons(const struct caveats *all, caveat_set kinds)
 {
     struct text t = {0};
     for (uint32_t i = 0; i < all->list.n; i++) {

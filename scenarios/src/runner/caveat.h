@@ -45,7 +45,10 @@ enum caveat_kind {
     CAVEAT_KINDS
 };
 
-_Static_assert(CAVEAT_KINDS <= 32, "a set of kinds has 32 bits");
+typedef uint64_t caveat_set; /* of kinds. Files store their names, and never a set */
+#define CAVEAT_BIT(kind) ((caveat_set)1 << (kind))
+#define ALL_CAVEATS (~(caveat_set)0)
+_Static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each kind");
 
 struct caveat_row {
     const char *name;   /* in JSON */
@@ -66,8 +69,8 @@ struct caveats {
     LIST(struct caveat) list;
 };
 
-uint32_t caveats_count(const struct caveats *all, uint32_t kinds); /* kinds: a bit for each */
-struct text caveats_reasons(const struct caveats *all, uint32_t kinds);
+uint32_t caveats_count(const struct caveats *all, caveat_set kinds);
+struct text caveats_reasons(const struct caveats *all, caveat_set kinds);
 
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
 bool values_pass_through_c(const struct model_plan *p);

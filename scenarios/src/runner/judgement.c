@@ -259,19 +259,19 @@ uint32_t run_unjudged_line(const struct run *r, uint32_t after)
 }
 
 /* Where the user wrote each fault, the end of a worker is a part of the story. */
-uint32_t run_unjudged(const struct run *r)
+caveat_set run_unjudged(const struct run *r)
 {
-    uint32_t kinds = run_unjudged_line(r, 0) != NONE32 ? 1U << CAVEAT_NEVER_JUDGED : 0;
+    caveat_set kinds = run_unjudged_line(r, 0) != NONE32 ? CAVEAT_BIT(CAVEAT_NEVER_JUDGED) : 0;
     if (r->verdict != VERDICT_HOLDS)
         return kinds;
     if (r->judgement.severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE))
-        kinds |= 1U << CAVEAT_RESULT_OPEN;
+        kinds |= CAVEAT_BIT(CAVEAT_RESULT_OPEN);
     for (uint32_t i = 0; i < r->n_undecided; i++)
-        kinds |= r->undecided[i].why == WHY_OLD_TERM ? 1U << CAVEAT_OLD_TERM : 0;
+        kinds |= r->undecided[i].why == WHY_OLD_TERM ? CAVEAT_BIT(CAVEAT_OLD_TERM) : 0;
     for (uint32_t i = 0; r->c->sim.is_seeded && i < r->model.n_clients; i++)
-        kinds |= work_has_died(m_of(r->sim), (uint16_t)i) ? 1U << CAVEAT_NO_WORKER : 0;
-    kinds |= rules_hidden_by_servers(r->c, 0, r->model.ran) != 0 ? 1U << CAVEAT_SERVED : 0;
-    return served_unanswered(m_of(r->sim)) != NULL ? kinds | 1U << CAVEAT_UNANSWERED : kinds;
+        kinds |= work_has_died(m_of(r->sim), (uint16_t)i) ? CAVEAT_BIT(CAVEAT_NO_WORKER) : 0;
+    kinds |= rules_hidden_by_servers(r->c, 0, r->model.ran) != 0 ? CAVEAT_BIT(CAVEAT_SERVED) : 0;
+    return served_unanswered(m_of(r->sim)) != NULL ? kinds | CAVEAT_BIT(CAVEAT_UNANSWERED) : kinds;
 }
 
 /* "w1 w2" */
@@ -290,9 +290,9 @@ static const char *dead_nodes(struct arena *arena, const struct run *r)
     return text_to_arena(&names, arena);
 }
 
-void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, uint32_t kinds)
+void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, caveat_set kinds)
 {
-    for (uint32_t left = kinds & run_unjudged(r); left != 0; left &= left - 1) {
+    for (caveat_set left = kinds & run_unjudged(r); left != 0; left &= left - 1) {
         struct caveat c = {.kind = (enum caveat_kind)lowest_bit(left)};
         if (c.kind == CAVEAT_UNANSWERED)
             c.name = r->c->sim.names->text[r->model.served->kind_name[served_unanswered(m_of(r->sim))->kind]];

@@ -43,10 +43,10 @@ uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for
 /* The same for an `always` line that may have missed a value: see before_overwrite() in model/queries/visible.c. */
 uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
 struct caveat unjudged_line_caveat(const struct compiled *c, const uint8_t *ran, uint32_t line); /* which of the two */
-/* What a finished run has left unjudged: a bit for each enum caveat_kind. */
-uint32_t run_unjudged(const struct run *r);
+/* What a finished run has left unjudged. */
+caveat_set run_unjudged(const struct run *r);
 /* Lists that, as far as it is of these kinds. */
-void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, uint32_t kinds);
+void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, caveat_set kinds);
 /* A variable of this condition that those runs never gave a value, so that it was not judged. NULL: there is none. */
 const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr);
 
