@@ -28,7 +28,7 @@ struct trial {
     bool failed; /* no memory */
 };
 
-static const struct replay with_trace = {.idling = IDLE_SKIPPED, .more = SIM_SHORT_TRACE};
+static const struct replay_reads with_trace = {.idling = IDLE_SKIPPED, .more = SIM_SHORT_TRACE};
 
 /* The longest period at which a program looks at the primary. */
 static ns watch_period(const struct model_plan *p)

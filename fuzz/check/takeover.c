@@ -171,7 +171,7 @@ static void take_worst(struct timing *t, const struct moment *m, struct check_ce
 void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
 {
     struct timing *t = calloc(1, sizeof *t + sp->c.sim.n_processes * sizeof *t->worker);
-    struct run *r = space_run(sp, (struct replay){.reads = FOR_STATES, .idling = IDLE_SKIPPED});
+    struct run *r = space_run(sp, (struct replay_reads){.what = FOR_STATES, .idling = IDLE_SKIPPED});
     uint32_t ids = sp->ids_used;
     enum fault_kind kind = row == ROW_AFTER_CRASH ? FAULT_CRASH : row == ROW_AFTER_CUT ? FAULT_CUT : FAULT_PAUSE;
     if (t != NULL && r != NULL) {

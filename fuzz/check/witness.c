@@ -66,7 +66,7 @@ static uint64_t takeovers(struct space *sp, uint64_t wanted)
 {
     static const enum fault_kind kinds[] = {FAULT_PAUSE, FAULT_CRASH, FAULT_CUT};
     struct grant grants[GRANTS_TRIED];
-    struct run *r = space_run(sp, (struct replay){.reads = FOR_STATES, .idling = IDLE_SKIPPED});
+    struct run *r = space_run(sp, (struct replay_reads){.what = FOR_STATES, .idling = IDLE_SKIPPED});
     uint32_t ids = sp->ids_used;
     uint64_t seen = 0;
     if (r == NULL)
@@ -126,7 +126,7 @@ static void find_full_mailbox(const struct compiled *c, struct check_cell *cell)
 {
     if (c->model.n_sends == 0)
         return;
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     const struct dropped dropped = r == NULL ? (struct dropped){0} : messages_dropped(r);
     if (dropped.n > 0) {
         set_gap(cell, GAP_FULL_MAILBOX, c->sim.names->text[dropped.node]);

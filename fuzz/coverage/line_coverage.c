@@ -101,7 +101,7 @@ static struct probes replay(struct coverage_search *s, const struct check_cell *
     struct cell_run x = design_compile(s->d, faults);
     if (x.c != NULL && (!faults->own_faults || plan_has_faults(&x.c->sim))) {
         uint8_t *ran = calloc(ran_bytes(&x.c->model), 1);
-        x.r = ran == NULL ? NULL : REPLAY(.c = x.c, .ran = ran);
+        x.r = ran == NULL ? NULL : REPLAY(CASE_COMPILED(x.c), .reads.ran = ran);
         s->no_memory |= x.r == NULL;
         if (x.r != NULL)
             reached = probes_of(&x.c->model, &s->steps, ran);

@@ -398,7 +398,7 @@ static void try_single_faults(struct outcome_search *s)
     x.sp->loops_change = result_scope(s->d->judge)->loops_change;
     x.player = player_new(x.sp, 0);
     x.writer = player_new(x.sp, 0);
-    x.run = space_run(x.sp, (struct replay){.more = SIM_SHORT_TRACE});
+    x.run = space_run(x.sp, (struct replay_reads){.more = SIM_SHORT_TRACE});
     s->no_memory |= x.player == NULL || x.writer == NULL || x.run == NULL;
     if (!s->no_memory) {
         x.player->note_points = true;

@@ -20,7 +20,7 @@ bool sweeper_begin(struct sweeper *w, const struct space *sp)
     memset(room, 0, offsetof(struct sweep_room, margins));
     for (uint32_t k = 0; k < 2; k++)
         room->end[k] = (struct end){.room = room,
-                                    .run = space_run(sp, (struct replay){.reads = FOR_STATES}),
+                                    .run = space_run(sp, (struct replay_reads){.what = FOR_STATES}),
                                     .gauge = {.row = room->margins[k], .max = SWEEP_MARGINS},
                                     .words = {room->times[k], 0, SWEEP_TIMES}};
     w->run = room->end[0].run;

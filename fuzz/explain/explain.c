@@ -130,11 +130,13 @@ static bool play(struct explaining *e, const struct scenario *s, struct diags *d
     x->c = scenario_compile(s, x->case_index, x->base.without, x->base.put_back, diags);
     if (x->c == NULL)
         return false;
-    struct replay replay = {.c = x->c, .is_changed = !options.plain, .judges_result = true, .reads = FOR_JUDGEMENT};
+    struct replay replay = {.of = CASE_COMPILED(x->c),
+                            .rules = {.is_changed = !options.plain, .judges_result = true},
+                            .reads.what = FOR_JUDGEMENT};
     x->run = run_replay(&replay);
     uint32_t rule = x->run == NULL ? NONE32 : result_rule(x->run->result.kind);
     if (rule != NONE32 && (rule == INV_RIGHT_RESULT || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
-        replay.signs = x->signs = RULE_BIT(rule);
+        replay.rules.signs = x->signs = RULE_BIT(rule);
         run_free(x->run);
         x->run = run_replay(&replay);
     }

@@ -62,7 +62,7 @@ static void keep_last_strikes(struct explanation *x, uint32_t last_line)
     if (x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS)
         log.end = x->what == EXPLAINED_RULE ? x->run->violation[x->index].at : x->run->misses[x->index].at;
     log.last_of_line = arena_alloc(&x->arena, (last_line + 1) * sizeof *log.last_of_line);
-    log.run = log.last_of_line == NULL ? NULL : run_new(&(struct replay){.c = x->run->c, .reads = FOR_STATES});
+    log.run = log.last_of_line == NULL ? NULL : RUN_NEW(CASE_COMPILED(x->run->c), .reads.what = FOR_STATES);
     if (log.run != NULL)
         sim_observe(log.run->sim, &log.observer);
     x->arena.failed |= log.run == NULL || !run_play(log.run, NULL);

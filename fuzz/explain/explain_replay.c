@@ -69,27 +69,26 @@ static const struct revision *add_revisions(struct explaining *e, const struct c
     return all;
 }
 
-static struct run *open_case(struct explaining *e, const struct change *change, struct replay how)
+static struct run *open_case(struct explaining *e, const struct change *change, uint32_t case_index,
+                             struct replay_reads how)
 {
     struct explanation *x = e->x;
-    const uint64_t most = EXPLAIN_EVENTS + EXPLAIN_TIMES * x->run->events;
+    const uint64_t most = e->patient ? UINT64_MAX : EXPLAIN_EVENTS + EXPLAIN_TIMES * x->run->events;
     if (x->replays >= EXPLAIN_REPLAYS)
         return NULL;
     x->replays++;
-    how.scenario = x->scenario;
-    how.without = (x->base.without & ~change->put_back) | change->without;
-    how.put_back = (x->base.put_back & ~change->without) | change->put_back;
-    how.revisions = add_revisions(e, &x->base, change, &how.n_revisions);
-    how.most_events = e->patient ? NULL : &most;
-    how.signs = x->signs;
-    how.is_changed = true;
-    how.no_memory = &e->no_memory;
-    return run_replay(&how);
+    uint32_t n;
+    const struct revision *revisions = add_revisions(e, &x->base, change, &n);
+    return REPLAY(CASE_AT(x->scenario, case_index, .without = (x->base.without & ~change->put_back) | change->without,
+                          .put_back = (x->base.put_back & ~change->without) | change->put_back, .n_revisions = n,
+                          .revisions = revisions),
+                  .end = ENDS_BY_EVENT(most), .rules = {.is_changed = true, .signs = x->signs}, .reads = how,
+                  .no_memory = &e->no_memory);
 }
 
 struct run *replay_open(struct explaining *e, const struct change *change, unsigned more)
 {
-    return open_case(e, change, (struct replay){.case_index = e->x->case_index, .more = more});
+    return open_case(e, change, e->x->case_index, (struct replay_reads){.more = more});
 }
 
 /* --- what came of it ----------------------------------------------------------------------------- */
@@ -138,8 +137,7 @@ static void replay(struct explaining *e, uint32_t case_index, const struct chang
     out->end = REPLAY_IMPOSSIBLE;
     if (change->n > 0 && strcmp(change->revision[0].fault, REVISION_NONE) == 0) /* windows take too many runs */
         (void)restore_time_limit(e->x->c);
-    struct run *r = open_case(e, change,
-                              (struct replay){.case_index = case_index, .reads = whole ? FOR_TRACE : FOR_FINDINGS});
+    struct run *r = open_case(e, change, case_index, (struct replay_reads){.what = whole ? FOR_TRACE : FOR_FINDINGS});
     if (r != NULL && r->is_cut && r->end == END_STEPS) {
         out->end = REPLAY_LONG;
     } else if (r != NULL) {

@@ -99,9 +99,9 @@ struct switch_point explain_last_switch(struct explaining *e, uint32_t gate, con
     struct switching s = {.omission = {omits_other_side}, .side = arena_alloc(&x->arena, c->model.n_code + 1)};
     s.plan = &c->model;
     s.thread = arena_alloc(&x->arena, (c->model.n_clients + 1) * sizeof *s.thread);
-    uint8_t *ran = arena_alloc(&x->arena, ran_bytes(&c->model));
-    const struct replay both = {.c = c, .omission = &s.omission, .signs = x->signs, .reads = FOR_FINDINGS, .ran = ran};
-    struct run *run = x->arena.failed ? NULL : run_new(&both);
+    struct run *run = x->arena.failed ? NULL
+                                      : RUN_NEW(CASE_COMPILED(c), .faults.omission = &s.omission,
+                                                .rules.signs = x->signs, .reads.what = FOR_FINDINGS);
     e->no_memory |= run == NULL;
     if (run != NULL && c->model.n_clients == x->c->model.n_clients) {
         for (uint32_t pc = 0; pc < c->model.n_code; pc++)

@@ -66,8 +66,8 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     watched.scenario = s;
     watched.threads = calloc(n_threads, sizeof *watched.threads);
     p->run = space_run(
-        sp, (struct replay){
-                .reads = FOR_FINDINGS, .idling = IDLE_SKIPPED, .more = SIM_NOTES | SIM_ASIDES, .model = &model});
+        sp, (struct replay_reads){
+                .what = FOR_FINDINGS, .idling = IDLE_SKIPPED, .more = SIM_NOTES | SIM_ASIDES, .model = &model});
     p->sampling = true;
     if (p->run != NULL)
         p->run->sample_steps = sp->sample_steps;

@@ -122,7 +122,7 @@ static void settle_all_at(struct space *sp, ns end, uint64_t events)
 
 bool space_end_as_seeded(struct space *sp, const struct compiled *seeded)
 {
-    struct run *r = seeded == NULL ? NULL : REPLAY(.c = sp->whole, .reads = FOR_STATES);
+    struct run *r = seeded == NULL ? NULL : REPLAY(CASE_COMPILED(sp->whole), .reads.what = FOR_STATES);
     bool good = r != NULL;
     if (good && r->broken_at_end & RULES_OF_FILE && seeded->model.tied_end > 0) {
         good = find_tied_lines(seeded, &sp->c.model.tied_lines);
@@ -232,11 +232,12 @@ static ns end_after_work(const struct space *sp, ns end, bool *no_memory)
                        early = {end, own.lasts_until > 0 ? end : 0};
     if (end >= own.horizon || sp->c.model.n_own_lines == 0)
         return end;
-    struct run *r = REPLAY(.c = &sp->c, .is_fault_free = true, .until = &early, .reads = FOR_STATES,
+    struct run *r = REPLAY(CASE_COMPILED(&sp->c), .faults = NO_FAULTS, .end = ENDS_AT(early), .reads.what = FOR_STATES,
                            .no_memory = no_memory);
     if (r != NULL && r->broken_at_end & RULES_OF_FILE) {
         run_free(r);
-        r = REPLAY(.c = &sp->c, .is_fault_free = true, .until = &own, .reads = FOR_STATES, .no_memory = no_memory);
+        r = REPLAY(CASE_COMPILED(&sp->c), .faults = NO_FAULTS, .end = ENDS_AT(own), .reads.what = FOR_STATES,
+                   .no_memory = no_memory);
         if (r != NULL && r->end_ns > end)
             end = (r->end_ns / NS_PER_S + 1) * NS_PER_S;
     }

@@ -188,7 +188,7 @@ struct orders space_orders(const struct space *sp, const struct sim *s, const st
 bool space_is_long(const struct space *sp, struct strike strike);
 enum rank space_rank(const struct space *sp, uint32_t fault);
 /* A run of sp->c for a search; `how` says what is read of it. NULL: no memory. */
-struct run *space_run(const struct space *sp, struct replay how);
+struct run *space_run(const struct space *sp, struct replay_reads how);
 /* A copy for runs with other ends. It borrows all that the space owns, and has no instruments. */
 void space_copy(struct space *out, const struct space *sp, bool judges_results);
 void space_end_at(struct space *sp, struct until end); /* also between two runs of a player */

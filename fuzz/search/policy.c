@@ -90,8 +90,8 @@ static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culp
     struct search_coverage *covered = k->search != NULL ? &k->search->covered : &(struct search_coverage){0};
     show_progress(k, NULL);
     scenario_set_seed(t->written, &seed);
-    struct run *r = REPLAY(.c = target_as_written(t), .frees_case = true, .rules_of = &t->sp->c, .ran = covered->ran,
-                           .reads = FOR_FINDINGS);
+    struct run *r = REPLAY(CASE_TO_FREE(target_as_written(t)), .rules = JUDGED_AS_SEARCH(&t->sp->c),
+                           .reads = {.what = FOR_FINDINGS, .ran = covered->ran});
     scenario_set_seed(t->written, NULL);
     if (r == NULL)
         return ROUND_NO_MEMORY;
@@ -126,7 +126,7 @@ static bool all_nodes_die(const struct run *r)
 
 static void try_servers(struct target *t)
 {
-    struct run *r = REPLAY(.c = t->sp->whole);
+    struct run *r = REPLAY(CASE_COMPILED(t->sp->whole));
     t->sp->arena.failed |= r == NULL;
     if (r != NULL)
         caveats_add_run(&t->sp->arena, &t->not_judged, r, CAVEAT_BIT(CAVEAT_UNANSWERED));
@@ -138,7 +138,7 @@ static void try_servers(struct target *t)
 /* No search judges a line that is about the file's own run. */
 static void try_own_lines(struct target *t, const struct compiled *c)
 {
-    struct run *r = REPLAY(.c = c, .may_lose_trace = true);
+    struct run *r = REPLAY(CASE_COMPILED(c), .reads.what = FOR_BRIEF_TRACE);
     t->sp->arena.failed |= r == NULL;
     if (r != NULL && r->n_misses > 0)
         caveats_add(&t->sp->arena, &t->not_judged,

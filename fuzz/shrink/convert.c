@@ -47,7 +47,7 @@ static uint32_t look_on(void *context, const struct choice_point *p, struct stri
 static bool watch_run(struct watch *w, const struct compiled *file)
 {
     const struct run_options options = {.choose = look_on, .context = w};
-    w->run = run_new(&(struct replay){.c = file, .reads = FOR_FINDINGS});
+    w->run = RUN_NEW(CASE_COMPILED(file), .reads.what = FOR_FINDINGS);
     bool played = w->run != NULL && run_play(w->run, &options) && !w->failed;
     run_free(w->run);
     w->run = NULL;

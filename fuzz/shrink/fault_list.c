@@ -121,7 +121,7 @@ bool fault_list_record(struct fault_list *l, const struct compiled *c, const str
 {
     const size_t counters = c->sim.n_threads + (size_t)c->sim.n_processes * c->sim.n_processes;
     *l = (struct fault_list){.plan = c->sim, .end = {c->sim.horizon, c->lasts_until}, .written = c, .sp = sp};
-    struct run *r = run_new(&(struct replay){.c = c, .rules_of = &sp->c, .reads = FOR_FINDINGS});
+    struct run *r = RUN_NEW(CASE_COMPILED(c), .rules = JUDGED_AS_SEARCH(&sp->c), .reads.what = FOR_FINDINGS);
     struct recorder x = {
         {note_fault, note_draw}, l, r == NULL ? NULL : r->sim, arena_alloc(&l->arena, counters * sizeof *x.uses)};
     if (r != NULL)
@@ -165,8 +165,9 @@ static struct run *play_without(struct fault_list *l, struct removal x)
         }
         l->faults[plan->n_faults++] = l->all.row[i].fault;
     }
-    return REPLAY(.c = l->written, .faults = &l->plan, .until = &l->end, .tied_lines = &l->tied, .rules_of = &l->sp->c,
-                  .reads = FOR_FINDINGS, .no_memory = &l->arena.failed);
+    return REPLAY(CASE_COMPILED(l->written), .faults = FAULTS_OF(&l->plan), .end = ENDS_AT(l->end),
+                  .rules = JUDGED_AS_SEARCH(&l->sp->c, .tied_lines = &l->tied), .reads.what = FOR_FINDINGS,
+                  .no_memory = &l->arena.failed);
 }
 
 struct run *fault_list_play(struct fault_list *l) { return play_without(l, (struct removal){0}); }

@@ -27,7 +27,7 @@ static const char *false_condition(const struct run *r, struct culprit what)
 
 static bool still_breaks(const struct scenario *s, const struct run *whole, const struct space *sp, struct culprit what)
 {
-    struct run *r = REPLAY(.scenario = s);
+    struct run *r = REPLAY(CASE_AT(s, 0));
     bool breaks = r != NULL && (r->end == END_IDLE || r->end == END_HORIZON) &&
                   run_violates(r, failure_named(&sp->c, what)) &&
                   strcmp(false_condition(r, what), false_condition(whole, what)) == 0;
@@ -39,7 +39,7 @@ struct scenario *parts_leave_out(const struct scenario *s, const struct space *s
 {
     uint32_t dropped[PARTS_MAX], n = 0;
     struct scenario *best = NULL;
-    struct run *whole = REPLAY(.scenario = s);
+    struct run *whole = REPLAY(CASE_AT(s, 0));
     for (uint32_t line = scenario_part_before(s, NONE32); whole != NULL && line > 0 && n < PARTS_MAX && !interrupted();
          line = scenario_part_before(s, line)) {
         dropped[n] = line;

@@ -28,7 +28,7 @@ static bool is_spent(struct sim *s, const struct model_plan *p)
 static int64_t first_second(const char *text, bool (*holds)(struct sim *, const struct model_plan *))
 {
     struct searched s = searched(text, NULL);
-    struct run *r = run_new(&(struct replay){.c = &s.space->c, .reads = FOR_FINDINGS});
+    struct run *r = RUN_NEW(CASE_COMPILED(&s.space->c), .reads.what = FOR_FINDINGS);
     int64_t first = -1;
     run_begin(r, &(struct run_options){.plain = false});
     while (first < 0 && run_step(r))

@@ -466,7 +466,7 @@ static void check_case(struct trial t, const struct scenario *s, uint32_t index,
     if (s != NULL && space_new(s, index, 0, 0, small_signs(t.seed), &d, &t.sp) == SPACE_OK) {
         t.plain = t.sp->c;
         t.plain.model.flow = NULL;
-        t.run = run_new(&(struct replay){.c = &t.plain, .reads = FOR_FINDINGS});
+        t.run = RUN_NEW(CASE_COMPILED(&t.plain), .reads.what = FOR_FINDINGS);
         t.player = player_new(t.sp, 0);
         ASSERT(t.run != NULL && t.player != NULL);
         sim_limit_steps(t.run->sim, PLAIN_EVENTS);

@@ -208,7 +208,7 @@ static bool has_faster_drift(const struct checked *k)
 /* A design with harm has no gap, because nobody looks for one. */
 static struct text dropped_without_faults(const struct design *d)
 {
-    struct run *r = d->c->model.n_sends == 0 ? NULL : REPLAY(.c = d->c);
+    struct run *r = d->c->model.n_sends == 0 ? NULL : REPLAY(CASE_COMPILED(d->c));
     struct text t = r == NULL ? (struct text){0} : reason_dropped_messages(r);
     run_free(r);
     return t;

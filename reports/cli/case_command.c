@@ -62,9 +62,10 @@ static int play(struct played *p, const char *operand, const char *name, bool wi
         return status;
     p->case_index = i;
     p->without = without ? front_without(o, p->l.scenario) : 0;
-    struct replay how = {.case_index = i, .without = p->without, .reads = FOR_JUDGEMENT};
-    how.put_back = front_put_back(o, p->l.scenario);
-    how.is_changed = p->without != 0 || o->put_back != 0 || o->n_revisions != 0;
+    struct replay how = {
+        .of = CASE_AT(p->l.scenario, i, .without = p->without, .put_back = front_put_back(o, p->l.scenario)),
+        .reads.what = FOR_JUDGEMENT};
+    how.rules.is_changed = p->without != 0 || o->put_back != 0 || o->n_revisions != 0;
     p->r = front_replay(&p->l, how, &status);
     return status;
 }

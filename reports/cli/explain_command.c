@@ -60,7 +60,7 @@ static void add_own_fix(struct text *t, const struct explanation *x, const struc
     for (uint32_t i = scenario_cases(l->scenario); i-- > 0 && !found;) {
         const struct compiled *other = scenario_compile(l->scenario, i, 0, 0, &diags);
         const bool may_fix = i != x->case_index && other != NULL && !other->violates && has_faults_of(other, x->c);
-        struct run *r = may_fix ? REPLAY(.c = other, .reads = FOR_JUDGEMENT) : NULL;
+        struct run *r = may_fix ? REPLAY(CASE_COMPILED(other), .reads.what = FOR_JUDGEMENT) : NULL;
         found = r != NULL && outcome_verdict(r) == VERDICT_HOLDS && !did_harm(r);
         if (found)
             SAY(t, "\nThe file has its own fix: the case {:shown} holds[? under the same faults].\n", other->name,

@@ -76,7 +76,7 @@ static int put_found(struct looked *k)
 /* As `run` judges it: the runs of a search do not watch for everything. */
 static enum severity calm_severity(const struct looked *k)
 {
-    struct run *r = REPLAY(.c = k->cs.target.sp->whole, .reads = FOR_JUDGEMENT);
+    struct run *r = REPLAY(CASE_COMPILED(k->cs.target.sp->whole), .reads.what = FOR_JUDGEMENT);
     const enum severity severity = (r != NULL ? r : k->cs.search->player->run)->judgement.severity;
     run_free(r);
     return severity;
@@ -102,7 +102,8 @@ static int say_calm(const struct looked *k, struct culprit c)
     SAY(&t, VERDICT "Case {:shown} {} before the search adds a fault[, {}]. So there is nothing to search for.\n",
         k->cs.target.name, finding_predicate(&k->cs.target, c), finding_harm_words(severity));
     struct run *r = plan_is_opaque(&k->cs.search->sp->c.model)
-                        ? REPLAY(.c = k->cs.search->sp->whole, .judges_result = true, .reads = FOR_JUDGEMENT)
+                        ? REPLAY(CASE_COMPILED(k->cs.search->sp->whole), .rules.judges_result = true,
+                                 .reads.what = FOR_JUDGEMENT)
                         : NULL;
     struct key_event events[KEY_EVENTS_MAX];
     const uint32_t n = r == NULL || is_reached(c) || is_error(c) || finding_death(r) != NULL
@@ -228,7 +229,7 @@ static int open_search(struct looked *k)
 
 static int put_all_die(struct looked *k)
 {
-    struct run *r = REPLAY(.c = k->cs.target.sp->whole);
+    struct run *r = REPLAY(CASE_COMPILED(k->cs.target.sp->whole));
     front_complain("case %s: nothing was searched, because every node dies without a fault. The first dies %s",
                    k->cs.target.name, finding_death(r) != NULL ? finding_death(r) : "at once");
     run_free(r);

@@ -118,7 +118,7 @@ static struct text next_step(const struct looked *k)
 /* It also adds the requests of that run to the answer. */
 static struct text tell_unanswered(const struct looked *k)
 {
-    struct run *r = k->cs.target.sp->c.model.served != NULL ? REPLAY(.c = k->cs.target.sp->whole) : NULL;
+    struct run *r = k->cs.target.sp->c.model.served != NULL ? REPLAY(CASE_COMPILED(k->cs.target.sp->whole)) : NULL;
     const struct text t = r != NULL ? reason_unanswered(r) : (struct text){0};
     struct key_event events[STALL_EVENTS_MAX];
     const uint32_t n = r != NULL && k->o->format != FORMAT_JSON ? key_events_of_stall(r, stall_of_run(r), events) : 0;

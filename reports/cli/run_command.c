@@ -150,8 +150,8 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
             text_clear(l->why);
         return status;
     }
-    struct run *r = REPLAY(.c = c, .frees_case = true, .is_changed = front_changes(o), .may_lose_trace = true,
-                           .reads = FOR_JUDGEMENT, .more = o->points ? SIM_POINTS : 0);
+    struct run *r = REPLAY(CASE_TO_FREE(c), .rules.is_changed = front_changes(o),
+                           .reads = {.what = FOR_BRIEF_JUDGEMENT, .more = o->points ? SIM_POINTS : 0});
     if (r == NULL)
         return front_no_memory();
     bool changed = !r->as_expected && added_faults_explain(&aside->added, r, &status);

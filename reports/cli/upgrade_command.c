@@ -25,7 +25,7 @@ struct ending {
 static int play(const struct loaded *l, uint32_t i, struct ending *out)
 {
     int status = STATUS_GOOD;
-    struct run *r = front_replay(l, (struct replay){.case_index = i}, &status);
+    struct run *r = front_replay(l, (struct replay){.of = CASE_AT(l->scenario, i)}, &status);
     if (r != NULL)
         *out = (struct ending){r->digest, r->end_ns, r->verdict, r->as_expected, false};
     for (uint32_t k = 0; r != NULL && k < r->n_violations; k++)

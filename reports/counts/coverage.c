@@ -68,7 +68,7 @@ bool covered_add_run(struct covered *c, const struct run *r)
 static int play_case(struct covered *c, const struct loaded *l, uint32_t i)
 {
     int status = STATUS_GOOD;
-    const struct replay how = {.case_index = i, .more = c->situations_only ? 0 : SIM_ASIDES};
+    const struct replay how = {.of = CASE_AT(l->scenario, i), .reads.more = c->situations_only ? 0 : SIM_ASIDES};
     struct run *r = front_replay(l, how, &status);
     if (r != NULL && !covered_add_run(c, r))
         status = front_no_memory();

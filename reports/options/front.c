@@ -374,10 +374,10 @@ const struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_
 
 struct run *front_replay(const struct loaded *l, struct replay x, int *status)
 {
-    x.c = front_compile(l, x.case_index, x.without, x.put_back, status);
-    x.frees_case = true;
+    ASSERT(x.of.kind == CASE_BY_INDEX);
+    x.of = (struct replay_case)CASE_TO_FREE(front_compile(l, x.of.index, x.of.without, x.of.put_back, status));
     struct run *r = run_replay(&x);
-    if (x.c != NULL && r == NULL)
+    if (x.of.c != NULL && r == NULL)
         *status = front_worse(*status, front_no_memory());
     return r;
 }

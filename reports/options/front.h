@@ -181,7 +181,7 @@ void front_unload(struct loaded *l);
 /* The plan of a case, without these gates and with those put back. NULL: *status says why. */
 const struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back,
                                      int *status);
-/* Replays a case of the file, by its index; complains itself. NULL: *status says why. */
+/* Replays a case of the file, given by CASE_AT(); complains itself. NULL: *status says why. */
 struct run *front_replay(const struct loaded *l, struct replay x, int *status);
 /* Whether the command line changes what a case runs: then its expectations are not judged. */
 static inline bool front_changes(const struct options *o)

@@ -126,7 +126,7 @@ static bool from_explanation(struct knowledge *k, const struct timeline *t)
 static void from_steps(struct knowledge *k, const struct timeline *t)
 {
     const struct run_options options = {.plain = t->h.run->plain};
-    struct run *again = REPLAY(.c = t->h.run->c, .is_changed = !options.plain);
+    struct run *again = REPLAY(CASE_COMPILED(t->h.run->c), .rules.is_changed = !options.plain);
     struct steps steps;
     if (again == NULL || !steps_record(&steps, again, &options, &k->arena))
         k->arena.failed = true;

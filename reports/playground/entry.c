@@ -107,7 +107,7 @@ static void add_verdict(struct text *t, const struct outcome_file *f, const stru
 
 static void add_case(struct text *t, const struct outcome_file *f, const struct compiled *c, struct tally *tally)
 {
-    struct run *r = REPLAY(.c = c, .reads = FOR_JUDGEMENT);
+    struct run *r = REPLAY(CASE_COMPILED(c), .reads.what = FOR_JUDGEMENT);
     if (r != NULL && tally_add(tally, r)) {
         JSON_BEGIN(t, "name", c->name, "line", c->line);
         add_verdict(t, f, r);
@@ -157,7 +157,7 @@ static void try_value(struct text *t, struct outcome_file f, const char *case_na
 {
     struct diags diags = {0};
     struct scenario *s = scenario_parse_using(f.source, f.n, f.path, &setting, 1, refuse_file, &diags);
-    struct run *r = REPLAY(.scenario = s, .case_name = case_name, .reads = FOR_JUDGEMENT, .diags = &diags);
+    struct run *r = REPLAY(CASE_NAMED(s, case_name), .reads.what = FOR_JUDGEMENT, .diags = &diags);
     f.scenario = s;
     JSON_BEGIN(t, "value", setting.value);
     if (r != NULL)

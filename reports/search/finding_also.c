@@ -31,8 +31,8 @@ static bool list_if_replayed(struct listing *l, const struct player *p, const st
     struct scenario *s = text == NULL ? NULL
                                       : scenario_parse_loosely(text, length, path, o->setting, o->n_settings,
                                                                file_read_used, &diags);
-    struct run *r = REPLAY(.scenario = s, .case_name = t->name, .without = t->without, .put_back = t->put_back,
-                           .reads = FOR_JUDGEMENT, .no_memory = &l->out->failed);
+    struct run *r = REPLAY(CASE_NAMED(s, t->name, .without = t->without, .put_back = t->put_back),
+                           .reads.what = FOR_JUDGEMENT, .no_memory = &l->out->failed);
     l->out->failed |= text == NULL || diags.no_memory;
     const struct run_finding *shown = NULL;
     for (uint32_t i = 0; r != NULL && (r->verdict != VERDICT_ERROR || is_error(p->culprit)) && i < r->judgement.n; i++)

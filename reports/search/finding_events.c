@@ -9,10 +9,10 @@
 
 #define OWN_FAULTS_SHOWN 8
 
-static struct run *replay_text(const char *text, const struct until *until)
+static struct run *replay_text(const char *text, struct replay_ending end)
 {
-    return REPLAY(.text = text, .length = strlen(text), .until = until, .is_changed = true, .judges_result = true,
-                  .reads = FOR_JUDGEMENT);
+    return REPLAY(CASE_IN_TEXT(text, strlen(text)), .end = end, .rules = {.is_changed = true, .judges_result = true},
+                  .reads.what = FOR_JUDGEMENT);
 }
 
 /* It frees the run. */
@@ -40,11 +40,12 @@ static bool holds_with(const struct finding_made *m, const char *line, struct li
     struct text file = {0};
     text_bytes(&file, m->text, (size_t)(old - m->text));
     SAY(&file, "{}{}", (const char *)changed, old + strlen(line));
-    struct run *r = replay_text(text_c(&file), NULL);
+    struct run *r = replay_text(text_c(&file), (struct replay_ending){0});
     const ns end = r != NULL ? r->c->sim.horizon : NS_NEVER;
+    const struct until longer = {end > NS_MAX / 4 ? end : 2 * end + value, 0};
     const bool holds = keeps_rule(r, m->of.z->culprit) &&
                        (end > NS_MAX / 4 ||
-                        keeps_rule(replay_text(text_c(&file), &(struct until){.horizon = 2 * end + value}),
+                        keeps_rule(replay_text(text_c(&file), (struct replay_ending)ENDS_AT(longer)),
                                    m->of.z->culprit));
     text_free(&file);
     return holds;
@@ -101,7 +102,7 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
 {
     const struct shrunk *z = m->of.z;
     struct key_event all[SCHEDULE_MAX + OWN_FAULTS_SHOWN + KEY_EVENTS_MAX];
-    struct run *r = m->text != NULL ? replay_text(m->text, NULL) : NULL;
+    struct run *r = m->text != NULL ? replay_text(m->text, (struct replay_ending){0}) : NULL;
     uint32_t n = 0;
     if (r != NULL && !is_reached(z->culprit) && !is_error(z->culprit)) /* an error would name the found file's line */
         n = key_events_of(r, lowest_bit(culprit_bit(z->culprit)), all);

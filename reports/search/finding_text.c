@@ -178,8 +178,8 @@ static bool is_only_stall(const struct finding_told *f, const struct run *r)
 /* The sentence comes from a run of the file itself, so it has the times that the user will see there. */
 static int describe_split_brain(struct finding_made *m)
 {
-    struct run *r = REPLAY(.text = m->text, .length = m->length, .is_changed = true, .judges_result = true,
-                           .reads = FOR_JUDGEMENT);
+    struct run *r = REPLAY(CASE_IN_TEXT(m->text, m->length), .rules = {.is_changed = true, .judges_result = true},
+                           .reads.what = FOR_JUDGEMENT);
     if (r != NULL)
         m->split_brain = split_brain_sentence(r);
     if (m->split_brain.n > 0 && blames_old_leader(m->of.target->sp, r, m->of.z->culprit.invariant) &&
@@ -203,7 +203,7 @@ static int describe_sums(struct finding_made *m, const struct target *searched)
     const struct compiled *written = target_as_written(searched);
     bool no_memory = written == NULL;
     if (written != NULL && n_allowing(written) > 0) {
-        struct run *r = REPLAY(.text = m->text, .length = m->length, .is_changed = true, .no_memory = &no_memory);
+        struct run *r = REPLAY(CASE_IN_TEXT(m->text, m->length), .rules.is_changed = true, .no_memory = &no_memory);
         m->adds_up = fault_sums_note(written, r);
         m->of.adds_up = m->adds_up.n > 0 ? text_c(&m->adds_up) : NULL;
         run_free(r);

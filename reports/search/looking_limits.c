@@ -62,7 +62,7 @@ static void answer_unused(const struct target *target)
     const struct compiled *c = target->sp->whole;
     if (c->model.n_sends == 0 && c->model.leadership == 0 && c->model.decisions == 0)
         return;
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     if (r == NULL)
         return;
     answer_add(ANSWER_NOTE, target->name, PHRASE("[without further faults, {}]", reason_dropped_messages(r)));

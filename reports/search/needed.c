@@ -56,7 +56,8 @@ static void add_notes(struct text *t, const struct target *target, uint64_t memo
     struct reason reason = {0};
     uint64_t records = memory / 2 / sizeof(struct record);
     bool tight = records < target->sp->whole->sim.limits.records;
-    struct run *r = REPLAY(.c = target->sp->whole, .records = tight ? (uint32_t)records : 0, .is_changed = true);
+    struct run *r = REPLAY(CASE_COMPILED(target->sp->whole), .end = ENDS_BY_RECORD(tight ? (uint32_t)records : 0),
+                           .rules.is_changed = true);
     if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
         answer_add(
             ANSWER_NOTE, target->name,

@@ -88,7 +88,9 @@ static rule_set signs_of(const struct compiled *given)
 static struct run *play(const struct loaded *l, const char *name, rule_set signs, int *status)
 {
     int32_t i = scenario_case_find(l->scenario, name);
-    return i < 0 ? NULL : front_replay(l, (struct replay){.case_index = (uint32_t)i, .signs = signs}, status);
+    return i < 0 ? NULL
+                 : front_replay(l, (struct replay){.of = CASE_AT(l->scenario, (uint32_t)i), .rules.signs = signs},
+                                status);
 }
 
 /* Whether a case that was to stay as it was does. */
@@ -96,7 +98,7 @@ static int compare_case(struct graded *g, const struct scenario *given, uint32_t
 {
     int status = STATUS_GOOD;
     const char *name = scenario_case_name(given, i);
-    struct run *r = REPLAY(.scenario = given, .case_index = i);
+    struct run *r = REPLAY(CASE_AT(given, i));
     if (r == NULL)
         return front_no_memory();
     const uint64_t wanted = r->digest;
@@ -251,7 +253,7 @@ static int judge_hidden_run(struct graded *g, const struct compiled *wanted, str
     struct scenario *s = scenario_parse_loosely(h->source.bytes, h->source.n, "hidden", NULL, 0, file_read_used,
                                                 &diags);
     scenario_decide_like(s, wanted);
-    struct run *r = REPLAY(.scenario = s, .case_name = wanted->name, .signs = signs_of(wanted), .diags = &diags);
+    struct run *r = REPLAY(CASE_NAMED(s, wanted->name), .rules.signs = signs_of(wanted), .diags = &diags);
     if (r == NULL || !r->as_expected || first_broken(wanted, r) != NONE32) {
         g->grade = GRADE_NOT_MENDED;
         g->hidden = true;

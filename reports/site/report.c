@@ -19,7 +19,7 @@ void report_link(struct text *t, const char *from, const char *to)
 
 struct run *report_play(const struct loaded *l, uint32_t i, int *status)
 {
-    return front_replay(l, (struct replay){.case_index = i, .reads = FOR_JUDGEMENT}, status);
+    return front_replay(l, (struct replay){.of = CASE_AT(l->scenario, i), .reads.what = FOR_JUDGEMENT}, status);
 }
 
 static bool breaks_always(const struct run *r)

@@ -287,7 +287,7 @@ bool added_faults_explain(const struct added_faults *a, const struct run *r, int
     bool no_memory = false;
     if (r->verdict == VERDICT_ERROR)
         return false;
-    struct run *without = REPLAY(.scenario = a->without, .case_name = r->c->name, .no_memory = &no_memory);
+    struct run *without = REPLAY(CASE_NAMED(a->without, r->c->name), .no_memory = &no_memory);
     bool as_expected = without != NULL && without->as_expected;
     if (no_memory)
         *status = front_no_memory();

@@ -202,9 +202,8 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
     uint64_t most = 20 * r->events + 10000; /* without the gate it may never end */
     if (most > stops->events_left)
         most = stops->events_left;
-    struct run *again = REPLAY(.scenario = s, .case_name = r->c->name, .without = r->c->without | bit,
-                               .put_back = r->c->put_back, .most_events = &most, .reads = FOR_DIGEST,
-                               .no_memory = &out->failed);
+    struct run *again = REPLAY(CASE_NAMED(s, r->c->name, .without = r->c->without | bit, .put_back = r->c->put_back),
+                               .end = ENDS_BY_EVENT(most), .reads.what = FOR_DIGEST, .no_memory = &out->failed);
     if (again != NULL) {
         const bool only_early = stops->early & bit && stops->gate[gate].did == NULL;
         const bool stopped = only_early || stops->gate[gate].did != NULL;
@@ -230,8 +229,8 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
         return;
     stops->events_left = REPLAYED_EVENTS - r->events;
     const uint32_t room = n + 4 * (uint32_t)r->events + SHORT_TRACE; /* asides must not use up `limit records` */
-    struct run *asked = REPLAY(.c = r->c, .records = room, .reads = FOR_EVENTS, .more = SIM_ASIDES,
-                               .events = r->events);
+    struct run *asked = REPLAY(CASE_COMPILED(r->c), .end = ENDS_BY_RECORD(room),
+                               .reads = {.what = FOR_EVENTS, .more = SIM_ASIDES, .events = r->events});
     struct poller *threads = calloc(r->model.n_clients + 1, sizeof *threads);
     out->failed = out->failed || asked == NULL || threads == NULL;
     if (asked != NULL && threads != NULL) {

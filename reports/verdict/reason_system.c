@@ -26,9 +26,8 @@ void reason_note_lacking(struct reason *out, const struct scenario *s, const str
     if (c->model.language > 1 || given == 0 || !has_real_system(s, c) || out->n_notes == NOTES_MAX)
         return;
     const uint64_t most = 20 * r->events + 10000; /* without them it may never end */
-    struct run *again = REPLAY(.scenario = s, .case_name = c->name, .without = c->without | given,
-                               .put_back = c->put_back, .most_events = &most, .reads = FOR_DIGEST,
-                               .no_memory = &out->failed);
+    struct run *again = REPLAY(CASE_NAMED(s, c->name, .without = c->without | given, .put_back = c->put_back),
+                               .end = ENDS_BY_EVENT(most), .reads.what = FOR_DIGEST, .no_memory = &out->failed);
     uint32_t broken = 0;
     while (again != NULL && broken < again->n_violations && !run_counts(again, broken))
         broken++;

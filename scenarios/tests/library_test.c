@@ -75,7 +75,7 @@ SLOW_TEST("every case of the library runs the same twice, and from a snapshot re
 static bool breaks_without(const char *path, const struct scenario *s, uint32_t i, uint32_t gate)
 {
     const struct compiled *c = compile(path, s, i, UINT32_C(1) << gate);
-    struct run *r = c ? REPLAY(.c = c, .is_changed = true) : NULL;
+    struct run *r = c ? REPLAY(CASE_COMPILED(c), .rules.is_changed = true) : NULL;
     bool breaks = r && r->verdict == VERDICT_VIOLATES;
     run_free(r);
     if (c)
@@ -142,7 +142,7 @@ static void see_work(const char *path, const struct scenario *s, uint32_t i, voi
 {
     uint32_t *seen = context;
     const struct compiled *c = compile(path, s, i, 0);
-    struct run *r = c && !c->violates ? REPLAY(.c = c) : NULL;
+    struct run *r = c && !c->violates ? REPLAY(CASE_COMPILED(c)) : NULL;
     uint32_t n = 0;
     const struct record *trace = r ? sim_trace(r->sim, &n) : NULL;
     bool struck = r && c->sim.n_faults == 0, useful = false;
@@ -179,7 +179,7 @@ static void decide(const char *path, const struct scenario *s, uint32_t i, void 
 {
     uint32_t *named = context;
     const struct compiled *c = compile(path, s, i, 0);
-    struct run *r = c ? REPLAY(.c = c) : NULL;
+    struct run *r = c ? REPLAY(CASE_COMPILED(c)) : NULL;
     for (uint32_t k = 0; r && k < r->n_undecided; k++)
         if (names(c, r->undecided[k].invariant))
             test_failed(path, 0, "case %s names %s, which stays undecided", scenario_case_name(s, i),

@@ -113,7 +113,7 @@ TEST("one write may break a rule of the file and others at once, but a later wri
                                          : TWO_RULES "  always: expect db != 2\n" WRITER);
         struct diags d = {0};
         const struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
-        struct run *r = REPLAY(.c = c);
+        struct run *r = REPLAY(CASE_COMPILED(c));
         CHECK_EQ(r->n_violations, 2);
         CHECK_EQ(r->as_expected, !later);
         run_free(r);

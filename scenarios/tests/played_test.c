@@ -62,7 +62,7 @@ struct played_case played(const char *text, const char *case_name, uint32_t with
         complain(&p.diags);
         return p;
     }
-    p.run = REPLAY(.c = p.compiled, .is_changed = without != 0, .reads = FOR_JUDGEMENT);
+    p.run = REPLAY(CASE_COMPILED(p.compiled), .rules.is_changed = without != 0, .reads.what = FOR_JUDGEMENT);
     CHECK(p.run != NULL);
     return p;
 }

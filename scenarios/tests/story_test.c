@@ -54,7 +54,7 @@ static void play_case(const struct scenario *s, uint32_t i)
     const struct compiled *c = compile_case(s, i);
     if (c == NULL)
         return;
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     ASSERT(r != NULL);
     if (!r->as_expected)
         tell(s, c, r);
@@ -78,7 +78,7 @@ void story_fails(const char *text, enum model_failure code, uint32_t line)
     struct scenario *s = read_story(text);
     const struct compiled *c = s == NULL ? NULL : compile_case(s, 0);
     ASSERT(c != NULL);
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     ASSERT(r != NULL);
     CHECK_EQ(r->verdict, VERDICT_ERROR);
     CHECK_EQ(r->end, END_FAILED);
@@ -99,7 +99,7 @@ TEST("the canary: a story that says what does not happen fails")
                                     "at end: expect ledger = 2\n");
     const struct compiled *c = s == NULL ? NULL : compile_case(s, 0);
     ASSERT(c != NULL);
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     ASSERT(r != NULL);
     CHECK(!r->as_expected);
     CHECK_EQ(r->n_misses, 1);

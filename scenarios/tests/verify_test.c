@@ -74,7 +74,7 @@ static const char *verify_snapshot(struct run *r, const struct outcome *first)
 
 const char *run_verify(const struct compiled *c)
 {
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     const char *what = "no memory";
     if (r != NULL) {
         struct outcome first = outcome_of(r);

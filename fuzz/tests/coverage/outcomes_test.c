@@ -15,7 +15,7 @@
 static void play(const char *text, uint32_t of_op[UINT8_MAX])
 {
     struct played_case p = played(text, NULL, 0);
-    struct run *r = REPLAY(.c = p.compiled);
+    struct run *r = REPLAY(CASE_COMPILED(p.compiled));
     struct arena arena = {0};
     struct steps s = {0};
     struct outcomes got;

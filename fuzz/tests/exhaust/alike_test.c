@@ -96,9 +96,9 @@ static void meet(struct meeting *x)
 static void meet_in(struct space *sp, uint64_t seed, uint32_t *compared, uint32_t *parted)
 {
     struct meeting x = {.sp = sp,
-                        .run = run_new(&(struct replay){.c = &sp->c, .reads = FOR_FINDINGS}),
-                        .one = run_new(&(struct replay){.c = &sp->c, .reads = FOR_FINDINGS})};
-    x.other = run_new(&(struct replay){.c = &sp->c, .reads = FOR_FINDINGS});
+                        .run = RUN_NEW(CASE_COMPILED(&sp->c), .reads.what = FOR_FINDINGS),
+                        .one = RUN_NEW(CASE_COMPILED(&sp->c), .reads.what = FOR_FINDINGS)};
+    x.other = RUN_NEW(CASE_COMPILED(&sp->c), .reads.what = FOR_FINDINGS);
     x.twins = alike_new(sp, x.run->sim);
     x.seen = calloc(SEEN + 1, sizeof *x.seen);
     /* Which of two timers comes first that a clock made fall due at one instant is no part of a state: no ties are. */
@@ -167,7 +167,7 @@ static const char *groups_of(const char *text)
         scenario_free(s);
         return out;
     }
-    struct run *r = run_new(&(struct replay){.c = &sp->c, .reads = FOR_FINDINGS});
+    struct run *r = RUN_NEW(CASE_COMPILED(&sp->c), .reads.what = FOR_FINDINGS);
     struct alike *t = alike_new(sp, r->sim);
     for (uint32_t g = 0; g < alike_groups(t); g++)
         for (uint32_t i = 0; i < alike_group(t, g).n; i++) {

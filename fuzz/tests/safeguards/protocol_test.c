@@ -15,7 +15,7 @@
 
 static struct run *play_noted(const struct compiled *c, unsigned more)
 {
-    struct run *r = REPLAY(.c = c, .more = more);
+    struct run *r = REPLAY(CASE_COMPILED(c), .reads.more = more);
     CHECK(r != NULL);
     return r;
 }

@@ -115,8 +115,8 @@ static bool same_run(struct schedule *s, const char *text)
     unsigned more = is_small ? SIM_SHORT_TRACE : 0;
     struct compiled plain = space->c;
     plain.model.flow = NULL; /* with it, `unique` gives other numbers */
-    struct run *found = run_new(&(struct replay){.c = &plain, .more = more}),
-               *written = run_new(&(struct replay){.c = c, .more = more});
+    struct run *found = RUN_NEW(CASE_COMPILED(&plain), .reads.more = more),
+               *written = RUN_NEW(CASE_COMPILED(c), .reads.more = more);
     ASSERT(found != NULL && written != NULL);
     (void)digest_at(found, &options, NS_NEVER - 1, &ends[0]);
     (void)digest_at(written, NULL, NS_NEVER - 1, &ends[1]);

@@ -470,7 +470,7 @@ TEST("a register is judged in a search as it is in a run: by what was heard, too
     CHECK(player_play(s.player, NULL));
     CHECK(!s.player->found);
     const struct compiled *c = scenario_compile(s.scenario, 0, 0, 0, &d);
-    struct run *r = run_new(&(struct replay){.c = c});
+    struct run *r = RUN_NEW(CASE_COMPILED(c));
     CHECK(run_play(r, &(struct run_options){.plain = false}));
     CHECK_EQ(r->n_violations, 0);
     run_free(r);

@@ -651,7 +651,7 @@ TEST("the file's own faults strike as in a plain run: the same digest, the same 
     for (uint32_t i = 0; s != NULL && i < 3; i++) {
         struct space *sp;
         CHECK_EQ(space_new(s, i, 0, 0, 0, &d, &sp), SPACE_OK);
-        struct run *plain = REPLAY(.c = sp->whole), *searched = REPLAY(.c = &sp->c);
+        struct run *plain = REPLAY(CASE_COMPILED(sp->whole)), *searched = REPLAY(CASE_COMPILED(&sp->c));
         CHECK(plain != NULL && searched != NULL && sp->own == 1);
         CHECK_EQ(plain->digest, searched->digest);
         CHECK_EQ(plain->events, searched->events);

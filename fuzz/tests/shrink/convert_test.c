@@ -249,7 +249,7 @@ TEST("the file says what breaks, and breaks it")
     CHECK(text != NULL && strstr(text, "\nbefore w1 writes ledger: pause w1 for 13s\n") != NULL);
     struct scenario *found = scenario_parse(text, length, "found", NULL, 0, &(struct diags){0});
     const struct compiled *plan = compiles(found, 0);
-    struct run *r = REPLAY(.c = plan);
+    struct run *r = REPLAY(CASE_COMPILED(plan));
     CHECK(r != NULL && r->as_expected && r->verdict == VERDICT_VIOLATES);
     run_free(r);
     compiled_free(plan);

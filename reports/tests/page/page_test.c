@@ -29,7 +29,7 @@ static struct text make_page(const char *text, const char *name, uint32_t most)
     page_begin(&page, &file, most);
     for (uint32_t i = 0; i < scenario_cases(s); i++) {
         const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
-        struct run *r = REPLAY(.c = c, .reads = FOR_JUDGEMENT);
+        struct run *r = REPLAY(CASE_COMPILED(c), .reads.what = FOR_JUDGEMENT);
         ASSERT(r != NULL);
         page_case(&page, r, i);
         run_free(r);

@@ -142,7 +142,7 @@ static void check_case(const struct scenario *s, uint32_t i)
     struct diags diags = {0};
     struct timeline t;
     const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     CHECK(r != NULL);
     if (r != NULL) {
         timeline_make(&t, r);

@@ -97,7 +97,7 @@ TEST("both cases of a lesson run alike until somebody changes the line")
         for (uint32_t k = 0; s != NULL && k < 2; k++) {
             struct diags d;
             const struct compiled *c = scenario_compile(s, k, 0, 0, &d);
-            struct run *r = REPLAY(.c = c);
+            struct run *r = REPLAY(CASE_COMPILED(c));
             digest[k] = r == NULL ? k : r->digest;
             run_free(r);
             compiled_free(c);

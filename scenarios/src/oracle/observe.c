@@ -19,8 +19,8 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
     for (uint32_t i = 0; i < j->c->sim.n_processes && plain; i++)
         begins[i] = j->is_worker[i] ? NS_NEVER : j->c->sim.begins != NULL ? j->c->sim.begins[i] : 0;
     const struct reference_run how = {&o->flow, o->roles, plain};
-    o->r = run_new(&(struct replay){
-        .c = j->c, .begins = plain ? begins : NULL, .is_endless = true, .reference = &how, .reads = FOR_STATES});
+    o->r = RUN_NEW(CASE_COMPILED(j->c), .faults.begins = plain ? begins : NULL, .end = ENDS_NEVER,
+                   .rules = JUDGED_AS_REFERENCE(&how), .reads.what = FOR_STATES);
     if (o->r != NULL)
         observer_reset(o);
     j->arena.failed |= o->r == NULL;

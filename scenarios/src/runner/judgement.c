@@ -139,7 +139,8 @@ static bool judge_deadlock(struct run *r)
     if (r->end == END_FAILED || n_grantable(&r->model) < 2 || r->broken_at_end & RULES_OF_RESULTS)
         return true;
     const struct until end = {r->verdict == VERDICT_ERROR ? r->end_ns / 2 : r->c->sim.horizon, r->c->lasts_until};
-    r->compared = REPLAY(.c = r->c, .until = &end, .is_changed = true, .judges_result = true);
+    r->compared = REPLAY(CASE_COMPILED(r->c), .end = ENDS_AT(end),
+                         .rules = {.is_changed = true, .judges_result = true});
     if (r->compared == NULL)
         return false;
     if (r->compared->result.n_deadlocked == 0) {
@@ -161,7 +162,7 @@ bool complete_judgement(struct run *r)
         return true;
     if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE) || r->judgement.harms & certain & ~ALWAYS_WANTED)
         return judge_deadlock(r);
-    r->compared = REPLAY(.c = r->c, .is_changed = true, .judges_result = true);
+    r->compared = REPLAY(CASE_COMPILED(r->c), .rules = {.is_changed = true, .judges_result = true});
     if (r->compared != NULL && r->compared->n_violations == r->n_violations) /* nodes in C may not repeat a run */
         r->judgement = r->compared->judgement;
     return r->compared != NULL;

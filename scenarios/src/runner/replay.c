@@ -125,8 +125,8 @@ struct rerun {
 static bool rerun(const struct scenario *s, uint32_t i, uint32_t without, uint32_t put_back, struct rerun *out,
                   struct decision *d, struct diags *diags)
 {
-    struct run *r = REPLAY(.scenario = s, .case_index = i, .without = without, .put_back = put_back,
-                           .reads = FOR_DIGEST, .diags = diags);
+    struct run *r = REPLAY(CASE_AT(s, i, .without = without, .put_back = put_back), .reads.what = FOR_DIGEST,
+                           .diags = diags);
     if (r == NULL) {
         d->how = diags->no_memory ? DECIDED_NO_MEMORY : DECIDED_PROBLEM;
         return false;

@@ -127,18 +127,45 @@ struct run {
     uint8_t *choice;           /* by choice of the case: enum choice_state and more */
 };
 
-/* What the caller will read. A run keeps no more than that. */
-enum reads {
-    FOR_TRACE,     /* the trace, the digest and the verdict */
-    FOR_JUDGEMENT, /* also the whole judgement, which may take reference runs. Every view asks for this */
-    FOR_DIGEST,    /* the digest, the verdict and the violations */
-    FOR_EVENTS,    /* only the trace of so many `events` */
-    FOR_FINDINGS,  /* the verdict, and what broke when and by whom; of RULES_ON_REQUEST, only what the case names */
-    FOR_STATES     /* the same without `linearizable`; of RULES_OF_WAITING, only what the case names */
+/* --- a replay: its case, faults, end and rules, and what is read of it ------------------------------------------- */
+
+struct replay_case {
+    enum { CASE_BORROWED, CASE_OWNED, CASE_BY_INDEX, CASE_BY_NAME, CASE_PARSED } kind;
+    union {
+        const struct compiled *c;
+        struct {
+            const struct scenario *scenario;
+            union {
+                uint32_t index;
+                const char *name;
+            };
+            uint32_t without, put_back, n_revisions;
+            const struct revision *revisions; /* of the scenario's lines */
+        };
+        struct {
+            const char *text;
+            size_t length;
+        };
+    };
+};
+
+struct replay_faults {
+    enum { FAULTS_OWN, FAULTS_NONE, FAULTS_OTHER } kind;
+    const struct sim_plan *plan;
+    const ns *begins;          /* as in struct sim_plan */
+    struct omission *omission; /* as in struct model_plan */
 };
 
 struct until {
     ns horizon, lasts_until; /* as in a compiled case */
+};
+struct replay_ending {
+    enum { ENDING_OWN, ENDING_UNTIL, ENDING_EVENTS, ENDING_RECORDS, ENDING_NEVER } kind;
+    union {
+        struct until until;
+        uint64_t events;
+        uint32_t records;
+    };
 };
 
 /* A run of the judge of results. It has no judge and no expectations itself. */
@@ -147,56 +174,79 @@ struct reference_run {
     const uint8_t *roles;
     bool is_plain; /* without the faults and the rules of the file */
 };
+struct replay_rules {
+    enum { JUDGING_OWN, JUDGING_SEARCH, JUDGING_FOUND, JUDGING_REFERENCE } kind;
+    bool is_changed;    /* the run is not plain */
+    bool judges_result; /* its verdict counts the result only if the case names it */
+    rule_set signs;     /* they count as if the case named them */
+    union {
+        const struct compiled *search;
+        const struct reference_run *reference;
+    };
+    const struct tied_lines *tied_lines; /* as an earlier run has found them */
+};
+
+/* What the caller will read. A run keeps no more than that. Those for searches come last, from FOR_FINDINGS on. */
+enum reads {
+    FOR_TRACE,           /* the trace, the digest and the verdict */
+    FOR_JUDGEMENT,       /* also the whole judgement, which may take reference runs. Every view asks for this */
+    FOR_BRIEF_TRACE,     /* as FOR_TRACE, but a run that holds comes without a trace that would be too long */
+    FOR_BRIEF_JUDGEMENT, /* the same for FOR_JUDGEMENT */
+    FOR_DIGEST,          /* the digest, the verdict and the violations */
+    FOR_EVENTS,          /* only the trace of so many `events` */
+    FOR_FINDINGS,        /* the verdict, and what broke when and by whom; of RULES_ON_REQUEST, what the case names */
+    FOR_QUICK_FINDINGS,  /* the same without `linearizable` */
+    FOR_STATES           /* the same again, and of RULES_OF_WAITING only what the case names */
+};
+struct replay_reads {
+    enum reads what;
+    enum idling idling;
+    unsigned more;                 /* SIM_x, beside those that `what` needs */
+    uint64_t events;               /* FOR_EVENTS */
+    uint8_t *ran;                  /* as in struct model_plan */
+    const struct sim_model *model; /* wraps fencepost_model, to read records as they come. All rules are judged */
+};
 
 /* All that decides a run. A member that is 0 changes nothing. The compiled case stays as it is: the run's `c` has the
  * changes. The case, the scenario and the arrays must outlive the run. */
 struct replay {
-    /* The case: compiled, or else one of a scenario or of a found file's text. With none of them there is no run. */
-    const struct compiled *c;
-    bool frees_case; /* `c` is freed with the run, or at once if there is none */
-    const struct scenario *scenario;
-    const char *text;
-    size_t length;
-    const char *case_name; /* in place of the index */
-    uint32_t case_index, without, put_back;
-    /* The faults, and the timing. */
-    uint32_t n_revisions;
-    const struct revision *revisions; /* of the scenario's lines */
-    const struct sim_plan *faults;    /* the plan of the case with other faults, in place of its own */
-    bool is_fault_free;               /* and without a seed. It adds nothing to the coverage of other runs */
-    const ns *begins;                 /* as in struct sim_plan */
-    struct omission *omission;        /* it needs `ran` */
-    /* The end. */
-    const struct until *until;
-    const uint64_t *most_events; /* it can only lower the limit */
-    uint32_t records;            /* another limit */
-    bool is_endless;             /* it looks beyond the end of other runs, and adds nothing to their coverage */
-    /* The rules. */
-    rule_set signs;                       /* they count as if the case named them */
-    const struct compiled *rules_of;      /* the signs and expectations of this search, in place of its own */
-    const struct compiled *severities_of; /* the search that found this file, which has lost its other cases */
-    const struct tied_lines *tied_lines;  /* as an earlier run has found them */
-    const struct reference_run *reference;
-    bool is_changed;    /* the run is not plain */
-    bool judges_result; /* its verdict counts the result only if the case names it */
-    bool skips_history; /* FOR_FINDINGS: without `linearizable` */
-    /* What is read. */
-    bool may_lose_trace; /* a run that holds may come without one, if that would be too long */
-    enum reads reads;
-    enum idling idling;
-    unsigned more;                 /* SIM_x, beside those that `reads` needs */
-    uint64_t events;               /* FOR_EVENTS */
-    uint8_t *ran;                  /* as in struct model_plan */
-    const struct sim_model *model; /* wraps fencepost_model, to read records as they come. All rules are judged */
-    struct diags *diags;           /* why there is no run */
-    bool *no_memory;               /* set if that is why, and never cleared */
+    struct replay_case of;
+    struct replay_faults faults;
+    struct replay_ending end;
+    struct replay_rules rules;
+    struct replay_reads reads;
+    struct diags *diags; /* why there is no run */
+    bool *no_memory;     /* set if that is why, and never cleared */
 };
+
+/* The kinds of a part exclude each other. Only these macros choose one, so a kind always comes with its value, and a
+ * second choice for the same part does not compile (-Woverride-init). `...` is that value, and then further members:
+ *
+ *     REPLAY(CASE_AT(s, i, .without = gates), .faults = NO_FAULTS, .reads.what = FOR_STATES)
+ */
+/* clang-format off */
+#define CASE_COMPILED(x) {CASE_BORROWED, .c = (x)}
+#define CASE_TO_FREE(x) {CASE_OWNED, .c = (x)} /* with the run, or at once if there is none */
+#define CASE_AT(s, ...) {CASE_BY_INDEX, .scenario = (s), .index = __VA_ARGS__}
+#define CASE_NAMED(s, ...) {CASE_BY_NAME, .scenario = (s), .name = __VA_ARGS__} /* NULL: the first case */
+#define CASE_IN_TEXT(x, n) {CASE_PARSED, .text = (x), .length = (n)} /* the first case of a found file */
+#define NO_FAULTS {.kind = FAULTS_NONE} /* and no seed. It adds nothing to the coverage of other runs */
+#define FAULTS_OF(x) {FAULTS_OTHER, .plan = (x)} /* the plan of the case with other faults */
+#define ENDS_AT(x) {ENDING_UNTIL, .until = (x)} /* run_end.h chooses it */
+#define ENDS_BY_EVENT(n) {ENDING_EVENTS, .events = (n)} /* it can only lower the limit */
+#define ENDS_BY_RECORD(n) {ENDING_RECORDS, .records = (n)} /* in place of the limit. 0: that stays */
+#define ENDS_NEVER {.kind = ENDING_NEVER} /* it looks beyond other runs, and adds nothing to their coverage */
+#define JUDGED_AS_SEARCH(...) {JUDGING_SEARCH, .search = __VA_ARGS__} /* with its signs and expectations */
+#define JUDGED_AS_FOUND_BY(...) {JUDGING_FOUND, .search = __VA_ARGS__} /* its severities: a found file has one case */
+#define JUDGED_AS_REFERENCE(x) {JUDGING_REFERENCE, .reference = (x)}
+/* clang-format on */
 
 /* Plays it to its end. NULL: there is no such case, it does not compile, or no memory. */
 struct run *run_replay(const struct replay *x);
-#define REPLAY(...) run_replay(&(struct replay){__VA_ARGS__})
-/* The same run before its start, for a search, which plays it many times: FOR_TRACE, FOR_FINDINGS or FOR_STATES. */
+#define REPLAY(...) run_replay(&(struct replay){.of = __VA_ARGS__}) /* the case comes first */
+/* The same run before its start, for a search, which plays it many times: for its trace, findings or states. */
 struct run *run_new(const struct replay *x);
+#define RUN_NEW(...) run_new(&(struct replay){.of = __VA_ARGS__})
 bool run_judges_history(const struct compiled *c); /* by `linearizable`, so that even its findings need a trace */
 void run_free(struct run *r);
 /* Plays the case from the start; may be called again and again. options NULL: a plain run. False: there was no memory

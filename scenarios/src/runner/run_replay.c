@@ -27,14 +27,18 @@ static void close_case(struct replayed_case *k)
     free(k);
 }
 
-static const struct compiled *compile(struct replayed_case *k, const struct replay *x, struct diags *diags)
+static const struct compiled *compile(struct replayed_case *k, const struct replay_case *x, struct diags *diags)
 {
+    if (x->kind == CASE_PARSED) {
+        k->scenario = x->text == NULL ? NULL : scenario_parse(x->text, x->length, "found", NULL, 0, diags);
+        return k->scenario == NULL ? NULL : scenario_compile(k->scenario, 0, 0, 0, diags);
+    }
     const struct scenario *s = x->scenario;
-    if (x->text != NULL)
-        s = k->scenario = scenario_parse(x->text, x->length, "found", NULL, 0, diags);
-    else if (x->n_revisions > 0)
+    if (x->n_revisions > 0)
         s = k->scenario = scenario_revised(s, x->revisions, x->n_revisions, diags);
-    const int32_t i = s != NULL && x->case_name != NULL ? scenario_case_find(s, x->case_name) : (int32_t)x->case_index;
+    int32_t i = x->kind == CASE_BY_INDEX ? (int32_t)x->index : 0;
+    if (s != NULL && x->kind == CASE_BY_NAME && x->name != NULL)
+        i = scenario_case_find(s, x->name);
     return s == NULL || i < 0 ? NULL : scenario_compile(s, (uint32_t)i, x->without, x->put_back, diags);
 }
 
@@ -49,18 +53,17 @@ static struct compiled *changed(struct replayed_case *k)
     return &k->copy;
 }
 
-static void change_end(struct replayed_case *k, const struct replay *x)
+static void change_end(struct replayed_case *k, const struct replay_ending *x)
 {
-    if (x->until != NULL) {
-        changed(k)->sim.horizon = x->until->horizon;
-        changed(k)->lasts_until = x->until->lasts_until;
-    }
-    k->is_cut = x->most_events != NULL && k->c->sim.limits.steps > *x->most_events;
-    if (k->is_cut)
-        changed(k)->sim.limits.steps = *x->most_events;
-    if (x->records > 0)
+    k->is_cut = x->kind == ENDING_EVENTS && k->c->sim.limits.steps > x->events;
+    if (k->is_cut) {
+        changed(k)->sim.limits.steps = x->events;
+    } else if (x->kind == ENDING_UNTIL) {
+        changed(k)->sim.horizon = x->until.horizon;
+        changed(k)->lasts_until = x->until.lasts_until;
+    } else if (x->kind == ENDING_RECORDS && x->records > 0) {
         changed(k)->sim.limits.records = x->records;
-    if (x->is_endless) {
+    } else if (x->kind == ENDING_NEVER) {
         struct compiled *c = changed(k);
         c->sim.horizon = NS_MAX;
         c->sim.limits.steps = UINT64_MAX;
@@ -70,24 +73,21 @@ static void change_end(struct replayed_case *k, const struct replay *x)
     }
 }
 
-static void change_rules(struct compiled *c, const struct replay *x)
+static void judge_as_search(struct compiled *c, const struct replay_rules *x)
 {
-    const struct compiled *search = x->rules_of != NULL ? x->rules_of : x->severities_of;
-    if (search != NULL && c->model.tied_end == 0) { /* a run with random lines has its own */
-        c->model.tied_rules = search->model.tied_rules;
-        c->model.tied_end = search->model.tied_end;
+    if (c->model.tied_end == 0) { /* a run with random lines has its own */
+        c->model.tied_rules = x->search->model.tied_rules;
+        c->model.tied_end = x->search->model.tied_end;
     }
-    if (x->rules_of != NULL) {
-        c->signs = x->rules_of->signs;
-        c->expectations = x->rules_of->expectations;
-        c->n_expectations = x->rules_of->n_expectations;
+    if (x->kind == JUDGING_SEARCH) {
+        c->signs = x->search->signs;
+        c->expectations = x->search->expectations;
+        c->n_expectations = x->search->n_expectations;
         c->n_asks = c->n_choices = 0;
+    } else {
+        c->is_lesson = x->search->is_lesson;
+        c->required = x->search->required;
     }
-    if (x->severities_of != NULL) {
-        c->is_lesson = x->severities_of->is_lesson;
-        c->required = x->severities_of->required;
-    }
-    c->signs |= x->signs;
 }
 
 static void remove_faults(struct sim_plan *plan)
@@ -112,26 +112,28 @@ static void make_reference(struct compiled *c, const struct reference_run *refer
 
 static void change_case(struct replayed_case *k, const struct replay *x)
 {
-    if (x->faults != NULL)
-        changed(k)->sim = *x->faults;
-    if (x->is_fault_free) {
+    if (x->faults.kind == FAULTS_OTHER)
+        changed(k)->sim = *x->faults.plan;
+    if (x->faults.kind == FAULTS_NONE) {
         remove_faults(&changed(k)->sim);
         changed(k)->model.ran = NULL;
         changed(k)->model.tied_rules = 0;
     }
-    if (x->begins != NULL)
-        changed(k)->sim.begins = x->begins;
-    change_end(k, x);
-    if (x->signs != 0 || x->rules_of != NULL || x->severities_of != NULL)
-        change_rules(changed(k), x);
-    if (x->tied_lines != NULL)
-        changed(k)->model.tied_lines = *x->tied_lines;
-    if (x->reference != NULL)
-        make_reference(changed(k), x->reference);
-    if (x->ran != NULL) {
-        changed(k)->model.ran = x->ran;
-        changed(k)->model.omission = x->omission;
-    }
+    if (x->faults.begins != NULL)
+        changed(k)->sim.begins = x->faults.begins;
+    if (x->faults.omission != NULL)
+        changed(k)->model.omission = x->faults.omission;
+    change_end(k, &x->end);
+    if (x->rules.kind == JUDGING_REFERENCE)
+        make_reference(changed(k), x->rules.reference);
+    else if (x->rules.kind != JUDGING_OWN)
+        judge_as_search(changed(k), &x->rules);
+    if (x->rules.signs != 0)
+        changed(k)->signs |= x->rules.signs;
+    if (x->rules.tied_lines != NULL)
+        changed(k)->model.tied_lines = *x->rules.tied_lines;
+    if (x->reads.ran != NULL)
+        changed(k)->model.ran = x->reads.ran;
 }
 
 /* --- the run --------------------------------------------------------------------------------------------------- */
@@ -152,22 +154,24 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
     r->c = c;
     r->model = c->model;
     r->model.unjudged = unjudged;
-    r->options = options |= x->more;
-    r->idling = x->idling;
+    r->options = options |= x->reads.more;
+    r->idling = x->reads.idling;
     r->lasts_until = c->lasts_until;
     r->succession.lock = NONE16;
     if (c->sim.is_seeded && options & SIM_DIGEST && c->model.n_locks > 0)
         r->succession.lock = (uint16_t)(c->model.leadership != 0 ? c->model.leadership - 1 : 0);
     r->counted = threshold_rules(c, THRESHOLD_RUN);
-    bool judges = x->judges_result || c->signs & RULES_OF_RESULTS;
+    bool judges = x->rules.judges_result || c->signs & RULES_OF_RESULTS;
     r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
     r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
-    const bool notes_lines = options & SIM_DIGEST && r->model.ran == NULL && stated_rules(c) != 0;
+    /* The model asks `omission` only in a run that notes its lines. */
+    const bool notes_lines = r->model.ran == NULL &&
+                             (x->faults.omission != NULL || (options & SIM_DIGEST && stated_rules(c) != 0));
     if (notes_lines)
         r->model.ran = r->ran = calloc(ran_bytes(&r->model), 1);
     r->jury = malloc(jury_size(c));
     r->choice = calloc(c->n_choices + 1, 1);
-    r->sim = sim_new(&c->sim, x->model != NULL ? x->model : &fencepost_model, &r->model, r->options);
+    r->sim = sim_new(&c->sim, x->reads.model != NULL ? x->reads.model : &fencepost_model, &r->model, r->options);
     if (r->jury == NULL || r->choice == NULL || r->sim == NULL || (judges && r->judge == NULL) ||
         (notes_lines && r->ran == NULL)) {
         run_free(r);
@@ -203,12 +207,13 @@ bool run_judges_history(const struct compiled *c) { return linear_bytes(&c->mode
 
 static struct run *unplayed(const struct compiled *c, const struct replay *x)
 {
-    const rule_set unasked = x->model != NULL ? 0 : RULES_ON_REQUEST & ~signs_judged(c);
-    if (x->reads == FOR_STATES)
+    const rule_set unasked = x->reads.model != NULL ? 0 : RULES_ON_REQUEST & ~signs_judged(c);
+    if (x->reads.what == FOR_STATES)
         return new_with(c, x, 0, unasked | (RULES_OF_WAITING & ~signs_judged(c)));
-    if (x->reads != FOR_FINDINGS)
+    if (x->reads.what < FOR_FINDINGS)
         return new_with(c, x, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES, 0);
-    return new_with(c, x, !x->skips_history && run_judges_history(c) ? SIM_KEEP_TRACE | SIM_NOTES : 0, unasked);
+    return new_with(c, x, x->reads.what == FOR_FINDINGS && run_judges_history(c) ? SIM_KEEP_TRACE | SIM_NOTES : 0,
+                    unasked);
 }
 
 static struct run *kept_if(bool is_good, struct run *r)
@@ -221,7 +226,7 @@ static struct run *kept_if(bool is_good, struct run *r)
 
 static bool play(struct run *r, const struct replay *x)
 {
-    const bool is_plain = !x->is_changed && x->reads != FOR_DIGEST && x->reads != FOR_EVENTS;
+    const bool is_plain = !x->rules.is_changed && x->reads.what != FOR_DIGEST && x->reads.what != FOR_EVENTS;
     return r != NULL && run_play(r, &(struct run_options){.plain = is_plain});
 }
 
@@ -240,8 +245,9 @@ static struct run *played_for_trace(const struct compiled *c, const struct repla
     const unsigned length = c->sim.limits.records > SHORT_TRACE ? SIM_SHORT_TRACE : 0;
     struct run *r = new_with(c, x, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES | length, 0);
     r = kept_if(play(r, x), r);
-    if (r == NULL || !x->may_lose_trace || r->end != END_FULL || sim_listed(r->sim) < c->sim.limits.records ||
-        !c->may_outgrow_trace || x->more != 0 || verdict_needs_trace(c))
+    const bool may_lose_trace = x->reads.what == FOR_BRIEF_TRACE || x->reads.what == FOR_BRIEF_JUDGEMENT;
+    if (r == NULL || !may_lose_trace || r->end != END_FULL || sim_listed(r->sim) < c->sim.limits.records ||
+        !c->may_outgrow_trace || x->reads.more != 0 || verdict_needs_trace(c))
         return r;
     struct run *bare = new_with(c, x, SIM_DIGEST | SIM_NOTES, 0);
     const bool holds = play(bare, x) && bare->as_expected && bare->verdict == VERDICT_HOLDS &&
@@ -255,7 +261,7 @@ static bool play_events(struct run *r, const struct replay *x)
     if (r->model.n_own_lines > 0)
         return play(r, x);
     run_begin(r, &(struct run_options){.plain = false});
-    for (r->events = 0; r->events < x->events && sim_step(r->sim, NS_NEVER) == SIM_RAN;)
+    for (r->events = 0; r->events < x->reads.events && sim_step(r->sim, NS_NEVER) == SIM_RAN;)
         r->events++;
     return true;
 }
@@ -278,20 +284,21 @@ static struct run *played_for_events(const struct compiled *c, const struct repl
 
 static struct run *played(const struct compiled *c, const struct replay *x)
 {
-    if (x->reads == FOR_EVENTS)
+    if (x->reads.what == FOR_EVENTS)
         return played_for_events(c, x);
-    if (x->reads == FOR_FINDINGS || x->reads == FOR_STATES) {
+    if (x->reads.what >= FOR_FINDINGS) {
         struct run *r = unplayed(c, x);
         return kept_if(play(r, x), r);
     }
-    if (x->reads == FOR_DIGEST && !verdict_needs_trace(c)) {
+    if (x->reads.what == FOR_DIGEST && !verdict_needs_trace(c)) {
         struct run *r = new_with(c, x, SIM_DIGEST | SIM_NOTES, 0);
         if (r == NULL || (play(r, x) && sim_listed(r->sim) <= c->sim.limits.records))
             return r;
         run_free(r); /* only a kept trace stops at `limit records` */
     }
     struct run *r = played_for_trace(c, x);
-    return kept_if(r == NULL || x->reads != FOR_JUDGEMENT || complete_judgement(r), r);
+    const bool is_judged = x->reads.what == FOR_JUDGEMENT || x->reads.what == FOR_BRIEF_JUDGEMENT;
+    return kept_if(r == NULL || !is_judged || complete_judgement(r), r);
 }
 
 /* The tied lines cost a run. One that breaks no line does not depend on them, unless it has an `at end` line. */
@@ -316,14 +323,15 @@ static struct run *open_run(const struct replay *x, struct run *(*make)(const st
     struct run *r = NULL;
     unread.no_memory = false;
     if (k != NULL) {
-        k->c = x->c != NULL ? x->c : compile(k, x, diags);
-        k->compiled = x->c == NULL || x->frees_case ? k->c : NULL;
-    } else if (x->frees_case) {
-        compiled_free(x->c);
+        k->c = x->of.kind == CASE_BORROWED || x->of.kind == CASE_OWNED ? x->of.c : compile(k, &x->of, diags);
+        k->compiled = x->of.kind == CASE_BORROWED ? NULL : k->c;
+    } else if (x->of.kind == CASE_OWNED) {
+        compiled_free(x->of.c);
     }
     if (k != NULL && k->c != NULL) {
         change_case(k, x);
-        r = x->reference == NULL && may_have_tied_lines(k->c) ? with_tied_lines(changed(k), x, make) : make(k->c, x);
+        r = x->rules.kind != JUDGING_REFERENCE && may_have_tied_lines(k->c) ? with_tied_lines(changed(k), x, make)
+                                                                            : make(k->c, x);
     }
     if (r != NULL) {
         r->replayed = k;

@@ -49,7 +49,8 @@ bool find_tied_lines(const struct compiled *c, struct tied_lines *out)
 {
     struct tied_lines early = {0}, late = {0};
     for (uint32_t before = NONE32; late.n != before;) {
-        struct run *r = REPLAY(.c = c, .is_fault_free = true, .tied_lines = &late, .reads = FOR_STATES);
+        struct run *r = REPLAY(CASE_COMPILED(c), .faults = NO_FAULTS, .rules.tied_lines = &late,
+                               .reads.what = FOR_STATES);
         if (r == NULL)
             return false;
         before = late.n;

@@ -28,7 +28,7 @@ static bool is_heard_rule(uint32_t rule) { return rule < INVARIANTS && rule_tabl
 /* False: the run is not whole, so it has no verdict. */
 static bool export_case(const struct compiled *c, struct exported *out)
 {
-    struct run *r = REPLAY(.c = c, .is_changed = true, .more = SIM_ASIDES);
+    struct run *r = REPLAY(CASE_COMPILED(c), .rules.is_changed = true, .reads.more = SIM_ASIDES);
     CHECK(r != NULL);
     if (r == NULL || (r->end != END_IDLE && r->end != END_HORIZON)) {
         run_free(r);

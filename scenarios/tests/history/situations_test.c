@@ -187,7 +187,7 @@ static void collect(const char *path, const struct scenario *s, uint32_t i, void
     struct situation_set *all = context;
     struct diags diags = {0};
     const struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
-    struct run *r = REPLAY(.c = c);
+    struct run *r = REPLAY(CASE_COMPILED(c));
     struct situations found = {0};
     CHECK(r != NULL && situations_of_run(&found, r));
     for (uint32_t m = 0; m < found.n; m++) {

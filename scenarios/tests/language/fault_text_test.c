@@ -139,7 +139,7 @@ static bool say_anew(const struct scenario *s, const struct compiled *c, bool te
 
 static uint64_t digest_of(const struct compiled *c)
 {
-    struct run *r = REPLAY(.c = c, .is_changed = true);
+    struct run *r = REPLAY(CASE_COMPILED(c), .rules.is_changed = true);
     uint64_t digest = r == NULL ? 0 : r->digest;
     CHECK(r != NULL);
     run_free(r);

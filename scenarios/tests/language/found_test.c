@@ -33,7 +33,7 @@ static struct run *run_unasked(const struct compiled *c)
 {
     struct compiled unasked = *c;
     unasked.n_expectations = 0;
-    return REPLAY(.c = c, .rules_of = &unasked, .is_changed = true);
+    return REPLAY(CASE_COMPILED(c), .rules = JUDGED_AS_SEARCH(&unasked, .is_changed = true));
 }
 
 /* A wrong result is a violation only for a case that names it, and then the last one. */

@@ -227,7 +227,7 @@ TEST("a run of more records than a short trace holds is played again with all th
         CHECK(p.run->as_expected && p.run->records >= 9000);
         (void)sim_trace(p.run->sim, &n);
         CHECK(n >= p.run->records); /* and notes */
-        struct run *whole = run_new(&(struct replay){.c = p.compiled});
+        struct run *whole = RUN_NEW(CASE_COMPILED(p.compiled));
         CHECK(whole != NULL && run_play(whole, NULL) && whole->digest == p.run->digest);
         run_free(whole);
         CHECK(run_verify(p.compiled) == NULL);
@@ -244,7 +244,7 @@ TEST("a run of more records than a short trace holds is played again with all th
 TEST("whoever watches a run sees each of its events once")
 {
     struct played_case p = played(WORKS(9000, ""), NULL, 0);
-    struct run *r = p.compiled == NULL ? NULL : run_new(&(struct replay){.c = p.compiled, .more = SIM_SHORT_TRACE});
+    struct run *r = p.compiled == NULL ? NULL : RUN_NEW(CASE_COMPILED(p.compiled), .reads.more = SIM_SHORT_TRACE);
     uint64_t seen = 0;
     const struct run_options options = {.plain = true, .after = count_event, .context = &seen};
     CHECK(r != NULL && run_play(r, &options) && r->as_expected);
@@ -259,7 +259,7 @@ static void check_no_memory(const char *text, const char *case_name)
     int64_t i = 1;
     for (bool whole = false; p.compiled != NULL && !whole && i < 100; i++) {
         test_fail_allocation(i);
-        struct run *r = REPLAY(.c = p.compiled);
+        struct run *r = REPLAY(CASE_COMPILED(p.compiled));
         test_fail_allocation(0);
         whole = r != NULL;
         CHECK(!whole || r->as_expected);
@@ -658,7 +658,7 @@ TEST("a run of a search judges linearizable as any other does")
                                   "w3:\n  wait 2s\n  read s\n  wait 2s\n  read s\n"
                                   "at 0s: duplicate w1 -> s after 3s\n",
                                   "a", 0);
-    struct run *brief = p.compiled == NULL ? NULL : run_new(&(struct replay){.c = p.compiled, .reads = FOR_FINDINGS});
+    struct run *brief = p.compiled == NULL ? NULL : RUN_NEW(CASE_COMPILED(p.compiled), .reads.what = FOR_FINDINGS);
     CHECK(p.run != NULL && brief != NULL && run_play(brief, NULL));
     if (p.run != NULL && brief != NULL)
         CHECK(broke(p.run, INV_LINEARIZABLE) && broke(brief, INV_LINEARIZABLE));
@@ -677,8 +677,7 @@ TEST("a run of a search tells of beliefs and acts only where the case asks for t
                  "  write s 2\nat 1s: pause w1 for 11s\n",
                  says[i]);
         struct played_case p = played(text, "a", 0);
-        struct run *brief = p.compiled == NULL ? NULL
-                                               : run_new(&(struct replay){.c = p.compiled, .reads = FOR_FINDINGS});
+        struct run *brief = p.compiled == NULL ? NULL : RUN_NEW(CASE_COMPILED(p.compiled), .reads.what = FOR_FINDINGS);
         CHECK(p.run != NULL && brief != NULL && run_play(brief, NULL));
         if (p.run != NULL && brief != NULL) {
             CHECK(broke(p.run, INV_SINGLE_ACTOR) && broke(p.run, INV_SINGLE_HOLDER));
@@ -709,7 +708,7 @@ TEST("a run for the verdict ends as the full run does")
 {
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
         struct played_case p = played_with(endings[i]);
-        struct run *r = p.run == NULL ? NULL : REPLAY(.c = p.compiled, .reads = FOR_DIGEST);
+        struct run *r = p.run == NULL ? NULL : REPLAY(CASE_COMPILED(p.compiled), .reads.what = FOR_DIGEST);
         CHECK(r != NULL && r->end == p.run->end && r->verdict == p.run->verdict && r->digest == p.run->digest);
         run_free(r);
         played_free(&p);
@@ -722,7 +721,8 @@ TEST("a run for the trace has the trace of the full run")
         struct played_case p = played_with(endings[i]);
         struct run *r = p.run == NULL
                             ? NULL
-                            : REPLAY(.c = p.compiled, .reads = FOR_EVENTS, .more = SIM_DIGEST, .events = p.run->events);
+                            : REPLAY(CASE_COMPILED(p.compiled),
+                                     .reads = {.what = FOR_EVENTS, .more = SIM_DIGEST, .events = p.run->events});
         CHECK(r != NULL && sim_listed(r->sim) == sim_listed(p.run->sim) && sim_trace_digest(r->sim) == p.run->digest);
         run_free(r);
         played_free(&p);
@@ -734,8 +734,9 @@ TEST("a replay has its own end and limit, and leaves the case as it was")
     struct played_case p = played_with("");
     const uint64_t few = 3;
     const struct until soon = {NS_PER_S, 0};
-    struct run *ended = REPLAY(.c = p.compiled, .until = &soon), *cut = REPLAY(.c = p.compiled, .most_events = &few);
-    struct run *whole = REPLAY(.c = p.compiled);
+    struct run *ended = REPLAY(CASE_COMPILED(p.compiled), .end = ENDS_AT(soon)),
+               *cut = REPLAY(CASE_COMPILED(p.compiled), .end = ENDS_BY_EVENT(few));
+    struct run *whole = REPLAY(CASE_COMPILED(p.compiled));
     CHECK(ended != NULL && ended->end == END_HORIZON && ended->end_ns == NS_PER_S && !ended->is_cut);
     CHECK(cut != NULL && cut->end == END_STEPS && cut->is_cut);
     CHECK(whole != NULL && whole->end == END_IDLE && whole->digest == p.run->digest);
@@ -745,20 +746,18 @@ TEST("a replay has its own end and limit, and leaves the case as it was")
     played_free(&p);
 }
 
-TEST("a replay of a text counts the signs that it is given, and says why there is no run")
+TEST("a replay counts the signs that it is given, and says why there is no run")
 {
-    struct diags diags;
-    struct replay x = {
-        .text = played_example, .length = strlen(played_example), .case_name = "fenced", .diags = &diags};
-    struct run *plain = run_replay(&x);
-    x.signs = OVERLAP_RULES;
-    struct run *strict = run_replay(&x);
+    struct diags diags = {0};
+    struct scenario *s = scenario_parse(played_example, strlen(played_example), "example", NULL, 0, &diags);
+    struct run *plain = REPLAY(CASE_NAMED(s, "fenced"));
+    struct run *strict = REPLAY(CASE_NAMED(s, "fenced"), .rules.signs = OVERLAP_RULES);
     CHECK(plain != NULL && plain->verdict == VERDICT_HOLDS);
     CHECK(strict != NULL && strict->verdict == VERDICT_VIOLATES);
-    x.case_name = "absent";
-    CHECK(run_replay(&x) == NULL && diags.n == 0 && !diags.no_memory);
-    x.length = strlen("fence");
-    CHECK(run_replay(&x) == NULL && diags.n > 0 && !diags.no_memory);
+    CHECK(REPLAY(CASE_NAMED(s, "absent"), .diags = &diags) == NULL && diags.n == 0 && !diags.no_memory);
+    CHECK(REPLAY(CASE_IN_TEXT(played_example, strlen("fence")), .diags = &diags) == NULL);
+    CHECK(diags.n > 0 && !diags.no_memory);
     run_free(plain);
     run_free(strict);
+    scenario_free(s);
 }
