@@ -22,8 +22,8 @@
 struct probing {
     struct space *sp;
     struct player *player;
-    ns horizon; /* the file's */
-    uint32_t n; /* comparisons */
+    struct until end; /* the file's */
+    uint32_t n;       /* comparisons */
     /* By comparison: by how much it missed the other outcome. 0: it had both. FAR: it was never made. */
     int64_t *last, *calm, *nearest;
     struct step *mover; /* the fault that came nearest */
@@ -56,8 +56,7 @@ static bool play(struct probing *x, const struct step *fault, ns length, int64_t
     if (fault != NULL)
         (void)schedule_put(&schedule, step_with(*fault, false, length));
     differences_clear(p);
-    if (x->horizon != NS_NEVER)
-        space_end_at(x->sp, (struct until){x->horizon + length, x->sp->c.lasts_until});
+    space_end_at(x->sp, end_after_long_fault(x->end, length));
     const bool played = player_play(x->player, &schedule);
     for (uint32_t i = 0; i < x->n; i++)
         distances[i] = distance_of(i < p->n_exprs ? p->exprs[i].code : EX_GE, p->differences[i]);
@@ -162,7 +161,7 @@ ns counters_patience(struct space *sp, enum row row)
         return 0;
     struct arena arena = {0};
     struct space longer;
-    struct probing x = {.sp = &longer, .horizon = sp->c.sim.horizon, .n = n_differences(&sp->c.model)};
+    struct probing x = {.sp = &longer, .end = until_of(&sp->c), .n = n_differences(&sp->c.model)};
     space_copy(&longer, sp, false);
     space_instrument(&longer, NULL, arena_alloc(&arena, (x.n + 1) * sizeof(struct difference)), NULL);
     x.last = arena_alloc(&arena, (x.n + 1) * sizeof *x.last);

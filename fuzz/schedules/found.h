@@ -51,9 +51,8 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
 enum severity found_severity(const struct scenario *file, const struct space *sp, const struct culprit *c,
                              bool *no_memory);
 
-/* --- run_end.c: where a finding ends ---------------------------------------------------------------------- */
+/* --- settle.c: where a finding ends ---------------------------------------------------------------------- */
 
-ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon, bool *no_memory);
 ns found_early_end(const struct player *p);
 /* Gives a file the end and the limits that the player's last run needs. A file skips no idle rounds. */
 void found_bounds(const struct player *p, struct finding *f);

@@ -12,14 +12,6 @@
 #include "fuzz/schedules/menu.h"
 #include "model/program/graph.h"
 
-ns round_up(ns d)
-{
-    ns unit = 1;
-    while (d / unit >= 1000)
-        unit *= 10;
-    return d / unit >= 100 ? (d + unit * 10 - 1) / (unit * 10) * (unit * 10) : (d + unit - 1) / unit * unit;
-}
-
 /* The next on the ladder of durations that people say: 1 2 5 10 20 30 s, 1 2 5 10 20 30 min, 1 2 5 h ... */
 static ns say_longer(ns than)
 {

@@ -38,7 +38,6 @@ static inline bool menu_failed(const struct build *b) { return b->offers.n > OFF
 
 /* --- magnitude.c ----------------------------------------------------------------------------- */
 
-ns round_up(ns d);                /* to two digits that count: 3.33s becomes 3.4s, 11.97s becomes 12s */
 ns round_near(ns time, ns slack); /* the roundest time that is this near */
 /* Adds a duration unless one within a tenth of it is there, or there are `most`. Keeps them ascending. */
 void add_duration(ns *list, uint32_t *n, uint32_t most, ns d);

@@ -244,11 +244,8 @@ ns step_time(const struct player *p, struct step step); /* when it struck in the
 /* All that makes the verdict of the case. */
 static inline uint64_t player_verdict(const struct space *sp) { return threshold_rules(&sp->c, THRESHOLD_RUN); }
 
-/* --- run_end.c: letting a run settle ------------------------------------------------------------------- */
+/* --- settle.c: letting a run settle ------------------------------------------------------------------- */
 
-#define SHORTER_ENDS 4 /* a run that meets a limit is tried so often with a quarter of the extra time */
-
-static inline ns time_sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
 /* Whether its runs may end while there is work left: at `until`, or although a loop could change data. */
 static inline bool space_cuts_runs(const struct space *sp) { return sp->c.sim.horizon != NS_NEVER || sp->loops_change; }
 static inline ns space_written_end(const struct space *sp)

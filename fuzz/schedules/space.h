@@ -21,6 +21,7 @@
 
 #include "fuzz/schedules/losses.h"
 #include "scenarios/src/runner/judgement.h"
+#include "scenarios/src/runner/run_end.h"
 #include "sim/base/arena.h"
 
 #define SCHEDULE_MAX 64          /* deviations of a schedule */
@@ -54,7 +55,7 @@ struct offer {
     uint16_t length;    /* with KIND_HOLDS_UP: an index into the space's lengths */
 };
 
-/* Which runs of a search go on until their faults are over and have had their effects: see run_end.c. */
+/* Which runs of a search go on until their faults are over and have had their effects: see settle.c. */
 enum settling {
     SETTLES_NOTHING, /* the runs explain or shrink one that the user wrote */
     SETTLES_FINDINGS,

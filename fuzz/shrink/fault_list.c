@@ -112,7 +112,7 @@ static void make_plan(struct fault_list *l)
 /* Then a file without random lines can keep the tied ones. */
 static void end_at_until(struct fault_list *l)
 {
-    l->end.horizon = l->end.lasts_until = l->written->model.tied_end;
+    l->end = end_of_tied_lines(l->written);
     l->broken_at_end |= RULE_BIT(l->failure.rule);
     l->tied.n = 0;
 }
@@ -120,7 +120,7 @@ static void end_at_until(struct fault_list *l)
 bool fault_list_record(struct fault_list *l, const struct compiled *c, const struct space *sp, rule_set wanted)
 {
     const size_t counters = c->sim.n_threads + (size_t)c->sim.n_processes * c->sim.n_processes;
-    *l = (struct fault_list){.plan = c->sim, .end = {c->sim.horizon, c->lasts_until}, .written = c, .sp = sp};
+    *l = (struct fault_list){.plan = c->sim, .end = until_of(c), .written = c, .sp = sp};
     struct run *r = RUN_NEW(CASE_COMPILED(c), .rules = JUDGED_AS_SEARCH(&sp->c), .reads.what = FOR_FINDINGS);
     struct recorder x = {
         {note_fault, note_draw}, l, r == NULL ? NULL : r->sim, arena_alloc(&l->arena, counters * sizeof *x.uses)};
@@ -196,19 +196,21 @@ static bool try_without(struct fault_list *l, struct removal x)
     return fails;
 }
 
-/* A failure that is judged at the end would be another one at an earlier end. */
+/* A failure that is judged at the end would be another one at an earlier end. So would an old leader that stays. */
 static void try_earlier_end(struct fault_list *l)
 {
-    if (l->broken_at_end >> l->failure.rule & 1)
+    if (l->broken_at_end >> l->failure.rule & 1 || is_old_leader(l->sp, l->failure.rule))
         return;
     const struct until before = l->end;
-    const ns end = end_soon_after(l->sp, &l->failure, before.horizon, &l->arena.failed);
+    ns end = end_near_violation(l->failure.at, before.horizon);
+    if (end < before.horizon)
+        end = end_after_work(&l->sp->c, until_of(l->sp->whole), end, &l->arena.failed);
     struct removal later = {l->all.n, l->all.n, UINT32_MAX};
     if (end >= before.horizon)
         return;
     while (later.first > 0 && l->all.row[later.first - 1].at > l->failure.at)
         later.first--;
-    l->end = (struct until){end, before.lasts_until > 0 ? end : 0};
+    l->end = until_at(end, before.lasts_until > 0);
     if (!try_without(l, later))
         l->end = before;
 }

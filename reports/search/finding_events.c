@@ -42,11 +42,10 @@ static bool holds_with(const struct finding_made *m, const char *line, struct li
     SAY(&file, "{}{}", (const char *)changed, old + strlen(line));
     struct run *r = replay_text(text_c(&file), (struct replay_ending){0});
     const ns end = r != NULL ? r->c->sim.horizon : NS_NEVER;
-    const struct until longer = {end > NS_MAX / 4 ? end : 2 * end + value, 0};
     const bool holds = keeps_rule(r, m->of.z->culprit) &&
-                       (end > NS_MAX / 4 ||
-                        keeps_rule(replay_text(text_c(&file), (struct replay_ending)ENDS_AT(longer)),
-                                   m->of.z->culprit));
+                       (end > NS_MAX / 4 || keeps_rule(replay_text(text_c(&file), (struct replay_ending)ENDS_AT(
+                                                                                      end_beyond_window(end, value))),
+                                                       m->of.z->culprit));
     text_free(&file);
     return holds;
 }

@@ -7,6 +7,7 @@
 #include "model/clients/served.h"
 #include "model/program/summary.h"
 #include "model/queries/workers_left.h"
+#include "scenarios/src/runner/run_end.h"
 
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
 
@@ -138,8 +139,7 @@ static bool judge_deadlock(struct run *r)
 {
     if (r->end == END_FAILED || n_grantable(&r->model) < 2 || r->broken_at_end & RULES_OF_RESULTS)
         return true;
-    const struct until end = {r->verdict == VERDICT_ERROR ? r->end_ns / 2 : r->c->sim.horizon, r->c->lasts_until};
-    r->compared = REPLAY(CASE_COMPILED(r->c), .end = ENDS_AT(end),
+    r->compared = REPLAY(CASE_COMPILED(r->c), .end = ENDS_AT(end_before_limit(r)),
                          .rules = {.is_changed = true, .judges_result = true});
     if (r->compared == NULL)
         return false;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * run_end.c - chooses where a run ends: in a search, while it is shrunk, and in a found file.
+ * settle.c - plays a run with the ends of run_end.h, to see which one a search or a found file needs.
  *
  * A run has *settled* when its faults are over, and the workers have had the time to recover.
  * `until` may end a run before that. A rule that is judged at the end then blames a retry that had no time left, and
@@ -11,7 +11,6 @@
 #include <stdlib.h>
 
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/split_brain.h"
 #include "scenarios/src/runner/tied_lines.h"
 
@@ -45,7 +44,7 @@ rule_set rules_tied_to_end(const struct run *calm, ns end)
 
 static void move_end(struct space *sp, ns end)
 {
-    space_end_at(sp, (struct until){end, sp->loops_change || sp->c.lasts_until > 0 ? end : 0});
+    space_end_at(sp, until_at(end, sp->loops_change || sp->c.lasts_until > 0));
 }
 
 /* Plays the schedule for so much longer, or as much of that as the limits allow. False: no such run came to its end. */
@@ -55,7 +54,7 @@ static bool play_longer(struct player *of, const struct schedule *schedule, ns m
     for (uint32_t i = s->sp.room; i < s->sp.c.sim.n_faults; i++)
         sim_refault(s->player->run->sim, i);
     for (uint32_t i = 0; i < SHORTER_ENDS && !of->failed; i++) {
-        move_end(&s->sp, round_up(time_sum(space_written_end(of->sp), more >> 2 * i)));
+        move_end(&s->sp, end_after_recovery(space_written_end(of->sp), more, i, false));
         s->player->run->lasts_until = s->sp.c.lasts_until;
         of->failed = !player_play(s->player, schedule);
         if (!of->failed && (s->player->whole || s->player->fails))
@@ -225,35 +224,6 @@ static ns player_settled_end(struct player *p)
 
 /* --- a finding ------------------------------------------------------------------------------------------------- */
 
-/* An end before the work is done would break an `at end` line even without faults. Then this gives a later one. */
-static ns end_after_work(const struct space *sp, ns end, bool *no_memory)
-{
-    const struct until own = {sp->whole->sim.horizon, sp->whole->lasts_until},
-                       early = {end, own.lasts_until > 0 ? end : 0};
-    if (end >= own.horizon || sp->c.model.n_own_lines == 0)
-        return end;
-    struct run *r = REPLAY(CASE_COMPILED(&sp->c), .faults = NO_FAULTS, .end = ENDS_AT(early), .reads.what = FOR_STATES,
-                           .no_memory = no_memory);
-    if (r != NULL && r->broken_at_end & RULES_OF_FILE) {
-        run_free(r);
-        r = REPLAY(CASE_COMPILED(&sp->c), .faults = NO_FAULTS, .end = ENDS_AT(own), .reads.what = FOR_STATES,
-                   .no_memory = no_memory);
-        if (r != NULL && r->end_ns > end)
-            end = (r->end_ns / NS_PER_S + 1) * NS_PER_S;
-    }
-    run_free(r);
-    return end < own.horizon ? end : own.horizon;
-}
-
-/* Other faults shift the failure a little, so the run keeps a tenth more than it needs. */
-ns end_soon_after(const struct space *sp, const struct run_finding *f, ns horizon, bool *no_memory)
-{
-    const ns end = (f->at + f->at / 10) / NS_PER_S * NS_PER_S + NS_PER_S;
-    return horizon == NS_NEVER || end > horizon - horizon / 10 || is_old_leader(sp, f->rule)
-               ? horizon
-               : end_after_work(sp, end, no_memory);
-}
-
 /* Two leaders in different terms are a finding for what follows, so the file has to show that too. */
 static ns shown_until(const struct player *p)
 {
@@ -270,13 +240,10 @@ static ns shown_until(const struct player *p)
 ns found_early_end(const struct player *p)
 {
     const struct sim *s = p->run->sim;
-    const ns shown = shown_until(p), until = (shown / NS_PER_S + 1) * NS_PER_S;
     bool idled = sim_skipped(s) > SKIPPED_FEW || sim_endless_outages(s) != 0 || sim_horizon(s) != p->sp->c.sim.horizon;
     if (!p->found || is_error(p->culprit) || (p->whole && !idled))
         return 0;
-    if (p->whole)
-        return until < p->run->end_ns ? until : p->run->end_ns;
-    return until < p->run->end_ns ? until : shown;
+    return end_after_violation(p->run, shown_until(p), p->whole);
 }
 
 /* An old leader that stays can be seen to do so only in a run that outlasts the faults. 0: the run does already, or the
@@ -286,10 +253,7 @@ static ns until_old_leader_shows(const struct player *p)
     if (!p->found || !p->whole || !blames_old_leader(p->sp, p->run, p->culprit.invariant) ||
         old_leader_harm(p->run, true, p->found_at) != NS_NEVER)
         return 0;
-    const ns faults_end = query_faults_end(p->run->sim), timer = p->sp->c.model.flow->longest;
-    if (faults_end > NS_MAX / 2 || timer > NS_MAX / 4 || faults_end + timer <= p->sp->c.sim.horizon)
-        return 0;
-    return ((faults_end + timer) / NS_PER_S + 1) * NS_PER_S;
+    return end_after_old_leader(&p->sp->c, query_faults_end(p->run->sim));
 }
 
 void found_bounds(const struct player *p, struct finding *f)
@@ -339,7 +303,7 @@ static bool settle_file(const struct scenario *s, uint32_t case_index, struct pl
     if (of_whole == SEVERITY_NONE || (culprit_bit(c) & p->run->broken_at_end && p->found_at >= p->run->end_ns))
         return !no_memory;
     const ns written = p->sp->settling == SETTLES_ALL ? p->sp->last_start : space_written_end(p->sp);
-    for (ns end = written; end > 0 && end < settled.until; end = round_up(2 * end)) {
+    for (ns end = written; end > 0 && end < settled.until; end = end_after_too_short(end)) {
         f->until = end;
         f->exactly = end == p->sp->whole->sim.horizon ? p->sp->whole->lasts_until > 0 : settled.exactly;
         if (end >= p->found_at && severity_until(s, case_index, p, c, f, &no_memory) == of_whole)
@@ -358,7 +322,7 @@ bool found_choose_end(const struct scenario *s, uint32_t case_index, struct play
         f->until = found_early_end(p);
     found_bounds(p, f);
     if (f->until > 0 && p->whole)
-        f->until = end_after_work(p->sp, f->until, &p->failed);
+        f->until = end_after_work(&p->sp->c, until_of(p->sp->whole), f->until, &p->failed);
     f->exactly = p->sp->c.lasts_until > 0;
     return !p->failed && (!settles || !p->found || is_reached(c) || settle_file(s, case_index, p, c, f));
 }
