@@ -8,7 +8,8 @@
 
 #include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
-#include "fuzz/shrink/fault_list.h"
+#include "fuzz/shrink/convert.h"
+#include "fuzz/shrink/parts.h"
 #include "model/queries/sometimes.h"
 
 #define BRIEF_STEPS_LEAST 400000      /* unless --steps says: see shrink_options */
@@ -39,7 +40,8 @@ static void show_progress(const struct case_search *k, const struct culprit *shr
         k->progress(k, shrinking);
 }
 
-void policy_announce(const struct case_search *k, struct culprit c)
+/* Shrinking gets a little time beyond the limit. */
+static void begin_shrinking(const struct case_search *k, struct culprit c)
 {
     time_limit = k->time > 0 ? k->begun + k->time + SHRINK_GRACE : NS_NEVER;
     show_progress(k, &c);
@@ -271,7 +273,7 @@ static void prefer_fewest_losses(struct case_search *k)
     while (k->end == ROUND_FOUND && sp->whole->losses.n == 0 && !k->keeps_going &&
            is_deadline(&sp->c.model, s->finding.culprit.invariant) && schedule_losses(sp, &s->finding.schedule) > 0) {
         struct shrunk z;
-        policy_announce(k, s->finding.culprit);
+        begin_shrinking(k, s->finding.culprit);
         if (!shrink(s->player, &s->finding.schedule, s->finding.culprit, &rough, &z)) {
             k->end = ROUND_NO_MEMORY;
             return;
@@ -345,7 +347,7 @@ static void prefer_ordinary(struct case_search *k)
     if (k->end != ROUND_FOUND || k->keeps_going || k->how.reach != NULL)
         return;
     const bool good = policy_prefer_strong(k, k->search->player, d);
-    policy_announce(k, d->culprit);
+    begin_shrinking(k, d->culprit);
     if (!good || !ordinary_first(k->search->player, &k->shrinks, 2, d) ||
         !stated_first(k->search->player, &k->shrinks, SCHEDULE_MAX, d))
         k->end = ROUND_NO_MEMORY;
@@ -430,4 +432,69 @@ enum strict_result policy_conclude(struct case_search *k, const struct explored 
     if (t->goal.strict)
         return strict_answer(&t->not_judged);
     return caveats_count(&t->not_judged, never_pass) > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
+}
+
+/* --- shrinking ------------------------------------------------------------------------------------------------- */
+
+bool policy_shrink(struct case_search *k, const struct discovery *d, struct shrunk *z)
+{
+    begin_shrinking(k, d->culprit);
+    return shrink(k->search->player, &d->schedule, d->culprit, &k->shrinks, z);
+}
+
+bool policy_shrink_sampled(struct case_search *k, struct shrunk *z)
+{
+    struct discovery *d = &k->search->finding;
+    return ordinary_split_brain(k->search->player, &k->shrinks, 2, d) && policy_shrink(k, d, z);
+}
+
+bool policy_shrink_exhausted(struct case_search *k, struct player *p, uint32_t faults, struct discovery *d,
+                             struct shrunk *z)
+{
+    k->how.schedules = 0; /* a sample could have more faults than the bound */
+    begin_shrinking(k, d->culprit);
+    return policy_prefer_strong(k, p, d) && ordinary_split_brain(p, &k->shrinks, faults, d) &&
+           stated_first(p, &k->shrinks, faults, d) && shrink(p, &d->schedule, d->culprit, &k->shrinks, z);
+}
+
+bool policy_shrink_harm(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z)
+{
+    return ordinary_first(p, o, 2, d) && shrink(p, &d->schedule, d->culprit, o, z);
+}
+
+/* If the last proof came upon something smaller, the result would not say of its proof what a second shrinking says. */
+bool policy_shrink_given(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z)
+{
+    bool good = ordinary_split_brain(p, o, 0, d) && shrink(p, &d->schedule, d->culprit, o, z);
+    const uint32_t from = good ? z->from : 0;
+    while (good && z->last.found && z->certificate == CERTIFIED && !interrupted()) {
+        const struct schedule smaller = z->schedule;
+        good = shrink(p, &smaller, z->culprit, o, z);
+    }
+    z->from = from;
+    return good;
+}
+
+struct scenario *policy_shrink_scenario(const struct target *t, struct player *p, const struct shrunk *z,
+                                        const struct found_file *plain)
+{
+    if (plan_is_opaque(&t->sp->c.model)) /* nothing shows which parts C code needs */
+        return NULL;
+    struct scenario *whole = found_scenario(t->scenario, t->case_index, p, &z->schedule, z->culprit, plain);
+    struct scenario *smaller = whole == NULL ? NULL : parts_leave_out(whole, t->sp, z->culprit);
+    scenario_free(whole);
+    return smaller;
+}
+
+bool policy_shrink_anew(struct space *sp, const struct compiled *c, const struct shrink_options *o,
+                        const struct shrunk *before, struct player **p, struct shrunk *z)
+{
+    struct converted from;
+    if (!convert_from_file(sp, c, true, &from) || from.left_out > 0)
+        return false;
+    *p = player_new(sp, RULE_BIT(before->culprit.invariant)); /* only now has the space all faults of the file */
+    if (*p == NULL || !player_play(*p, &from.schedule) || !(*p)->found || !shrink(*p, &(*p)->made, (*p)->culprit, o, z))
+        return false;
+    z->from = before->from;
+    return z->schedule.n <= before->schedule.n && z->faults <= before->faults && z->certificate <= before->certificate;
 }

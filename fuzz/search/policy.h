@@ -12,6 +12,7 @@
 #include "fuzz/search/harm.h"
 #include "fuzz/search/ranking.h"
 #include "fuzz/search/unjudged.h"
+#include "fuzz/shrink/fault_list.h"
 #include "fuzz/workers/interrupt.h"
 
 #define PROOF_STEPS (UINT64_C(20) * 1000000) /* events of a proof that a finding is minimal, unless --steps says */
@@ -56,8 +57,25 @@ bool policy_prefer_strong(struct case_search *k, struct player *p, struct discov
 /* For a search without a finding: completes `uncounted` and the target's `not_judged`, and says whether it passes.
  * x: NULL if it took samples. */
 enum strict_result policy_conclude(struct case_search *k, const struct explored *x);
-/* To be called before a finding is shrunk, which gets a little time beyond the limit. */
-void policy_announce(const struct case_search *k, struct culprit c);
+
+/* These shrink a finding into *z. Where *d is not const, a finding that people should see first may replace it. False:
+ * no memory. */
+bool policy_shrink(struct case_search *k, const struct discovery *d, struct shrunk *z); /* one of several samples */
+bool policy_shrink_sampled(struct case_search *k, struct shrunk *z);                    /* its search's `finding` */
+bool policy_shrink_exhausted(struct case_search *k, struct player *p, uint32_t faults, struct discovery *d,
+                             struct shrunk *z);
+bool policy_shrink_harm(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z);
+/* One that the user has brought. Shrinking the result once more gives the same file. */
+bool policy_shrink_given(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z);
+static inline bool policy_shrink_list(struct fault_list *l) { return fault_list_reduce(l, must_stop); }
+
+/* The scenario of z without the programs and jobs that it does not need. The caller frees it. NULL: it needs all. */
+struct scenario *policy_shrink_scenario(const struct target *t, struct player *p, const struct shrunk *z,
+                                        const struct found_file *plain);
+/* Shrinks the faults of such a scenario, whose case is c and whose space is sp. The caller frees *p. False: the result
+ * is no better than `before`, or no memory. */
+bool policy_shrink_anew(struct space *sp, const struct compiled *c, const struct shrink_options *o,
+                        const struct shrunk *before, struct player **p, struct shrunk *z);
 
 /* Whether the rule asks that something gets done in time. */
 bool is_deadline(const struct model_plan *p, uint32_t rule);

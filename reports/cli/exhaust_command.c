@@ -304,18 +304,13 @@ static void add_how(struct text *t, const struct exhausted *e)
  * it. */
 static int put_found(struct exhausted *e)
 {
-    const struct shrink_options *so = &e->cs.shrinks;
     struct discovery d = {.schedule = e->x.schedule, .culprit = e->x.culprit};
     struct player *p = player_new(e->cs.target.sp, e->cs.target.wanted);
     struct shrunk *z = malloc(sizeof *z);
     struct text how = {0}, said = front_report(e->o->format == FORMAT_JSON ? 1 : 2);
     int status;
     add_how(&how, e);
-    e->cs.how.schedules = 0; /* a sample could have more faults than the bound */
-    policy_announce(&e->cs, d.culprit);
-    if (p == NULL || z == NULL || !policy_prefer_strong(&e->cs, p, &d) ||
-        !ordinary_split_brain(p, so, e->o->look.faults, &d) || !stated_first(p, so, e->o->look.faults, &d) ||
-        !shrink(p, &d.schedule, d.culprit, so, z)) {
+    if (p == NULL || z == NULL || !policy_shrink_exhausted(&e->cs, p, e->o->look.faults, &d, z)) {
         status = front_no_memory();
     } else {
         looking_progress_end();
@@ -327,7 +322,7 @@ static int put_found(struct exhausted *e)
                                        .o = e->o,
                                        .player = p,
                                        .z = z,
-                                       .so = so,
+                                       .so = &e->cs.shrinks,
                                        .how = text_c(&how),
                                        .tried_strong = e->cs.tried_strong};
         add_statement(&said, e);

@@ -36,14 +36,6 @@ struct finding_told fuzz_finding(const struct looked *k, const struct discovery 
                                  .how = text_c(how)};
 }
 
-bool fuzz_shrink(struct looked *k, const struct discovery *d, struct shrunk *z)
-{
-    policy_announce(&k->cs, d->culprit);
-    bool good = shrink(k->cs.search->player, &d->schedule, d->culprit, &k->cs.shrinks, z);
-    looking_progress_end();
-    return good;
-}
-
 /* The search's own finding. */
 static int put_found(struct looked *k)
 {
@@ -54,7 +46,9 @@ static int put_found(struct looked *k)
     const struct culprit first = d->culprit;
     const bool is_calm = d->after == 0 && d->schedule.n == 0;
     int status;
-    if (z == NULL || !ordinary_split_brain(k->cs.search->player, &k->cs.shrinks, 2, d) || !fuzz_shrink(k, d, z)) {
+    const bool good = z != NULL && policy_shrink_sampled(&k->cs, z);
+    looking_progress_end();
+    if (!good) {
         status = front_no_memory();
     } else {
         struct finding_told f = fuzz_finding(k, d, z, &how);

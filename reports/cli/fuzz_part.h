@@ -30,8 +30,6 @@ static inline uint32_t fuzz_findings(const struct looked *k) { return k->n_own +
 
 /* --- what is searched ------------------------------------------------------------------------------ */
 
-/* Shrinks what the search found, or one of several. False: no memory. */
-bool fuzz_shrink(struct looked *k, const struct discovery *d, struct shrunk *z);
 /* What is told of d, shrunk to z; how: an empty text of the caller's, which has to last as long. */
 struct finding_told fuzz_finding(const struct looked *k, const struct discovery *d, const struct shrunk *z,
                                  struct text *how);

@@ -105,7 +105,9 @@ static int keep_found(struct looked *k, uint32_t i)
 {
     struct shrunk *z = malloc(sizeof *z);
     k->cs.shrinks.held = i > 0; /* else the smallest of all is what each comes to */
-    int status = z != NULL && fuzz_shrink(k, &k->found[i], z) ? put_kept(k, i, z) : front_no_memory();
+    const bool good = z != NULL && policy_shrink(&k->cs, &k->found[i], z);
+    looking_progress_end();
+    int status = good ? put_kept(k, i, z) : front_no_memory();
     free(z);
     return status;
 }

@@ -255,20 +255,6 @@ static int put_input(const struct shrinking *k, const struct schedule *s)
     return write_result_file(k->o, (const char *)bytes, input_write(k->target.sp, s, bytes, sizeof bytes));
 }
 
-/* Again while the last proof came upon something smaller: what the result says of its proof is then what shrinking it
- * once more would say, and the file is the same. False: no memory. */
-static bool shrink_settled(struct shrinking *k, const struct shrink_options *so, struct shrunk *z)
-{
-    bool good = shrink(k->player, &k->d.schedule, k->d.culprit, so, z);
-    uint32_t from = z->from;
-    while (good && z->last.found && z->certificate == CERTIFIED && !looking_stopped()) {
-        const struct schedule smaller = z->schedule;
-        good = shrink(k->player, &smaller, z->culprit, so, z);
-    }
-    z->from = from;
-    return good;
-}
-
 static int put_file(const struct shrinking *k, const struct shrunk *z, const struct shrink_options *so)
 {
     const struct finding_told f = {.target = &k->target,
@@ -312,8 +298,7 @@ static int put_shrunk(struct shrinking *k)
     so.widens = k->bytes != NULL ||
                 (k->listed != NULL && chooses_faults(k->listed)); /* faults that a person placed stay where they are */
     so.replays = so.as_is ? 0 : so.replays;
-    if (z == NULL || !prefer_strong(k) || !ordinary_split_brain(k->player, &so, 0, &k->d) ||
-        !shrink_settled(k, &so, z)) {
+    if (z == NULL || !prefer_strong(k) || !policy_shrink_given(k->player, &so, &k->d, z)) {
         free(z);
         return front_no_memory();
     }
@@ -373,7 +358,7 @@ static int put_list(struct shrinking *k, const struct target *whole, struct faul
         return complain_whole(k);
     }
     int status = STATUS_GOOD;
-    if (reduces && !fault_list_reduce(list, must_stop))
+    if (reduces && !policy_shrink_list(list))
         return front_no_memory();
     const char **lines = fault_list_lines(list);
     if (reduces && lines != NULL && list->all.n <= SCHEDULE_MAX && list->tied.n == 0 &&

@@ -6,8 +6,6 @@
 
 #include <stdlib.h>
 
-#include "fuzz/shrink/convert.h"
-#include "fuzz/shrink/parts.h"
 #include "reports/search/fault_sums.h"
 #include "reports/verdict/split_brain_words.h"
 
@@ -73,16 +71,10 @@ static char *scenario_text_of(const struct finding_told *f, uint32_t without, ui
 /* The finding without the parts that it does not need. False: it needs all of it. */
 static bool leave_out(const struct finding_told *f, struct loaded *l)
 {
-    const struct culprit c = f->z->culprit;
     const struct target *target = f->target;
     const struct found_file plain = {.without = front_without(f->o, target->scenario),
                                      .put_back = front_put_back(f->o, target->scenario)};
-    if (plan_is_opaque(&target->sp->c.model)) /* nothing shows which parts C code needs */
-        return false;
-    struct scenario *whole = found_scenario(target->scenario, target->case_index, f->player, &f->z->schedule, c,
-                                            &plain);
-    l->scenario = whole == NULL ? NULL : parts_leave_out(whole, target->sp, c);
-    scenario_free(whole);
+    l->scenario = policy_shrink_scenario(target, f->player, f->z, &plain);
     l->file = target->l->file;
     l->file.scenario = l->scenario;
     return l->scenario != NULL;
@@ -94,7 +86,6 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     const uint32_t invariant = f->z->culprit.invariant;
     struct options how = *f->o;
     struct diags diags = {0};
-    struct converted from;
     how.look.rediscover = f->o->look.rediscover > 0 ? f->o->look.rediscover : 1 + STRIP_ALL;
     how.look.harm = f->target->goal.harm;
     how.n_cases = 0;
@@ -107,14 +98,9 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     bool good = c != NULL && target_try_open(&w->target, &w->l, 0, &how);
     if (good)
         w->target.sp->needs_harm = f->target->sp->needs_harm;
-    good = good && convert_from_file(w->target.sp, c, true, &from) && from.left_out == 0;
-    w->player = good ? player_new(w->target.sp, UINT64_C(1) << invariant) : NULL; /* behind what was brought in */
-    good = w->player != NULL && player_play(w->player, &from.schedule) && w->player->found;
-    good = good && shrink(w->player, &w->player->made, w->player->culprit, f->so, &w->z);
-    w->z.from = f->z->from;
+    good = good && policy_shrink_anew(w->target.sp, c, f->so, f->z, &w->player, &w->z);
     compiled_free(c);
-    return good && w->z.schedule.n <= f->z->schedule.n && w->z.faults <= f->z->faults &&
-           w->z.certificate <= f->z->certificate;
+    return good;
 }
 
 static void fewer_free(struct fewer *w)
@@ -237,12 +223,10 @@ static int replace_by_harm(const struct finding_told *f, struct harm_search *h, 
     struct fewer *w = calloc(1, sizeof *w);
     if (w == NULL)
         return front_no_memory();
-    struct discovery *d = &h->finding;
     w->target = h->target;
     h->target = (struct target){0};
     w->player = player_new(w->target.sp, w->target.wanted);
-    if (w->player == NULL || !ordinary_first(w->player, f->so, 2, d) ||
-        !shrink(w->player, &d->schedule, d->culprit, f->so, &w->z)) {
+    if (w->player == NULL || !policy_shrink_harm(w->player, f->so, &h->finding, &w->z)) {
         fewer_free(w);
         return front_no_memory();
     }
