@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * run_end.h - the time at which a run ends, if that is not the file's own `until`.
+ * run_end.h - the time at which a run ends, if that is not the end of its compiled case.
  *
  * An end that comes too soon blames a design for work that had no time left, or misses later harm. One that comes too
  * late wastes time, and makes a found file hard to read. Each reason for another end has one function here.
  *
- *  1. No other file computes an end. A caller only decides whether its reason applies, and which of these ends to keep.
- *  2. An end that a file may have to say is a round number, if the reason leaves room for that.
+ * No other file computes such an end. A caller only decides whether its reason applies, and which end to keep.
+ * A shortcut that stops a run because its rest is known (idle.h, and the sweeps of `exhaust`) chooses no end.
  */
 #ifndef FENCEPOST_SCENARIOS_RUN_END_H
 #define FENCEPOST_SCENARIOS_RUN_END_H
@@ -23,12 +23,12 @@ static inline struct until until_of(const struct compiled *c) { return (struct u
 static inline struct until until_at(ns end, bool exactly) { return (struct until){end, exactly ? end : 0}; }
 
 /* Later ends. */
-struct until end_after_late_start(struct until own, ns delay);
-struct until end_after_long_fault(struct until own, ns length);
+struct until end_after_late_start(struct until own, ns delay);  /* a worker begins so much later */
+struct until end_after_long_fault(struct until own, ns length); /* the run waits for a fault of this length */
 struct until end_beyond_window(ns horizon, ns value); /* where a fault with this start or size has shown all harm */
 /* Leaves `more` time to recover, and less in each further attempt. A keepalive rounds it to minutes. */
 ns end_after_recovery(ns from, ns more, uint32_t attempt, bool has_keepalive);
-ns end_after_old_leader(const struct compiled *c, ns faults_end); /* shows whether it stays. 0: that of c does */
+ns end_after_old_leader(const struct compiled *c, ns faults_end); /* to see if it stays. 0: c's end will do */
 ns end_after_too_short(ns end);                                   /* the next one to try for a found file */
 /* `end`, or a later one if the work is not done by then and an `at end` line of c breaks even without faults. */
 ns end_after_work(const struct compiled *c, struct until own, ns end, bool *no_memory);
