@@ -168,7 +168,7 @@ function call(list) { return (" " text) ~ ("[^A-Za-z0-9_.>](" list ")[ \t]*\\(")
 
 # The compiler, a replay, the case of a search and its end, and the fuzz target that plays in a smaller world.
 function builds_cases(path) {
-    return path ~ /^scenarios\/src\/(language\/|runner\/run_replay\.c)|^fuzz\/(schedules\/(space|run_end)\.[ch]|libfuzzer\/language_fuzz\.c)/
+    return path ~ /^scenarios\/src\/(language\/|runner\/run_replay\.c)|^fuzz\/(schedules\/(space|settle)\.[ch]|libfuzzer\/language_fuzz\.c)/
 }
 # A copy of a case, a way to write to one, or a write to that of a space.
 function changes_case(    rest) {
@@ -176,6 +176,13 @@ function changes_case(    rest) {
     gsub(/const struct (compiled|model_plan|sim_plan) \*|struct compiled;/, "", rest)
     return rest ~ /struct compiled[^a-z_]|struct (model|sim)_plan \*[a-z_]+ = &[a-z_>.-]*c\./ ||
            rest ~ /(sp|space)(->|\.)c(\.[a-z_.]+)? [-+|&]?= /
+}
+# The files that are named here only pass on an end that run_end.c has computed.
+function chooses_end() {
+    if (text !~ /until|end/) return 0
+    return text ~ /\(struct until\) ?[{]|struct until [a-z_]+ = [{]|(end|until)\.(horizon|lasts_until) =[^=]/ ||
+           (call("until_at") && FILENAME !~ /^fuzz\/(schedules\/settle|shrink\/fault_list)\.c$/) ||
+           (call("space_end_at") && FILENAME !~ /^fuzz\/(schedules\/(space|settle)\.[ch]|check\/counters\.c)$/)
 }
 
 FNR == 1 {
@@ -228,6 +235,13 @@ length($0) > 120 { breach("longer than 120 columns") }
     if (room(FILENAME) >= 2 && !is_test(FILENAME) && call("sim_new") &&
         FILENAME !~ /^(scenarios\/src\/runner\/run_replay\.c|fuzz\/libfuzzer\/language_fuzz\.c|reports\/bench\/)/)
         breach("only run_replay() and run_new() make a run")
+    if (!is_test(FILENAME) && FILENAME !~ /\/run_end\.[ch]$/ && chooses_end())
+        breach("only run_end.c computes the end of a run")
+    if (!is_test(FILENAME) && FILENAME ~ /^reports\// && call("shrink|fault_list_reduce|parts_leave_out"))
+        breach("fuzz/search/policy.h shrinks, and reports/ prints")
+    if (!is_test(FILENAME) && FILENAME !~ /\/(runner\/(run\.h|run_replay\.c)|options\/front\.c)$/ &&
+        word("CASE_(BORROWED|OWNED|BY_INDEX|BY_NAME|PARSED)|FAULTS_(OWN|NONE|OTHER)|(ENDING|JUDGING)_[A-Z]+"))
+        breach("the macros of run.h choose the parts of a replay")
     if (call("alloca")) breach("alloca")
     if ((call("[a-z]*printf|f?puts|f?putc|putchar|perror|fopen|fread|fwrite|fclose|fflush|scanf|[fs]scanf|gets") || word("FILE|stdout|stderr|stdin")) && !allowed("stdio"))
         breach("stdio")
