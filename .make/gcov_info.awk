@@ -52,6 +52,7 @@ function wanted(name) { return name ~ /^(sim|model|scenarios)\// && name !~ /_te
 # A number as it stands: not every awk prints large ones so by itself.
 function whole(x) { return sprintf("%.0f", x) }
 
+# "+ 0" passes a copy. If gawk 5.2 passes an unset element to a function, that element then compares as greater than 0.
 END {
     for (s = 1; s <= sources; s++) {
         source = order[s]
@@ -61,7 +62,7 @@ END {
         hit = 0
         for (i = 1; i <= n; i++) print "FN:" starts[source, name[i]] "," name[i]
         for (i = 1; i <= n; i++) {
-            print "FNDA:" whole(called[source, name[i]]) "," name[i]
+            print "FNDA:" whole(called[source, name[i]] + 0) "," name[i]
             hit += called[source, name[i]] > 0
         }
         print "FNF:" n
@@ -69,7 +70,7 @@ END {
         found = hit = 0
         for (l = 1; l <= last[source]; l++)
             for (b = 0; b < branches[source, l]; b++) {
-                if ((source, l) in asked) print "BRDA:" l ",0," b "," whole(taken[source, l, b])
+                if ((source, l) in asked) print "BRDA:" l ",0," b "," whole(taken[source, l, b] + 0)
                 else print "BRDA:" l ",0," b ",-"
                 found++
                 hit += taken[source, l, b] > 0
@@ -79,7 +80,7 @@ END {
         found = hit = 0
         for (l = 1; l <= last[source]; l++)
             if ((source, l) in code) {
-                print "DA:" l "," whole(times[source, l])
+                print "DA:" l "," whole(times[source, l] + 0)
                 found++
                 hit += times[source, l] > 0
             }

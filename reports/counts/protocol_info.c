@@ -14,6 +14,7 @@
 #include "reports/text/template.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define SPEC_HEAD 3 /* lines before the first gate */
 
@@ -55,13 +56,13 @@ void protocol_spec(struct text *t, const struct covered *c)
 
 /* --- the tracefile ------------------------------------------------------------------------------------------- */
 
-/* How often the cases of one scenario came to each cell. NULL: no memory. */
+/* How often the cases of one scenario came to each cell; file NONE32: of all scenarios. NULL: no memory. */
 static uint64_t *counts_of(const struct covered *c, uint32_t file)
 {
     uint64_t *count = calloc((size_t)protocol_rows() * (COLUMN_ANY + 1), sizeof *count);
     for (uint32_t i = 0; count != NULL && i < c->protocol.n_seen; i++) {
         const struct protocol_seen *seen = &c->protocol.seen[i];
-        if (c->run[seen->run].file == file)
+        if (c->run[seen->run].file == file || file == NONE32)
             count[seen->row * (COLUMN_ANY + 1) + seen->column] += seen->times;
     }
     return count;
@@ -99,26 +100,29 @@ static void put_functions(struct text *t, const uint64_t *count)
     SAY(t, "FNF:{}\nFNH:{}\n", found, hit);
 }
 
-static void put_branches(struct text *t, const uint64_t *count)
+/* lcov 2.5 calls the file corrupt if it merges a branch that is 0 in one record and taken in another. So such a 0 is
+ * written as "-", which gives the same sum. */
+static void put_branches(struct text *t, const uint64_t *count, const uint64_t *total)
 {
     uint32_t hit = 0;
     for (uint32_t row = 0; row < protocol_rows(); row++) {
         bool said = times_in(count, row, COLUMN_ANY) > 0;
         for (uint32_t column = 0; column < ACTIVE_KINDS; column++) {
             uint64_t times = said ? times_in(count, row, column) : 0;
-            SAY(t, "BRDA:{},0,{},[?{}|-]\n", line_of_row(row), column, said, times);
+            bool has_count = times > 0 || (said && times_in(total, row, column) == 0);
+            SAY(t, "BRDA:{},0,{},[?{}|-]\n", line_of_row(row), column, has_count, times);
             hit += times > 0;
         }
     }
     SAY(t, "BRF:{}\nBRH:{}\n", (uint64_t)protocol_rows() * ACTIVE_KINDS, hit);
 }
 
-static void put_gates(struct text *t, const struct covered *c, const uint64_t *count)
+static void put_gates(struct text *t, const struct covered *c, const uint64_t *count, const uint64_t *total)
 {
     uint32_t hit = 0;
     SAY(t, "SF:{}/protocol.spec\n", c->folder);
     put_functions(t, count);
-    put_branches(t, count);
+    put_branches(t, count, total);
     for (uint32_t row = 0; row < protocol_rows(); row++) {
         uint64_t times = times_in(count, row, COLUMN_ANY);
         SAY(t, "DA:{},{}\n", line_of_row(row), times);
@@ -145,15 +149,19 @@ static void put_scenario(struct text *t, const struct covered_file *f)
 
 void protocol_info(struct text *t, const struct covered *c)
 {
-    for (uint32_t file = 0; file < c->n_files; file++) {
+    uint64_t *total = counts_of(c, NONE32);
+    t->failed = t->failed || total == NULL;
+    for (uint32_t file = 0; total != NULL && file < c->n_files; file++) {
         text_add(t, "TN:");
         covered_test(t, c->file[file].path);
         text_char(t, '\n');
         uint64_t *count = counts_of(c, file);
-        if (count != NULL)
-            put_gates(t, c, count);
+        if (count != NULL && strchr(c->folder, '\n') == NULL)
+            put_gates(t, c, count, total);
         t->failed = t->failed || count == NULL;
         free(count);
-        put_scenario(t, &c->file[file]);
+        if (tracefile_can_name(c->file[file].path))
+            put_scenario(t, &c->file[file]);
     }
+    free(total);
 }

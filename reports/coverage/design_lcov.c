@@ -16,7 +16,7 @@ void covered_test(struct text *t, const char *path)
     }
 }
 
-static bool can_be_named(const char *path) { return strcmp(path, "-") != 0 && strchr(path, '\n') == NULL; }
+bool tracefile_can_name(const char *path) { return strcmp(path, "-") != 0 && strchr(path, '\n') == NULL; }
 
 /* genhtml 1.16 makes the names of its pages from the path, so a ".." in it would put them outside its folder. */
 static void add_source(struct text *t, const char *path)
@@ -28,7 +28,7 @@ static void add_source(struct text *t, const char *path)
     if (strstr(on_disk, "../") != NULL)
         resolved = realpath(on_disk, NULL);
 #endif
-    SAY(t, "\nSF:{}\n", resolved != NULL && can_be_named(resolved) ? (const char *)resolved : on_disk);
+    SAY(t, "\nSF:{}\n", resolved != NULL && tracefile_can_name(resolved) ? (const char *)resolved : on_disk);
     free(resolved);
 }
 
@@ -76,7 +76,7 @@ static void add_record(struct text *t, const struct checked *k, const struct lin
 void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c)
 {
     static const struct line_set no_line;
-    if (!can_be_named(k->l->file.path))
+    if (!tracefile_can_name(k->l->file.path))
         return;
     if (memcmp(&c->all.at[PROBE_TRUE], &no_line, sizeof no_line) != 0)
         add_record(t, k, c, ROWS, "all-runs");
@@ -100,7 +100,7 @@ void design_tests_tracefile(struct text *t, const struct checked *k, const struc
 {
     const struct covered_outcome *one = c->outcomes.list.row;
     uint32_t lines = 0, lines_hit = 0, branches = c->outcomes.list.n, branches_hit = c->outcomes.tested;
-    if (!can_be_named(k->l->file.path))
+    if (!tracefile_can_name(k->l->file.path))
         return;
     text_add(t, "TN:your_tests");
     add_source(t, k->l->file.path);
@@ -171,7 +171,7 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
 
 void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i)
 {
-    if (!can_be_named(k->l->file.path) || !has_run(&k->design[i]))
+    if (!tracefile_can_name(k->l->file.path) || !has_run(&k->design[i]))
         return;
     struct line_facts *facts = malloc(LINES_MAX * sizeof *facts);
     if (facts == NULL || !design_lines(&k->design[i], facts)) {

@@ -92,5 +92,7 @@ void survey_end_page(struct text *t);
 void design_lines_info(struct text *t, const struct checked *k); /* a record for each design */
 /* What something is called as a test in a tracefile: letters, digits and '_'. */
 void covered_test(struct text *t, const char *path);
+/* Whether an SF line can name this file. Standard input has no path, and a newline would begin another record. */
+bool tracefile_can_name(const char *path);
 
 #endif

@@ -103,6 +103,33 @@ name="what gcov prints becomes a tracefile"
 printf 'TN:t\nSF:sim/x.c\nFN:1,f\nFNDA:2,f\nFNF:1\nFNH:1\nBRDA:2,0,0,2\nBRDA:2,0,1,0\nBRF:2\nBRH:1\nDA:1,2\nDA:2,2\nDA:3,5\nDA:4,1\nLF:4\nLH:4\nend_of_record\n' >wanted.info
 : >err
 if diff wanted.info made.info >err; then good; else bad "another one"; fi
+for awk in awk gawk; do
+    name="with $awk, the totals leave out what never ran"
+    command -v $awk >/dev/null || { skip "there is no $awk" && continue; }
+    printf -- '-: 0:Source:sim/x.c\n2: 1:if (a)\nbranch  0 taken 2\nbranch  1 never executed\n#####: 2:g();\n' |
+        $awk -v test=t -f "$converter" >out
+    says BRH:1
+    says LH:1
+done
+
+# --- what lcov needs -----------------------------------------------------------------------------------------------
+
+one_writer() {
+    printf '%s\n' 'fencepost 2' 'case today with store-token' 'lock l central ttl 10s' 'store db' 'node w1 w2' \
+        'w1:' '  acquire l' '  write db/k 1' '  release l' 'w2:' '  wait 9s' "$1"
+}
+one_writer '' >calm.fence
+one_writer 'at 0s: pause w2 for 1s' >paused.fence
+check "no branch is 0 in one record and taken in another, which lcov 2.5 miscounts" 0 coverage --counts -o two calm.fence paused.fence
+awk -F , '/^BRDA:/ { if ($4 == "0") zero[$1, $3]; else if ($4 != "-") taken[$1, $3] }
+    END { for (branch in zero) print (branch in taken ? "both" : "untaken") }' two/protocol.info >out
+says_not both
+says untaken
+cp calm.fence 'a
+DA:1,99.fence'
+check "a newline in the name of a file begins no record" 0 coverage --counts -o odd a?DA*.fence
+holds_not odd/protocol.info DA:1,99
+holds odd/protocol.info BRDA:
 
 # --- what is wrong -------------------------------------------------------------------------------------------------
 
