@@ -7,21 +7,23 @@ STAGES ?= pauses messages crashes clocks replicas
 SCHEDULES ?= 20000
 LONG_SCHEDULES ?= 500
 CFLAGS ?= -O2 -g -Wall
-SEARCH = COLUMNS=74 ./my-sim fuzz $(SCENARIO) --case $$stage --seed 1 -o found/$$stage.fence >found/$$stage.txt 2>>found/$$stage.err
+SEARCH = COLUMNS=74 ./my-sim fuzz $(SCENARIO_FILES) --case $$stage --seed 1 -o found/$$stage.fence >found/$$stage.txt 2>>found/$$stage.err
 SHOW = awk '{ print "      " $$0 }' found/$$stage.err
 # These runs outlast the deadlines, and go on long after their faults. That shows whether work gets done.
-LONG = --strict $(if $(shell grep '^param length' $(SCENARIO)),--set length=6s)
+LONG = --strict $(if $(shell grep '^param length' $(SCENARIO_FILES)),--set length=6s)
 
 # The seed and the work are fixed, so the same code always gets the same grade.
 grade: my-sim
 	@mkdir -p found; failed=; for stage in $(STAGES); do \
-	    rm -f found/$$stage.*; n=$(SCHEDULES); [ $$stage != replicas ] || n=$$((2 * n)); \
+	    for file in found/$$stage.txt found/$$stage.fence; do $(call may_replace,$$file,[ -f found/$$stage.err ]); done; \
+	    rm -f found/$$stage.txt found/$$stage.err found/$$stage.fence; \
+	    n=$(SCHEDULES); [ $$stage != replicas ] || n=$$((2 * n)); \
 	    if $(SEARCH) -n $$n && $(SEARCH) -n $(LONG_SCHEDULES) $(LONG); then \
 	        echo "pass  $$stage"; $(SHOW); \
 	    else \
 	        echo "FAIL  $$stage"; $(SHOW) found/$$stage.txt; failed="$$failed $$stage"; \
 	    fi; \
-	    [ $$stage != replicas ] || ./my-sim trace $(SCENARIO) --case replicas 2>&1 | grep -q ' takes-lead' || \
+	    [ $$stage != replicas ] || ./my-sim trace $(SCENARIO_FILES) --case replicas 2>&1 | grep -q ' takes-lead' || \
 	        echo "note  No replica called fencepost_lead, so elections were not judged."; \
 	done; [ -z "$$failed" ] || { echo "Stages that fail:$$failed"; false; }
 

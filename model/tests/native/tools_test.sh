@@ -65,11 +65,28 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     probe EXITS 'case calm holds' 'case c violates assertion' '[c] at 10ms: crash a for 10ms' 'may pause'
     covers 'The code FAILED' NODE="$probe_c" SCENARIO=s.fence RUNS=20
     holds coverage/lines.txt "probe.c:$(sed -n '/case EXITS:/=' probe.cpp): only faults reach this line"
+    name="paths may have spaces, and a user's files in OUT stay, with $lcov"
+    cp election.c 'my node.c'
+    cp election.fence 'my file.fence'
+    echo mine | tee coverage/lcov/mine.html >coverage/findings/mine.fence
+    mv coverage 'my out'
+    PATH=${lcov%/*}:$PATH PERL5LIB=${lcov%/bin/*}/share/perl5 MAKEFLAGS='' make -s coverage NODE='my node.c' \
+        SCENARIO='my file.fence' OUT='my out' RUNS=50 >out 2>err || bad "it fails"
+    sed -n 's/^To see why: //p' out >advice
+    sh advice >out 2>err
+    says one-leader-per-term
+    is_there 'my out/lcov/mine.html'
+    is_there 'my out/findings/mine.fence'
+    find 'my out/lcov' -name '*probe*' >out
+    prints_nothing
+    rm -r 'my out'
 done
 if has clang; then
-    name="libFuzzer finds the split-brain"
+    name="libFuzzer finds the split-brain, with the clang that CC names"
     rm found.fence
-    MAKEFLAGS='' make -s libfuzzer FIND=split-brain RUNS=500000 >out 2>err
+    ln -s "$(command -v clang)" clang-99
+    MAKEFLAGS='' make libfuzzer CC=./clang-99 FIND=split-brain RUNS=500000 >out 2>err
+    says './clang-99 -O2 -g -fsanitize=fuzzer'
     check "and its finding replays" 0 run found.fence
     says one-leader-per-term
 fi
