@@ -11,19 +11,20 @@
 # is taken off. A finding ends nothing here.
 . .make/steps.sh
 . .make/libfuzzer.sh
+. .make/own_files.sh
 
 RUNS=${FUZZ_RUNS:-20000} ROUNDS=${ROUNDS:-5}
 need_libfuzzer fuzzer,address,undefined
 
 work=$BUILD/bench_fuzz
 build() { # name, flags
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$work/$1" CC=clang CFLAGS="$2" FUZZ_CFLAGS="$FUZZED" "$work/$1/schedule_fuzzer" || exit 3
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$work/$1" CC="$clang" CFLAGS="$2" FUZZ_CFLAGS="$FUZZED" "$work/$1/schedule_fuzzer" || exit 3
 }
 build states '-O2 -g'
 build sanitized "-O2 $SANITIZE"
 
 unset FENCEPOST_REDISCOVER FENCEPOST_CASE FENCEPOST_WITHOUT FENCEPOST_EXECUTED FENCEPOST_REPLAY FENCEPOST_FORGETFUL FENCEPOST_SCENARIO
-rm -rf "$work/seeds"
+remove_inputs "$work/seeds"
 FENCEPOST_SEEDS=$work/seeds "$work/states/schedule_fuzzer" 2>/dev/null || exit 3
 export FENCEPOST_GO_ON=1 ASAN_OPTIONS=quarantine_size_mb=16:detect_leaks=0
 
@@ -35,7 +36,7 @@ cost() {
     ) | awk 'NR == 2 { split($1, t, "[ms]"); printf "%d\n", (t[1] * 60 + t[2]) * 100 + 0.5 }'
 }
 fuzz() { # flavour, runs
-    rm -rf "$work/kept"
+    remove_inputs "$work/kept"
     mkdir -p "$work/kept"
     cost "$work/$1/schedule_fuzzer" -runs="$2" -seed=1 -reload=0 -entropic=0 "$work/kept" "$work/seeds"
 }
@@ -46,7 +47,7 @@ export FENCEPOST_EXECUTED="$work/executed"
 fuzz states "$RUNS" >/dev/null
 unset FENCEPOST_EXECUTED
 : >"$work/nothing"
-rm -f "$work"/*.cost
+rm -f "$work/states.cost" "$work/plain.cost" "$work/sanitized.cost"
 i=0
 while [ $i -lt "$ROUNDS" ]; do
     echo $(($(fuzz states "$RUNS") - $(fuzz states 1))) >>"$work/states.cost"

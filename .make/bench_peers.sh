@@ -9,6 +9,7 @@
 set -eu
 export LC_ALL=C SYSTEMC_DISABLE_COPYRIGHT_MESSAGE=1
 peers=$PWD/reports/bench/peers
+script=$PWD/.make/bench_peers.sh
 paxos=$PWD/fuzz/deep/paxos.fence
 ONLY=${ONLY:-} LIMIT=${LIMIT:-40} MISTAKES=${MISTAKES:-$(sed -n 's/^# finds: //p' "$paxos")}
 
@@ -51,7 +52,7 @@ lock() { # NAME COMMAND...
 }
 
 compare_speed() {
-    if [ ! -f pan ] || [ -n "$(find "$peers" "$peers/../bench_peers.sh" -newer pan)" ]; then build_peers; fi
+    if [ ! -f pan ] || [ -n "$(find "$peers" "$script" -newer pan)" ]; then build_peers; fi
     echo "Measuring five rounds."
     for _ in 1 2 3 4 5; do
         for nodes in 16 1000; do

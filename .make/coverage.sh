@@ -12,6 +12,7 @@
 . .make/steps.sh
 . .make/searched.sh
 . .make/at_once.sh
+. .make/own_files.sh
 
 if [ -n "${NODE:-}" ] && [ "${NODE%.c}" != "$NODE" ]; then # npm sets NODE too
     exec $MAKE -s -f model/native/examples/node.mk coverage OUT="${OUT:-$BUILD/node-coverage}" \
@@ -19,7 +20,6 @@ if [ -n "${NODE:-}" ] && [ "${NODE%.c}" != "$NODE" ]; then # npm sets NODE too
 fi
 
 out=${OUT:-$BUILD/coverage}
-work=${out%/}.work
 # A mistyped name or line must not cost the previous report.
 if [ -n "${SCENARIO:-}" ] && [ ! -e "$SCENARIO" ]; then
     echo "coverage: there is no file $SCENARIO" >&2
@@ -28,17 +28,25 @@ fi
 if [ -f "${SCENARIO:-}" ] && "$BUILD/fencepost" run -q -- "$SCENARIO" 2>&1 >/dev/null | grep -q ': error: '; then
     exec "$BUILD/fencepost" coverage -- "$SCENARIO"
 fi
-rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/index.tests" \
-    "$out/index.lines" "$out/lcov-designs" "$work"
-mkdir -p "$out" "$work/notes" || exit 1
-work=$(cd "$work" && pwd -P)
+may_replace "$out/index.html" OUT
+make_stage
+
+# protocol.info names its source by its path, which must be the one where it ends up.
+publish_report() {
+    if [ -f "$stage/protocol.info" ]; then
+        out=$out awk '/^SF:.*\/protocol\.spec$/ { $0 = "SF:" ENVIRON["out"] "/protocol.spec" } { print }' \
+            "$stage/protocol.info" >"$work/protocol.info" && mv "$work/protocol.info" "$stage"
+    fi
+    publish "$out"
+}
 
 lcov='' designs_link='lcov-designs/index.html=Each design, as lcov shows it'
-if genhtml --version >"$work/version" 2>/dev/null; then
-    lcov=yes
-else
-    echo "skipped: lcov's pages, because there is no genhtml. 'make deps' installs it." >&2
-fi
+genhtml --version >"$work/version" 2>"$work/version.log"
+case $? in
+0) lcov=yes ;;
+127) echo "skipped: lcov's pages, because there is no genhtml. 'make deps' installs it." >&2 ;;
+*) { echo "skipped: lcov's pages, because genhtml does not start. It said:" && tail -n 5 "$work/version.log"; } >&2 ;;
+esac
 
 # Without these variables, genhtml orders rows by a hash, and writes the date.
 lcov_pages() {
@@ -48,11 +56,12 @@ lcov_pages() {
 # or_note FOLDER COMMAND...: the command writes lcov's pages into that folder. Our own pages need none of them, but link
 # to them. So if it fails, a note takes their place.
 or_note() {
-    folder=$out/$1 log=$work/$1.log
+    shown=$out/$1 folder=$stage/$1 log=$work/$1.log
     shift
-    "$@" >"$log" 2>&1 && return
+    # lcov 2 saves its command line, which names the temporary folder.
+    "$@" >"$log" 2>&1 && find "$folder" -name cmd_line -exec rm {} + && return
     note="lcov could not write these pages ($(cat "$work/version")). Fencepost's own pages are complete."
-    { echo "skipped: $folder: $note It said:" && tail -n 5 "$log"; } >&2
+    { echo "skipped: $shown: $note It said:" && tail -n 5 "$log"; } >&2
     rm -rf "$folder"
     mkdir "$folder" || return
     cat >"$folder/index.html" <<END
@@ -72,8 +81,8 @@ prolog() {
 
 # Each design gets its own pages, because genhtml would add up the designs of one file. The fixes of lessons get none.
 pages_by_design() {
-    mkdir -p "$out/lcov-designs"
-    (cd "$out" && find . -path './*.tests/*.info' ! -path './answers/*') | LC_ALL=C sort | {
+    mkdir -p "$stage/lcov-designs"
+    (cd "$stage" && find . -path './*.tests/*.info' ! -path './answers/*') | LC_ALL=C sort | {
         echo '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
         echo '<title>lcov</title><body style="font: 16px/1.6 sans-serif"><h1>Each design, as lcov shows it</h1><ol>'
         n=0
@@ -81,24 +90,25 @@ pages_by_design() {
             n=$((n + 1))
             name=$(printf '%s\n' "$info" | sed 's|^\./designs/||; s|^\./index\.tests/[0-9]*-||; s|\.tests/[0-9]*-|, |; s|\.info$||' |
                 tr '<>&' ___)
-            sed 's/&/\&amp;/g; s/</\&lt;/g; s/@/\&#64;/g' "$out/${info%.info}.txt" >"$work/words"
+            sed 's/&/\&amp;/g; s/</\&lt;/g; s/@/\&#64;/g' "$stage/${info%.info}.txt" >"$work/words"
             headline=$(head -n 1 "$work/words")
             prolog "$headline" "$(sed 1d "$work/words")" >"$work/prolog"
-            lcov_pages --html-prolog "$work/prolog" -t "$name" -o "$out/lcov-designs/$n" "$out/$info" || exit 1
+            lcov_pages --html-prolog "$work/prolog" -t "$name" -o "$stage/lcov-designs/$n" "$stage/$info" || exit 1
             printf '<li><a href="%s/index.html">%s</a>: %s\n' $n "$name" "$headline"
         done
         echo '</ol><p><a href="../index.html">Back to the report</a>'
-    } >"$out/lcov-designs/index.html"
+    } >"$stage/lcov-designs/index.html"
 }
 lcov_for_the_designs() { or_note lcov-designs pages_by_design; }
 
 if [ -n "${SCENARIO:-}" ]; then
-    COLUMNS=1000 "$BUILD/fencepost" coverage -o "$out" ${lcov:+--see "$designs_link"} -- "$SCENARIO" >"$work/answer"
+    COLUMNS=1000 "$BUILD/fencepost" coverage -o "$stage" ${lcov:+--see "$designs_link"} -- "$SCENARIO" >"$work/answer"
     status=$?
     sed -n '/^$/q; 1,3p' "$work/answer" # the verdict and its caveats
     # A folder has its reports although one of its files is wrong.
-    [ $status -eq 0 ] || [ -d "$out/designs" ] || exit $status
+    [ $status -eq 0 ] || [ -d "$stage/designs" ] || exit $status
     [ -z "$lcov" ] || at_once lcov_for_the_designs || exit 1
+    publish_report
     echo "Open $out/index.html"
     exit $status
 fi
@@ -110,14 +120,13 @@ if [ "${FULL:-no}" != no ]; then
 elif [ "${SCENARIOS:-scenarios}" = scenarios ]; then
     SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons}
 fi
-files=$(find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort)
-rm -rf "$out/index.html" "$out/pages" "$out/code" "$out/lcov" "$out/gates"
+find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort >"$work/files"
 
 test_name() { echo "$1" | tr -c 'A-Za-z0-9\n' _; }
-for file in $files; do
+while IFS= read -r file; do
     echo "TN: $(test_name "$file")"
     sed -n 's/^scenario "\(.*\)"$/TD: \1/p' "$file"
-done >"$work/titles"
+done <"$work/files" >"$work/titles"
 
 # lcov 2 is stricter about what it does not know.
 lcov_by_scenario() {
@@ -125,26 +134,37 @@ lcov_by_scenario() {
     lcov_pages --legend --keep-descriptions --description-file "$work/titles" "$@"
 }
 
-the_runs() { "$BUILD/fencepost" report -o "$out/pages" $SCENARIOS; }
-the_searches() { "$BUILD/fencepost" growth -n 3000 -o "$out" --pages pages $SEARCHED >/dev/null; }
-the_counts() { "$BUILD/fencepost" coverage --counts $SCENARIOS >"$out/summary.txt"; }
-lcov_for_the_safeguards() { or_note gates lcov_by_scenario -t 'Safeguards, by scenario' -o "$out/gates" "$out/protocol.info"; }
-lcov_for_the_C() { or_note lcov lcov_by_scenario -t 'Code, by scenario' -o "$out/lcov" "$work/code.info"; }
+the_runs() { "$BUILD/fencepost" report -o "$stage/pages" $SCENARIOS; }
+the_searches() { "$BUILD/fencepost" growth -n 3000 -o "$stage" --pages pages $SEARCHED >/dev/null; }
+the_counts() { "$BUILD/fencepost" coverage --counts $SCENARIOS >"$stage/summary.txt"; }
+lcov_for_the_safeguards() { or_note gates lcov_by_scenario -t 'Safeguards, by scenario' -o "$stage/gates" "$out/protocol.info"; }
+
+# lcov 2.5 miscounts if it merges a branch that is 0 in one record and taken in another. "-" gives the same sum.
+lcov_for_the_C() {
+    awk -F , '
+        /^SF:/ { source = $0 }
+        NR == FNR { if (/^BRDA:/ && $4 + 0 > 0) taken[source, $1, $2, $3]; next }
+        /^BRDA:/ && (source, $1, $2, $3) in taken { sub(/,0$/, ",-") }
+        { print }' "$work/code.info" "$work/code.info" >"$work/lcov.info" &&
+        or_note lcov lcov_by_scenario -t 'Code, by scenario' -o "$stage/lcov" "$work/lcov.info"
+}
 
 # One tracefile, with a record for each scenario and source.
 the_lines_of_C() {
     cover=$(cd "$BUILD/cover" && pwd -P) || return 1
     depth=$(($(echo "$cover" | tr -dc / | wc -c)))
     # gcov wants the compiler's notes beside the counters.
+    mkdir -p "$work/notes/scenarios"
     (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
-    for file in $files; do
+    while IFS= read -r file; do
         find "$work/notes" -name '*.gcda' -exec rm {} +
         GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$depth "$cover/$counted" run "$file" >/dev/null
         [ $? -le 1 ] || return 1
-        objects=$(cd "$work/notes" && find . -name '*.gcda' | grep -E '^./(sim|model|scenarios)/' | grep -v '^./sim/real/')
-        gcov -t -b -c $(echo "$objects" | LC_ALL=C sort | sed "s|^|$work/notes/|") 2>/dev/null |
-            awk -v test="$(test_name "$file")" -f .make/gcov_info.awk || return 1
-    done >"$work/code.info"
+        find "$work/notes/sim" "$work/notes/model" "$work/notes/scenarios" -name '*.gcda' ! -path '*/notes/sim/real/*' |
+            LC_ALL=C sort | tr '\n' '\0' | xargs -0 gcov -t -b -c >"$work/gcov" 2>"$work/gcov.log" ||
+            { echo 'gcov failed. It said:' && tail -n 5 "$work/gcov.log" && return 1; } >&2
+        awk -v test="$(test_name "$file")" -f .make/gcov_info.awk "$work/gcov" || return 1
+    done <"$work/files" >"$work/code.info"
 }
 
 the_reports() {
@@ -154,18 +174,20 @@ the_reports() {
         [ -z "$code" ] || set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
     fi
     [ ! -s "$out/tests/index.html" ] || set -- "$@" --see "tests/index.html=What Fencepost's own tests reach"
-    "$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
-}
-
-the_first_page() {
-    while [ ! -s "$out/index.html" ] && [ -e "$logs/left/the_reports" ]; do sleep 1; done
-    [ ! -s "$out/index.html" ] || echo "The report is ready: open $out/index.html. More pages follow."
+    "$BUILD/fencepost" coverage -o "$stage" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
 }
 
 # Only the counts need the lines of C. Their own first page must not replace that of the reports.
 the_pages_of_C() {
     "$BUILD/fencepost" coverage --counts -o "$work/counts" --pages pages --code "$work/code.info" $SCENARIOS >/dev/null &&
-        rm "$work/counts/index.html" && cp -R "$work/counts/." "$out"
+        rm "$work/counts/index.html" && cp -R "$work/counts/." "$stage"
+}
+
+the_other_pages() {
+    [ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || return
+    [ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || return
+    at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || return
+    [ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C}
 }
 
 code=
@@ -175,11 +197,15 @@ else
     echo "skipped: the lines of C, because there is no gcc that counts them." >&2
 fi
 # The lines of C need a second build, and nobody should wait for that to read the reports.
-at_once the_reports the_first_page || exit 1
-[ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
-[ -z "$code" ] || build_counted REST="$BUILD" "$BUILD/cover/$counted" || exit 1
-at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
-[ -z "$code" ] || at_once the_pages_of_C ${lcov:+lcov_for_the_C} || exit 1
+at_once the_reports
+status=$?
+publish_report
+[ ! -f "$stage/index.html" ] || echo "The report is ready: open $out/index.html. More pages follow." >&2
+[ $status -eq 0 ] || exit 1
+the_other_pages
+status=$?
+publish_report
+[ $status -eq 0 ] || exit 1
 head -n 1 "$work/table"
 grep '^The tests reach ' "$work/table" || true
 echo "Open $out/index.html"

@@ -3,6 +3,7 @@
 # build/coverage/tests. Assertions are left out: their second branch is a bug. NEVER() is a constant in this build.
 # shellcheck disable=SC2086 # lists of options and files
 . .make/steps.sh
+. .make/own_files.sh
 
 LINES_MIN=${LINES_MIN:-95}
 BRANCHES_MIN=${BRANCHES_MIN:-90}
@@ -13,6 +14,7 @@ BRANCHES_MIN=${BRANCHES_MIN:-90}
 
 dir=$BUILD/cover
 info=$BUILD/coverage.info
+may_replace "$info" BUILD
 echo '1 of 4: a build that counts lines' >&2
 build_counted REST="$BUILD" "$dir/mixed_fencepost" "$dir/mixed_tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +

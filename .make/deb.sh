@@ -2,6 +2,7 @@
 # make deb: writes $BUILD/fencepost_VERSION_ARCH.deb. It needs no root. DEBFULLNAME and DEBEMAIL name the maintainer.
 set -eu
 . .make/release.sh
+. .make/own_files.sh
 
 for tool in dpkg-deb dpkg-architecture dpkg-buildflags dpkg-gencontrol dpkg-shlibdeps strip; do
     have $tool || { echo "make deb needs $tool. On Debian or Ubuntu: apt install dpkg-dev" >&2 && exit 1; }
@@ -9,23 +10,24 @@ done
 
 maintainer="${DEBFULLNAME:-Fencepost contributors} <${DEBEMAIL:-maintainers@fencepost.invalid}>"
 package=$BUILD/fencepost_${version}_$(dpkg-architecture -qDEB_HOST_ARCH).deb
-work=$BUILD/deb
+built=$BUILD/deb
+make_stage
 root=$work/debian/tmp # where dpkg's tools look
 share=$root/usr/share
 doc=$share/doc/fencepost
-trap 'rm -f "$package.part"' EXIT
-trap 'exit 1' HUP INT TERM
-rm -rf "$work/debian"
 mkdir -p "$root/DEBIAN"
 
 # --- the files ---
 
 # `make install` takes this playground if it is up to date.
-[ ! -f "$BUILD/playground.html" ] || cp -pu "$BUILD/playground.html" "$work"
+mkdir -p "$built"
+may_replace "$built/playground.html" BUILD
+echo "$BUILD/playground.html" | marked | with_each cp -pu -t "$built"
 flags() { DEB_BUILD_MAINT_OPTIONS=hardening=+all DEB_CFLAGS_MAINT_STRIP=-g dpkg-buildflags --get "$1"; }
-echo "Building with Debian's flags in $work. This takes about a minute."
-$MAKE -s -j"$JOBS" SAY=@ BUILD="$work" CFLAGS="$(flags CFLAGS)" CPPFLAGS="$(flags CPPFLAGS)" LDFLAGS="$(flags LDFLAGS)" \
+echo "Building with Debian's flags in $built. This takes about a minute."
+$MAKE -s -j"$JOBS" SAY=@ BUILD="$built" CFLAGS="$(flags CFLAGS)" CPPFLAGS="$(flags CPPFLAGS)" LDFLAGS="$(flags LDFLAGS)" \
     COLD_CFLAGS=-O1 DESTDIR="$root" prefix=/usr install
+rm "$share/fencepost/$LIST" # dpkg keeps a list of its own
 
 strip --remove-section=.comment --remove-section=.note "$root/usr/bin/fencepost"
 strip -D --strip-debug --remove-section=.comment "$root/usr/lib/libfencepost.a"
@@ -75,6 +77,6 @@ END
 (cd "$work" && dpkg-shlibdeps debian/tmp/usr/bin/fencepost && dpkg-gencontrol)
 # dpkg-deb only lowers times to SOURCE_DATE_EPOCH, and a folder may have inherited the setgid bit.
 find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} + -type d -exec chmod g-s {} +
-dpkg-deb --root-owner-group -Zxz --build "$root" "$package.part" >/dev/null
-mv "$package.part" "$package"
+dpkg-deb --root-owner-group -Zxz --build "$root" "$work/package.deb" >/dev/null
+mv "$work/package.deb" "$package"
 echo "$package"

@@ -4,6 +4,7 @@
 set -u
 [ $# -gt 0 ] || set -- test
 . .make/steps.sh
+. .make/own_files.sh
 
 want() { missing="$missing $*"; }
 
@@ -68,6 +69,7 @@ wants_ci() {
     have chromium || have chromium-browser || have google-chrome || want chromium
     have npm || want npm
     have gdb || want gdb
+    have gawk || want gawk
     have valgrind || want valgrind
     have clang-format || want clang-format
 }
@@ -199,6 +201,7 @@ advise() {
     esac
 }
 
+claim_build
 mkdir -p "$BUILD/log"
 case " $* " in *" nightly "*)
     have actionlint || conda_into actionlint actionlint

@@ -14,12 +14,14 @@
 #              search; parser: only scenarios/src/language instrumented, without sanitizers.
 #              `language` is sanitized unless told otherwise, any other target the other way round
 #   FRESH      yes: without what earlier runs kept
+#   CC         the clang to use, if it is one; else the clang on the PATH
 #   V          1: also prints the finding's whole scenario, and what the target says of itself
 #
 # Status 0: nothing found; 1: a finding, as a shrunk scenario, or a crash, with its stack; 2: bad use;
 # 3: it cannot fuzz, because libFuzzer is missing or the build fails; 4: nothing can be judged.
 . .make/steps.sh
 . .make/libfuzzer.sh
+. .make/own_files.sh
 
 is_chosen=${TARGET:-}${SCENARIO:-} is_brief=
 [ -n "$is_chosen${RUNS:-}${FLAVOUR:-}" ] || is_brief=yes FLAVOUR=parser FRESH=yes
@@ -103,7 +105,7 @@ explain_own_run() {
 
 # make_fuzzer VARIABLE=VALUE...
 make_fuzzer() {
-    make_with_progress -j"$JOBS" BUILD="$BUILD/fuzz/$FLAVOUR" CC=clang COLD_CFLAGS=-O0 LDFLAGS="${LDFLAGS:-}" "$@" "$fuzzer"
+    make_with_progress -j"$JOBS" BUILD="$BUILD/fuzz/$FLAVOUR" CC="$clang" COLD_CFLAGS=-O0 LDFLAGS="${LDFLAGS:-}" "$@" "$fuzzer"
 }
 
 build_fuzzer() {
@@ -124,9 +126,9 @@ build_fuzzer() {
         make_fuzzer "$@" ENGINE_FROM="$BUILD" >"$BUILD/log/link_fuzzer" 2>&1 && status_line && return
         status_line
         # This happens if they were made with a sanitizer, say, or with gcc's -flto.
-        echo "clang cannot link the objects in $BUILD. The reason is in $BUILD/log/link_fuzzer."
+        echo "$clang cannot link the objects in $BUILD. The reason is in $BUILD/log/link_fuzzer."
     fi
-    echo "Building $fuzzer with clang and libFuzzer. The first build takes a minute or two."
+    echo "Building $fuzzer with $clang and libFuzzer. The first build takes a minute or two."
     make_fuzzer "$@" || exit 3
 }
 
@@ -134,11 +136,11 @@ build_fuzzer() {
 prepare() {
     [ -z "$fuzzer" ] || return 0
     build_fuzzer
-    [ "${FRESH:-}" != yes ] || rm -rf "$work/corpus"
+    [ "${FRESH:-}" != yes ] || remove_inputs "$work/corpus"
     mkdir -p "$work/corpus" "$work/found"
     BUILD="$BUILD/fuzz/seeds" CFLAGS=-O0 sh .make/fuzz_seeds.sh "$TARGET" "$work" || exit 3
     if [ -n "$is_brief" ]; then # reading all seeds would leave no time to mutate any
-        (cd "$work/seeds" && find . -type f | LC_ALL=C sort | awk 'NR % 10' | tr '\n' '\0' | xargs -0 rm -f)
+        fuzz_inputs "$work/seeds" | LC_ALL=C sort | awk 'NR % 10' | with_each rm -f
     fi
     [ -z "${V:-}" ] || echo "Fuzzing ${SCENARIO:-$TARGET}${FENCEPOST_CASE:+, case $FENCEPOST_CASE}${FENCEPOST_FIND:+, for $FENCEPOST_FIND}: up to $RUNS inputs from seed $SEED."
     [ -z "${V:-}" ] || echo "The flavour is $FLAVOUR, and libFuzzer's log is $work/log."
@@ -188,7 +190,11 @@ search() {
         return 0
     fi
     tail -n 60 "$work/log"
-    echo "To see it again: $(env | grep -E '^FENCEPOST_(SCENARIO|CASE|FIND|REDISCOVER|WITHOUT)=.' | tr '\n' ' ')$fuzzer $input"
+    printf 'To see it again: '
+    env | grep -E '^FENCEPOST_(SCENARIO|CASE|FIND|REDISCOVER|WITHOUT)=.' | while IFS= read -r setting; do
+        printf '%s=%s ' "${setting%%=*}" "$(shell_word "${setting#*=}")"
+    done
+    printf '%s %s\n' "$fuzzer" "$(shell_word "$input")"
     exit 1
 }
 

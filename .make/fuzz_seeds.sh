@@ -2,10 +2,11 @@
 # fuzz_seeds.sh TARGET DIR: writes DIR/seeds and DIR/TARGET.dict, anew each time, so that neither is ever out of date. A
 # target with no fuzz/libfuzzer/TARGET_seeds.c begins with the empty input alone.
 . .make/steps.sh
+. .make/own_files.sh
 
 target=$1 dir=$2
-rm -rf "$dir/seeds"
 mkdir -p "$dir/seeds"
+remove_inputs "$dir/seeds"
 if [ -f "fuzz/libfuzzer/${target}_seeds.c" ]; then
     $MAKE -s SAY=@ BUILD="$BUILD" "$BUILD/${target}_seeds" || exit
     "$BUILD/${target}_seeds" "$dir/seeds" || exit

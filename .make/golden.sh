@@ -41,7 +41,7 @@ bless)
 compare)
     bad=0
     diff "$golden" "$work/digests" || bad=1
-    rm -rf "$work/seeds"
+    rm -f "$work"/seeds/*.trace
     mkdir -p "$work/seeds"
     traces "$work/seeds" "$@"
     for trace in scenarios/seeds/*.trace "$work"/seeds/*.trace; do

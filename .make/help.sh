@@ -2,7 +2,7 @@
 # make help: the targets for users. With ALL=yes, also those for packagers and contributors.
 cat <<END
 make                  build $BUILD/fencepost
-make replay           build, tell one story, and replay the library of scenarios
+make replay           build, tell one story, and replay the library of scenarios. Or: SCENARIO=FILE
 make fuzz             libFuzzer tries the parser, then finds a split-brain. Or: SCENARIO=FILE, CASE=NAME, FIND=split-brain, REDISCOVER=all
 make coverage         a coverage report of SCENARIO=FILE, or of the lessons: $BUILD/coverage/index.html
 make report           a site with the lessons, real incidents and the playground: $BUILD/site/index.html
@@ -12,7 +12,7 @@ make uninstall        remove it again
 make test             run the quick tests
 make deps             install the tools that fuzz, coverage, playground and some tests need
 make bench            measure the speed on this machine
-make clean            remove what was built
+make clean            remove what was built, and keep your own files
 END
 if [ "${ALL:-no}" != yes ]; then
     printf '\n%s\n' 'To see the targets for packagers and contributors too, run: make help ALL=yes'

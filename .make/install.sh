@@ -3,6 +3,7 @@
 # The folders come in the environment, where any character is safe.
 set -eu
 umask 022
+. .make/own_files.sh
 
 absolute() { case $1 in /*) printf %s "$1" ;; *) printf %s "$PWD/$1" ;; esac }
 
@@ -21,6 +22,7 @@ header=$TO_ROOT${TO_INCLUDE:?}/fencepost.h
 vim=$data/vim/vimfiles
 vim_kinds='compiler ftdetect ftplugin syntax'
 vscode=$data/fencepost/vscode
+checksums=$data/fencepost/$LIST
 # Version 0.1 also put these into docdir.
 old_pages='.github/CONTRIBUTING.md fuzz/README.md reports/README.md reports/playground.webp reports/timeline.svg
     reports/trace.schema.json sim/README.md'
@@ -43,6 +45,16 @@ put() {
     mkdir -p "${part%/*}"
     "$@" >"$part"
     mv -f "$part" "${part%.part}"
+    printf '%s\n' "${part%.part}" >>"$scratch/installed"
+}
+
+# The checksum, size and last name of each file. A whole path would have DESTDIR in it.
+fingerprints() { with_each cksum | sed 's|^\([0-9]* [0-9]*\) .*/|\1 |'; }
+
+library_files() {
+    find scenarios -type f ! -path 'scenarios/tests/*' ! -path scenarios/README.md \
+        \( -name '*.fence' -o -name '*.md' -o -name '*.key' -o -name '*.hidden' -o -path 'scenarios/manual/*' \
+        -o -path 'scenarios/real/examples/*' \)
 }
 
 built() { ${RUN:-} "${BUILD:?}/fencepost" "$@"; }
@@ -69,11 +81,12 @@ readme() {
     sed -E 's,\[([^]]*)\]\(((\.ci|\.github|sim|model|fuzz|reports)/|scenarios/README\.md)[^)]*\),\1,g' README.md
 }
 
-remove_data() {
-    for file in LICENSE README.md playground.html $old_pages; do rm -f "$doc/$file"; done
-    [ ! -L "$doc/scenarios" ] || rm "$doc/scenarios"
-    for kind in $vim_kinds; do rm -f "$vim/$kind/fence.vim"; done
-    rm -rf "$data/fencepost/scenarios" "$data/fencepost/c-nodes" "$vscode"
+loose_data() {
+    for file in LICENSE README.md playground.html $old_pages; do printf '%s\n' "$doc/$file"; done
+    for kind in $vim_kinds; do printf '%s\n' "$vim/$kind/fence.vim"; done
+}
+
+remove_old_folders() {
     rmdir "$doc/.github" "$doc/fuzz" "$doc/reports" "$doc/sim" 2>/dev/null || : # files of others may be in them
 }
 
@@ -86,11 +99,14 @@ install_all() {
     bytes=$(printf %s "$library" | od -An -v -tu1 | awk '{ for (i = 1; i <= NF; i++) printf "%s,", $i }')
     "$@" "-DINSTALLED_BYTES=${bytes}0" -o "$part"
     mv -f "$part" "$bin/fencepost"
+    printf '%s\n' "$bin/fencepost" >"$scratch/installed"
 
-    remove_data
-    files=$(find scenarios -type f ! -path 'scenarios/tests/*' ! -path scenarios/README.md \
-        \( -name '*.fence' -o -name '*.md' -o -name '*.key' -o -name '*.hidden' -o -path 'scenarios/manual/*' \
-        -o -path 'scenarios/real/examples/*' \))
+    rm -f "$checksums"
+    loose_data | with_each rm -f
+    [ ! -L "$doc/scenarios" ] || rm "$doc/scenarios"
+    rm -rf "$data/fencepost/scenarios" "$data/fencepost/c-nodes" "$vscode"
+    remove_old_folders
+    files=$(library_files)
     while IFS= read -r file; do put "$data/fencepost/$file" cat "$file"; done <<END
 $files
 END
@@ -118,16 +134,46 @@ END
     built editors -o "$scratch" >/dev/null
     for kind in $vim_kinds; do put "$vim/$kind/fence.vim" cat "$scratch/vim/$kind/fence.vim"; done
     for file in "$scratch"/vscode/*; do put "$vscode/${file##*/}" cat "$file"; done
+    put "$checksums" fingerprints <"$scratch/installed"
 
     printf 'Installed %s\n' "$bin/fencepost"
     if [ -n "$page" ]; then page=$doc/playground.html; else page="not installed: $no_page"; fi
     printf '  %-11s %s\n' library: "$data/fencepost/scenarios" manual: "$doc/scenarios/manual/README.md" playground: "$page"
 }
 
+# Prints the files that are in the places where install writes.
+candidates() {
+    printf '%s\n' "$bin/fencepost" "$man" "$bash" "$zsh" "$fish"
+    [ -z "$TO_LIB" ] || printf '%s\n' "$archive" "$header" "$pc"
+    loose_data
+    if [ -f "$checksums" ]; then
+        find "$data/fencepost/scenarios" "$data/fencepost/c-nodes" "$vscode" -type f 2>/dev/null || :
+    else
+        {
+            library_files
+            printf '%s\n' scenarios/README.md vscode/package.json vscode/language-configuration.json vscode/fence.tmLanguage.json
+            for file in model/native/examples/*; do echo "c-nodes/${file##*/}"; done
+        } | while IFS= read -r file; do printf '%s\n' "$data/fencepost/$file"; done
+    fi
+}
+
+# Earlier versions wrote no checksums. If their library is there, the names have to do.
 uninstall_all() {
-    rm -f "$bin/fencepost" "$man" "$bash" "$zsh" "$fish"
-    [ -z "$TO_LIB" ] || rm -f "$archive" "$header" "$pc"
-    remove_data
+    if [ ! -f "$checksums" ] && [ ! -f "$data/fencepost/scenarios/seeds/f1-paused-leader.fence" ]; then
+        printf 'Nothing is removed, because Fencepost is not installed in %s. Give the variables that make install had.\n' "$data" >&2
+        return
+    fi
+    candidates | regular_files | while IFS= read -r file; do
+        if [ ! -f "$checksums" ] || grep -qxF -- "$(cksum <"$file") ${file##*/}" "$checksums"; then
+            printf '%s\n' "$file"
+        else
+            printf '%s stays, because it is not as make install wrote it.\n' "$file" >&2
+        fi
+    done | with_each rm -f
+    rm -f "$checksums"
+    case $(readlink "$doc/scenarios") in */fencepost/scenarios) rm "$doc/scenarios" ;; esac
+    find "$data/fencepost/scenarios" "$data/fencepost/c-nodes" "$vscode" -depth -type d -exec rmdir {} + 2>/dev/null || :
+    remove_old_folders
     rmdir "$doc" "$data/fencepost" 2>/dev/null || :
 }
 

@@ -1,25 +1,37 @@
 # shellcheck shell=sh
 # Sourced, after steps.sh, by the scripts that cannot do their work without libFuzzer.
 
-# need_libfuzzer SANITIZERS: ends the script with status 3 unless clang can link with -fsanitize=SANITIZERS.
+# shell_word TEXT: prints it so that it can be pasted into a command.
+shell_word() {
+    case $1 in
+    *[!A-Za-z0-9_./,:=+@%-]*) printf "'%s'" "$(printf %s "$1" | sed "s/'/'\\\\''/g")" ;;
+    *) printf %s "$1" ;;
+    esac
+}
+
+# need_libfuzzer SANITIZERS: sets $clang to a compiler that can link with -fsanitize=SANITIZERS, or ends the script with
+# status 3. That is CC if it can. Apple's cc is a clang without libFuzzer, so the clang on the PATH is tried next.
 need_libfuzzer() {
     mkdir -p "$BUILD/log"
     probe=$BUILD/log/libfuzzer
     echo 'int LLVMFuzzerTestOneInput(const char *data, unsigned long size) { return 0; }' >"$probe.c"
-    # shellcheck disable=SC2086 # LDFLAGS is a list of flags
-    if ! have clang; then
-        problem='there is no clang on the PATH'
-    elif ! clang -fsanitize="$1" ${LDFLAGS:-} -o "$probe" "$probe.c" >"$probe.err" 2>&1; then
-        problem="$(command -v clang) has no libFuzzer (its message is in $probe.err)"
-    else
-        return 0
-    fi
+    problem=
+    # shellcheck disable=SC2086 # a compiler can have options, and LDFLAGS is a list of flags
+    for clang in "${CC:-clang}" clang; do
+        if [ "$clang" = clang ]; then have clang; else $clang --version 2>/dev/null | grep -q 'clang version'; fi || continue
+        if $clang -fsanitize="$1" ${LDFLAGS:-} -o "$probe" "$probe.c" >"$probe.err" 2>&1; then
+            [ -z "$problem" ] || echo "note: $CC has no libFuzzer, so $(command -v clang) builds the fuzzer." >&2
+            return 0
+        fi
+        problem="$(command -v "$clang" || echo "$clang") has no libFuzzer (its message is in $probe.err)"
+    done
     cat >&2 <<END
-Cannot fuzz: $problem. Install a clang with libFuzzer:
+Cannot fuzz: ${problem:-there is no clang on the PATH}. Install a clang with libFuzzer, or name one, as in CC=clang-19:
   Debian, Ubuntu:  make deps
   Fedora:          dnf install clang compiler-rt
   macOS:           brew install llvm && export PATH="\$(brew --prefix llvm)/bin:\$PATH"
-\`fencepost fuzz FILE\` searches a scenario without libFuzzer.
+This searches a scenario without libFuzzer:
+  make && $BUILD/fencepost fuzz $(shell_word "${SCENARIO:-scenarios/start/election.fence}")
 END
     exit 3
 }

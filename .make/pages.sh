@@ -1,5 +1,9 @@
 #!/bin/sh
 # make pages: writes the library as pages. Open build/pages/index.html.
-rm -rf "${BUILD:?}/pages"
+. .make/own_files.sh
+make_stage
 # shellcheck disable=SC2086 # a list of paths
-exec "$BUILD/fencepost" report -o "$BUILD/pages" $SCENARIOS
+"${BUILD:?}/fencepost" report -o "$stage" $SCENARIOS
+status=$?
+publish "$BUILD/pages"
+exit $status

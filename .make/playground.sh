@@ -3,6 +3,8 @@
 # WASI_SYSROOT says where wasi-libc is, if it is not Debian's.
 set -eu
 . .make/steps.sh
+. .make/own_files.sh
+may_replace "$BUILD/playground.html" BUILD
 
 if ! can_wasm; then
     echo "The playground needs clang, lld, wasi-libc and clang's runtime for wasm32. 'make deps' installs them." >&2

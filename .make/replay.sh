@@ -1,10 +1,16 @@
 #!/bin/sh
 # replay.sh FENCEPOST SCENARIOS...: `make replay`. It tells one story from its trace, then checks the library.
+# With SCENARIO, it only plays that file or folder, and the SCENARIOS.
 fencepost=$1
 shift
 story=scenarios/start/fencing.fence
 # shellcheck disable=SC2086 # RUN is a command with its options, or empty
 play() { ${RUN:-} "$fencepost" "$@"; }
+
+if [ -n "${SCENARIO:-}" ]; then
+    play run -- "$SCENARIO" "$@"
+    exit
+fi
 
 play trace --case today $story | awk '
     function at(what) { printf "  %2ds  %s\n", $1, what }

@@ -7,22 +7,33 @@
 set -eu
 . .make/steps.sh
 . .make/at_once.sh
+. .make/own_files.sh
 SCENARIOS=${SCENARIOS:-scenarios}
+
+# write_site FOLDER COMMAND...: the pages are published even if a case is not as expected.
+write_site() {
+    out=${OUT:-$1} status=0
+    shift
+    may_replace "$out/index.html" OUT
+    "$@" || status=$?
+    publish "$out"
+    [ $status -ne 0 ] || echo "$out/index.html"
+    exit $status
+}
+
 if [ "${STUDENTS:-no}" != no ]; then
     [ "$SCENARIOS" != scenarios ] || SCENARIOS=scenarios/lessons
-    out=${OUT:-$BUILD/students}
-    [ -n "${OUT:-}" ] || rm -rf "$out"
-    "$BUILD/fencepost" report --students -o "$out" $SCENARIOS
-    echo "$out/index.html"
-    exit
+    # The program takes only a new folder, because one that exists may hold answers.
+    [ ! -e "${OUT:-}" ] || exec "$BUILD/fencepost" report --students -o "$OUT" $SCENARIOS
+    make_stage
+    rmdir "$stage"
+    write_site "$BUILD/students" "$BUILD/fencepost" report --students -o "$stage" $SCENARIOS
 fi
 if [ "$SCENARIOS" = scenarios ] && [ -z "${DESIGNS:-}" ]; then
     DESIGNS=scenarios/lessons
     [ "${FULL:-no}" = no ] || DESIGNS=scenarios/systems
 fi
-out=${OUT:-$BUILD/site}
-rm -rf "$out"
-mkdir -p "$out"
+make_stage
 
 playground=
 if [ "${PLAYGROUND:-}" != no ] && can_wasm; then
@@ -32,20 +43,19 @@ elif [ "${PLAYGROUND:-}" != no ]; then
 fi
 
 # The runs use one core for most of their time. The other parts give way to them, so that all end together.
-the_playground() { nice -n 3 sh .make/playground.sh >/dev/null && cp "$BUILD/playground.html" "$out"; }
+the_playground() { nice -n 3 sh .make/playground.sh >/dev/null && cp "$BUILD/playground.html" "$stage"; }
 
 the_runs_and_lessons() {
     set -- --see 'coverage/index.html=What do the tests cover?'
     [ "$SCENARIOS" != scenarios ] || set -- "$@" --words scenarios/lessons/model-and-real.md
     [ -z "$playground" ] || set -- "$@" --see 'playground.html=Break a lock in the playground'
-    "$BUILD/fencepost" report -o "$out" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
+    "$BUILD/fencepost" report -o "$stage" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
 }
 
 # The tracefiles are for the files on this machine, and a site may be published.
 the_overview() {
-    nice -n 3 "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
-        find "$out/coverage" \( -name '*.info' -o -name '*.lcov' -o -name '*.lines' \) -prune -exec rm -r {} +
+    nice -n 3 "$BUILD/fencepost" coverage -o "$stage/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
+        find "$stage/coverage" \( -name '*.info' -o -name '*.lcov' -o -name '*.lines' \) -prune -exec rm -r {} +
 }
 
-at_once the_runs_and_lessons the_overview $playground
-echo "$out/index.html"
+write_site "$BUILD/site" at_once the_runs_and_lessons the_overview $playground

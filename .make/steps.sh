@@ -1,6 +1,6 @@
 # Sourced by the scripts that run several checks and add them up.
 #
-#   step NAME COMMAND...   runs it, keeps its output in $BUILD/log/NAME, prints its result and seconds, and all of
+#   step NAME COMMAND...   runs it, keeps its output in $BUILD/log/NAME.step, prints its result and seconds, and all of
 #                          its output when it fails. A command whose output has a line "N passed, N failed"
 #                          is counted by that line, any other as one; status 77 means that it was skipped.
 #                          If ALLOWED_SKIPS names a file of patterns, a skip whose reason matches none is a failure.
@@ -103,7 +103,7 @@ step() {
     step_name=$1
     shift
     mkdir -p "$BUILD/log"
-    step_log=$BUILD/log/$(echo "$step_name" | tr ' /:,' '____')
+    step_log=$BUILD/log/$(echo "$step_name" | tr ' /:,' '____').step
     step_status=0 step_begun=$(date +%s)
     "$@" >"$step_log" 2>&1 </dev/null || step_status=$?
     step_name="$step_name ($(($(date +%s) - step_begun)) s)"

@@ -50,17 +50,24 @@ is_there "x/m an/man1/fencepost.1"
 links_resolve "x/d oc"
 fencepost="$work/x/b in/fencepost"
 check "the library is found in any datadir" 0 run scenarios/seeds
-echo mine >"x/d oc/notes"
+echo mine | tee "x/d oc/notes" "x/d oc/README.md" >"x/da ta/fencepost/scenarios/start/mine.fence"
 makes 0 uninstall "$@"
-is_there "x/d oc/notes"
-rm "x/d oc/notes"
+for file in "x/d oc/notes" "x/d oc/README.md" "x/da ta/fencepost/scenarios/start/mine.fence"; do
+    is_there "$file"
+    rm "$file"
+done
 is_empty x
 
-makes 0 install prefix="$work/c"
+makes 0 install prefix="$work/c d"
 name="a node in C builds against what is installed"
-c/bin/fencepost new c-election -o node >out
-PKG_CONFIG_PATH=$work/c/lib/pkgconfig MAKEFLAGS='' "${MAKE:-make}" -C node fuzz >out 2>err
+"c d/bin/fencepost" new c-election -o "my node" >out
+in_node() { PKG_CONFIG_PATH="$work/c d/lib/pkgconfig" MAKEFLAGS='' "${MAKE:-make}" -C "my node" "$@" >out 2>err; }
+in_node fuzz
 complains 'violates one-leader-per-term'
+if command -v lcov >/dev/null; then
+    in_node coverage RUNS=50
+    is_there "my node/coverage/lcov/index.html"
+fi
 
 # Pages of version 0.1, and a playground that would no longer match the program.
 write_old_pages() {
@@ -74,6 +81,7 @@ write_old_pages
 makes 0 install prefix="$work/old"
 if grep -rlx 'a stale page' old >out; then bad "leaves stale pages"; else good; fi
 write_old_pages
+rm old/share/fencepost/.fencepost-files
 makes 0 uninstall prefix="$work/old"
 is_empty old
 is_not_there old/share/doc/fencepost

@@ -1,16 +1,17 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# Each `make` line of the README does what its text says, in a fresh copy of the tree. CI itself runs `make test`.
+# Each `make` line of the README does what its text says, in a fresh copy of the tree whose path has a space.
 # Slow: it builds the program three times.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
-mkdir copy
+mkdir -p "My Projects/fencepost"
+ln -s "My Projects/fencepost" copy
 (cd "$tree" && tar cf - Makefile README.md fencepost.c fuzz model reports scenarios sim) | tar xf - -C copy
 
 # ends_with STATUS: runs the line in $name, without the variables of the make that runs this test.
 ends_with() {
-    (cd copy && env -i PATH="$PATH" HOME="$work" sh -c "$name") >out 2>&1 </dev/null
+    (cd -P copy && env -i PATH="$PATH" HOME="$work" sh -c "$name") >out 2>&1 </dev/null
     got=$?
     if [ $got -eq "$1" ]; then good; else bad "status $got, not $1"; fi
 }
@@ -19,7 +20,10 @@ is_short() { if [ "$(wc -l <out)" -le 5 ]; then good; else bad 'it prints more t
 sed -n 's/ *#.*//; s/^    \(make .*\)/\1/p' copy/README.md >lines
 while read -r name; do
     case $name in
-    'make test') ;;
+    'make test')
+        ends_with 0
+        says ' passed, 0 failed'
+        ;;
     'make replay')
         ends_with 0
         says_not 'compiling'
@@ -43,6 +47,7 @@ while read -r name; do
         is_short
         is_there copy/build/coverage/designs/13-one-term-two-leaders.html
         says_not 'lcov could not'
+        is_there copy/build/coverage/covered-lines.html
         ;;
     'make coverage SCENARIO='*)
         ends_with 0
@@ -52,4 +57,9 @@ while read -r name; do
     *) bad "this test does not know what the README claims of it" ;;
     esac
 done <lines
+
+name='make clean'
+ends_with 0
+prints_nothing
+is_not_there copy/build
 conclude

@@ -32,9 +32,10 @@ says_not libFuzzer
 mkdir apple
 printf '#!/bin/sh\necho "ld: library libclang_rt.fuzzer_osx.a not found" >&2\nexit 1\n' >apple/clang
 chmod +x apple/clang
-without_libfuzzer() { fuzzes "$@" MAKE=true BUILD="$work/given" PATH="$work/apple:$PATH"; }
+without_libfuzzer() { fuzzes "$@" MAKE=true BUILD="$work/given" PATH="$work/apple:$PATH" CC=; }
 without_libfuzzer "without libFuzzer, a scenario fails" 3 CASE=raft
 complains 'brew install llvm'
+complains "make && $work/given/fencepost fuzz fuzz/seeded/election.fence"
 says_not 'Nothing found'
 without_libfuzzer "and so does the language" 3 SCENARIO=
 complains 'has no libFuzzer'
@@ -62,6 +63,24 @@ fi
 fuzzes "a crash shows its stack" 1 MAKE=true BUILD="$work/given" CASE=raft
 says '#0 0x1 in player_play'
 says 'FENCEPOST_CASE=raft'
+cp "$tree/fuzz/seeded/election.fence" 'my election.fence'
+fuzzes "the command that repeats a crash can be pasted" 1 MAKE=true BUILD="$work/given" CASE=raft SCENARIO="$work/my election.fence"
+sed -n 's/^To see it again: //p' out >again
+sh again >out 2>err
+says '#0 0x1 in player_play'
+printf '#!/bin/sh\nexec "%s" "$@"\n' "$(command -v clang)" >clang-99
+printf '#!/bin/sh\necho "$@" >>"%s/made"\n' "$work" >records
+chmod +x clang-99 records
+fuzzes "CC is used if it is a clang" 1 MAKE="$work/records" BUILD="$work/given" CASE=raft CC="$work/clang-99" PATH="$work/apple:$PATH"
+holds made "CC=$work/clang-99"
+corpus=given/fuzz/schedule-election-raft/corpus
+echo mine | tee $corpus/mine $corpus/../seeds/mine >$corpus/0123456789012345678901234567890123456789
+fuzzes "and not if it is another compiler" 1 MAKE="$work/records" BUILD="$work/given" CASE=raft CC=gcc FRESH=yes
+holds made 'CC=clang '
+name="FRESH removes only libFuzzer's inputs"
+is_not_there $corpus/0123456789012345678901234567890123456789
+is_there $corpus/mine
+is_there $corpus/../seeds/mine
 printf '#!/bin/sh\ncase $* in *ENGINE_FROM=*) exit 2 ;; esac\n' >unlinkable
 chmod +x unlinkable
 fuzzes "objects that do not link are built again, apart" 1 MAKE="$work/unlinkable" BUILD="$work/given" CASE=raft
@@ -82,6 +101,7 @@ fuzzes "the manual's example finds the unsaved vote" 1 $example LDFLAGS=-L/opt/l
 holds build/fuzz/states/flags -L/opt/llvm/lib
 says_not 'in an array of'
 says 'both led in term'
+says "Next: $work/build/fencepost explain "
 says ' crashes'
 holds_not build/fuzz/schedule-election-today-rediscover-all/finding.fence 'at 0s: cut n1 - n2'
 says_not 'no fault besides'
@@ -100,7 +120,7 @@ printf '#!/bin/sh\nexec "%s" -U__linux__ -U__FreeBSD__ -U__APPLE__ "$@"\n' "$(co
 chmod +x unknown/clang
 if [ "$(uname -s)" = Linux ]; then
     rm build/fuzz/states/schedule_fuzzer
-    fuzzes "a search without guidance says so" 0 PATH="$work/unknown:$PATH" CASE=raft FIND=one-leader-per-term RUNS=200 FRESH=yes
+    fuzzes "a search without guidance says so" 0 PATH="$work/unknown:$PATH" CC= CASE=raft FIND=one-leader-per-term RUNS=200 FRESH=yes
     says 'nothing guides it'
     rm build/fuzz/states/schedule_fuzzer
 fi

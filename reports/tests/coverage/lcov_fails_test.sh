@@ -19,4 +19,11 @@ complains 'a bug of genhtml'
 holds pages/index.html 'Without faults, '
 holds pages/index.html 'href="lcov-designs/index.html"'
 holds pages/lcov-designs/index.html 'lcov could not write these pages'
+
+name='make coverage with a genhtml that does not start'
+printf '#!/bin/sh\necho "a module is missing" >&2\nexit 2\n' >bin/genhtml
+(cd "$tree" && PATH=$work/bin:$PATH BUILD=$work/built OUT=$work/pages SCENARIO=$work/writers.fence sh .make/coverage.sh) >out 2>err
+complains 'genhtml does not start'
+complains 'a module is missing'
+is_not_there pages/lcov-designs
 conclude

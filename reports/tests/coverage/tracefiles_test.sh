@@ -6,6 +6,7 @@
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 built=$(dirname "$fencepost")
+built=${built#"$tree"/} seed=scenarios/seeds/f1-paused-leader.fence
 
 check "the lessons have tracefiles" 0 coverage -o pages "$tree/scenarios/lessons"
 find pages -name '*.info' -path '*/designs/*' | sort >tracefiles
@@ -30,7 +31,7 @@ cp "$tree/scenarios/start/fencing.fence" .
 name="a path with .. does not lead genhtml out of its folder"
 holds inner/index.tests/1-today.info "SF:$(pwd -P)/fencing.fence"
 
-for genhtml in "$(command -v genhtml)" "$built/lcov-conda/bin/genhtml" "$built/lcov-newest/usr/bin/genhtml"; do
+for genhtml in "$(command -v genhtml)" "${fencepost%/*}/lcov-conda/bin/genhtml" "${fencepost%/*}/lcov-newest/usr/bin/genhtml"; do
     [ -x "$genhtml" ] || continue
     export PERL5LIB="${genhtml%/bin/*}/share/perl5"
     version="$genhtml ($("$genhtml" --version 2>/dev/null))"
@@ -39,5 +40,10 @@ for genhtml in "$(command -v genhtml)" "$built/lcov-conda/bin/genhtml" "$built/l
         name="$version reads $info"
         if "$genhtml" -q --branch-coverage -o html "$info" >out 2>err; then good; else bad "it fails"; fi
     done <tracefiles
+    name="make coverage writes all its views with $version"
+    (cd "$tree" && PATH=${genhtml%/*}:$PATH BUILD=$built OUT="$work/all views" SEARCHED=$seed \
+        SCENARIOS="$seed scenarios/seeds/j3-late-heartbeat.fence" sh .make/coverage.sh) >out 2>err || bad "it fails"
+    holds_not err 'lcov could not'
+    for view in lcov-designs/1 gates lcov; do holds "all views/$view/index.html" gcov.css; done
 done
 conclude
