@@ -69,7 +69,6 @@ wants_ci() {
     have chromium || have chromium-browser || have google-chrome || want chromium
     have npm || want npm
     have gdb || want gdb
-    have gawk || want gawk
     have valgrind || want valgrind
     have clang-format || want clang-format
 }
@@ -162,6 +161,14 @@ unpack_rabbitmq() (
     for package in *.deb; do dpkg-deb -x "$package" . && rm "$package"; done
 )
 
+# Installed, gawk would become the system's awk.
+unpack_gawk() (
+    ! have gawk && have apt-get && mkdir -p "$BUILD/gawk" && cd "$BUILD/gawk" && [ ! -d usr ] || exit 0
+    echo "deps: unpacking gawk into $BUILD/gawk"
+    apt-get download gawk libsigsegv2 >/dev/null 2>&1 || exit 0
+    for package in *.deb; do dpkg-deb -x "$package" . && rm "$package"; done
+)
+
 # For what Debian does not have, or only in an old version.
 conda_into() { # FOLDER PACKAGE...
     folder=$(cd "$BUILD" && pwd)/$1
@@ -235,6 +242,8 @@ npm_into readers @mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 v
 # For the tests of real programs.
 npm_into clients ioredis@5.4.1 redlock@5.0.0-beta.2 redis-semaphore@5.6.2
 unpack_servers
+# For reports/tests/counts/coverage_test.sh.
+case " $* " in *" ci "*) unpack_gawk ;; esac
 # For sim/tests/real/heavy_servers_test.sh and scenarios/tests/real/bugs_test.sh.
 case " $* " in *" nightly "*)
     unpack_rabbitmq

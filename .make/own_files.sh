@@ -149,7 +149,7 @@ bench_fuzz/((seeds|kept)/($FUZZ_INPUTS)|out|executed|nothing|[a-z]+\\.cost)
 peers/(hold_(ns3|systemc)|lock\\.out|rounds|(paxos/)?pan(\\.[bchmpt])?|paxos/(paxos\\.pml(\\.trail)?|log|cpu|seeds))
 (readers|clients|bugs)/([^/]*@[^/]*/)?(node_modules/.*|package(-lock)?\\.json)
 clients/bin/(redis-server|redis-sentinel|etcd)
-rabbitmq/(usr|etc|lib|var)/.*
+(rabbitmq|gawk)/(usr|etc|lib|var)/.*
 (actionlint|compilers|zig|lcov-conda|lcov-newest|mypy)/.*
 log/([^/]*_test\\.sh|(slow_)?unit_tests_of_[^/]*|the_library_[^/]*|golden_digests_and_traces)
 coverage\\.work/(notes/.*\\.gc(no|da)|counts/.*|version|titles|table|answer|words|prolog|code\\.info|(gates|lcov|lcov-designs)\\.log)

@@ -103,11 +103,12 @@ name="what gcov prints becomes a tracefile"
 printf 'TN:t\nSF:sim/x.c\nFN:1,f\nFNDA:2,f\nFNF:1\nFNH:1\nBRDA:2,0,0,2\nBRDA:2,0,1,0\nBRF:2\nBRH:1\nDA:1,2\nDA:2,2\nDA:3,5\nDA:4,1\nLF:4\nLH:4\nend_of_record\n' >wanted.info
 : >err
 if diff wanted.info made.info >err; then good; else bad "another one"; fi
-for awk in awk gawk; do
+unpacked=${fencepost%/*}/gawk/usr
+for awk in awk "$(command -v gawk || echo "$unpacked/bin/gawk")"; do
     name="with $awk, the totals leave out what never ran"
-    command -v $awk >/dev/null || { skip "there is no $awk" && continue; }
+    command -v "$awk" >/dev/null || { skip 'there is no gawk (make deps-ci)' && continue; }
     printf -- '-: 0:Source:sim/x.c\n2: 1:if (a)\nbranch  0 taken 2\nbranch  1 never executed\n#####: 2:g();\n' |
-        $awk -v test=t -f "$converter" >out
+        LD_LIBRARY_PATH=$(echo "$unpacked"/lib/*-linux-*) "$awk" -v test=t -f "$converter" >out
     says BRH:1
     says LH:1
 done
