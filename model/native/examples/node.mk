@@ -121,7 +121,7 @@ BEGIN {
 END {
     for (line in mark) { lines++; count[mark[line]]++ }
     while ((("ls " out_word "/findings") | getline name) > 0)
-        if (name ~ /(^strict|\..*)\.fence$$/ && !findings++) first = out_word "/findings/" name
+        if (name ~ /\.fence$$/ && !findings++) first = out_word "/findings/" name
     if (status == 1) {
         verdict = "The code FAILED" (findings ? ", with " counted(findings, "finding") : "") "."
         advice = "To see why: " out_word "/sim " (findings ? "explain " first : "run --strict " chosen)

@@ -12,8 +12,8 @@ fi
 # build COMPILER ARGUMENT...: from now on, `check` runs that program.
 build() {
     name="builds: $*" fencepost=$PWD/sim
-    # shellcheck disable=SC2086 # a list of flags
-    if "$@" $flags -o sim >out 2>err; then good; else bad "status $?"; fi
+    # pkg-config puts a backslash before each space in a path.
+    if eval '"$@"' "$flags" -o sim >out 2>err; then good; else bad "status $?"; fi
 }
 
 # probe ACT LINE...: s.fence, in which two nodes run probe.c with that member of its enum.

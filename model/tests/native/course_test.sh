@@ -55,7 +55,8 @@ for release in ca741a41 b1f5fa7a; do
     cp -R "$tree/fuzz/tests/released/$release/native" $release
     grade -C $release -f course.mk
     each_stage FAIL
-    grade -C $release -f course.mk NODE="$solution"
+    cp "$solution" $release # its Makefile takes no path with a space
+    grade -C $release -f course.mk NODE=solution.c
     each_stage pass
 done
 

@@ -68,7 +68,7 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     name="paths may have spaces, and a user's files in OUT stay, with $lcov"
     cp election.c 'my node.c'
     cp election.fence 'my file.fence'
-    echo mine | tee coverage/lcov/mine.html >coverage/findings/mine.fence
+    echo mine >coverage/lcov/mine.html
     mv coverage 'my out'
     PATH=${lcov%/*}:$PATH PERL5LIB=${lcov%/bin/*}/share/perl5 MAKEFLAGS='' make -s coverage NODE='my node.c' \
         SCENARIO='my file.fence' OUT='my out' RUNS=50 >out 2>err || bad "it fails"
@@ -76,9 +76,11 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     sh advice >out 2>err
     says one-leader-per-term
     is_there 'my out/lcov/mine.html'
-    is_there 'my out/findings/mine.fence'
     find 'my out/lcov' -name '*probe*' >out
     prints_nothing
+    echo mine >'my out/answers.txt'
+    MAKEFLAGS='' make -s coverage OUT='my out' >out 2>err
+    complains 'my out/answers.txt is not from Fencepost'
     rm -r 'my out'
 done
 if has clang; then

@@ -40,7 +40,7 @@ same_as_linux() {
 # under WRAPPER: from now on, `check` runs Fencepost through this command.
 under() {
     : "${plain_fencepost:=$fencepost}"
-    printf '#!/bin/sh\nexec %s %s "$@"\n' "$1" "$plain_fencepost" >"$work/wrapped"
+    printf '#!/bin/sh\nexec %s "%s" "$@"\n' "$1" "$plain_fencepost" >"$work/wrapped"
     chmod 755 "$work/wrapped"
     fencepost=$work/wrapped
 }
