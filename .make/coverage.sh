@@ -104,7 +104,7 @@ lcov_for_the_designs() { or_note lcov-designs pages_by_design; }
 if [ -n "${SCENARIO:-}" ]; then
     COLUMNS=1000 "$BUILD/fencepost" coverage -o "$stage" ${lcov:+--see "$designs_link"} -- "$SCENARIO" >"$work/answer"
     status=$?
-    sed -n '/^$/q; 1,3p' "$work/answer" # the verdict and its caveats
+    sed -n '/^$/q; 1,3p' "$work/answer" | with_program_path # the verdict and its caveats
     # A folder has its reports although one of its files is wrong.
     [ $status -eq 0 ] || [ -d "$stage/designs" ] || exit $status
     [ -z "$lcov" ] || at_once lcov_for_the_designs || exit 1

@@ -250,8 +250,10 @@ if [ -n "$broken" ]; then
 elif [ -n "$failing_seed" ]; then
     echo "The file's own run fails with seed $failing_seed, so libFuzzer is not needed."
     mkdir -p "$work"
-    fencepost fuzz "$SCENARIO" -o "$work/finding.fence" 2>&1
-    exit
+    fencepost fuzz "$SCENARIO" -o "$work/finding.fence" >"$work/finding.txt" 2>&1
+    status=$?
+    with_program_path <"$work/finding.txt"
+    exit $status
 elif ! search; then
     [ "$TARGET" = language ] && subject=" to Fencepost's parser" || subject=
     echo "Nothing found in ${played:-$RUNS} inputs$subject. A sample is no proof."
@@ -272,5 +274,5 @@ if tells finding '.* both led .*no data was harmed'; then
     fi
 fi
 [ -z "${V:-}" ] || { cat "$work/$shown.fence" && echo; }
-cat "$work/$shown.txt"
+with_program_path <"$work/$shown.txt"
 exit 1

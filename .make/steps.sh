@@ -47,6 +47,15 @@ redis_program() { command -v redis-server || command -v redis-check-rdb; }
 # progress [WORDS]: replaces the line of progress, which only a terminal gets. Without words, it clears that line.
 progress() { [ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || printf '\r\033[K%.79s\r' "${1:-}" >&2; }
 
+# Copies the program's answer, with its path in each command that it suggests. In a clone it is not on the PATH.
+with_program_path() {
+    program=$BUILD/fencepost awk '{
+        if (match($0, /(^ *|: |`)fencepost [a-z]/))
+            $0 = substr($0, 1, RSTART + RLENGTH - 12) ENVIRON["program"] substr($0, RSTART + RLENGTH - 2)
+        print
+    }'
+}
+
 # make_with_progress ARGUMENT...: make, with a count in place of the name of each file.
 make_with_progress() {
     { $MAKE -s --no-print-directory 'SAY=@echo "compiling $(words $(LIBRARY))";' "$@"; echo "status $?"; } | {
