@@ -152,6 +152,7 @@ clients/bin/(redis-server|redis-sentinel|etcd)
 (rabbitmq|gawk)/(usr|etc|lib|var)/.*
 (actionlint|compilers|zig|lcov-conda|lcov-newest|mypy)/.*
 log/([^/]*_test\\.sh|(slow_)?unit_tests_of_[^/]*|the_library_[^/]*|golden_digests_and_traces)
+log/(build(_with_address_and_undefined_sanitizers)?|fuzz_drivers_over_their_first_inputs|digests__pages_[^/]*|tidy(_can_fail)?|clang-tidy)
 coverage\\.work/(notes/.*\\.gc(no|da)|counts/.*|version|titles|table|answer|words|prolog|code\\.info|(gates|lcov|lcov-designs)\\.log)
 deb/debian/(tmp/.*|changelog|control|files|substvars)
 END
