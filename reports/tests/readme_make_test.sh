@@ -7,7 +7,7 @@
 . sim/tests/outside.sh
 mkdir -p "My Projects/fencepost"
 ln -s "My Projects/fencepost" copy
-(cd "$tree" && tar cf - Makefile README.md fencepost.c fuzz model reports scenarios sim) | tar xf - -C copy
+(cd "$tree" && tar cf - .ci .github .make LICENSE Makefile README.md fencepost.c fuzz model reports scenarios sim) | tar xf - -C copy
 
 # ends_with STATUS: runs the line in $name, without the variables of the make that runs this test.
 ends_with() {
