@@ -12,6 +12,7 @@ maintainer="${DEBFULLNAME:-Fencepost contributors} <${DEBEMAIL:-maintainers@fenc
 package=$BUILD/fencepost_${version}_$(dpkg-architecture -qDEB_HOST_ARCH).deb
 built=$BUILD/deb
 make_stage
+trap 'rm -rf "$work" "$package.part"' EXIT
 root=$work/debian/tmp # where dpkg's tools look
 share=$root/usr/share
 doc=$share/doc/fencepost
@@ -77,6 +78,6 @@ END
 (cd "$work" && dpkg-shlibdeps debian/tmp/usr/bin/fencepost && dpkg-gencontrol)
 # dpkg-deb only lowers times to SOURCE_DATE_EPOCH, and a folder may have inherited the setgid bit.
 find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} + -type d -exec chmod g-s {} +
-dpkg-deb --root-owner-group -Zxz --build "$root" "$work/package.deb" >/dev/null
-mv "$work/package.deb" "$package"
+dpkg-deb --root-owner-group -Zxz --build "$root" "$package.part" >/dev/null
+mv "$package.part" "$package"
 echo "$package"

@@ -2,7 +2,6 @@
 # make dist: writes $BUILD/fencepost-VERSION.tar.gz. The same commit gives the same bytes.
 set -eu
 . .make/release.sh
-. .make/own_files.sh
 
 tar=$(command -v gtar || echo tar)
 if ! "$tar" --version 2>/dev/null | grep -q 'GNU tar' || ! have gzip; then
@@ -11,7 +10,8 @@ if ! "$tar" --version 2>/dev/null | grep -q 'GNU tar' || ! have gzip; then
 fi
 
 archive=$BUILD/fencepost-$version.tar.gz
-make_stage
+trap 'rm -f "$archive.part" "$archive.files"' EXIT
+trap 'exit 1' HUP INT TERM
 mkdir -p "$BUILD"
 
 if is_clone; then
@@ -21,12 +21,12 @@ else
         LICENSE Makefile README.md fencepost.c fuzz model reports scenarios sim; do
         [ ! -e $top ] || find $top ! -type d
     done
-fi >"$work/files"
+fi >"$archive.files"
 
 # Git also lists tracked files that were deleted.
-sort -u "$work/files" | while IFS= read -r file; do [ ! -e "$file" ] || printf '%s\0' "$file"; done |
-    TAR_OPTIONS='' "$tar" -cf "$work/archive" -I 'gzip -9n' --format=ustar --hard-dereference \
+sort -u "$archive.files" | while IFS= read -r file; do [ ! -e "$file" ] || printf '%s\0' "$file"; done |
+    TAR_OPTIONS='' "$tar" -cf "$archive.part" -I 'gzip -9n' --format=ustar --hard-dereference \
         --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --mtime="@$SOURCE_DATE_EPOCH" \
         --transform="s,^,fencepost-$version/,S" --null -T -
-mv "$work/archive" "$archive"
+mv "$archive.part" "$archive"
 echo "$archive"

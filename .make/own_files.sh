@@ -161,10 +161,10 @@ END
 # Prints the entries of the current folder with which such a name begins.
 built_entries() { find . ! -name . -prune | sed 's|^\./||' | grep -xE "$(built_names | sed 's|/.*||')"; }
 
-# built_files FOLDER: prints the files with such names, as paths from there.
+# built_files FOLDER [-H]: prints the files with such names, as paths from there. With -H, also behind a link in FOLDER.
 built_files() (
     cd -- "$1" 2>/dev/null || exit 0
-    built_entries | with_each sh -c 'find "$@" ! -type d' sh | grep -xE "$(built_names)"
+    built_entries | with_each sh -c "find ${2:-} \"\$@\" ! -type d" sh | grep -xE "$(built_names)"
 )
 
 # is_build FOLDER. Earlier versions left no claim, but their flags. Some of their targets left not even those.
@@ -175,7 +175,7 @@ is_build() {
 
 claim_build() {
     [ ! -f "$BUILD/$CLAIM" ] || return 0
-    taken=$(built_files "$BUILD" | sed -n 1p)
+    taken=$(built_files "$BUILD" -H | sed -n 1p)
     [ -z "$taken" ] || is_build "$BUILD" || would_lose "$BUILD/$taken" BUILD
     mkdir -p -- "$BUILD" && echo 'Fencepost builds here. make clean removes only what it wrote.' >"$BUILD/$CLAIM" || exit 3
 }

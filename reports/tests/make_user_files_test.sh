@@ -127,6 +127,11 @@ done
 makes 0 clean
 complains 'nothing is removed'
 only_mine project
+build=$work/with-link
+mkdir with-link
+ln -s ../project/sim with-link/sim
+makes 2 all
+complains 'with-link/sim/net.o is not from Fencepost'
 unchanged
 
 build=$work/shared
