@@ -2,8 +2,9 @@
 # A check that never fails is no check: each bad line below, put into an otherwise good tree, must make
 # tidy.sh fail, and by the rule named. The good tree must pass.
 set -u
-BUILD=${BUILD:-build}
-tree=$BUILD/tidy
+work=$(mktemp -d) || exit 3
+trap 'rm -rf "$work"' EXIT
+tree=$work/tree
 here=$(pwd)
 passed=0 failed=0
 
@@ -164,6 +165,5 @@ mkdir "$tree/src"
 tidy
 verdict 'at the top' 'another folder at the top'
 
-rm -rf "$tree"
 echo "$passed passed, $failed failed"
 [ $failed -eq 0 ]
