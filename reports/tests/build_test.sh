@@ -64,6 +64,13 @@ optimises scenarios/src/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os
 optimises sim/sim -Os CFLAGS=-Os
 
+name="a fuzzer builds in the folder of an earlier version, whose sources had other paths"
+mkdir earlier
+echo "$work/earlier/language_fuzzer: fuzz/targets/language_fuzz.c" >earlier/language_fuzzer.d
+env -i PATH="$PATH" "$make" -C "$tree" -n BUILD="$work/earlier" "$work/earlier/language_fuzzer" >out 2>err
+silent
+says "-o $work/earlier/language_fuzzer fuzz/libfuzzer/language_fuzz.c"
+
 name="one line embeds a folder"
 mkdir files
 printf 'a "b"\n' >files/x-1.fence
