@@ -64,7 +64,7 @@ find_playground() {
     no_page='PLAYGROUND=no'
     [ "${PLAYGROUND:-}" != no ] || return
     page=$BUILD/playground.html
-    if [ -f "$page" ] && [ -z "$(find Makefile fencepost.c sim model scenarios fuzz reports -newer "$page")" ]; then
+    if [ -f "$page" ] && [ -z "$(find Makefile .make fencepost.c sim model scenarios fuzz reports -newer "$page")" ]; then
         return 0
     fi
     # `sudo make install` must leave no file of root's in somebody else's build folder.

@@ -93,7 +93,7 @@ export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 mkdir origin
 (
     cd "$tree" || exit
-    cp -R .gitignore LICENSE Makefile README.md fencepost.c fuzz model reports scenarios sim "$work/origin"
+    cp -R .gitignore .make LICENSE Makefile README.md fencepost.c fuzz model reports scenarios sim "$work/origin"
     for file in .ci .cl* .github; do [ ! -e "$file" ] || cp -R "$file" "$work/origin"; done
     [ ! -e .git ] || git ls-files | grep -v / | while IFS= read -r file; do cp "$file" "$work/origin"; done
     cd "$work/origin" && git init -q && git add -A &&

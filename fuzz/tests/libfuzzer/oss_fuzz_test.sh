@@ -55,7 +55,7 @@ done
 build() { # name CC CXX CFLAGS engine
     src=$work/$1/src out=$work/$1/out
     mkdir -p "$src/fencepost" "$out" "$work/$1/work"
-    for room in Makefile sim model scenarios fuzz; do cp -R "$tree/$room" "$src/fencepost/"; done
+    for room in Makefile .make sim model scenarios fuzz; do cp -R "$tree/$room" "$src/fencepost/"; done
     (cd / && env -i PATH="$PATH" HOME=/nowhere SRC="$src" OUT="$out" WORK="$work/$1/work" CC="$2" CXX="$3" \
         CFLAGS="$4" CXXFLAGS="$4" LIB_FUZZING_ENGINE="$5" sh "$src/fencepost/fuzz/oss-fuzz/build.sh")
 }

@@ -10,7 +10,11 @@
 
 #include "fuzz/search/goal.h"
 #include "fuzz/search/search.h"
+#if __has_include("scenarios/src/files/files.h")
 #include "scenarios/src/files/files.h"
+#else /* a released tree */
+#include "scenarios/runner/files.h"
+#endif
 
 enum { SCHEDULES_MAX = 30000, SEEDS = 10 };
 

@@ -10,7 +10,11 @@
 #include <sys/resource.h>
 
 #include "fuzz/search/search.h"
+#if __has_include("scenarios/src/files/files.h")
 #include "scenarios/src/files/files.h"
+#else /* a released tree */
+#include "scenarios/runner/files.h"
+#endif
 
 #ifdef RULES_OF_RESULTS
 #define SIGNS (UINT32_C(1) << INV_RIGHT_RESULT)

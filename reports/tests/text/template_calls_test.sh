@@ -43,7 +43,7 @@ says calls.c:3
 says_not calls.c:4
 
 name="all templates fit their arguments"
-misfits "$tree"/*.c "$tree"/reports/*/*.c
+misfits "$tree"/*.c "$tree"/reports/*/*.c "$tree"/reports/cli/*/*.c
 prints_nothing
 silent
 conclude
