@@ -120,7 +120,8 @@ if [ "${FULL:-no}" != no ]; then
 elif [ "${SCENARIOS:-scenarios}" = scenarios ]; then
     SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons}
 fi
-find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort >"$work/files"
+scenario_files() { find "$@" -name '*.fence' ! -path '*/protocols/*'; }
+with_scenarios scenario_files | LC_ALL=C sort >"$work/files"
 
 test_name() { echo "$1" | tr -c 'A-Za-z0-9\n' _; }
 while IFS= read -r file; do
@@ -134,9 +135,9 @@ lcov_by_scenario() {
     lcov_pages --legend --keep-descriptions --description-file "$work/titles" "$@"
 }
 
-the_runs() { "$BUILD/fencepost" report -o "$stage/pages" $SCENARIOS; }
+the_runs() { with_scenarios "$BUILD/fencepost" report -o "$stage/pages"; }
 the_searches() { "$BUILD/fencepost" growth -n 3000 -o "$stage" --pages pages $SEARCHED >/dev/null; }
-the_counts() { "$BUILD/fencepost" coverage --counts $SCENARIOS >"$stage/summary.txt"; }
+the_counts() { with_scenarios "$BUILD/fencepost" coverage --counts >"$stage/summary.txt"; }
 lcov_for_the_safeguards() { or_note gates lcov_by_scenario -t 'Safeguards, by scenario' -o "$stage/gates" "$out/protocol.info"; }
 
 # lcov 2.5 miscounts if it merges a branch that is 0 in one record and taken in another. "-" gives the same sum.
@@ -174,12 +175,12 @@ the_reports() {
         [ -z "$code" ] || set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
     fi
     [ ! -s "$out/tests/index.html" ] || set -- "$@" --see "tests/index.html=What Fencepost's own tests reach"
-    "$BUILD/fencepost" coverage -o "$stage" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
+    with_scenarios "$BUILD/fencepost" coverage -o "$stage" "$@" ${DESIGNS:+--designs "$DESIGNS"} >"$work/table"
 }
 
 # Only the counts need the lines of C. Their own first page must not replace that of the reports.
 the_pages_of_C() {
-    "$BUILD/fencepost" coverage --counts -o "$work/counts" --pages pages --code "$work/code.info" $SCENARIOS >/dev/null &&
+    with_scenarios "$BUILD/fencepost" coverage --counts -o "$work/counts" --pages pages --code "$work/code.info" >/dev/null &&
         rm "$work/counts/index.html" && cp -R "$work/counts/." "$stage"
 }
 

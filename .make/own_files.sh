@@ -28,7 +28,7 @@ remove_files() (
 )
 
 would_lose() {
-    printf '%s is not from Fencepost, and would be lost; move it, or choose another %s\n' "$1" "$2" >&2
+    printf '%s would be lost, and may be yours. Move it, or choose another %s.\n' "$1" "$2" >&2
     exit 2
 }
 
@@ -36,13 +36,14 @@ would_lose() {
 
 LCOV_EXTRAS='gcov\.css|(amber|emerald|glass|ruby|snow|updown)\.png|cmd_line|descriptions\.html'
 
-# Prints the files that have a mark. For those that the program writes, the marks follow its mark_of().
+# Prints the files that have a mark. A user's page may have a title like ours, so our pages need two.
 marked() (
     paths=$(regular_files)
     having() { printf '%s' "$paths" | grep -E "$1" | with_each grep -lE -e "$2"; }
     lcov_view='A branch is an outcome of its line|<title>LCOV - (Safeguards|Code), by scenario'
-    having '\.html$' " - Fencepost</title>|<title>(Fencepost playground|lcov failed)<|as lcov shows it</h1>|$lcov_view"
-    having '\.svg$' 'class="timeline"'
+    having '\.html$' ' - Fencepost</title>' | with_each grep -lF "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
+    having '\.html$' "<title>(Fencepost playground|lcov failed)<|as lcov shows it</h1>|$lcov_view"
+    having '\.svg$' '^<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" '
     having '(^|/)(lines|protocol|[^/]*\.(tests|lcov|lines)/[0-9]+-[^/]*)\.info$' '^SF:.*(\.fence|/protocol\.spec)$'
     having '\.(tests|lcov|lines)/[0-9]+-[^/]*\.txt$' 'Without faults, '
     having '(^|/)coverage\.info$' '^SF:.*/model/services/store\.c$'
@@ -53,6 +54,18 @@ marked() (
     printf '%s' "$paths" | grep -E "/($LCOV_EXTRAS)\$" | while IFS= read -r path; do
         if grep -Eqs "$lcov_view" "${path%/*}/index.html"; then printf '%s\n' "$path"; fi
     done
+)
+
+# Leaves out a user's copies of our pages and pictures. Ours have the name of a link or a scenario in one of the pages.
+without_copies() (
+    paths=$(cat)
+    {
+        printf '%s' "$paths" | grep '\.html$' | with_each grep -aohE '[A-Za-z0-9_.-]+\.(html|fence)' | sed 's|^|/|'
+        printf '%s\n' "$paths"
+    } | awk -F / '
+        { stem = $NF; sub(/\.[a-z]*$/, "", stem) }
+        /^\// { named[stem]; next }
+        NF && (stem in named || stem == "index" || !/\.(html|svg)$/)'
 )
 
 # may_replace FILE VARIABLE: ends the script if the file exists without a mark. The variable chooses its folder.
@@ -69,7 +82,7 @@ report_files() {
     elif [ -n "$(echo index.html | marked)" ]; then
         find . -type d ! -name . \( -name '.*' -o -exec test -e "{}/$LIST" \; -o ! -path './lcov*' ! -path './gates*' \
             ! -name answers ! -path ./coverage ! -path ./pages -exec test -e '{}/index.html' \; \) -prune -o -type f -print |
-            sed 's|^\./||' | marked
+            sed 's|^\./||' | marked | without_copies
     fi
 }
 
@@ -167,10 +180,11 @@ built_files() (
     built_entries | with_each sh -c "find ${2:-} \"\$@\" ! -type d" sh | grep -xE "$(built_names)"
 )
 
-# is_build FOLDER. Earlier versions left no claim, but their flags. Some of their targets left not even those.
+# is_build FOLDER. Earlier versions left no claim, but their flags. Some of their targets left not even those, but these
+# compiled nothing in build/ itself.
 is_build() {
     [ -f "$1/$CLAIM" ] || grep -qs -e ' -std=c11 -I\. -D_POSIX_C_SOURCE=.* -Wstrict-prototypes ' "$1/flags" ||
-        { [ "$1" = build ] && [ ! -e build/flags ] && [ ! -e build/fencepost ]; }
+        { [ "$1" = build ] && ! built_files build | grep -Ev '^fencepost[-_][0-9]' | grep -Eq '^[^/]*$|^(sim|model|scenarios|reports)/'; }
 }
 
 claim_build() {

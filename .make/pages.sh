@@ -1,9 +1,9 @@
 #!/bin/sh
 # make pages: writes the library as pages. Open build/pages/index.html.
+. .make/steps.sh
 . .make/own_files.sh
 make_stage
-# shellcheck disable=SC2086 # a list of paths
-"${BUILD:?}/fencepost" report -o "$stage" $SCENARIOS
+with_scenarios "${BUILD:?}/fencepost" report -o "$stage"
 status=$?
 publish "$BUILD/pages"
 exit $status

@@ -24,10 +24,10 @@ write_site() {
 if [ "${STUDENTS:-no}" != no ]; then
     [ "$SCENARIOS" != scenarios ] || SCENARIOS=scenarios/lessons
     # The program takes only a new folder, because one that exists may hold answers.
-    [ ! -e "${OUT:-}" ] || exec "$BUILD/fencepost" report --students -o "$OUT" $SCENARIOS
+    [ ! -e "${OUT:-}" ] || { with_scenarios "$BUILD/fencepost" report --students -o "$OUT"; exit; }
     make_stage
     rmdir "$stage"
-    write_site "$BUILD/students" "$BUILD/fencepost" report --students -o "$stage" $SCENARIOS
+    write_site "$BUILD/students" with_scenarios "$BUILD/fencepost" report --students -o "$stage"
 fi
 if [ "$SCENARIOS" = scenarios ] && [ -z "${DESIGNS:-}" ]; then
     DESIGNS=scenarios/lessons
@@ -49,12 +49,12 @@ the_runs_and_lessons() {
     set -- --see 'coverage/index.html=What do the tests cover?'
     [ "$SCENARIOS" != scenarios ] || set -- "$@" --words scenarios/lessons/model-and-real.md
     [ -z "$playground" ] || set -- "$@" --see 'playground.html=Break a lock in the playground'
-    "$BUILD/fencepost" report -o "$stage" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
+    with_scenarios "$BUILD/fencepost" report -o "$stage" "$@" --see 'coverage/examples.html=An example of each safeguard'
 }
 
 # The tracefiles are for the files on this machine, and a site may be published.
 the_overview() {
-    nice -n 3 "$BUILD/fencepost" coverage -o "$stage/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
+    with_scenarios nice -n 3 "$BUILD/fencepost" coverage -o "$stage/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} >/dev/null &&
         find "$stage/coverage" \( -name '*.info' -o -name '*.lcov' -o -name '*.lines' \) -prune -exec rm -r {} +
 }
 

@@ -44,6 +44,9 @@ postgres_folder() {
 # Debian's redis-server is a link to redis-check-rdb, and a system service. redis-tools has the program alone.
 redis_program() { command -v redis-server || command -v redis-check-rdb; }
 
+# with_scenarios COMMAND...: appends $SCENARIOS. It is a list, unless the whole text names one file or folder.
+with_scenarios() { if [ -e "$SCENARIOS" ]; then "$@" "$SCENARIOS"; else "$@" $SCENARIOS; fi; }
+
 # progress [WORDS]: replaces the line of progress, which only a terminal gets. Without words, it clears that line.
 progress() { [ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || printf '\r\033[K%.79s\r' "${1:-}" >&2; }
 

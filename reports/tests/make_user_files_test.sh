@@ -69,7 +69,9 @@ makes 0 report SCENARIOS="$work/first.fence" MAKE=true
 is_there 'my site/coverage/designs/first.html'
 cp 'my site/first.html' 'my site/saved.html'
 cksum 'my site/saved.html' >>mine
-makes 0 report SCENARIOS="$work/second.fence"
+mkdir 'my cases'
+cp second.fence 'my cases'
+makes 0 report SCENARIOS="$work/my cases"
 is_there 'my site/second.html'
 is_not_there 'my site/first.html'
 is_not_there 'my site/coverage/designs/first.html'
@@ -86,9 +88,14 @@ for file in index.html lines.info designs situations.json; do
     folder=$work/taken-$file
     fill "taken-$file" $file
     makes 2 coverage SCENARIO="$work/first.fence" MAKE=true
-    complains "taken-$file/$file is not from Fencepost"
+    complains "taken-$file/$file would be lost"
     only_mine "taken-$file"
 done
+folder=$work/titled
+mkdir titled
+echo '<title>My course - Fencepost</title>' >titled/index.html
+cksum titled/index.html >>mine
+makes 2 coverage SCENARIO="$work/first.fence" MAKE=true
 folder=$work/linked
 mkdir linked
 ln -s '../my site/notes.txt' linked/first.html
@@ -102,7 +109,10 @@ makes 0 coverage SCENARIO="$work/first.fence" MAKE=true
 rm earlier/.fencepost-files
 fill earlier notes.html designs/a.fence index.tests/app.info lcov-designs/notes.txt
 "$fencepost" report -o earlier/week1 first.fence
-cksum earlier/week1/* >>mine
+cp earlier/pages/first.html earlier/pages/handout.html
+echo '<title>Week 3 - Fencepost</title>' >earlier/week3.html
+echo '<svg class="timeline">' >earlier/first.svg
+cksum earlier/week1/* earlier/pages/handout.html earlier/week3.html earlier/first.svg >>mine
 makes 0 report SCENARIOS="$work/second.fence"
 (cd earlier && cut -d ' ' -f 3- .fencepost-files | xargs rm && rm .fencepost-files)
 only_mine earlier
@@ -122,7 +132,7 @@ fill project flags tests sim/net.o log/apt playground.html GATES.md site/index.h
 for target in all replay test fuzz fuzz-language fuzz-coverage fuzz-gates fuzz-results coverage coverage-tests report \
     pages playground dist deb conformance bench bench-fuzz bench-native bench-real golden portable; do
     makes 2 $target
-    complains 'is not from Fencepost'
+    complains 'would be lost'
 done
 makes 0 clean
 complains 'nothing is removed'
@@ -131,7 +141,7 @@ build=$work/with-link
 mkdir with-link
 ln -s ../project/sim with-link/sim
 makes 2 all
-complains 'with-link/sim/net.o is not from Fencepost'
+complains 'with-link/sim/net.o would be lost'
 unchanged
 
 build=$work/shared
@@ -165,6 +175,13 @@ makes 0 clean
 silent
 is_not_there build
 
+name='make clean in a clone whose build/ was never built in'
+mkdir clone
+ln -s "$tree/.make" clone/.make
+fill clone/build tests all.a
+(cd clone && BUILD=build sh .make/clean.sh) >out 2>err
+complains 'nothing is removed'
+
 # --- uninstall, and the starters ---
 
 fill prefix bin/fencepost share/doc/fencepost/README.md share/fencepost/scenarios/mine.fence
@@ -173,11 +190,17 @@ complains 'Nothing is removed'
 
 "$fencepost" new c-lock-service -o course >out
 fill course found/pauses.txt found.fence out/index.html other/findings/a.b.fence
-for goal in 'grade STAGES=pauses' fuzz libfuzzer 'coverage OUT=out' 'coverage OUT=other'; do
-    name="make $goal in a starter"
-    # shellcheck disable=SC2086 # a goal and its variables
-    env -i PATH="$PATH" make -s -C course -o my-sim $goal >out 2>err
+"$fencepost" new c-lock-service -o again >out
+fill again found/crashes.err found.input
+for goal in 'course grade STAGES=pauses' 'course fuzz' 'course libfuzzer' 'course coverage OUT=out' 'course coverage OUT=other' \
+    'again grade STAGES=crashes' 'again libfuzzer'; do
+    name="make -C $goal"
+    # shellcheck disable=SC2086 # a folder, a goal and its variables
+    env -i PATH="$PATH" make -s -o my-sim -C $goal >out 2>err
     complains 'would be lost'
 done
+name='a starter says which variable it ignores'
+env -i PATH="$PATH" make -n -C course fuzz RUNS=5 >out 2>err
+complains 'make fuzz ignores RUNS'
 unchanged
 conclude

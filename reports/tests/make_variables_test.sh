@@ -26,6 +26,12 @@ makes 'it leaves the library out' 0 replay SCENARIO="$work/good.fence"
 says '1 scenario, 1 case: all as expected'
 makes 'SCENARIOS is a list' 0 replay SCENARIOS="$work/good.fence scenarios/seeds/f1-paused-leader.fence"
 says '2 scenarios'
+cp good.fence 'also good.fence'
+makes 'unless it names one file' 0 replay SCENARIOS="$work/also good.fence"
+says '1 scenario'
+exported=prefix=/somewhere
+makes 'an exported prefix gets a note' 0 -n uninstall
+complains 'ignores an exported prefix'
 exported=SCENARIO=$work/good.fence
 makes 'an exported SCENARIO is played beside SCENARIOS' 0 replay SCENARIOS=scenarios/seeds/f1-paused-leader.fence
 says '2 scenarios'

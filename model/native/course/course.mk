@@ -15,7 +15,8 @@ LONG = --strict $(if $(shell grep '^param length' $(SCENARIO_FILES)),--set lengt
 # The seed and the work are fixed, so the same code always gets the same grade.
 grade: my-sim
 	@mkdir -p found; failed=; for stage in $(STAGES); do \
-	    for file in found/$$stage.txt found/$$stage.fence; do $(call may_replace,$$file,[ -f found/$$stage.err ]); done; \
+	    for file in found/$$stage.txt found/$$stage.err found/$$stage.fence; do \
+	        $(call may_replace,$$file,{ [ -f found/$$stage.txt ] && [ -f found/$$stage.err ]; }); done; \
 	    rm -f found/$$stage.txt found/$$stage.err found/$$stage.fence; \
 	    n=$(SCHEDULES); [ $$stage != replicas ] || n=$$((2 * n)); \
 	    if $(SEARCH) -n $$n && $(SEARCH) -n $(LONG_SCHEDULES) $(LONG); then \

@@ -37,8 +37,14 @@ SETTINGS = FENCEPOST_SCENARIO=$(SCENARIO_FILES) FENCEPOST_CASE=$(ONE_CASE) FENCE
 
 # $(call may_replace,FILE,TEST): stops if the file exists, unless the test shows that these rules wrote it.
 may_replace = [ ! -L $(1) ] && { [ ! -e $(1) ] || $(2); } || \
-    { echo $(1) 'is not from Fencepost, and would be lost; move it' >&2; exit 2; }
+    { echo $(1) 'would be lost, and may be yours. Move it.' >&2; exit 2; }
 MAY_WRITE_FINDING = $(call may_replace,found.fence,grep -q ' minimal: ' found.fence)
+
+IGNORED_BY_fuzz = RUNS OUT
+IGNORED_BY_libfuzzer = OUT
+IGNORED_BY_coverage = FIND
+$(foreach name,$(if $(filter 0,$(MAKELEVEL)),SCENARIOS $(IGNORED_BY_$(MAKECMDGOALS))),$(if \
+    $(filter command,$(origin $(name))),$(shell echo 'note: make $(MAKECMDGOALS) ignores $(name).' >&2)))
 
 my-sim:
 	@$(call may_replace,$@,grep -q FENCEPOST_ $@)
@@ -52,21 +58,24 @@ fuzz: my-sim
 FUZZ_CC = $(if $(and $(IS_CLANG),$(filter-out Apple,$(firstword $(shell $(CC) --version)))),$(CC),clang)
 libfuzzer: my-sim
 	@$(MAY_WRITE_FINDING); $(call may_replace,my-fuzzer,grep -q FENCEPOST_ my-fuzzer)
+	@$(call may_replace,found.input,cksum found.input | cmp -s - .found.sum)
 	$(FUZZ_CC) $(CFLAGS) -fsanitize=fuzzer $(SOURCES) -o my-fuzzer
 	@rm -f found.input && mkdir -p corpus && $(SETTINGS) FENCEPOST_SEEDS=corpus ./my-fuzzer
 	$(SETTINGS) ./my-fuzzer -runs=$(RUNS) -seed=1 -verbosity=0 -exact_artifact_path=found.input corpus || \
-	    { [ ! -f found.input ] || ./my-sim shrink $(SCENARIO_FILES) --case $(ONE_CASE) $(FIND:%=--find %) found.input -o found.fence; false; }
+	    { [ ! -f found.input ] || { cksum found.input >.found.sum && \
+	    ./my-sim shrink $(SCENARIO_FILES) --case $(ONE_CASE) $(FIND:%=--find %) found.input -o found.fence; }; false; }
 
 # OUT may hold other files too. A finished report has the checksums of its own; any other is known by its gcov.
 REPORT = index.html answers.txt lines.txt run.info fuzz.info sim
 HAS_REPORT = grep -qs '^exec .*cov' $(TO)/counts/fencepost-gcov $(TO)/counts/gcov
 IS_UNCHANGED = { [ ! -f $(TO)/counts/sums ] || (cd $(TO) && cksum $$name | grep -qxFf counts/sums); }
 remove-coverage:
+	@ls -d $(NODE_FILES) $(SCENARIO_FILES) >/dev/null
 	@for name in counts findings lcov; do $(call may_replace,$(TO)/$$name,$(HAS_REPORT)); done
 	@for name in $(REPORT); do $(call may_replace,$(TO)/$$name,{ $(HAS_REPORT) && $(IS_UNCHANGED); }); done
-	@mkdir -p $(TO)/counts && cd $(TO) && rm -f $(REPORT) counts/sums counts/*.gcda counts/*.gcno counts/*.o \
-	    findings/search findings/*.state && for file in findings/*.*.fence findings/strict.fence; do \
-	    ! grep -qs ' minimal: ' "$$file" || rm "$$file"; done
+	@mkdir -p $(TO)/counts && cd $(TO) && for name in findings/search findings/*.state findings/*.fence; do \
+	    if grep -Eqs '^fencepost-search| minimal: ' "$$name" && { [ ! -f counts/sums ] || cksum "$$name" | grep -qxFf counts/sums; }; \
+	    then rm "$$name"; fi; done && rm -f $(REPORT) counts/sums counts/*.gcda counts/*.gcno counts/*.o
 	@[ ! -d $(TO)/lcov ] || find $(TO)/lcov -type f -name '*.html' -exec grep -q 'index.html.>The lines that only faults reach' {} \; -exec rm {} +
 
 # The two -u flags let a node that dies write its counts. Status 1 is a failure, and 4 means that something was not
@@ -91,7 +100,7 @@ coverage: remove-coverage
 	[ $$status = 1 ] || play $(TO)/sim fuzz -j 1 -n 200 $(LONG) -o $(TO)/findings/strict.fence; \
 	out=$(TO) out_word=$(call quoted,$(TO)) here=$(call quoted,$(CURDIR)/) chosen=$(call quoted,$(strip $(CHOSEN))) \
 	    awk -F '[:,]' -v status=$$status "$$COVERAGE_PAGE" $(TO)/run.info $(TO)/fuzz.info
-	@cd $(TO) && cksum $(REPORT) >counts/sums
+	@cd $(TO) && { cksum $(REPORT) && find findings -type f -newer counts/fencepost-gcov -exec cksum {} +; } >counts/sums
 	@genhtml $(LCOV_FLAGS) --legend --html-prolog $(TO)/counts/prolog -o $(TO)/lcov $(TO)/fuzz.info $(QUIETLY)
 	@echo Open $(TO)/index.html
 

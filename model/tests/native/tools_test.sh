@@ -78,9 +78,20 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     is_there 'my out/lcov/mine.html'
     find 'my out/lcov' -name '*probe*' >out
     prints_nothing
+    MAKEFLAGS='' make -s coverage NODE=typo.c OUT='my out' >out 2>err
+    is_there 'my out/index.html'
+    echo mine >'my out/findings/mine.state'
+    for finding in 'my out'/findings/*.fence; do cp "$finding" 'my out/findings/copy.of.fence'; done
+    cp -R 'my out' 'my copy'
+    MAKEFLAGS='' make -s remove-coverage OUT='my copy' >out 2>err
+    ls 'my copy/findings' >out
+    says mine.state
+    says copy.of.fence
+    says_not strict.fence
+    rm -r 'my copy'
     echo mine >'my out/answers.txt'
     MAKEFLAGS='' make -s coverage OUT='my out' >out 2>err
-    complains 'my out/answers.txt is not from Fencepost'
+    complains 'my out/answers.txt would be lost'
     rm -r 'my out'
 done
 if has clang; then
