@@ -62,7 +62,7 @@ uint32_t caveats_count(const struct caveats *all, caveat_set kinds)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < all->list.n; i++)
-        n += kinds >> all->list.row[i].kind & 1;
+        n += (kinds & CAVEAT_BIT(all->list.row[i].kind)) != 0;
     return n;
 }
 
