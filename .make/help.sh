@@ -30,7 +30,7 @@ make golden, bless    compare with the golden digests and traces; rewrite them
 make reference        write scenarios/manual/reference.md, from the table of words
 make pages            the library alone, as pages; pages-test opens each in a headless chromium
 make playground-test  test the playground in chromium
-make tidy             directions of includes, banned calls, padding, layout, GNU-only forms in scripts
+make tidy             the layout, paths in documents, includes, banned calls, padding, formatting, GNU-only forms in scripts
 make portable         one digest with every compiler and machine at hand; links for macOS and FreeBSD
 make conformance      stories on real servers and on the model: STORIES=3000, FAILOVERS=30, SEED=1
 make report STUDENTS=yes  the lessons to hand out, without answers: $BUILD/students/index.html

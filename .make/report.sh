@@ -3,7 +3,6 @@
 # address. SCENARIOS: files or folders. DESIGNS: those for the overview; by default the lessons, and with FULL=yes
 # the real systems, which take many minutes. OUT: another folder to write to. PLAYGROUND=no leaves the playground out.
 # STUDENTS=yes writes only the lessons, without answers, to build/students.
-# shellcheck disable=SC2086 # SCENARIOS is a list of paths
 set -eu
 . .make/steps.sh
 . .make/at_once.sh

@@ -5,7 +5,6 @@ set -u
 work=$(mktemp -d) || exit 3
 trap 'rm -rf "$work"' EXIT
 tree=$work/tree
-here=$(pwd)
 passed=0 failed=0
 
 fresh() {

@@ -220,7 +220,7 @@ struct replay {
 };
 
 /* The kinds of a part exclude each other. Only these macros choose one, so a kind always comes with its value, and a
- * second choice for the same part does not compile (-Woverride-init). `...` is that value, and then further members:
+ * second choice for the same part gets a warning (-Woverride-init). `...` is that value, and then further members:
  *
  *     REPLAY(CASE_AT(s, i, .without = gates), .faults = NO_FAULTS, .reads.what = FOR_STATES)
  */
