@@ -27,8 +27,8 @@
 #include "fuzz/saved/corpus.h"
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/split_brain.h"
-#include "fuzz/schedules/strip.h"
 #include "fuzz/search/policy.h"
+#include "fuzz/search/strip.h"
 #include "model/queries/sometimes.h"
 #include "scenarios/src/files/encoding.h"
 

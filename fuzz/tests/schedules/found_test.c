@@ -4,7 +4,7 @@
  */
 #include "fuzz/exhaust/explore.h"
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/strip.h"
+#include "fuzz/search/strip.h"
 #include "fuzz/tests/searched.h"
 #include "fuzz/tests/small.h"
 #include "scenarios/tests/language/reading.h"

@@ -3,7 +3,7 @@
  * shrink_test.c - what many findings shrink to: the same failure, nothing too much, and what their certificates say.
  */
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/strip.h"
+#include "fuzz/search/strip.h"
 #include "fuzz/shrink/shrink.h"
 #include "fuzz/tests/small.h"
 #include "scenarios/tests/language/reading.h"

@@ -2,7 +2,7 @@
  *
  * strip_test.c - a case without its faults: which lines go, which `may` lines come, and that nothing else changes.
  */
-#include "fuzz/schedules/strip.h"
+#include "fuzz/search/strip.h"
 
 #include "scenarios/tests/language/reading.h"
 #include "scenarios/tests/library.h"

@@ -3,7 +3,7 @@
  * strip.c - see strip.h. Of a fault its kind is kept, what a crash loses, whether a closed link holds, and how fast a
  * clock drifts: what the magnitudes of a menu do not cover.
  */
-#include "fuzz/schedules/strip.h"
+#include "fuzz/search/strip.h"
 
 #include <stdio.h>
 #include <stdlib.h>
