@@ -25,6 +25,7 @@
 #include <string.h>
 
 #include "sim/fault.h"
+#include "sim/net.h"
 
 static inline uint64_t label_hash(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash)
 {
@@ -204,6 +205,9 @@ static void strike_now(struct sim *s, struct strike strike, void *context)
 FLAT void choice_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause)
 {
     struct choice_point p = point_of(CHOICE_AFTER, actor, object, verb);
+    const uint16_t on_their_way = RARELY(s->head.earlier != 0) ? net_just_sent(s) & s->head.earlier : 0;
+    if (on_their_way != 0)
+        p.to = on_their_way;
     pass_faults(s, &p, strike_later, &cause);
 }
 

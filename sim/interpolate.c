@@ -141,6 +141,17 @@ uint16_t sim_next_process(const struct sim *s)
     return e != NULL && (e->type == EVENT_TIMER || e->type == EVENT_MESSAGE) ? process_of(s, e->target) : NONE16;
 }
 
+struct next_threads sim_next_threads(const struct sim *s)
+{
+    const struct key next = next_key(s);
+    if (lane_is_next(s))
+        return (struct next_threads){s->lane->message.to, s->lane->message.from};
+    if (sim_next_process(s) == NONE16 || key_class(next) == CLASS_BACKLOG)
+        return (struct next_threads){NONE16, NONE16};
+    const struct event *e = &s->events[key_slot(next)];
+    return (struct next_threads){e->target, e->type == EVENT_MESSAGE ? s->messages[e->subject].from : NONE16};
+}
+
 void sim_gauge_queue(struct sim *s)
 {
     struct gauge *g = s->head.gauging.gauge;

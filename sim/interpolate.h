@@ -51,6 +51,12 @@ struct next_event {
 struct next_event sim_next_event(const struct sim *s);
 /* The process in which the next event runs; NONE16: it is no timer and no message, or there is none. */
 uint16_t sim_next_process(const struct sim *s);
+/* The thread in which the next event runs, and the one that sent it. Each is NONE16 if there is none, and so are both
+ * for an event that has waited for the end of a pause. */
+struct next_threads {
+    uint16_t runs, sender;
+};
+struct next_threads sim_next_threads(const struct sim *s);
 
 /* If the next event begins an instant, this notes in the gauge how far that is from now, from each other event, and
  * from the horizon. While instants stay apart, the order within each stays the same. */

@@ -38,7 +38,7 @@ static uint32_t link_slot(uint32_t from, uint32_t to, uint32_t mask)
 
 void net_prepare(struct sim *s)
 {
-    s->asks_links = s->plan->n_links > 0 || s->plan->is_seeded;
+    s->asks_links = s->plan->n_links > 0 || s->plan->is_seeded || s->plan->lags != NULL;
     for (uint32_t i = 0; i < s->plan->n_links; i++) {
         const struct link_plan *link = &s->plan->links[i];
         uint32_t slot = link_slot(link->from, link->to, s->links_mask);
@@ -248,6 +248,19 @@ COLD static void strike_seeded(struct sim *s, struct fate *fate)
         s->observer->drawn(s->observer, d);
 }
 
+/* A stretch has set the whole time of its message, so no lag is added to that. */
+COLD static void add_lag(struct sim *s, struct fate *fate, ns usual)
+{
+    const struct way *way = fate->way;
+    const ns lag = s->plan->lags[fate->message->from] + s->plan->lags[fate->message->to];
+    if (lag == 0 || fate->takes >= 0 || way->machine_from == way->machine_to)
+        return;
+    fate->takes = usual + lag;
+    fate->struck = true;
+    if (s->observer != NULL && s->observer->drawn != NULL)
+        s->observer->drawn(s->observer, (struct draw){FAULT_STRETCH_MESSAGE, NONE16, way->from, way->to, fate->takes});
+}
+
 /* --- sending ------------------------------------------------------------------------------- */
 
 static bool in_stream(const struct message *m, const struct link_plan *link)
@@ -389,7 +402,10 @@ static bool send_struck(struct sim *s, const struct message *m, const struct way
         strike_seeded(s, &fate);
     if (s->points)
         choice_message(s, way->from, way->to, m->what, fate_strike, &fate);
-    ns usual = link_delay(s, way), at = later(s->world->now, fate.takes < 0 ? usual : fate.takes);
+    const ns usual = link_delay(s, way);
+    if (RARELY(s->plan->lags != NULL))
+        add_lag(s, &fate, usual);
+    ns at = later(s->world->now, fate.takes < 0 ? usual : fate.takes);
     if (!fate.struck && usual == way->link->delay_min &&
         (s->plan->n_links | s->world->armed_n | s->world->reordered) == 0)
         return false;
@@ -451,7 +467,7 @@ static ALWAYS_INLINE void send_plainly(struct sim *s, const struct message *m)
 
 static inline bool may_strike(const struct sim *s)
 {
-    return s->world->armed_n | s->world->reordered | s->points | s->plan->is_seeded;
+    return s->world->armed_n | s->world->reordered | s->points | s->plan->is_seeded | (s->plan->lags != NULL);
 }
 
 APART static void send_by_way(struct sim *s, const struct message *m)
@@ -484,6 +500,75 @@ void sim_send(struct sim *s, const struct message *m)
         send_at_point(s, m);
     else
         send_plainly(s, m);
+}
+
+/* --- a broadcast that a fault interrupts ------------------------------------------------- */
+
+/* The bit of its receiver, if the running thread sent it to another machine; else 0. */
+static uint16_t receiver_bit(const struct sim *s, const struct message *m)
+{
+    const uint16_t to = process_of(s, m->to);
+    if (m->from != s->current.target || to >= BROADCAST_PROCESSES ||
+        machine_of(s, to) == machine_of(s, process_of(s, m->from)))
+        return 0;
+    return (uint16_t)(1U << to);
+}
+
+/* The same, if it is one of net_just_sent(). */
+static uint16_t just_sent_bit(const struct sim *s, const struct message *m, ns arrives)
+{
+    const uint16_t bit = m->what == s->head.sending ? receiver_bit(s, m) : 0;
+    if (bit == 0)
+        return 0;
+    const ns more = arrives - s->world->now - range_delay(s, way_of(s, m).link);
+    return more >= 0 && more <= LAG_MAX ? bit : 0;
+}
+
+uint16_t net_just_sent(const struct sim *s)
+{
+    uint32_t sent = 0, out_of_order = 0;
+    for (uint32_t i = 0; i < s->world->lane_n; i++)
+        sent |= just_sent_bit(s, &s->lane[i].message, s->lane[i].key.at);
+    for (const struct key *k = s->queue.keys; k < s->queue.keys + s->world->queue_n; k++) {
+        const struct event *e = &s->events[key_slot(*k)];
+        if (e->type == EVENT_MESSAGE && e->marks & MARK_LOOSE)
+            out_of_order |= receiver_bit(s, &s->messages[e->subject]);
+        else if (e->type == EVENT_MESSAGE)
+            sent |= just_sent_bit(s, &s->messages[e->subject], k->at);
+    }
+    return (uint16_t)(sent & ~out_of_order);
+}
+
+/* Its place in the queue; NONE32: there is none. */
+static uint32_t last_sent_to(const struct sim *s, uint32_t bit)
+{
+    const struct key *keys = s->queue.keys;
+    uint32_t last = NONE32;
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        const struct event *e = &s->events[key_slot(keys[i])];
+        if (e->type == EVENT_MESSAGE && just_sent_bit(s, &s->messages[e->subject], keys[i].at) == bit &&
+            (last == NONE32 || keys[i].order > keys[last].order))
+            last = i;
+    }
+    return last;
+}
+
+void net_send_later(struct sim *s, uint16_t processes, ns by)
+{
+    lane_empty(s);
+    for (uint32_t left = processes; left != 0; left &= left - 1) {
+        const uint32_t i = last_sent_to(s, left & (0 - left));
+        if (i == NONE32)
+            continue;
+        const struct key key = s->queue.keys[i];
+        if (by == NS_NEVER) {
+            event_remove(s, key_slot(key));
+            continue;
+        }
+        s->world->pending[KEEP_RUN]--;
+        queue_remove(&s->queue, &s->world->queue_n, i);
+        event_push_key(s, KEEP_RUN, later(key.at, by), key.order);
+    }
 }
 
 /* --- arriving ---------------------------------------------------------------------------- */

@@ -68,5 +68,9 @@ ns sim_stretched(struct sim *s, uint16_t thread, uint16_t range, ns length)
         length = draw_length(s, thread, range, length, is_stretched);
     if (s->points)
         choice_range(s, thread, range, stretch, &length);
+    if (RARELY(s->plan->lags != NULL) && s->plan->ranges[range].is_random && s->observer != NULL) {
+        const uint16_t process = s->plan->threads[thread].process;
+        s->observer->drawn(s->observer, (struct draw){FAULT_STRETCH_STEP, thread, process, process, length});
+    }
     return length;
 }

@@ -40,6 +40,7 @@ enum open_because {
     OPEN_BY_END,
     OPEN_BY_SERVED,
     OPEN_BY_COUNTER, /* see counters.c */
+    OPEN_BY_TIE,     /* see TIES_UNSHOWN */
     OPEN_BY_STATES,  /* they do not fit into the memory that a search may use */
     OPEN_BY_MEMORY,  /* the machine has no more */
     OPEN_BY_DEATH
@@ -60,7 +61,7 @@ enum gap {
     GAP_NO_FAILOVER
 };
 
-#define CELL_LINES (8 + RESULT_WORKERS_MAX)
+#define CELL_LINES (15 + RESULT_WORKERS_MAX)
 #define CELL_LINE_BYTES FOUND_LINE_MAX
 
 struct lengths {
@@ -91,6 +92,7 @@ struct search_reach {
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */
+    uint64_t unordered;           /* a process_bit() for each node whose ties were not searched in every order */
     bool counts;                  /* a number that is compared has had three values or more */
     bool skips_phases;            /* for want of work */
     bool needs_common_start;      /* a phase does harm without any fault */
@@ -191,6 +193,7 @@ struct check_cell {
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
     bool has_skew;     /* some of the lines set the clocks at the start */
+    bool breaks_tie;   /* some of them make a start or a message a few nanoseconds late */
     bool timers_first; /* one of the lines makes timers fire first after a pause */
     uint64_t unjudged; /* the user's rules that do not fit this timing, as bits of player.h */
 

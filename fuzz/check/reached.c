@@ -126,6 +126,7 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
         all->left_out = more->left_out;
     all->leaders |= more->leaders;
     all->late |= more->late;
+    all->unordered |= more->unordered;
     all->skips_phases |= more->skips_phases;
     all->needs_common_start |= more->needs_common_start;
     all->counts |= more->counts;

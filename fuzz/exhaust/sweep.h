@@ -20,6 +20,7 @@
 
 #include "fuzz/exhaust/alike.h"
 #include "fuzz/exhaust/idle_rounds.h"
+#include "fuzz/exhaust/ties.h"
 #include "fuzz/exhaust/visited_ranges.h"
 #include "fuzz/schedules/player.h"
 
@@ -63,6 +64,7 @@ struct sweeper {
     struct run *run;     /* at the least value of a stretch that is told. Between sweeps the caller may use it */
     struct known *known; /* the caller's; NULL: none */
     struct alike *twins; /* the same */
+    struct ties *ties;   /* the same */
     struct later *later; /* the same; it watches all comparisons */
     uint64_t wanted;
     bool plain;                                           /* it takes no two states for one */

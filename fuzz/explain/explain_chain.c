@@ -11,6 +11,7 @@
 #include "fuzz/explain/explain_part.h"
 #include "model/plan/internal_events.h"
 #include "scenarios/src/analysis/setter.h"
+#include "scenarios/src/analysis/unsent.h"
 
 #define DOERS_MAX 3 /* threads that could have done something */
 
@@ -249,6 +250,9 @@ static void add_needed_faults(struct chain *k)
             continue;
         uint16_t verb = k->records[f->record - 1].verb;
         (void)slice_add_record(&k->slice, f->record, LINK_ABSENCE, SLICE_HOP);
+        const struct record *stop = broadcast_stop_of(k->x->run, &k->records[f->record - 1]);
+        if (stop != NULL)
+            (void)slice_add_record(&k->slice, (uint32_t)(stop - k->records) + 1, LINK_ABSENCE, SLICE_HOP);
         if (verb == V_CUTS || verb == V_PARTITIONS)
             (void)slice_add_record(&k->slice, first_stopped(k, f->record), LINK_CAUSE, 2 * SLICE_HOP);
     }

@@ -20,7 +20,6 @@
 
 #include "fuzz/saved/saved.h"
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/stored.h"
 #include "scenarios/src/files/files.h"
 #include "sim/base/arena.h"
 

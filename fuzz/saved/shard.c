@@ -15,7 +15,6 @@
 #include "fuzz/saved/saved.h"
 #include "fuzz/saved/shard_part.h"
 #include "fuzz/schedules/found.h"
-#include "fuzz/schedules/stored.h"
 #include "sim/base/arena.h"
 
 const char *shard_result_text(enum shard_result result)

@@ -60,7 +60,7 @@ struct shard_finding {
     char *node;      /* "-": nobody's; owned */
     uint64_t sample; /* the lowest that found it */
     ns at;
-    struct schedule schedule; /* as in stored.h, but fault 0 is the menu's first offer */
+    struct schedule schedule; /* as in stored.c, but fault 0 is the menu's first offer */
     char *lines;              /* fault lines, each ended by a newline; owned */
 };
 

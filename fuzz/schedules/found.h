@@ -15,7 +15,7 @@ struct found_lines {
     uint32_t n;
     char (*line)[FOUND_LINE_MAX];
     struct listed_fault fault[SCHEDULE_MAX];
-    struct schedule made; /* by line: its deviation */
+    struct schedule made; /* by line: its deviation. One that interrupts a broadcast has several lines */
     uint32_t inert;       /* deviations that met no point, and have no line */
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * menu.h - a menu in the making: for space.c, menu.c, menu_links.c, magnitude.c and mix.c alone.
+ * menu.h - a menu in the making: for space.c, the menu*.c files, magnitude.c and mix.c alone.
  */
 #ifndef FENCEPOST_FUZZ_MENU_H
 #define FENCEPOST_FUZZ_MENU_H
@@ -78,5 +78,10 @@ void menu_reset(struct build *b);
 void menu_partition(struct build *b);
 void menu_split_named(struct build *b);
 void menu_split_nodes(struct build *b); /* in the ways that menu_partition() leaves out */
+
+/* --- menu_order.c ---------------------------------------------------------------------------- */
+
+void menu_interrupt_broadcasts(struct build *b);
+void menu_late_nodes(struct build *b);
 
 #endif

@@ -107,7 +107,7 @@ void mutate_times(const struct space *sp, const struct schedule *parent, uint32_
     m->seed = sample_hash(seed, 12);
     m->base = *parent;
     m->kinds = parent->n > 0 && sample_hash(seed, 13) & 1 ? kinds_of(sp, parent) : sp->kinds;
-    if ((m->kinds & ~(1U << FAULT_PHASE | 1U << FAULT_SKEW)) == 0)
+    if ((m->kinds & sp->kinds) == 0) /* the parent has only timing, of which no more can be drawn */
         m->kinds = sp->kinds;
     m->n = 0;
     for (uint32_t i = 0; i < changes; i++) {

@@ -65,13 +65,12 @@ struct rhythm {
     ns period;   /* of a round in which each `receive` times out; 0: the node is not periodic */
     ns answered; /* of one in which none does */
     ns first;    /* when its first round begins */
-    uint32_t line;
 };
 
 /* A loop that only receives keeps the time of its sender, and has none of its own. */
 static struct rhythm rhythm_of_loop(const struct model_plan *p, uint32_t program, const struct instr *last)
 {
-    struct rhythm r = {.line = last->line};
+    struct rhythm r = {0};
     bool acts = false, receives = false;
     for (const struct instr *k = &p->code[program]; k < &p->code[last->jump]; k++)
         r.first = time_sum(r.first, length_of(p, k));
@@ -143,7 +142,7 @@ bool schedule_has_phase(const struct space *sp, const struct schedule *s)
 /* Half of a schedule is left for its faults. */
 void phases_draw(const struct space *sp, uint64_t seed, struct schedule *s)
 {
-    const uint32_t n = sp->n_offers - sp->first_phase, first = sample_below(seed, n);
+    const uint32_t n = sp->first_late - sp->first_phase, first = sample_below(seed, n);
     for (uint32_t i = 0; i < n && s->n < SCHEDULE_MAX / 2; i++) {
         const uint32_t offer = sp->first_phase + (first + i) % n;
         const ns period = sp->offers[offer].most, unit = period >= 100 * NS_PER_MS ? NS_PER_MS : 1;
@@ -219,8 +218,8 @@ static void add_gaps(const struct space *sp, uint32_t offer, struct phase_gaps *
     const struct model_plan *p = &sp->c.model;
     const struct rhythm own = rhythm_of(p, sp->offers[offer].victim);
     struct marks m = {.own = own, .n = 2, .at = {0, own.period}};
-    for (uint32_t later = offer + 1; later < sp->n_offers; later++)
-        if (rhythm_of(p, sp->offers[later].victim).line == own.line)
+    for (uint32_t later = offer + 1; later < sp->first_late; later++)
+        if (sp->role[sp->offers[later].victim] == sp->role[sp->offers[offer].victim])
             return;
     for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++) {
         const struct rhythm other = rhythm_of(p, i);
@@ -242,7 +241,7 @@ static void add_gaps(const struct space *sp, uint32_t offer, struct phase_gaps *
 void phases_in_gaps(const struct space *sp, struct phase_gaps *out)
 {
     *out = (struct phase_gaps){.n = 0};
-    for (uint32_t offer = sp->first_phase; offer < sp->n_offers; offer++)
+    for (uint32_t offer = sp->first_phase; offer < sp->first_late; offer++)
         add_gaps(sp, offer, out);
 }
 

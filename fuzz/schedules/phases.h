@@ -22,7 +22,7 @@ bool schedule_has_phase(const struct space *sp, const struct schedule *s);
 /* Gives each node that can have one a phase. */
 void phases_draw(const struct space *sp, uint64_t seed, struct schedule *s);
 
-/* One node's phase in each gap that the file's durations leave in its period. Of nodes with one program, it is the last
+/* One node's phase in each gap that the file's durations leave in its period. Of nodes that are alike, it is the last
  * one's. */
 #define PHASE_GAPS_MAX 64
 struct phase_gaps {

@@ -54,7 +54,12 @@ static inline bool step_is_timing(const struct space *sp, struct step step)
 }
 static inline bool step_is_phase(const struct space *sp, struct step step)
 {
-    return sp->faults[step.fault].kind == FAULT_PHASE;
+    return step.fault >= sp->own + sp->first_phase && step.fault < sp->own + sp->first_late;
+}
+/* It is a late start or a late message of order.h. */
+static inline bool step_varies_order(const struct space *sp, struct step step)
+{
+    return step.fault >= sp->own + sp->first_late && step.fault < sp->room;
 }
 
 /* In its place; false: its fault is at that address already, or there is no room. */
@@ -64,6 +69,7 @@ static inline bool schedule_add(struct schedule *s, uint64_t address, uint32_t f
 {
     return schedule_put(s, (struct step){address, fault, at, 0});
 }
+bool schedule_varies_order(const struct space *sp, const struct schedule *s);
 uint32_t schedule_faults(const struct space *sp, const struct schedule *s); /* its steps without those of timing */
 /* `up to` bounds the whole delay of a message, so a search delays it, or a copy of it, once. Whether this would be the
  * second time. */
@@ -80,6 +86,13 @@ static inline bool schedule_has(const struct schedule *s, uint64_t address, uint
 }
 bool schedule_equal(const struct schedule *a, const struct schedule *b);
 uint64_t schedule_hash(const struct schedule *s);
+
+/* stored.c. Each undoes the other. Neither changes a step whose fault is not on the menu. */
+struct step step_to_stored(const struct space *sp, struct step step);
+struct step step_from_stored(const struct space *sp, struct step step);
+/* One of these two, for each step. */
+struct schedule schedule_mapped(const struct space *sp, const struct schedule *s,
+                                struct step (*map)(const struct space *sp, struct step step));
 
 /* --- what broke ---------------------------------------------------------------------------------- */
 
@@ -120,6 +133,8 @@ static inline uint64_t culprit_bit(struct culprit c)
 /* The first of these that a run has broken so far. An excusable rule counts only once the run is over. False: none. */
 bool run_culprit(const struct space *sp, const struct run *r, bool over, uint64_t wanted, struct culprit *out);
 void space_note_seen(struct space *sp, const struct judgement *j);
+/* Whether the rule asks that something gets done in time. */
+bool is_deadline(const struct model_plan *p, uint32_t rule);
 
 /* --- playing ---------------------------------------------------------------------------------------- */
 
@@ -158,6 +173,7 @@ struct player {
     draw_fn draw;               /* NULL: nothing besides the schedule */
     void *draw_context;
     uint64_t phase_seed; /* for the next run alone: it draws clock skew, and if it is odd, phases. 0: neither */
+    uint64_t order_seed; /* likewise: it may draw another order of the nodes. 0: it does not */
     struct draws draws;  /* for the next run alone */
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
@@ -197,7 +213,8 @@ struct player {
     struct settler *settler;         /* likewise */
 
     /* within one run */
-    bool reaching; /* it looks for situations */
+    bool reaching;          /* it looks for situations */
+    uint64_t late_messages; /* the seed that chooses them: see order.h. 0: it has none */
     const struct schedule *schedule;
     struct sieve sieve;
     uint32_t stale; /* waits since the last new state: see is_stale() */

@@ -9,9 +9,10 @@
  *     frozen   faults with a few sizes, taken from the scenario's own constants. Stored searches and fuzz inputs name
  *              them by their place, so this part never changes
  *     swept    one offer for each fault that has a size. It stands for every size up to its own
- *     timing   what the file leaves open, and is no fault: ranges, phases, and the order of events after a pause
+ *     timing   what the file leaves open, and is no fault: ranges, phases, the order of events after a pause, and the
+ *              order of the nodes (order.h)
  *
- * Released versions have stored places and sizes of the other two parts as well. stored.h keeps their meaning.
+ * Released versions have stored places and sizes of the other two parts as well. stored.c keeps their meaning.
  *
  * A schedule is a set of deviations, each an offer at the address of a decision point; see player.h. The same case with
  * the same gates has the same menu in the same order, everywhere.
@@ -75,11 +76,13 @@ struct space {
     uint32_t n_frozen;         /* the first so many */
     uint32_t first_extra;      /* from this offer to the next mark: timeouts, resets, lost memory, later kinds */
     uint32_t first_added;      /* from this one to the next mark: delays that are overtaken */
-    uint32_t n_sampled;        /* the first so many. Those up to the next mark are only swept, as the last fault */
+    uint32_t n_sampled;        /* the first so many. Those up to the next mark interrupt a broadcast: see order.h */
+    uint32_t first_brief;      /* from this one to the next mark: brief slowness, only swept as the last fault */
     uint32_t first_skew;       /* from this offer on: for each clock of `may skew`, a start ahead and one behind */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
     uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
     uint32_t first_phase;      /* from this one on: for each periodic node, a later start. See phases.h */
+    uint32_t first_late;       /* from this one on: a late start for each node, and then a late message. See order.h */
     uint32_t room;             /* the first of OWN_ROOM faults behind them */
     struct offer *offers;      /* n_offers, then OWN_ROOM */
     uint16_t *ids;             /* of c.sim, to be written from ids_used to ids_room */
@@ -94,6 +97,7 @@ struct space {
     uint32_t kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
     uint16_t *process_of;  /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
+    uint16_t *role;        /* by process: the first worker that the file treats alike; NONE16: it is no worker */
     uint8_t *retries;      /* by process: 1 if it may send more requests after one has timed out */
     uint32_t at_most;      /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;             /* `may` lines leave some of the default faults out */
@@ -107,6 +111,8 @@ struct space {
     enum settling settling;
     bool skips_history;       /* its players do not look for `linearizable` */
     bool draws_phases;        /* its samples do */
+    bool draws_rivals;        /* they also let another of the rivals go first: see order.h */
+    uint64_t tied;            /* a process_bit() for each node whose ties `exhaust` saw go one way only */
     bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
     rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */
     bool loops_change;        /* as in struct result_scope */
@@ -152,6 +158,8 @@ enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint
 struct fault_times {
     ns last_start; /* no fault begins later, although the run goes on; NS_NEVER: any time */
     ns patience;   /* the longest fault outlasts this too, beside all that the text of the programs shows */
+    /* The roles of the file, if the scenario is that file with `start` lines of a search. NULL: its own. */
+    const uint16_t *role;
 };
 /* The same, with other times for its faults. */
 enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs,
@@ -168,7 +176,10 @@ static inline bool space_outlasts_data(const struct space *sp)
     return sp->own > 0;
 }
 
-static inline bool space_has_phases(const struct space *sp) { return sp->first_phase < sp->n_offers; }
+static inline bool space_has_phases(const struct space *sp) { return sp->first_phase < sp->first_late; }
+/* Whether it has nodes or threads that differ, so that it can matter which of them wins a tie. */
+static inline bool space_has_orders(const struct space *sp) { return sp->first_late < sp->n_offers; }
+static inline uint32_t late_message_offer(const struct space *sp) { return sp->n_offers - 1; }
 
 /* Whether a search resets a connection although no `may` line asks for it. */
 bool plan_has_connections(const struct model_plan *p);
@@ -199,6 +210,11 @@ void space_instrument(struct space *sp, uint8_t *ran, struct difference *differe
 
 /* The greatest number that divides `rates` and the rate that this fault gives a clock, in ppb. */
 int64_t common_rate(int64_t rates, const struct fault_plan *f);
+
+static inline ns written_start(const struct sim_plan *plan, uint32_t process)
+{
+    return plan->begins == NULL ? 0 : plan->begins[process];
+}
 
 /* About as long as a request, its answer, and what either leads to. */
 static inline ns plan_exchange(const struct sim_plan *plan) { return 5 * plan->link_default.delay_min + NS_PER_MS; }

@@ -1,14 +1,33 @@
 /* SPDX-License-Identifier: MIT
  *
- * stored.c - see stored.h.
+ * stored.c - a step as saved searches and fuzz inputs hold it, so that those of released versions keep their meaning.
+ *
+ *  1. The parts of the menu are stored in the order in which versions added them, wherever they stand on the menu.
+ *  2. A swept fault without a size has the greatest size of released versions. If today's differs, NS_MAX stands for
+ *     it.
  */
-#include "fuzz/schedules/stored.h"
+#include "fuzz/schedules/player.h"
 
-/* Rotates the offers from this one on by so many places. */
-static uint32_t rotated(const struct space *sp, uint32_t fault, uint32_t offer, uint32_t by)
+/* From a place on the menu to a stored one, or back. */
+static uint32_t moved(const struct space *sp, uint32_t place, bool to_stored)
 {
-    uint32_t first = sp->own + offer;
-    return fault < first ? fault : first + (fault - first + by) % (sp->own + sp->first_phase - first);
+    const struct {
+        uint32_t first, end;
+    } parts[] = {{0, sp->first_extra},
+                 {sp->first_order, sp->first_phase},
+                 {sp->first_added, sp->n_sampled},
+                 {sp->first_brief, sp->first_order},
+                 {sp->first_extra, sp->first_added},
+                 {sp->first_phase, sp->first_late},
+                 {sp->n_sampled, sp->first_brief},
+                 {sp->first_late, sp->n_offers}};
+    for (uint32_t i = 0, stored = 0; i < sizeof parts / sizeof *parts; i++) {
+        const uint32_t n = parts[i].end - parts[i].first, from = to_stored ? parts[i].first : stored;
+        if (place >= from && place - from < n)
+            return place - from + (to_stored ? stored : parts[i].first);
+        stored += n;
+    }
+    return place;
 }
 
 /* 0: it is the same today. */
@@ -17,23 +36,26 @@ static ns released_size(const struct space *sp, uint32_t fault)
     return offer_of(sp, fault)->swept ? offer_of(sp, fault)->first_most : 0;
 }
 
+static bool is_on_menu(const struct space *sp, struct step step)
+{
+    return step.fault >= sp->own && step.fault - sp->own < sp->n_offers;
+}
+
 struct step step_to_stored(const struct space *sp, struct step step)
 {
-    if (step.fault >= sp->own + sp->first_phase)
+    if (!is_on_menu(sp, step))
         return step;
     if (step.size == 0 && released_size(sp, step.fault) > 0)
         step.size = NS_MAX;
-    step.fault = rotated(sp, step.fault, sp->first_added, sp->first_phase - sp->first_order);
-    step.fault = rotated(sp, step.fault, sp->first_extra, sp->first_phase - sp->first_added);
+    step.fault = sp->own + moved(sp, step.fault - sp->own, true);
     return step;
 }
 
 struct step step_from_stored(const struct space *sp, struct step step)
 {
-    if (step.fault >= sp->own + sp->first_phase)
+    if (!is_on_menu(sp, step))
         return step;
-    step.fault = rotated(sp, step.fault, sp->first_extra, sp->first_added - sp->first_extra);
-    step.fault = rotated(sp, step.fault, sp->first_added, sp->first_order - sp->first_added);
+    step.fault = sp->own + moved(sp, step.fault - sp->own, false);
     if (released_size(sp, step.fault) > 0)
         step.size = step.size == 0 ? released_size(sp, step.fault) : step.size == NS_MAX ? 0 : step.size;
     return step;

@@ -76,7 +76,7 @@ bool search_for_harm(struct harm_search *h, const struct target *first)
     t->sp = NULL;
     t->goal.rules = t->goal.signs = 0;
     t->goal.harm = true;
-    t->goal.phases = first->sp->draws_phases;
+    t->goal.phases = first->sp->draws_rivals && first->sp->broken_by_phase == 0;
     t->goal.merges_states |= !(h->rules >> INV_LINEARIZABLE & 1) || first->wanted >> INV_LINEARIZABLE & 1;
     if (goal_open(&t->goal, t->scenario, t->case_index, first->sp->c.without, first->sp->c.put_back, &diags, &t->sp,
                   &t->wanted) != SPACE_OK)

@@ -40,20 +40,14 @@ struct survey {
     struct candidate candidate[CANDIDATES_MAX];
 };
 
-/* Workers with one program have one role. It goes by name, because a finding's space may lack some nodes. */
-static uint32_t role_named(const struct compiled *c, const char *name)
+/* Workers that are alike have one role. It goes by name, because a finding's space may lack some nodes. */
+static uint32_t role_named(const struct space *sp, const char *name)
 {
-    const struct model_plan *p = &c->model;
+    const struct sim_plan *plan = &sp->c.sim;
     uint32_t own = 0;
-    while (own + 1 < c->sim.n_processes && strcmp(c->sim.names->text[c->sim.processes[own].name], name) != 0)
+    while (own + 1 < plan->n_processes && strcmp(plan->names->text[plan->processes[own].name], name) != 0)
         own++;
-    const uint16_t client = p->actor_of[c->sim.processes[own].first_thread].client;
-    for (uint32_t i = 0; i < own && client != NONE16; i++) {
-        const uint16_t other = p->actor_of[c->sim.processes[i].first_thread].client;
-        if (other != NONE16 && p->code[p->clients[other].code].line == p->code[p->clients[client].code].line)
-            return i;
-    }
-    return own;
+    return sp->role[own] != NONE16 ? sp->role[own] : own;
 }
 
 /* The network, a duplicate, a timeout, a clock; or for each role: it hangs, one of its threads hangs, it crashes. */
@@ -65,7 +59,7 @@ static uint32_t cause_of(const struct survey *s, const struct space *sp, struct 
         return SYMPTOM_CUT;
     if ((symptom != SYMPTOM_HANG && symptom != SYMPTOM_CRASH) || victim == NONE16)
         return symptom;
-    const uint32_t role = role_named(&s->p->sp->c, sp->c.sim.names->text[sp->c.sim.processes[victim].name]);
+    const uint32_t role = role_named(s->p->sp, sp->c.sim.names->text[sp->c.sim.processes[victim].name]);
     const uint32_t way = symptom == SYMPTOM_CRASH ? 2U : f->kind == FAULT_PAUSE && f->thread != NONE16;
     return SYMPTOM_CLOCK + 1 + role % ROLES * 3 + way;
 }

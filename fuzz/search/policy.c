@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "fuzz/exhaust/ties.h"
 #include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/shrink/convert.h"
@@ -254,14 +255,6 @@ static void play_rounds(struct case_search *k)
     }
 }
 
-bool is_deadline(const struct model_plan *p, uint32_t rule)
-{
-    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
-        if (l->rule == rule && l->within > 0)
-            return true;
-    return rule == INV_NO_LOST_JOB || (rule < INVARIANTS && RULES_OF_WAITING >> rule & 1);
-}
-
 /* No design meets a deadline once a majority is dead. So while a finding loses several nodes, the rest of the budget
  * goes to schedules that lose fewer. Shrinking then keeps to the limit, although fewer faults may lose more. */
 static void prefer_fewest_losses(struct case_search *k)
@@ -391,9 +384,13 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
         space_instrument(sp, arena_alloc(&sp->arena, ran_bytes(&sp->c.model)), NULL, NULL);
         k->target.ran = sp->c.model.ran;
     }
+    struct ties ties;
+    struct explore_options watched = *o;
+    watched.ties = ties_begin(&ties, sp);
     out->end = EXPLORE_NO_MEMORY;
     if (!sp->arena.failed)
-        explore(sp, o, out);
+        explore(sp, &watched, out);
+    sp->tied = ties_nodes(&ties, sp);
     k->timed_out |= time_is_up();
     struct explore_options further = *o;
     if (out->found && is_mere_overlap(&k->target, out->culprit)) {

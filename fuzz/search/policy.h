@@ -77,7 +77,4 @@ struct scenario *policy_shrink_scenario(const struct target *t, struct player *p
 bool policy_shrink_anew(struct space *sp, const struct compiled *c, const struct shrink_options *o,
                         const struct shrunk *before, struct player **p, struct shrunk *z);
 
-/* Whether the rule asks that something gets done in time. */
-bool is_deadline(const struct model_plan *p, uint32_t rule);
-
 #endif

@@ -4,6 +4,7 @@
  */
 #include "fuzz/search/unjudged.h"
 
+#include "fuzz/schedules/order.h"
 #include "fuzz/schedules/phases.h"
 #include "fuzz/search/untried.h"
 
@@ -26,6 +27,10 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     caveats_add_sometimes(arena, all, &c->model, target->sometimes);
     if (!sp->draws_phases)
         caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
+    uint64_t in_written_order = sp->tied;
+    for (uint16_t i = 0; !sp->draws_rivals && i < (uint16_t)sp->c.sim.n_processes; i++)
+        in_written_order |= has_different_rival(sp, i) ? process_bit(i) : 0;
+    caveats_add_orders(arena, all, sp, &c->model, in_written_order);
     const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;
     if (scope != NULL && scope->has_places && scope->workers > RESULT_WORKERS_MAX)
         caveats_add(arena, all, (struct caveat){CAVEAT_NOT_COMPARED, .name = judged_rule_name(c, INV_RIGHT_RESULT)});

@@ -151,7 +151,7 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
     const bool is_skew = file->kind == FAULT_WALL_JUMP && file->at == 0 && fault_hits(offer, HITS_MACHINES) &&
                          skew_bound(&k->sp->c, k->plan->processes[k->plan->ids[offer->a.first]].machine) > 0;
     if ((is_skew ? FAULT_SKEW : file->kind) != offer->kind || file->losing != offer->losing ||
-        file->overtaken != offer->overtaken)
+        file->overtaken != offer->overtaken || offer->unsent != 0)
         return false;
     if (fault_hits(file, HITS_MESSAGE) || fault_hits(file, HITS_POINT))
         return true; /* where it stands says which */
@@ -198,7 +198,7 @@ static struct strike nearest_offer(const struct pair *k, const struct fault_plan
 {
     struct strike best = NO_STRIKE;
     *distance = UINT64_MAX;
-    for (uint32_t i = 0; i < k->sp->n_offers; i++) {
+    for (uint32_t i = 0; i < k->sp->first_late; i++) {
         if (!alike(k, f, &k->sp->faults[k->sp->own + i]) || !space_offers(k->sp, p, i) ||
             schedule_has(taken, p == NULL ? (uint64_t)f->at : p->address, k->sp->own + i))
             continue;

@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#include "fuzz/schedules/stored.h"
-
 enum input_record { RECORD_FROZEN, RECORD_OFFER, RECORD_SIZE, RECORD_START, RECORDS };
 enum { KIND_AT = INPUT_RECORD - 1 };
 

@@ -5,7 +5,7 @@
  * Records of eight bytes. Numbers are little-endian, and the last byte says what a record is:
  *
  *     0  a deviation   4 bytes: the low half of the point's address; 2 bytes: the offer's place on the frozen menu; 0
- *     1  a deviation   the same, with a place on the whole menu (stored.h)
+ *     1  a deviation   the same, with a place on the whole menu (stored.c)
  *     2  a size        7 bytes: nanoseconds, for the deviation before it
  *     3  a start       the same: that deviation strikes at this time, not at a point
  *

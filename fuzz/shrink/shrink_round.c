@@ -40,7 +40,8 @@ static bool find_window(struct shrinker *z, struct step step, bool start, struct
 {
     struct culprit c = z->out->culprit;
     uint32_t i = schedule_find(&z->best, step.address, step.fault);
-    if (!shrink_has_windows(z) || step_is_phase(z->sp, step) || z->no_memory || shrink_is_late(z->o))
+    if (!shrink_has_windows(z) || step_is_phase(z->sp, step) || step_varies_order(z->sp, step) || z->no_memory ||
+        shrink_is_late(z->o))
         return false;
     z->no_memory = !schedule_window(z->p, &z->best, i, start, c, WINDOW_WORK / z->best.n / (z->best.n > 2 ? 4 : 1), w);
     return !z->no_memory && w->least <= w->most;
@@ -51,6 +52,8 @@ static void round_value(struct shrinker *z, struct step *step, bool start)
 {
     struct size_window w;
     ns least, most, value = value_of(z, *step, start);
+    if (step_varies_order(z->sp, *step)) /* a rounder number would be no tie, or the start of the file */
+        return;
     if (!step_bounds(z->p, &z->best, schedule_find(&z->best, step->address, step->fault), start, &least, &most)) {
         z->no_memory |= z->p->failed;
         return;

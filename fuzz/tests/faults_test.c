@@ -3,7 +3,6 @@
  * faults_test.c - how long the faults of a search are, what they excuse, and how released versions stored them.
  */
 #include "fuzz/exhaust/explore.h"
-#include "fuzz/schedules/stored.h"
 #include "fuzz/shrink/input.h"
 #include "fuzz/tests/searched.h"
 #include "sim/tests/test.h"

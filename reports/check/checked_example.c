@@ -8,6 +8,7 @@
 #include "reports/check/checked.h"
 #include "reports/search/fault_sums.h"
 #include "reports/text/template.h"
+#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
@@ -15,11 +16,17 @@
 #define FAULTS_SHOWN 6
 
 /* For half-done work whose fault is a crash for good. */
-static struct text after_restart(const struct design *d, const struct check_cell *cell, const struct fault_plan *fault)
+static struct text after_restart(const struct design *d, const struct check_cell *cell, const struct cell_run *shown)
 {
     struct check_cell restarted = *cell;
-    char *line = restarted.line[cell->n_timing];
-    if (cell->n_lines == cell->n_timing || fault->kind != FAULT_CRASH)
+    const struct fault_plan *fault = NULL;
+    char *line = NULL;
+    for (uint32_t i = cell->n_timing; i < cell->n_lines && (fault == NULL || kind_has(fault->kind, KIND_TIMING)); i++) {
+        const uint32_t index = fault_of_line(shown, cell, i);
+        fault = index == NONE32 ? fault : &shown->c->sim.faults[index];
+        line = restarted.line[i];
+    }
+    if (fault == NULL || fault->kind != FAULT_CRASH)
         return (struct text){0};
     if (fault->duration == NS_NEVER)
         (void)append_text(line, CELL_LINE_BYTES, strlen(line), " for 1s");
@@ -54,8 +61,12 @@ static void add_events(struct text *t, const struct checked *k, const struct des
     struct key_event event[FAULTS_SHOWN + KEY_EVENTS_MAX];
     const uint32_t rule = rule_shown(cell, x), faults = key_events_of_faults(x->r, event, FAULTS_SHOWN);
     const uint32_t n = faults + key_events_of(x->r, rule, event + faults);
+    uint32_t records, told = faults;
+    const struct record *trace = sim_trace(x->r->sim, &records);
+    for (uint32_t i = 0; i < records; i++)
+        told += broadcast_stop_of(x->r, &trace[i]) != NULL;
     for (uint32_t i = 0; i < cell->n_lines; i++)
-        if (k->o->verbose || faults < x->c->sim.n_faults || !event_shows(x, cell, i))
+        if (k->o->verbose || told < x->c->sim.n_faults || !event_shows(x, cell, i))
             SAY(t, "  {:shown} (this line is added to the file)\n", (const char *)cell->line[i]);
     if (n > faults && rule < RULES) {
         event[n - 1].words = PHRASE("violation of {}: {}", rule_of(&x->c->model, rule)->name, event[n - 1].words);
@@ -78,12 +89,14 @@ struct text cell_example(const struct checked *k, const struct design *d, const 
     } else {
         SAY(&t, "[  {}\n]", cell_story(k, d, cell));
     }
+    SAY(&t, "[?  Two things happen at the same instant, and the added nanoseconds only decide which is first.\n]",
+        cell->breaks_tie);
     if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
         SAY(&t, "[  {}\n]", x.r->result.kind == RESULT_WRONG ? result_sentence(x.r) : result_note(x.r));
     if (!cell->own_faults)
         SAY(&t, "[  {}\n]", fault_sums_note(d->c, x.r));
     if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)
-        SAY(&t, "[  {}\n]", after_restart(d, cell, &x.c->sim.faults[0]));
+        SAY(&t, "[  {}\n]", after_restart(d, cell, &x));
     if (x.r != NULL && !x.always_false && k->fix.text == NULL && d->answer != NULL)
         SAY(&t, "[  {}\n]", result_ignore_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)

@@ -4,7 +4,6 @@
  * input of the fuzz target, or from a record of shards. And the forms of a finding, one into the other.
  */
 #include "fuzz/saved/shard.h"
-#include "fuzz/schedules/stored.h"
 #include "fuzz/shrink/convert.h"
 #include "fuzz/shrink/input.h"
 #include "reports/search/finding.h"

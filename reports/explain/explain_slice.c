@@ -9,6 +9,8 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
+#include "reports/verdict/broadcast_words.h"
+#include "reports/verdict/fault_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/lease_words.h"
 
@@ -374,7 +376,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         SAY(t, "it exits by itself (line {})", r->line);
     if (is_fault && r->line > 0 && r->verb != V_RESUMES && r->verb != V_HEALS)
         SAY(t, "[?; ]{}[?, which was not needed]", t->n > 0, told_fault_line(k, r->line),
-            explain_need_of(k->x, link->record) == NEED_NOT);
+            explain_need_of(k->x, link->record) == NEED_NOT && first_unsent(k->x->run, r) == NULL);
 }
 
 /* --- lines -------------------------------------------------------------------------------------------- */
@@ -391,7 +393,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     else if (k->o->format == FORMAT_JSON)
         lease_words(&row->event, k->x->run, r);
     else
-        SAY(&row->event, "{}", told_event(k, r));
+        SAY(&row->event, "{}[{}]", told_event(k, r), broadcast_words(k->x->run, r, false));
     if (link->record == k->x->decisive.record)
         text_add(&row->words, "the deciding step");
     add_mark(k, &mark, link);
@@ -480,7 +482,10 @@ static const struct fault_fact *tell_unseen_faults(struct telling *k, const stru
         row->position = next->position;
         row->thread = NONE16;
         row->at = f->at;
-        SAY(&row->event, "{}", told_fault(k->x, f));
+        if (k->x->c->sim.faults[f->fault].kind == FAULT_STRETCH_MESSAGE)
+            SAY(&row->event, "{:shown}", fault_words(k->x->c, fault_listed(&k->x->c->sim, f->fault)));
+        else
+            SAY(&row->event, "{}", told_fault(k->x, f));
         SAY(&row->words, "[?the timing in {}|{}]", is_timing(k->x, f), told_line(k, f->line),
             told_fault_line(k, f->line));
     }
@@ -496,6 +501,19 @@ static bool only_awaits_grant(const struct telling *k, const struct chain_link *
     for (const struct chain_link *later = link; later < k->x->link + k->x->n_links; later++)
         if (later->told && later->step == link->step && later->record != 0 &&
             record_of(k, later->record)->verb == V_GRANTS)
+            return true;
+    return false;
+}
+
+/* The line of the crash or pause that interrupts a broadcast says whom that has reached. */
+static bool is_taken_back(const struct telling *k, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    const struct record *stop = r == NULL            ? NULL
+                                : r->verb == V_SENDS ? broadcast_stop_after(k->x->run, r)
+                                                     : broadcast_stop_of(k->x->run, r);
+    for (const struct chain_link *later = link; stop != NULL && later < k->x->link + k->x->n_links; later++)
+        if (later->told && record_of(k, later->record) == stop)
             return true;
     return false;
 }
@@ -541,7 +559,7 @@ void tell_chain(struct telling *k)
     uint32_t from = 0;
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
-        if (!link->told || (k->is_brief && only_awaits_grant(k, link)))
+        if (!link->told || (k->is_brief && (only_awaits_grant(k, link) || is_taken_back(k, link))))
             continue;
         while (requests < end &&
                (link->position >= k->x->steps.n_records || requests->at < k->x->steps.record[link->position].at))

@@ -8,6 +8,7 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 
@@ -61,11 +62,24 @@ static bool happened(const struct fault_fact *row) { return row->record > 0 || r
 
 static bool is_needed(const struct fault_fact *row) { return row->need == NEED_NEEDED || row->need == NEED_EITHER; }
 
+/* The lines of an interrupted broadcast are one fault, which counts if any of them does. */
+static bool is_counted(const struct explanation *x, const struct fault_fact *row,
+                       bool (*counts)(const struct fault_fact *))
+{
+    if (row->record == 0)
+        return counts(row);
+    bool any = counts(row);
+    for (const struct fault_fact *part = x->fault; part < x->fault + x->n_faults && !any; part++)
+        any = part->record > 0 && counts(part) &&
+              broadcast_stop_of(x->run, record_at(x, part->record)) == record_at(x, row->record);
+    return any && broadcast_stop_of(x->run, record_at(x, row->record)) == NULL;
+}
+
 static uint32_t count_faults(const struct explanation *x, bool (*counts)(const struct fault_fact *))
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < x->n_faults; i++)
-        n += counts(&x->fault[i]);
+        n += is_counted(x, &x->fault[i], counts);
     return n;
 }
 
@@ -94,7 +108,7 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
     uint32_t n = count_faults(x, counts), named = n > FAULTS_NAMED ? FAULTS_NAMED - 1 : n, told = 0;
     bool more = named < n;
     for (const struct fault_fact *row = x->fault; told < named; row++) {
-        if (!counts(row))
+        if (!is_counted(x, row, counts))
             continue;
         told++;
         text_add(t, told == 1 ? "At " : told == named && !more ? ", and at " : ", at ");
@@ -104,6 +118,8 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
         const struct fault_plan *f = &x->c->sim.faults[row->fault];
         add_fault(t, x, f,
                   sets_draw(x, f) ? "{who}'s `random` came out as {size:duration}" : fault_table[f->kind].story);
+        if (row->record > 0)
+            SAY(t, "[{}]", broadcast_words(x->run, record_at(x, row->record), true));
     }
     text_add(t, more ? ", and " : "");
     if (named < n)

@@ -145,6 +145,8 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
                 doubt_rule_name[DOUBT_TOGETHER]);
         else if (schedule_has_skew(target->sp, &z->schedule))
             text_add(t, ", only clocks that are wrong from the start, within the bound of `may skew`");
+        else if (schedule_varies_order(target->sp, &z->schedule))
+            text_add(t, ", only another order of the nodes");
         else if (z->schedule.n > 0)
             text_add(t, ", only ordinary timing within the file's ranges");
         return;
@@ -167,7 +169,8 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
         else
             text_count(t, z->last.states, "state", "states");
         SAY(t, "[?, some clock offsets]", skewed_clocks(target->sp) > 0);
-        SAY(t, ", {}[?, the written starts])", bounds_text(target->sp->bounds), space_has_phases(target->sp));
+        SAY(t, ", {}[?, the written starts][?, the written order of the nodes])", bounds_text(target->sp->bounds),
+            space_has_phases(target->sp), space_has_orders(target->sp));
         return;
     }
     static const char *const why[] = {

@@ -4,6 +4,8 @@
  */
 #include "reports/search/finding.h"
 #include "reports/text/template.h"
+#include "reports/verdict/broadcast_words.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/fault_words.h"
 #include "reports/verdict/key_events.h"
 
@@ -67,17 +69,50 @@ static struct text window_text(const struct finding_made *m, const char *line, s
                   has_least && has_most, has_most, beyond);
 }
 
-static struct key_event fault_event(const struct finding_made *m, const struct found_lines *lines, uint32_t i)
+/* Empty if the run of the found file shows no such fault at this time. */
+static struct text interrupted_broadcast(const struct run *r, ns at)
+{
+    uint32_t n = 0;
+    const struct record *trace = r != NULL ? sim_trace(r->sim, &n) : NULL;
+    for (uint32_t i = 0; i < n && trace[i].at <= at; i++) {
+        const struct record *stop = trace[i].at == at ? broadcast_stop_of(r, &trace[i]) : NULL;
+        if (stop != NULL)
+            return PHRASE("fault: {}{}", event_words(r, stop), broadcast_words(r, stop, false));
+    }
+    return (struct text){0};
+}
+
+/* A start or a message that is a few nanoseconds late. */
+static struct text lost_tie(const struct space *sp, struct step step, const struct listed_fault *f)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    if (!step_is_dated(&step))
+        return PHRASE("{:shown}, and so loses a tie", fault_words(&sp->c, *f));
+    const uint16_t node = offer_of(sp, step.fault)->victim;
+    const ns late = step.size - written_start(plan, node);
+    return PHRASE("{:name} starts {:duration} late[?, and so loses a tie]", plan, plan->processes[node].name, late,
+                  late <= LAG_MAX);
+}
+
+static struct key_event fault_event(const struct finding_made *m, const struct run *r, const struct found_lines *lines,
+                                    uint32_t i)
 {
     const struct finding_told *f = &m->of;
     const struct step step = lines->made.row[i];
+    const struct space *sp = f->player->sp;
+    const ns at = step_time(f->player, step);
+    if (step_varies_order(sp, step))
+        return (struct key_event){.at = at, .words = lost_tie(sp, step, &lines->fault[i])};
+    const struct text as_one = lines->fault[i].fault.unsent != 0 ? interrupted_broadcast(r, at) : (struct text){0};
+    if (as_one.n > 0 || as_one.failed)
+        return (struct key_event){.at = at, .words = as_one};
     struct text words = PHRASE("[?|fault: ]{:shown}", step_is_timing(f->target->sp, step),
                                fault_words(&f->player->sp->c, lines->fault[i]));
     for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows && m->text != NULL; w++)
         if (schedule_find(&lines->made, w->step.address, w->step.fault) == i && (!w->start || f->o->verbose) &&
             !is_reached(f->z->culprit))
             SAY(&words, "[ ({})]", window_text(m, lines->line[i], lines->fault[i], w));
-    return (struct key_event){.at = step_time(f->player, step), .words = words};
+    return (struct key_event){.at = at, .words = words};
 }
 
 /* The faults of the run that are not the search's. */
@@ -115,7 +150,8 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
     if (r != NULL && m->of.target->sp->own > 0)
         n += own_faults(r, m->of.player, &lines->made, all + n);
     for (uint32_t i = 0; i < lines->n; i++)
-        all[n++] = fault_event(m, lines, i);
+        if (schedule_find(&lines->made, lines->made.row[i].address, lines->made.row[i].fault) == i)
+            all[n++] = fault_event(m, r, lines, i);
     all[n++] = last;
     key_events_add(t, all, n, 2);
     run_free(r);

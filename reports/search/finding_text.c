@@ -208,7 +208,7 @@ static int make_file(const struct finding_told *f, struct finding_made *out)
         status = judge_text(&out->of, f->target->sp, out->text, out->length);
     /* A rule of the file could break just because a program is gone, so its findings keep all parts. */
     if (status == STATUS_GOOD && !f->so->as_is && !shrink_is_late(f->so) && f->z->culprit.invariant < INVARIANTS &&
-        !schedule_has_phase(f->target->sp, &f->z->schedule))
+        !schedule_has_phase(f->target->sp, &f->z->schedule) && !schedule_varies_order(f->target->sp, &f->z->schedule))
         status = take_fewer(out);
     if (status == STATUS_GOOD && out->of.z->faults > 1)
         status = describe_sums(out, f->target);

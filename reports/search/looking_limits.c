@@ -85,7 +85,7 @@ static void add_usual_limits(struct text *t, const struct space *sp)
     for (uint32_t kind = 0; kind < FAULTS; kind++)
         if (sp->c.at_most_of[kind] > 0)
             SAY(t, "    more than {} of `{}` in a run\n", (uint32_t)sp->c.at_most_of[kind], fault_table[kind].may);
-    text_add(t, "    other orders of simultaneous events\n");
+    text_add(t, "    other orders of simultaneous events within one node, or among nodes that are alike\n");
 }
 
 void looking_add_limits(struct text *t, const struct target *target)

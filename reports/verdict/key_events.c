@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "reports/text/template.h"
+#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/outcome.h"
 #include "reports/verdict/result_words.h"
@@ -176,9 +177,10 @@ uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32
         const bool begins = e->verb == V_CRASHES ? record_is_of_fault(&r->model, first, e)
                             : e->verb == V_LOSES ? e->line != 0
                                                  : fault_of_verb(e->verb) != NULL || e->verb == V_CALL_FAILS;
-        if (begins && !line_is_echo(&r->c->sim, first, e))
-            out[found++] = (struct key_event){
-                .at = e->at, .words = PHRASE("[{}|fault: {}]", skew_words(r->c, e), event_of(r, e).words)};
+        if (begins && !line_is_echo(&r->c->sim, first, e) && broadcast_stop_of(r, e) == NULL)
+            out[found++] = (struct key_event){.at = e->at,
+                                              .words = PHRASE("[{}|fault: {}[{}]]", skew_words(r->c, e),
+                                                              event_of(r, e).words, broadcast_words(r, e, false))};
     }
     return found;
 }

@@ -96,7 +96,11 @@ struct fault_plan {
      * the one whose victim is the holder. The others do nothing when their own turn comes. */
     uint16_t holder_of; /* 1 + the model's resource; 0: it is no such fault */
     uint16_t victim, victims;
+    /* A crash, pause or suspension of a search that interrupts a broadcast: the receivers that it has not reached,
+     * although they come earlier in the file. A bit for each process. A file says this with `drop` or `delay` lines. */
+    uint16_t unsent;
 };
+#define BROADCAST_PROCESSES 15 /* only the first so many have such a bit */
 
 /* A failure point is a sector of a disk, or else a hash of its name: nodes in C do not declare those names. */
 enum { FIRST_NAMED_POINT = 1 << 15 };
@@ -145,6 +149,9 @@ struct trigger_plan {
     uint32_t what;    /* 1 + the name of a kind of message; 0: any */
 };
 
+/* A message or a start that is late by no more than this only loses a tie. In nanoseconds. */
+#define LAG_MAX 100
+
 /* Capacities of a run, each at least 1. `limit NAME n` raises one. */
 struct sim_limits {
     uint32_t events;   /* pending events, held ones included */
@@ -162,6 +169,7 @@ struct sim_plan {
     const struct machine_plan *machines;
     const struct process_plan *processes;
     const ns *begins; /* by process: when its threads first start; NS_NEVER: by sim_start(). NULL: all at 0s */
+    const ns *lags;   /* by thread: its messages, in and out, take so much longer. NULL, except in a search of ties */
     const struct thread_plan *threads;
     const struct link_plan *links; /* exceptions to link_default; (from,to) unique */
     struct link_plan link_default;

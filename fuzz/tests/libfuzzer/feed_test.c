@@ -3,8 +3,11 @@
  * feed_test.c - inputs played, mutated and crossed: functions of the bytes and the seed, whatever is remembered.
  */
 #include "fuzz/libfuzzer/feed.h"
+#include "fuzz/tests/searched.h"
 #include "scenarios/tests/language/reading.h"
 #include "sim/tests/test.h"
+
+#include <stdio.h>
 
 static const char *const world = "fencepost 1\n"
                                  "scenario \"A store and its writers\"\n"
@@ -186,4 +189,25 @@ TEST("a mutation makes a clock wrong before the first line reads it, and its byt
     CHECK(found);
     feed_free(f);
     end();
+}
+
+TEST("mutations find the bugs that need another order of the nodes, and their bytes show them again")
+{
+    static const char *const files[] = {"tied-messages", "tied-watchers", "broadcast", "race-without-a-lock"};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        char path[128];
+        (void)snprintf(path, sizeof path, "fuzz/tests/orders/%s.fence", files[i]);
+        struct searched s = searched_file(path, NULL, 0);
+        s.space->draws_rivals = true;
+        struct feed *f = feed_new(s.space, false);
+        struct unit unit = {0};
+        bool found = false;
+        for (uint32_t seed = 1; seed <= 20000 && !found; seed++) {
+            unit.n = feed_mutate(f, unit.data, 0, INPUT_MAX, seed);
+            found = unit.n > 0 && feed_input(f, unit.data, unit.n) == FED_RUN && feed_player(f)->found;
+        }
+        CHECK(found);
+        feed_free(f);
+        searched_free(&s);
+    }
 }

@@ -4,7 +4,6 @@
  */
 #include "fuzz/schedules/mix.h"
 
-#include "fuzz/schedules/stored.h"
 #include "fuzz/tests/searched.h"
 #include "sim/tests/test.h"
 

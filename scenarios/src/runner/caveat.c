@@ -27,6 +27,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
                              "the results of over five workers are not compared"},
     [CAVEAT_PHASES_SKIPPED] = {"phases-skipped", "other phases (start times) of {what}", .doubt = DOUBTS},
     [CAVEAT_START_TOGETHER] = {"start-together", "other phases (start times) of {what}", .doubt = DOUBT_TOGETHER},
+    [CAVEAT_ORDER_OF_NODES] = {"order-of-nodes", "other orders in which {what} could act", .doubt = DOUBTS},
+    [CAVEAT_ORDER_IN_STEP] = {"order-in-step", "other orders of the nodes in {what}", .doubt = DOUBTS},
     [CAVEAT_SKEW_COMBINATIONS] = {"skew-combinations", "several clocks ahead while several are behind ({what})",
                                   .doubt = DOUBTS},
     [CAVEAT_SOMETIMES] = {"sometimes", "{what} (`sometimes` is for `fuzz` and `coverage`)", .doubt = DOUBTS},

@@ -26,6 +26,8 @@ enum caveat_kind {
     CAVEAT_NOT_COMPARED,
     CAVEAT_PHASES_SKIPPED,
     CAVEAT_START_TOGETHER,
+    CAVEAT_ORDER_OF_NODES,
+    CAVEAT_ORDER_IN_STEP, /* a broadcast, or a loop over the other nodes */
     CAVEAT_SOMETIMES,
     CAVEAT_NEVER_REACHED,
     CAVEAT_RANDOM,

@@ -2,6 +2,7 @@
  *
  * node_steps.c - `lead`, `resign`, `save`, and `power-off` of a node.
  */
+#include "model/program/broadcast.h"
 #include "scenarios/src/language/programs/programs_part.h"
 
 #define SAVED_MAX 16 /* variables of one step */
@@ -188,9 +189,22 @@ void step_switch_off(struct compile *c)
     emit_instr(c, i);
 }
 
+static void mark_broadcast_loops(struct compile *c)
+{
+    const struct instr *code = c->code.row;
+    for (uint32_t head = 0; head < c->code.n && c->diags->total == 0; head++) {
+        if (code[head].op != OP_NEXT_OTHER || order_of_loop(code, c->exprs.row, head) != LOOP_BROADCASTS)
+            continue;
+        for (const struct instr *k = &code[head]; k < &code[code[head].jump]; k++)
+            if (k->op == OP_SEND)
+                c->sends.row[k->send].is_in_loop = true;
+    }
+}
+
 void finish_node_steps(struct compile *c)
 {
     struct model_plan *p = &c->out->model;
+    mark_broadcast_loops(c);
     p->sends = c->sends.row;
     p->n_sends = c->sends.n;
     p->n_message_fields = c->message_fields.n;

@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * order.c - see order.h.
+ */
+#include "fuzz/schedules/order.h"
+
+#include "fuzz/schedules/menu.h"
+#include "fuzz/schedules/phases.h"
+#include "fuzz/schedules/sample.h"
+#include "model/granters.h"
+#include "model/program/broadcast.h"
+#include "model/program/summary.h"
+
+#define VARIED_ONE_IN 16 /* of the samples get late starts, as many late messages, and as many a late rival */
+#define LAGS 3           /* different lags, and none, can put four nodes in any order */
+#define LATE_STEPS_MAX (SCHEDULE_MAX / 4)
+
+/* --- who differs -------------------------------------------------------------------------------------------------- */
+
+bool client_can_be_late(const struct space *sp, uint32_t client)
+{
+    const struct model_plan *p = &sp->c.model;
+    return p->clients[client].keeps_for == NONE16 && !p->clients[client].background &&
+           sp->role[process_of_client(p, client)] != NONE16;
+}
+
+static uint32_t thread_in_node(const struct model_plan *p, uint32_t client)
+{
+    return (uint32_t)p->clients[client].thread - p->sim->processes[process_of_client(p, client)].first_thread;
+}
+
+bool clients_are_alike(const struct space *sp, uint32_t a, uint32_t b)
+{
+    const struct model_plan *p = &sp->c.model;
+    return sp->role[process_of_client(p, a)] == sp->role[process_of_client(p, b)] &&
+           thread_in_node(p, a) == thread_in_node(p, b);
+}
+
+static uint32_t program_line(const struct model_plan *p, uint16_t process)
+{
+    return p->code[p->clients[p->actor_of[p->sim->processes[process].first_thread].client].code].line;
+}
+
+bool has_different_rival(const struct space *sp, uint16_t process)
+{
+    const struct model_plan *p = &sp->c.model;
+    const uint64_t asks = granters_asked(p, NULL, process);
+    const bool races = n_resources(p) == 0 && p->n_sends == 0 && plan_does(p, CHANGES_DATA);
+    for (uint16_t i = 0; sp->role[process] != NONE16 && (asks != 0 || races) && i < (uint16_t)p->sim->n_processes; i++)
+        if (sp->role[i] == i && i != sp->role[process] &&
+            (races ? program_line(p, i) == program_line(p, process) : (granters_asked(p, NULL, i) & asks) != 0))
+            return true;
+    return false;
+}
+
+uint32_t late_start_offer(const struct space *sp, uint16_t process)
+{
+    uint32_t offer = sp->first_late;
+    for (; sp->offers[offer].victim != process; offer++)
+        ASSERT(offer < late_message_offer(sp));
+    return offer;
+}
+
+bool schedule_has_late_rival(const struct space *sp, const struct schedule *s)
+{
+    for (const struct step *step = s->row; step < s->row + s->n; step++)
+        if (step_varies_order(sp, *step) && step_is_dated(step) &&
+            step->size > written_start(&sp->c.sim, offer_of(sp, step->fault)->victim) + LAG_MAX)
+            return true;
+    return false;
+}
+
+/* --- samples ------------------------------------------------------------------------------------------------------ */
+
+static ns drawn_lag(uint64_t seed, uint16_t process) { return sample_below(sample_hash(seed, process), LAGS + 1); }
+
+/* Half of the nodes start late: evenly over the time in which the file's run is busy, or over its powers of two. */
+static ns drawn_wait(uint64_t seed, uint16_t process, ns most)
+{
+    const uint64_t h = sample_hash(seed, process);
+    const uint64_t span = (uint64_t)most >> (h & 2 ? 0 : sample_below(sample_hash(h, 1), 8));
+    const ns wait = h & 1 ? 0 : (ns)(sample_hash(h, 2) % (span + 1));
+    const ns round = round_near(wait, wait / 64);
+    return round < most ? round : most;
+}
+
+static bool has_drawn_start(const struct space *sp, const struct schedule *s)
+{
+    for (uint32_t i = 0; i < s->n; i++)
+        if (sp->faults[s->row[i].fault].kind == FAULT_PHASE)
+            return true;
+    return false;
+}
+
+const struct schedule *order_draw(struct player *p, uint64_t seed, const struct schedule *s, struct schedule *out)
+{
+    enum { LATE_STARTS, LATE_MESSAGES, LATE_RIVAL };
+    const struct space *sp = p->sp;
+    const uint32_t how = sample_below(sample_hash(seed, 60), VARIED_ONE_IN);
+    seed = sample_hash(seed, 61);
+    if (!space_has_orders(sp) || how > LATE_RIVAL)
+        return s;
+    p->late_messages = how == LATE_MESSAGES ? seed | 1 : 0;
+    if (how == LATE_MESSAGES || has_drawn_start(sp, s))
+        return s;
+    *out = *s;
+    for (uint32_t i = sp->first_late; i < late_message_offer(sp) && out->n < LATE_STEPS_MAX; i++) {
+        const struct offer *o = &sp->offers[i];
+        const ns written = written_start(&sp->c.sim, o->victim), most = o->most - written;
+        const ns late = how == LATE_RIVAL && sp->draws_rivals && most > LAG_MAX ? drawn_wait(seed, o->victim, most)
+                                                                                : drawn_lag(seed, o->victim);
+        if (late > 0)
+            (void)schedule_put(out, (struct step){0, sp->own + i, STEP_DATED, written + late});
+    }
+    return out;
+}
+
+/* A schedule has room for only a few late messages. So some runs spread them more thinly, to reach later ties. */
+struct strike order_draw_message(const struct player *p, const struct choice_point *point)
+{
+    const struct space *sp = p->sp;
+    const uint64_t seed = p->late_messages, lot = point_lot(seed, point->address);
+    const uint32_t one_in = 2U << 2 * sample_below(sample_hash(seed, NONE16), 4);
+    if (p->made.n >= LATE_STEPS_MAX || !space_offers(sp, point, late_message_offer(sp)) || (lot >> 8) % one_in != 0)
+        return NO_STRIKE;
+    const struct process_plan *processes = sp->c.sim.processes;
+    const ns usual = plan_link(&sp->c.sim, processes[point->from].machine, processes[point->to].machine)->delay_min;
+    return (struct strike){sp->own + late_message_offer(sp), usual + 1 + (ns)(lot % LAGS)};
+}
+
+static bool differs_only_in_size(const struct space *sp, uint32_t a, uint32_t b)
+{
+    const struct fault_plan *x = &sp->faults[a], *y = &sp->faults[b];
+    return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->a.n == y->a.n &&
+           offer_of(sp, a)->victim == offer_of(sp, b)->victim && (x->duration == NS_NEVER) == (y->duration == NS_NEVER);
+}
+
+struct strike order_adjust(const struct player *p, const struct choice_point *point, struct strike drawn)
+{
+    const struct space *sp = p->sp;
+    const uint64_t h = sample_hash(schedule_hash(&p->made) + point->address, drawn.fault + (uint64_t)drawn.size);
+    const ns length = fault_sized(&sp->faults[drawn.fault], drawn.size).duration;
+    struct strike chosen = drawn;
+    for (uint32_t i = sp->n_sampled, n = 1; i < sp->first_brief; i++) {
+        if (!differs_only_in_size(sp, drawn.fault, sp->own + i) || !space_offers(sp, point, i) ||
+            (length != NS_NEVER && length > sp->offers[i].most))
+            continue;
+        n++;
+        if (sample_below(sample_hash(h, n), n) == 0)
+            chosen = (struct strike){sp->own + i, length == NS_NEVER ? 0 : length};
+    }
+    return chosen;
+}
+
+/* --- what stays untried ------------------------------------------------------------------------------------------- */
+
+/* Whether the other nodes are not all alike. */
+static bool others_differ(const struct space *sp, uint16_t process)
+{
+    uint16_t role = NONE16;
+    for (uint16_t i = 0; i < (uint16_t)sp->c.sim.n_processes; i++) {
+        if (i == process || sp->role[i] == NONE16)
+            continue;
+        if (role != NONE16 && sp->role[i] != role)
+            return true;
+        role = sp->role[i];
+    }
+    return false;
+}
+
+static bool has_untried_order(const struct model_plan *p, uint32_t pc, uint16_t process)
+{
+    const struct instr *k = &p->code[pc];
+    if (k->op != OP_SEND)
+        return k->op == OP_NEXT_OTHER && order_of_loop(p->code, p->exprs, pc) == LOOP_IN_TURN;
+    if (k->process != NONE16) /* a group has one instruction for each member */
+        return count_bits(earlier_receivers(p, k, k->process)) >= RECEIVERS_MAX ||
+               (k->process >= BROADCAST_PROCESSES && k[1].op == OP_SEND && k[1].line == k->line);
+    uint32_t receivers = 0;
+    for (uint16_t to = 0; (k->name_expr == NONE32 || p->sends[k->send].is_in_loop) && to < p->sim->n_processes; to++)
+        receivers += to == process || !is_worker(p, to) ? 0 : to < BROADCAST_PROCESSES ? 1 : RECEIVERS_MAX;
+    return receivers > RECEIVERS_MAX;
+}
+
+/* A candidate of a quorum lock waits a little longer between its tries than the one declared before it. While one of
+ * three holds the lock, that decides who is next, and no line of a file can change it. */
+static uint64_t retry_in_order(const struct space *sp, uint32_t lock)
+{
+    const struct model_plan *p = &sp->c.model;
+    uint64_t candidates = 0;
+    uint32_t n = 0, roles = 0;
+    for (uint16_t i = 0; p->locks[lock].kind == LOCK_QUORUM && i < (uint16_t)p->sim->n_processes; i++) {
+        if (!(granters_asked(p, NULL, i) & granter_bit(granter_of(p, lock))))
+            continue;
+        candidates |= process_bit(i);
+        n++;
+        roles += sp->role[i] == i;
+    }
+    return n > 2 && roles > 1 ? candidates : 0;
+}
+
+void caveats_add_orders(struct arena *arena, struct caveats *all, const struct space *sp,
+                        const struct model_plan *written, uint64_t untried)
+{
+    const struct model_plan *p = &sp->c.model;
+    const struct instr *lines = written->n_code == p->n_code ? written->code : p->code;
+    for (uint32_t lock = 0; lock < p->n_locks; lock++)
+        untried |= retry_in_order(sp, lock);
+    for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
+        if (untried & process_bit(i) && sp->role[i] != NONE16)
+            caveats_add(arena, all,
+                        (struct caveat){CAVEAT_ORDER_OF_NODES, .name = p->sim->names->text[p->sim->processes[i].name]});
+    for (uint32_t i = 0; p->has_node_steps && i < p->n_clients; i++) {
+        if (!client_can_be_late(sp, i) || !others_differ(sp, process_of_client(p, i)))
+            continue;
+        for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++)
+            if (has_untried_order(p, pc, process_of_client(p, i)))
+                caveats_add(arena, all, (struct caveat){CAVEAT_ORDER_IN_STEP, .line = lines[pc].line});
+    }
+}

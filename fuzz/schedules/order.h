@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * order.h - the orders that the model takes from the declarations of a file, and how a search varies them.
+ *
+ *     what the model fixes                       what a schedule has instead
+ *     who wins a tie at one instant              a start or a message that is a few nanoseconds late. That is timing
+ *     which of two rivals goes first             a start that is much later. That is timing too
+ *     whom an interrupted broadcast has reached  a crash or pause that leaves out earlier receivers. That is one fault
+ *
+ * The first two matter only among nodes that differ, which the space's `role` says. If two nodes are alike, the other
+ * order gives the same run with their names swapped.
+ *
+ * This file draws such steps for samples. fuzz/exhaust/ties.h and fuzz/check/arrival.c search them for `check`.
+ */
+#ifndef FENCEPOST_FUZZ_ORDER_H
+#define FENCEPOST_FUZZ_ORDER_H
+
+#include "fuzz/schedules/player.h"
+#include "scenarios/src/runner/caveat.h"
+
+#define RECEIVERS_MAX 5 /* of a broadcast whose receivers are tried in every combination */
+
+static inline uint32_t count_bits(uint32_t bits)
+{
+    uint32_t n = 0;
+    for (; bits != 0; bits &= bits - 1)
+        n++;
+    return n;
+}
+
+/* Whether it runs a program of a worker. A thread that renews a lease is late together with its program. */
+bool client_can_be_late(const struct space *sp, uint32_t client);
+bool clients_are_alike(const struct space *sp, uint32_t a, uint32_t b);
+/* Two workers are rivals if they ask for one lock or queue. Without any, those with one program that changes data. */
+bool has_different_rival(const struct space *sp, uint16_t process);
+uint32_t late_start_offer(const struct space *sp, uint16_t process); /* of a worker, in a space that has orders */
+/* Whether a rival starts much later than the file says. Then only harm counts, and no deadline: no design meets one
+ * while its spare has not begun. */
+bool schedule_has_late_rival(const struct space *sp, const struct schedule *s);
+
+/* For some seeds, *out becomes the schedule with late starts. Returns the one to play. `out` may be `s`. It sets the
+ * player's `late_messages`. */
+const struct schedule *order_draw(struct player *p, uint64_t seed, const struct schedule *s, struct schedule *out);
+struct strike order_draw_message(const struct player *p, const struct choice_point *point); /* or NO_STRIKE */
+/* What strikes in place of a drawn fault. If that interrupts a broadcast, it may leave out some earlier receivers. */
+struct strike order_adjust(const struct player *p, const struct choice_point *point, struct strike drawn);
+
+/* Names the orders that no search varies, and these nodes: a process_bit() each. written: the case whose lines count. */
+void caveats_add_orders(struct arena *arena, struct caveats *all, const struct space *sp,
+                        const struct model_plan *written, uint64_t untried);
+
+#endif
