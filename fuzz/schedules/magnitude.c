@@ -11,6 +11,7 @@
 
 #include "fuzz/schedules/menu.h"
 #include "model/program/graph.h"
+#include "scenarios/src/runner/flow.h"
 
 /* The next on the ladder of durations that people say: 1 2 5 10 20 30 s, 1 2 5 10 20 30 min, 1 2 5 h ... */
 static ns say_longer(ns than)
@@ -123,13 +124,24 @@ static ns longest_hard_deadline(const struct model_plan *p)
 
 /* A fault must also outlast the patience of every program, and reach every date, with a timer to spare. A hard deadline
  * may only begin then. */
-ns longest_fault(const struct build *b)
+static ns longest_in(const struct build *b, const struct flow *flow)
 {
-    const struct flow *flow = b->sp->c.model.flow;
     ns timer = flow->longest, usual = longest_by(b, timer);
     ns awaited = flow->patience > flow->last_date ? flow->patience : flow->last_date;
     return (awaited + timer <= usual ? usual : (awaited + 2 * timer - 1) / timer * timer) +
            longest_hard_deadline(&b->c->model);
+}
+
+ns longest_fault(const struct build *b) { return longest_in(b, b->sp->c.model.flow); }
+
+static void add_hard_deadline(struct build *b)
+{
+    struct flow *flow = longest_hard_deadline(&b->c->model) > 0 ? flow_new_frozen(b->arena, &b->sp->c) : NULL;
+    if (flow == NULL)
+        return;
+    if (b->sp->c.model.flow->patience > flow->patience) /* see struct fault_times */
+        flow->patience = b->sp->c.model.flow->patience;
+    add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, longest_in(b, flow));
 }
 
 /* A slow server goes on serving, so its rounds change data, and none of them can be skipped. */
@@ -150,8 +162,7 @@ ns longest_slowness(const struct build *b)
 void collect_durations(struct build *b)
 {
     collect_leases(b);
-    if (longest_hard_deadline(&b->c->model) > 0)
-        add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, longest_fault(b));
+    add_hard_deadline(b);
     for (uint32_t i = 0; i < b->n_leases; i++)
         add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(b->lease[i] + b->lease[i] / 5));
     for (uint32_t i = 0; i < b->n_leases; i++) {

@@ -35,6 +35,38 @@ TEST("faults outlast counted loops, nested ones, and tries that are written out"
              65);
 }
 
+#define POLLS_UNTIL(condition) \
+    HEAD "node w\nstore db\nw:\n  repeat 10:\n    wait 1s\n" condition ": break\n  write db 1\n"
+
+TEST("faults reach a time of day that a program compares with the wall clock, but it is no timer")
+{
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    if wall >= 12h0m5s")), 15);
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    if wall - 12h >= 5s")), 15);
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    let due = 12h0m5s\n    let t = wall\n    if due < t")), 15);
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    if wall >= 12h10m")), 605);
+}
+
+TEST("a long duration stays a timer if anything but a wall clock is compared with it")
+{
+    const int64_t timers = 3 * 13 * 3600;
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    if monotonic >= 13h")), timers);
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    let t = wall\n    if wall - t >= 13h")), timers);
+    CHECK_EQ(longest_seconds(POLLS_UNTIL("    let t = wall\n    if wall - 13h >= t")), timers);
+    CHECK(longest_seconds(POLLS_UNTIL("    let d = 13h\n    if wall > d: wait d\n    if d = none")) >= timers);
+}
+
+/* A product is never taken for a date, so the second file is read as released versions read both. */
+TEST("a time of day leaves the keys of saved searches as they were, also beside a hard deadline")
+{
+#define RULE "rule soon \"soon\"\n  always within 20s even during faults: expect db = 1\n"
+    struct searched date = searched(POLLS_UNTIL("    if wall >= 12h0m5s") RULE, NULL);
+    struct searched timer = searched(POLLS_UNTIL("    if wall * 1 >= 12h0m5s") RULE, NULL);
+    CHECK(date.space != NULL && timer.space != NULL && date.space->key == timer.space->key &&
+          date.space->longest < timer.space->longest);
+    searched_free(&date);
+    searched_free(&timer);
+}
+
 TEST("faults outlast a counter of misses and a backoff, but a tally that begins anew in each round is no counter")
 {
     CHECK_EQ(

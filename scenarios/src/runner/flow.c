@@ -13,7 +13,11 @@
 #include "model/queries/scan.h"
 #include "scenarios/src/runner/result.h"
 
-enum { SORT_TIMES = SORT_DURATION | SORT_READING };
+enum {
+    SORT_TIMES = SORT_DURATION | SORT_READING,
+    SORT_TIME_OF_DAY = 2 * SORT_DATE, /* a constant of a program that may be meant as a reading of a wall clock */
+    SORT_UPTIME = 4 * SORT_DATE       /* a reading of another clock */
+};
 #define INT_SMALL 1000000                       /* no sum of such numbers is taken for a value of `unique` */
 #define TIME_LONGEST (NS_PER_S * 3600 * 24 * 8) /* a run with a few such times still fits into simulated time */
 
@@ -23,7 +27,9 @@ struct sorter {
     uint8_t *vars, *columns, *captures, *curves, *counts;
     uint8_t stored; /* in any register */
     bool grew, has_unique, has_reading;
-    bool dates_last; /* some SORT_DATE is used as a duration */
+    bool dates_last;                    /* some SORT_DATE is used as a duration */
+    ns time_of_day;                     /* the greatest SORT_TIME_OF_DAY; 0: there is none */
+    bool meets_wall, time_of_day_lasts; /* one of them is compared with a wall clock; one is used as a duration */
     /* of the expression under way */
     bool expects;
     uint32_t first_var;
@@ -56,6 +62,7 @@ static void use_as_is(struct sorter *x, uint8_t sort)
 {
     x->flow->absolute |= (sort & SORT_READING) != 0;
     x->flow->opaque &= !(sort & SORT_UNIQUE);
+    x->time_of_day_lasts |= (sort & SORT_TIME_OF_DAY) != 0;
 }
 
 static uint8_t *column_of(const struct sorter *x, uint32_t table, uint32_t column)
@@ -85,16 +92,24 @@ static uint8_t of_constant(struct sorter *x, uint32_t tag, int64_t v)
     return tag == TAG_NS ? SORT_DURATION : 0;
 }
 
+static uint8_t of_literal(struct sorter *x, uint32_t tag, int64_t v)
+{
+    if (tag != TAG_NS || v < WALL_START || x->expects)
+        return of_constant(x, tag, v);
+    note_time(&x->time_of_day, v);
+    return SORT_DURATION | SORT_TIME_OF_DAY;
+}
+
 static uint8_t of_operand(struct sorter *x, const struct expr_op *op)
 {
     x->has_unique |= op->code == EX_UNIQUE;
     x->has_reading |= op->code == EX_CLOCK || op->code == EX_NOW;
     switch (op->code) {
-    case EX_CONST: return of_constant(x, op->tag, op->imm);
+    case EX_CONST: return of_literal(x, op->tag, op->imm);
     case EX_VAR: return read_from(x, &x->vars[x->first_var + op->arg]);
     case EX_SHARED: return read_from(x, shared_of(x, op->arg));
     case EX_VISIBLE: return read_from(x, shared_of(x, x->p->visible[op->arg].variable));
-    case EX_CLOCK:
+    case EX_CLOCK: return SORT_READING | SORT_CLOCKED | (op->arg == CLOCK_WALL ? 0 : SORT_UPTIME);
     case EX_NOW: return SORT_READING | SORT_CLOCKED;
     case EX_UNIQUE: return SORT_UNIQUE;
     case EX_RANDOM: /* a search varies a draw, as it varies what a clock reads */
@@ -119,6 +134,24 @@ static uint8_t of_sum(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
     return clocked | (code == EX_ADD ? SORT_READING : SORT_DURATION);
 }
 
+static bool is_wall_reading(uint8_t sort) { return (sort & (SORT_TIMES | SORT_UPTIME)) == SORT_READING; }
+
+/* `wall >= 12h0m5s` names a time of day, and so does `wall - 12h >= 5s`. Every other use may be that of a timer.
+ * Returns what the result has of SORT_TIME_OF_DAY. */
+static uint8_t follow_time_of_day(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
+{
+    if (!((a | b) & SORT_TIME_OF_DAY))
+        return 0;
+    const bool one_wall = !(a & b & SORT_TIME_OF_DAY) && !(a & b & SORT_READING) &&
+                          (is_wall_reading(a) || is_wall_reading(b));
+    if (one_wall && code == EX_SUB && is_wall_reading(a) && b & SORT_TIME_OF_DAY)
+        return SORT_TIME_OF_DAY;
+    const bool compares = one_wall && code >= EX_EQ && code <= EX_GE;
+    x->meets_wall |= compares;
+    x->time_of_day_lasts |= !compares;
+    return 0;
+}
+
 static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a, uint8_t b)
 {
     uint8_t both = a | b;
@@ -127,10 +160,11 @@ static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a
         return a;
     }
     x->dates_last |= both & SORT_DATE && !(op->code >= EX_EQ && op->code <= EX_GE && both & SORT_READING);
+    const uint8_t kept = follow_time_of_day(x, op->code, a, b) | (both & SORT_UPTIME);
     if (op->code != EX_EQ && op->code != EX_NE)
         use_as_is(x, both & SORT_UNIQUE);
     if (op->code == EX_ADD || op->code == EX_SUB)
-        return of_sum(x, op->code, a, b);
+        return of_sum(x, op->code, a, b) | kept;
     if (op->code != EX_MUL && op->code != EX_DIV && op->code != EX_REMAINDER) {
         x->flow->absolute |= (both & SORT_TIMES) == SORT_TIMES;
         return op->code == EX_MIN || op->code == EX_MAX ? both : 0;
@@ -248,11 +282,18 @@ static void sort_computation(struct sorter *x, const struct instr *k, uint8_t so
         use_as_is(x, sort | read_from(x, place));
 }
 
+/* A step compares it with a reading of one of its clocks. */
+static void sort_due(struct sorter *x, uint8_t sort)
+{
+    x->flow->absolute |= (sort & SORT_DURATION) != 0;
+    x->time_of_day_lasts |= (sort & SORT_TIME_OF_DAY) != 0;
+}
+
 static void sort_step(struct sorter *x, const struct instr *k)
 {
     uint8_t sort = sort_of(x, k->expr);
-    if (step_has_due(k)) /* the step compares it with a reading */
-        x->flow->absolute |= (sort_of(x, k->due_expr) & SORT_DURATION) != 0;
+    if (step_has_due(k))
+        sort_due(x, sort_of(x, k->due_expr));
     else
         use_as_is(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
     if (step_is(k, OF_NODE))
@@ -294,7 +335,7 @@ static void sort_all(struct sorter *x, const struct compiled *c)
 {
     const struct model_plan *p = x->p;
     do {
-        x->grew = x->dates_last = false;
+        x->grew = x->dates_last = x->time_of_day_lasts = false;
         for (uint32_t i = 0; i < p->n_clients; i++) {
             uint32_t end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
             x->first_var = p->clients[i].first_var;
@@ -329,12 +370,19 @@ static void sort_first_values(struct sorter *x)
     x->grew = true;
 }
 
+/* Of the wall clock that is furthest behind. */
+static ns first_reading(const struct sim_plan *plan)
+{
+    ns start = WALL_START;
+    for (const struct machine_plan *m = plan->machines; m < plan->machines + plan->n_machines; m++)
+        start = WALL_START + m->wall_offset < start ? WALL_START + m->wall_offset : start;
+    return start;
+}
+
 /* A time in a row is a date if its column gets readings, or if it is only compared with them. */
 static void note_times_of_rows(const struct sorter *x)
 {
-    ns start = WALL_START; /* of the clock that is furthest behind */
-    for (const struct machine_plan *m = x->p->sim->machines; m < x->p->sim->machines + x->p->sim->n_machines; m++)
-        start = WALL_START + m->wall_offset < start ? WALL_START + m->wall_offset : start;
+    const ns start = first_reading(x->p->sim);
     for (uint32_t i = 0; i < x->p->n_cells; i++) {
         const struct cell_plan *cell = &x->p->cells[i];
         if (cell->tag != TAG_NS)
@@ -486,6 +534,22 @@ static void find_times(const struct model_plan *p, const int64_t *rounds, struct
     flow->near_recovery = near.recovery;
 }
 
+/* A time of day is a date, and no timer. But the digests and the keys of saved searches depend on `greatest` and on
+ * `ripe`, so these two count it as one. */
+static void find_times_with_dates(const struct sorter *x, const int64_t *rounds, bool is_frozen)
+{
+    struct flow dated = *x->flow;
+    note_time(&x->flow->longest, x->time_of_day);
+    find_times(x->p, rounds, x->flow);
+    if (is_frozen || !x->meets_wall || x->time_of_day_lasts)
+        return;
+    note_time(&dated.last_date, x->time_of_day - first_reading(x->p->sim));
+    find_times(x->p, rounds, &dated);
+    dated.greatest = x->flow->greatest;
+    dated.ripe = x->flow->ripe;
+    *x->flow = dated;
+}
+
 /* Replicas, keepers, sessions and connections act on each other without a change of any data. So do the events of
  * two threads, for a rule that relates them. */
 static bool loops_are_apart(const struct model_plan *p)
@@ -512,7 +576,7 @@ static bool readings_are_local(const struct sorter *x, uint32_t n_captures)
     return local;
 }
 
-struct flow *flow_new(struct arena *arena, const struct compiled *c)
+static struct flow *find_flow(struct arena *arena, const struct compiled *c, bool is_frozen)
 {
     const struct model_plan *p = &c->model;
     uint32_t n_captures = 0;
@@ -546,8 +610,12 @@ struct flow *flow_new(struct arena *arena, const struct compiled *c)
     x.flow->local = readings_are_local(&x, n_captures);
     x.flow->apart = loops_are_apart(p);
     note_times_of_rows(&x);
-    find_times(p, rounds, x.flow);
+    find_times_with_dates(&x, rounds, is_frozen);
     flow_find_live(arena, p, x.flow);
     x.flow->is_service = find_services(arena, p);
     return arena->failed ? NULL : x.flow;
 }
+
+struct flow *flow_new(struct arena *arena, const struct compiled *c) { return find_flow(arena, c, false); }
+
+struct flow *flow_new_frozen(struct arena *arena, const struct compiled *c) { return find_flow(arena, c, true); }

@@ -10,6 +10,8 @@
 
 /* It lives in the arena. NULL: no memory. */
 struct flow *flow_new(struct arena *arena, const struct compiled *c);
+/* The same for the frozen menu of faults, which takes a time of day in a program for a timer. */
+struct flow *flow_new_frozen(struct arena *arena, const struct compiled *c);
 
 /* live.c: fills in which variables may still be read. */
 void flow_find_live(struct arena *arena, const struct model_plan *p, struct flow *flow);
