@@ -366,6 +366,8 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         text_add(t, "the last renewal");
     else if (r->verb == V_EXPIRES)
         add_waiting(k, t, link->record);
+    else if (r->verb == V_CHECKS && !gate_on(&k->x->c->model, GATE_LEASE_CHECK))
+        text_add(t, "check skipped: lease-check is off");
     else if (r == k->x->failover.missed.done && r->verb == V_LOGS)
         SAY(t, "{:name} lacks this", &k->x->c->sim, failover_name(&k->x->failover, k->x->failover.missed.lacker));
     else if (is_power_off(&k->x->c->model, r))

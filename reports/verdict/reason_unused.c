@@ -126,6 +126,16 @@ static bool line_has_event(const struct run *r, uint32_t line)
     return n > 0 || !(r->options & SIM_KEEP_TRACE);
 }
 
+/* The warning then says why the line does nothing, and no seed is to blame. */
+static bool has_warning(const struct compiled *c, uint32_t line)
+{
+    const struct diags *warnings = scenario_warnings(c->scenario);
+    for (uint32_t i = 0; i < warnings->n; i++)
+        if (warnings->row[i].line == line)
+            return true;
+    return false;
+}
+
 static void note_lines_without_victim(struct reason *out, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
@@ -138,7 +148,7 @@ static void note_lines_without_victim(struct reason *out, const struct run *r)
                                         resource_name(&r->model, f->holder_of - 1),
                                         fault_table[f->kind].verb == NONE16 || fault_hits(f, HITS_MESSAGE)));
     for (uint32_t i = 0; i < r->c->n_random_lines && out->n_notes == before; i++)
-        if (!line_has_event(r, r->c->random_lines[i]))
+        if (!line_has_event(r, r->c->random_lines[i]) && !has_warning(r->c, r->c->random_lines[i]))
             reason_add_note(out, PHRASE("line {} hit nothing with this seed", r->c->random_lines[i]));
 }
 

@@ -218,4 +218,64 @@ sed 's/now + 1h/1h/' future.fence >constant.fence
 check "a statement gives a length where the time belongs" 0 run constant.fence
 complains "constant.fence:7:3: warning: this row expires at once"
 
+# leases NAME CASE-LINES STEP...: the case lines are separated by semicolons. The steps follow an `acquire`.
+leases() {
+    title=$1 cases=$2
+    shift 2
+    {
+        echo "$cases" | tr ';' '\n'
+        printf '%s\n' 'lock vip central ttl 10s' 'store db' 'node w' 'w:' '  acquire vip' "$@" '  write db 1'
+    } >lease.fence
+    check "$title" 0 run --strict lease.fence
+}
+idle="warning: this 'check' lets an expired lease pass"
+leases "'check' without lease-check" 'fencepost 2;case a;case b' '  check vip'
+complains "lease.fence:9:3: $idle"
+warns_once
+leases "'check' if another case has lease-check" 'fencepost 2;case a;case b with lease-check' '  check vip'
+silent
+leases "'check' in language 1, which has lease-check" 'fencepost 1;case a holds' '  check vip'
+silent
+leases "'check' in language 1 without it" 'fencepost 1;case a without lease-check holds' '  check vip'
+complains "$idle"
+leases "'check' that stands only with lease-check" 'fencepost 2;case a' '  [lease-check] check vip'
+silent
+
+dead="warning: this handler never runs"
+lost='  on lease-lost: stop'
+leases "'on lease-lost' without a safeguard" 'fencepost 2;case a' '  keep vip' '  work 1s' "$lost"
+complains "lease.fence:10:3: $dead"
+leases "'on lease-lost' with stop-on-loss" 'fencepost 2;case a;case b with stop-on-loss' '  keep vip' '  work 1s' "$lost"
+silent
+leases "'on lease-lost' with stop-on-loss, but without 'keep'" 'fencepost 2;case a with stop-on-loss' '  work 1s' "$lost"
+complains "$dead"
+leases "'on lease-lost' with lease-check" 'fencepost 2;case a with lease-check' '  work 1s' "$lost"
+silent
+leases "'on lease-lost' only in the case without lease-check" 'fencepost 2;case a with lease-check;case b' '  work 1s' \
+    '  [b] on lease-lost: stop'
+complains "$dead"
+leases "'on lease-lost' that drain-first can cause" 'fencepost 2;case a' '  write db 2 for vip' "$lost"
+silent
+leases "'on lease-lost' that 'raise' causes" 'fencepost 2;case a' '  raise lease-lost' '  on lease-lost: go on'
+silent
+leases "'on lease-lost' with another error" 'fencepost 2;case a' '  write db 2' '  on lease-lost, timeout: stop'
+silent
+printf '%s\n' 'fencepost 2' 'lock vip etcd' 'node w' 'w:' "$lost" '  acquire vip' '  keep vip' '  work 1s' >wide.fence
+check "'on lease-lost' for a whole program, with a protocol" 0 run --strict wide.fence
+complains "wide.fence:5:3: $dead"
+
+runs "'every' whose period ends with the run" 0 'a: wait 3m' 'every 2m..5m: pause a for 1s' 'until 2m'
+complains "a.fence:6:1: warning: this fault never happens"
+warns_once
+says_not "with this seed"
+runs "'every' that some seed lets strike" 0 'a: wait 3m' 'every 119s..5m: pause a for 1s' 'until 2m'
+silent
+runs "'every' that strikes in another case" 0 'a: wait 3m' 'every 2m: pause a for 1s' '[one] until 1m' '[two] until 3m'
+silent
+
+printf '%s\n' 'fencepost 2' 'lock vip central ttl 10s' 'store db' 'node v w' 'v:' '  acquire vip' '  work 12s' \
+    '  check vip' '  write db me' 'w:' '  acquire vip' '  write db me' >skipped.fence
+check "explain says why a 'check' did not stop the worker" 0 explain skipped.fence
+says "check skipped: lease-check is off"
+
 conclude

@@ -183,6 +183,12 @@ struct text_comparison {
     bool with_node; /* the other side is `me`, or the sender of a message */
 };
 
+/* A line that has no effect in some cases. */
+struct idle_warning {
+    struct place place;
+    const char *warning; /* NULL: it has an effect in another case */
+};
+
 /* What scenario_parse() remembers over all cases. */
 struct checks {
     struct arena *arena;
@@ -193,6 +199,7 @@ struct checks {
     LIST(const char *) what;     /* "node", "lock" ... */
     uint8_t *seen;               /* by line: some case kept it */
     LIST(struct ask_time) ask_times;
+    LIST(struct idle_warning) idle_lines;
     struct compile **others;                  /* by case: see elsewhere.c */
     LIST(struct text_comparison) comparisons; /* this and the next two: see text_warning.c */
     struct interner node_names, possible_texts;
@@ -424,11 +431,12 @@ static inline const struct line *line_at(const struct compile *c, uint32_t index
 /* The grammar is recursive: a time can be arithmetic, an expression can name an event, and a message can ask what
  * another case has. So these few are defined in higher folders. */
 void complain(struct compile *c, const struct token *at, const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* "expected WHAT, found 'x'" */
 /* For a line that does not mean what it says, but that a released version accepted. `check` then says "SAFE, if". */
 void warn_of_misreading(struct compile *c, const struct token *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-void complain_expected(struct compile *c, const char *what);
+/* Gives the warning if the line has no effect in any case that keeps it. */
+void warn_if_always_idle(struct compile *c, const struct token *at, bool is_idle, const char *warning);
+void complain_expected(struct compile *c, const char *what); /* "expected WHAT, found 'x'" */
 void complain_unknown(struct compile *c, const struct token *at, const char *what, const char *const *words,
                       uint32_t n);
 bool line_seen(struct compile *c, const struct line *line);       /* kept? and notes it for the checks */

@@ -40,6 +40,21 @@ void warn_of_misreading(struct compile *c, const struct token *at, const char *f
         diag_note_misread(c->checks->warnings, c->case_index, at->line);
 }
 
+void warn_if_always_idle(struct compile *c, const struct token *at, bool is_idle, const char *warning)
+{
+    struct checks *checks = c->checks;
+    if (checks == NULL || !gates_same(c->off, c->s->cases.row[c->case_index].off))
+        return;
+    uint32_t i = 0;
+    while (i < checks->idle_lines.n && checks->idle_lines.row[i].place.line != at->line)
+        i++;
+    if (i == checks->idle_lines.n)
+        *LIST_ADD(checks->arena, &checks->idle_lines) = (struct idle_warning){token_place(at),
+                                                                              is_idle ? warning : NULL};
+    else if (!is_idle)
+        checks->idle_lines.row[i].warning = NULL;
+}
+
 static void token_describe(const struct token *t, char *out, size_t size)
 {
     if (t->kind == T_END)

@@ -232,6 +232,8 @@ void compile_every(struct compile *c)
     read_victims(c, &v, least, NULL);
     if (c->bad || !note_random_line(c))
         return;
+    warn_if_always_idle(c, every, least >= c->until,
+                        "this fault never happens, because 'until' ends the run before its first period is over");
     uint64_t lot = least < most || fault_is_drawn(c, &v) ? lot_of_line(c, every) : 0;
     for (ns at = draw_between(lot, least, most); at < c->until && !c->bad && !c->arena->failed;
          at += draw_between(lot, least, most)) {

@@ -49,7 +49,8 @@ void find_warnings(struct compile *c); /* needs c->checks, and a case without er
 void warn_of_null(struct compile *c, const struct instr *step);
 
 /* step_warning.c */
-void warn_of_idle_lines(struct compile *c);
+void warn_of_idle_lines(struct compile *c);                                      /* after each case */
+void warn_of_lines_idle_in_all(const struct scenario *s, struct checks *checks); /* after the last one */
 
 /* text_warning.c */
 void collect_names(struct compile *c);                               /* after each case */

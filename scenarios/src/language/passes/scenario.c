@@ -258,6 +258,8 @@ static void check_all(struct scenario *s, struct diags *d)
         check_unused(s, &checks, d);
     if (d->total == 0 && !d->no_memory)
         warn_of_texts(s, &checks);
+    if (d->total == 0 && !d->no_memory)
+        warn_of_lines_idle_in_all(s, &checks);
     tree_warn_of_idle_gates(s);
     diag_sort(&s->warnings);
 }
@@ -271,6 +273,7 @@ void scenario_find_warnings(struct scenario *s, struct diags *warnings)
         struct diags problems = {0};
         compiled_free(compile_case(s, i, s->cases.row[i].off, &checks, &problems));
     }
+    warn_of_lines_idle_in_all(s, &checks);
 }
 
 /* --- the door ---------------------------------------------------------------------------------------------- */

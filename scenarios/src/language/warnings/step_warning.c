@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
  * step_warning.c - finds lines that can have no effect: a step that is never reached, a handler for an error that its
- * `receive` never has, a `my.` variable that nobody reads, a limit of nothing, and a fault or a start after the end.
+ * step never has, a `check` that is switched off, a `my.` variable that nobody reads, a limit of nothing, and a fault
+ * or a start after the end.
  */
 #include "scenarios/src/language/passes/passes.h"
 
@@ -74,6 +75,67 @@ static void warn_of_impossible_errors(struct compile *c, const struct instr *ste
         if (!can_run)
             diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, step->line),
                       "a 'receive' never fails with '%s', so that handler never runs", error_table[h->error].name);
+    }
+}
+
+static bool has_gate(const struct compile *c, enum gate gate) { return !(c->off.all >> gate & 1); }
+
+static void warn_of_skipped_check(struct compile *c, const struct instr *step)
+{
+    const struct line *line = step->op == OP_CHECK ? source_line(&c->s->src, step->line) : NULL;
+    if (line == NULL || scenario_protocol_at(c->s, step->origin).line != 0)
+        return;
+    bool is_idle = true;
+    for (uint32_t i = 0; i < c->s->cases.n; i++)
+        is_idle &= c->s->cases.row[i].off.all >> GATE_LEASE_CHECK & 1;
+    warn_if_always_idle(c, line_start(c->s, line), is_idle,
+                        "this 'check' lets an expired lease pass, because no case has the safeguard lease-check; "
+                        "write 'with lease-check' in a case");
+}
+
+/* Whether any step at all may fail with `lease-lost` in this case. */
+static bool any_step_may_lose_lease(const struct compile *c)
+{
+    bool keeps = false, raises = false;
+    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++) {
+        keeps |= k->op == OP_KEEP || k->op == OP_KEEP_SESSION;
+        raises |= step_raises(k) && k->raises == 1 + ERR_LEASE_LOST;
+    }
+    return has_gate(c, GATE_LEASE_CHECK) || (keeps && has_gate(c, GATE_STOP_ON_LOSS)) || raises;
+}
+
+/* drain-first stops a step that names a lock which has been released. */
+static bool may_come_after_release(const struct compile *c, const struct instr *k)
+{
+    return has_gate(c, GATE_DRAIN_FIRST) && (k->op == OP_CHECK || k->for_lock != NONE16 || k->for_var != NONE16);
+}
+
+static void warn_of_loss_handler(struct compile *c, struct ids handlers, bool may_run)
+{
+    for (uint32_t i = handlers.first; i < handlers.first + handlers.n; i++) {
+        const struct instr *first = &c->code.row[c->handlers.row[i].code];
+        const struct line *line = c->handlers.row[i].error == ERR_LEASE_LOST
+                                      ? source_line(&c->s->src, first->line - first->below_head)
+                                      : NULL;
+        const struct token *on = line == NULL ? NULL : line_start(c->s, line);
+        if (on != NULL && token_is(on, "on") && token_is(&on[1], "lease-lost") && on[2].kind == T_COLON)
+            warn_if_always_idle(c, on, !may_run,
+                                "this handler never runs, because nothing tells the program that its lease is lost; "
+                                "that takes 'with lease-check' in the case, or 'with stop-on-loss' and a 'keep'");
+    }
+}
+
+static void warn_of_loss_handlers(struct compile *c)
+{
+    const bool any_may = any_step_may_lose_lease(c);
+    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++)
+        warn_of_loss_handler(c, k->handlers, any_may || may_come_after_release(c, k));
+    for (uint32_t i = 0; i < c->programs.n; i++) {
+        const uint32_t end = i + 1 < c->programs.n ? c->programs.row[i + 1].code : c->code.n;
+        bool may_run = any_may;
+        for (uint32_t pc = c->programs.row[i].code; pc < end; pc++)
+            may_run |= may_come_after_release(c, &c->code.row[pc]);
+        warn_of_loss_handler(c, c->programs.row[i].handlers, may_run);
     }
 }
 
@@ -166,9 +228,20 @@ void warn_of_idle_lines(struct compile *c)
     for (const struct instr *step = c->code.row; step < LIST_END(&c->code); step++) {
         warn_of_endless_receive(c, step);
         warn_of_impossible_errors(c, step);
+        warn_of_skipped_check(c, step);
     }
+    warn_of_loss_handlers(c);
     for (uint32_t i = 0; i < c->shared.n; i++)
         warn_of_unread_shared(c, c->shared.row[i]);
     for (uint32_t i = 0; i < c->faults.n; i++)
         warn_of_late_fault(c, &c->faults.row[i]);
+}
+
+/* In a lesson, the student may be meant to add what is missing. */
+void warn_of_lines_idle_in_all(const struct scenario *s, struct checks *checks)
+{
+    for (uint32_t i = 0; i < checks->idle_lines.n && !scenario_is_finding(s) && scenario_to_mend(s) < 0; i++)
+        if (checks->idle_lines.row[i].warning != NULL)
+            diag_warn(checks->warnings, DIAG_WARNING, checks->idle_lines.row[i].place, "%s",
+                      checks->idle_lines.row[i].warning);
 }
