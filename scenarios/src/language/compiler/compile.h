@@ -483,10 +483,13 @@ void name_messages(struct compile *c, enum message_group group);
 name_id name_of(struct compile *c, const char *text);
 name_id name_known(const struct compile *c, const char *text); /* NONE16: nowhere interned */
 const char *name_text(const struct compile *c, name_id name);
-uint32_t symbol_find(const struct compile *c, const char *text); /* NONE32 */
+uint32_t symbol_find(const struct compile *c, const char *text);         /* NONE32 */
+uint32_t symbol_of_word(const struct compile *c, const struct token *t); /* NONE32 also if the word is sealed */
 struct symbol *symbol_at(struct compile *c, uint32_t index);
 /* Declares a name; a second role for one that has another is allowed only for a node and a service. */
 uint32_t symbol_declare(struct compile *c, const struct token *at, const char *text, uint16_t kind, const char *what);
+/* Where a protocol of the library names its server so, because the user has given no name. NULL: none does. */
+const struct token *default_server(const struct compile *c, const char *name);
 uint32_t symbol_make(struct compile *c, const char *text);
 void name_used(struct compile *c, const char *text);
 void name_declared(struct compile *c, const struct token *at, const char *text, const char *what);

@@ -269,9 +269,7 @@ const struct token *peek_literal(struct compile *c)
     uint8_t kind = c->t->kind;
     if (kind == T_NUMBER || kind == T_DURATION || kind == T_PPM || kind == T_STRING)
         return c->t;
-    if (kind != T_WORD)
-        return NULL;
-    uint32_t index = symbol_find(c, c->t->text);
+    uint32_t index = symbol_of_word(c, c->t);
     if (index == NONE32 || !(symbol_at(c, index)->kinds & SYM_PARAM))
         return NULL;
     name_used(c, c->t->text);

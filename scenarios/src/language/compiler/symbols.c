@@ -86,10 +86,23 @@ uint32_t symbol_find(const struct compile *c, const char *text)
     return id < c->symbol_of.n ? c->symbol_of.row[id] - 1 : NONE32;
 }
 
+uint32_t symbol_of_word(const struct compile *c, const struct token *t)
+{
+    return t->kind == T_WORD && !t->sealed ? symbol_find(c, t->text) : NONE32;
+}
+
 struct symbol *symbol_at(struct compile *c, uint32_t index)
 {
     ASSERT(index < c->symbols.n);
     return &c->symbols.row[index];
+}
+
+const struct token *default_server(const struct compile *c, const char *name)
+{
+    for (const struct token *t = c->s->src.tokens.row + 1; t < LIST_END(&c->s->src.tokens); t++)
+        if (t->sealed && token_is(t, name) && token_is(t - 1, "at"))
+            return t;
+    return NULL;
 }
 
 uint32_t symbol_make(struct compile *c, const char *text)

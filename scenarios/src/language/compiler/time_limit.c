@@ -39,7 +39,8 @@ static const struct token *limit_end(const struct token *t)
 {
     static const char *const before_column[] = {"set", "where", "and", "or", "not", NULL};
     uint8_t before = t[-1].kind;
-    if (is_among(t - 1, before_column) || (before > T_COMMA && before != T_CLOSE && before != T_RPAREN))
+    if ((is_among(t - 1, before_column) && !t[-1].is_job) ||
+        (before > T_COMMA && before != T_CLOSE && before != T_RPAREN))
         return NULL;
     do {
         for (t++; t->kind == T_LPAREN;)

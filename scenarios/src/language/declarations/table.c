@@ -544,7 +544,7 @@ static void find_columns(struct compile *c, uint16_t table, const struct token *
 
 uint16_t table_at(struct compile *c, const struct token *t)
 {
-    uint32_t index = t->kind == T_WORD ? symbol_find(c, t->text) : NONE32;
+    uint32_t index = symbol_of_word(c, t);
     return index == NONE32 ? NONE16 : symbol_at(c, index)->table;
 }
 

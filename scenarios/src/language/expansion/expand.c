@@ -135,13 +135,14 @@ static struct token placed(struct token t, struct place at)
     return t;
 }
 
-/* The compiler compares the names of variables by their address. */
+/* The compiler compares the names of variables by their address, so a sealed word gets another one. */
 static void add_token(struct expander *x, struct token t)
 {
-    uint32_t word = intern(x->arena, &x->out.words, t.text, strlen(t.text));
+    struct interner *words = t.sealed ? &x->sealed_words : &x->out.words;
+    uint32_t word = intern(x->arena, words, t.text, strlen(t.text));
     if (!expander_works(x))
         return;
-    t.text = x->out.words.text.row[word];
+    t.text = words->text.row[word];
     *LIST_ADD(x->arena, &x->out.tokens) = t;
 }
 
@@ -159,8 +160,10 @@ void put_text(struct expander *x, const char *text)
 {
     struct source src = {0};
     source_read(&src, x->arena, text, strlen(text), x->diags);
-    for (uint32_t i = 0; i + 1 < src.tokens.n; i++)
+    for (uint32_t i = 0; i + 1 < src.tokens.n; i++) {
+        src.tokens.row[i].sealed = true;
         add_token(x, placed(src.tokens.row[i], token_place(&x->place)));
+    }
 }
 
 void line_open(struct expander *x, struct scope in, const struct token *at)
@@ -244,6 +247,18 @@ static bool may_replace(const struct binding *b, const struct token *start, cons
     return t[-1].kind != T_DOT && t[-1].kind != T_COLON && !(t == start + 1 && token_is(start, "to"));
 }
 
+bool would_capture(const struct protocol *p, const char *name)
+{
+    const struct binding variable = {.name = name, .kind = BIND_INNER};
+    for (uint32_t i = p->body; i < p->end; i++) {
+        const struct token *start = source_start(p->src, &p->src->lines.row[i]);
+        for (const struct token *t = start; t->kind != T_END; t++)
+            if (token_is(t, name) && may_replace(&variable, start, t, 1))
+                return true;
+    }
+    return false;
+}
+
 static void put_binding(struct expander *x, const struct binding *b, const struct token *t, bool as_text)
 {
     for (uint32_t i = 0; i < b->value.n; i++) {
@@ -294,6 +309,28 @@ static void move_to(struct expander *x, struct scope in, const struct token *t)
         x->place = placed(x->place, scope_place(x, in, t));
 }
 
+/* Whether this is one of the keywords that a declared name would hide, because they are not reserved. */
+static bool is_keyword(struct scope in, const struct token *start, const struct token *t)
+{
+    if (t->kind != T_WORD || t == start)
+        return false;
+    if (word_among(t->text, "count some first all")) {
+        const struct binding *table = binding_at(in, &t[1]);
+        return table != NULL && !is_value(table);
+    }
+    return word_among(t->text, "next unique lease-clock") || (token_is(t, "forever") && token_is(&t[-1], "within")) ||
+           (token_is(t, "random") && t[1].kind != T_END && t[2].kind == T_DOTS);
+}
+
+/* A token that no binding replaces. */
+static struct token marked(struct scope in, const struct token *start, const struct token *t)
+{
+    struct token copy = *t;
+    copy.of_protocol = in.instance != NULL && in.replaced == NULL;
+    copy.sealed = t->sealed || (copy.of_protocol && is_keyword(in, start, t));
+    return copy;
+}
+
 void put_replaced(struct expander *x, struct scope in, const struct token *start, const struct token *end)
 {
     bool label = false;
@@ -305,7 +342,7 @@ void put_replaced(struct expander *x, struct scope in, const struct token *start
         if (taken == 0 && b != NULL && !label && may_replace(b, start, t, in.depth))
             put_binding(x, b, t, b->kind == BIND_CHOICE);
         else if (taken == 0)
-            add_token(x, placed(*t, token_place(&x->place)));
+            add_token(x, placed(marked(in, start, t), token_place(&x->place)));
         t += taken > 0 ? taken : 1;
     }
     move_to(x, in, end);

@@ -5,6 +5,15 @@
  * The compiler sees only the expanded lines. Each keeps the number of a line of the user's file, and a token that came
  * from elsewhere has an origin, which error messages show. A file without these words is not copied at all.
  *
+ * The expansion is hygienic, as macros are in Scheme: a word keeps the meaning that it has where it was written.
+ *
+ *  1. What a protocol declares gets the name of its lock, queue or server in front, as in `leader.keys`.
+ *  2. All other words of a library's protocol are *sealed*, and so are those that the compiler makes up. The compiler
+ *     finds none of the user's params, nodes or variables for a sealed word. It keeps its spelling, because saved
+ *     searches hash the expanded text.
+ *  3. The user's own protocol may use the names of the scenario. But its keywords are sealed, and its columns hide
+ *     the scenario's params.
+ *
  * expand.c          copies lines and replaces names;  unroll.c  `for` and lists of names
  * protocol.c        finds protocols and reads their parameters;  protocol_check.c  checks a protocol file alone
  * protocol_use.c    `lock NAME PROTOCOL` and `queue NAME PROTOCOL`;  protocol_queue.c  the steps on such a queue
@@ -104,6 +113,8 @@ struct expander {
     struct lock_use *lock_uses;
     enum expander_pass pass;
     bool key_is_used;
+    bool has_own_key; /* the user has called something `key` */
+    struct interner sealed_words;
     struct interner inner_names; /* leader.keys */
     const struct line *program;  /* the user's last line at the left margin */
     struct token place;          /* of the tokens that are made up for the current line */
@@ -134,6 +145,8 @@ bool expander_works(struct expander *x); /* counts one unit of work; false: the 
 void bind_tokens(struct expander *x, struct scope *in, const char *name, enum binding_kind kind, struct tokens value);
 void bind_word(struct expander *x, struct scope *in, const char *name, enum binding_kind kind, const char *word);
 const struct binding *binding_find(struct scope in, const char *name);
+/* Whether a variable of this name would replace some word of the protocol. */
+bool would_capture(const struct protocol *p, const char *name);
 
 struct scope scope_below(struct scope in);
 void add_filters(struct expander *x, struct scope *in, struct tokens more);
@@ -142,7 +155,7 @@ bool take_filters(struct expander *x, struct scope *in, const struct source *src
 void line_open(struct expander *x, struct scope in, const struct token *at);
 void put_token(struct expander *x, struct token t);
 void put_word(struct expander *x, const char *word);
-void put_text(struct expander *x, const char *text); /* the tokens of this text */
+void put_text(struct expander *x, const char *text); /* the tokens of this text, sealed */
 void put_replaced(struct expander *x, struct scope in, const struct token *start, const struct token *end);
 void line_close(struct expander *x);
 void put_line(struct expander *x, struct scope in, const struct token *at, const char *text);

@@ -88,7 +88,8 @@ static void add_variable(struct expander *x, const struct line *program, const s
     for (uint32_t i = 0; i < x->user->lines.n && expander_works(x); i++) {
         const struct token *step = step_of_line(start_of(x, i));
         bool near = token_is(t, "my") || (x->user->lines.row + i >= program && i < program->end);
-        bool defines = (token_is(step, "param") || (near && token_is(step, "let"))) && token_is(&step[1], t->text);
+        bool defines = (token_is(step, "param") || (near && token_is(step, "let") && !step->sealed)) &&
+                       token_is(&step[1], t->text);
         if (defines && (field == NULL || (step[2].kind == T_DOT && token_is(&step[3], field)))) {
             add_values(x, program, &step[field == NULL ? 3 : 5], lets + 1, list);
             found = true;

@@ -26,9 +26,14 @@ static const struct token *find_option(const struct source *src, const struct li
         const struct token *t = source_start(src, line);
         if (find_colon(t)->kind == T_COLON)
             break;
-        for (t += line == lock ? 3 : 0; t->kind != T_END; t++)
-            if (token_is(t, word) && !token_is(t - 1, "at") && (t[1].kind != T_END || strcmp(word, "keys") == 0))
+        for (t += line == lock ? 3 : 0; t->kind != T_END; t++) {
+            if (token_is(t - 1, "at"))
+                continue;
+            if (token_is(t, word) && (t[1].kind != T_END || token_is(t, "keys")))
                 return t;
+            if (token_is(t, "keys")) /* the rest of the line is keys */
+                break;
+        }
     }
     return NULL;
 }
@@ -47,7 +52,7 @@ static bool has_key(const struct token *t) { return t->glued && t[1].kind == T_S
 static const struct token *shared_word(const struct token *step)
 {
     for (const struct token *t = step + 1; token_is(step, "acquire") && t->kind != T_END; t++)
-        if (t > step + 1 && token_is(t, "shared") && !word_among(t[-1].text, "as within / ["))
+        if (t > step + 1 && token_is(t, "shared") && !word_among(t[-1].text, "as within / [ . ( , + - * %"))
             return t;
     return NULL;
 }
@@ -102,6 +107,15 @@ static void note_lock(struct expander *x, const struct token *t)
     x->lock_uses = use;
 }
 
+/* Whether the line has `key` as a name of the user: a variable, param, node or column. */
+static bool has_own_key(const struct token *start)
+{
+    for (const struct token *t = start; t->kind != T_END && !token_is(t, "effect"); t++)
+        if (token_is(t, "key") && (t == start || (t[-1].kind != T_OPEN && t[-1].kind != T_SLASH)))
+            return true;
+    return false;
+}
+
 void find_lock_uses(struct expander *x)
 {
     const struct line *lines = x->user->lines.row, *end = lines + x->user->lines.n, *program = lines;
@@ -111,6 +125,7 @@ void find_lock_uses(struct expander *x)
     for (const struct line *line = lines; line < end && expander_works(x); line++) {
         program = line->depth == 0 && line->n > 0 ? line : program;
         note_step(x, program, step_of_line(source_start(x->user, line)));
+        x->has_own_key |= has_own_key(source_start(x->user, line));
     }
     for (const struct line *line = lines; line < end && expander_works(x); line++) {
         const struct token *t = source_start(x->user, line);
@@ -148,15 +163,26 @@ static const struct token *bracket_end(const struct token *t)
     return t;
 }
 
+static bool is_bracketed_key(const struct token *t)
+{
+    return t->kind == T_OPEN && token_is(&t[1], "key") && t[2].kind == T_CLOSE && !opens_index(t);
+}
+
+/* Below the line of a lock, `[key]` is always its key. In a step on it, only if the word has no other meaning. */
+static bool means_lock_key(const struct expander *x, struct scope in, const struct token *t)
+{
+    return in.lock_key != NULL && is_bracketed_key(t) && (in.verbatim || !x->has_own_key);
+}
+
 uint32_t put_lock_key(struct expander *x, struct scope in, const struct token *start, const struct token *t)
 {
-    if (in.lock_key != NULL && t->kind == T_OPEN && token_is(&t[1], "key") && t[2].kind == T_CLOSE && t > start) {
+    if (t > start && means_lock_key(x, in, t)) {
         x->key_is_used = true;
         put_token(x, (struct token){.kind = t[-1].kind == T_SLASH ? T_WORD : T_STRING, .text = in.lock_key});
         return 3;
     }
     const struct lock_use *use = x->pass == PASS_LOCKS && t->kind == T_WORD ? use_of(x, t) : NULL;
-    if (use == NULL || use->keyed == NULL || !has_key(t))
+    if (use == NULL || use->keyed == NULL || !has_key(t) || (t > start && t[-1].kind == T_DOT))
         return 0;
     if (t[2].kind == T_WORD) {
         put_keyed_name(x, t, t[2].text);
@@ -224,6 +250,18 @@ static void put_lock_line(struct expander *x, struct scope in, const struct line
             copy_lines(x, in, i, x->user->lines.row[i].end);
 }
 
+/* Both are written `[key]`, so nothing can tell which one is meant. After `let key = [key]`, they are the same. */
+static void warn_of_hidden_variable(struct expander *x, const struct line *lock)
+{
+    for (const struct line *line = lock + 1; line < x->user->lines.row + lock->end; line++)
+        for (const struct token *t = source_start(x->user, line); t->kind != T_END; t++)
+            if ((token_is(t, "let") || token_is(t, "as")) && token_is(&t[1], "key") &&
+                !(t[2].kind == T_EQ && is_bracketed_key(&t[3])))
+                diag_warn(&x->s->warnings, DIAG_WARNING, token_place(&t[1]),
+                          "in the steps of this lock, [key] is the key of the lock, and not this variable; give the "
+                          "variable another name");
+}
+
 static void put_lock_lines(struct expander *x, struct scope in, const struct line *line, const struct token *t)
 {
     const struct lock_use *use = use_of(x, &t[1]);
@@ -235,6 +273,8 @@ static void put_lock_lines(struct expander *x, struct scope in, const struct lin
         in.lock_key = use->keys.keys.row[i];
         put_lock_line(x, in, line, t);
     }
+    if (x->key_is_used)
+        warn_of_hidden_variable(x, line);
     if (use->keyed != NULL && token_is(&t[2], "custom") && !x->key_is_used && expander_ok(x))
         diag_add(x->diags, token_place(&t[1]),
                  "programs use '%.40s' with keys, but its steps do not; name its rows by the key, as in locks/[key]",

@@ -220,6 +220,9 @@ void protocol_file_read(struct scenario *s, const char *file, const char *text, 
     if (src == NULL)
         return;
     source_read(src, &s->arena, text, n, d);
+    const bool of_library = used_at == 0;
+    for (uint32_t i = 0; i < src->tokens.n && of_library; i++) /* `shared` is a variable that the compiler declares */
+        src->tokens.row[i].sealed = !token_is(&src->tokens.row[i], "shared");
     for (uint32_t i = 0; i < src->lines.n && d->total == 0 && !s->arena.failed; i = src->lines.row[i].end) {
         if (src->lines.row[i].n == 0)
             continue;

@@ -9,7 +9,7 @@
 #include "scenarios/src/language/syntax/hints.h"
 #include "scenarios/src/language/syntax/print.h"
 
-#define USUAL_RETRY "1s"
+static const struct token usual_retry = {.kind = T_DURATION, .text = "1s", .value = NS_PER_S};
 
 static bool has_replicas(const struct expander *x) { return x->s->written->own_gates.built_in != 0; }
 
@@ -37,6 +37,16 @@ static void bind_job_name(struct expander *x, struct scope *in, const struct tok
                  "expected the name of a job in double quotes, with up to %u letters, digits, '-' and '_'",
                  NAME_BYTES_MAX);
     bind_word(x, in, "job", BIND_NAME, t->text);
+}
+
+static void bind_job_variable(struct expander *x, struct scope *in, const struct token *t)
+{
+    struct token *variable = arena_alloc(x->arena, sizeof *variable);
+    if (variable == NULL)
+        return;
+    *variable = *t;
+    variable->is_job = true;
+    bind_tokens(x, in, "job", BIND_INNER, (struct tokens){variable, 1});
 }
 
 /* --- `row job` and `worker.NAME:` ------------------------------------------------------------------- */
@@ -181,14 +191,25 @@ static void put_action(struct expander *x, struct scope in, struct scope inner)
     }
 }
 
+/* The time may be a param or a variable of the user, so it must not be sealed with the text around it. */
+static void put_line_with_time(struct expander *x, struct scope in, const struct token *at, const char *before,
+                               struct token time, const char *after)
+{
+    line_open(x, in, at);
+    put_text(x, before);
+    put_token(x, time);
+    put_text(x, after);
+    line_close(x);
+}
+
 /* Attempts follow each other until one succeeds. The time limit is looked at between them. */
-static void put_attempts(struct expander *x, struct scope in, struct scope inner, const char *within)
+static void put_attempts(struct expander *x, struct scope in, struct scope inner, const struct token *within)
 {
     const struct binding *b = binding_find(inner, "retry");
-    const char *retry = b == NULL ? USUAL_RETRY : b->value.first->text;
+    const struct token retry = b == NULL ? usual_retry : *b->value.first;
     const struct token *at = inner.site;
     if (within != NULL)
-        put_line(x, in, at, expander_text(x, "let _claim-until = monotonic + %s", within));
+        put_line_with_time(x, in, at, "let _claim-until = monotonic + ", *within, "");
     put_block(x, in, at, "repeat:");
     in = scope_below(in);
     put_action(x, in, inner);
@@ -198,11 +219,11 @@ static void put_attempts(struct expander *x, struct scope in, struct scope inner
         expander_text(x, "on refused, timeout, unreachable, conflict%s: go on", has_replicas(x) ? ", read-only" : ""));
     if (within != NULL) {
         put_line(x, in, at, "let _claim-left = _claim-until - monotonic");
-        put_line(x, in, at, expander_text(x, "if _claim-left <= %s:", retry));
+        put_line_with_time(x, in, at, "if _claim-left <= ", retry, ":");
         put_line(x, scope_below(in), at, "if _claim-left > 0s: wait _claim-left");
         put_line(x, scope_below(in), at, "raise timeout");
     }
-    put_line(x, in, at, expander_text(x, "wait %s", retry));
+    put_line_with_time(x, in, at, "wait ", retry, "");
 }
 
 static bool in_transaction(const struct expander *x, const struct token *step)
@@ -218,16 +239,16 @@ static bool in_transaction(const struct expander *x, const struct token *step)
 /* claim QUEUE [try | within D] [as NAME] */
 static void put_claim(struct expander *x, struct scope in, struct scope inner)
 {
-    const char *within = NULL;
+    const struct token *within = NULL;
     bool once = false;
     for (const struct token *t = &inner.site[2]; t->kind != T_END && expander_ok(x); t++) {
         bool waits = !once && within == NULL;
         if (waits && token_is(t, "try"))
             once = true;
         else if (waits && token_is(t, "within") && (t[1].kind == T_DURATION || t[1].kind == T_WORD))
-            within = (++t)->text;
+            within = ++t;
         else if (token_is(t, "as") && t[1].kind == T_WORD)
-            bind_tokens(x, &inner, "job", BIND_INNER, (struct tokens){++t, 1});
+            bind_job_variable(x, &inner, ++t);
         else
             diag_add(x->diags, token_place(t),
                      "expected 'try' or 'within D', and 'as NAME'; %s claims one job at a time",
@@ -254,7 +275,7 @@ static void put_step(struct expander *x, struct scope in, const struct instance 
     if (token_is(step, "enqueue"))
         bind_job_name(x, &inner, end++);
     else if (!token_is(step, "reap"))
-        bind_tokens(x, &inner, "job", BIND_INNER, (struct tokens){&step[1], 1});
+        bind_job_variable(x, &inner, &step[1]);
     if (expander_ok(x) && end->kind != T_END)
         diag_add(x->diags, token_place(end), "expected the end of the line");
     if (!token_is(step, "keep") && !protocol_has(queue->protocol, step->text))

@@ -45,7 +45,8 @@ static const struct token *take_value(struct expander *x, struct instance *of, c
                  {T_WORD, "a name"},         {T_WORD, "names"},      {T_WORD, "a choice"}};
     const struct binding *other = t->kind == T_WORD && p->kind != BIND_CHOICE ? binding_find(in, t->text) : NULL;
     struct tokens value = other != NULL ? other->value : (struct tokens){t, 1};
-    if (literal_kind(x, value.first) != kinds[p->kind].token) {
+    const bool may_be_param = p->kind <= BIND_TEXT;
+    if ((may_be_param ? literal_kind(x, value.first) : value.first->kind) != kinds[p->kind].token) {
         diag_add(x->diags, scope_place(x, in, t), "expected %s, as in %s %s", kinds[p->kind].what, p->name,
                  parameter_example(p));
         return t;
@@ -200,10 +201,12 @@ static void bind_inner(struct expander *x, struct instance *of, const struct tok
         intern(x->arena, &x->inner_names, name, strlen(name));
 }
 
-static void bind_variables(struct expander *x, struct instance *of, const struct token *t)
+/* A new variable of a replaced part keeps its name if the protocol has that word as a column or a keyword. */
+static void bind_variables(struct expander *x, struct instance *of, const struct token *t, bool of_user)
 {
     for (; t->kind != T_END; t++)
-        if (token_is(t, "let") || token_is(t, "as"))
+        if ((token_is(t, "let") || token_is(t, "as")) &&
+            !(of_user && binding_find(of->scope, t[1].text) == NULL && would_capture(of->protocol, t[1].text)))
             bind_inner(x, of, &t[1], true);
 }
 
@@ -222,11 +225,11 @@ static void bind_inner_names(struct expander *x, struct instance *of)
         if (t->kind == T_WORD && p->src->lines.row[i].depth == 1 && !(p->is_server && is_nameless_server(t)) &&
             word_among(t->text, "table store node lock queue server group"))
             bind_inner(x, of, &t[1], false);
-        bind_variables(x, of, t);
+        bind_variables(x, of, t, false);
     }
     for (uint32_t i = 0; i < of->changes.n; i++)
         for (const struct line *line = of->changes.row[i]; line < x->user->lines.row + of->changes.row[i]->end; line++)
-            bind_variables(x, of, source_start(x->user, line));
+            bind_variables(x, of, source_start(x->user, line), true);
     if (!p->is_queue || !expander_ok(x))
         return;
     if (jobs == NULL)

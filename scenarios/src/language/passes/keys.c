@@ -20,7 +20,7 @@ struct forecast {
 };
 
 struct origin_search {
-    const char *variable;
+    const char *variable;     /* compared by address, as in variable_find() */
     const struct token *step; /* the first that sets it */
 };
 
@@ -50,7 +50,7 @@ static void find_origin(struct compile *c, const struct token *step, void *conte
     struct origin_search *search = context;
     (void)c;
     for (const struct token *t = step; t->kind != T_END && search->step == NULL; t++)
-        if ((token_is(t, "as") || token_is(t, "let")) && token_is(&t[1], search->variable))
+        if ((token_is(t, "as") || token_is(t, "let")) && t[1].text == search->variable)
             search->step = step;
 }
 
@@ -72,7 +72,7 @@ static bool add_exact(struct compile *c, const struct token *t, uint16_t table, 
     const struct token *literal = peek_literal(c);
     if (token_is(t, "me"))
         add_nodes(c, t, table, f);
-    else if (literal != NULL || (t->kind == T_WORD && symbol_find(c, t->text) != NONE32))
+    else if (literal != NULL || symbol_of_word(c, t) != NONE32)
         add_key(c, t, table, literal != NULL ? literal->text : t->text, f);
     else
         return false;

@@ -158,7 +158,7 @@ static bool names_node(const struct compile *c, const struct token *first, const
 static void note_comparison(struct compile *c, const struct token *first, const struct token *at, struct expr a,
                             struct expr b)
 {
-    if (c->bad || c->checks == NULL || at->origin != 0 || a.constant == b.constant)
+    if (c->bad || c->checks == NULL || at->origin != 0 || at->sealed || a.constant == b.constant)
         return;
     const struct expr constant = a.constant ? a : b;
     const struct token *written = a.constant ? first : at + 1;
@@ -590,6 +590,12 @@ static struct expr primary_literal(struct compile *c, const struct token *litera
     return push_const(c, number ? TAG_INT : TAG_NS, literal->value, number ? TYPE_INT : TYPE_NS);
 }
 
+/* False of a hidden variable, and of one that the expansion has made up. */
+static bool is_written(const struct compile *c, const char *variable)
+{
+    return variable[0] != '\0' && interner_find(&c->s->src.words, variable, strlen(variable)) != UINT32_MAX;
+}
+
 static struct expr unknown_value(struct compile *c)
 {
     refuse_count(c);
@@ -609,7 +615,7 @@ static struct expr unknown_value(struct compile *c)
     uint32_t most = n + 64;
     n += parameters_at(c->s, c->t->origin, words + n, most - n);
     for (uint32_t i = 0; i < c->body.vars.n && n < most; i++)
-        if (c->body.vars.row[i].name[0] != '\0')
+        if (is_written(c, c->body.vars.row[i].name))
             words[n++] = c->body.vars.row[i].name;
     for (uint32_t i = 0; i < c->symbols.n && n < most; i++)
         if (c->symbols.row[i].kinds & SYM_PARAM ||
@@ -668,6 +674,8 @@ static struct expr primary_node(struct compile *c, uint32_t index)
 static struct expr primary_word(struct compile *c)
 {
     struct expr of_table;
+    if (c->t->is_job && row_variable_is_next(c))
+        return primary_variable(c, variable_find(c, c->t->text));
     if (take_indexed_value(c, &of_table))
         return of_table;
     if (c->tables.n > 0 && take_table_value(c, &of_table))
@@ -703,7 +711,7 @@ static struct expr primary_word(struct compile *c)
     struct expr of_replica;
     if (take_replica_value(c, &of_replica))
         return of_replica;
-    uint32_t index = symbol_find(c, c->t->text);
+    uint32_t index = symbol_of_word(c, c->t);
     if (index != NONE32 && symbol_at(c, index)->kinds & SYM_STORE)
         return primary_register(c);
     if (index != NONE32 && symbol_at(c, index)->kinds & SYM_TABLE)
@@ -770,11 +778,26 @@ static struct expr extreme(struct compile *c)
     return binary(c, at, token_is(at, "min") ? EX_MIN : EX_MAX, a, b);
 }
 
+/* A variable of a custom lock hides a param of the file, and so does a column of a protocol. But `set ttl ttl` can
+ * only mean the param. */
+static bool hides_param(const struct compile *c)
+{
+    const struct token *t = c->t;
+    if (t->kind != T_WORD)
+        return false;
+    if (c->body.section != SECTION_NONE && variable_find(c, t->text) != NONE32)
+        return true;
+    if (!t->of_protocol || token_is(t - 1, t->text))
+        return false;
+    for (uint32_t i = 0; i < c->expr.scans; i++)
+        if (column_find(c, c->expr.scanned[i], t->text) != NONE32)
+            return true;
+    return c->sql.is_open && c->sql.has_row && column_find(c, c->sql.table, t->text) != NONE32;
+}
+
 static struct expr parse_value(struct compile *c)
 {
-    /* A variable of a custom lock hides a param of the file. */
-    bool hidden = c->body.section != SECTION_NONE && c->t->kind == T_WORD && variable_find(c, c->t->text) != NONE32;
-    const struct token *literal = hidden ? NULL : peek_literal(c);
+    const struct token *literal = hides_param(c) ? NULL : peek_literal(c);
     if (fact_is_next(c))
         return push_arg(c, EX_FACT, take_fact(c), TYPE_BOOL);
     if (c->t->kind == T_LPAREN)

@@ -179,11 +179,12 @@ static uint32_t variable_of_kind(struct compile *c, const struct token *t, struc
 static void variable_declare(struct compile *c, const struct token *t, struct variable_kind kind)
 {
     char key[NAME_BYTES_MAX + 16];
-    uint32_t index = symbol_find(c, t->text);
+    uint32_t index = symbol_of_word(c, t);
     c->bad = false;
     if (word_reserved(t->text))
         complain(c, t, "'%s' is a reserved word; give the variable another name", t->text);
-    else if (index != NONE32 && symbol_at(c, index)->kinds != 0 && c->body.section == SECTION_NONE)
+    else if (index != NONE32 && symbol_at(c, index)->kinds != 0 && c->body.section == SECTION_NONE &&
+             !(symbol_at(c, index)->kinds == SYM_MACHINE && default_server(c, t->text) != NULL))
         complain_declared(c, t, index, 0);
     if (c->bad)
         return;
@@ -206,7 +207,7 @@ static void variable_has_value(struct compile *c, const struct token *t, struct 
 
 static bool is_number_token(const struct compile *c, const struct token *t)
 {
-    uint32_t index = t->kind == T_WORD ? symbol_find(c, t->text) : NONE32;
+    uint32_t index = symbol_of_word(c, t);
     return t->kind == T_NUMBER || (index != NONE32 && c->symbols.row[index].kinds & SYM_PARAM);
 }
 
@@ -292,6 +293,7 @@ void step_let(struct compile *c)
 {
     struct instr i = instr_none(OP_LET);
     c->t++;
+    const bool is_lock_key = c->t->sealed && token_is(c->t, KEY_VARIABLE);
     if (indexed_is_next(c)) {
         step_let_indexed(c);
         return;
@@ -309,7 +311,7 @@ void step_let(struct compile *c)
     i.expr = e.first;
     if (!c->bad && i.var < c->body.vars.n) {
         struct variable *v = &c->body.vars.row[i.var];
-        v->type = v->sets == 1 && strcmp(v->name, KEY_VARIABLE) != 0 ? e.type : v->type;
+        v->type = v->sets == 1 && !is_lock_key ? e.type : v->type;
         i.n_emptied = (uint16_t)variables_behind(c, (struct variable_kind){(enum value_type)v->type, false, v->table});
     }
     emit_instr(c, i);

@@ -18,7 +18,7 @@ static void add_op(struct compile *c, enum expr_code code, uint16_t arg, int64_t
 
 bool is_own_name(struct compile *c)
 {
-    uint32_t index = symbol_find(c, c->t->text);
+    uint32_t index = symbol_of_word(c, c->t);
     return (index != NONE32 && symbol_at(c, index)->kinds != 0) ||
            (!c->expr.in_expectation && variable_find(c, c->t->text) != NONE32) ||
            (c->sql.is_open && column_find(c, c->sql.table, c->t->text) != NONE32);

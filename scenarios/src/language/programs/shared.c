@@ -13,7 +13,7 @@ bool shared_is_next(struct compile *c)
 {
     if (!at_word(c, "my") || c->t[1].kind != T_DOT)
         return false;
-    uint32_t index = symbol_find(c, "my");
+    uint32_t index = symbol_of_word(c, c->t);
     return index == NONE32 || !(symbol_at(c, index)->kinds & SYM_STORE);
 }
 

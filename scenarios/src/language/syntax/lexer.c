@@ -99,7 +99,7 @@ static struct token *token_add(struct lexer *l, enum token_kind kind, size_t at,
     t->length = (uint16_t)length;
     t->text = "";
     t->value = 0;
-    t->glued = 0;
+    t->glued = false;
     return t;
 }
 

@@ -45,9 +45,13 @@ enum token_kind {
 };
 
 struct token {
-    uint8_t kind;    /* enum token_kind */
-    uint8_t glued;   /* nothing stands between it and the next */
-    uint16_t length; /* in the file */
+    uint8_t kind;   /* enum token_kind */
+    bool glued : 1; /* nothing stands between it and the next */
+    /* The next three keep the user's names apart from other words: see expand.h. */
+    bool of_protocol : 1; /* a protocol wrote it, so a column of this name hides the user's param */
+    bool sealed : 1;      /* it means none of the user's names */
+    bool is_job : 1;      /* the user's variable that a protocol calls `job`, so it is no column */
+    uint16_t length;      /* in the file */
     uint32_t line, column;
     uint32_t origin;  /* see scenario_origin() */
     const char *text; /* as written; a string: what it says, without its quotes */

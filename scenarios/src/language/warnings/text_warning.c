@@ -71,7 +71,9 @@ static void collect_texts(const struct scenario *s, struct checks *checks)
     add_text(checks, &checks->possible_texts, "standby");
     for (const struct token *t = s->src.tokens.row; t < LIST_END(&s->src.tokens); t++) {
         bool is_key = t > s->src.tokens.row && t[-1].kind == T_SLASH && t->kind != T_END;
-        if (is_key || (t->kind == T_STRING && !has_text(&compared, place_key(key, token_place(t)))))
+        bool compares_lock_key = t->sealed && !t->of_protocol;
+        if (is_key ||
+            (t->kind == T_STRING && !compares_lock_key && !has_text(&compared, place_key(key, token_place(t)))))
             add_text(checks, &checks->possible_texts, t->text);
     }
 }

@@ -308,6 +308,20 @@ static void warn_of_idle_fault(struct compile *c, const struct fault_plan *f)
     warn_of_unhandled_timeout(c, f);
 }
 
+/* --- a node on a protocol's server ------------------------------------------------------------------------ */
+
+/* Released versions let a program run on that server in this way, so the two stay one machine. */
+static void warn_of_shared_server(struct compile *c, const struct runner *runner)
+{
+    const char *name = name_text(c, symbol_at(c, runner->symbol)->name);
+    const struct token *server = default_server(c, name);
+    if (server != NULL && line_kept(c->s, source_line(&c->s->src, server->line), c->case_index, c->off))
+        warn_of_misreading(c, runner->at,
+                           "the protocol in line %u calls its server '%.40s' too, so both are one machine; rename the "
+                           "node, or name the server in that line",
+                           server->line, name);
+}
+
 /* --- a kind of token where there are no tokens ---------------------------------------------------------- */
 
 static void warn_of_token_mode(struct compile *c)
@@ -485,6 +499,8 @@ void find_warnings(struct compile *c)
             warn_of_orphan(c, line);
         i = kept || line->n == 0 ? i + 1 : line->end;
     }
+    for (uint32_t i = 0; i < c->runners.n; i++)
+        warn_of_shared_server(c, &c->runners.row[i]);
     warn_of_token_mode(c);
     warn_of_idle_gates(c);
     for (uint32_t i = 0; i < c->registers.n; i++)
