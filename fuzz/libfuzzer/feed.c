@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/initial_faults.h"
 #include "fuzz/schedules/mix.h"
 #include "fuzz/schedules/mutate.h"
 #include "fuzz/schedules/unseat.h"
@@ -223,6 +224,10 @@ size_t feed_mutate(struct feed *f, uint8_t *data, size_t n, size_t max, uint32_t
     const struct parent *p = find_parent(f, data, n);
     if (p == NULL)
         return 0;
+    if (edges_draw_short(&f->mixer, sample_hash(seed, 36), &f->mutation.base)) {
+        begin_child(f, seed);
+        return player_play(f->player, &f->mutation.base) ? write_child(f, data, max) : 0;
+    }
     const uint32_t number = mix_draw_number(&f->mixer, sample_hash(seed, 32));
     const bool unseats = can_unseat(&f->sp->c.model) && sample_below(sample_hash(seed, 34), UNSEAT_ONE_IN) == 0;
     if (number != WIDE_MIX || unseats) {

@@ -10,6 +10,7 @@
 enum { NEVER = 0, OFTEN = 4, SELDOM = 32 };
 
 #define DATED_FAULTS_MAX 4
+#define SHORT_SAMPLE_ONE_IN 8
 
 /* A bound of the file's own is likely to be what its design relies on. */
 static uint32_t one_in(const struct compiled *c, enum fault_kind kind)
@@ -75,15 +76,40 @@ const struct schedule *edges_draw(const struct space *sp, uint64_t seed, const s
     return s;
 }
 
-/* False: the fault that was drawn needs a point. Half of them have their greatest size. */
+/* The kind is drawn first, because a few nodes have many more cuts and partitions than clocks. With a machine, only its
+ * swept faults are drawn. NULL: the kind has none, or all kinds need a point. */
+static const struct family *draw_family(const struct space *sp, uint16_t machine, uint64_t h)
+{
+    const uint32_t need_point = kinds_hitting(HITS_MESSAGE) | kinds_hitting(HITS_EFFECT) | kinds_hitting(HITS_POINT);
+    const uint32_t kinds = sp->kinds & ~need_point & ~kinds_with(KIND_TIMING);
+    if (kinds == 0)
+        return NULL;
+    const uint32_t kind = sample_kind(h, kinds);
+    const struct family *drawn = NULL;
+    for (uint32_t i = 0, n = 0; i < sp->n_families; i++) {
+        const struct offer *o = &sp->offers[sp->families[i].first];
+        if (o->kind != kind || (machine != NONE16 && (!o->swept || o->machine != machine)))
+            continue;
+        n++;
+        if (sample_below(sample_hash(~h, i), n) == 0)
+            drawn = &sp->families[i];
+    }
+    return drawn;
+}
+
+/* Half of them have their greatest size. A quarter are no longer than the run, which may last only microseconds. */
 static bool draw_dated(const struct space *sp, uint64_t h, ns latest, struct step *out)
 {
-    const struct family *family = &sp->families[sample_below(h, sp->n_families)];
-    const uint32_t offer = family->first + (h & 1 ? family->n - 1 : sample_below(sample_hash(h, 1), family->n));
+    const struct family *family = draw_family(sp, NONE16, h);
+    if (family == NULL)
+        return false;
+    const uint32_t fault = sp->own + family->first +
+                           (h & 1 ? family->n - 1 : sample_below(sample_hash(h, 1), family->n));
     const uint64_t at = sample_hash(h, 2) % ((uint64_t)latest + 1);
-    *out = (struct step){at - at % NS_PER_MS, sp->own + offer, STEP_DATED,
-                         h & 1 ? 0 : sample_size(sp, NULL, sp->own + offer, h).size};
-    return !step_is_timing(sp, *out) && space_allows(sp, NULL, step_strike(*out));
+    const ns limit = h & 4 && sp->calm_end > 0 ? sp->calm_end : NS_NEVER;
+    *out = (struct step){at - at % (uint64_t)sp->resolution, fault, STEP_DATED,
+                         h & 1 ? 0 : sample_size_up_to(sp, fault, limit, h).size};
+    return space_allows(sp, NULL, step_strike(*out));
 }
 
 /* Faults add up best back to back, so half of them repeat the one before as it ends. */
@@ -92,7 +118,7 @@ void edges_draw_dated(const struct space *sp, uint64_t seed, struct schedule *ou
     ns latest = sp->calm_end, length = NS_NEVER;
     struct step step = {0};
     out->n = 0;
-    for (uint32_t i = 0; i <= sample_below(seed, DATED_FAULTS_MAX) && out->n < sp->at_most && sp->n_families > 0; i++) {
+    for (uint32_t i = 0; i <= sample_below(seed, DATED_FAULTS_MAX) && out->n < sp->at_most; i++) {
         const uint64_t h = sample_hash(seed, i);
         const bool repeats = length != NS_NEVER && h & 2;
         if (repeats)
@@ -102,6 +128,25 @@ void edges_draw_dated(const struct space *sp, uint64_t seed, struct schedule *ou
         length = is_put ? step_fault(sp, step).duration : NS_NEVER;
         latest = length == NS_NEVER ? latest : time_sum(latest, length);
     }
+}
+
+bool edges_draw_short(const struct mixer *x, uint64_t seed, struct schedule *out)
+{
+    const struct space *sp = x->sp;
+    out->n = 0;
+    if (x->n_wakeups == 0 || sample_below(sample_hash(~seed, 0), SHORT_SAMPLE_ONE_IN) != 0)
+        return false;
+    for (uint32_t i = 0; i <= sample_below(seed, DATED_FAULTS_MAX) && out->n < sp->at_most; i++) {
+        const uint64_t h = sample_hash(seed, i);
+        const struct wakeup *w = &x->wakeup[sample_below(sample_hash(h, 1), x->n_wakeups)];
+        const struct family *family = draw_family(sp, sp->c.sim.processes[w->process].machine, h);
+        if (family == NULL)
+            continue;
+        const struct strike strike = sample_size_up_to(sp, sp->own + family->first, mix_short_scale(x, ~h), h);
+        if (space_allows(sp, NULL, strike))
+            (void)schedule_put(out, (struct step){(uint64_t)w->at, strike.fault, STEP_DATED, strike.size});
+    }
+    return out->n > 0;
 }
 
 struct strike edges_adjust(const struct space *sp, const struct schedule *made, const struct choice_point *p,

@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_FUZZ_INITIAL_FAULTS_H
 #define FENCEPOST_FUZZ_INITIAL_FAULTS_H
 
-#include "fuzz/schedules/player.h"
+#include "fuzz/schedules/mix.h"
 
 /* For some seeds, *out becomes the schedule with drifts or jumps at 0s. Each counts as a fault. Returns the one to
  * play. `out` may be `s`. */
@@ -28,5 +28,8 @@ static inline bool has_few_points(const struct space *sp, uint32_t calm_points)
 }
 /* *out becomes a few faults at random times. */
 void edges_draw_dated(const struct space *sp, uint64_t seed, struct schedule *out);
+/* Random times miss a few waits of microseconds within a run of seconds. So for some seeds, *out becomes a few short
+ * faults at the mixer's wakeups. False: not for this seed. */
+bool edges_draw_short(const struct mixer *mixer, uint64_t seed, struct schedule *out);
 
 #endif

@@ -44,7 +44,7 @@ static struct strike hold(struct leader_loss *f, const struct choice_point *p)
     const struct space *sp = f->player->sp;
     const uint32_t kind = next_below(f, 2) == 0 ? FAULT_DELAY : FAULT_DUPLICATE;
     const struct ids span = sp->of_kind[kind][1];
-    const ns length = (f->timer + f->timer / 100 * next_below(f, 200)) / NS_PER_MS * NS_PER_MS;
+    const ns length = (f->timer + f->timer / 100 * next_below(f, 200)) / sp->resolution * sp->resolution;
     for (const struct family *family = &sp->families[span.first]; family < &sp->families[span.first + span.n]; family++)
         if (sample_fits(sp, family, p, 1U << kind))
             return (struct strike){sp->own + family->first, length < sp->offers[family->first].most ? length : 0};

@@ -6,9 +6,13 @@
 
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/sample.h"
+#include "sim/interpolate.h"
 
 #define KINDS_MAX 3
 #define FAILOVER_ONE_IN 4
+#define SHORT_ONE_IN 4
+#define SLOW_NETWORK_ONE_IN 4
+#define LATE_MESSAGES (SCHEDULE_MAX / 2)
 #define ALL_KINDS_ONE_IN 8 /* the other mixes have only the kinds with KIND_COMMON */
 
 enum { FIRST_MESSAGE_TYPE = POINT_TYPES / 2, RANGE_TYPE = POINT_TYPES - 1 };
@@ -30,7 +34,9 @@ uint32_t type_of_point(const struct choice_point *p)
 
 static void add_timer(struct mixer *x, ns duration)
 {
-    if (duration > plan_exchange(&x->sp->c.sim) && duration <= x->sp->longest)
+    if (duration <= space_exchange(x->sp))
+        add_duration(x->short_time, &x->n_short, MIX_TIMERS, duration);
+    else if (duration <= x->sp->longest)
         add_duration(x->timer, &x->n_timers, MIX_TIMERS, duration);
 }
 
@@ -39,7 +45,8 @@ static void collect_timers(struct mixer *x)
 {
     const struct model_plan *p = &x->sp->c.model;
     for (uint32_t i = 0; i < n_declared_leases(p); i++)
-        add_timer(x, declared_lease(p, i));
+        if (i + 1 != p->leadership) /* the lease of `lead` is only a placeholder */
+            add_timer(x, declared_lease(p, i));
     for (uint32_t i = 0; i < p->sim->n_ranges; i++)
         if (p->sim->ranges[i].is_random)
             add_timer(x, p->sim->ranges[i].most);
@@ -73,6 +80,26 @@ static ns last_end_for_deadlines(const struct space *sp)
     return longest == 0 || sp->c.sim.horizon == NS_NEVER ? NS_NEVER : sp->c.sim.horizon - longest;
 }
 
+/* The player has the points of the fault-free run. If there are too many such events, each is as likely to be kept. */
+static void collect_wakeups(struct mixer *x, struct player *p)
+{
+    struct sim *sim = p->run->sim;
+    uint32_t point = 0, seen = 0;
+    run_begin(p->run, &(struct run_options){0});
+    while (run_step(p->run) && sim_next_at(sim) <= x->sp->calm_end) {
+        const struct wakeup next = {sim_next_at(sim), sim_next_process(sim)};
+        while (point < p->n_points && p->points[point].at < next.at)
+            point++;
+        if (next.at == sim_now(sim) || next.at - sim_now(sim) > space_exchange(x->sp) || next.process == NONE16 ||
+            (point < p->n_points && p->points[point].at == next.at))
+            continue;
+        seen++;
+        const uint32_t place = x->n_wakeups < MIX_WAKEUPS ? x->n_wakeups++ : sample_below(sample_hash(seen, 0), seen);
+        if (place < MIX_WAKEUPS)
+            x->wakeup[place] = next;
+    }
+}
+
 bool mixer_open(struct mixer *x, struct player *p)
 {
     const bool noted = p->note_points;
@@ -89,6 +116,8 @@ bool mixer_open(struct mixer *x, struct player *p)
         if (x->of_type[type_of_point(point)]++ == 0)
             x->types[class_of_point(point)]++;
     }
+    if (played && x->n_short > 0 && !plan_is_opaque(&p->sp->c.model))
+        collect_wakeups(x, p);
     return played;
 }
 
@@ -108,16 +137,6 @@ static uint32_t draw_below(uint64_t *h, uint32_t n)
 {
     *h = sample_hash(*h, 1);
     return sample_below(*h, n);
-}
-
-static uint32_t draw_kind(uint64_t *h, uint32_t kinds)
-{
-    uint32_t n = 0;
-    for (uint32_t left = kinds; left != 0; left &= left - 1)
-        n++;
-    for (uint32_t pick = draw_below(h, n); pick > 0; pick--)
-        kinds &= kinds - 1;
-    return lowest_bit(kinds);
 }
 
 /* One that the fault-free run has. */
@@ -182,6 +201,31 @@ uint32_t mix_draw_number(const struct mixer *x, uint64_t h)
     return 1 + draw_below(&h, UINT32_MAX);
 }
 
+ns mix_short_scale(const struct mixer *x, uint64_t h)
+{
+    static const uint8_t times[] = {1, 3, 10};
+    ASSERT(x->n_short > 0);
+    const ns duration = x->short_time[draw_below(&h, x->n_short)];
+    return duration * times[draw_below(&h, sizeof times)];
+}
+
+/* A late message can stand in for a lost one, a cut or a pause, and it also changes who is first. So this mix has no
+ * other fault. Its delays stay below a timer, because a message that comes after every timeout is only lost. */
+static void slow_network(struct mix *mix, uint64_t h)
+{
+    const uint8_t spread = draw_below(&h, 2) == 0 ? SPREAD_OVER_POINTS : SPREAD_OVER_TYPES;
+    mix->n = 1;
+    mix->part[0] = (struct mix_part){
+        .kind = FAULT_DELAY, .spread = spread, .count = LATE_MESSAGES, .scale = draw_timer(mix->mixer, &h)};
+}
+
+/* Under a limit of faults, the first few messages would get them all. */
+static bool allows_slow_network(const struct space *sp)
+{
+    return sp->c.model.n_sends > 0 && sp->kinds >> FAULT_DELAY & 1 && sp->at_most >= LATE_MESSAGES / 2 &&
+           (sp->c.at_most_of[FAULT_DELAY] == 0 || sp->c.at_most_of[FAULT_DELAY] >= LATE_MESSAGES / 2);
+}
+
 struct mix mix_of(const struct mixer *x, uint32_t number)
 {
     ASSERT(number != WIDE_MIX);
@@ -190,16 +234,24 @@ struct mix mix_of(const struct mixer *x, uint32_t number)
     uint32_t kinds = x->kinds & ~kinds_with(KIND_TIMING);
     if (is_about_nodes(x->sp) && draw_below(&h, ALL_KINDS_ONE_IN) != 0) {
         uint32_t usual = kinds_with(KIND_COMMON);
+        if (x->sp->c.sim.clocks_are_read >> CLOCK_WALL & 1)
+            usual |= 1U << FAULT_WALL_JUMP;
         for (uint32_t i = 0; i < x->sp->c.n_also; i++)
             usual |= 1U << may_kind(x->sp->c.mays[i].kind);
         kinds &= usual;
         mix.spares_services = true;
     }
     for (uint32_t n = 1 + draw_below(&h, KINDS_MAX); mix.n < n && kinds != 0;) {
-        const uint32_t kind = draw_kind(&h, kinds);
+        h = sample_hash(h, 1);
+        const uint32_t kind = sample_kind(h, kinds);
         kinds &= ~(1U << kind);
         mix.part[mix.n++] = draw_part(x, &h, kind);
     }
+    if (allows_slow_network(x->sp) && sample_below(sample_hash(number, 52), SLOW_NETWORK_ONE_IN) == 0)
+        slow_network(&mix, sample_hash(number, 53));
+    if (x->n_short > 0 && sample_below(sample_hash(number, 50), SHORT_ONE_IN) == 0)
+        for (uint32_t i = 0; i < mix.n; i++)
+            mix.part[i].scale = mix_short_scale(x, sample_hash(number, 60 + i));
     for (kinds = x->kinds & kinds_with(KIND_TIMING); kinds != 0; kinds &= kinds - 1)
         mix.part[mix.n++] = (struct mix_part){.kind = (uint8_t)lowest_bit(kinds),
                                               .count = (uint8_t)(4U << draw_below(&h, 3))};

@@ -10,7 +10,8 @@
  *
  *  1. A mix has one to three kinds of fault, and also varies the ranges of the file. Each kind has its own time scale,
  *     which is a tenth of, once or three times one of the file's timers. These faults end.
- *     Some mixes also lose a node for good: see leader_loss.h.
+ *     Some mixes also lose a node for good: see leader_loss.h. Some take their scales from the file's shortest
+ *     durations, and some only make many messages late.
  *  2. A mix is a pure function of the case and its number, so a stored search needs to keep only that number.
  *  3. WIDE_MIX is no narrow mix. It stands for all kinds and lengths, as sample.h and mutate.h draw them.
  *
@@ -24,6 +25,7 @@
 #define WIDE_MIX 0
 #define MIX_PARTS 5 /* three kinds of fault, and two of timing */
 #define MIX_TIMERS 8
+#define MIX_WAKEUPS 64
 
 /* Each kind of fault can strike at the points of one class. */
 enum point_class { POINT_OF_STEP, POINT_OF_MESSAGE, POINT_OF_RANGE, POINT_OF_FAILURE, POINT_CLASSES };
@@ -36,8 +38,14 @@ struct mixer {
     const struct space *sp;
     uint32_t kinds; /* bits of enum fault_kind: those of the menu that can change a run */
     ns calm_from;   /* a deadline can still break if the faults end by then; NS_NEVER: there is none, or no `until` */
-    uint32_t n_timers;
+    uint32_t n_timers, n_short, n_wakeups;
     ns timer[MIX_TIMERS];
+    ns short_time[MIX_TIMERS]; /* the file's durations that are over within a request and its answer */
+    /* The ends of short waits in the fault-free run, where it has no decision point. */
+    struct wakeup {
+        ns at;
+        uint16_t process;
+    } wakeup[MIX_WAKEUPS];
     /* The fault-free run has so many points of each class and of each type, and so many types in each class. */
     uint32_t of_class[POINT_CLASSES], of_type[POINT_TYPES], types[POINT_CLASSES];
 };
@@ -76,6 +84,9 @@ uint32_t mixer_useful(const struct mixer *mixer, uint32_t kinds);
 /* The number of a mix, drawn from h. Some draws are WIDE_MIX. */
 uint32_t mix_draw_number(const struct mixer *mixer, uint64_t h);
 struct mix mix_of(const struct mixer *mixer, uint32_t number); /* not of WIDE_MIX */
+/* Once, three or ten times one of the short durations. A design that counts microseconds can break by a fault that is
+ * as short, whatever its timers are. */
+ns mix_short_scale(const struct mixer *mixer, uint64_t h);
 
 static inline enum point_class class_of_point(const struct choice_point *p)
 {

@@ -152,7 +152,7 @@ static struct strike as_long(const struct space *sp, struct strike strike, ns si
  * False: none would. */
 static bool find_meetings(const struct space *sp, const struct sim *s, bool *meets)
 {
-    const ns near = plan_exchange(&sp->c.sim), now = sim_now(s);
+    const ns near = space_exchange(sp), now = sim_now(s);
     bool any = false;
     struct due_times due = sim_due_times(s, now + near, NS_NEVER);
     if (due.last < 0)
@@ -195,7 +195,7 @@ static struct strike meeting_to_measure(const struct space *sp, const struct sim
 {
     static const int8_t delays_off[] = {0, 0, 0, 0, -1, 1, -2, 2};
     const ns now = sim_now(s), off = delays_off[h >> 2 & 7] * sp->c.sim.link_default.delay_min;
-    const struct due_times due = sim_due_times(s, now + 2 * plan_exchange(&sp->c.sim), NS_MAX);
+    const struct due_times due = sim_due_times(s, now + 2 * space_exchange(sp), NS_MAX);
     struct strike drawn = NO_STRIKE;
     uint32_t n = 0;
     if (due.last < 0)

@@ -208,7 +208,7 @@ struct player {
     uint32_t from_event;
     uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
     uint32_t calm_slots;             /* the first so many events have theirs */
-    ns exchange;                     /* see plan_exchange() */
+    ns exchange;                     /* see space_exchange() */
     struct calm *calm;               /* NULL: not made yet */
     struct settler *settler;         /* likewise */
 

@@ -43,6 +43,13 @@ bool sample_play(struct player *p, struct sample *s);
 struct strike sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h);
 /* The fault, with any of its sizes if it is a swept one. p NULL: at a time. */
 struct strike sample_size(const struct space *sp, const struct choice_point *p, uint32_t fault, uint64_t h);
+/* The same at a time, with a size of at most `limit`. */
+struct strike sample_size_up_to(const struct space *sp, uint32_t fault, ns limit, uint64_t h);
+/* The unit of sampled sizes and times. It is a millisecond, or else the greatest power of ten that is no longer than the
+ * shortest duration in the case. */
+ns sample_resolution(const struct compiled *c);
+/* Rounds a size up to the space's resolution, unless it would then exceed `most`. */
+ns sample_round(const struct space *sp, ns size, ns most);
 
 /* Whether faults of this family may strike at the point, and are of these kinds. */
 bool sample_fits(const struct space *sp, const struct family *f, const struct choice_point *p, uint32_t kinds);
@@ -53,5 +60,7 @@ bool sample_concerns(const struct space *sp, const struct family *f, const struc
 uint64_t sample_hash(uint64_t a, uint64_t b);
 /* A number below n, from a hash. */
 static inline uint32_t sample_below(uint64_t h, uint32_t n) { return (uint32_t)((h >> 32) * n >> 32); }
+/* One of a set of kinds that is not empty, each as likely as the others. */
+uint32_t sample_kind(uint64_t h, uint32_t kinds);
 
 #endif

@@ -127,6 +127,7 @@ struct space {
     name_id calm_decider; /* the node that decides first in the calm run; NONE16: none does */
     bool unbounded;       /* some fault has no `up to`, */
     ns longest;           /* and its sizes go up to this */
+    ns resolution;        /* of sampled sizes and times: see sample_resolution() */
     struct space_bounds {
         uint32_t faults; /* that differ in more than their size */
         ns longest;      /* of them all; steps of a clock count only if there is nothing else */
@@ -218,6 +219,11 @@ static inline ns written_start(const struct sim_plan *plan, uint32_t process)
 
 /* About as long as a request, its answer, and what either leads to. */
 static inline ns plan_exchange(const struct sim_plan *plan) { return 5 * plan->link_default.delay_min + NS_PER_MS; }
+/* The same for samples, which follow a file into its microseconds. The frozen menu cannot. */
+static inline ns space_exchange(const struct space *sp)
+{
+    return plan_exchange(&sp->c.sim) - NS_PER_MS + sp->resolution;
+}
 
 static inline ns fault_length(const struct fault_plan *f)
 {

@@ -25,7 +25,8 @@ static struct strike strike_leader(const struct unseating *u, const struct choic
     const struct family *f = mix_draw_family(u->mix, p, kind, sp->of_kind[kind][1], u->leader, h);
     if (f == NULL)
         return NO_STRIKE;
-    const ns length = u->mix->timer / 100 * (50 + sample_below(sample_hash(h, 1), 125)) / NS_PER_MS * NS_PER_MS;
+    const ns percent = 50 + sample_below(sample_hash(h, 1), 125);
+    const ns length = u->mix->timer / 100 * percent / sp->resolution * sp->resolution;
     return (struct strike){sp->own + f->first, length < sp->offers[f->first].most ? length : 0};
 }
 

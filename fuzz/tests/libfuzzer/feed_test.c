@@ -211,3 +211,21 @@ TEST("mutations find the bugs that need another order of the nodes, and their by
         searched_free(&s);
     }
 }
+
+TEST("a mutation steps a clock by microseconds between two waits, and its bytes keep that")
+{
+    struct diags d = {0};
+    scenario = reads("fencepost 2\nnode a\na:\n  wait 1s\n  repeat 4:\n    let began = wall\n    wait 10us\n"
+                     "    expect wall >= began or began - wall > 50us\n");
+    CHECK_EQ(space_new(scenario, 0, 0, 0, 0, &d, &space), SPACE_OK);
+    struct feed *f = feed_new(space, false);
+    bool found = false;
+    for (uint32_t seed = 0; seed < 10000 && !found; seed++) {
+        struct unit u = {0};
+        u.n = feed_mutate(f, u.data, 0, sizeof u.data, seed);
+        found = feed_input(f, u.data, u.n) == FED_RUN && feed_player(f)->found;
+    }
+    CHECK(found);
+    feed_free(f);
+    end();
+}

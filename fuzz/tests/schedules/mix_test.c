@@ -105,6 +105,48 @@ TEST("the time scales are the file's own timers")
     searched_free(&s);
 }
 
+TEST("`lead` gives no time scale of its own")
+{
+    struct searched s = searched(two_texts(relay, "  lead\n"), NULL);
+    struct mixer mixer;
+    CHECK(mixer_open(&mixer, s.player));
+    CHECK_EQ(mixer.n_timers, 2);
+    CHECK_EQ(mixer.n_short, 0);
+    searched_free(&s);
+}
+
+TEST("on a network of microseconds, a timer may be below a millisecond")
+{
+    struct searched s = searched(two_texts(relay, "  wait 500us\n  wait 3us\nnet delay 10us\n"), NULL);
+    struct mixer mixer;
+    CHECK(mixer_open(&mixer, s.player));
+    CHECK_EQ(mixer.timer[0], 500000);
+    CHECK_EQ(mixer.n_short, 1);
+    searched_free(&s);
+}
+
+TEST("late messages can fill a schedule, which still plays its run again")
+{
+    struct searched s = searched("fencepost 2\nnode n1..n5\nmay delay\nn1..n5:\n  repeat 12:\n    send others \"x\"\n"
+                                 "    repeat:\n      receive within 1s\n      on timeout: break\n",
+                                 NULL);
+    struct mixer mixer;
+    struct schedule parent = {.n = 0}, kept;
+    uint32_t full = 0;
+    CHECK(mixer_open(&mixer, s.player));
+    for (uint32_t number = 1; number <= MIXES; number++) {
+        const struct mix mix = mix_of(&mixer, number);
+        CHECK(mix_play(s.player, &mix, &parent, number, &kept));
+        parent = s.player->made;
+        const struct came_of drawn = came_of(s.player);
+        CHECK(player_play(s.player, &parent));
+        CHECK_SAME(drawn, came_of(s.player));
+        full += parent.n == SCHEDULE_MAX;
+    }
+    CHECK(full > 0);
+    searched_free(&s);
+}
+
 static bool steps_wall_clocks(const char *text)
 {
     struct searched s = searched(text, NULL);

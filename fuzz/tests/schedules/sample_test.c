@@ -162,6 +162,48 @@ TEST("half of the faults that are drawn concern their point, and the others come
     searched_free(&s);
 }
 
+/* --- sizes -------------------------------------------------------------------------------------------------- */
+
+TEST("the resolution is the power of ten below the shortest duration, wherever that stands")
+{
+    static const struct {
+        const char *lines;
+        ns resolution;
+    } files[] = {{"  wait 1s\n", NS_PER_MS},
+                 {"  wait 300us\n", 100000},
+                 {"  expect wall / 10us >= 0\n", 10000},
+                 {"  work 1s..1000020us\n", 10000},
+                 {"  write db 2 within 9ns\n", 1},
+                 {"net delay 2us\n", 1000},
+                 {"may pause up to 50us\n", 10000},
+                 {"may drift up to 5ppm\n", NS_PER_MS},
+                 {"  acquire l\nlock l advisory\n", NS_PER_MS}};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        struct searched s = searched(two_texts("fencepost 2\nnode a\nstore db\na:\n  write db 1\n", files[i].lines),
+                                     NULL);
+        CHECK_EQ(s.space->resolution, files[i].resolution);
+        searched_free(&s);
+    }
+}
+
+TEST("the steps of a clock have every power of ten, from the resolution to an hour")
+{
+    enum { POWERS = 10, DRAWS = 4000 };
+    struct searched s = searched("fencepost 2\nnode a\nmay step wall\na:\n  wait 3us\n  decide wall\n", NULL);
+    uint32_t of_power[POWERS] = {0};
+    for (uint64_t i = 0; i < DRAWS; i++) {
+        const ns size = sample_size(s.space, NULL, s.space->own + s.space->n_frozen, sample_hash(i, 0)).size;
+        uint32_t power = 0;
+        CHECK(size > 0 && size % 1000 == 0);
+        for (ns us = size / 1000; us >= 10 && power < POWERS - 1; us /= 10)
+            power++;
+        of_power[power]++;
+    }
+    for (uint32_t power = 0; power < POWERS; power++)
+        CHECK(of_power[power] > DRAWS / 100);
+    searched_free(&s);
+}
+
 /* --- swarm -------------------------------------------------------------------------------------------------- */
 
 TEST("a draw is a function of the seed and the address: not of what was drawn before, nor of when it comes")
