@@ -24,6 +24,7 @@
 #define SWEEP_GROWTH 16
 #define SWEEP_NEAR 4  /* if the budget ends within so many times the schedules, the last sweep does for this one */
 #define SWEEP_SHARE 4 /* an event of a sweep takes about twice as long as one of a sample */
+#define SWEEP_KINDS_SHARE 3     /* of a sweep's work, this part is kept for sweep_each_kind() */
 #define SWEEP_SHARE_OF_NODES 16 /* nodes that send messages seldom break by one fault that samples miss */
 
 /* Beyond --time, a round of samples may still come to its end, and a finding lose the faults that it does not need. */
@@ -185,6 +186,34 @@ static bool has_time(void *context, uint32_t bound, uint32_t thousandths, uint64
     return k->time == 0 || machine_now() - k->begun < k->time;
 }
 
+static bool may_go_on(const struct explored *x)
+{
+    return !x->found && x->end != EXPLORE_NO_MEMORY && x->end != EXPLORE_STOPPED;
+}
+
+/* A sweep begins with pauses and crashes, and may use up its work there. So each kind then gets an equal part of what is
+ * left. One that needs less leaves the rest to those after it. */
+static void sweep_each_kind(const struct search *s, struct explore_options o, struct explored *x)
+{
+    const struct space *sp = s->sp;
+    const uint32_t kinds = s->mixer.kinds & ~kinds_with(KIND_TIMING);
+    uint64_t only[OFFERS_MAX / 64], left = o.work;
+    uint32_t turns = 0;
+    o.only = only;
+    for (uint32_t kind = 0; kind < FAULTS; kind++)
+        turns += kinds >> kind & 1;
+    for (uint32_t kind = FAULTS; kind-- > 0 && may_go_on(x);) {
+        if (!(kinds >> kind & 1))
+            continue;
+        memset(only, 0, sizeof only);
+        for (uint32_t i = 0; i < sp->first_skew; i++)
+            only[i / 64] |= (uint64_t)(sp->offers[i].kind == kind) << i % 64;
+        o.work = left / turns-- + 1;
+        explore(s->sp, &o, x);
+        left -= x->work < left ? x->work : left;
+    }
+}
+
 /* A sample hardly ever hits a narrow window, so single faults are swept too. That gets a part of the events that the
  * samples have had: when those have grown sixteenfold, and at the end. */
 static void sweep_singles(struct case_search *k, uint64_t played_before)
@@ -209,9 +238,14 @@ static void sweep_singles(struct case_search *k, uint64_t played_before)
         o.work += SWEEP_WITHOUT_POINTS;
     for (uint32_t i = 0; i < s->n_known; i++)
         o.wanted &= ~culprit_bit(s->known[i]);
+    const uint64_t for_kinds = o.work / SWEEP_KINDS_SHARE;
+    o.work -= for_kinds;
     explore(s->sp, &o, &x);
     k->sweeps++;
     k->swept_all = x.end == EXPLORE_COMPLETE;
+    o.work = for_kinds;
+    if (!k->swept_all)
+        sweep_each_kind(s, o, &x);
     k->end = x.found ? ROUND_FOUND : x.end == EXPLORE_NO_MEMORY ? ROUND_NO_MEMORY : k->end;
     s->found = x.found;
     s->finding = (struct discovery){x.schedule, x.culprit, x.at, s->played, ARM_SINGLE, 0};
