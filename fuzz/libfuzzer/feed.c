@@ -193,7 +193,7 @@ static bool same_from_bytes(const struct feed *f)
 static void begin_child(struct feed *f, uint32_t seed)
 {
     f->player->phase_seed = sample_hash(seed, 33);
-    f->player->order_seed = sample_hash(seed, 36);
+    f->player->order_seed = sample_hash(seed, 37);
     f->player->low_addresses = false;
     f->player->draws.log = f->passed;
     f->played++;

@@ -45,8 +45,8 @@ struct strike sample_fault(const struct space *sp, const struct choice_point *p,
 struct strike sample_size(const struct space *sp, const struct choice_point *p, uint32_t fault, uint64_t h);
 /* The same at a time, with a size of at most `limit`. */
 struct strike sample_size_up_to(const struct space *sp, uint32_t fault, ns limit, uint64_t h);
-/* The unit of sampled sizes and times. It is a millisecond, or else the greatest power of ten that is no longer than the
- * shortest duration in the case. */
+/* The unit of sampled sizes and times. It is a millisecond, or else the greatest power of ten that is no longer than
+ * the shortest duration in the case. */
 ns sample_resolution(const struct compiled *c);
 /* Rounds a size up to the space's resolution, unless it would then exceed `most`. */
 ns sample_round(const struct space *sp, ns size, ns most);

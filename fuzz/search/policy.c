@@ -191,8 +191,8 @@ static bool may_go_on(const struct explored *x)
     return !x->found && x->end != EXPLORE_NO_MEMORY && x->end != EXPLORE_STOPPED;
 }
 
-/* A sweep begins with pauses and crashes, and may use up its work there. So each kind then gets an equal part of what is
- * left. One that needs less leaves the rest to those after it. */
+/* A sweep begins with pauses and crashes, and may use up its work there. So each kind then gets an equal part of what
+ * is left. One that needs less leaves the rest to those after it. */
 static void sweep_each_kind(const struct search *s, struct explore_options o, struct explored *x)
 {
     const struct space *sp = s->sp;

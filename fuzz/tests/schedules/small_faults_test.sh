@@ -3,7 +3,7 @@
 #
 # `fuzz` finds faults that are as small as the shortest duration in the file, whatever its unit.
 # Slow: each finding is shrunk.
-# shellcheck source=/dev/null disable=SC2154
+# shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 
 # finds WHAT FAULT: it needs at most 10,000 schedules for bug.fence, and shrinks the finding to one such fault.
