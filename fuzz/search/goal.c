@@ -79,7 +79,7 @@ static bool find_changing_loops(struct space *sp)
 static bool prepare(const struct goal *g, struct space *sp, rule_set only_if_harm)
 {
     space_count_only_harm(sp, only_if_harm);
-    sp->unkeyed = only_if_harm & RULE_BIT(INV_LINEARIZABLE);
+    sp->unkeyed = only_if_harm & (RULE_BIT(INV_LINEARIZABLE) | harms_only_with_same_token(sp->whole));
     if (sp->c.judge == NULL && g->rules & RULES_OF_FILE && !find_changing_loops(sp))
         return false;
     if (asks_for_split_brain(g->rules) && !(g->signs & OVERLAP_RULES) && !split_brain_excuse_old_leaders(sp))

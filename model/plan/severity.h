@@ -27,15 +27,17 @@ enum circumstance {
     OF_SEMAPHORE = 1 << 1,
     OF_LEADERSHIP = 1 << 2,
     OF_CHECKED_TOKEN = 1 << 3,
+    /* Of the violation. */
+    WITH_SAME_TOKEN = 1 << 4,
     /* Of the case. */
-    IN_LESSON = 1 << 4,
-    IN_LANGUAGE_2 = 1 << 5,
-    REQUIRED_BY_CASE = 1 << 6,
+    IN_LESSON = 1 << 5,
+    IN_LANGUAGE_2 = 1 << 6,
+    REQUIRED_BY_CASE = 1 << 7,
     /* Of the run. These are the excuses. */
-    WITH_ONLY_RESULT = 1 << 7,
-    WITH_CLOCK_STEP = 1 << 8
+    WITH_ONLY_RESULT = 1 << 8,
+    WITH_CLOCK_STEP = 1 << 9
 };
-enum { CIRCUMSTANCES = 9 };
+enum { CIRCUMSTANCES = 10 };
 
 struct circumstance_row {
     const char *name, *meaning;
@@ -53,6 +55,7 @@ extern const struct severity_row severity_table[INVARIANTS];
 enum severity severity_under(uint32_t rule, uint32_t circumstances);
 rule_set rules_usually(enum severity severity); /* of the built-in ones, as is the next */
 rule_set rules_excused_by(enum circumstance excuse);
-uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource); /* it may be NONE16, or no lock */
+/* The resource may be NONE16, or no lock. same_token: the violation is that two nodes got one token. */
+uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource, bool same_token);
 
 #endif

@@ -166,6 +166,8 @@ struct text cell_exact_harm(const struct design *d, const struct check_cell *cel
             had_the_job(x.r, v));
     else if (v != NULL && v->invariant == INV_EFFECT_ONCE)
         SAY(&harm, "repeat a side effect: {:quoted}", x.c->sim.names->text[v->resource]);
+    else if (v != NULL && x.r->judgement.finding[x.harm].circumstances == WITH_SAME_TOKEN)
+        SAY(&harm, "give two holders the same token, so that no store can tell them apart");
     else if (v != NULL && v->invariant == INV_SINGLE_GRANT)
         harm = too_many_holders(x.c, v->resource);
     else if (v != NULL && v->invariant == INV_RIGHT_RESULT)

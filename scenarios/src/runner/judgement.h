@@ -62,6 +62,8 @@ enum threshold {
 enum strictness { STRICT_NOT, STRICT_HALF_DONE, STRICT_ALL };
 /* The rules whose findings can make such a command fail. */
 rule_set threshold_rules(const struct compiled *c, enum threshold t);
+/* Those of THRESHOLD_HARM that are there only because two nodes might get the same token. */
+rule_set harms_only_with_same_token(const struct compiled *c);
 /* Of these rules, those that a run judges and counts only if its case has them among its `signs`. */
 rule_set signs_among(rule_set rules);
 /* What is harm without any circumstance. A search prefers to show these. */
