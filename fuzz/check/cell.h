@@ -153,6 +153,7 @@ struct cell_design {
     enum gap gap;            /* known after the arrivals */
     char gap_name[72];       /* what the gap is about */
     uint32_t dropped;        /* GAP_FULL_MAILBOX: how many messages */
+    uint32_t long_deadline;  /* a line that needs the file's own end, and has its deadline beyond that; 0: none */
     bool breaks_after_until; /* a rule of the file does, without any fault */
     bool compared;           /* it has a result to compare */
     bool has_permits;        /* it has a semaphore */

@@ -146,6 +146,15 @@ static bool has_always_line(const struct model_plan *p, uint64_t rules)
     return (rules & ALWAYS_WANTED) != 0;
 }
 
+/* Among these rules, which are judged only up to the file's own end. So no run can miss that deadline. */
+static uint32_t line_with_long_deadline(const struct model_plan *p, uint64_t rules)
+{
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        if (rules >> p->own_lines[i].rule & 1 && p->own_lines[i].within >= p->sim->horizon)
+            return p->own_lines[i].line;
+    return 0;
+}
+
 void witness_work_out(const struct design *d, struct space *written, const struct arrival *arrivals, uint32_t n,
                       struct check_cell *cell)
 {
@@ -158,6 +167,8 @@ void witness_work_out(const struct design *d, struct space *written, const struc
         if (timed_open(&t, d, written, i == 0 ? &(struct arrival){0} : &arrivals[i - 1]) == SPACE_OK) {
             missing &= ~takeovers(t.sp, missing);
             cell->design.breaks_after_until |= i == 0 && has_always_line(p, t.lines.unjudged);
+            if (i == 0)
+                cell->design.long_deadline = line_with_long_deadline(p, t.lines.unjudged);
             unpromoted = i == 0 ? failover_unseen(t.sp) : unpromoted;
             cell->search.asked |= trial_asked(d->bare, t.sp);
         }

@@ -8,6 +8,34 @@
 #include "fuzz/schedules/phases.h"
 #include "fuzz/search/untried.h"
 
+static void add_deadline(struct arena *arena, struct caveats *all, const struct space *sp, struct caveat c, ns within,
+                         bool is_tied)
+{
+    const ns end = is_tied ? sp->c.model.tied_end : sp->c.sim.horizon;
+    const ns after_faults = sp->settling == SETTLES_ALL && !is_tied ? end - sp->last_start : 0;
+    c.kind = within >= end ? CAVEAT_LONG_DEADLINE : CAVEAT_LATE_DEADLINE;
+    if (end != NS_NEVER && within > after_faults)
+        caveats_add(arena, all, c);
+}
+
+/* A run that ends before a deadline has not missed it. Only a search that settles all runs leaves time for each. */
+static void add_deadlines(struct arena *arena, struct caveats *all, const struct target *target,
+                          const struct compiled *c)
+{
+    const struct model_plan *searched = &target->sp->c.model;
+    const rule_set open = target->wanted & ~target->sp->seen;
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++) {
+        const struct own_line *l = &c->model.own_lines[i];
+        if (open >> l->rule & 1)
+            add_deadline(arena, all, target->sp, (struct caveat){.line = l->line, .rank = i}, l->within,
+                         searched->tied_rules >> l->rule & 1 || line_is_tied(&searched->tied_lines, l->line));
+    }
+    for (uint32_t rule = 0; rule < INVARIANTS; rule++)
+        if (open >> rule & 1)
+            add_deadline(arena, all, target->sp, (struct caveat){.name = invariant_table[rule].name},
+                         c->model.stated[rule], searched->tied_rules >> rule & 1);
+}
+
 /* c: the case as it is written, which has the same steps and rules as the one that was searched. */
 static void add_unjudged(struct arena *arena, struct caveats *all, const struct target *target,
                          const struct compiled *c)
@@ -19,6 +47,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         for (uint32_t line = 0;
              (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
             caveats_add(arena, all, unjudged_line_caveat(c, target->ran, line));
+    add_deadlines(arena, all, target, c);
     if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
         caveats_add(arena, all,
                     (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});

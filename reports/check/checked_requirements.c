@@ -259,6 +259,10 @@ struct text requirements_open(const struct design *d)
     if (r != NULL && r->source == SOURCE_IMPLIED)
         return PHRASE(
             "no two different nodes have led, in any of the runs. Let another node `lead` when the first is gone");
+    if (r != NULL && d->cell[ROW_NONE].design.long_deadline != 0)
+        return PHRASE("the deadline of line {} lies beyond `until`, and a longer run breaks its rule even without "
+                      "faults. Raise `until` to see that",
+                      d->cell[ROW_NONE].design.long_deadline);
     if (r != NULL && r->wanted == RULE_BIT(INV_AGREEMENT))
         return PHRASE("no node decided anything, in any of the runs. `{fencepost} trace` shows what they did instead");
     if (r != NULL && r->wanted == RULE_BIT(INV_ASSERTION))

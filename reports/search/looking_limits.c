@@ -12,7 +12,7 @@
 #define UNJUDGED                                                                                            \
     (CAVEAT_BIT(CAVEAT_CANNOT_BREAK) | CAVEAT_BIT(CAVEAT_NEVER_JUDGED) | CAVEAT_BIT(CAVEAT_NEVER_REACHED) | \
      CAVEAT_BIT(CAVEAT_OLD_TERM) | CAVEAT_BIT(CAVEAT_RACED) | CAVEAT_BIT(CAVEAT_NOT_COMPARED) |             \
-     CAVEAT_BIT(CAVEAT_SERVED))
+     CAVEAT_BIT(CAVEAT_SERVED) | CAVEAT_BIT(CAVEAT_LONG_DEADLINE))
 #define USUAL_LIMITS (CAVEAT_BIT(CAVEAT_EXCUSED_END))
 
 static const char *const old_leader_note =
@@ -29,7 +29,8 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     const struct space *sp = target->sp;
     const char *name = target->name;
     if (sp->unbounded)
-        answer_faults_last(sp->longest, sp->said || sp->c.n_also > 0);
+        answer_faults_last(sp->longest < sp->c.sim.horizon ? sp->longest : sp->c.sim.horizon,
+                           sp->said || sp->c.n_also > 0);
     else if (sp->said && sp->c.n_mays > 0)
         answer_add(ANSWER_NOTE, name, PHRASE("the search added only faults that the `may` lines allow"));
     answer_add(ANSWER_UNDECIDED, name, caveats_text(all, UNJUDGED));

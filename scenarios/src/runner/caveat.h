@@ -35,8 +35,10 @@ enum caveat_kind {
     CAVEAT_THROUGH_C,
     CAVEAT_RACED,
     CAVEAT_RESULT_OPEN,
-    CAVEAT_UNANSWERED, /* its name is a kind of request */
-    CAVEAT_NO_WORKER,  /* its name lists the nodes */
+    CAVEAT_LONG_DEADLINE, /* no run can miss it */
+    CAVEAT_LATE_DEADLINE, /* a run can miss it only if its time begins early enough */
+    CAVEAT_UNANSWERED,    /* its name is a kind of request */
+    CAVEAT_NO_WORKER,     /* its name lists the nodes */
     CAVEAT_ALL_DIE,
     CAVEAT_STOPPED,
     CAVEAT_OLD_SHARD,
