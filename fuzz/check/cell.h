@@ -155,6 +155,7 @@ struct cell_design {
     uint32_t dropped;        /* GAP_FULL_MAILBOX: how many messages */
     uint32_t long_deadline;  /* a line that needs the file's own end, and has its deadline beyond that; 0: none */
     bool breaks_after_until; /* a rule of the file does, without any fault */
+    bool replaces_leader;    /* another node leads after a fault that never ends, which no `may` line has to allow */
     bool compared;           /* it has a result to compare */
     bool has_permits;        /* it has a semaphore */
 };

@@ -4,7 +4,7 @@
  *
  * For each lock and queue that two workers use, a holder is struck for good right after its grant, and another worker
  * has to get that grant. A grant that another still asks for in vain after its lease never expires, and needs no more.
- * The `may` lines do not limit these faults.
+ * The `may` lines do not limit these faults. A leader gets the same trial, in case they never make it lose its lead.
  *
  * A design is also undecided if it can promote a standby but never does so after an acknowledged write; if a number or
  * a side effect without a key grows for ever and the file has no rule of its own; if it has no lock, job, rule or data
@@ -159,7 +159,8 @@ void witness_work_out(const struct design *d, struct space *written, const struc
                       struct check_cell *cell)
 {
     const struct model_plan *p = &written->c.model;
-    uint64_t missing = find_plain_gap(&written->c, cell);
+    const uint64_t leadership = p->leadership != 0 && written->said ? granter_bit(p->leadership - 1U) : 0;
+    uint64_t missing = find_plain_gap(&written->c, cell) | leadership;
     uint32_t unpromoted = NONE32;
     find_full_mailbox(written->whole, cell);
     for (uint32_t i = 0; i <= n && cell->design.gap == GAP_NONE && (i == 0 || missing != 0); i++) {
@@ -174,6 +175,8 @@ void witness_work_out(const struct design *d, struct space *written, const struc
         }
         timed_close(&t, written);
     }
+    cell->design.replaces_leader = (leadership & ~missing) != 0;
+    missing &= ~leadership;
     if (cell->design.gap == GAP_NONE && missing != 0)
         set_gap(cell, GAP_NO_TAKEOVER, p->sim->names->text[granter_name(p, lowest_bit(missing))]);
     else if (unpromoted != NONE32)

@@ -37,6 +37,7 @@ enum caveat_kind {
     CAVEAT_RESULT_OPEN,
     CAVEAT_LONG_DEADLINE, /* no run can miss it */
     CAVEAT_LATE_DEADLINE, /* a run can miss it only if its time begins early enough */
+    CAVEAT_NO_FAILOVER,   /* its name is the only leader */
     CAVEAT_UNANSWERED,    /* its name is a kind of request */
     CAVEAT_NO_WORKER,     /* its name lists the nodes */
     CAVEAT_ALL_DIE,
