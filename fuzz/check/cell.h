@@ -37,6 +37,7 @@ enum open_because {
     OPEN_BY_UNSETTLED,
     OPEN_BY_ORDERS,
     OPEN_BY_OUTAGE,
+    OPEN_BY_REFERENCES,
     OPEN_BY_END,
     OPEN_BY_SERVED,
     OPEN_BY_COUNTER, /* see counters.c */

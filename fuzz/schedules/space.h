@@ -64,7 +64,8 @@ enum settling {
 };
 
 #define SEEN_NOT_COMPARED (UINT64_C(1) << 60)
-_Static_assert(RULES <= 60, "that bit is no rule's");
+#define SEEN_NO_REFERENCE (UINT64_C(1) << 59) /* see lacks_reference in struct result_verdict */
+_Static_assert(RULES <= 59, "these bits are no rule's");
 
 struct space {
     const struct compiled *whole; /* as compiled; owned */

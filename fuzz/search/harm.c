@@ -114,6 +114,7 @@ struct uncounted find_uncounted(const struct target *target, const struct search
         const bool good = search_for_harm(&h, target);
         harms = h.found ? culprit_bit(h.finding.culprit) : 0;
         others |= good ? h.target.sp->seen : 0;
+        target->sp->seen |= others & SEEN_NO_REFERENCE; /* a saved search does not keep it */
         target_close(&h.target);
         if (!good)
             return (struct uncounted){.no_memory = true};

@@ -447,7 +447,7 @@ enum strict_result policy_conclude(struct case_search *k, const struct explored 
     struct target *t = &k->target;
     const bool has_stops = x == NULL && plan_is_opaque(&t->sp->c.model) && k->search->errors > 0;
     caveat_set never_pass = CAVEAT_BIT(CAVEAT_UNANSWERED) | CAVEAT_BIT(CAVEAT_ALL_DIE) |
-                            (t->goal.harm ? CAVEAT_BIT(CAVEAT_RESULT_OPEN) : 0);
+                            (t->goal.harm ? CAVEAT_BIT(CAVEAT_RESULT_OPEN) | CAVEAT_BIT(CAVEAT_NO_REFERENCE) : 0);
     if (has_stops)
         target_note(t, CAVEAT_STOPPED);
     if (has_stops && k->search->errors == k->search->played)

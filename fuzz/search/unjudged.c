@@ -63,6 +63,8 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;
     if (scope != NULL && scope->has_places && scope->workers > RESULT_WORKERS_MAX)
         caveats_add(arena, all, (struct caveat){CAVEAT_NOT_COMPARED, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
+    if (scope != NULL && sp->seen & SEEN_NO_REFERENCE)
+        caveats_add(arena, all, (struct caveat){CAVEAT_NO_REFERENCE, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
 }
 
 /* Its runs do not note which lines they have excused, so these are all that a fault can excuse. */

@@ -324,6 +324,7 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
              "or too long; model fewer workers, jobs or rounds, or let a worker that fails again and again "
              "`retry` instead of restart"),
         [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
+        [OPEN_BY_REFERENCES] = ("the result was not judged, because " NO_REFERENCE_RUN),
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_COUNTER] =
             ("a fault moves a counter towards its limit, and needs too long to get there; use a smaller "

@@ -328,8 +328,7 @@ static void add_notes(struct text *t, const struct finding_told *f)
     if (is_error(f->z->culprit))
         add_error(t, f);
     SAY(t, "[The C code died {:shown}\n][?|[{}\n]][{}\n]", f->death,
-        (culprit_bit(f->z->culprit) & RULES_OF_RESULTS) != 0, as_sentence(result_note(r)),
-        as_sentence(result_ignore_advice(r)));
+        (culprit_bit(f->z->culprit) & RULES_OF_RESULTS) != 0, as_sentence(result_note(r)), result_ignore_advice(r));
     SAY(t, "[?{}\n][?{}\n]{}[{}\n]", is_excused(f), as_sentence(PHRASE(HARMED_NO_DATA)),
         f->severity == SEVERITY_NOT_COMPARED, as_sentence(PHRASE(WHY_NOT_COMPARED)), stated_words(f), f->adds_up);
     if (f->severity == SEVERITY_BROKEN_PROMISE && f->z->culprit.invariant < INVARIANTS && f->split_brain == NULL)

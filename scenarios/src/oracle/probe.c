@@ -153,6 +153,7 @@ void probe_calm(struct result_judge *j)
     find_demanded(j, j->plain.r->sim);
     j->scope.settles = settle(j, &j->scratch[1]) || sim_fail_code(j->plain.r->sim) != 0;
     j->calm = result_kept(&j->arena, &j->scratch[1]);
+    j->calm_breaks_line = result_breaks_always_line(j, j->plain.r->sim);
     j->calm_is_stuck = !j->plain.broken && may_be_stuck(j, j->plain.r->sim) &&
                        probe_future(j, &j->plain, NULL).what != NONE16;
 }

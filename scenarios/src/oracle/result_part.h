@@ -83,6 +83,7 @@ void find_stated(struct result_judge *j);
 bool mark_always_read(struct result_judge *j);
 void find_demanded(struct result_judge *j, struct sim *at_start);
 void find_bounded(struct result_judge *j, struct sim *restarted);
+bool result_breaks_always_line(const struct result_judge *j, struct sim *s); /* s: a reference run that has ended */
 /* Whether the requirements of the file judge j->got in place of the comparison. If so, it joins j->endings. */
 bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler);
 bool effect_has_upper_bound(const struct result_judge *j, name_id effect); /* in a requirement of the file */
@@ -192,6 +193,7 @@ struct references {
     uint64_t hidden; /* as the subjects had it */
     enum serial_depth depth;
     bool incomplete[SERIAL_ALL + 1];
+    bool breaks_rule; /* some run did, and is not listed */
     uint32_t n_whole; /* the first so many are of SERIAL_WHOLE */
     struct step_counts most;
     LIST(struct reference) list;
@@ -200,6 +202,7 @@ struct references {
 
 /* They are kept. NULL: no memory. */
 const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth);
+bool all_references_break_rules(const struct references *all);
 
 /* --- deadlock.c --- */
 
@@ -244,7 +247,9 @@ struct result_judge {
     struct result got, scratch[2], calm, at_start;
     struct endings endings;
     bool calm_is_stuck, has_leaders;
-    struct suspect *suspects; /* by client; NULL: these programs cannot deadlock */
+    bool calm_breaks_line; /* an `always` line holds only up to `until`, if at all, so it says nothing of the result */
+    bool keeps_all_references; /* also those that break a rule: work.c asks what is done, and not what is right */
+    struct suspect *suspects;  /* by client; NULL: these programs cannot deadlock */
     struct references *references;
     void *snapshot;
     size_t snapshot_size;

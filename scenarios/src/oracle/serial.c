@@ -20,6 +20,8 @@
  * than in any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
  * A run that is not whole is also dropped if others have made up for every step. Then nothing is half done, and a new
  * result means that the stop has changed the order, as when an old job's value is written last.
+ *
+ * A run that breaks a rule is no measure of the right result, so it is not listed.
  */
 #include <stdlib.h>
 
@@ -104,11 +106,22 @@ static void go_back(struct serial *x, const void *copy)
     observer_moved(x->o);
 }
 
+/* Only a rule that is harm whatever the result is: the others are excused by these very runs. */
+static bool has_done_harm(const struct serial *x)
+{
+    const rule_set harms = rules_usually(SEVERITY_HARM) & ~rules_excused_by(WITH_ONLY_RESULT);
+    const struct violation *v;
+    for (uint32_t i = query_violations(x->o->r->sim, &v); i-- > 0;)
+        if (harms >> v[i].invariant & 1)
+            return true;
+    return false;
+}
+
 /* Two nodes with one key may still differ in data that is left out. A result that is lost so causes a false alarm at
  * worst, and without this the orders of a few jobs would be too many. */
 static bool is_new(struct serial *x, const struct node *n, uint32_t how)
 {
-    uint64_t key = hash_step(hash_step(n->hash, (uint64_t)how << 1 | n->stopped),
+    uint64_t key = hash_step(hash_step(n->hash, (uint64_t)how << 2 | (uint64_t)has_done_harm(x) << 1 | n->stopped),
                              hash_bytes(n->counts.changed, sizeof n->counts.changed));
     for (uint32_t i = 0; i < x->out->starts.n; i++)
         key = hash_step(key,
@@ -150,6 +163,11 @@ static void record(struct serial *x, const struct node *n)
         out->most.done[k] = n->counts.done[k] > out->most.done[k] ? n->counts.done[k] : out->most.done[k];
         out->most.changed[k] = n->counts.changed[k] > out->most.changed[k] ? n->counts.changed[k]
                                                                            : out->most.changed[k];
+    }
+    if (!n->stopped && !x->j->keeps_all_references &&
+        (has_done_harm(x) || (!x->j->calm_breaks_line && result_breaks_always_line(x->j, x->o->r->sim)))) {
+        out->breaks_rule = true;
+        return;
     }
     for (uint32_t i = 0; i < out->list.n; i++) {
         struct reference *r = &out->list.row[i];
@@ -657,7 +675,7 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
             play_from_start(x);
     }
     out->n_whole = depth == SERIAL_WHOLE ? out->list.n : out->n_whole;
-    out->incomplete[depth] |= out->list.n == 0 || out->incomplete[SERIAL_WHOLE];
+    out->incomplete[depth] |= (out->list.n == 0 && !out->breaks_rule) || out->incomplete[SERIAL_WHOLE];
     free(x);
 }
 
@@ -678,4 +696,12 @@ const struct references *references_of(struct result_judge *j, const struct star
     while (r->depth < depth && !j->arena.failed)
         search(j, r, r->depth + 1);
     return j->arena.failed ? NULL : r;
+}
+
+bool all_references_break_rules(const struct references *all)
+{
+    for (uint32_t i = 0; i < all->list.n; i++)
+        if (all->list.row[i].whole)
+            return false;
+    return all->breaks_rule;
 }

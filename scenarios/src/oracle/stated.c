@@ -166,15 +166,19 @@ void find_demanded(struct result_judge *j, struct sim *at_start)
     clear_marks(x);
 }
 
+static bool expectation_is_false(struct sim *s, const struct expectation *e)
+{
+    struct value v;
+    enum model_failure failure;
+    return expr_eval(s, NONE16, e->expr, &v, &failure) && (v.v != 0) == (e->negated != 0);
+}
+
 void find_bounded(struct result_judge *j, struct sim *restarted)
 {
     struct subjects *x = &j->subjects;
-    struct value v;
-    enum model_failure failure;
     for (uint32_t i = 0; i < j->c->n_expectations; i++) {
         const struct expectation *e = &j->c->expectations[i];
-        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR && expr_eval(restarted, NONE16, e->expr, &v, &failure) &&
-            (v.v != 0) == (e->negated != 0))
+        if (e->when == EXPECT_ALWAYS && e->what == EXPECT_EXPR && expectation_is_false(restarted, e))
             mark_read(x, e->expr, TRAIT_BOUNDED);
     }
     for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
@@ -182,6 +186,41 @@ void find_bounded(struct result_judge *j, struct sim *restarted)
         if ((l->when == OWN_ALWAYS || l->when == OWN_END) && !reads_an_event(x->p, l) && !own_line_holds(restarted, l))
             mark_read(x, l->expr, TRAIT_BOUNDED);
     }
+}
+
+/* Clocks, leases and the variables of nodes mean nothing in a run whose workers have taken turns. */
+static bool reads_only_result(const struct subjects *x, uint32_t expr)
+{
+    const struct model_plan *p = x->p;
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++) {
+        const struct table_plan *t = op->code == EX_CELL ? &p->tables[table_of_cell(p, op->arg)] : NULL;
+        const bool is_result = op->code == EX_REGISTER || (t != NULL && t->kind == TABLE_PLAIN && t->expiry == 0) ||
+                               (op->code == EX_FACT && p->facts[op->arg].kind == FACT_EFFECTS);
+        if (!is_result && op->code != EX_CONST && (is_operand(op) || op->code == EX_SCAN || op->code == EX_CELL_AT))
+            return false;
+    }
+    return true;
+}
+
+/* Deadlines and `at end` lines are written for the file's own timing, so they do not count. */
+bool result_breaks_always_line(const struct result_judge *j, struct sim *s)
+{
+    const struct subjects *x = &j->subjects;
+    for (uint32_t i = 0; i < j->c->n_expectations; i++) {
+        const struct expectation *e = &j->c->expectations[i];
+        if (e->when != EXPECT_ALWAYS)
+            continue;
+        if (e->what == EXPECT_EFFECT && query_effects(s, e->text) > e->times.most)
+            return true;
+        if (e->what == EXPECT_EXPR && reads_only_result(x, e->expr) && expectation_is_false(s, e))
+            return true;
+    }
+    for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
+        const struct own_line *l = &x->p->own_lines[i];
+        if (l->when == OWN_ALWAYS && l->within == 0 && reads_only_result(x, l->expr) && !own_line_holds(s, l))
+            return true;
+    }
+    return false;
 }
 
 /* --- bounds ----------------------------------------------------------------------------------------------------- */

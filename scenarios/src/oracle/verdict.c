@@ -355,7 +355,9 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
     if (all != NULL && is_whole_result(j, all, all->list.n))
         return RESULT_RIGHT;
-    if (all == NULL || all->incomplete[SERIAL_ALL])
+    v->lacks_reference = all != NULL && all_references_break_rules(all);
+    j->scope.lacks_reference |= v->lacks_reference;
+    if (all == NULL || all->incomplete[SERIAL_ALL] || v->lacks_reference)
         return RESULT_NOT_COMPARED;
     find_difference(j, all, v);
     find_mismatch(j, all, v);
@@ -444,13 +446,15 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
         if (!(left_out >> i & 1))
             rest.start[rest.n++].worker = starts->start[i].worker;
     const struct references *all = references_of(j, &rest, SERIAL_WHOLE);
-    if (all != NULL && all->n_whole == 0) { /* a start that loops for ever must end before its worker's next one */
+    /* A start that loops for ever must end before its worker's next one. */
+    if (all != NULL && all->n_whole == 0 && !all->breaks_rule) {
         for (uint32_t i = 1; i < rest.n; i++)
             rest.start[i - 1].optional = rest.start[i - 1].worker == rest.start[i].worker;
         all = references_of(j, &rest, SERIAL_WHOLE);
     }
     const uint64_t components = components_to_excuse(j, s);
-    if (all == NULL || all->incomplete[SERIAL_WHOLE] || components & j->endless || !all_agree_in(j, all, components))
+    if (all == NULL || all->incomplete[SERIAL_WHOLE] || all->breaks_rule || components & j->endless ||
+        !all_agree_in(j, all, components))
         return false;
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &all->list.row[0].result, &i, &k, &pair);)
         if (result_pair_differs(&pair) && !is_accepted_repeat(j, &pair) &&

@@ -160,8 +160,10 @@ struct work_done *work_done_new(const struct compiled *c)
 {
     struct result_judge *j = result_judge_new(c);
     struct work_done *w = j == NULL ? NULL : calloc(1, sizeof *w);
-    if (w != NULL)
+    if (w != NULL) {
+        j->keeps_all_references = true;
         find_work(w, j);
+    }
     if (w != NULL && (w->arena.failed || j->arena.failed)) {
         work_done_free(w);
         w = NULL;

@@ -55,6 +55,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_LATE_DEADLINE] = {"late-deadline", "{what} where the deadline falls after `until`", .doubt = DOUBTS},
     [CAVEAT_NO_FAILOVER] = {"no-failover", "a takeover from {what}, which no single allowed fault causes",
                             .doubt = DOUBTS},
+    [CAVEAT_NO_REFERENCE] = {"no-reference", "{what}, because " NO_REFERENCE_RUN, DOUBTS,
+                             "the result was not judged, because " NO_REFERENCE_RUN},
     [CAVEAT_UNANSWERED] = {"unanswered", NULL, DOUBTS, "the servers never answered `{what}` with a yes"},
     [CAVEAT_NO_WORKER] = {"no-worker-left", NULL, DOUBTS,
                           "unhandled errors ended the workers (write: node {what} restart after 1s)"},

@@ -38,8 +38,9 @@ enum caveat_kind {
     CAVEAT_LONG_DEADLINE, /* no run can miss it */
     CAVEAT_LATE_DEADLINE, /* a run can miss it only if its time begins early enough */
     CAVEAT_NO_FAILOVER,   /* its name is the only leader */
-    CAVEAT_UNANSWERED,    /* its name is a kind of request */
-    CAVEAT_NO_WORKER,     /* its name lists the nodes */
+    CAVEAT_NO_REFERENCE,
+    CAVEAT_UNANSWERED, /* its name is a kind of request */
+    CAVEAT_NO_WORKER,  /* its name lists the nodes */
     CAVEAT_ALL_DIE,
     CAVEAT_STOPPED,
     CAVEAT_OLD_SHARD,
@@ -54,6 +55,8 @@ typedef uint64_t caveat_set; /* of kinds. Files store their names, and never a s
 #define CAVEAT_BIT(kind) ((caveat_set)1 << (kind))
 #define ALL_CAVEATS (~(caveat_set)0)
 _Static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each kind");
+
+#define NO_REFERENCE_RUN "the workers break a rule even without faults, if they run one after another"
 
 struct caveat_row {
     const char *name;   /* in JSON */

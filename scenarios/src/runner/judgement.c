@@ -268,6 +268,8 @@ caveat_set run_unjudged(const struct run *r)
         return kinds;
     if (r->judgement.severity == SEVERITY_NOT_COMPARED || !(r->options & SIM_KEEP_TRACE))
         kinds |= CAVEAT_BIT(CAVEAT_RESULT_OPEN);
+    if (run_of_result(r)->result.lacks_reference && run_of_result(r)->result.kind == RESULT_NOT_COMPARED)
+        kinds |= CAVEAT_BIT(CAVEAT_NO_REFERENCE);
     for (uint32_t i = 0; i < r->n_undecided; i++)
         kinds |= r->undecided[i].why == WHY_OLD_TERM ? CAVEAT_BIT(CAVEAT_OLD_TERM) : 0;
     for (uint32_t i = 0; r->c->sim.is_seeded && i < r->model.n_clients; i++)

@@ -63,7 +63,7 @@ static inline bool result_pair_differs(const struct result_pair *p) { return p->
 
 enum result_kind {
     RESULT_UNJUDGED,     /* nobody asked, or the run came to no end of its own */
-    RESULT_NOT_COMPARED, /* there are too many starts or orders, or a run without faults does not settle */
+    RESULT_NOT_COMPARED, /* there are too many starts or orders, or no run without faults settles and keeps the rules */
     RESULT_RIGHT,
     RESULT_OTHER_ENDING, /* no run without faults has it, but the requirements of the file judge it */
     RESULT_UNFINISHED,   /* a fault lasts, a job is open, a service is down, or the result is still changing */
@@ -85,6 +85,7 @@ struct result_verdict {
     rule_set excused;  /* see WITH_ONLY_RESULT: the rules that broke, but left the only result that is possible */
     rule_set unproved; /* the same for rules that may have done so, where there are too many starts to tell */
     bool may_be_wrong; /* there are too many workers to compare, and a number exceeds that of the run without faults */
+    bool lacks_reference; /* it is not compared, because each reference run breaks a rule */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */
@@ -138,9 +139,10 @@ struct result_scope {
     uint32_t workers;
     bool compares; /* there is a place to compare, and there are few enough workers */
     bool has_places;
-    bool has_peers;    /* nodes without a lock or queue ping each other, or use tables at each other */
-    bool settles;      /* the run without faults does */
-    bool meets_outage; /* in a reference run so far, a write found no primary. Such a run is no measure of others */
+    bool has_peers;       /* nodes without a lock or queue ping each other, or use tables at each other */
+    bool settles;         /* the run without faults does */
+    bool meets_outage;    /* in a reference run so far, a write found no primary. Such a run is no measure of others */
+    bool lacks_reference; /* as in some verdict so far */
     bool judges_whole_work; /* some of the places are not those of peers */
     bool loops_change;      /* a loop that keeps no run going can make a change */
     rule_set excusable;     /* the rules that some run may be excused for */
