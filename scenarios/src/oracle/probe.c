@@ -304,7 +304,7 @@ void result_try_takeovers(struct result_judge *j)
 
 /* --- what would come of a run ---------------------------------------------------------------------------------- */
 
-static bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process)
+bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process)
 {
     return replica_on_machine(p, p->sim->processes[process].machine) != NONE16;
 }

@@ -10,6 +10,7 @@
  *     observe.c, probe.c             plays runs of its own, to see what never stops changing and what is stuck
  *     deadlock.c, two_leaders.c      the same for workers that wait for each other, and for two that both lead
  *     serial.c                       the results of the workers, one after another
+ *     lost_replicas.c                the steps that die with a replica
  *     judge.c, verdict.c             the judge of a case, and its verdict on a run
  *
  * A *subject* is what is left out as a whole: a register, a column, a table's rows or jobs, a queue, an effect.
@@ -156,6 +157,7 @@ struct future probe_future(struct result_judge *j, struct observer *o, const str
 bool may_be_stuck(const struct result_judge *j, struct sim *s);
 bool some_primary_is_missing(const struct result_judge *j, struct sim *s);
 bool place_is_down(const struct result_judge *j, struct sim *s, struct result_place place); /* its server */
+bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process);
 bool message_is_late(const struct result_judge *j, struct sim *s);
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);
 
@@ -190,7 +192,9 @@ enum serial_depth { SERIAL_NONE, SERIAL_WHOLE, SERIAL_ALL };
 
 struct references {
     struct start_set starts;
-    uint64_t hidden; /* as the subjects had it */
+    uint64_t hidden;          /* as the subjects had it */
+    uint64_t lost;            /* processes that are no workers, and may stop before or after any of their changes */
+    uint64_t kinds_of_others; /* a bit for each step_kind that any other process has done */
     enum serial_depth depth;
     bool incomplete[SERIAL_ALL + 1];
     bool breaks_rule; /* some run did, and is not listed */
@@ -202,7 +206,17 @@ struct references {
 
 /* They are kept. NULL: no memory. */
 const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth);
+const struct references *references_without(struct result_judge *j, const struct start_set *starts, uint64_t lost,
+                                            enum serial_depth depth);
 bool all_references_break_rules(const struct references *all);
+
+/* --- lost_replicas.c --- */
+
+/* The programs of replicas that change the result, and that a fault has stopped or cut off: a bit a process. */
+uint64_t lost_replica_programs(const struct result_judge *j, struct sim *s);
+/* Whether a program that is left has a step that it takes in none of these runs, and that could mend a difference. */
+bool spare_could_step_in(const struct result_judge *j, struct sim *s, const struct references *all,
+                         const struct result *nearest);
 
 /* --- deadlock.c --- */
 

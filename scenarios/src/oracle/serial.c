@@ -133,6 +133,8 @@ static bool is_new(struct serial *x, const struct node *n, uint32_t how)
     }
     for (uint32_t i = 0; i < x->j->scope.workers; i++)
         key = hash_step(key, sim_process_up(x->o->r->sim, x->j->worker[i]));
+    for (uint64_t left = x->out->lost; left != 0; left &= left - 1)
+        key = hash_step(key, sim_process_up(x->o->r->sim, lowest_bit(left)));
     uint64_t slot = hash_mix(key) % SEEN_SLOTS;
     while (x->seen[slot] != 0 && x->seen[slot] != (key | 1))
         slot = (slot + 1) % SEEN_SLOTS;
@@ -387,6 +389,18 @@ static void try_ending(struct serial *x, struct node n, uint32_t i, bool part_wa
     free(copy);
 }
 
+/* Plays on without this program of a lost replica, and comes back. */
+static void try_without(struct serial *x, const struct node *n, uint16_t process)
+{
+    void *copy = branch_point(x);
+    if (copy == NULL)
+        return;
+    sim_switch_off(x->o->r->sim, process, NS_NEVER, 0);
+    go_on(x, *n);
+    go_back(x, copy);
+    free(copy);
+}
+
 static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t client)
 {
     void *copy = holds_something(x, process_of_start(x, i)) ? NULL : branch_point(x);
@@ -475,6 +489,7 @@ static bool result_changed(struct serial *x, struct node *n)
 static bool after_change(struct serial *x, struct node *n, uint32_t i)
 {
     uint32_t pc = x->o->pc, kind = x->j->step_kind[pc];
+    const uint16_t process = process_of_client(&x->o->r->model, x->o->client);
     bool changed = result_changed(x, n), done = changed || x->o->succeeded;
     x->change_failed |= !done;
     if (!done && some_primary_is_missing(x->j, x->o->r->sim))
@@ -483,6 +498,10 @@ static bool after_change(struct serial *x, struct node *n, uint32_t i)
         n->counts.done[kind]++;
     if (changed && n->counts.changed[kind] < UINT16_MAX)
         n->counts.changed[kind]++;
+    if (done && !(x->out->lost & process_bit(process)))
+        x->out->kinds_of_others |= UINT64_C(1) << kind;
+    else if (changed)
+        try_without(x, n, process);
     if (x->depth == SERIAL_WHOLE || !done)
         return true;
     if (n->counts.done[kind] > x->out->most.done[kind] && n->counts.changed[kind] > x->out->most.changed[kind])
@@ -666,6 +685,13 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
     observer_reset(x->o);
     if (!plan_is_opaque(&j->c->model))
         play_from_start(x);
+    for (uint64_t off = out->lost; off != 0; off = (off - 1) & out->lost) { /* each subset stops before it begins */
+        observer_reset(x->o);
+        for (uint64_t left = off; left != 0; left &= left - 1)
+            sim_switch_off(x->o->r->sim, (uint16_t)lowest_bit(left), NS_NEVER, 0);
+        observer_moved(x->o);
+        play_from_start(x);
+    }
     x->without_time_limits = x->change_failed && has_time_limit(j);
     if (x->without_time_limits || (x->change_failed && j->c->model.n_replicas > 0)) {
         observer_reset(x->o);
@@ -679,10 +705,12 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
     free(x);
 }
 
-const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth)
+const struct references *references_without(struct result_judge *j, const struct start_set *starts, uint64_t lost,
+                                            enum serial_depth depth)
 {
     struct references *r = j->references;
-    while (r != NULL && (memcmp(&r->starts, starts, sizeof *starts) != 0 || r->hidden != j->subjects.hidden))
+    while (r != NULL &&
+           (memcmp(&r->starts, starts, sizeof *starts) != 0 || r->hidden != j->subjects.hidden || r->lost != lost))
         r = r->next;
     if (r == NULL) {
         r = arena_alloc(&j->arena, sizeof *r);
@@ -690,12 +718,18 @@ const struct references *references_of(struct result_judge *j, const struct star
             return NULL;
         r->starts = *starts;
         r->hidden = j->subjects.hidden;
+        r->lost = lost;
         r->next = j->references;
         j->references = r;
     }
     while (r->depth < depth && !j->arena.failed)
         search(j, r, r->depth + 1);
     return j->arena.failed ? NULL : r;
+}
+
+const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth)
+{
+    return references_without(j, starts, 0, depth);
 }
 
 bool all_references_break_rules(const struct references *all)

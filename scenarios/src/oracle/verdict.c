@@ -4,6 +4,7 @@
  *
  *  1. It is the result of a whole reference run: right.
  *  2. It would change or become right if the run went on, or the server that has the difference is down: unfinished.
+ *     So is one that only lacks the steps of a lost replica's program (lost_replicas.c).
  *  3. A side effect or an increment has happened more often than in any reference run: wrong.
  *  4. The last service of its kind is down for good, or the nodes are peers (peers.c): nothing else is judged.
  *  5. Some place has a value that no reference run ends with, or no start has stopped and no job is open: wrong.
@@ -343,6 +344,15 @@ static bool is_result_of_single_starts(struct result_judge *j, const struct star
     return all != NULL && is_whole_result(j, all, all->n_whole);
 }
 
+/* The reference runs in which the programs of lost replicas may stop early. NULL: no step is excused for that. */
+static const struct references *references_after_loss(struct result_judge *j, struct sim *s,
+                                                      const struct references *usual)
+{
+    const uint64_t lost = lost_replica_programs(j, s);
+    const struct references *all = lost == 0 ? NULL : references_without(j, &usual->starts, lost, SERIAL_ALL);
+    return all == NULL || all->incomplete[SERIAL_ALL] || spare_could_step_in(j, s, all, nearest(j, usual)) ? NULL : all;
+}
+
 static enum result_kind compare(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                                 struct result_verdict *v)
 {
@@ -359,6 +369,10 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     j->scope.lacks_reference |= v->lacks_reference;
     if (all == NULL || all->incomplete[SERIAL_ALL] || v->lacks_reference)
         return RESULT_NOT_COMPARED;
+    const struct references *after_loss = references_after_loss(j, s, all);
+    if (after_loss != NULL && is_whole_result(j, after_loss, after_loss->list.n))
+        return RESULT_UNFINISHED;
+    all = after_loss != NULL ? after_loss : all;
     find_difference(j, all, v);
     find_mismatch(j, all, v);
     bool too_often = something_happened_too_often(j, all);

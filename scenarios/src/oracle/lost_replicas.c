@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * lost_replicas.c - the steps that die with a replica.
+ *
+ * A replica's program is no worker, so reference runs let it do all its steps. But no design makes a dead machine take
+ * one. So a result that no such run has is held against reference runs in which the lost programs may stop early.
+ *
+ * Example: the primary notes in a table that its standby has caught up. If it dies before that, the note is missing,
+ * and that is excused. Two things are not:
+ *
+ *  1. A write that was acknowledged, and is gone. If it is a worker's, no such run lacks it. no-lost-ack judges all.
+ *  2. A step that a survivor could have taken. Those runs have no failover, so they do not show what a spare would do.
+ */
+#include "model/program/graph.h"
+#include "scenarios/src/oracle/result_part.h"
+
+uint64_t lost_replica_programs(const struct result_judge *j, struct sim *s)
+{
+    const struct model_plan *p = &j->c->model;
+    uint64_t lost = 0;
+    for (uint16_t client = 0; p->n_replicas > 0 && client < (uint16_t)p->n_clients; client++) {
+        const uint16_t process = process_of_client(p, client);
+        if (p->clients[client].keeps_for == NONE16 && is_replica_or_its_programs(p, process) &&
+            j->subjects.roles[p->clients[client].code] & STEP_CHANGE_AHEAD && query_is_cut_off(s, client))
+            lost |= process_bit(process);
+    }
+    return lost & j->judged;
+}
+
+static bool writes_a_difference(const struct result_judge *j, uint32_t pc, const struct result *nearest)
+{
+    const struct subjects *x = &j->subjects;
+    struct result_pair pair;
+    uint32_t subject, value;
+    for (uint32_t cursor = 0; (subject = step_target(x, &x->p->code[pc], &cursor, &value)) != NONE32;)
+        for (uint32_t i = 0, k = 0; result_next_pair(&j->got, nearest, &i, &k, &pair);)
+            if (result_pair_differs(&pair) && subject_of_place(x, pair.place) == subject)
+                return true;
+    return false;
+}
+
+/* A statement in a transaction or a script counts as the step that commits it. */
+static uint32_t step_that_changes(const struct result_judge *j, uint32_t pc, uint32_t end)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t at = pc; at < end; at++)
+        if (p->code[at].op == OP_COMMIT && transaction_begin(p, at) < pc)
+            return at;
+    while (pc > 0 && !(j->subjects.roles[pc] & STEP_CHANGES))
+        pc--;
+    return pc;
+}
+
+bool spare_could_step_in(const struct result_judge *j, struct sim *s, const struct references *all,
+                         const struct result *nearest)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++) {
+        if (p->clients[client].keeps_for != NONE16 || query_is_cut_off(s, client))
+            continue;
+        for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++)
+            if (writes_a_difference(j, pc, nearest) &&
+                !(all->kinds_of_others >> j->step_kind[step_that_changes(j, pc, end)] & 1))
+                return true;
+    }
+    return false;
+}
