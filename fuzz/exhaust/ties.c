@@ -147,6 +147,7 @@ struct reordered {
     struct space sp;
     ns *lags, *begins;
     struct client_plan *clients;
+    bool starts_on_time; /* so only messages are late */
 };
 
 static void give_draws(struct reordered *r, const struct space *sp, const struct ties *t, const uint8_t *place)
@@ -183,12 +184,10 @@ static void reorder(struct reordered *r, const struct space *sp, const struct ti
             r->lags[p->clients[c->keeper].thread] = lag;
         for (uint32_t k = 0; k < t->n; k++)
             lag = process_of_client(p, t->client[k]) == process && lag_at[place[k]] < lag ? lag_at[place[k]] : lag;
-        r->begins[process] = written_start(p->sim, process) + lag;
+        r->begins[process] = written_start(p->sim, process) + (r->starts_on_time ? 0 : lag);
     }
     give_draws(r, sp, t, place);
-    r->sp.c.sim.lags = r->lags;
-    r->sp.c.sim.begins = r->begins;
-    r->sp.c.model.clients = r->clients;
+    space_reorder(&r->sp, r->lags, r->begins, r->clients);
 }
 
 /* --- a finding without lags --------------------------------------------------------------------------------------- */
@@ -299,13 +298,13 @@ static enum ties_end explore_order(struct space *sp, struct reordered *r, struct
 }
 
 static enum ties_end explore_orders(struct space *sp, struct reordered *r, const struct ties *t,
-                                    struct explore_options o, struct explored *out)
+                                    struct explore_options *o, struct explored *out)
 {
     uint32_t done[1 + ORDERS_MAX] = {0}, n_done = 1, orders = 1;
     enum ties_end worst = t->left_out != 0 ? TIES_OPEN : TIES_SEARCHED;
     for (uint32_t i = 2; i <= t->n; i++)
         orders *= i;
-    while (orders-- > 0 && o.wanted != 0 && worst < TIES_UNSHOWN) {
+    while (orders-- > 0 && o->wanted != 0 && worst < TIES_UNSHOWN) {
         uint8_t place[TIED_MAX];
         nth_order(t->n, orders, place);
         const uint32_t reversed = reversed_ties(t, sp, place);
@@ -314,11 +313,11 @@ static enum ties_end explore_orders(struct space *sp, struct reordered *r, const
             i++;
         if (i < n_done)
             continue;
-        if (o.work == 0)
+        if (o->work == 0)
             return TIES_OPEN;
         done[n_done++] = reversed;
         reorder(r, sp, t, place);
-        const enum ties_end end = explore_order(sp, r, &o, out);
+        const enum ties_end end = explore_order(sp, r, o, out);
         worst = end > worst ? end : worst;
     }
     return worst;
@@ -334,7 +333,14 @@ enum ties_end explore_ties(struct space *sp, const struct ties *t, struct explor
     o.no_twins = true; /* two nodes with different lags cannot stand for each other */
     *out = (struct explored){.end = EXPLORE_COMPLETE};
     if (r.lags != NULL && r.begins != NULL && r.clients != NULL)
-        end = explore_orders(sp, &r, t, o, out);
+        end = explore_orders(sp, &r, t, &o, out);
+    /* A late node takes a later timestamp, which can win back the tie that it was to lose. With starts on time, that
+     * is so only for the timestamps that it takes after a message. Those orders stay untried. */
+    if (end <= TIES_OPEN && o.wanted != 0 && sp->c.sim.clocks_are_read & 1U << CLOCK_WALL) {
+        r.starts_on_time = true;
+        end = explore_orders(sp, &r, t, &o, out);
+        end = end == TIES_SEARCHED && o.wanted != 0 ? TIES_OPEN : end;
+    }
     free(r.lags);
     free(r.begins);
     free(r.clients);

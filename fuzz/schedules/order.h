@@ -45,7 +45,8 @@ struct strike order_draw_message(const struct player *p, const struct choice_poi
 /* What strikes in place of a drawn fault. If that interrupts a broadcast, it may leave out some earlier receivers. */
 struct strike order_adjust(const struct player *p, const struct choice_point *point, struct strike drawn);
 
-/* Names the orders that no search varies, and these nodes: a process_bit() each. written: the case whose lines count. */
+/* Names the orders that no search varies, and the `untried` nodes: a process_bit() each. The line numbers are those of
+ * `written`. */
 void caveats_add_orders(struct arena *arena, struct caveats *all, const struct space *sp,
                         const struct model_plan *written, uint64_t untried);
 

@@ -215,6 +215,7 @@ struct player {
     /* within one run */
     bool reaching;          /* it looks for situations */
     uint64_t late_messages; /* the seed that chooses them: see order.h. 0: it has none */
+    bool confirming;        /* it plays a run with lags again: see confirm() */
     const struct schedule *schedule;
     struct sieve sieve;
     uint32_t stale; /* waits since the last new state: see is_stale() */

@@ -209,6 +209,8 @@ void space_end_at(struct space *sp, struct until end); /* also between two runs 
 void space_note_arrival(struct space *sp, ns at);      /* see last_arrival in struct model_plan */
 /* Gives the runs that are made from now on these members of a model_plan. Each may be NULL. */
 void space_instrument(struct space *sp, uint8_t *ran, struct difference *differences, struct omission *omission);
+/* The same for these members of its plans, which put the programs of a copy in another order. */
+void space_reorder(struct space *sp, const ns *lags, const ns *begins, const struct client_plan *clients);
 
 /* The greatest number that divides `rates` and the rate that this fault gives a clock, in ppb. */
 int64_t common_rate(int64_t rates, const struct fault_plan *f);

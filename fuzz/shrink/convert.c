@@ -16,6 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/order.h"
 #include "fuzz/schedules/skew.h"
 
 /* --- the run of a file ----------------------------------------------------------------------------- */
@@ -198,10 +199,18 @@ static struct strike nearest_offer(const struct pair *k, const struct fault_plan
 {
     struct strike best = NO_STRIKE;
     *distance = UINT64_MAX;
-    for (uint32_t i = 0; i < k->sp->first_late; i++) {
+    for (uint32_t i = 0; i < k->sp->n_offers; i++) {
         if (!alike(k, f, &k->sp->faults[k->sp->own + i]) || !space_offers(k->sp, p, i) ||
             schedule_has(taken, p == NULL ? (uint64_t)f->at : p->address, k->sp->own + i))
             continue;
+        if (i >= k->sp->first_late) { /* it only decides a tie, so no other size is like it */
+            const struct strike late = {k->sp->own + i, f->amount};
+            if (*distance > 0 && space_allows(k->sp, p, late)) {
+                best = late;
+                *distance = 0;
+            }
+            continue;
+        }
         struct strike strike = {k->sp->own + i, nearest_size(k, f, p, i)};
         struct fault_plan offer = fault_sized(&k->sp->faults[strike.fault], strike.size);
         uint64_t d = apart(f->duration, offer.duration) + apart(f->amount, offer.amount);
@@ -430,12 +439,26 @@ static void convert_line(const struct pair *k, const struct watch *w, const stru
     }
 }
 
+/* The `start` lines of the file, where they differ from the case's and only change the order of the nodes. */
+static void convert_starts(const struct pair *k, struct converted *out)
+{
+    for (uint16_t i = 0; space_has_orders(k->sp) && i < (uint16_t)k->file->n_processes; i++) {
+        const uint16_t process = find_process(k, i);
+        if (process == NONE16 || k->sp->role[process] == NONE16)
+            continue;
+        const struct strike late = {k->sp->own + late_start_offer(k->sp, process), written_start(k->file, i)};
+        if (space_allows(k->sp, NULL, late))
+            (void)schedule_put(&out->schedule, (struct step){0, late.fault, STEP_DATED, late.size});
+    }
+}
+
 bool convert_from_file(struct space *sp, const struct compiled *file, bool exact, struct converted *out)
 {
     const struct pair k = {sp, &file->sim, &sp->c.sim, exact};
     struct watch w = {0};
     memset(out, 0, sizeof *out);
     bool played = watch_run(&w, file);
+    convert_starts(&k, out);
     for (uint32_t i = 0; played && i < file->sim.n_faults; i++) {
         const struct fault_plan *f = &file->sim.faults[i];
         const struct listed_fault listed = fault_listed(&file->sim, i);

@@ -44,6 +44,15 @@ like tied-watchers '' 'net a - t delay 1ms' 'net b - t delay 1001us'
 check 'unequal delays fix the order, however small the difference' 0 check design.fence -j 1 --strict=safe
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
 
+like tied-timestamps '/expect/s/"b"/"nobody"/'
+check 'check names the orders that a timestamp can undo' 0 check design.fence -j 1
+says 'other orders in which a and b could act'
+
+design 'store db' 'node a b' 'may crash b' 'may not restart' 'a:' '  let began = wall' '  write db/x 1' \
+    '  expect wall - began <= 3ms' 'b:' '  write db/y 1'
+check 'a program that can measure a lag raises no false alarm in check' 0 check design.fence -j 1
+check 'and none in fuzz' 0 fuzz design.fence -j 1 -n 5000
+
 like tied-writes ''
 check 'a lost tie is timing, and no fault' 1 check design.fence -j 1
 says 'NOT SAFE: a run with no fault at all'

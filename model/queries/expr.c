@@ -302,7 +302,10 @@ APART static struct value rare_operand(struct m *m, uint16_t client, const struc
 {
     switch (op->code) {
     case EX_ME: return client_identity(m, client);
-    case EX_CLOCK: return value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg));
+    case EX_CLOCK: {
+        const ns reading = thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg);
+        return value_ns(RARELY(m->p->hides_lags) ? reading - reading % 1000 : reading);
+    }
     case EX_UNIQUE: return next_unique(m);
     case EX_RANDOM: return value_ns(draw_next(m, client, op->arg));
     case EX_REGISTER:

@@ -218,7 +218,8 @@ TEST("five nodes beside a store are split two against three, and no stored place
         splits += is_split && sp->offers[i].swept;
         if (is_split && stored < first_stored)
             first_stored = stored;
-        if (!is_split && stored > last_other)
+        const bool is_newer = (i >= sp->n_sampled && i < sp->first_brief) || i >= sp->first_late;
+        if (!is_split && !is_newer && stored > last_other)
             last_other = stored;
     }
     CHECK_EQ(splits, 10);

@@ -135,7 +135,7 @@ TEST("each deviation that the calm run has a point for is played alone once, and
         bool again = false; /* after another record of the same event: it strikes when the event is over, as there */
         for (uint32_t k = 0; k < i && p->points[i].p.kind == CHOICE_AFTER; k++)
             again = again || (p->points[k].event == p->points[i].event && p->points[k].p.kind == CHOICE_AFTER);
-        for (uint32_t k = 0; k < s.space->n_offers; k++) {
+        for (uint32_t k = 0; k < s.space->first_late; k++) {
             if (!space_offers(s.space, &p->points[i].p, k))
                 continue;
             bool listed = false;
@@ -168,7 +168,7 @@ TEST("what strikes after one record of an event does the same after another of i
             a--;
         if (a->event != b->event || a->p.kind != CHOICE_AFTER || b->p.kind != CHOICE_AFTER)
             continue;
-        for (uint32_t k = 0; k < s.space->n_offers; k++) {
+        for (uint32_t k = 0; k < s.space->first_late; k++) {
             struct schedule one = {.n = 0}, two = {.n = 0};
             if (s.space->offers[k].at_message)
                 continue;

@@ -53,7 +53,7 @@ static struct schedule some(uint32_t n)
     player->note_points = true;
     CHECK(player_play(player, NULL));
     for (uint32_t i = 0; i < player->n_points && s.n < n; i++)
-        for (uint32_t k = 0; k < space->n_offers && s.n < n; k++)
+        for (uint32_t k = 0; k < space->first_late && s.n < n; k++)
             if (space_offers(space, &player->points[i].p, k)) {
                 (void)schedule_add(&s, player->points[i].p.address, space->own + k, i);
                 break;

@@ -8,18 +8,10 @@
  *
  * This reads the text, and not the plan, because the plan has a group only as one step or term for each member.
  */
-#include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/src/language/compiler/compile.h"
 #include "scenarios/src/language/rewrite/design_part.h"
-
-static size_t stem_length(const char *name)
-{
-    size_t n = strlen(name);
-    while (n > 0 && name[n - 1] >= '0' && name[n - 1] <= '9')
-        n--;
-    return n;
-}
 
 static bool is_range(const struct token *t) { return t->kind == T_WORD && t[1].kind == T_DOTS && t[2].kind == T_WORD; }
 
@@ -28,12 +20,8 @@ static bool names_process(const struct sim_plan *plan, const struct token *t, ui
     const char *name = plan->names->text[plan->processes[process].name];
     if (!is_range(t))
         return name[0] == t->text[0] && strcmp(name, t->text) == 0;
-    const size_t stem = stem_length(t->text);
-    if (stem_length(name) != stem || strncmp(name, t->text, stem) != 0)
-        return false;
-    const unsigned long number = strtoul(name + stem, NULL, 10);
-    return number >= strtoul(t->text + stem, NULL, 10) &&
-           number <= strtoul(t[2].text + stem_length(t[2].text), NULL, 10);
+    struct range part;
+    return range_read(t->text, name, &part) && range_read(name, t[2].text, &part);
 }
 
 /* `a`, `a.renew` or `n1..n5`. Returns the token behind it, or t if no node is named there. */
