@@ -7,6 +7,9 @@ gives each protocol every one of its words.
 
 A verdict may become undecided in 2 % of the comparisons. The same allowance covers a difference that only a sample of
 several faults shows, and a verdict beside which the answer names an order that it has not tried.
+
+One difference is known. A node with the name of a protocol's default server, such as `etcd`, is that server's machine,
+as in released files. Such a file must get a warning.
 """
 import random
 import re
@@ -14,7 +17,7 @@ import re
 from common import COUNT, SEED, TREE, ask, conclude, execute, expect, seen
 from order_designs import KINDS, WITH_PROTOCOL
 
-NAME = r"[A-Za-z][\w-]*"
+NAME = r"(?<!\w)[A-Za-z][\w-]*"
 PROTOCOLS = {f.stem: re.sub(r"#.*", "", f.read_text()) for f in sorted((TREE / "scenarios/protocols").glob("*.fence"))}
 DECLARATIONS = ("node", "group", "lock", "store", "table", "queue", "server", "start", "net", "may")
 OPTIONS = ("", " replicas 3", " replicas 2", " servers r1..r3")  # that a protocol may need
@@ -52,6 +55,9 @@ def compare(cause, what, before, text, work, may_be_refused=False):
     after = verdicts(text, work)
     if may_be_refused and after == []:
         seen["refused"] += 1
+        return
+    if after != before and "calls its server" in execute("run", text).stderr:
+        seen["warned of a server with a node's name"] += 1
         return
     if not expect(len(after) == len(before), f"{cause}: {what} is refused, or has other designs", text):
         return
