@@ -354,7 +354,7 @@ sed '/^at most/d' fenced.fence >wide.fence
 
 check "fuzz --reach finds a schedule that reaches it" 1 fuzz fenced.fence --reach drop:written
 says '# drop:written is reached at '
-says '# minimal: without a fault it is not reached (fully searched: 1 schedule, 2 possible faults of up to 20s)'
+says '# minimal: without a fault it is not reached (fully searched: 1 schedule, 2 possible faults of up to 20s, the written order of the nodes)'
 says '# found by: fencepost fuzz fenced.fence --case fenced --reach drop:written --seed 1 (schedule '
 says 'case fenced holds'
 says 'drop ledger -> w1'

@@ -38,6 +38,11 @@ check "a server that forgets both its lease and its counter is not safe" 1 check
 says 'same token'
 check "exhaust agrees" 1 exhaust forgets.fence --find harm --faults 1 -j 1
 
+sed 's/  write db.x "done"/  read db\/x as x\
+  write db\/x "done" if unchanged/' forgets.fence >compares.fence
+check "a compare-and-set needs no token, so the same one does no harm" 0 check compares.fence -j 1
+says 'no harm: two holders'
+
 design counts.fence 'without durable-grant with store-token' 'central ttl 10s' 'may crash leader up to 1s'
 check "a double grant with different tokens that the store contains is safe" 0 check counts.fence -j 1
 says 'no harm: two holders'

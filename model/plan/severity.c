@@ -21,7 +21,7 @@ const struct circumstance_row circumstance_table[CIRCUMSTANCES] = {
     {"checked token", "A store compares the tokens of this lock, so a wrong token lets a late write through"},
     {"same token",
      "Two nodes got the same token of a lock that protects data, so no store can tell them apart. It is harm even if "
-     "the data ends as it should"},
+     "the data ends as it should. For `single-grant`, the lock must guard a write to a store without `if unchanged`"},
     {"lesson", "The file is a lesson, which may be about the promise of a service"},
     {"language 2", "The file begins with `fencepost 2`"},
     {"required", "The case requires the rule, as in `holds and progress`"},

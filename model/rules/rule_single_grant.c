@@ -18,10 +18,13 @@ struct inv_work { /* one thread, under a permit of one semaphore */
 };
 _Static_assert(sizeof(struct inv_work) == 16, "struct inv_work has no padding");
 
-/* A token may be a time, so a search has to see the comparison. */
+/* It matters only if some write has nothing but the token to protect it. A token may be a time, so a search has to see
+ * the comparison. */
 static bool repeats_token(const struct judge *j, const struct record *r, struct who holder, int64_t token)
 {
-    return record_has(r, GRANTS_TOKEN) && r->object != holder.name &&
+    const uint16_t lock = judge_resource(j, r);
+    return record_has(r, GRANTS_TOKEN) && r->object != holder.name && lock < RESOURCES_MAX &&
+           j->p->usage.held_at_overwrites >> lock & 1 &&
            time_same(j->gauging, r->field[GRANTS_TOKEN], token);
 }
 
