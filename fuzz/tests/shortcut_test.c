@@ -56,7 +56,8 @@ struct asked {
     uint32_t points;
 };
 
-/* The player, and not the sample, draws the order after a pause, and keeps a jump within the skew. */
+/* The player, and not the sample, draws the order after a pause and whom a broadcast has reached. It also keeps a jump
+ * within the skew. */
 static struct strike as_played(const struct asked *a, const struct choice_point *point, struct strike drawn)
 {
     const struct space *sp = a->sample.sp;
@@ -64,8 +65,9 @@ static struct strike as_played(const struct asked *a, const struct choice_point 
                             kind_has(sp->faults[drawn.fault].kind, KIND_STEPS_WALL);
     for (const struct step *step = a->played->row; step < a->played->row + a->played->n; step++) {
         const bool is_order = step->fault - sp->own >= sp->first_order && step->fault - sp->own < sp->first_base;
-        if (step->address == point->address &&
-            (is_bounded ? step->fault == drawn.fault : drawn.fault == NONE32 && is_order))
+        const bool interrupts = step->fault - sp->own >= sp->n_sampled && step->fault - sp->own < sp->first_brief;
+        const bool is_of_player = drawn.fault == NONE32 ? is_order : interrupts;
+        if (step->address == point->address && (is_bounded ? step->fault == drawn.fault : is_of_player))
             return step_strike(*step);
     }
     return is_bounded ? NO_STRIKE : drawn;
