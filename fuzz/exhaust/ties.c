@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "fuzz/schedules/order.h"
+#include "model/program/access.h"
 #include "model/program/summary.h"
 #include "model/queries/query.h"
 #include "sim/interpolate.h"
@@ -33,16 +34,17 @@ static uint32_t place_of(struct ties *t, uint16_t client)
 }
 
 /* Of nodes that are alike, the first stands for all in the order of its threads. */
-static void add_tie(struct ties *t, const struct space *sp, uint16_t winner, uint16_t loser)
+static bool add_tie(struct ties *t, const struct space *sp, uint16_t winner, uint16_t loser)
 {
     const uint16_t a = process_of_client(&sp->c.model, winner), b = process_of_client(&sp->c.model, loser);
     if (winner == loser || (sp->role[a] == sp->role[b] && (a != b || a != sp->role[a])))
-        return;
+        return false;
     const uint32_t i = place_of(t, winner), k = place_of(t, loser);
     if (i == TIED_MAX || k == TIED_MAX)
         t->left_out |= process_bit(a) | process_bit(b);
     else
         t->beats[i] |= (uint8_t)(1U << k);
+    return true;
 }
 
 static bool draws(const struct space *sp, uint32_t client)
@@ -59,7 +61,7 @@ struct ties *ties_begin(struct ties *t, const struct space *sp)
     for (uint16_t i = 0; i < n; i++)
         for (uint16_t k = draws(sp, i) ? i + 1 : n; k < n; k++)
             if (process_of_client(&sp->c.model, i) != process_of_client(&sp->c.model, k) && draws(sp, k))
-                add_tie(t, sp, i, k);
+                (void)add_tie(t, sp, i, k);
     return t;
 }
 
@@ -73,6 +75,16 @@ static bool rule_can_see(const struct space *sp, const struct instr *k)
             (k->op == OP_SHARE && sp->c.model.n_visible > 0));
 }
 
+static void note_shared_read(void *shares, struct var_span read) { *(uint8_t *)shares |= read.shared; }
+
+static uint8_t sharing_of(const struct model_plan *p, const struct instr *k)
+{
+    const struct var_span sets = step_sets(p, k);
+    uint8_t shares = sets.shared && sets.n > 0 ? 2 : 0;
+    step_reads(p, k, note_shared_read, &shares);
+    return shares;
+}
+
 struct contender ties_next(const struct space *sp, struct sim *s)
 {
     const struct model_plan *p = &sp->c.model;
@@ -81,18 +93,27 @@ struct contender ties_next(const struct space *sp, struct sim *s)
     uint16_t client = next.runs == NONE16 ? NONE16 : p->actor_of[is_message ? next.sender : next.runs].client;
     if (client != NONE16 && is_message && p->clients[client].keeps_for != NONE16)
         client = p->clients[client].keeps_for;
-    if (client == NONE16 || !client_can_be_late(sp, client))
-        return NO_CONTENDER;
-    if (!is_message && (query_step(s, client) == NONE32 || !rule_can_see(sp, &p->code[query_step(s, client)])))
-        return NO_CONTENDER;
-    return (struct contender){client, is_message ? p->sim->threads[next.runs].process : NONE16, sim_next_at(s),
-                              sim_steps(s)};
+    struct contender c = {NONE16, NONE16, sim_next_at(s), sim_steps(s), true, 0};
+    if (client == NONE16 || !client_can_be_late(sp, client) || (!is_message && query_step(s, client) == NONE32))
+        return c;
+    if (is_message) {
+        c.receiver = p->sim->threads[next.runs].process;
+    } else {
+        const struct instr *k = &p->code[query_step(s, client)];
+        c.is_seen = rule_can_see(sp, k);
+        c.shares = k->origin == 0 && p->sim->processes[process_of_client(p, client)].threads > 1 ? sharing_of(p, k) : 0;
+    }
+    c.client = c.is_seen || c.shares != 0 ? client : NONE16;
+    return c;
 }
 
 /* A search goes back to earlier events again and again. Then the later contenders are of another run. */
 void ties_note(struct ties *t, const struct space *sp, struct contender next)
 {
     const struct model_plan *p = &sp->c.model;
+    t->first.steps = next.steps <= t->first.steps ? 0 : t->first.steps;
+    if (next.client == NONE16)
+        return;
     while (t->n_contenders > 0 &&
            (t->contender[t->n_contenders - 1].at != next.at || t->contender[t->n_contenders - 1].steps >= next.steps))
         t->n_contenders--;
@@ -100,9 +121,15 @@ void ties_note(struct ties *t, const struct space *sp, struct contender next)
     for (const struct contender *c = t->contender; c < t->contender + t->n_contenders; c++) {
         if (c->receiver != next.receiver)
             continue;
-        is_known |= c->client == next.client;
-        if (next.receiver != NONE16 || process_of_client(p, c->client) != process_of_client(p, next.client))
-            add_tie(t, sp, c->client, next.client);
+        const uint16_t node = process_of_client(p, next.client);
+        is_known |= c->client == next.client && c->is_seen == next.is_seen && c->shares == next.shares;
+        if (next.receiver == NONE16 && process_of_client(p, c->client) == node) {
+            if (c->client != next.client && c->shares != 0 && next.shares != 0 && (c->shares | next.shares) & 2)
+                t->among_threads |= process_bit(node);
+        } else if (c->is_seen && next.is_seen && add_tie(t, sp, c->client, next.client)) {
+            t->first = t->first.steps == 0 ? next : t->first;
+            t->repeats |= t->first.at != next.at || t->first.receiver != next.receiver;
+        }
     }
     if (!is_known && t->n_contenders < CONTENDERS_MAX)
         t->contender[t->n_contenders++] = next;
@@ -268,6 +295,7 @@ static enum ties_end show_without_lags(struct space *sp, struct reordered *r, st
         sim_observe(lagged->run->sim, &all->observer);
         if (player_play(lagged, &x->schedule))
             end = try_late_steps(plain, &base, all, x);
+        end = end == TIES_UNSHOWN && plain->fails_by_lag ? TIES_OPEN : end;
     }
     player_free(lagged);
     player_free(plain);
@@ -286,7 +314,7 @@ static enum ties_end explore_order(struct space *sp, struct reordered *r, struct
     o->work -= x.work < o->work ? x.work : o->work;
     const enum ties_end shown = x.found ? show_without_lags(sp, r, &x) : TIES_SEARCHED;
     if (shown != TIES_SEARCHED || x.end == EXPLORE_NO_MEMORY)
-        return shown == TIES_UNSHOWN ? shown : TIES_NO_MEMORY;
+        return shown != TIES_SEARCHED ? shown : TIES_NO_MEMORY;
     if (x.found) {
         const rule_set bit = culprit_bit(x.culprit);
         o->wanted &= !(bit & o->lesser) ? 0 : bit == WHOLE_WORK_WANTED ? ~o->lesser : ~o->lesser | WHOLE_WORK_WANTED;

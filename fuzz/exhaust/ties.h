@@ -11,6 +11,8 @@
  * there is one search for each order that decides some tie differently. The fixed draws of `random` also go by the
  * declarations, so they change places too.
  *
+ * If a run has several ties, a node may win some and lose others. The caller samples those runs, and names the nodes.
+ *
  * No line of the language says "lag". A finding gets the few `start` and `stretch` steps that have the same effect.
  */
 #ifndef FENCEPOST_FUZZ_TIES_H
@@ -27,6 +29,8 @@ struct contender {
     uint16_t receiver; /* a process; NONE16: it is a step */
     ns at;
     uint64_t steps; /* the events of its run before it */
+    bool is_seen;   /* a message, or a step that a rule can see */
+    uint8_t shares; /* a step: 1 if it reads a variable of its node, 2 if it sets one */
 };
 #define NO_CONTENDER ((struct contender){.client = NONE16})
 
@@ -35,19 +39,22 @@ struct ties {
     uint16_t client[TIED_MAX];
     uint8_t beats[TIED_MAX]; /* bit k: this client has won a tie against client k */
     uint64_t left_out;       /* a process_bit() for each node with a tie for which there was no room */
+    uint64_t among_threads; /* the same for each node whose threads tie for one of its variables. No lag decides that */
+    struct contender first; /* the loser of the first tie of the run under way; steps 0: it has had none */
+    bool repeats;           /* some run has several ties. Each may go its own way, which no order of the nodes covers */
     uint32_t n_contenders;
     struct contender contender[CONTENDERS_MAX]; /* of the instant under way */
 };
 
 /* Empties the list. Returns it, for explore_options; NULL: this space can have no ties. */
 struct ties *ties_begin(struct ties *t, const struct space *sp);
-struct contender ties_next(const struct space *sp, struct sim *s); /* the next event of a run */
-void ties_note(struct ties *t, const struct space *sp, struct contender next);
+struct contender ties_next(const struct space *sp, struct sim *s);             /* the next event of a run */
+void ties_note(struct ties *t, const struct space *sp, struct contender next); /* for each event, also NO_CONTENDER */
 uint64_t ties_nodes(const struct ties *t, const struct space *sp); /* a process_bit() for each that had a tie */
 
 enum ties_end {
     TIES_SEARCHED, /* all orders were searched, or one has a finding that ends the search */
-    TIES_OPEN,     /* some search did not finish, or could not judge all its runs */
+    TIES_OPEN,     /* some search did not finish, could not judge all its runs, or found only what a lag makes late */
     TIES_UNSHOWN,  /* one has a finding, but no schedule of the space shows it */
     TIES_NO_MEMORY
 };

@@ -11,7 +11,7 @@
 #include "model/program/broadcast.h"
 #include "model/program/summary.h"
 
-#define VARIED_ONE_IN 16 /* of the samples get late starts, as many late messages, and as many a late rival */
+#define VARIED_ONE_IN 16 /* of the samples are varied in each way that order_draw() has */
 #define LAGS 3           /* different lags, and none, can put four nodes in any order */
 #define LATE_STEPS_MAX (SCHEDULE_MAX / 4)
 
@@ -94,13 +94,18 @@ static bool has_drawn_start(const struct space *sp, const struct schedule *s)
 
 const struct schedule *order_draw(struct player *p, uint64_t seed, const struct schedule *s, struct schedule *out)
 {
-    enum { LATE_STARTS, LATE_MESSAGES, LATE_RIVAL };
+    enum { LATE_STARTS, LATE_MESSAGES, ONLY_LATE_MESSAGES, LATE_RIVAL };
     const struct space *sp = p->sp;
     const uint32_t how = sample_below(sample_hash(seed, 60), VARIED_ONE_IN);
     seed = sample_hash(seed, 61);
     if (!space_has_orders(sp) || how > LATE_RIVAL)
         return s;
-    p->late_messages = how == LATE_MESSAGES ? seed | 1 : 0;
+    p->late_messages = how == LATE_MESSAGES || how == ONLY_LATE_MESSAGES ? seed | 1 : 0;
+    if (how == ONLY_LATE_MESSAGES) { /* a fault often ends the run before the tie, or before the step that fails */
+        p->only_ties = true;
+        out->n = 0;
+        return out;
+    }
     if (how == LATE_MESSAGES || has_drawn_start(sp, s))
         return s;
     *out = *s;
@@ -120,7 +125,8 @@ struct strike order_draw_message(const struct player *p, const struct choice_poi
 {
     const struct space *sp = p->sp;
     const uint64_t seed = p->late_messages, lot = point_lot(seed, point->address);
-    const uint32_t one_in = 2U << 2 * sample_below(sample_hash(seed, NONE16), 4);
+    static const uint32_t spreads[] = {2, 2, 2, 4, 8, 16, 32, 128};
+    const uint32_t one_in = spreads[sample_below(sample_hash(seed, NONE16), sizeof spreads / sizeof *spreads)];
     if (p->made.n >= LATE_STEPS_MAX || !space_offers(sp, point, late_message_offer(sp)) || (lot >> 8) % one_in != 0)
         return NO_STRIKE;
     const struct process_plan *processes = sp->c.sim.processes;
@@ -150,6 +156,16 @@ struct strike order_adjust(const struct player *p, const struct choice_point *po
             chosen = (struct strike){sp->own + i, length == NS_NEVER ? 0 : length};
     }
     return chosen;
+}
+
+struct strike order_leave_out(const struct space *sp, struct strike stop, uint16_t receiver)
+{
+    const struct fault_plan f = fault_sized(&sp->faults[stop.fault], stop.size);
+    for (uint32_t fault = sp->own + sp->n_sampled; fault < sp->own + sp->first_brief; fault++)
+        if (receiver < BROADCAST_PROCESSES && differs_only_in_size(sp, stop.fault, fault) &&
+            sp->faults[fault].unsent == (f.unsent | 1U << receiver))
+            return (struct strike){fault, f.duration == NS_NEVER ? 0 : f.duration};
+    return NO_STRIKE;
 }
 
 /* --- what stays untried ------------------------------------------------------------------------------------------- */

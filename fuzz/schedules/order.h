@@ -44,6 +44,8 @@ const struct schedule *order_draw(struct player *p, uint64_t seed, const struct 
 struct strike order_draw_message(const struct player *p, const struct choice_point *point); /* or NO_STRIKE */
 /* What strikes in place of a drawn fault. If that interrupts a broadcast, it may leave out some earlier receivers. */
 struct strike order_adjust(const struct player *p, const struct choice_point *point, struct strike drawn);
+/* The same crash or pause, if it also keeps a broadcast from this receiver. NO_STRIKE: the menu has none. */
+struct strike order_leave_out(const struct space *sp, struct strike stop, uint16_t receiver);
 
 /* Names the orders that no search varies, and the `untried` nodes: a process_bit() each. The line numbers are those of
  * `written`. */

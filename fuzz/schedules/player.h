@@ -215,7 +215,9 @@ struct player {
     /* within one run */
     bool reaching;          /* it looks for situations */
     uint64_t late_messages; /* the seed that chooses them: see order.h. 0: it has none */
+    bool only_ties;         /* the next run draws nothing but those */
     bool confirming;        /* it plays a run with lags again: see confirm() */
+    bool fails_by_lag;      /* some run failed only because a clock or a deadline noticed a lag */
     const struct schedule *schedule;
     struct sieve sieve;
     uint32_t stale; /* waits since the last new state: see is_stale() */

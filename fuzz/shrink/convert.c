@@ -352,12 +352,33 @@ static bool is_ruled_out(const struct space *sp, const struct schedule *s, struc
            step_size(sp, step) > skew_room(sp, s, step, step_is_dated(&step) ? (ns)step.address : NS_NEVER);
 }
 
+/* A found file has a `drop` or `delay` line for each receiver that an interrupted broadcast leaves out. It follows the
+ * line of the sender's crash or pause, and becomes a part of that fault. */
+static bool join_last_fault(const struct pair *k, const struct fault_plan *f, const struct choice_point *p,
+                            struct converted *out)
+{
+    for (uint32_t i = out->schedule.n; (f->kind == FAULT_DROP || f->kind == FAULT_DELAY) && p != NULL && i-- > 0;) {
+        struct step *step = &out->schedule.row[i];
+        if (step_is_dated(step) || offer_of(k->sp, step->fault)->victim != p->from)
+            continue;
+        const struct strike joined = order_leave_out(k->sp, step_strike(*step), p->to);
+        if (joined.fault == NONE32)
+            continue;
+        step->fault = joined.fault;
+        step->size = joined.size;
+        return true;
+    }
+    return false;
+}
+
 /* p NULL: at its time. */
 static void convert(const struct pair *k, const struct fault_plan *f, struct choice_point *p, struct converted *out)
 {
     bool known = p == NULL || rename_point(k, p);
     uint64_t distance = 0;
     struct strike strike = known ? nearest_offer(k, f, p, &out->schedule, &distance) : NO_STRIKE;
+    if (known && strike.fault == NONE32 && join_last_fault(k, f, p, out))
+        return;
     struct step step = {p == NULL ? (uint64_t)f->at : p->address, strike.fault,
                         p == NULL ? STEP_DATED : out->schedule.n, strike.size};
     if (known && k->exact && (strike.fault == NONE32 || distance > 0 || is_ruled_out(k->sp, &out->schedule, step))) {

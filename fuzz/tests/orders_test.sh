@@ -53,6 +53,22 @@ design 'store db' 'node a b' 'may crash b' 'may not restart' 'a:' '  let began =
 check 'a program that can measure a lag raises no false alarm in check' 0 check design.fence -j 1
 check 'and none in fuzz' 0 fuzz design.fence -j 1 -n 5000
 
+design 'store db' 'node a b' 'may duplicate' 'a: write db/x 1' 'b: write db/y 2' 'rule both "in time"' \
+    '  always within 2ms: expect db/x = 1 and db/y = 2'
+check 'a lag misses no deadline in check' 0 check design.fence -j 1 --strict=safe
+check 'nor in fuzz' 0 fuzz design.fence -j 1 -n 5000
+
+like ties-that-go-both-ways ''
+check 'ties that go both ways need no fault' 1 check design.fence -j 1
+says 'BROKEN with no fault'
+like ties-that-go-both-ways 's/k != 211/k > 0/'
+check 'check says that it only sampled them' 0 check design.fence -j 1
+says 'other orders in which a and b could act'
+
+design 'node a b' 'may crash b' 'b: wait 1s' 'a:' '  wait 1s' '  let my.x = 1' 'a.two:' '  wait 1s' '  expect my.x = 1'
+check 'two threads that tie for a variable are named' 0 check design.fence -j 1
+says 'other orders in which a could act'
+
 like tied-writes ''
 check 'a lost tie is timing, and no fault' 1 check design.fence -j 1
 says 'NOT SAFE: a run with no fault at all'
@@ -124,6 +140,8 @@ holds torn.fence 'at 0s: drop boss -> backup'
 check 'and for explain' 0 explain torn.fence
 says 'boss crashes during its broadcast, which reaches only member'
 says_not 'loses a message'
+check 'shrink takes the found file' 0 shrink torn.fence
+says 'at 0s: drop boss -> backup'
 check 'exhaust tries it' 1 exhaust design.fence --faults 1
 
 like broadcast 's/^may crash boss/may pause boss up to 5s/; /^may not/d'

@@ -24,8 +24,7 @@ static bool repeats_token(const struct judge *j, const struct record *r, struct 
 {
     const uint16_t lock = judge_resource(j, r);
     return record_has(r, GRANTS_TOKEN) && r->object != holder.name && lock < RESOURCES_MAX &&
-           j->p->usage.held_at_overwrites >> lock & 1 &&
-           time_same(j->gauging, r->field[GRANTS_TOKEN], token);
+           j->p->usage.held_at_overwrites >> lock & 1 && time_same(j->gauging, r->field[GRANTS_TOKEN], token);
 }
 
 static void check(struct judge *j, const struct record *r, uint32_t number)
