@@ -128,8 +128,7 @@ static struct watched watched_by(const struct design *d, const struct uses *u, u
     case INV_EFFECT_ONCE: return u->keyed_effect;
     case INV_ONE_LEADER_PER_TERM:
         return (struct watched){rule_applies(&p->roster, rule) && u->lock.any && p->leadership == 0, NULL};
-    case INV_SINGLE_GRANT: /* a double grant with different tokens is no harm, so "holds" could be false */
-        return (struct watched){u->lock.any && !(harms_only_with_same_token(d->c) >> rule & 1), u->lock.name};
+    case INV_SINGLE_GRANT:
     case INV_SINGLE_HOLDER:
     case INV_SINGLE_ACTOR:
     case INV_TOKEN_ORDER: return u->lock;

@@ -91,13 +91,16 @@ struct contender ties_next(const struct space *sp, struct sim *s)
     const struct next_threads next = sim_next_threads(s);
     const bool is_message = next.sender != NONE16;
     uint16_t client = next.runs == NONE16 ? NONE16 : p->actor_of[is_message ? next.sender : next.runs].client;
-    if (client != NONE16 && is_message && p->clients[client].keeps_for != NONE16)
+    const bool renews = client != NONE16 && is_message && p->clients[client].keeps_for != NONE16;
+    if (renews)
         client = p->clients[client].keeps_for;
-    struct contender c = {NONE16, NONE16, sim_next_at(s), sim_steps(s), true, 0};
+    struct contender c = {
+        .client = NONE16, .receiver = NONE16, .at = sim_next_at(s), .steps = sim_steps(s), .is_seen = true};
     if (client == NONE16 || !client_can_be_late(sp, client) || (!is_message && query_step(s, client) == NONE32))
         return c;
     if (is_message) {
         c.receiver = p->sim->threads[next.runs].process;
+        c.is_inner = renews || (query_step(s, client) != NONE32 && p->code[query_step(s, client)].origin != 0);
     } else {
         const struct instr *k = &p->code[query_step(s, client)];
         c.is_seen = rule_can_see(sp, k);
@@ -128,7 +131,9 @@ void ties_note(struct ties *t, const struct space *sp, struct contender next)
                 t->among_threads |= process_bit(node);
         } else if (c->is_seen && next.is_seen && add_tie(t, sp, c->client, next.client)) {
             t->first = t->first.steps == 0 ? next : t->first;
-            t->repeats |= t->first.at != next.at || t->first.receiver != next.receiver;
+            const bool is_another = t->first.at != next.at || t->first.receiver != next.receiver;
+            t->repeats |= is_another;
+            t->repeats_outside |= is_another && !(t->first.is_inner && next.is_inner);
         }
     }
     if (!is_known && t->n_contenders < CONTENDERS_MAX)

@@ -30,6 +30,7 @@ struct contender {
     ns at;
     uint64_t steps; /* the events of its run before it */
     bool is_seen;   /* a message, or a step that a rule can see */
+    bool is_inner;  /* it is a part of a library protocol, or a renewal */
     uint8_t shares; /* a step: 1 if it reads a variable of its node, 2 if it sets one */
 };
 #define NO_CONTENDER ((struct contender){.client = NONE16})
@@ -42,6 +43,7 @@ struct ties {
     uint64_t among_threads; /* the same for each node whose threads tie for one of its variables. No lag decides that */
     struct contender first; /* the loser of the first tie of the run under way; steps 0: it has had none */
     bool repeats;           /* some run has several ties. Each may go its own way, which no order of the nodes covers */
+    bool repeats_outside;   /* the same, if the ties within protocols count as one: that for the lock or job */
     uint32_t n_contenders;
     struct contender contender[CONTENDERS_MAX]; /* of the instant under way */
 };

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# same_token_test.sh: two holders with the same token are harm for every command, and other double grants are not.
+# same_token_test.sh: two leaders with the same token are harm for every command, and other double grants are not.
 . sim/tests/outside.sh
 
 # design FILE SAFEGUARDS LOCK LINE...: two workers that write under that lock.
@@ -33,16 +33,6 @@ check "a quorum lock names the rule among its requirements" 0 check majority.fen
 says 'one-leader-per-term'
 says_not 'single-grant'
 
-design forgets.fence 'without durable-grant monotonic-token' 'central ttl 10s' 'may crash leader up to 1s'
-check "a server that forgets both its lease and its counter is not safe" 1 check forgets.fence -j 1
-says 'same token'
-check "exhaust agrees" 1 exhaust forgets.fence --find harm --faults 1 -j 1
-
-sed 's/  write db.x "done"/  read db\/x as x\
-  write db\/x "done" if unchanged/' forgets.fence >compares.fence
-check "a compare-and-set needs no token, so the same one does no harm" 0 check compares.fence -j 1
-says 'no harm: two holders'
-
 design counts.fence 'without durable-grant with store-token' 'central ttl 10s' 'may crash leader up to 1s'
 check "a double grant with different tokens that the store contains is safe" 0 check counts.fence -j 1
 says 'no harm: two holders'
@@ -55,23 +45,4 @@ has_severity broken-promise
 design none.fence 'without durable-grant' 'central ttl 10s token none' 'start b at 3s' 'at 1s: crash leader for 1s'
 check "a lock without tokens repeats none" 1 run none.fence --json
 has_severity broken-promise
-
-# The counter survives the first crash, and not the second.
-cat >twice.fence <<'END'
-fencepost 2
-case it without durable-grant
-lock leader central ttl 60s
-store db
-node a b c
-a, b, c:
-  acquire leader
-  write db/x "done"
-  work 20s
-start b at 3s
-start c at 7s
-at 1s: crash leader for 1s
-at 5s: restore leader to 2500ms
-END
-check "a harmless double grant does not hide a later one with the same token" 1 run twice.fence --json
-has_severity harm
 conclude

@@ -244,21 +244,20 @@ void violation_add(struct judge *j, struct violation v)
 }
 
 /* Harm at one lock must not hide behind a harmless violation at another. Leaders of two terms matter least. */
-static uint32_t weight_of(const struct judge *j, enum invariant i, name_id resource, bool same_token)
+static uint32_t weight_of(const struct judge *j, enum invariant i, name_id resource)
 {
-    const uint16_t lock = resource == NONE16 ? NONE16 : judge_lock(j, resource);
-    const uint32_t circumstances = circumstances_of_lock(j->p, lock, same_token);
+    const uint32_t circumstances = resource == NONE16 ? 0 : circumstances_of_lock(j->p, judge_lock(j, resource));
     if (severity_table[i].raised_by & circumstances)
         return 2;
     return OVERLAP_RULES >> i & 1 && !(circumstances & OF_LEADERSHIP) ? 1 : 0;
 }
 
-static void note_violation(struct judge *j, struct violation v, bool same_token)
+void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
+              name_id resource)
 {
     struct invariant_state *state = j->m.state;
-    const enum invariant i = (enum invariant)v.invariant;
-    note_together(j, i, v.at, v.node);
-    const uint32_t weight = weight_of(j, i, v.resource, same_token);
+    note_together(j, i, r->at, node);
+    const uint32_t weight = weight_of(j, i, resource);
     const rule_set known = weight == 0 ? state->broken : state->broken_above[weight - 1];
     if ((known | j->p->hidden_rules) >> i & 1)
         return;
@@ -266,20 +265,7 @@ static void note_violation(struct judge *j, struct violation v, bool same_token)
         state->together[i] = state->broke;
     for (uint32_t k = 0; k < weight; k++)
         state->broken_above[k] |= RULE_BIT(i);
-    state->same_token |= (uint64_t)same_token << state->n_violations;
-    violation_add(j, v);
-}
-
-void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
-              name_id resource)
-{
-    note_violation(j, (struct violation){r->at, i, number, other, node, resource}, false);
-}
-
-void violated_by_grant(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other,
-                       name_id resource, bool same_token)
-{
-    note_violation(j, (struct violation){r->at, i, number, other, r->object, resource}, same_token);
+    violation_add(j, (struct violation){r->at, i, number, other, node, resource});
 }
 
 void violated_at_end(struct judge *j, enum invariant i, ns now, uint32_t one, uint32_t another, name_id node,

@@ -27,7 +27,6 @@ _Static_assert(sizeof(struct who) == 4, "struct who has no padding");
 struct invariant_state {
     rule_set broken;          /* reported already */
     rule_set broken_above[2]; /* the same, with a weight above 0 and above 1: see weight_of() */
-    uint64_t same_token;      /* bit i: violation i is that two nodes got one token */
     ns quiet_from; /* true time of the latest beginning or end of a fault, as far as its record foretells it */
     ns longest;    /* the longest lease that a grant gave; those of the plan are not counted here */
     uint32_t n_violations;
@@ -46,7 +45,7 @@ struct invariant_state {
     struct assumed_lock left_out;  /* with this, no-stale-write would have broken. Only reports read these two */
     struct violation violations[RULES];
 };
-_Static_assert(sizeof(struct invariant_state) == 120 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
+_Static_assert(sizeof(struct invariant_state) == 112 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
                "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */
@@ -302,9 +301,6 @@ void violation_add(struct judge *j, struct violation v);
 /* Notes that an invariant broke at this record: the first time, and again for a lock where that matters more. */
 void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
               name_id resource);
-/* The same for a grant that conflicts with an earlier one. It matters more if another node got the same token there. */
-void violated_by_grant(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other,
-                       name_id resource, bool same_token);
 /* The same at the end of a run, where two records conflict (0: none) and none came that would have mended it. */
 void violated_at_end(struct judge *j, enum invariant i, ns now, uint32_t one, uint32_t another, name_id node,
                      name_id resource);

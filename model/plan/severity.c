@@ -20,8 +20,8 @@ const struct circumstance_row circumstance_table[CIRCUMSTANCES] = {
     {"leaders", "The rule broke between nodes that `lead`. Leaders of different terms may overlap"},
     {"checked token", "A store compares the tokens of this lock, so a wrong token lets a late write through"},
     {"same token",
-     "Two nodes got the same token of a lock that protects data, so no store can tell them apart. It is harm even if "
-     "the data ends as it should. For `single-grant`, the lock must guard a write to a store without `if unchanged`"},
+     "The lock protects data, and its term is its token. So no store can tell two leaders of one term apart, and that "
+     "is harm even if the data ends as it should"},
     {"lesson", "The file is a lesson, which may be about the promise of a service"},
     {"language 2", "The file begins with `fencepost 2`"},
     {"required", "The case requires the rule, as in `holds and progress`"},
@@ -61,7 +61,7 @@ rule_set rules_excused_by(enum circumstance excuse)
     return rules;
 }
 
-uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource, bool same_token)
+uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource)
 {
     uint32_t circumstances = 0;
     if (resource >= RESOURCES_MAX)
@@ -70,7 +70,7 @@ uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource, bool s
         return OF_LEADERSHIP;
     if (!protects_data(p, resource))
         circumstances |= OF_LOCK_WITHOUT_DATA;
-    else if (same_token && !is_tokenless(p, resource) && !is_job(p, resource))
+    else if (!is_tokenless(p, resource) && !is_job(p, resource))
         circumstances |= WITH_SAME_TOKEN;
     if (is_semaphore(p, resource))
         circumstances |= OF_SEMAPHORE;

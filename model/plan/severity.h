@@ -27,7 +27,6 @@ enum circumstance {
     OF_SEMAPHORE = 1 << 1,
     OF_LEADERSHIP = 1 << 2,
     OF_CHECKED_TOKEN = 1 << 3,
-    /* Of the violation. */
     WITH_SAME_TOKEN = 1 << 4,
     /* Of the case. */
     IN_LESSON = 1 << 5,
@@ -55,7 +54,6 @@ extern const struct severity_row severity_table[INVARIANTS];
 enum severity severity_under(uint32_t rule, uint32_t circumstances);
 rule_set rules_usually(enum severity severity); /* of the built-in ones, as is the next */
 rule_set rules_excused_by(enum circumstance excuse);
-/* The resource may be NONE16, or no lock. same_token: the violation is that two nodes got one token. */
-uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource, bool same_token);
+uint32_t circumstances_of_lock(const struct roster *p, uint32_t resource); /* it may be NONE16, or no lock */
 
 #endif

@@ -16,7 +16,7 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     for (uint32_t i = 0; i < l->grants; i++)
         if (record_has(r, GRANTS_TOKEN) && l->past_token[i] == r->field[GRANTS_TOKEN] &&
             l->past_who[i].name != r->object)
-            violated_by_grant(j, INV_ONE_LEADER_PER_TERM, r, number, l->past_record[i], r->actor, true);
+            violated(j, INV_ONE_LEADER_PER_TERM, r, number, l->past_record[i], r->object, r->actor);
 }
 
 const struct rule rule_one_leader_per_term = {

@@ -18,15 +18,6 @@ struct inv_work { /* one thread, under a permit of one semaphore */
 };
 _Static_assert(sizeof(struct inv_work) == 16, "struct inv_work has no padding");
 
-/* It matters only if some write has nothing but the token to protect it. A token may be a time, so a search has to see
- * the comparison. */
-static bool repeats_token(const struct judge *j, const struct record *r, struct who holder, int64_t token)
-{
-    const uint16_t lock = judge_resource(j, r);
-    return record_has(r, GRANTS_TOKEN) && r->object != holder.name && lock < RESOURCES_MAX &&
-           j->p->usage.held_at_overwrites >> lock & 1 && time_same(j->gauging, r->field[GRANTS_TOKEN], token);
-}
-
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t resource = judge_resource(j, r);
@@ -34,14 +25,10 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
         return;
     if (j->has_several && has_several_holders(j->p, resource)) {
         const struct inv_grant *rival = ledger_rival_of_grant(j, r);
-        if (rival != NULL) /* no store has to tell a reader from a writer */
-            violated_by_grant(j, INV_SINGLE_GRANT, r, number, rival->record, r->actor,
-                              !rival->shared && !ledger_next_is_shared(j, resource) &&
-                                  repeats_token(j, r, rival->holder, rival->token));
+        if (rival != NULL)
+            violated(j, INV_SINGLE_GRANT, r, number, rival->record, r->object, r->actor);
     } else if (judge_overlaps(j, r) && !judge_is_job(j, resource)) {
-        const struct inv_lock *l = judge_grant(j, r);
-        violated_by_grant(j, INV_SINGLE_GRANT, r, number, l->record, judge_resource_name(j, r),
-                          repeats_token(j, r, l->holder, l->last_token));
+        violated(j, INV_SINGLE_GRANT, r, number, judge_grant(j, r)->record, r->object, judge_resource_name(j, r));
     }
 }
 

@@ -48,8 +48,7 @@ static uint32_t circumstances_of(const struct run *r, const struct violation *v,
 {
     const struct severity_row *row = &severity_table[v->invariant];
     uint32_t circumstances = circumstances_in_case(
-        r->c, v->invariant,
-        circumstances_of_lock(&r->model.roster, query_resource_of(r->sim, v), query_same_token(r->sim, v)));
+        r->c, v->invariant, circumstances_of_lock(&r->model.roster, query_resource_of(r->sim, v)));
     if (has_result && r->result.excused >> v->invariant & 1)
         circumstances |= WITH_ONLY_RESULT;
     if (row->excused_by & WITH_CLOCK_STEP && r->c->excuses_clock_steps && has_stepped_clock(r))
@@ -324,13 +323,13 @@ static const struct threshold_row {
     [THRESHOLD_HARM] = {true, ALWAYS_WANTED | ERRORS_WANTED},
 };
 
-static rule_set rules_above(const struct compiled *c, enum threshold t, bool same_token)
+static rule_set rules_above(const struct compiled *c, enum threshold t, uint32_t left_out)
 {
     const struct threshold_row *row = &threshold_table[t];
     rule_set rules = row->besides;
     uint32_t of_locks = 0;
     for (uint32_t i = 0; row->by_severity && i < n_grantable(&c->model); i++)
-        of_locks |= circumstances_of_lock(&c->model.roster, i, same_token);
+        of_locks |= circumstances_of_lock(&c->model.roster, i) & ~left_out;
     for (uint32_t i = 0; i < n_rules(&c->model); i++) {
         const bool counts = row->by_severity ? severity_under(i, circumstances_in_case(c, i, of_locks)) == SEVERITY_HARM
                                              : rule_of(&c->model, i)->kind != INV_SIGN || c->signs >> i & 1;
@@ -340,11 +339,11 @@ static rule_set rules_above(const struct compiled *c, enum threshold t, bool sam
     return rules;
 }
 
-rule_set threshold_rules(const struct compiled *c, enum threshold t) { return rules_above(c, t, true); }
+rule_set threshold_rules(const struct compiled *c, enum threshold t) { return rules_above(c, t, 0); }
 
 rule_set harms_only_with_same_token(const struct compiled *c)
 {
-    return rules_above(c, THRESHOLD_HARM, true) & ~rules_above(c, THRESHOLD_HARM, false);
+    return rules_above(c, THRESHOLD_HARM, 0) & ~rules_above(c, THRESHOLD_HARM, WITH_SAME_TOKEN);
 }
 
 rule_set signs_among(rule_set rules)

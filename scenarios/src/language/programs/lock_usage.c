@@ -113,7 +113,6 @@ static bool changes_data(const struct model_plan *p, const struct instr *k)
 struct thread_usage {
     uint64_t takes, jobs;                /* the locks that it takes, and the jobs that it may claim */
     uint64_t at_changes, at_stores;      /* the locks that it may hold at a change, and at a write to a store */
-    uint64_t at_overwrites;              /* those at a write to a store that is no compare-and-set */
     bool takes_exclusive;                /* a job, or a lock that it shares with nobody */
     bool changes, writes, writes_stores; /* at all */
 };
@@ -150,7 +149,6 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
         if (step_writes_register(k)) {
             u.writes_stores = true;
             u.at_stores |= held;
-            u.at_overwrites |= k->flags & WRITE_IF_UNCHANGED ? 0 : held;
         }
     }
     return u;
@@ -214,7 +212,6 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
         taken |= own->takes;
         with_data |= own->at_changes;
         u->held_at_stores |= own->at_stores;
-        u->held_at_overwrites |= own->at_overwrites;
         if (own->writes_stores)
             u->held_at_stores |= own->jobs;
         for (uint32_t k = 0; own->changes && k < p->n_clients; k++) {
