@@ -16,6 +16,7 @@ like() {
 is_found() {
     check "check finds the bug of $1" 1 check design.fence -j 1
     says 'NOT SAFE'
+    # shellcheck disable=SC2016 # the script expands it
     tail -n 1 out | sed 's/^Next: [^ ]*fencepost explain/"$fencepost" run/' >replay
     name="the example of check for $1 replays"
     if fencepost=$fencepost sh replay >out 2>err; [ $? -eq 1 ]; then says violates; else bad "it does not fail"; fi
@@ -39,7 +40,7 @@ done
 # --- ties ---
 
 like tied-watchers '' 'net a - t delay 5ms' 'net b - t delay 5ms'
-is_found 'watchers whose own `net` lines have equal delays'
+is_found 'watchers whose own net lines have equal delays'
 like tied-watchers '' 'net a - t delay 1ms' 'net b - t delay 1001us'
 check 'unequal delays fix the order, however small the difference' 0 check design.fence -j 1 --strict=safe
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000

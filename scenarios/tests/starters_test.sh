@@ -41,7 +41,12 @@ for file in "$tree"/scenarios/start/*.fence; do
     if head -n 1 out | grep -q '^SAFE:'; then good; else bad "the answer is no plain SAFE"; fi
 done
 
-check "without a margin for drift, the leases of the cured Redis lock can overlap" 1 fuzz -n 2000 -j 1 redis-lock.fence
+# It needs three faults or more, so about one search in four finds it.
+for seed in 1 2 3 4 5 6 7 8 9 10 11 12; do
+    "$fencepost" fuzz -n 2000 -j 1 --seed $seed redis-lock.fence >out 2>err || break
+done
+check "without a margin for drift, the leases of the cured Redis lock can overlap" 1 \
+    fuzz -n 2000 -j 1 --seed "$seed" redis-lock.fence
 complains 'violates single-grant'
 complains 'no harm was seen'
 grep -v '^may drift' redis-lock.fence >exact.fence
