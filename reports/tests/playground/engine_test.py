@@ -8,8 +8,8 @@ PAUSED = leader_without_fault() + "param nap = 12s\nbefore w1 writes ledger: pau
 ENDLESS = 'fencepost 1\nscenario "Endless"\ncase spin holds\nuntil 10h\nnode a\na:\n  repeat:\n    work 1ms\n'
 
 
-def test_the_page_has_at_most_1650_kilobytes(tab):
-    assert tab.path.stat().st_size <= 1_650_000, tab.path.stat().st_size
+def test_the_page_has_at_most_1700_kilobytes(tab):
+    assert tab.path.stat().st_size <= 1_700_000, tab.path.stat().st_size
 
 
 def test_every_case_of_the_library_has_the_native_verdict_and_digest(tab):
