@@ -44,7 +44,7 @@ static bool stops_thread(const struct build *b, uint32_t offer, uint16_t thread)
 static bool is_tried(uint32_t unsent, uint32_t receivers)
 {
     const uint32_t rest = receivers & ~unsent;
-    return count_bits(receivers) < RECEIVERS_MAX || count_bits(unsent) == 1 || rest == 0 ||
+    return __builtin_popcount(receivers) < RECEIVERS_MAX || __builtin_popcount(unsent) == 1 || rest == 0 ||
            unsent < (rest & (0 - rest));
 }
 

@@ -190,7 +190,7 @@ static bool has_untried_order(const struct model_plan *p, uint32_t pc, uint16_t 
     if (k->op != OP_SEND)
         return k->op == OP_NEXT_OTHER && order_of_loop(p->code, p->exprs, pc) == LOOP_IN_TURN;
     if (k->process != NONE16) /* a group has one instruction for each member */
-        return count_bits(earlier_receivers(p, k, k->process)) >= RECEIVERS_MAX ||
+        return __builtin_popcount(earlier_receivers(p, k, k->process)) >= RECEIVERS_MAX ||
                (k->process >= BROADCAST_PROCESSES && k[1].op == OP_SEND && k[1].line == k->line);
     uint32_t receivers = 0;
     for (uint16_t to = 0; (k->name_expr == NONE32 || p->sends[k->send].is_in_loop) && to < p->sim->n_processes; to++)

@@ -20,14 +20,6 @@
 
 #define RECEIVERS_MAX 5 /* of a broadcast whose receivers are tried in every combination */
 
-static inline uint32_t count_bits(uint32_t bits)
-{
-    uint32_t n = 0;
-    for (; bits != 0; bits &= bits - 1)
-        n++;
-    return n;
-}
-
 /* Whether it runs a program of a worker. A thread that renews a lease is late together with its program. */
 bool client_can_be_late(const struct space *sp, uint32_t client);
 bool clients_are_alike(const struct space *sp, uint32_t a, uint32_t b);
