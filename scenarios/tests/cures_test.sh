@@ -22,25 +22,10 @@ cures() {
         }' "$1"
 }
 
-# Known defects of the library: the rule that such a case breaks, although the file offers it as a cure.
-known_defect() {
-    case $1 in
-    */inc-15-*:one-jumps) echo no-early-regrant ;; # late requests leave the holder a bare majority
-    */inc-65-*:unique) echo effect-once ;;         # p1 does not look at the claim if p2 goes first
-    */inc-99-*:new-request) echo single-actor ;;   # five faults
-    esac
-}
-
 searched=0
 for file in "$tree"/scenarios/incidents/*.fence; do
     for cure in $(cures "$file"); do
-        rule=$(known_defect "$file:$cure")
-        if [ -z "$rule" ]; then
-            sampled "$file" "$cure"
-        else
-            check "the case $cure of ${file#"$tree"/} has its known defect" 1 fuzz -j 1 -n 1000 --case "$cure" "$file"
-            complains "violates $rule"
-        fi
+        sampled "$file" "$cure"
         searched=$((searched + 1))
     done
 done
