@@ -4,6 +4,11 @@
 # released_test.sh: the scenarios and command lines of the released versions still do what they did.
 # Slow: it runs the libraries of all releases.
 released=scenarios/tests/released
+if [ -n "${FENCEPOST_SHALLOW:-}" ]; then
+    KNOWN_FACTS=$(mktemp) || exit 3
+    export KNOWN_FACTS
+    trap 'rm -f "$KNOWN_FACTS"' EXIT
+fi
 
 for release in fbe1da6 f8255ad 4284c17 5ffbf8b6 56c4087a 4dfad4c6 fa435d09 ca741a41 b1f5fa7a; do
     sh $released/facts.sh $release | sed "s/^/$release /"

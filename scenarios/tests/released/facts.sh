@@ -24,18 +24,25 @@ sed -n 's/^==> //p' scenarios.txt >files
     }
 }'
 
-while read -r file; do
+# Most files are the same in several releases. KNOWN_FACTS names a file that keeps their facts, each after the sum and
+# size of its text. The run above covers a file whose own text is the same, but whose protocol differs.
+known=${KNOWN_FACTS:-known}
+: >>"$known"
+xargs cksum <files >sums
+awk 'FILENAME != "sums" { seen[$1, $2, $4]; next } !(($1, $2, $3) in seen)' "$known" sums >unknown
+while read -r sum size file; do
     case $file in
     *.real)
         "$fencepost" run --dry "$file" >out 2>err
-        echo "status $file = $?"
+        echo "$sum $size status $file = $?"
         continue
         ;;
     esac
     "$fencepost" run -q "$file" >out 2>err
-    echo "status $file = $?"
-    echo "text $file = $("$fencepost" run --format fence "$file" 2>err | cksum)"
-done <files
+    echo "$sum $size status $file = $?"
+    echo "$sum $size text $file = $("$fencepost" run --format fence "$file" 2>err | cksum)"
+done <unknown >>"$known"
+awk 'FILENAME == "sums" { ours[$1, $2, $3]; next } ($1, $2, $4) in ours { sub(/^[0-9]+ [0-9]+ /, ""); print }' sums "$known"
 
 cp scenarios/seeds/f1-paused-leader.fence leader.fence
 sed 's/acquire/aquire/' leader.fence >wrong.fence
