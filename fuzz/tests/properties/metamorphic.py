@@ -140,7 +140,7 @@ def are_keywords(new):
 def with_words(text, names, words):
     """The file in which the first names are replaced, and those replacements."""
     taken = words_of("".join(blocks_of(text)))
-    new = dict(zip(names, (word for word in words if word not in taken and is_free(word))))
+    new = dict(zip(names, (word for word in dict.fromkeys(words) if word not in taken and is_free(word))))
     return renamed(text, new), new
 
 

@@ -99,8 +99,9 @@ def broadcast(r):
     for node in others:
         lines += [f"{node}:", '  receive "go" within 1s',
                   f'  on {"timeout" if node in missing else "ok"}: send {judge} "sign-{node}"']
-    return lines + [f"{judge}:", '  receive "go" within 1s', "  on timeout: stop",
-                    *(f'  receive "sign-{node}"' for node in others), "  expect 1 = 2"]
+    return lines + [f"{judge}:", '  receive "go" within 1s', "  on timeout: stop", "  let lacking = 0",
+                    *(f'  receive "sign-{node}" within 2s\n  on timeout: let lacking = 1' for node in others),
+                    "  expect lacking = 1"]
 
 
 def random_draws(r):
