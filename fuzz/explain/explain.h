@@ -87,6 +87,10 @@ struct chain_link {
         int64_t expected; /* in the same round of the run without faults */
         ns repeats_until; /* the last round that this link stands for; 0: only itself */
     } wrong;              /* the first round of a loop in which this line left a counter with a wrong value */
+    struct {
+        uint32_t n;
+        ns from, to;
+    } unshown; /* the changes of data by the same thread and line that have no line of their own */
 };
 
 /* The first told event that the run without faults lacks, at least at that time. */
@@ -183,6 +187,7 @@ struct explanation {
     struct decisive decisive;
     struct cure cure, saving_cure; /* in the end, the first is the one that belongs to the decisive step */
     uint32_t broke_after;          /* so many records */
+    bool *changes_data;            /* by the number of a step */
     uint32_t n_links;
     struct chain_link *link; /* in the order of the trace */
     uint32_t n_faults;

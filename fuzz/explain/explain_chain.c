@@ -13,7 +13,8 @@
 #include "scenarios/src/analysis/setter.h"
 #include "scenarios/src/analysis/unsent.h"
 
-#define DOERS_MAX 3 /* threads that could have done something */
+#define DOERS_MAX 3    /* threads that could have done something */
+#define EFFECTS_MAX 12 /* that get a line each. More come from a loop, whose line counts them */
 
 static void chain_add(struct chain *k, uint32_t record, enum link_why why)
 {
@@ -51,6 +52,23 @@ uint32_t explain_source(const struct run *run, const struct found *found, bool a
     return last_change(&run->c->model, &any, records, n < kept ? n : kept);
 }
 
+/* All side effects, among the first n records, that have the text of this one. */
+static void add_counted_effects(struct chain *k, uint32_t last, uint32_t n)
+{
+    const struct record *like = last == 0 ? NULL : &k->records[last - 1];
+    for (uint32_t added = 0; like != NULL && like->verb == V_EFFECTS && n > 0 && added < EFFECTS_MAX; n--)
+        if (k->records[n - 1].verb == V_EFFECTS &&
+            k->records[n - 1].field[EFFECTS_VALUE] == like->field[EFFECTS_VALUE]) {
+            chain_add(k, n, LINK_CONFLICT);
+            added++;
+        }
+}
+
+static bool counts_effects(const struct model_plan *p, const struct found *found)
+{
+    return p->exprs[found->op].code == EX_FACT && p->facts[p->exprs[found->op].arg].kind == FACT_EFFECTS;
+}
+
 /* The events that gave a line the values that broke it. The latest gets the reason `last`. False: there are none. */
 static bool add_sources(struct chain *k, const struct found *found, uint32_t n_found, bool always, uint32_t n,
                         enum link_why last)
@@ -66,6 +84,8 @@ static bool add_sources(struct chain *k, const struct found *found, uint32_t n_f
         chain_add(k, explain_source(run, &found[i], always, n), LINK_CONFLICT);
         chain_add(k, explain_source(run, &found[i], false, n), LINK_CONFLICT);
         add_peak(k, &found[i], latest);
+        if (counts_effects(&run->c->model, &found[i]))
+            add_counted_effects(k, explain_source(run, &found[i], false, n), n);
     }
     return latest != 0;
 }
@@ -80,6 +100,47 @@ static void add_setters(struct chain *k, const struct found *found, uint32_t n_f
     }
 }
 
+static bool is_refusal(const struct model_plan *p, const struct record *r)
+{
+    return r->verb == V_REFUSES || r->verb == V_REPEATS ||
+           (r->verb == V_FAILED && r->object == p->error_name[ERR_LEASE_LOST]);
+}
+
+/* Such an error follows from a lost lease, and does not lead to it. */
+static bool tells_of_loss(const struct model_plan *p, const struct record *error)
+{
+    return error->object == p->error_name[ERR_NOT_HOLDER] || error->object == p->error_name[ERR_LEASE_LOST] ||
+           error->object == p->error_name[ERR_ZOMBIE];
+}
+
+/* A line that refuses a thread again and again is an idle poll. */
+static bool fails_only_once(const struct steps *s, const struct executed *step)
+{
+    for (const struct executed *other = s->list.row; other < LIST_END(&s->list); other++)
+        if (other != step && other->k == step->k && other->client == step->client && other->failed)
+            return false;
+    return step->failed;
+}
+
+/* A case can also hold by several safeguards that cover for each other, or by its own lines, such as a `where`. */
+static uint32_t last_unusual_refusal(const struct chain *k)
+{
+    const struct steps *s = &k->x->steps;
+    const ns first_fault = k->x->n_faults > 0 && k->x->fault->came ? k->x->fault->at : NS_NEVER;
+    for (uint32_t i = k->n; i-- > 0;) {
+        const struct record *r = &k->records[i];
+        const struct executed *step = s->step_of[i] == 0 ? NULL : step_at(s, s->step_of[i]);
+        if (r->verb == V_REPEATS || (r->verb == V_FAILED && tells_of_loss(s->p, r) && step != NULL &&
+                                     s->p->clients[step->client].keeps_for == NONE16))
+            return i + 1;
+        if (step != NULL && r->at >= first_fault && step->k->origin == 0 && !step_is(step->k, ASKS_FOR_GRANT) &&
+            (r->verb == V_REQUIRES || (r->verb == V_REFUSES && step_is(step->k, CHANGES_DATA))) &&
+            fails_only_once(s, step))
+            return i + 1;
+    }
+    return 0;
+}
+
 /* Of a case that held: what was refused when it would have broken without the gate that it rests on; 0: nothing was. */
 static uint32_t last_refusal(const struct chain *k)
 {
@@ -91,7 +152,7 @@ static uint32_t last_refusal(const struct chain *k)
             first = &x->gate[i].replay;
     for (uint32_t i = k->n; first != NULL && i-- > 0;) {
         const struct record *r = &k->records[i];
-        if ((r->verb != V_REFUSES && r->verb != V_REPEATS) || r->at > first->at || is_inner_event(&x->c->model, r) ||
+        if (!is_refusal(&x->c->model, r) || r->at > first->at || is_inner_event(&x->c->model, r) ||
             (any > 0 && r->at < k->records[any - 1].at))
             continue;
         /* Of several at one instant, that of the node which would have broken the rule. */
@@ -168,13 +229,17 @@ static void add_failover(struct chain *k, const struct failover *f)
 static void begin(struct chain *k)
 {
     const struct explanation *x = k->x;
-    if (x->what == EXPLAINED_HOLDS)
+    if (x->what == EXPLAINED_HOLDS && last_refusal(k) != 0)
         chain_add(k, last_refusal(k), LINK_BROKE);
+    else if (x->what == EXPLAINED_HOLDS)
+        chain_add(k, last_unusual_refusal(k), LINK_STATE);
     if (x->what == EXPLAINED_RULE) {
         chain_add(k, x->run->violation[x->index].record, LINK_BROKE);
         chain_add(k, explain_conflict(x->run, &x->run->violation[x->index]), LINK_CONFLICT);
         if (x->invariant >= INVARIANTS)
             add_evidence(k, &x->run->violation[x->index]);
+        if (RULES_OF_RESULTS >> x->invariant & 1 && x->run->result.differs.place.kind == PLACE_EFFECT)
+            add_counted_effects(k, x->run->violation[x->index].record, k->n);
         add_failover(k, &x->failover);
     } else if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION) {
         const struct miss *m = &x->run->misses[x->index];
@@ -202,13 +267,6 @@ static void add_doers(struct chain *k)
         slice_add_thread(&k->slice, (uint16_t)client, wanted);
         n++;
     }
-}
-
-/* Such an error follows from the failure, and does not lead to it. */
-static bool tells_of_loss(const struct model_plan *p, const struct record *error)
-{
-    return error->object == p->error_name[ERR_NOT_HOLDER] || error->object == p->error_name[ERR_LEASE_LOST] ||
-           error->object == p->error_name[ERR_ZOMBIE];
 }
 
 /* An error that nothing handles ends a program, and with it all that the program would still have done. */
@@ -275,6 +333,7 @@ void explain_chain(struct explaining *e)
     if (x->what == EXPLAINED_END || !slice_begin(&k.slice, x->run, &x->steps, explain_chain_end(x), &x->arena))
         return;
     x->broke_after = k.slice.end;
+    explain_note_changes(x);
     x->stall = x->what == EXPLAINED_RULE    ? stall_of_violation(x->run, &x->run->violation[x->index])
                : x->what == EXPLAINED_HOLDS ? stall_of_run(x->run)
                                             : stall_of_miss(x->run, &x->run->misses[x->index]);
@@ -300,4 +359,6 @@ void explain_chain(struct explaining *e)
     if (!x->arena.failed)
         explain_choose_links(&k);
     explain_divergence(e);
+    if (!x->arena.failed)
+        explain_close_gaps(&k);
 }

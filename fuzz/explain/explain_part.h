@@ -46,7 +46,7 @@ struct change change_without(struct explaining *e, const struct fault_fact *cons
 /* A fault and what it waits for as a line of the language; NULL: no line says that. t NULL: it is dated. */
 const char *explain_line(struct explaining *e, const struct fault_plan *f, const struct trigger_plan *t);
 
-/* --- explain_chain.c, explain_cause.c, explain_links.c, explain_divergence.c, explain_rounds.c --- */
+/* --- explain_chain.c, explain_cause.c, explain_links.c, explain_divergence.c, explain_rounds.c, explain_gaps.c --- */
 
 struct chain {
     struct explanation *x;
@@ -65,6 +65,8 @@ void explain_choose_links(struct chain *k);    /* turns the slice into the expla
 void explain_divergence(struct explaining *e); /* after that */
 /* Tells the round in which a counter first went wrong, in place of later rounds that repeat it. */
 void explain_first_rounds(struct explanation *x, const struct run *fault_free);
+void explain_note_changes(struct explanation *x); /* fills changes_data */
+void explain_close_gaps(struct chain *k);         /* at the very end */
 /* Two runs are compiled apart, so a name may have two numbers. */
 bool explain_same_name(const struct model_plan *p, name_id a, const struct model_plan *q, name_id b);
 

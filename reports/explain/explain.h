@@ -23,7 +23,7 @@
     X(TOLD_NEAREST, "nearest", "A small change that avoids it")   \
     X(TOLD_GATES, "gates", "What the safeguards would have done")
 
-#define ROUNDS_LEFT_OUT "({#whole round|whole rounds} of a loop left out)"
+#define ROUNDS_LEFT_OUT "(left out: {#round|rounds} of a loop that changed no data)"
 #define COMMANDS_HEADING "Commands that repeat the numbered results"
 
 enum told_part {
@@ -45,7 +45,7 @@ struct told {
     bool is_detail;                /* the text has this sentence only with -v */
     uint32_t record;               /* TOLD_EVENT: 1 + index into the trace; 0: such a step */
     uint32_t position;             /* TOLD_EVENT: how many records came before it */
-    uint32_t rounds;               /* TOLD_EVENT: whole rounds of loops since the event above, which are left out */
+    uint32_t rounds;               /* TOLD_EVENT: whole rounds of loops since the event above that changed no data */
     uint16_t thread;               /* of such a step: its client */
     ns at;                         /* TOLD_EVENT */
     struct text event;             /* TOLD_EVENT: what happened */

@@ -292,14 +292,74 @@ static void choose_beliefs(struct believing *b, bool of_conflict)
     }
 }
 
+/* How much the clock that measures this lease has lost, from the last renewal up to this event. */
+static ns time_lost(const struct history *h, const struct span *bar, const struct record *r)
+{
+    const enum clock_kind clock = lease_clock(h->plan, h->names[bar->of].resource);
+    const uint16_t machine = h->lanes[bar->lane].machine;
+    const struct record *since = r;
+    while (since > h->records + bar->first &&
+           (since->verb != V_RENEWED || since->object != bar->of || history_lane(h, since) != bar->lane))
+        since--;
+    return r->at - since->at - history_clock(h, machine, clock, r->at, (uint32_t)(r - h->records)) +
+           history_clock(h, machine, clock, since->at, (uint32_t)(since - h->records));
+}
+
+/* With lease-check, each step of a holder checks too. That is worth telling only if a wrong clock let it pass. */
+static struct text check_words(const struct believing *b, const struct chain_link *link)
+{
+    const struct steps *s = &b->k->x->steps;
+    const struct history *h = &b->line.h;
+    const struct executed *step = step_at(s, link->step);
+    const bool is_check = step_record(s, link->record)->verb == V_CHECKS;
+    const struct span *bar = is_check || step_is(step->k, ACTS_AS_HOLDER) ? belief_behind(b, link) : NULL;
+    uint32_t i = step->first;
+    while (i < link->record - 1 && (s->step_of[i] != link->step || record_thread(s->p, &s->record[i]) == NONE16))
+        i++;
+    const struct record *own = &h->records[i];
+    struct interval wrong;
+    if (bar == NULL || own->verb == V_FAILED || !first_wrong(b, bar, &wrong) || own->at < wrong.from ||
+        own->at > wrong.to)
+        return PHRASE("[?it finds the lease valid]", is_check);
+    const ns lost = time_lost(h, bar, own);
+    const enum clock_kind clock = lease_clock(s->p, h->names[bar->of].resource);
+    if (lost >= NS_PER_MS && lost >= own->at - wrong.from)
+        return PHRASE("{:name} finds the lease valid, because its {} clock is {:duration} behind", s->p->sim,
+                      doer_name(s->p, step->client), clock_name[clock], whole_ms(lost));
+    return PHRASE("[?it finds the lease valid, although that ended at {:time}]", is_check, whole_ms(wrong.from));
+}
+
+/* Its link, if no earlier event of the same step is shown; else NULL. */
+static const struct chain_link *first_of_its_step(const struct explanation *x, uint32_t record)
+{
+    const uint32_t step = x->steps.step_of[record - 1];
+    for (const struct chain_link *link = x->link; step != 0 && link < x->link + x->n_links; link++)
+        if (link->told && link->step == step && link->record != 0 &&
+            !record_is_fault(step_record(&x->steps, link->record)))
+            return link->record == record ? link : NULL;
+    return NULL;
+}
+
+static void tell_checks(struct believing *b)
+{
+    for (struct told *row = b->k->row; row < b->k->row + b->k->n; row++) {
+        const struct chain_link *link = row->record != 0 ? first_of_its_step(b->k->x, row->record) : NULL;
+        if (link != NULL)
+            SAY(&row->words, "[[?; ]{}]", row->words.n > 0, check_words(b, link));
+    }
+}
+
 void tell_beliefs(struct telling *k)
 {
-    struct believing b = {.k = k};
-    if (k->x->n_links == 0 || k->is_brief)
+    struct believing b = {.k = k, .until = NS_NEVER};
+    const bool has_checks = gate_on(&k->x->c->model, GATE_LEASE_CHECK);
+    if (k->x->n_links == 0 || (k->is_brief && !has_checks))
         return;
     timeline_make(&b.line, k->x->run);
     k->failed |= b.line.failed;
-    if (!k->failed) {
+    if (!k->failed && has_checks)
+        tell_checks(&b);
+    if (!k->failed && !k->is_brief) {
         b.clocks = some_clock_is_wrong(&b.line.h);
         b.until = broke_at(k->x, b.line.h.records);
         choose_beliefs(&b, true);

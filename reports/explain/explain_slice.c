@@ -10,6 +10,7 @@
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
 #include "reports/verdict/broadcast_words.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/fault_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/lease_words.h"
@@ -336,6 +337,14 @@ static struct text divergence_words(const struct telling *k, const struct chain_
                   d->at != NS_NEVER, d->at == NS_NEVER ? 0 : d->at);
 }
 
+static struct text unshown_words(const struct chain_link *link)
+{
+    return PHRASE(
+        "[?[?another round does this|other rounds do this {} more times,] [?at {:moment}|from {:moment} to {:moment}]]",
+        link->unshown.n > 0 && link->wrong.repeats_until == 0, link->unshown.n == 1, link->unshown.n,
+        link->unshown.from == link->unshown.to, link->unshown.from, link->unshown.from, link->unshown.to);
+}
+
 /* Frees the words. */
 static void add_clause(struct text *t, struct text words) { SAY(t, "[?; ]{}", t->n > 0 && words.n > 0, words); }
 
@@ -368,6 +377,8 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         add_waiting(k, t, link->record);
     else if (r->verb == V_CHECKS && !gate_on(&k->x->c->model, GATE_LEASE_CHECK))
         text_add(t, "check skipped: lease-check is off");
+    else if (r->verb == V_FAILED && link->step != 0 && step_of(k, link)->k->op == OP_CHECK)
+        text_add(t, "its check finds that the lease is over");
     else if (r == k->x->failover.missed.done && r->verb == V_LOGS)
         SAY(t, "{:name} lacks this", &k->x->c->sim, failover_name(&k->x->failover, k->x->failover.missed.lacker));
     else if (is_power_off(&k->x->c->model, r))
@@ -411,6 +422,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     add_clause(&row->words, origin_words(k, link));
     add_clause(&row->words, fate_words(k, link));
     add_clause(&row->words, divergence_words(k, link));
+    add_clause(&row->words, unshown_words(link));
     SAY(&row->source, "{}", source_words(k, link));
 }
 
@@ -520,6 +532,16 @@ static bool is_taken_back(const struct telling *k, const struct chain_link *link
     return false;
 }
 
+/* Each table of a server has its own event for a fault of that server. */
+static bool repeats_server(const struct telling *k, const struct chain_link *link)
+{
+    for (const struct chain_link *earlier = k->x->link; link->record != 0 && earlier < link; earlier++)
+        if (earlier->told && earlier->record != 0 &&
+            is_same_server_event(&k->x->c->model, record_of(k, earlier->record), record_of(k, link->record)))
+            return true;
+    return false;
+}
+
 static void tell_requests(struct telling *k, struct key_event requests)
 {
     struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
@@ -530,10 +552,11 @@ static void tell_requests(struct telling *k, struct key_event requests)
     SAY(&row->event, "{}", requests.words);
 }
 
-/* The rounds of the file's own loops that have events, all of them in records[from..to). A node that only takes its
- * next message has no rounds to a reader. */
-static uint32_t rounds_between(const struct steps *s, uint32_t from, uint32_t to)
+/* The rounds of the file's own loops that have events, all of them in records[from..to), and change no data. A node
+ * that only takes its next message has no rounds to a reader. */
+static uint32_t rounds_between(const struct explanation *x, uint32_t from, uint32_t to)
 {
+    const struct steps *s = &x->steps;
     uint32_t n = 0;
     for (const struct executed *last = s->list.row; last < LIST_END(&s->list) && last->first <= to; last++) {
         if (last->k->origin != 0 || last->caller != 0 ||
@@ -542,7 +565,7 @@ static uint32_t rounds_between(const struct steps *s, uint32_t from, uint32_t to
         bool has_events = false;
         for (uint32_t i = last->before; i != 0; i = step_at(s, i)->before) {
             const struct executed *step = step_at(s, i);
-            if (step->first < from || step->k->op == OP_RECEIVE)
+            if (step->first < from || step->k->op == OP_RECEIVE || x->changes_data[i])
                 break;
             has_events |= !step_is(step->k, IS_SILENT);
             if (step->k == &s->p->code[last->k->jump]) {
@@ -561,7 +584,8 @@ void tell_chain(struct telling *k)
     uint32_t from = 0;
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
-        if (!link->told || (k->is_brief && (only_awaits_grant(k, link) || is_taken_back(k, link))))
+        if (!link->told ||
+            (k->is_brief && (only_awaits_grant(k, link) || is_taken_back(k, link) || repeats_server(k, link))))
             continue;
         while (requests < end &&
                (link->position >= k->x->steps.n_records || requests->at < k->x->steps.record[link->position].at))
@@ -571,7 +595,7 @@ void tell_chain(struct telling *k)
         row->record = link->record;
         row->position = link->position;
         if (end == stall) /* the events of a stall sum up the requests themselves */
-            row->rounds = rounds_between(&k->x->steps, from, link->position);
+            row->rounds = rounds_between(k->x, from, link->position);
         from = link->position + 1;
         (link->record != 0 ? tell_event : tell_step)(k, row, link);
     }

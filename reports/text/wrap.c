@@ -26,6 +26,7 @@ static const char *word_end(const char *word, size_t room)
 {
     if (strncmp(word, "<- ", 3) == 0 && strcspn(word, "\n") <= room)
         return word + strcspn(word, "\n");
+    word += strncmp(word, "<- ", 3) == 0 ? 3 : 0; /* no line ends with the arrow */
     const size_t code = *word == '`' ? 1 + strcspn(word + 1, "`\n") : 0;
     word += word[code] == '`' && code < room / 2 ? code : 0;
     return word + strcspn(word, " \n");

@@ -165,6 +165,49 @@ static const char *template_of(const struct run *run, const struct record *r)
     return event_template(r->verb);
 }
 
+name_id server_of_process(const struct model_plan *p, uint32_t process)
+{
+    const struct process_plan *own = &p->sim->processes[process];
+    const name_id server = p->sim->machines[own->machine].name;
+    const bool is_part = p->actor_of[own->first_thread].client == NONE16 && server != own->name &&
+                         replica_on_machine(p, own->machine) == NONE16;
+    for (uint32_t i = 0; i < p->n_servers && is_part; i++)
+        if (p->servers[i].machine == own->machine)
+            return server;
+    return NONE16;
+}
+
+/* NONE16, unless a fault of a table, a store or a lock at a server begins or ends with this event. */
+static name_id server_struck(const struct model_plan *p, const struct record *r)
+{
+    for (uint32_t i = 0; r->verb < V_RECEIVES && i < p->sim->n_processes; i++)
+        if (p->sim->processes[i].name == r->actor)
+            return server_of_process(p, i);
+    return NONE16;
+}
+
+bool is_same_server_event(const struct model_plan *p, const struct record *a, const struct record *b)
+{
+    return a->verb == b->verb && a->at == b->at && a->line == b->line && server_struck(p, a) != NONE16 &&
+           server_struck(p, a) == server_struck(p, b);
+}
+
+uint32_t parts_of_server(const struct model_plan *p, name_id server)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < p->sim->n_processes; i++)
+        n += server_of_process(p, i) == server;
+    return n;
+}
+
+static bool strikes_one_part(const struct run *run, const struct record *r)
+{
+    uint32_t n, struck = 0;
+    for (const struct record *first = sim_trace(run->sim, &n); n-- > 0;)
+        struck += is_same_server_event(&run->c->model, r, &first[n]);
+    return struck == 1 && parts_of_server(&run->c->model, server_struck(&run->c->model, r)) > 1;
+}
+
 struct text event_words(const struct run *run, const struct record *r)
 {
     const struct sim_plan *plan = &run->c->sim;
@@ -175,8 +218,10 @@ struct text event_words(const struct run *run, const struct record *r)
         return PHRASE("{event}", plan, r);
     const char *words = template_of(run, r);
     ASSERT(words != NULL);
-    SAY(&t, "{actor} ", plan, r);
+    const name_id server = server_struck(&run->c->model, r);
+    SAY(&t, "[{:name}|{actor}] ", plan, r, server);
     SAY(&t, words, plan, r);
+    SAY(&t, "[?" ONLY_PART "]", server != NONE16 && strikes_one_part(run, r), PHRASE("{actor}", plan, r));
     if (r->on != 0)
         SAY(&t, " on {:name}", plan, plan->processes[r->on - 1].name);
     return t;

@@ -87,7 +87,8 @@ static uint32_t events_of_violation(const struct run *r, const struct violation 
     if (conflict[v->invariant] == NULL || v->other == 0 || first[v->record - 1].verb == V_SERVES) {
         struct text sentence = {0};
         verdict_sentence(&sentence, r, v);
-        *out = event_of_sentence(v->at, sentence);
+        /* With replicas, the rule waits for the end of the run, but the write was lost earlier. */
+        *out = event_of_sentence(v->invariant == INV_NO_LOST_ACK ? first[v->record - 1].at : v->at, sentence);
         return 1;
     }
     const struct record *a = &first[v->other - 1], *b = &first[v->record - 1];
@@ -173,14 +174,18 @@ uint32_t key_events_of_faults(const struct run *r, struct key_event *out, uint32
 {
     uint32_t n, found = 0;
     const struct record *first = sim_trace(r->sim, &n);
-    for (const struct record *e = first; e < first + n && found < room; e++) {
+    for (const struct record *e = first, *last = NULL; e < first + n && found < room; e++) {
         const bool begins = e->verb == V_CRASHES ? record_is_of_fault(&r->model, first, e)
                             : e->verb == V_LOSES ? e->line != 0
                                                  : fault_of_verb(e->verb) != NULL || e->verb == V_CALL_FAILS;
-        if (begins && !line_is_echo(&r->c->sim, first, e) && broadcast_stop_of(r, e) == NULL)
-            out[found++] = (struct key_event){.at = e->at,
-                                              .words = PHRASE("[{}|fault: {}[{}]]", skew_words(r->c, e),
-                                                              event_of(r, e).words, broadcast_words(r, e, false))};
+        if (!begins || line_is_echo(&r->c->sim, first, e) || broadcast_stop_of(r, e) != NULL ||
+            (last != NULL && is_same_server_event(&r->model, last, e)))
+            continue;
+        last = e;
+        out[found++] = (struct key_event){.at = e->at,
+                                          .line = e->line,
+                                          .words = PHRASE("[{}|fault: {}[{}]]", skew_words(r->c, e),
+                                                          event_of(r, e).words, broadcast_words(r, e, false))};
     }
     return found;
 }

@@ -20,6 +20,7 @@ struct key_event {
     ns at;
     struct text words;
     bool follows_faults; /* of the same time */
+    uint32_t line;       /* of a fault */
 };
 
 /* The events that conflict. rule may be RULE_ALWAYS or RULE_ERROR. Returns how many; 0: the run did not break it. */

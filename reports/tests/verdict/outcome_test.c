@@ -43,7 +43,7 @@ TEST("a case as expected is a line with its evidence")
 TEST("times are rounded, but not values, nor times that would then look alike")
 {
     struct text t = with_rounded_times(PHRASE("x was 1.000002s at 2.000300s, from 3.000100s to 3.000200s\n"));
-    struct key_event close[] = {{NS_PER_S + 2001, PHRASE("b"), false}, {NS_PER_S + 1001, PHRASE("a"), false}};
+    struct key_event close[] = {{NS_PER_S + 2001, PHRASE("b"), false, 0}, {NS_PER_S + 1001, PHRASE("a"), false, 0}};
     key_events_add(&t, close, 2, 0);
     CHECK_STR(text_c(&t), "x was 1.000002s at 2.000s, from 3.000100s to 3.000200s\n1.000001s  a\n1.000002s  b\n");
     text_free(&t);

@@ -29,6 +29,7 @@ enum link_why {
 #define SLICE_HOP 2u      /* the distance of one dependence */
 #define SLICE_FARTHEST 12 /* nothing farther away is a member */
 
+#define SLICE_SOURCES 3              /* statements, of those that one request depends on */
 #define SLICE_LONG (100 * NS_PER_MS) /* a delay from this length on is worth telling */
 
 struct slice_member {
@@ -63,6 +64,9 @@ struct slice_member *slice_add_step(struct slice *k, uint32_t step, uint32_t unt
 void slice_add_thread(struct slice *k, uint16_t client, const uint8_t *wanted);
 void slice_follow(struct slice *k);
 
+/* The changes that a server's answer to a read, a conditional write or a claim rests on. Returns how many. 0: it rests
+ * on starting values, or this record is no such answer. */
+uint32_t slice_writes_seen(const struct slice *k, uint32_t record, uint32_t out[SLICE_SOURCES]);
 /* The record that stands for a statement: the one that its `sets` follow. */
 uint32_t slice_statement_of(const struct steps *s, uint32_t record);
 /* The `sends` of the message that a `received` takes. */

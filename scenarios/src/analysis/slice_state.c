@@ -12,8 +12,7 @@
 #include "model/tables/statement.h"
 #include "scenarios/src/analysis/slice_part.h"
 
-#define SOURCES_MAX 3 /* statements, of those that one request depends on */
-#define THINGS_MAX 12 /* cells and rows, in those statements */
+#define THINGS_MAX 12 /* cells and rows, in the statements that one request depends on */
 
 static struct value field(const struct slice *k, const struct record *r, const char *name)
 {
@@ -232,34 +231,51 @@ static void add_source(struct slice *k, const struct look *look, uint32_t record
         added->stops = look->step->client;
 }
 
-/* The last change of each thing that a request read. A snapshot or a standby may have hidden later ones. */
-static void follow_sources(struct slice *k, const struct look *look, uint32_t distance)
+/* The last change of each thing that a request read. */
+struct sources {
+    uint32_t n, statement[SLICE_SOURCES]; /* the latest first */
+    uint32_t staged;                      /* instead of earlier ones: a change by the request's own transaction */
+    uint32_t hidden;                      /* a later change that a snapshot or a standby has hidden */
+};
+
+static struct sources sources_of(const struct slice *k, const struct look *look)
 {
     const struct steps *s = k->s;
+    struct sources found = {0};
     name_id thing[THINGS_MAX];
-    uint32_t n_things = 0, n = 0, last = 0, hidden = 0;
-    for (uint32_t i = look->at; i > 0 && n < SOURCES_MAX && n_things < THINGS_MAX; i--) {
+    uint32_t n_things = 0;
+    for (uint32_t i = look->at; i > 0 && found.n < SLICE_SOURCES && n_things < THINGS_MAX; i--) {
         const struct record *r = step_record(s, i);
         bool unseen, known = false;
         if (s->step_of[i - 1] != 0 && step_at(s, s->step_of[i - 1]) == look->step)
             continue;
         if (r->verb == V_STAGES && look->step->k->flags & STEP_IN_TRANSACTION && is_by(k, i, look->step) &&
             row_named(s->p, subject(k, r)) == look->row) {
-            add_state(k, i, distance);
-            return;
+            found.staged = i;
+            found.hidden = 0;
+            break;
         }
         if (!changes_look(k, look, r, &unseen))
             continue;
         for (uint32_t j = 0; j < n_things; j++)
             known |= thing[j] == changed_thing(k, r);
-        hidden = unseen && !known && !is_by(k, i, look->step) ? i : hidden;
+        found.hidden = unseen && !known && !is_by(k, i, look->step) ? i : found.hidden;
         if (known || unseen)
             continue;
         thing[n_things++] = changed_thing(k, r);
-        if (slice_statement_of(s, i) != last)
-            add_source(k, look, last = slice_statement_of(s, i), distance + n++);
+        if (found.n == 0 || slice_statement_of(s, i) != found.statement[found.n - 1])
+            found.statement[found.n++] = slice_statement_of(s, i);
     }
-    add_missed(k, look, hidden, distance);
+    return found;
+}
+
+static void follow_sources(struct slice *k, const struct look *look, uint32_t distance)
+{
+    const struct sources found = sources_of(k, look);
+    for (uint32_t i = 0; i < found.n; i++)
+        add_source(k, look, found.statement[i], distance + i);
+    add_state(k, found.staged, distance);
+    add_missed(k, look, found.hidden, distance);
 }
 
 /* A thread that found nothing, and later finds something, goes by the later answer. */
@@ -284,11 +300,52 @@ static void follow_missed(struct slice *k, const struct look *look, struct slice
         }
 }
 
+static struct look look_of(const struct slice *k, uint32_t answer, const struct executed *step)
+{
+    const struct record *r = step_record(k->s, answer);
+    const uint32_t row = row_named(k->s->p, subject(k, r));
+    return (struct look){step, answer - 1, row != NONE32 || step->k->row == NONE16 ? row : step->k->row, r};
+}
+
+static bool is_by_server(const struct steps *s, const struct record *r)
+{
+    return record_thread(s->p, r) == NONE16 && !record_is_fault(r) && !record_is_note(s->p, r);
+}
+
+static bool answers_on_data(const struct record *r, const struct executed *step)
+{
+    return step != NULL && step_is(step->k, ON_DATA) && r->verb != V_SETS && r->verb != V_BLOCKS && r->verb < V_LOGS;
+}
+
+uint32_t slice_writes_seen(const struct slice *k, uint32_t record, uint32_t out[SLICE_SOURCES])
+{
+    const struct steps *s = k->s;
+    const struct record *r = step_record(s, record);
+    const struct executed *step = s->step_of[record - 1] == 0 ? NULL : step_at(s, s->step_of[record - 1]);
+    if (step == NULL || !is_by_server(s, r) || r->verb == V_LOCKS)
+        return 0;
+    if (r->verb == V_GRANTS && step->k->op == OP_CLAIM && step->k->statement == NONE32) {
+        out[0] = ledger_before(s->record, record).transfer;
+        return out[0] != 0 && (step_record(s, out[0])->verb != V_ADDS || s->step_of[out[0] - 1] != 0);
+    }
+    const struct statement_plan *statement = step->k->statement == NONE32 ? NULL
+                                                                          : &s->p->statements[step->k->statement];
+    const bool has_condition = step->k->flags & WRITE_IF_UNCHANGED ||
+                               (statement != NULL && (statement->where != NONE32 || statement->script));
+    if (!answers_on_data(r, step) || !(has_condition || step_is(step->k, READS_DATA) || r->verb == V_REFUSES))
+        return 0;
+    const struct look look = look_of(k, record, step);
+    struct sources found = sources_of(k, &look);
+    if (found.staged != 0)
+        found.statement[found.n++] = found.staged;
+    memcpy(out, found.statement, sizeof found.statement);
+    return found.n;
+}
+
 static void follow_data(struct slice *k, struct slice_member m, const struct executed *step)
 {
     const struct record *r = step_record(k->s, m.record);
-    uint32_t row = row_named(k->s->p, subject(k, r));
-    struct look look = {step, m.record - 1, row != NONE32 || step->k->row == NONE16 ? row : step->k->row, r};
+    const struct look look = look_of(k, m.record, step);
     bool reads = step_is(step->k, READS_DATA);
     if (step->k->statement != NONE32 || reads || r->verb == V_REFUSES || step->k->flags & WRITE_IF_UNCHANGED)
         follow_sources(k, &look, m.distance);
@@ -302,7 +359,7 @@ static void follow_data(struct slice *k, struct slice_member m, const struct exe
 static void add_losses(struct slice *k, struct slice_member m)
 {
     const struct record *fault = step_record(k->s, m.record);
-    for (uint32_t i = m.record + 1, n = 0; i <= k->end && step_record(k->s, i)->at == fault->at && n < SOURCES_MAX;
+    for (uint32_t i = m.record + 1, n = 0; i <= k->end && step_record(k->s, i)->at == fault->at && n < SLICE_SOURCES;
          i++) {
         uint16_t verb = step_record(k->s, i)->verb;
         bool loses = verb == V_FORGETS || verb == V_REVERTS || verb == V_UNDOES || verb == V_DISMISSES ||
@@ -349,7 +406,7 @@ void slice_follow_state(struct slice *k, struct slice_member m)
     bool on_data = step != NULL && step_is(step->k, ON_DATA);
     if (r->verb == V_CRASHES || r->verb == V_RESTORES)
         add_losses(k, m);
-    if (record_thread(s->p, r) != NONE16 || record_is_fault(r) || record_is_note(s->p, r))
+    if (!is_by_server(s, r))
         return;
     if (r->verb == V_GRANTS)
         follow_votes(k, m);
@@ -364,7 +421,7 @@ void slice_follow_state(struct slice *k, struct slice_member m)
             add_state(k, i, m.distance);
             break;
         }
-    if (on_data && r->verb != V_SETS && r->verb != V_BLOCKS && r->verb < V_LOGS)
+    if (answers_on_data(r, step))
         follow_data(k, m, step);
     follow_role(k, m);
 }

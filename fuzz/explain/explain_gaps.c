@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_gaps.c - adds the events without which the chosen lines of an explanation would not make sense.
+ *
+ * explain_links.c chooses the events that are nearest to the failure. That can leave a gap: w1 claims a job, and then
+ * w2 claims the same job, but the reaper that put it back is too far away to be chosen. Three rules close such gaps:
+ *
+ *   1. A condition that is shown comes with the reads that gave it its values.
+ *   2. A read, a conditional write or a claim that is shown comes with the writes that it saw.
+ *   3. Each line of a loop that changed data is shown at least once for each thread. Its other changes are counted.
+ *
+ * A write that rule 2 adds may have a condition itself, and so on back through all rounds of a loop. That chain ends
+ * where it would show a line for the third time. Rule 3 counts the rest. Inside a protocol, which the user did not
+ * write, the chain has one link, and repeats no line.
+ */
+#include <string.h>
+
+#include "fuzz/explain/explain_part.h"
+
+#define ADDED_MAX 96 /* events, of one explanation */
+#define ALIKE_MAX 2
+#define VARIABLES_MAX 32 /* that are traced back from one condition */
+
+struct filling {
+    struct explanation *x;
+    const struct slice *slice;
+    const struct steps *s;
+    uint32_t room; /* for further links */
+};
+
+static const struct executed *step_behind(const struct steps *s, uint32_t record)
+{
+    return s->step_of[record - 1] == 0 ? NULL : step_at(s, s->step_of[record - 1]);
+}
+
+/* The event that stands for the same statement: a `sets` is a part of the event before it. */
+static uint32_t head_of(const struct steps *s, uint32_t record)
+{
+    return step_record(s, record)->verb == V_SETS ? slice_statement_of(s, record) : record;
+}
+
+/* One thread, one line of its program, and one table or store. */
+static bool are_alike(const struct steps *s, uint32_t a, uint32_t b)
+{
+    const struct executed *one = step_behind(s, a), *other = step_behind(s, b);
+    return one != NULL && other != NULL && one->k == other->k && one->client == other->client &&
+           step_record(s, a)->verb == step_record(s, b)->verb && step_record(s, a)->actor == step_record(s, b)->actor;
+}
+
+struct shown {
+    bool itself;
+    uint32_t alike;
+    struct chain_link *first; /* of those that are alike */
+};
+
+static struct shown shown_like(const struct filling *f, uint32_t record)
+{
+    struct shown shown = {0};
+    for (struct chain_link *link = f->x->link; link < f->x->link + f->x->n_links; link++) {
+        if (!link->told || link->record == 0)
+            continue;
+        shown.itself |= head_of(f->s, link->record) == record;
+        if (are_alike(f->s, head_of(f->s, link->record), record) && shown.alike++ == 0)
+            shown.first = link;
+    }
+    return shown;
+}
+
+/* False: it was shown already, or there is no room. */
+static bool show(struct filling *f, uint32_t record)
+{
+    if (record == 0 || f->room == 0 || shown_like(f, record).itself)
+        return false;
+    struct chain_link *at = f->x->link, *end = at + f->x->n_links;
+    while (at < end && (at->position < record - 1 || (at->position == record - 1 && at->record < record)))
+        at++;
+    if (at == end || at->record != record) {
+        memmove(at + 1, at, (size_t)(end - at) * sizeof *at);
+        *at = (struct chain_link){.record = record,
+                                  .step = f->s->step_of[record - 1],
+                                  .position = record - 1,
+                                  .stops = NONE16,
+                                  .why = LINK_STATE};
+        f->x->n_links++;
+    }
+    f->room--;
+    at->told = true;
+    return true;
+}
+
+/* --- the writes that were seen ------------------------------------------------------------------------------------ */
+
+static void show_writes_seen(struct filling *f, uint32_t record)
+{
+    uint32_t queue[1 + ADDED_MAX] = {record}, source[SLICE_SOURCES];
+    for (uint32_t next = 0, n = 1; next < n; next++)
+        for (uint32_t i = 0, seen = slice_writes_seen(f->slice, queue[next], source); i < seen; i++) {
+            const bool is_users = step_behind(f->s, queue[next])->k->origin == 0;
+            const uint32_t alike_max = !is_users ? 1 : next > 0 ? ALIKE_MAX : UINT32_MAX;
+            if ((is_users || next == 0) && shown_like(f, source[i]).alike < alike_max && show(f, source[i]))
+                queue[n++] = source[i];
+        }
+}
+
+/* The steps that a condition has its values from. The first is the condition itself. */
+struct origins {
+    const struct steps *s;
+    uint32_t n, reader, step[VARIABLES_MAX];
+};
+
+static void note_variable(void *context, struct var_span read)
+{
+    struct origins *o = context;
+    uint32_t i = read.shared ? assignment_before(o->s, o->reader, read) : step_at(o->s, o->reader)->before;
+    while (!read.shared && i != 0 &&
+           !span_has(step_sets(o->s->p, step_at(o->s, i)->k), (struct var_ref){read.first, false}))
+        i = step_at(o->s, i)->before;
+    for (uint32_t k = 0; k < o->n; k++)
+        i = o->step[k] == i ? 0 : i;
+    if (i != 0 && o->n < VARIABLES_MAX)
+        o->step[o->n++] = i;
+}
+
+static uint32_t answer_to(const struct filling *f, uint32_t step)
+{
+    uint32_t answer = 0;
+    for (uint32_t i = step_at(f->s, step)->first; i < step_at(f->s, step)->end && i < f->slice->end; i++)
+        if (f->s->step_of[i] == step && (f->s->record[i].verb == V_ANSWERS || f->s->record[i].verb == V_REFUSES))
+            answer = i + 1;
+    return answer;
+}
+
+static void show_reads_behind(struct filling *f, uint32_t condition)
+{
+    struct origins o = {.s = f->s, .n = 1, .step = {condition}};
+    for (uint32_t next = 0; next < o.n; next++) {
+        const struct instr *k = step_at(f->s, o.reader = o.step[next])->k;
+        if (next == 0 || step_is(k, COMPUTES))
+            step_reads(f->s->p, k, note_variable, &o);
+        else if (step_is(k, READS_DATA) && k->origin == 0 && show(f, answer_to(f, o.reader)))
+            show_writes_seen(f, answer_to(f, o.reader));
+    }
+}
+
+/* --- the rounds of loops ------------------------------------------------------------------------------------------ */
+
+/* What a lock or a queue writes for its own needs is not the user's data. */
+static bool changes_data(const struct steps *s, uint32_t record)
+{
+    const struct executed *step = step_behind(s, record);
+    switch (step == NULL ? VERBS : step_record(s, record)->verb) {
+    case V_EFFECTS:
+    case V_FINISHES:
+    case V_RETURNS:
+    case V_DEAD_LETTERS: return true;
+    case V_COMMITS:
+    case V_REMOVES:
+    case V_ADDS:
+    case V_ERASES:
+    case V_SETS: return step->k->origin == 0 && step->caller == 0;
+    default: return false;
+    }
+}
+
+void explain_note_changes(struct explanation *x)
+{
+    bool *changes = x->changes_data = arena_alloc(&x->arena, (x->steps.list.n + 1) * sizeof *changes);
+    for (uint32_t i = 1; changes != NULL && i <= x->steps.n_records; i++)
+        changes[x->steps.step_of[i - 1]] |= changes_data(&x->steps, i);
+}
+
+/* The next statement behind this record by which a loop changed data; 0: there is none up to `end`. */
+static uint32_t next_change(const struct steps *s, uint32_t after, uint32_t end)
+{
+    for (uint32_t i = after + 1; i <= end; i++)
+        if (changes_data(s, i) && head_of(s, i) > after &&
+            loop_around(s->p, (uint32_t)(step_behind(s, i)->k - s->p->code)) != NONE32)
+            return head_of(s, i);
+    return 0;
+}
+
+static void show_changes_of_loops(struct filling *f, uint32_t end)
+{
+    for (uint32_t i = next_change(f->s, 0, end); i != 0; i = next_change(f->s, i, end))
+        if (shown_like(f, i).alike == 0 && show(f, i))
+            show_writes_seen(f, i);
+    for (uint32_t i = next_change(f->s, 0, end); i != 0; i = next_change(f->s, i, end)) {
+        const struct shown shown = shown_like(f, i);
+        if (shown.itself || shown.first == NULL)
+            continue;
+        if (shown.first->unshown.n++ == 0)
+            shown.first->unshown.from = step_record(f->s, i)->at;
+        shown.first->unshown.to = step_record(f->s, i)->at;
+    }
+}
+
+void explain_close_gaps(struct chain *k)
+{
+    struct explanation *x = k->x;
+    struct filling f = {x, &k->slice, &x->steps, ADDED_MAX};
+    const struct chain_link *chosen = x->link, *end = chosen + x->n_links;
+    struct chain_link *links = arena_alloc(&x->arena, (x->n_links + ADDED_MAX) * sizeof *links);
+    uint32_t last = 0;
+    if (links == NULL || x->n_links == 0)
+        return;
+    x->link = memcpy(links, chosen, x->n_links * sizeof *links);
+    for (const struct chain_link *link = chosen; link < end; link++) {
+        if (!link->told)
+            continue;
+        last = link->position < k->slice.end ? link->position : k->slice.end;
+        if (link->step != 0 && step_is(step_at(f.s, link->step)->k, TESTS))
+            show_reads_behind(&f, link->step);
+        if (link->record != 0)
+            show_writes_seen(&f, head_of(f.s, link->record));
+    }
+    show_changes_of_loops(&f, last);
+}
