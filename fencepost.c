@@ -529,7 +529,7 @@ static const struct option_word options_table[] = {
     {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", ON_CHECK,
      STRING(fix)},
     {"--strict", 0, NULL,
-     "fail for half-done work and for two holders too; --strict=half-done: only for half-done work; --strict=safe: "
+     "fail for half-done work and for an overlap too; --strict=half-done: only for half-done work; --strict=safe: "
      "unless the answer is a plain SAFE, whatever the case predicts",
      ON_CHECK, .take = take_strict, .traits = OPTIONAL_VALUE},
     {"--strict", 0, NULL,
@@ -584,7 +584,8 @@ static const struct option_word options_table[] = {
     {"--merge", 0, NULL, "join the result files of --shard, in any order", ON_FUZZ, FLAG(look.merge),
      .traits = MERGE_TOO},
     {"--find", 0, "RULE",
-     "look only for this rule (repeatable); split-brain names five rules at once, and harm asks what `check` asks",
+     "look only for this rule (repeatable); split-brain names five rules at once, two-leaders the three of them that a "
+     "correct lease keeps, and harm asks what `check` asks",
      ON_FUZZ | ON_EXHAUST | ON_SHRINK, FIND_ACTION},
     {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", ON_GATES, FIND_ACTION},
     {"--reach", 0, "SITUATION",

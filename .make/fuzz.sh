@@ -6,7 +6,7 @@
 #   TARGET     language, or schedule (when there is a SCENARIO; any fuzz/libfuzzer/TARGET_fuzz.c)
 #   SCENARIO   the file that `schedule` plays
 #   CASE       its case; else the first that predicts `holds`, or the first
-#   FIND       what --find takes: harm, split-brain, or a rule. Commas separate several
+#   FIND       what --find takes: harm, split-brain, two-leaders, or a rule. Commas separate several
 #   REDISCOVER what --rediscover takes: all, or kinds. The file's own faults are removed, and must be found again
 #   RUNS SEED  how many inputs, beginning with which random number: the same two, and the same corpus, are the same run
 #   FLAVOUR    sanitized: all instrumented, with address and undefined sanitizers; states: the target's own files alone

@@ -33,6 +33,7 @@ static uint32_t rarity(enum row row, const struct check_cell *example)
 }
 
 enum priority {
+    PRIORITY_BUG, /* that the design should fix */
     PRIORITY_STATED,
     PRIORITY_SEEN, /* users see a mail that comes twice, and not the stale write that led to it */
     PRIORITY_OTHER,
@@ -40,13 +41,15 @@ enum priority {
     PRIORITY_HALF_DONE
 };
 
-static enum priority priority_of(const struct requirement *r)
+static enum priority priority_of(const struct requirement *r, rule_set bugs)
 {
     const uint64_t seen = RULE_BIT(INV_EFFECT_ONCE) | RULE_BIT(INV_NO_LOST_ACK) | RULE_BIT(INV_NO_LOST_JOB);
     if (r->wanted == WHOLE_WORK_WANTED)
         return PRIORITY_HALF_DONE;
     if (r->row >= ROW_OWN_FAULTS)
         return PRIORITY_SEVERAL_FAULTS;
+    if (r->wanted & bugs)
+        return PRIORITY_BUG;
     if (r->source == SOURCE_STATED)
         return PRIORITY_STATED;
     if (r->topic == TOPIC_EFFECT || r->wanted & seen)
@@ -54,10 +57,10 @@ static enum priority priority_of(const struct requirement *r)
     return PRIORITY_OTHER;
 }
 
-static bool comes_before(const struct requirement *a, const struct requirement *b)
+static bool comes_before(const struct requirement *a, const struct requirement *b, rule_set bugs)
 {
-    if (priority_of(a) != priority_of(b))
-        return priority_of(a) < priority_of(b);
+    if (priority_of(a, bugs) != priority_of(b, bugs))
+        return priority_of(a, bugs) < priority_of(b, bugs);
     return a->state == REQUIREMENT_BROKEN && rarity(a->row, a->example) < rarity(b->row, b->example);
 }
 
@@ -65,9 +68,27 @@ const struct requirement *answer_first(const struct answer *a, enum requirement_
 {
     const struct requirement *first = NULL;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
-        if (r->state == state && (first == NULL || comes_before(r, first)))
+        if (r->state == state && (first == NULL || comes_before(r, first, a->bugs)))
             first = r;
     return first;
+}
+
+rule_set answer_broken_rules(const struct answer *a)
+{
+    rule_set broken = 0;
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
+        broken |= r->state == REQUIREMENT_BROKEN ? r->wanted : 0;
+    return broken;
+}
+
+enum requirement_state answer_of_rule(const struct answer *a, uint32_t rule)
+{
+    uint32_t states = 0;
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
+        states |= r->wanted == RULE_BIT(rule) ? 1U << r->state : 0;
+    if (states >> REQUIREMENT_BROKEN & 1)
+        return REQUIREMENT_BROKEN;
+    return states == 1U << REQUIREMENT_HOLDS ? REQUIREMENT_HOLDS : REQUIREMENT_UNDECIDED;
 }
 
 bool requirement_break(struct requirement *r, enum row row, const struct check_cell *example)

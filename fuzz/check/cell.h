@@ -163,7 +163,7 @@ struct cell_design {
 
 /* For ROW_SEVERAL, for a row whose sweep is long, and for real programs. */
 struct cell_sample {
-    uint64_t played;  /* runs; of a model, only those that gave a verdict */
+    uint64_t played;  /* runs; of a model, only those that gave a verdict; for ROW_SEVERAL, with several faults */
     bool is_real;     /* it is about real programs, so CELL_SAFE proves nothing */
     uint32_t planned; /* their runs, of which some were played */
 };
@@ -211,5 +211,15 @@ struct check_cell {
     struct cell_writes writes;
     struct old_value old_value; /* ROW_WORKER_PAUSES */
 };
+
+/* It does no harm, but a correct lock or election never gets there. */
+static inline bool cell_is_split_brain(const struct check_cell *cell)
+{
+    return cell->kind == CELL_TWO_HOLDERS && cell->rule_bit & STRONG_RULES;
+}
+static inline bool cell_is_worse(const struct check_cell *a, const struct check_cell *b)
+{
+    return a->kind != b->kind ? a->kind > b->kind : cell_is_split_brain(a) && !cell_is_split_brain(b);
+}
 
 #endif

@@ -183,17 +183,20 @@ uint64_t design_lesser(const struct design *d, const struct compiled *c)
            ~design_harms(d, c);
 }
 
-/* Of several findings, a cell shows the harm that it names or else the first, and half-done work before two holders. */
+/* Of several findings, a cell shows the harm that it names or else the first. Without harm, it shows half-done work,
+ * or else a split-brain. */
 static void choose_findings(const struct check_cell *cell, uint64_t harms, uint64_t lesser, struct cell_run *out)
 {
+    rule_set worse = UINT64_MAX;
     out->harms = out->r->judgement.harms & harms;
     for (uint32_t i = 0; i < out->r->n_violations; i++) {
         const struct run_finding *f = &out->r->judgement.finding[i];
         if (f->severity == SEVERITY_HARM) {
             if (harms >> f->rule & 1 && (out->harm == NONE32 || RULE_BIT(f->rule) == cell->rule_bit))
                 out->harm = i;
-        } else if ((lesser | harms) >> f->rule & 1 && (out->lesser == NONE32 || f->severity == SEVERITY_HALF_DONE)) {
+        } else if ((lesser | harms) >> f->rule & 1 && worse >> f->rule & 1) {
             out->lesser = i;
+            worse = wanted_past_lesser(UINT64_MAX, RULE_BIT(f->rule));
         }
     }
     out->always_false = out->harms & ALWAYS_WANTED && out->r->n_misses > 0;

@@ -33,7 +33,7 @@ enum row design_worst_row(const struct design *d)
 {
     enum row worst = ROW_NONE;
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
-        worst = d->cell[row].kind > d->cell[worst].kind ? row : worst;
+        worst = cell_is_worse(&d->cell[row], &d->cell[worst]) ? row : worst;
     bool by_crash = worst != ROW_NONE && d->cell[worst].kind == CELL_HALF_DONE &&
                     d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
     return by_crash ? ROW_WORKER_CRASHES : worst;
@@ -51,7 +51,7 @@ static enum row worst_failing_row(const struct design *d, enum strictness strict
     enum row worst = design_worst_row(d);
     for (uint32_t row = 0; row <= ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
         if (cell_fails(strict, &d->cell[row]) &&
-            (!cell_fails(strict, &d->cell[worst]) || d->cell[row].kind > d->cell[worst].kind))
+            (!cell_fails(strict, &d->cell[worst]) || cell_is_worse(&d->cell[row], &d->cell[worst])))
             worst = row;
     return worst;
 }

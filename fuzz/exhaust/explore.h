@@ -53,7 +53,7 @@ struct explore_options {
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
     ns gap_from, gap_to;      /* the sizes between these two are left out */
     uint32_t line;            /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
-    uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest, and for whole-work */
+    uint64_t lesser;          /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
     /* Searches for one fault can build on each other: each leaves out what earlier ones have shown to be harmless.
      * They have the same space, `only` and `memory`, but see explorer_leave().
      * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
@@ -123,5 +123,11 @@ uint32_t explore_stand_in(const struct space *sp, uint32_t offer);
  * design, in which nodes start at other times and the run has another end. x may be NULL. */
 void explorer_leave(struct explorer *x);
 void explorer_free(struct explorer *x);
+
+/* Half-done work is worse than a split-brain without harm, and that is worse than any other lesser finding. */
+static inline rule_set wanted_past_lesser(rule_set lesser, rule_set found)
+{
+    return ~lesser | (found == WHOLE_WORK_WANTED ? 0 : WHOLE_WORK_WANTED | (found & STRONG_RULES ? 0 : STRONG_RULES));
+}
 
 #endif

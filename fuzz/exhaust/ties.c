@@ -322,7 +322,7 @@ static enum ties_end explore_order(struct space *sp, struct reordered *r, struct
         return shown != TIES_SEARCHED ? shown : TIES_NO_MEMORY;
     if (x.found) {
         const rule_set bit = culprit_bit(x.culprit);
-        o->wanted &= !(bit & o->lesser) ? 0 : bit == WHOLE_WORK_WANTED ? ~o->lesser : ~o->lesser | WHOLE_WORK_WANTED;
+        o->wanted &= bit & o->lesser ? wanted_past_lesser(o->lesser, bit) : 0;
         x.work = out->work;
         *out = x;
     }

@@ -228,7 +228,7 @@ static struct goal find_goal(void)
     }
     if (goal.rules & c->model.hidden_rules)
         give_up("the file ignores a rule that is looked for; remove its `ignore rule` line", "");
-    if (asks_for_split_brain(goal.rules) && !can_have_split_brain(&c->model))
+    if (goal_is_about_leaders(&goal) && !can_have_split_brain(&c->model))
         give_up(NOTHING_CAN_LEAD, "");
     compiled_free(c);
     return goal;

@@ -12,9 +12,6 @@
 
 static inline bool asks_for_split_brain(uint64_t rules) { return (rules & SPLIT_BRAIN_RULES) == SPLIT_BRAIN_RULES; }
 
-/* Every lease lets two holders overlap, if one pauses for long enough. Only a faulty lock or election breaks these. */
-#define STRONG_RULES (SPLIT_BRAIN_RULES & ~OVERLAP_RULES)
-
 /* Whether anything can lead, be a primary, or hold a lock or a job. If not, a search would pass for no good reason. */
 bool can_have_split_brain(const struct model_plan *p);
 #define NOTHING_CAN_LEAD                                                                                           \

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "fuzz/schedules/phases.h"
-#include "fuzz/schedules/split_brain.h"
 #include "model/judge/linear.h"
 #include "model/judge/rule.h"
 #include "model/program/summary.h"
@@ -22,8 +21,11 @@ bool goal_add(struct goal *g, const struct model_plan *p, const char *name)
         g->rules |= SPLIT_BRAIN_RULES;
     else if (strcmp(name, FIND_HARM) == 0)
         g->harm = true;
+    else if (strcmp(name, FIND_TWO_LEADERS) == 0)
+        g->two_leaders = true;
     else
         return false;
+    g->rules |= g->two_leaders ? STRONG_RULES : 0;
     return true;
 }
 
@@ -53,6 +55,22 @@ rule_set goal_unbreakable(const struct goal *g, const struct compiled *c)
     rule_set rules = asks_for_split_brain(g->rules) ? g->rules & ~SPLIT_BRAIN_RULES : g->rules;
     for (uint32_t rule = 0; rule < n_rules(&c->model); rule++)
         if (can_break(c, rule))
+            rules &= g->two_leaders && STRONG_RULES >> rule & 1 ? ~STRONG_RULES : ~RULE_BIT(rule);
+    return rules;
+}
+
+rule_set bugs_to_fix(const struct scenario *s, uint32_t case_index, const struct compiled *c)
+{
+    rule_set rules = 0;
+    for (uint32_t i = 0; i < scenario_cases(s) && !scenario_case_violates(s, case_index); i++) {
+        const struct compiled *other = scenario_case_violates(s, i) ? scenario_compile(s, i, 0, 0, &(struct diags){0})
+                                                                    : NULL;
+        for (uint32_t k = 0; other != NULL && k < other->n_expected; k++)
+            rules |= other->expected[k].rules;
+        compiled_free(other);
+    }
+    for (uint32_t rule = 0; rule < RULES; rule++)
+        if (rule >= n_rules(&c->model) || !can_break(c, rule))
             rules &= ~RULE_BIT(rule);
     return rules;
 }

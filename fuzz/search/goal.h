@@ -6,25 +6,39 @@
 #define FENCEPOST_FUZZ_GOAL_H
 
 #include "fuzz/schedules/player.h"
+#include "fuzz/schedules/split_brain.h"
 
 #define FIND_HARM "harm"
+#define FIND_TWO_LEADERS "two-leaders"
 
 /* All zeros: what THRESHOLD_SEARCH counts. */
 struct goal {
     rule_set rules;     /* that --find names. They count whatever their severity is */
     rule_set signs;     /* warnings that count as if the case named them. One of OVERLAP_RULES counts every overlap */
     bool harm;          /* --find harm: the question of `check` */
+    bool two_leaders;   /* --find two-leaders: STRONG_RULES are among `rules`, and are not named one by one */
     bool strict;        /* --strict: the harm of strict_rules() counts too */
     bool merges_states; /* the search keeps no history, so its harm leaves out `linearizable` */
     bool phases;        /* its samples vary the starts of periodic nodes */
     bool situations;    /* it looks for those, and for no rule */
 };
 
-/* Adds what one value of --find stands for. A rule of the file may be called `harm`. False: it is unknown. */
+/* Adds what one value of --find stands for. A rule of the file may be called `harm` or `two-leaders`.
+ * False: it is unknown. */
 bool goal_add(struct goal *g, const struct model_plan *p, const char *name);
 
 /* The rules that --find names one by one, and that nothing in the case can break. */
 rule_set goal_unbreakable(const struct goal *g, const struct compiled *c);
+
+/* Whether it asks for a split-brain, with or without the overlaps. */
+static inline bool goal_is_about_leaders(const struct goal *g)
+{
+    return g->two_leaders || asks_for_split_brain(g->rules);
+}
+
+/* The bugs that a case which should hold is there to fix: the rules that other cases of its file predict to break, as
+ * far as they can break in c, which is that case. 0 for a case that predicts a violation itself. */
+rule_set bugs_to_fix(const struct scenario *s, uint32_t case_index, const struct compiled *c);
 
 /* As space_new(). *wanted is what its players are to look for. */
 enum space_problem goal_open(const struct goal *g, const struct scenario *s, uint32_t case_index, uint32_t without,

@@ -74,8 +74,10 @@ bool search_for_harm(struct harm_search *h, const struct target *first)
     *t = *first;
     t->stripped = NULL; /* it borrows the scenario */
     t->sp = NULL;
-    t->goal.rules = t->goal.signs = 0;
-    t->goal.harm = true;
+    t->goal.rules = h->by_name ? h->rules : 0;
+    t->goal.signs = 0;
+    t->goal.two_leaders = false;
+    t->goal.harm = !h->by_name;
     t->goal.phases = first->sp->draws_rivals && first->sp->broken_by_phase == 0;
     t->goal.merges_states |= !(h->rules >> INV_LINEARIZABLE & 1) || first->wanted >> INV_LINEARIZABLE & 1;
     if (goal_open(&t->goal, t->scenario, t->case_index, first->sp->c.without, first->sp->c.put_back, &diags, &t->sp,

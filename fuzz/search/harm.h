@@ -12,9 +12,10 @@
 #include "fuzz/search/goal.h"
 #include "fuzz/search/search.h"
 
-/* A short second search of the same case, as with `--find harm`. */
+/* A short second search of the same case, as with `--find harm`, or with `--find` and its rules. */
 struct harm_search {
     uint64_t seed, memory;
+    bool by_name; /* the rules count also if they do no harm */
     /* What to try, in this order. */
     rule_set rules;
     const struct schedule *suspect; /* or NULL */

@@ -32,22 +32,38 @@ static uint64_t events_allowed(const struct model_plan *p)
     return ADVICE_EVENTS;
 }
 
-static bool finds_answer(struct checked *k, uint32_t case_index, uint64_t events)
+static bool finds_answer(struct checked *k, uint32_t case_index, uint64_t events, bool with_fix)
 {
     if (checked_choose(k, UINT64_C(1) << case_index) != STATUS_GOOD)
         return false;
     k->how->goes_on = is_within_cap;
     meter.limit = meter.events + events;
+    k->design->quick = !with_fix;
     check_table(k->design, k->n);
-    check_fix(k->design, k->n, k->shown, &k->fix);
+    if (with_fix)
+        check_fix(k->design, k->n, k->shown, &k->fix);
     bool complete = is_within_cap(k);
     meter.limit = UINT64_MAX;
     looking_progress_end();
     return complete && (k->fix.text != NULL || design_worst(k->design) == CELL_HARM);
 }
 
+/* The file's own fix may lie outside the edits that `check` knows. Empty: no fault was found that it leaves. */
+static struct text what_own_fix_leaves(const struct loaded *l, const struct options *o, uint32_t own_fix,
+                                       uint64_t events)
+{
+    struct checked *k = checked_new(l, o);
+    struct text t = {.failed = k == NULL};
+    if (k != NULL && finds_answer(k, own_fix, events, false))
+        SAY(&t, "[The case {:shown} fixes this run, but these can still do harm in it: {}.\n\n]",
+            scenario_case_name(l->scenario, own_fix), rows_of(k->design, CELL_HARM));
+    checked_free(k);
+    return t;
+}
+
 void checked_advice(struct text *t, const struct loaded *l, const struct options *o, const struct compiled *c,
-                    const struct text *otherwise, bool (*is_acceptable)(const struct loaded *, const struct fix_told *))
+                    const struct text *otherwise, uint32_t own_fix,
+                    bool (*is_acceptable)(const struct loaded *, const struct fix_told *))
 {
     uint32_t case_index = (uint32_t)scenario_case_find(l->scenario, c->name);
     struct loaded as_read = *l;
@@ -56,7 +72,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     t->failed |= k == NULL;
     if (k == NULL)
         return;
-    bool answered = finds_answer(k, case_index, events_allowed(&c->model));
+    bool answered = finds_answer(k, case_index, events_allowed(&c->model), true);
     if (answered && k->fix.text != NULL && !is_acceptable(&as_read, &k->fix.told)) {
         SAY(t,
             "\nNo fix is shown, because this lesson is to be fixed by changing only line {}.\n" PASTED
@@ -69,8 +85,12 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     if (!answered || k->fix.text == NULL)
         SAY(t, "{}", otherwise);
     text_char(t, '\n');
-    if (answered)
+    if (answered && k->fix.text == NULL && own_fix != NONE32) {
+        SAY(t, "{}", what_own_fix_leaves(&as_read, o, own_fix, events_allowed(&c->model)));
+        case_index = own_fix;
+    } else if (answered) {
         checked_fix_text(t, k);
+    }
     SAY(t, PASTED "Next: {fencepost} check {:path} --case {}", l->file.path,
         scenario_case_name(l->scenario, case_index));
     for (uint32_t i = 0; i < o->n_settings; i++)

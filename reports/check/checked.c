@@ -74,6 +74,11 @@ const char *checked_row_title(const struct checked *k, enum row row)
         for (uint32_t i = 0; d->c != NULL && i < d->c->n_nots; i++)
             if (forbids_restart(&d->c->nots[i]))
                 return "a server crashes";
+    bool only_two = row == ROW_SEVERAL;
+    for (const struct design *d = k->design; d < k->design + k->n; d++)
+        only_two &= d->c != NULL && d->c->at_most == 2;
+    if (only_two)
+        return "2 faults, sampled";
     return k->design->cell[row].sample.is_real && of_real_programs[row] != NULL ? of_real_programs[row]
                                                                                 : row_words[row].title;
 }
@@ -93,7 +98,7 @@ static const struct harm_words {
     {INV_NO_LOCK_FOREVER, "STUCK", "stuck lock", "leave a lock taken for ever"},
     {INV_TOKEN_ORDER, "OLD TOKEN", "old token",
      "give out an old token again, so that the store cannot tell who is late"},
-    {INV_SINGLE_GRANT, "TWO HOLDERS", "two holders", "give the lock to two at once"},
+    {INV_SINGLE_GRANT, "SPLIT-BRAIN", "split-brain", "give the lock to two at once"},
     {INV_NO_EARLY_REGRANT, "BROKEN", "early regrant", "give the lock to another before the holder's lease is over"},
     {INV_SINGLE_HOLDER, "TWO HOLDERS", "two holders", "make two believe that they hold the lock"},
     {INV_SINGLE_ACTOR, "TWO HOLDERS", "two holders", "let two work under the lock at once"},
@@ -149,11 +154,31 @@ bool design_has_holders(const struct design *d)
     return !d->has_leaders && (d->c == NULL || n_grantable(&d->c->model) > 0);
 }
 
-const char *overlap_words(const struct design *d)
+static bool is_about_writers(const struct design *d, const struct check_cell *cell)
 {
-    if (d->has_leaders)
-        return "two leaders";
-    return design_has_holders(d) ? "two holders" : "two writers";
+    return cell->rule_bit == RULE_BIT(INV_NO_LOST_UPDATE) || !(d->has_leaders || design_has_holders(d));
+}
+
+/* A stale write that harms no data is an old holder that still works. */
+bool cell_is_overlap(const struct design *d, const struct check_cell *cell)
+{
+    return !is_about_writers(d, cell) && cell->rule_bit & (OVERLAP_RULES | RULE_BIT(INV_NO_STALE_WRITE));
+}
+
+const char *harmless_words(const struct design *d, const struct check_cell *cell)
+{
+    if (cell_is_split_brain(cell))
+        return "split-brain";
+    if (cell_is_overlap(d, cell))
+        return "overlap";
+    if (is_about_writers(d, cell))
+        return "two writers";
+    return words_of(d, cell)->harm != NULL ? words_of(d, cell)->harm : "broken promise";
+}
+
+static struct text with_article(const char *words)
+{
+    return PHRASE("[?|[?an|a] ]{}", strncmp(words, "two ", 4) == 0, strchr("aeiou", words[0]) != NULL, words);
 }
 
 bool checked_has_row(const struct checked *k, enum row row)
@@ -210,19 +235,21 @@ bool cell_has_shortest_cut(const struct design *d, enum row row)
 }
 
 /* Adds the lengths to t. */
-static struct text harm_text(struct text t, const struct check_cell *cell)
+static struct text harm_text(struct text t, const struct check_cell *cell, enum brevity brevity)
 {
+    if (brevity == CELLS_WITHOUT_LENGTHS)
+        return t;
     struct text least = length_text(cell->lengths.all.least), most = length_text(cell->lengths.all.most);
     bool from = has_shortest_length(cell),
          to = cell->lengths.all.most > 0 && cell->lengths.all.most < cell->lengths.bound;
     if (to && from && strcmp(text_c(&least), text_c(&most)) == 0)
         SAY(&t, " near {}", &least);
     else if (to && from)
-        SAY(&t, " {} to {}", &least, &most);
+        SAY(&t, " {}[?..| to ]{}", &least, brevity == CELLS_SHORT, &most);
     else if (to && cell->lengths.most_proved)
         SAY(&t, " up to {}", &most);
     else if (from)
-        SAY(&t, " from {}", &least);
+        SAY(&t, brevity == CELLS_SHORT ? " {}+" : " from {}", &least);
     text_done(&t, &least);
     text_done(&t, &most);
     SAY(&t, "[? if it never ends][?*][?, and for good]", cell->lengths.for_good && cell->lengths.all.most == 0,
@@ -255,9 +282,13 @@ static struct text sample_text(const struct check_cell *cell)
     return PHRASE("no harm in {#run|runs}", cell->sample.played);
 }
 
-struct text cell_text(const struct design *d, enum row row)
+struct text cell_text(const struct design *d, enum row row) { return cell_brief_text(d, row, CELLS_IN_FULL); }
+
+struct text cell_brief_text(const struct design *d, enum row row, enum brevity brevity)
 {
     const struct check_cell *cell = &d->cell[row];
+    if (brevity != CELLS_IN_FULL && cell->kind == CELL_SAFE && (row == ROW_SEVERAL || cell_is_narrow(cell)))
+        return PHRASE("[?no harm seen|partly tried]", row == ROW_SEVERAL);
     if (cell->sample.planned > 0 && cell->kind != CELL_HARM)
         return sample_text(cell);
     switch (cell->kind) {
@@ -275,12 +306,14 @@ struct text cell_text(const struct design *d, enum row row)
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->sample.played)
                                   : PHRASE("safe{}", only_text(cell));
-    case CELL_TWO_HOLDERS: return PHRASE("{}{}", overlap_words(d), only_text(cell));
+    case CELL_TWO_HOLDERS: return PHRASE("{}{}", harmless_words(d, cell), only_text(cell));
     case CELL_HALF_DONE: return PHRASE("half done{}", only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
     case CELL_HARM: break;
     }
-    return harm_text(PHRASE("{}", words_of(d, cell)->word), cell);
+    return PHRASE("{}[? ({#fault|faults})]", harm_text(PHRASE("{}", words_of(d, cell)->word), cell, brevity),
+                  row == ROW_SEVERAL && !cell->sample.is_real && cell->faults < 2 && brevity == CELLS_IN_FULL,
+                  cell->faults);
 }
 
 struct text cell_harm_words(const struct design *d, const struct check_cell *cell)
@@ -299,8 +332,8 @@ struct text cell_words(const struct design *d, enum row row)
         return PHRASE("[?it breaks without these|one fault is enough]", d->cell[ROW_NONE].kind == CELL_HARM);
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("safe{}", only_text(cell));
-    case CELL_TWO_HOLDERS: return PHRASE("{}, data safe{}", overlap_words(d), only_text(cell));
-    case CELL_HARM: return harm_text(cell_harm_words(d, cell), cell);
+    case CELL_TWO_HOLDERS: return PHRASE("{}, data safe{}", harmless_words(d, cell), only_text(cell));
+    case CELL_HARM: return harm_text(cell_harm_words(d, cell), cell, CELLS_IN_FULL);
     default: return cell_text(d, row);
     }
 }
@@ -447,8 +480,8 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
     }
     SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
     SAY(t, "no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
-    SAY(t, "[?, though there can be {}].{}", worst->kind == CELL_TWO_HOLDERS, overlap_words(&k->design[k->shown]),
-        checked_unjudged_data(k));
+    SAY(t, "[?, though there can be {}].{}", worst->kind == CELL_TWO_HOLDERS,
+        with_article(harmless_words(&k->design[k->shown], worst)), checked_unjudged_data(k));
     const struct answer *a = k->design[k->shown].answer;
     SAY(t, "[? Some phases (start times) of the periodic nodes were skipped; a higher --work tries more.]",
         a != NULL && caveats_count(&a->caveats, CAVEAT_BIT(CAVEAT_PHASES_SKIPPED)) > 0);
@@ -487,7 +520,8 @@ struct text checked_headline(const struct checked *k)
         SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, cause_of(row, cell), cell_exact_harm(d, cell),
             cell_harm_phrase(d, cell));
     else if (example.kind == DESIGN_NOT_SAFE)
-        SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, cause_of(row, cell));
+        SAY(&t, "NOT SAFE: {}{} can lead to {}. No data suffers.", &where, cause_of(row, cell),
+            with_article(harmless_words(d, cell)));
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm [?from faults of up to {}|was found], but {}.", &where, harmless_up_to(d) > 0,
             length_text(harmless_up_to(d)), cell_why(k, cell));

@@ -104,6 +104,14 @@ static void json_answer(struct text *t, const struct design *d)
             JSON_ITEMS(t, doubt_text(d, i));
     text_char(t, ']');
     caveats_json(t, "caveats", &d->answer->caveats);
+    if (d->answer->bugs != 0) {
+        json_open(t, "bugs_to_fix", '[');
+        for (rule_set left = d->answer->bugs; left != 0; left &= left - 1)
+            JSON_OBJECT(t, "rule", judged_rule_name(d->c, lowest_bit(left)), "state",
+                        requirement_state_name[answer_of_rule(d->answer, lowest_bit(left))], "schedules",
+                        d->answer->bug_runs);
+        text_char(t, ']');
+    }
     json_open(t, "overdue_lines", '[');
     for (uint32_t line = 1; line < LINES_MAX; line++)
         if (line_set_has(&d->answer->reached.overdue, line))
@@ -128,6 +136,14 @@ static void json_cells(struct text *t, const struct checked *k, const struct des
     text_char(t, ']');
 }
 
+static void json_sentence(struct text *t, const struct checked *k, struct text words)
+{
+    (void)k;
+    if (words.n > 0)
+        JSON_ITEMS(t, &words);
+    text_done(t, &words);
+}
+
 static void json_fix(struct text *t, const struct checked *k)
 {
     const struct fix_told *told = &k->fix.told;
@@ -143,6 +159,9 @@ static void json_fix(struct text *t, const struct checked *k)
     for (uint32_t gate = 0; gate < GATES_MAX; gate++)
         if (told->gates >> gate & 1)
             JSON_ITEMS(t, scenario_gate_name(k->l->scenario, gate));
+    text_char(t, ']');
+    json_open(t, "caveats", '[');
+    checked_fix_caveats(t, k, json_sentence);
     text_char(t, ']');
     json_cells(t, k, &k->fix.design);
     text_char(t, '}');

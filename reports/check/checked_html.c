@@ -200,10 +200,9 @@ void checked_legend_html(struct text *t, const struct checked *k, bool with_note
         untried |= (uint32_t)(k->design[n / ROW_OWN_FAULTS].cell[row].kind == CELL_NOT_TRIED && !was_tried(k, row))
                    << row;
     }
-    text_add(
-        t,
-        "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
-        "longest that does harm. Amber is where two holders or half-done work were seen. Hatched is not known.</li>\n");
+    text_add(t, "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
+                "longest that does harm. Amber is where an overlap, a harmless split-brain or half-done work was seen. "
+                "Hatched is not known.</li>\n");
     checked_items_html(t, k, checked_real_cut(k));
     SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
     const struct diags *warnings = scenario_warnings(k->l->scenario);

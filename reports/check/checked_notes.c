@@ -2,6 +2,8 @@
  *
  * checked_notes.c - the notes below the table of `fencepost check`.
  */
+#include <string.h>
+
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 
@@ -37,10 +39,10 @@ static struct text harmless_runs(const struct design *d)
 }
 
 /* whys: a bit for each reason that has been given already. */
-static void explain_cells(const struct checked *k, uint32_t whys, struct text note[NOTES])
+static void explain_cells(const struct checked *k, uint32_t whys, enum brevity brevity, struct text note[NOTES])
 {
     bool unproved = false, said = false, has_skew = false, holders = false, leaders = false, writers = false,
-         half = false;
+         split = false, half = false;
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct design *d = &k->design[i / ROWS];
         const struct check_cell *cell = &d->cell[i % ROWS];
@@ -49,16 +51,20 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
             whys |= UINT32_C(1) << cell->why;
         }
         if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_redundant(d, i % ROWS))
-            SAY(&note[NOTE_LENGTH], "[?\"{}\" is the fault's length.]", cell->lengths.all.least > NS_PER_MS,
-                length_text(cell->lengths.all.least));
-        unproved |= cell_is_partial(cell);
+            SAY(&note[NOTE_LENGTH],
+                "[?[?-v adds the lengths at which a fault does harm.|\"{}\" is the fault's length[?, and + means \"or "
+                "longer\"].]]",
+                cell->lengths.all.least > NS_PER_MS, brevity == CELLS_WITHOUT_LENGTHS,
+                length_text(cell->lengths.all.least), brevity == CELLS_SHORT);
+        unproved |= cell_is_partial(cell) && brevity != CELLS_WITHOUT_LENGTHS;
         said |= cell->said && (k->o->verbose || cell->kind == CELL_NOT_TRIED);
         for (uint32_t m = 0; d->c != NULL && m < n_allowing(d->c); m++)
             has_skew |= d->c->mays[m].kind == FAULT_SKEW && d->cell[ROW_NONE].kind != CELL_HARM;
         if (cell->kind == CELL_TWO_HOLDERS) {
-            holders |= design_has_holders(d);
-            leaders |= d->has_leaders;
-            writers |= !design_has_holders(d) && !d->has_leaders;
+            holders |= cell_is_overlap(d, cell) && !d->has_leaders;
+            leaders |= cell_is_overlap(d, cell) && d->has_leaders;
+            writers |= strcmp(harmless_words(d, cell), "two writers") == 0;
+            split |= cell_is_split_brain(cell);
         }
         half |= cell->kind == CELL_HALF_DONE;
     }
@@ -67,26 +73,27 @@ static void explain_cells(const struct checked *k, uint32_t whys, struct text no
     SAY(&note[NOTE_MAY], "[?The `may` lines choose the faults and their lengths.]", said);
     SAY(&note[NOTE_MAY], "[?[? ]With a fault, clock offsets between the extremes were at most sampled.]", has_skew,
         said);
-    SAY(&note[NOTE_TWO_HOLDERS],
-        "[?two holders: two workers have the same lock or job at once, or it is granted twice. The final data is "
-        "right.]",
+    SAY(&note[NOTE_TWO_HOLDERS], "[?overlap: an old holder still works, as every lease allows, but does no harm.]",
         holders);
+    SAY(&note[NOTE_TWO_HOLDERS],
+        "[?overlap: an old leader has not heard of the new one. That is no harm, unless both go on working.]",
+        leaders && !holders);
+    SAY(&note[NOTE_TWO_HOLDERS],
+        "[?[? ]split-brain: a second holder is let in while the first is still valid. The final data is right.]", split,
+        holders || leaders);
     SAY(&note[NOTE_TWO_HOLDERS],
         "[?[? ]two writers: a write replaces a value that its sender has not seen. The final data is right.]", writers,
-        holders);
-    SAY(&note[NOTE_TWO_HOLDERS],
-        "[?two leaders: an old leader has not heard of the new one. That is no harm, unless both go on working.]",
-        leaders);
+        holders || leaders || split);
     SAY(&note[NOTE_HALF_DONE],
         "[?half done: a worker stops between two changes, and nobody finishes its work.[? `--strict=half-done` fails "
         "for it.] `ignore rule whole-work` accepts it.]",
         half, k->o->strict == STRICT_NOT);
 }
 
-static void collect(const struct checked *k, uint32_t whys, struct text note[NOTES])
+static void collect(const struct checked *k, uint32_t whys, enum brevity brevity, struct text note[NOTES])
 {
     checked_scope_notes(k, note);
-    explain_cells(k, whys, note);
+    explain_cells(k, whys, brevity, note);
     note[NOTE_PROGRESS] = harmless_runs(&k->design[k->shown]);
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
@@ -101,7 +108,7 @@ static void collect(const struct checked *k, uint32_t whys, struct text note[NOT
 void checked_notes(struct text *t, const struct checked *k, line_fn each)
 {
     struct text note[NOTES] = {{0}};
-    collect(k, 0, note);
+    collect(k, 0, CELLS_IN_FULL, note);
     for (uint32_t i = 0; i < NOTES; i++)
         each(t, k, note[i]);
 }
@@ -118,11 +125,10 @@ void checked_caveats(struct text *t, const struct checked *k, line_fn each)
 {
     const struct design_verdict first = checked_verdict(k);
     const enum finding_kind worst = design_worst(&k->design[k->shown]);
-    const bool is_detail[NOTES] = {[NOTE_COST] = worst != CELL_UNDECIDED,
-                                   [NOTE_SIMPLIFIED] = worst == CELL_HARM && k->n == 1,
-                                   [NOTE_TWO_HOLDERS] = worst != CELL_TWO_HOLDERS};
+    const bool is_detail[NOTES] = {
+        [NOTE_COST] = worst != CELL_UNDECIDED, [NOTE_SIMPLIFIED] = worst == CELL_HARM && k->n == 1};
     struct text note[NOTES] = {{0}};
-    collect(k, first.cell.kind == CELL_UNDECIDED ? UINT32_C(1) << first.cell.why : 0, note);
+    collect(k, first.cell.kind == CELL_UNDECIDED ? UINT32_C(1) << first.cell.why : 0, checked_grid_brevity(k), note);
     for (uint32_t i = 0; i < NOTES; i++)
         each(t, k, PHRASE("[?{}]", k->o->verbose || !is_detail[i], note[i]));
 }

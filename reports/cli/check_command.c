@@ -114,6 +114,17 @@ static void say_page(struct text *t, const struct options *o, int status)
         o->output);
 }
 
+/* Then its first line scrolls away. */
+static bool is_longer_than_screen(const struct text *t)
+{
+    enum { SCREEN_LINES = 24 };
+    struct text wrapped = PHRASE("{}", t);
+    text_wrap(&wrapped, front_columns(1));
+    const uint32_t lines = screen_lines(&wrapped, terminal_columns(1) > 0 ? terminal_columns(1) : SIZE_MAX);
+    text_free(&wrapped);
+    return lines > SCREEN_LINES;
+}
+
 static int answer(struct checked *k)
 {
     const struct options *o = k->o;
@@ -138,6 +149,10 @@ static int answer(struct checked *k)
     t = o->format == FORMAT_TEXT ? front_report(1) : (struct text){0};
     (o->format == FORMAT_JSON ? checked_json : o->format == FORMAT_JUNIT ? checked_junit : checked_text)(&t, k);
     say_page(&t, o, status);
+    if (o->format == FORMAT_TEXT && is_longer_than_screen(&t)) {
+        text_char(&t, '\n');
+        checked_verdict_lines(&t, k);
+    }
     status = front_worse(status, o->format == FORMAT_TEXT ? front_put_answer(&t, 1) : front_put(&t));
     text_free(&t);
     return status != STATUS_GOOD ? status : checked_status(k);

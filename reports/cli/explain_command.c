@@ -52,22 +52,24 @@ static bool has_faults_of(const struct compiled *other, const struct compiled *c
     return true;
 }
 
-/* A file ends with the design that it recommends, so the last case that holds under the same faults is named. */
-static void add_own_fix(struct text *t, const struct explanation *x, const struct loaded *l)
+/* A file ends with the design that it recommends, so the last case that holds under the same faults is named.
+ * Returns its index, or NONE32. */
+static uint32_t add_own_fix(struct text *t, const struct explanation *x, const struct loaded *l)
 {
     static struct diags diags;
-    bool found = false;
-    for (uint32_t i = scenario_cases(l->scenario); i-- > 0 && !found;) {
+    uint32_t found = NONE32;
+    for (uint32_t i = scenario_cases(l->scenario); i-- > 0 && found == NONE32;) {
         const struct compiled *other = scenario_compile(l->scenario, i, 0, 0, &diags);
         const bool may_fix = i != x->case_index && other != NULL && !other->violates && has_faults_of(other, x->c);
         struct run *r = may_fix ? REPLAY(CASE_COMPILED(other), .reads.what = FOR_JUDGEMENT) : NULL;
-        found = r != NULL && outcome_verdict(r) == VERDICT_HOLDS && !did_harm(r);
-        if (found)
+        found = r != NULL && outcome_verdict(r) == VERDICT_HOLDS && !did_harm(r) ? i : NONE32;
+        if (found != NONE32)
             SAY(t, "\nThe file has its own fix: the case {:shown} holds[? under the same faults].\n", other->name,
                 x->c->sim.n_faults > 0);
         run_free(r);
         compiled_free(other);
     }
+    return found;
 }
 
 /* The line that a student would write after reading this fix. Empty: the fix changes other lines than that. */
@@ -121,14 +123,15 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
     else
         explain_text(&t, &k);
     const bool fails = outcome_verdict(x->run) == VERDICT_VIOLATES || did_harm(x->run);
+    uint32_t own_fix = NONE32;
     /* Code in C is fixed in C. Another case may hold only because it asks less. */
     if (o->format != FORMAT_JSON && !o->commands && fails && x->c->model.native == NULL && !page_hides_fix(l->scenario))
-        add_own_fix(&t, x, l);
+        own_fix = add_own_fix(&t, x, l);
     int status = o->format == FORMAT_JSON ? front_put(&t) : front_put_answer(&t, 1);
     if (status == STATUS_GOOD && k.gives_fix) {
         struct text safeguards = {.colour = t.colour};
         explain_safeguards_text(&safeguards, &k);
-        checked_advice(&t, l, o, x->c, &safeguards, passes_grader);
+        checked_advice(&t, l, o, x->c, &safeguards, own_fix, passes_grader);
         text_done(&t, &safeguards);
         status = front_put_answer(&t, 1);
     }

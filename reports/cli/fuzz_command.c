@@ -52,7 +52,7 @@ static int put_found(struct looked *k)
         status = front_no_memory();
     } else {
         struct finding_told f = fuzz_finding(k, d, z, &how);
-        f.lists_others = k->o->look.state == NULL && k->o->look.shards == 0;
+        f.seeks_bugs = f.lists_others = k->o->look.state == NULL && k->o->look.shards == 0;
         if (json)
             fuzz_add_object(&said, k);
         if (json && is_calm)
@@ -77,24 +77,27 @@ static enum severity calm_severity(const struct looked *k)
 }
 
 /* The calm run breaks it: found, with no fault at all. */
-static int put_calm(const struct looked *k, struct culprit c)
+static int put_calm(const struct looked *k, struct culprit c, const struct bug_search *bugs)
 {
     struct text t = front_report(1);
     fuzz_add_object(&t, k);
     text_key_text(&t, "calm", culprit_name(k->cs.search->sp, c));
     text_key_text(&t, "severity", severity_name[calm_severity(k)]);
+    bug_search_json(&t, &k->cs.target, bugs);
     text_add(&t, "}\n");
     int status = front_worse(STATUS_FAILED, front_put(&t));
     text_free(&t);
     return status;
 }
 
-static int say_calm(const struct looked *k, struct culprit c)
+static int say_calm(const struct looked *k, struct culprit c, const struct bug_search *bugs)
 {
     const enum severity severity = is_reached(c) ? SEVERITY_NONE : calm_severity(k);
     struct text t = front_report(2);
-    SAY(&t, VERDICT "Case {:shown} {} before the search adds a fault[, {}]. So there is nothing to search for.\n",
-        k->cs.target.name, finding_predicate(&k->cs.target, c), finding_harm_words(severity));
+    SAY(&t,
+        "{}" VERDICT "Case {:shown} {} before the search adds a fault[, {}].[? So there is nothing to search for.]\n",
+        bug_search_words(&k->cs.target, bugs), k->cs.target.name, finding_predicate(&k->cs.target, c),
+        finding_harm_words(severity), bugs->rules == 0);
     struct run *r = plan_is_opaque(&k->cs.search->sp->c.model)
                         ? REPLAY(CASE_COMPILED(k->cs.search->sp->whole), .rules.judges_result = true,
                                  .reads.what = FOR_JUDGEMENT)
@@ -127,13 +130,18 @@ static int say_calm(const struct looked *k, struct culprit c)
 
 int fuzz_complain_calm(const struct looked *k, struct culprit c)
 {
-    if (!ordinary_calm(k->cs.search->player, &c))
+    struct bug_search bugs = {0};
+    struct harm_search h = {0};
+    const bool good = ordinary_calm(k->cs.search->player, &c) &&
+                      (k->o->look.shards > 0 || search_for_bugs(&bugs, &h, &k->cs.target, k->o, c, NULL));
+    target_close(&h.target);
+    if (!good)
         return front_no_memory();
     if (k->o->format == FORMAT_JSON)
-        return put_calm(k, c);
+        return put_calm(k, c, &bugs);
     if (k->o->look.shards == 0)
         answer_follows_finding();
-    return front_worse(STATUS_FAILED, say_calm(k, c));
+    return front_worse(STATUS_FAILED, say_calm(k, c, &bugs));
 }
 
 /* The file's own run breaks a rule that --find names, so that run is the finding. */
@@ -169,7 +177,7 @@ static int judge_own_run(struct looked *k, bool *goes_on)
         if (status != STATUS_FAILED || k->keep == NULL)
             return status;
         if (k->o->format == FORMAT_JSON && (!k->o->look.keep_going || k->cs.target.wanted == 0))
-            return put_calm(k, c);
+            return put_calm(k, c, &(struct bug_search){0});
         if (!k->o->look.keep_going)
             return status;
         if (k->cs.target.wanted == 0)

@@ -23,8 +23,10 @@ struct unrun {
 /* The steps of a protocol have the line that declares its lock or queue, and the user cannot see them. */
 static bool is_users_step(const struct instr *k) { return step_has_line(k) && (k->origin == 0 || k->step_end != 0); }
 
-/* A line such as `if n > 2: stop` counts if its `stop` never ran. */
-static struct unrun lines_never_run(const struct search *s)
+/* Of a line such as `if n > 2: stop`, the condition may have run, and the branch never. */
+enum unrun_part { WHOLE_LINES = 1, BRANCHES = 2 };
+
+static struct unrun lines_never_run(const struct search *s, unsigned parts)
 {
     const struct model_plan *p = &s->sp->c.model;
     uint32_t last = 0;
@@ -42,7 +44,8 @@ static struct unrun lines_never_run(const struct search *s)
             state[k->line] |= BRANCH_NEVER_RAN;
     }
     for (uint32_t line = 1; line <= last && state != NULL; line++)
-        if (state[line] == HAS_STEP || state[line] & BRANCH_NEVER_RAN)
+        if (state[line] & SOME_STEP_RAN ? state[line] & BRANCH_NEVER_RAN && parts & BRANCHES
+                                        : state[line] & HAS_STEP && parts & WHOLE_LINES)
             unrun.line[unrun.n++] = line;
     return unrun;
 }
@@ -73,14 +76,15 @@ static struct text decisions_text(const struct search *s)
     return t;
 }
 
-static struct text unrun_text(const struct search *s)
+static struct text unrun_text(const struct search *s, enum unrun_part part)
 {
-    const struct unrun unrun = lines_never_run(s);
+    const struct unrun unrun = lines_never_run(s, part);
     struct text t = {.failed = unrun.line == NULL};
     for (uint32_t i = 0; unrun.line != NULL && i < unrun.n && i < LINES_TOLD; i++)
         SAY(&t, "[?[? and |, ]]{}", i > 0, i + 1 == unrun.n, unrun.line[i]);
     free(unrun.line);
-    return PHRASE("[line[?s] {}[? and {} more] never ran]", unrun.n > 1, t, unrun.n > LINES_TOLD, unrun.n - LINES_TOLD);
+    return PHRASE("[[?the branch[?es] at ]line[?s] {}[? and {} more] never ran]", part == BRANCHES, unrun.n > 1,
+                  unrun.n > 1, t, unrun.n > LINES_TOLD, unrun.n - LINES_TOLD);
 }
 
 void fuzz_reach_answer(struct text *details, const char *case_name, const struct search *s)
@@ -99,7 +103,8 @@ void fuzz_reach_answer(struct text *details, const char *case_name, const struct
                           c->sometimes[i], c->runs, c->runs != 1));
     if (p->decisions > 0 && (p->native == NULL || c->decided > 0 || (c->handovers == 0 && p->served == NULL)))
         answer_add(ANSWER_NOTE, case_name, decisions_text(s));
-    answer_add(ANSWER_NOTE, case_name, unrun_text(s));
+    answer_add(ANSWER_NOTE, case_name, unrun_text(s, WHOLE_LINES));
+    answer_add(ANSWER_NOTE, case_name, unrun_text(s, BRANCHES));
     SAY(details, "[?  {:grouped} of {:grouped} requests were answered or refused.\n]", p->served != NULL, c->answered,
         c->requests);
     SAY(details, "[?  Only lcov can tell which lines of C ran.\n]", p->native != NULL);
@@ -107,7 +112,7 @@ void fuzz_reach_answer(struct text *details, const char *case_name, const struct
 
 void fuzz_reach_json(struct text *t, const struct search *s)
 {
-    const struct unrun unrun = lines_never_run(s);
+    const struct unrun unrun = lines_never_run(s, WHOLE_LINES | BRANCHES);
     t->failed |= unrun.line == NULL;
     json_open(t, "reached", '{');
     JSON_FIELDS(t, "runs", s->covered.runs, "handovers", s->covered.handovers);

@@ -341,9 +341,10 @@ static int check_find(const struct loaded *l, uint32_t i, const struct options *
     if (c != NULL)
         status = target_goal(&c->model, o, &goal);
     compiled_free(c);
-    if (status == STATUS_GOOD && goal.harm) {
+    if (status == STATUS_GOOD && (goal.harm || goal.two_leaders)) {
         front_complain(
-            "gates counts every broken rule. Use `--find harm` with `fuzz` or `exhaust`, and add --without NAME");
+            "gates counts every broken rule. Use `--find %s` with `fuzz` or `exhaust`, and add --without NAME",
+            goal.harm ? FIND_HARM : FIND_TWO_LEADERS);
         return STATUS_WRONG;
     }
     return status;

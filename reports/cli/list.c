@@ -10,6 +10,7 @@
 
 #include "reports/embedded.h"
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
 #include "scenarios/src/embedded.h"
 #include "scenarios/src/language/scenario.h"
 #include "scenarios/src/language/syntax/hints.h"
@@ -160,6 +161,8 @@ static void split_brain(struct text *t)
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (SPLIT_BRAIN_RULES >> i & 1)
             SAY(t, "  {:<21}{}\n", invariant_table[i].name, invariant_table[i].holds_when);
+    text_add(t, "\nsingle-holder and single-actor are about an overlap, which every lease allows if its holder pauses. "
+                "`--find two-leaders` looks only for the other three, so a correct lease passes it.\n");
     text_add(t, "\n`fencepost new heartbeat` prints a file to start from, as do `election`, `paxos` and `raft`.\n");
 }
 
@@ -215,14 +218,25 @@ static void protocols(struct text *t)
     }
 }
 
+/* People copy it, so its lines do not wrap. */
+static void add_file(struct text *t, const char *text)
+{
+    for (size_t n; *text != '\0'; text += n) {
+        n = strcspn(text, "\n");
+        n += text[n] == '\n';
+        text_add(t, PASTED);
+        text_bytes(t, text, n);
+    }
+}
+
 static bool protocol_named(struct text *t, const char *word)
 {
     for (uint32_t i = 0; i < protocol_files_n; i++)
         if (same(protocol_files[i].name, word)) {
             if (strstr(protocol_files[i].text, "\n# Agrees with: ") == NULL)
-                text_add(t,
+                add_file(t,
                          "# No test compares this protocol with the real system. It was only read from its sources.\n");
-            text_add(t, protocol_files[i].text);
+            add_file(t, protocol_files[i].text);
             return true;
         }
     return false;
@@ -260,7 +274,8 @@ static bool client_named(struct text *t, const char *word)
     for (size_t i = 0; i < sizeof clients / sizeof *clients; i++) {
         if (!word_among(word, clients[i].names))
             continue;
-        SAY(t, "# There is no protocol of the name {:shown}. The nearest is {}: check where your client differs.\n",
+        SAY(t,
+            PASTED "# There is no protocol of the name {:shown}. The nearest is {}: check where your client differs.\n",
             word, clients[i].protocol);
         return protocol_named(t, clients[i].protocol);
     }
@@ -388,7 +403,7 @@ static bool words_and_starters(struct text *t, const char *word)
 bool list_words(struct text *t, const char *word, const char **near)
 {
     bool found = false;
-    const bool is_term = word != NULL && !same(word, "split-brain") && term_named(t, word);
+    const bool is_term = word != NULL && !word_among(word, "split-brain two-leaders") && term_named(t, word);
     *near = NULL;
     for (int g = 0; g < WORD_GROUPS; g++) {
         if (group_is_empty((enum word_group)g) || (word != NULL && !names_group(word, (enum word_group)g)))
@@ -412,7 +427,7 @@ bool list_words(struct text *t, const char *word, const char **near)
         situations(t);
         found = true;
     }
-    if (word != NULL && same(word, "split-brain")) {
+    if (word != NULL && word_among(word, "split-brain two-leaders")) {
         split_brain(t);
         found = true;
     }
@@ -425,7 +440,8 @@ bool list_words(struct text *t, const char *word, const char **near)
         found = true;
     }
     for (uint32_t i = 0; i < cluster_files_n && word != NULL && word_among(word, "cluster clusters"); i++) {
-        SAY(t, "[?\n]{}", i > 0, cluster_files[i].text);
+        SAY(t, "[?\n]", i > 0);
+        add_file(t, cluster_files[i].text);
         found = true;
     }
     if (word == NULL || found)
@@ -496,6 +512,8 @@ int command_list(const struct options *o)
             front_complain("unknown word '%s'; `fencepost list` shows the topics", o->operand[i]);
         status = STATUS_WRONG;
     }
+    text_wrap(&t,
+              front_columns(1) > 0 ? front_columns(1) : SIZE_MAX); /* in a pipe, a word keeps its one line for grep */
     status = front_worse(status, front_put(&t));
     text_free(&t);
     return status;

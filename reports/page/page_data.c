@@ -83,7 +83,8 @@ static void verdict(const struct data *d, const struct outcome_file *f, const ch
     for (uint32_t i = 0; i < d->r->n_violations; i++) {
         const struct violation *v = &d->r->violation[i];
         int32_t event = window_index(d->w, v->record), other = window_index(d->w, v->other);
-        JSON_OBJECT(d->t, "role", role[outcome_emphasis(d->r, i)], "event", event, "other", other);
+        JSON_OBJECT(d->t, "role", role[outcome_emphasis(d->r, i)], "event", event, "other", other, "rank",
+                    outcome_rank(d->r, i));
     }
     close(d);
 }

@@ -51,9 +51,11 @@ static struct text sentences(const struct outcome_file *f, const struct run *r)
 {
     static const char *const role[] = {"", "not expected: ", "and then ", "warning "};
     struct text list = {0};
-    for (uint32_t i = 0; i < r->n_violations; i++)
+    for (uint32_t rank = 0; rank < r->n_violations; rank++) {
+        const uint32_t i = outcome_ranked(r, rank);
         SAY(&list, "<li class=\"[?sign|broken]\">{}{:html}</li>\n", !violation_is_failure(r, i),
             role[outcome_emphasis(r, i)], outcome_violation(r, i));
+    }
     struct reason reason;
     reason_make(&reason, f, r);
     SAY(&list, "[<li>{:html}</li>\n]", &reason.sentence);

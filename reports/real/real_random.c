@@ -25,9 +25,12 @@ static uint32_t wanted_harms(const struct options *o)
     for (uint32_t i = 0; i < OWN_RULES_MAX && o->look.find_own[i] != NULL; i++) {
         if (strcmp(o->look.find_own[i], FIND_HARM) == 0)
             wanted = UINT32_MAX;
-        else if (strcmp(o->look.find_own[i], END_RULE) != 0)
+        else if (strcmp(o->look.find_own[i], FIND_TWO_LEADERS) == 0)
+            wanted |= 1U << HARM_TWO_PRIMARIES | 1U << HARM_TWO_LEADERS;
+        else if (strcmp(o->look.find_own[i], END_RULE) == 0)
+            wanted |= 1U << HARM_LOST_UPDATE | 1U << HARM_WRONG_RESULT;
+        else
             return 0;
-        wanted |= 1U << HARM_LOST_UPDATE | 1U << HARM_WRONG_RESULT;
     }
     return wanted;
 }

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "model/judge/rule.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
@@ -232,33 +233,44 @@ static void add_overlap(struct text *t, const struct finding_told *f, const char
     struct text names = {0};
     for (rule_set left = strong; left != 0; left &= left - 1)
         SAY(&names, "[?, ]{}", names.n > 0, invariant_table[lowest_bit(left)].name);
-    SAY(t, VERDICT "Case {:shown} has only an overlap, [{}|but it does harm].", f->target->name, harm);
-    SAY(t, " {:grouped} further schedule[?s] violated no strong rule[ ({})].\n[The overlap: {}.\n]", f->tried_strong,
-        f->tried_strong > 1, names, f->split_brain);
+    SAY(t, VERDICT "No split-brain found in case {:shown}, only an overlap, [{}|but it does harm].", f->target->name,
+        harm);
+    SAY(t, "[? {:grouped} further schedule[?s] violated no strong rule[ ({})].]\n[The overlap: {}.\n]",
+        f->tried_strong > 0, f->tried_strong, f->tried_strong > 1, names, f->split_brain);
+}
+
+/* A finding of libFuzzer or of a shard has had no further search for a strong rule. */
+static bool found_no_split_brain(const struct finding_told *f)
+{
+    return is_only_overlap(f) ||
+           (f->is_overlap && asks_for_split_brain(f->o->look.find) && culprit_bit(f->z->culprit) & OVERLAP_RULES);
 }
 
 static void add_verdict(struct text *t, const struct finding_told *f)
 {
     const struct shrunk *z = f->z;
     const struct space *sp = f->target->sp;
-    const char *harm = f->has_harm_beside ? "which does harm only with other faults"
-                       : is_harmless(f)   ? finding_harm_words(f->severity)
-                                          : NULL;
+    const char *harm = f->one_fault_harms && is_harmless(f)
+                           ? "which does no harm in this run, although a single fault can"
+                       : f->has_harm_beside ? "which does no harm in this run, although other runs do harm"
+                       : is_harmless(f)     ? finding_harm_words(f->severity)
+                                            : NULL;
     const bool is_split = f->split_brain != NULL && !f->is_only_stall;
-    if (is_only_overlap(f)) {
+    SAY(t, "{}", bug_search_words(f->target, &f->bugs));
+    if (found_no_split_brain(f)) {
         add_overlap(t, f, harm);
     } else if (is_split) { /* of two leaders in one term, the events say the rest */
         const bool is_harm_named_next = !is_harmless(f) && !(culprit_bit(z->culprit) & SPLIT_BRAIN_RULES);
         const char *end = z->culprit.invariant == INV_ONE_LEADER_PER_TERM ? "," : is_harm_named_next ? ";" : "";
-        SAY(t, VERDICT "SPLIT-BRAIN in case {:shown}: ", f->target->name);
+        SAY(t, VERDICT "[?Overlap|SPLIT-BRAIN] in case {:shown}: ", f->is_overlap, f->target->name);
         text_bytes(t, f->split_brain, strcspn(f->split_brain, end));
         text_add(t, ".\n");
     }
-    SAY(t, VERDICT "[?It|Case {:shown}] {}, with ", is_only_overlap(f) || is_split, f->target->name,
+    SAY(t, VERDICT "[?It|Case {:shown}] {}, with ", found_no_split_brain(f) || is_split, f->target->name,
         finding_predicate(f->target, z->culprit));
     SAY(t, "[?clock skew alone|[?{#fault|faults}|no fault][? besides those in the file]][?|[, {}]]:\n",
         z->faults == 0 && sp->own == 0 && schedule_has_skew(sp, &z->schedule), z->faults > 0, z->faults, sp->own > 0,
-        is_only_overlap(f), harm);
+        found_no_split_brain(f), harm);
 }
 
 static void add_size(struct text *t, const struct finding_told *f)
@@ -339,6 +351,11 @@ static void add_notes(struct text *t, const struct finding_told *f)
     if (is_harmless(f) && (f->o->look.find == 0 || f->has_harm_beside))
         SAY(t, "[?No harm was found in {:grouped} further schedules. ]To search only for harm, use `--find harm`.\n",
             f->looked_on > 0 && !f->has_harm_beside, f->looked_on);
+    if (found_no_split_brain(f))
+        SAY(t, "Every lease allows an overlap. To fail only for a split-brain, use `{}`.\n",
+            rule_named(&f->target->sp->c.model, FIND_TWO_LEADERS) == NONE32
+                ? "--find " FIND_TWO_LEADERS
+                : "--find single-grant --find one-leader-per-term --find single-primary");
 }
 
 /* A whole file would push the answer off the screen. */
@@ -441,6 +458,7 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
     text_key_text(t, "scenario", text);
     text_char(t, '}');
     text_key_text(t, "severity", severity_name[finding_worst(f)]);
+    bug_search_json(t, f->target, &f->bugs);
     found_free(&lines);
     return good ? STATUS_GOOD : front_no_memory();
 }

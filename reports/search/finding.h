@@ -7,6 +7,13 @@
 
 #include "reports/search/looking.h"
 
+/* A short search for bugs_to_fix(), after a finding of another rule. */
+struct bug_search {
+    rule_set rules; /* 0: there was no such search */
+    rule_set found;
+    uint64_t played;
+};
+
 /* All that is told of a finding. Nothing here is owned. */
 struct finding_told {
     const struct target *target;
@@ -18,16 +25,20 @@ struct finding_told {
     const char *how;                 /* where it is from, for the file; NULL: not said */
     uint64_t tried_strong;           /* as in struct case_search */
     bool looks_on;                   /* if it does no harm, a short search for harm follows */
+    bool seeks_bugs;                 /* a bug_search follows, if the case has bugs to fix */
     bool lists_others;               /* finding_put() adds other single faults */
     bool says_size;                  /* whether fewer faults might do, also without -v */
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
+    bool is_overlap;         /* that sentence is about what every lease allows */
     bool is_only_stall;      /* progress stops, and its split-brain is a mere overlap */
     const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
     const char *death;       /* of the first node in C that dies, or NULL */
     enum severity severity;  /* of its run, once that has settled */
     uint64_t looked_on;      /* the schedules of that search */
     bool has_harm_beside;    /* it found some, which does not take this finding's place */
+    bool one_fault_harms;    /* and that takes only one fault */
+    struct bug_search bugs;
 };
 static inline bool is_only_overlap(const struct finding_told *f)
 {
@@ -68,7 +79,7 @@ struct finding_made {
     struct text adds_up, split_brain;
     struct finding_told of; /* what the file is of, with all that stands in the notes */
     struct fewer *fewer;    /* owns that, where programs or jobs were left out */
-    struct fewer *harmful;  /* the same, where a finding with harm has replaced one without */
+    struct fewer *harmful;  /* the same, where the finding of a short search has replaced the first */
 };
 
 /* Returns STATUS_GOOD, or what went wrong; to be unmade in any case. What f points to outlives it. */
@@ -87,6 +98,16 @@ int finding_put(const struct finding_told *f, struct text *said);
 
 /* The same for a search: it returns the status of the case. A finding that was not compared leaves 4 for the end. */
 int finding_put_searched(const struct finding_told *f, struct text *said);
+
+/* finding_bugs.c. `shown` has been found, by the schedule `suspect` or without any. The caller closes h->target. False:
+ * no memory. */
+bool search_for_bugs(struct bug_search *out, struct harm_search *h, const struct target *t, const struct options *o,
+                     struct culprit shown, const struct schedule *suspect);
+struct text bug_search_words(const struct target *t, const struct bug_search *b); /* a whole line, or empty */
+void bug_search_json(struct text *t, const struct target *target, const struct bug_search *b);
+
+/* A search that follows a finding. Its events are limited for the sake of very long runs. */
+struct harm_search short_search(const struct options *o, rule_set rules, const struct schedule *suspect);
 
 const char *finding_death(const struct run *r); /* of its first node in C that dies; NULL: none does, or r is NULL */
 

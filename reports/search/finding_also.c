@@ -38,7 +38,9 @@ static bool list_if_replayed(struct listing *l, const struct player *p, const st
     for (uint32_t i = 0; r != NULL && (r->verdict != VERDICT_ERROR || is_error(p->culprit)) && i < r->judgement.n; i++)
         if (RULE_BIT(r->judgement.finding[i].rule) == culprit_bit(p->culprit))
             shown = &r->judgement.finding[i];
-    const bool is_listed = shown != NULL;
+    /* `run` names a wrong result only if no other rule is violated. */
+    const bool is_listed = shown != NULL && !(RULES_OF_RESULTS >> shown->rule & 1 && shown->violation == NONE32 &&
+                                              r->verdict == VERDICT_VIOLATES);
     if (is_listed) {
         struct text command = {0};
         front_add_command(&command, o->program, shown->is_failure ? "run" : "run -w", o, t->name, path);

@@ -2,6 +2,8 @@
  *
  * finding_events.c - the evidence of a finding: its faults with their windows, and the events that conflict.
  */
+#include <stdlib.h>
+
 #include "reports/search/finding.h"
 #include "reports/text/template.h"
 #include "reports/verdict/broadcast_words.h"
@@ -17,56 +19,66 @@ static struct run *replay_text(const char *text, struct replay_ending end)
                   .reads.what = FOR_JUDGEMENT);
 }
 
-/* It frees the run. */
-static bool keeps_rule(struct run *r, struct culprit c)
+enum tried { TRIED_UNKNOWN, TRIED_HOLDS, TRIED_VIOLATES };
+
+/* What becomes of the finding's rule in a changed copy of the found file. */
+static enum tried try_text(const struct finding_made *m, const char *text, struct replay_ending end, ns *horizon)
 {
-    bool keeps = r != NULL && r->verdict != VERDICT_ERROR;
-    for (uint32_t i = 0; keeps && i < r->judgement.n; i++)
-        keeps = RULE_BIT(r->judgement.finding[i].rule) != culprit_bit(c);
+    struct run *r = replay_text(text, end);
+    enum tried tried = r != NULL && r->verdict != VERDICT_ERROR ? TRIED_HOLDS : TRIED_UNKNOWN;
+    for (uint32_t i = 0; r != NULL && i < r->judgement.n; i++)
+        tried = RULE_BIT(r->judgement.finding[i].rule) == culprit_bit(m->of.z->culprit) ? TRIED_VIOLATES : tried;
+    *horizon = r != NULL ? r->c->sim.horizon : NS_NEVER;
     run_free(r);
-    return keeps;
+    return tried;
 }
 
-/* A window also ends at the limits of the search, and where the violation would come after `until`. So the design
- * causes an end only if the found file holds with the next value, also in a longer run. */
-static bool holds_with(const struct finding_made *m, const char *line, struct listed_fault f, bool start, ns value)
+static ns *number_of(struct listed_fault *f, bool start)
 {
-    const struct sim_plan *plan = &m->of.target->sp->c.sim;
+    const bool by_amount = fault_table[f->fault.kind].sizes & SIZE_AMOUNT && f->fault.sized != SIZE_LENGTH;
+    return start ? &f->fault.at : by_amount ? &f->fault.amount : &f->fault.duration;
+}
+
+/* A window also ends at the limits of the search, and where the violation would come after `until`. So a value counts
+ * as holding only if it also does in a longer run. */
+static enum tried try_value(const struct finding_made *m, const char *line, struct listed_fault f, bool start, ns value)
+{
     const char *old = strstr(m->text, line);
-    const bool by_amount = fault_table[f.fault.kind].sizes & SIZE_AMOUNT && f.fault.sized != SIZE_LENGTH;
-    ns *number = start ? &f.fault.at : by_amount ? &f.fault.amount : &f.fault.duration;
     char changed[FOUND_LINE_MAX];
+    ns *number = number_of(&f, start), end;
     *number = *number < 0 ? -value : value;
-    if (old == NULL || value <= 0 || fault_line_text(plan, &f, changed, sizeof changed) == 0)
-        return false;
+    if (old == NULL || value <= 0 || fault_line_text(&m->of.target->sp->c.sim, &f, changed, sizeof changed) == 0)
+        return TRIED_UNKNOWN;
     struct text file = {0};
     text_bytes(&file, m->text, (size_t)(old - m->text));
     SAY(&file, "{}{}", (const char *)changed, old + strlen(line));
-    struct run *r = replay_text(text_c(&file), (struct replay_ending){0});
-    const ns end = r != NULL ? r->c->sim.horizon : NS_NEVER;
-    const bool holds = keeps_rule(r, m->of.z->culprit) &&
-                       (end > NS_MAX / 4 || keeps_rule(replay_text(text_c(&file), (struct replay_ending)ENDS_AT(
-                                                                                      end_beyond_window(end, value))),
-                                                       m->of.z->culprit));
+    enum tried tried = try_text(m, text_c(&file), (struct replay_ending){0}, &end);
+    if (tried == TRIED_HOLDS && end <= NS_MAX / 4 &&
+        try_text(m, text_c(&file), (struct replay_ending)ENDS_AT(end_beyond_window(end, value)), &end) != TRIED_HOLDS)
+        tried = TRIED_UNKNOWN;
     text_free(&file);
-    return holds;
+    return tried;
 }
 
-/* People get whole milliseconds, if the window has some. */
+/* The sweep knows only the values within the window: beyond it, the rule may break again. People get whole
+ * milliseconds, if the fault's own value lies between such ends. */
 static struct text window_text(const struct finding_made *m, const char *line, struct listed_fault f,
                                const struct step_window *w)
 {
+    const ns own = llabs(*number_of(&f, w->start));
     ns unit = NS_PER_MS;
-    while (unit > 1 && (w->values.least + unit - 1) / unit > w->values.most / unit)
+    while (unit > 1 && ((w->values.least + unit - 1) / unit * unit > own || w->values.most / unit * unit < own))
         unit /= 1000;
-    const ns least = (w->values.least + unit - 1) / unit * unit, beyond = w->values.most / unit * unit + unit;
-    const bool has_least = holds_with(m, line, f, w->start, least - unit),
-               has_most = holds_with(m, line, f, w->start, beyond);
-    if (w->start)
-        return PHRASE("[?it must begin [?at {:duration} or later][?, and ][?before {:duration}]]",
-                      has_least || has_most, has_least, least, has_least && has_most, has_most, beyond);
-    return PHRASE("[?{:duration} is enough][?, and ][?it must be under {:duration}]", has_least, least,
-                  has_least && has_most, has_most, beyond);
+    const ns least = (w->values.least + unit - 1) / unit * unit, most = w->values.most / unit * unit;
+    if (least >= most || least > own || (least > 0 && try_value(m, line, f, w->start, least) != TRIED_VIOLATES))
+        return (struct text){0};
+    if (try_value(m, line, f, w->start, most + unit) == TRIED_HOLDS &&
+        try_value(m, line, f, w->start, most) == TRIED_VIOLATES)
+        return PHRASE(w->start ? "it may begin at any time from {:duration} to {:duration}"
+                               : "anything from {:duration} to {:duration} is enough",
+                      least, most);
+    return PHRASE("[?[?it may begin as early as {:duration}|{:duration} is enough]]",
+                  least < own && try_value(m, line, f, w->start, least - unit) == TRIED_HOLDS, w->start, least, least);
 }
 
 /* Empty if the run of the found file shows no such fault at this time. */
@@ -132,6 +144,26 @@ static uint32_t own_faults(const struct run *r, const struct player *p, const st
     return kept;
 }
 
+/* A fault that is marked stays out while the next is tried, so the finding needs none of the marked ones. */
+static void mark_needless(const struct finding_made *m, struct key_event *faults, uint32_t n)
+{
+    char *text = text_copied(m->text, m->length);
+    for (uint32_t i = 0; text != NULL && i < n && !is_reached(m->of.z->culprit); i++) {
+        char *at = text;
+        for (uint32_t line = 1; line < faults[i].line && strchr(at, '\n') != NULL; line++)
+            at = strchr(at, '\n') + 1;
+        const char first = *at;
+        if (faults[i].line == 0 || first == '\0')
+            continue;
+        *at = '#';
+        if (try_text(m, text, (struct replay_ending){0}, &(ns){0}) == TRIED_VIOLATES)
+            text_add(&faults[i].words, " (not needed)");
+        else
+            *at = first;
+    }
+    free(text);
+}
+
 void finding_add_events(struct text *t, const struct finding_made *m, const struct found_lines *lines)
 {
     const struct shrunk *z = m->of.z;
@@ -147,8 +179,11 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
                                       : (struct key_event){
                                             .at = z->at,
                                             .words = PHRASE("the run {}", finding_predicate(m->of.target, z->culprit))};
-    if (r != NULL && m->of.target->sp->own > 0)
-        n += own_faults(r, m->of.player, &lines->made, all + n);
+    if (r != NULL && m->of.target->sp->own > 0) {
+        const uint32_t own = own_faults(r, m->of.player, &lines->made, all + n);
+        mark_needless(m, all + n, own);
+        n += own;
+    }
     for (uint32_t i = 0; i < lines->n; i++)
         if (schedule_find(&lines->made, lines->made.row[i].address, lines->made.row[i].fault) == i)
             all[n++] = fault_event(m, r, lines, i);

@@ -9,7 +9,7 @@
 #include "reports/search/fault_sums.h"
 #include "reports/verdict/split_brain_words.h"
 
-/* The search for harm that follows a finding without any. Its events are limited for the sake of very long runs. */
+/* Of short_search(). */
 #define LOOK_ON_SCHEDULES 5000
 #define LOOK_ON_STEPS 20000000
 #define LOOK_ON_WORK 1000000
@@ -152,11 +152,16 @@ const char *finding_death(const struct run *r)
     return NULL;
 }
 
-static bool is_only_stall(const struct finding_told *f, const struct run *r)
+static bool breaks_strong_rule(const struct run *r)
 {
     for (uint32_t i = 0; i < r->n_violations; i++)
         if (STRONG_RULES >> r->violation[i].invariant & 1)
-            return false;
+            return true;
+    return false;
+}
+
+static bool is_stall(const struct finding_told *f, const struct run *r)
+{
     const uint32_t rule = f->z->culprit.invariant;
     return rule == INV_RIGHT_RESULT ? r->result.kind == RESULT_STUCK : is_deadline(&f->target->sp->c.model, rule);
 }
@@ -173,7 +178,8 @@ static int describe_split_brain(struct finding_made *m)
         text_add(&m->split_brain, ", but the old leader does not step down once the faults are over");
     if (m->split_brain.n > 0)
         m->of.split_brain = text_c(&m->split_brain);
-    m->of.is_only_stall = r != NULL && is_only_stall(&m->of, r);
+    m->of.is_overlap = r != NULL && m->split_brain.n > 0 && !breaks_strong_rule(r);
+    m->of.is_only_stall = m->of.is_overlap && is_stall(&m->of, r);
     m->of.death = finding_death(r);
     if (r != NULL && r->model.native != NULL && r->as_expected && !looking_stopped() &&
         r->model.native->code->differs_afresh(m->text, m->length))
@@ -212,13 +218,14 @@ static int make_file(const struct finding_told *f, struct finding_made *out)
         status = take_fewer(out);
     if (status == STATUS_GOOD && out->of.z->faults > 1)
         status = describe_sums(out, f->target);
-    if (status == STATUS_GOOD && (asks_for_split_brain(f->o->look.find) || f->target->sp->c.model.leadership != 0))
+    if (status == STATUS_GOOD && (asks_for_split_brain(f->o->look.find) || f->target->goal.two_leaders ||
+                                  f->target->sp->c.model.leadership != 0))
         status = describe_split_brain(out);
     return status;
 }
 
-/* Puts what the search for harm has found into the place of *out. It takes over that search's target. */
-static int replace_by_harm(const struct finding_told *f, struct harm_search *h, struct finding_made *out)
+/* Puts what a short search has found into the place of *out. It takes over that search's target. */
+static int replace_finding(const struct finding_told *f, struct harm_search *h, struct finding_made *out)
 {
     struct fewer *w = calloc(1, sizeof *w);
     if (w == NULL)
@@ -240,28 +247,66 @@ static int replace_by_harm(const struct finding_told *f, struct harm_search *h, 
     return status;
 }
 
+struct harm_search short_search(const struct options *o, rule_set rules, const struct schedule *suspect)
+{
+    return (struct harm_search){.seed = o->look.seed,
+                                .memory = o->look.memory,
+                                .rules = rules,
+                                .suspect = suspect,
+                                .faults = 1,
+                                .work = LOOK_ON_WORK,
+                                .schedules = LOOK_ON_SCHEDULES,
+                                .steps = LOOK_ON_STEPS};
+}
+
+/* The harm may have gone with a fault that shrinking removed. */
+static int look_for_harm(const struct finding_told *f, struct finding_made *out)
+{
+    struct harm_search h = short_search(f->o, UINT64_MAX, f->by != NULL ? &f->by->schedule : NULL);
+    const bool replaces = f->looks_on && f->o->look.state == NULL; /* a folder has each broken rule */
+    bool good = search_for_harm(&h, f->target);
+    out->of.looked_on = h.played;
+    out->of.has_harm_beside = h.found;
+    if (good && h.found && !replaces && schedule_faults(h.target.sp, &h.finding.schedule) > 1) {
+        target_close(&h.target);
+        h = short_search(f->o, UINT64_MAX, NULL);
+        h.schedules = 0;
+        good = search_for_harm(&h, f->target);
+    }
+    out->of.one_fault_harms = good && h.found && schedule_faults(h.target.sp, &h.finding.schedule) == 1;
+    const int status = !good ? front_no_memory() : h.found && replaces ? replace_finding(f, &h, out) : STATUS_GOOD;
+    target_close(&h.target);
+    return status;
+}
+
+/* If the bug is still there, it is the finding, unless it is less serious than the first one. */
+static int look_for_bugs(const struct finding_told *f, struct finding_made *out)
+{
+    struct harm_search h;
+    struct finding_made bug = {0};
+    int status = search_for_bugs(&out->of.bugs, &h, f->target, f->o, out->of.z->culprit,
+                                 f->by != NULL ? &f->by->schedule : NULL)
+                     ? STATUS_GOOD
+                     : front_no_memory();
+    if (status == STATUS_GOOD && h.found)
+        status = replace_finding(f, &h, &bug);
+    if (status == STATUS_GOOD && h.found && bug.of.severity >= finding_worst(&out->of)) {
+        finding_unmake(out);
+        *out = bug;
+    } else {
+        finding_unmake(&bug);
+    }
+    target_close(&h.target);
+    return status;
+}
+
 int finding_make(const struct finding_told *f, struct finding_made *out)
 {
     int status = make_file(f, out);
-    if (status != STATUS_GOOD || !(f->looks_on || is_only_overlap(f)) || out->of.severity == SEVERITY_HARM ||
-        looking_stopped())
-        return status;
-    /* The harm may have gone with a fault that shrinking removed. */
-    struct harm_search h = {.seed = f->o->look.seed,
-                            .memory = f->o->look.memory,
-                            .rules = UINT64_MAX,
-                            .suspect = f->by != NULL ? &f->by->schedule : NULL,
-                            .faults = 1,
-                            .work = LOOK_ON_WORK,
-                            .schedules = LOOK_ON_SCHEDULES,
-                            .steps = LOOK_ON_STEPS};
-    status = search_for_harm(&h, f->target) ? STATUS_GOOD : front_no_memory();
-    out->of.looked_on = h.played;
-    out->of.has_harm_beside = h.found;
-    if (status == STATUS_GOOD && h.found && f->looks_on && f->o->look.state == NULL) /* a folder has each broken rule */
-        status = replace_by_harm(f, &h, out);
-    target_close(&h.target);
-    return status;
+    if (status == STATUS_GOOD && (f->looks_on || is_only_overlap(f)) && out->of.severity != SEVERITY_HARM &&
+        !looking_stopped())
+        status = look_for_harm(f, out);
+    return status == STATUS_GOOD && f->seeks_bugs ? look_for_bugs(f, out) : status;
 }
 
 void finding_unmake(struct finding_made *m)

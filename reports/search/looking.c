@@ -142,10 +142,10 @@ int looking_take_find(const char *value, struct options *o)
 
 static int complain_no_rule(const struct model_plan *p, const char *value)
 {
-    const char *names[RULES + 2] = {"split-brain", FIND_HARM};
+    const char *names[RULES + 3] = {"split-brain", FIND_TWO_LEADERS, FIND_HARM};
     for (uint32_t i = 0; i < n_rules(p); i++)
-        names[i + 2] = rule_of(p, i)->name;
-    const char *near = nearest_word(value, strlen(value), names, n_rules(p) + 2);
+        names[i + 3] = rule_of(p, i)->name;
+    const char *near = nearest_word(value, strlen(value), names, n_rules(p) + 3);
     if (near != NULL)
         front_complain("no rule '%s'; did you mean '%s'?", value, near);
     else
@@ -317,7 +317,7 @@ int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_inde
                        o->look.reaches       ? "--reach plays no random lines"
                        : t->stripped != NULL ? "--rediscover removes random lines"
                                              : "the case has no random line");
-    if (status != STATUS_GOOD || !asks_for_split_brain(o->look.find) || can_have_split_brain(&t->sp->c.model))
+    if (status != STATUS_GOOD || !goal_is_about_leaders(&t->goal) || can_have_split_brain(&t->sp->c.model))
         return status;
     front_complain("%s: case %s: " NOTHING_CAN_LEAD, l->file.path, t->name);
     return STATUS_WRONG;

@@ -24,6 +24,16 @@ struct text bounds_text(struct space_bounds b)
     return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
 }
 
+static struct text limiting_lines(const struct space *sp)
+{
+    const bool has_may = sp->said && restricts_faults(&sp->c);
+    bool has_most = sp->c.at_most != NONE32 || sp->whole->losses.n > 0;
+    for (uint32_t kind = 0; kind < FAULTS; kind++)
+        has_most |= sp->c.at_most_of[kind] > 0;
+    return PHRASE("[?the search added only faults that the [?`may`][? and ][?`at most`] lines allow]",
+                  has_may || has_most, has_may, has_may && has_most, has_most);
+}
+
 static void answer_caveats(const struct target *target, const struct caveats *all)
 {
     const struct space *sp = target->sp;
@@ -31,8 +41,7 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     if (sp->unbounded)
         answer_faults_last(sp->longest < sp->c.sim.horizon ? sp->longest : sp->c.sim.horizon,
                            sp->said || sp->c.n_also > 0);
-    else if (sp->said && sp->c.n_mays > 0)
-        answer_add(ANSWER_NOTE, name, PHRASE("the search added only faults that the `may` lines allow"));
+    answer_add(ANSWER_NOTE, name, limiting_lines(sp));
     answer_add(ANSWER_UNDECIDED, name, caveats_text(all, UNJUDGED));
     if (target->seed_stops != 0)
         answer_add(ANSWER_UNDECIDED, name, PHRASE("with some seeds, the run {}", stops_text(target->seed_stops)));

@@ -82,8 +82,9 @@ static void list_item(struct text *t, const char *word)
 static void broken(struct index *x, const struct run *r)
 {
     const char *before = " ";
-    for (uint32_t i = 0; i < r->n_violations; i++) {
-        if (outcome_emphasis(r, i) > SHOWN_AS_UNEXPECTED || !run_counts(r, i))
+    for (uint32_t rank = 0; rank < r->n_violations; rank++) {
+        const uint32_t i = outcome_ranked(r, rank);
+        if (!outcome_names(r, i) || !violation_is_failure(r, i))
             continue;
         const char *name = rule_of(&r->c->model, r->violation[i].invariant)->name;
         SAY(&x->verdicts, "{}{}", before, name);

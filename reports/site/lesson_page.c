@@ -189,7 +189,7 @@ static void put_blank_table(struct text *t, const struct lesson_page *x)
         return;
     text_add(t,
              "<h2>Under which faults is it safe?</h2>\n<p>For each fault alone, at the worst moment: &#10007; breaks, "
-             "! two holders but no harm, or &#10003; safe.</p>\n");
+             "! an overlap but no harm, or &#10003; safe.</p>\n");
     checked_blank_html(t, x->table);
 }
 

@@ -28,7 +28,7 @@ static struct text note_of(const struct design *d, enum survey_standing standing
     case STANDING_HALF_DONE: return cause_of(x->row);
     case STANDING_NOT_SAFE:
         if (x->cell.kind == CELL_TWO_HOLDERS)
-            return PHRASE("{} {}", overlap_words(d), cause_of(x->row));
+            return PHRASE("{} {}", harmless_words(d, &x->cell), cause_of(x->row));
         return PHRASE("{} {}", cell_harm_words(d, &x->cell), cause_of(x->row));
     case STANDING_UNDECIDED:
         if (x->cell.kind == CELL_UNDECIDED)

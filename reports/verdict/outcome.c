@@ -169,6 +169,62 @@ struct text outcome_verdict_words(const struct run *r)
                   outcome_judgement(r));
 }
 
+static uint32_t seriousness(const struct run *r, uint32_t i)
+{
+    return 2U * r->judgement.finding[i].severity + !(OVERLAP_RULES >> r->violation[i].invariant & 1);
+}
+
+bool outcome_names(const struct run *r, uint32_t i)
+{
+    if (r->role[i] != ROLE_AND_THEN)
+        return r->role[i] != ROLE_WARNING;
+    for (uint32_t k = 0; k < r->n_violations; k++)
+        if (r->role[k] == ROLE_EXPECTED && seriousness(r, k) >= seriousness(r, i))
+            return false;
+    return r->judgement.finding[i].severity == SEVERITY_HARM || STRONG_RULES >> r->violation[i].invariant & 1;
+}
+
+static bool is_read_before(const struct run *r, uint32_t a, uint32_t b)
+{
+    if (outcome_names(r, a) != outcome_names(r, b))
+        return outcome_names(r, a);
+    if (seriousness(r, a) != seriousness(r, b))
+        return seriousness(r, a) > seriousness(r, b);
+    return r->role[a] != r->role[b] ? r->role[a] < r->role[b] : a < b;
+}
+
+uint32_t outcome_rank(const struct run *r, uint32_t i)
+{
+    uint32_t rank = 0;
+    for (uint32_t k = 0; k < r->n_violations; k++)
+        rank += is_read_before(r, k, i);
+    return rank;
+}
+
+uint32_t outcome_ranked(const struct run *r, uint32_t rank)
+{
+    uint32_t i = 0;
+    ASSERT(rank < r->n_violations);
+    while (outcome_rank(r, i) != rank)
+        i++;
+    return i;
+}
+
+uint32_t outcome_headline(const struct run *r)
+{
+    return r->n_violations > 0 && outcome_names(r, outcome_ranked(r, 0)) ? outcome_ranked(r, 0) : NONE32;
+}
+
+/* "And then" needs something that is read before it, both in the trace and in the list of violations. */
+static bool follows_headline(const struct run *r, uint32_t i)
+{
+    const uint32_t head = outcome_headline(r);
+    if (head == NONE32)
+        return false;
+    const uint32_t first = r->violation[head].record, own = r->violation[i].record;
+    return first != own ? first < own : head < i;
+}
+
 enum emphasis outcome_emphasis(const struct run *r, uint32_t i)
 {
     if (!violation_is_failure(r, i))
@@ -176,17 +232,7 @@ enum emphasis outcome_emphasis(const struct run *r, uint32_t i)
     if (r->role[i] == ROLE_UNEXPECTED)
         return SHOWN_AS_UNEXPECTED;
     const bool follows = r->role[i] == ROLE_AND_THEN || (r->role[i] == ROLE_WARNING && r->verdict != VERDICT_HOLDS);
-    return follows ? SHOWN_AS_FURTHER : SHOWN_AS_FAILURE;
-}
-
-uint32_t outcome_headline(const struct run *r)
-{
-    static const enum role order[] = {ROLE_EXPECTED, ROLE_UNEXPECTED};
-    for (size_t k = 0; k < 2; k++)
-        for (uint32_t i = 0; i < r->n_violations; i++)
-            if (r->role[i] == order[k])
-                return i;
-    return NONE32;
+    return follows && follows_headline(r, i) ? SHOWN_AS_FURTHER : SHOWN_AS_FAILURE;
 }
 
 struct text outcome_violation(const struct run *r, uint32_t i)
@@ -276,16 +322,18 @@ static struct text caveat_clause(const struct outcome_file *f, const struct run 
     return t;
 }
 
-/* "no-stale-write and effect-once". roles has a bit for each. */
+/* "no-stale-write and effect-once", of those that the verdict names. roles has a bit for each. */
 static struct text violated_rules(const struct run *r, uint32_t roles)
 {
     struct text t = {0};
     uint32_t left = 0;
     for (uint32_t i = 0; i < r->n_violations; i++)
-        left += roles >> r->role[i] & 1;
-    for (uint32_t i = 0; i < r->n_violations; i++)
+        left += outcome_names(r, i) && roles >> r->role[i] & 1;
+    for (uint32_t rank = 0; left > 0; rank++) {
+        const uint32_t i = outcome_ranked(r, rank);
         if (roles >> r->role[i] & 1)
             SAY(&t, "[?[?,| and] ]{}", t.n > 0, --left > 0, judged_rule_name(r->c, r->violation[i].invariant));
+    }
     return t;
 }
 
@@ -312,14 +360,14 @@ static struct text verdict_clause(const struct outcome_file *f, const struct run
     if (r->verdict == VERDICT_ERROR)
         return PHRASE("stops at [?an error|a limit]", run_has_error(r));
     const bool violates = outcome_verdict(r) == VERDICT_VIOLATES;
-    struct text t = PHRASE("{}[ {}]", verdict_name[outcome_verdict(r)],
-                           violated_rules(r, 1U << ROLE_EXPECTED | 1U << ROLE_UNEXPECTED));
+    struct text t = PHRASE("{}[ {}]", verdict_name[outcome_verdict(r)], violated_rules(r, UINT32_MAX));
+    const bool names_more = outcome_headline(r) != NONE32 && r->role[outcome_headline(r)] == ROLE_AND_THEN;
     if (outcome_verdict(r) != r->verdict)
         SAY(&t, " the `always` of line {}", r->c->expectations[outcome_false_always(r)->expectation].line);
     SAY(&t, "[?[ ({})]]", violates, outcome_judgement(r));
     if (r->as_expected || f->tells_strict)
-        SAY(&t, "[?, and is [?fixed|yours to fix]|[?, as expected]][, but {}]", r->c->to_mend, r->mended, violates,
-            caveat);
+        SAY(&t, "[?, and is [?fixed|yours to fix]|[?; the case predicts only {}|[?, as expected]]][, but {}]",
+            r->c->to_mend, r->mended, names_more, violated_rules(r, 1U << ROLE_EXPECTED), violates, caveat);
     else
         SAY(&t, "[, but {}][, and {}]", surprise_clause(r), caveat);
     return t;
@@ -342,9 +390,11 @@ static void evidence_text(struct text *t, const struct outcome_file *f, const st
     } else if (r->verdict == VERDICT_HOLDS && r->n_misses == 0) {
         (void)add_stall(t, r, stall_of_run(r));
     }
-    for (uint32_t i = 0; i < r->n_violations; i++)
+    for (uint32_t rank = 0; rank < r->n_violations; rank++) {
+        const uint32_t i = outcome_ranked(r, rank);
         if (i != head && (f->warnings || (run_counts(r, i) && (f->verbose || f->tells_strict || !r->as_expected))))
             add_below(t, f, PHRASE("{} {}", word[outcome_emphasis(r, i)], outcome_violation(r, i)));
+    }
     for (uint32_t i = 0; i < r->n_undecided; i++) {
         text_add(t, BELOW "undecided  ");
         outcome_open(t, r, &r->undecided[i]);

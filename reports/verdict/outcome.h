@@ -37,7 +37,13 @@ struct outcome_file {
 /* One case and its evidence, for text_wrap(). again: the command that shows it again, NULL: none. */
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
 
-/* The violation that stands for the case: the first predicted one, else the first that fails it. NONE32: none. */
+/* The verdict names the violations that the case predicts, those that fail it, and any harm or split-brain that is worse
+ * than what it predicts. */
+bool outcome_names(const struct run *r, uint32_t i);
+/* How many violations people read before this one: those that are named come first, from the most serious on. */
+uint32_t outcome_rank(const struct run *r, uint32_t i);
+uint32_t outcome_ranked(const struct run *r, uint32_t rank); /* the violation with this rank */
+/* The violation that stands for the case: the first that is named. NONE32: none is. */
 uint32_t outcome_headline(const struct run *r);
 /* "no-stale-write: w1 wrote ..." and "no-stale-write by w1 at 13s..14s". The caller frees them. */
 struct text outcome_violation(const struct run *r, uint32_t i);

@@ -115,7 +115,13 @@ struct word_value take_cell(struct compile *c, uint8_t *type)
     bool wrong = literal == NULL || literal->kind == T_PPM || (t != at && literal->kind == T_STRING);
     c->t = wrong ? at : t + 1;
     if (wrong) {
-        complain_expected(c, "a number, a duration, a text or none");
+        if (at->kind == T_WORD)
+            complain(c, at,
+                     "expected a number, a duration, a text or none, found '%.40s'; a text or a node's name needs "
+                     "quotes: \"%.40s\"",
+                     at->text, at->text);
+        else
+            complain_expected(c, "a number, a duration, a text or none");
         return (struct word_value){0, TAG_NONE};
     }
     *type = literal->kind == T_STRING ? TYPE_TEXT : literal->kind == T_NUMBER ? TYPE_INT : TYPE_NS;
