@@ -113,29 +113,17 @@ static bool tells_of_loss(const struct model_plan *p, const struct record *error
            error->object == p->error_name[ERR_ZOMBIE];
 }
 
-/* A line that refuses a thread again and again is an idle poll. */
-static bool fails_only_once(const struct steps *s, const struct executed *step)
-{
-    for (const struct executed *other = s->list.row; other < LIST_END(&s->list); other++)
-        if (other != step && other->k == step->k && other->client == step->client && other->failed)
-            return false;
-    return step->failed;
-}
-
 /* A case can also hold by several safeguards that cover for each other, or by its own lines, such as a `where`. */
 static uint32_t last_unusual_refusal(const struct chain *k)
 {
     const struct steps *s = &k->x->steps;
-    const ns first_fault = k->x->n_faults > 0 && k->x->fault->came ? k->x->fault->at : NS_NEVER;
     for (uint32_t i = k->n; i-- > 0;) {
         const struct record *r = &k->records[i];
         const struct executed *step = s->step_of[i] == 0 ? NULL : step_at(s, s->step_of[i]);
         if (r->verb == V_REPEATS || (r->verb == V_FAILED && tells_of_loss(s->p, r) && step != NULL &&
                                      s->p->clients[step->client].keeps_for == NONE16))
             return i + 1;
-        if (step != NULL && r->at >= first_fault && step->k->origin == 0 && !step_is(step->k, ASKS_FOR_GRANT) &&
-            (r->verb == V_REQUIRES || (r->verb == V_REFUSES && step_is(step->k, CHANGES_DATA))) &&
-            fails_only_once(s, step))
+        if (explain_is_unusual_refusal(k->x, i + 1))
             return i + 1;
     }
     return 0;

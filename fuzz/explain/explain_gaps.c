@@ -3,11 +3,13 @@
  * explain_gaps.c - adds the events without which the chosen lines of an explanation would not make sense.
  *
  * explain_links.c chooses the events that are nearest to the failure. That can leave a gap: w1 claims a job, and then
- * w2 claims the same job, but the reaper that put it back is too far away to be chosen. Three rules close such gaps:
+ * w2 claims the same job, but the reaper that put it back is too far away to be chosen. Four rules close such gaps:
  *
  *   1. A condition that is shown comes with the reads that gave it its values.
  *   2. A read, a conditional write or a claim that is shown comes with the writes that it saw.
- *   3. Each line of a loop that changed data is shown at least once for each thread. Its other changes are counted.
+ *   3. Each change of data in a loop is shown. It is only counted if it repeats one that is shown, as a heartbeat does,
+ *      or if four changes by the same thread and line are shown already. The latest ones go first.
+ *   4. A write that is refused only once after a fault is shown, because the program may go on as if it had succeeded.
  *
  * A write that rule 2 adds may have a condition itself, and so on back through all rounds of a loop. That chain ends
  * where it would show a line for the third time. Rule 3 counts the rest. Inside a protocol, which the user did not
@@ -19,6 +21,7 @@
 
 #define ADDED_MAX 96 /* events, of one explanation */
 #define ALIKE_MAX 2
+#define CHANGES_MAX 4
 #define VARIABLES_MAX 32 /* that are traced back from one condition */
 
 struct filling {
@@ -47,10 +50,30 @@ static bool are_alike(const struct steps *s, uint32_t a, uint32_t b)
            step_record(s, a)->verb == step_record(s, b)->verb && step_record(s, a)->actor == step_record(s, b)->actor;
 }
 
+static bool has_same_field(const struct steps *s, const struct record *a, const struct record *b, const char *name)
+{
+    const struct value one = record_field(s->p->sim, a, name), other = record_field(s->p->sim, b, name);
+    return one.tag == other.tag && (one.tag == TAG_NS || one.tag == TAG_NONE || one.v == other.v);
+}
+
+/* Whether two statements that are alike put the same values in the same places. Times may differ. */
+static bool repeats(const struct steps *s, uint32_t a, uint32_t b)
+{
+    for (uint32_t i = 0; a + i <= s->n_records && b + i <= s->n_records; i++) {
+        const struct record *one = step_record(s, a + i), *other = step_record(s, b + i);
+        if (i > 0 && (one->verb != V_SETS || other->verb != V_SETS))
+            break;
+        if (one->object != other->object || !has_same_field(s, one, other, "") ||
+            !has_same_field(s, one, other, "key") || !has_same_field(s, one, other, "of"))
+            return false;
+    }
+    return true;
+}
+
 struct shown {
-    bool itself;
+    bool itself, repeated;
     uint32_t alike;
-    struct chain_link *first; /* of those that are alike */
+    struct chain_link *first; /* of those that it repeats, or else of those that are alike */
 };
 
 static struct shown shown_like(const struct filling *f, uint32_t record)
@@ -60,8 +83,12 @@ static struct shown shown_like(const struct filling *f, uint32_t record)
         if (!link->told || link->record == 0)
             continue;
         shown.itself |= head_of(f->s, link->record) == record;
-        if (are_alike(f->s, head_of(f->s, link->record), record) && shown.alike++ == 0)
+        if (!are_alike(f->s, head_of(f->s, link->record), record))
+            continue;
+        const bool is_repeat = repeats(f->s, head_of(f->s, link->record), record);
+        if (shown.alike++ == 0 || (is_repeat && !shown.repeated))
             shown.first = link;
+        shown.repeated |= is_repeat;
     }
     return shown;
 }
@@ -169,29 +196,47 @@ void explain_note_changes(struct explanation *x)
         changes[x->steps.step_of[i - 1]] |= changes_data(&x->steps, i);
 }
 
-/* The next statement behind this record by which a loop changed data; 0: there is none up to `end`. */
-static uint32_t next_change(const struct steps *s, uint32_t after, uint32_t end)
+/* The last statement among the first n records by which a loop changed data; 0: there is none. */
+static uint32_t last_change_by_loop(const struct steps *s, uint32_t n)
 {
-    for (uint32_t i = after + 1; i <= end; i++)
-        if (changes_data(s, i) && head_of(s, i) > after &&
-            loop_around(s->p, (uint32_t)(step_behind(s, i)->k - s->p->code)) != NONE32)
-            return head_of(s, i);
-    return 0;
+    while (n > 0 && !(changes_data(s, n) && loop_around(s->p, (uint32_t)(step_behind(s, n)->k - s->p->code)) != NONE32))
+        n--;
+    return n > 0 ? head_of(s, n) : 0;
 }
 
 static void show_changes_of_loops(struct filling *f, uint32_t end)
 {
-    for (uint32_t i = next_change(f->s, 0, end); i != 0; i = next_change(f->s, i, end))
-        if (shown_like(f, i).alike == 0 && show(f, i))
+    for (uint32_t i = last_change_by_loop(f->s, end); i != 0; i = last_change_by_loop(f->s, i - 1)) {
+        const struct shown shown = shown_like(f, i);
+        if (!shown.repeated && shown.alike < CHANGES_MAX && show(f, i))
             show_writes_seen(f, i);
-    for (uint32_t i = next_change(f->s, 0, end); i != 0; i = next_change(f->s, i, end)) {
+    }
+    for (uint32_t i = last_change_by_loop(f->s, end); i != 0; i = last_change_by_loop(f->s, i - 1)) {
         const struct shown shown = shown_like(f, i);
         if (shown.itself || shown.first == NULL)
             continue;
         if (shown.first->unshown.n++ == 0)
-            shown.first->unshown.from = step_record(f->s, i)->at;
-        shown.first->unshown.to = step_record(f->s, i)->at;
+            shown.first->unshown.to = step_record(f->s, i)->at;
+        shown.first->unshown.from = step_record(f->s, i)->at;
     }
+}
+
+/* --- refusals ----------------------------------------------------------------------------------------------------- */
+
+/* A line that refuses a thread again and again is an idle poll. */
+bool explain_is_unusual_refusal(const struct explanation *x, uint32_t record)
+{
+    const struct steps *s = &x->steps;
+    const struct record *r = step_record(s, record);
+    const struct executed *step = step_behind(s, record);
+    if (step == NULL || !step->failed || step->k->origin != 0 || step_is(step->k, ASKS_FOR_GRANT) || x->n_faults == 0 ||
+        !x->fault->came || r->at < x->fault->at ||
+        !(r->verb == V_REQUIRES || (r->verb == V_REFUSES && step_is(step->k, CHANGES_DATA))))
+        return false;
+    for (const struct executed *other = s->list.row; other < LIST_END(&s->list); other++)
+        if (other != step && other->k == step->k && other->client == step->client && other->failed)
+            return false;
+    return true;
 }
 
 void explain_close_gaps(struct chain *k)
@@ -213,5 +258,8 @@ void explain_close_gaps(struct chain *k)
         if (link->record != 0)
             show_writes_seen(&f, head_of(f.s, link->record));
     }
+    for (uint32_t i = 1; i <= last; i++)
+        if (step_record(f.s, i)->verb == V_REFUSES && explain_is_unusual_refusal(x, i) && show(&f, i))
+            show_writes_seen(&f, i);
     show_changes_of_loops(&f, last);
 }

@@ -65,6 +65,8 @@ void explain_choose_links(struct chain *k);    /* turns the slice into the expla
 void explain_divergence(struct explaining *e); /* after that */
 /* Tells the round in which a counter first went wrong, in place of later rounds that repeat it. */
 void explain_first_rounds(struct explanation *x, const struct run *fault_free);
+/* Whether a write or a `require` of the user's is refused with this event, after a fault, and never again. */
+bool explain_is_unusual_refusal(const struct explanation *x, uint32_t record);
 void explain_note_changes(struct explanation *x); /* fills changes_data */
 void explain_close_gaps(struct chain *k);         /* at the very end */
 /* Two runs are compiled apart, so a name may have two numbers. */

@@ -17,7 +17,7 @@ is_found() {
     check "check finds the bug of $1" 1 check design.fence -j 1
     says 'NOT SAFE'
     # shellcheck disable=SC2016 # the script expands it
-    tail -n 1 out | sed 's/^Next: [^ ]*fencepost explain/"$fencepost" run/' >replay
+    sed -n 's/^Next: [^ ]*fencepost explain/"$fencepost" run/p' out >replay
     name="the example of check for $1 replays"
     if fencepost=$fencepost sh replay >out 2>err; [ $? -eq 1 ]; then says violates; else bad "it does not fail"; fi
     check "fuzz finds the bug of $1" 1 fuzz design.fence -j 1 -n 5000 -o found.fence

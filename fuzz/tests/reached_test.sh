@@ -26,7 +26,8 @@ spare:
 END
 check "failovers are counted" 0 fuzz pair.fence -n 3000 -j 1
 says 'runs in which the leader changed'
-says 'Lines 15 and 17 never ran.'
+says 'Line 17 never ran.'
+says 'The branch at line 15 never ran.'
 says '%'
 mv out one
 check "with two processes" 0 fuzz pair.fence -n 3000 -j 2
@@ -40,11 +41,12 @@ says '"lines_never_run":[15,17]'
 echo 'may duplicate' >>pair.fence
 check "a spare that starts late misses a beat" 0 fuzz pair.fence -n 200 -j 1
 says '%'
-says 'Lines 15 and 17 never ran.'
+says 'Line 17 never ran.'
+says 'The branch at line 15 never ran.'
 echo 'ignore rule any-start-time' >>pair.fence
 check "faults that cause no failover" 0 fuzz pair.fence -n 200 -j 1
 says '200  none'
-says 'Lines 12, 13, 15 and 17 never ran.'
+says 'Lines 12, 13 and 17 never ran.'
 check "the same as data" 0 fuzz pair.fence -n 200 -j 1 --json
 says '"reached":{"runs":200,"handovers":0,"lines_never_run":[12,13,15,17]}'
 

@@ -35,7 +35,7 @@ says_not 'single-grant'
 
 design counts.fence 'without durable-grant with store-token' 'central ttl 10s' 'may crash leader up to 1s'
 check "a double grant with different tokens that the store contains is safe" 0 check counts.fence -j 1
-says 'no harm: two holders'
+says 'no harm: split-brain'
 says_not 'single-grant'
 check "exhaust agrees" 0 exhaust counts.fence --find harm --faults 1 -j 1
 

@@ -6,6 +6,7 @@
 
 #include "model/judge/ledger_trace.h"
 #include "model/program/graph.h"
+#include "model/tables/statement.h"
 #include "reports/explain/explain_part.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
@@ -58,7 +59,27 @@ static bool event_hides_text(const struct model_plan *p, const struct instr *k)
             return true;
     return statement->script || statement->where != NONE32 || statement->value != NONE32 || reads_for_update(k) ||
            k->op == OP_ERASE ||
-           (k->op == OP_UPDATE && (p->tables[k->table].kind != TABLE_PLAIN || k->flags & STEP_IN_SECTION));
+           (k->op == OP_UPDATE && (p->tables[k->table].kind != TABLE_PLAIN || k->flags & STEP_IN_SECTION ||
+                                   (k->origin == 0 && k->row == NONE16)));
+}
+
+/* A row's lock and its uncommitted change add nothing to the change itself, if that is shown and follows at once. Nor
+ * does the commit of a statement that is in no transaction of the user's. */
+static bool only_prepares_change(const struct telling *k, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    if (!k->is_brief || r == NULL || link->step == 0 || link->why <= LINK_CONFLICT)
+        return false;
+    if (r->verb == V_APPLIES)
+        return step_is(step_of(k, link)->k, ON_ROW) && !(step_of(k, link)->k->flags & STEP_IN_TRANSACTION);
+    for (const struct chain_link *later = link;
+         (r->verb == V_LOCKS || r->verb == V_STAGES) && later < k->x->link + k->x->n_links; later++) {
+        const struct record *change = later->told && later->step == link->step ? record_of(k, later->record) : NULL;
+        if (change != NULL && change->at - r->at < SLICE_LONG &&
+            (change->verb == V_CHANGES || change->verb == V_ADDS || change->verb == V_ERASES || change->verb == V_SETS))
+            return true;
+    }
+    return false;
 }
 
 /* Each text is shown once, at its first event. */
@@ -73,8 +94,9 @@ static struct text source_words(struct telling *k, const struct chain_link *link
     for (const struct chain_link *other = k->x->link; other < link; other++) {
         const struct executed *earlier = step_of(k, other);
         if (other->told && other->record != 0 && !record_is_fault(record_of(k, other->record)) && earlier != NULL &&
-            earlier->k->line == step->k->line && earlier->k->origin == step->k->origin &&
-            earlier->k->op == step->k->op && (step->k->op != OP_RECEIVE || earlier->failed))
+            !only_prepares_change(k, other) && earlier->k->line == step->k->line &&
+            earlier->k->origin == step->k->origin && earlier->k->op == step->k->op &&
+            (step->k->op != OP_RECEIVE || earlier->failed))
             return PHRASE("");
     }
     struct protocol_place place = scenario_protocol_at(k->x->scenario, step->k->origin);
@@ -166,12 +188,34 @@ static struct text row_seen(const struct telling *k, const struct executed *read
     return t;
 }
 
+/* The text that this `sets` replaces, if another thread wrote it, and the statement has no condition on that column. */
+static struct text overwritten_words(const struct telling *k, uint32_t record)
+{
+    const struct steps *s = &k->x->steps;
+    const struct record *r = record_of(k, record);
+    const struct executed *step = s->step_of[record - 1] == 0 ? NULL : step_at(s, s->step_of[record - 1]);
+    uint32_t i = record - 1;
+    while (i > 0 && (record_of(k, i)->verb != V_SETS || record_of(k, i)->object != r->object))
+        i--;
+    if (i == 0 || step == NULL || step->k->op != OP_UPDATE || step->k->origin != 0 || s->step_of[i - 1] == 0 ||
+        step_at(s, s->step_of[i - 1])->client == step->client || record_of(k, i)->tag[SETS_VALUE] != TAG_TEXT ||
+        record_of(k, i)->field[SETS_VALUE] == r->field[SETS_VALUE])
+        return PHRASE("");
+    const struct table_plan *table = &s->p->tables[step->k->table];
+    for (uint32_t cell = 0; cell < (uint32_t)table->rows * table->columns; cell++)
+        if (s->p->cells[cell_at(s->p, table->first_row, 0) + cell].name == r->object &&
+            expr_reads_column(s->p, s->p->statements[step->k->statement].where, cell % table->columns))
+            return PHRASE("");
+    return PHRASE(" (it was {value})", s->p->sim, record_of(k, i));
+}
+
 static struct text columns_set(const struct telling *k, uint32_t statement)
 {
     struct text t = {0};
     const struct record *r;
     for (uint32_t n = 0; (r = record_of(k, statement + 1 + n)) != NULL && r->verb == V_SETS && n <= COLUMNS_TOLD; n++)
-        SAY(&t, "[?, ][?{}|...]", n > 0, n < COLUMNS_TOLD, column_words(k, r->object, field_value(r, SETS_VALUE)));
+        SAY(&t, "[?, ][?{}{}|...]", n > 0, n < COLUMNS_TOLD, column_words(k, r->object, field_value(r, SETS_VALUE)),
+            overwritten_words(k, statement + 1 + n));
     return t;
 }
 
@@ -281,8 +325,8 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     name_id thread = doer_name(p, step->client);
     bool in_lock = step->k->op == OP_ACQUIRE && step->next != NULL && step->next->flags & STEP_IN_SECTION &&
                    !step->failed;
-    bool waits = in_lock ||
-                 (step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK && step->k->op != OP_STOP);
+    bool waits = in_lock || (step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK &&
+                             step->k->op != OP_STOP && slice_step_is_held_up(&k->x->steps, step, k->x->broke_after));
     if (link->record != 0 && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
     if (link->is_last && crashes_in(k, step))
@@ -339,10 +383,27 @@ static struct text divergence_words(const struct telling *k, const struct chain_
 
 static struct text unshown_words(const struct chain_link *link)
 {
-    return PHRASE(
-        "[?[?another round does this|other rounds do this {} more times,] [?at {:moment}|from {:moment} to {:moment}]]",
-        link->unshown.n > 0 && link->wrong.repeats_until == 0, link->unshown.n == 1, link->unshown.n,
-        link->unshown.from == link->unshown.to, link->unshown.from, link->unshown.from, link->unshown.to);
+    return PHRASE("[?left out: {#more change|more changes} by this line, [?at {:moment}|from {:moment} to {:moment}]]",
+                  link->unshown.n > 0 && link->wrong.repeats_until == 0, link->unshown.n,
+                  link->unshown.from == link->unshown.to, link->unshown.from, link->unshown.from, link->unshown.to);
+}
+
+/* A crash between two changes can leave work half done, so it matters which change was next. */
+static struct text next_step_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct steps *s = &k->x->steps;
+    const struct record *crash = record_of(k, link->record);
+    const struct executed *last = NULL;
+    for (uint32_t i = 1; crash->verb == V_CRASHES && i <= s->list.n && step_at(s, i)->first < link->record; i++)
+        if (doer_name(s->p, step_at(s, i)->client) == crash->actor && step_at(s, i)->began <= crash->at &&
+            (last == NULL || step_at(s, i)->before != 0))
+            last = step_at(s, i);
+    if (last == NULL || last->next != NULL || last->k->origin != 0 || !step_is(last->k, CHANGES_DATA | HAS_SIDE_EFFECT))
+        return PHRASE("");
+    for (uint32_t i = last->first; i < link->position; i++)
+        if (s->step_of[i] != 0 && step_at(s, s->step_of[i]) == last)
+            return PHRASE("");
+    return PHRASE("it was about to run line {}", last->k->line);
 }
 
 /* Frees the words. */
@@ -413,6 +474,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     add_clause(&row->words, statement_words(k, link));
     add_clause(&row->words, actor_words(k, link));
     add_clause(&row->words, mark);
+    add_clause(&row->words, next_step_words(k, link));
     add_clause(&row->words, answer_words(k, link));
     add_clause(&row->words, polls_words(k, link));
     add_clause(&row->words, missed_words(k, link));
@@ -584,7 +646,7 @@ void tell_chain(struct telling *k)
     uint32_t from = 0;
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
-        if (!link->told ||
+        if (!link->told || only_prepares_change(k, link) ||
             (k->is_brief && (only_awaits_grant(k, link) || is_taken_back(k, link) || repeats_server(k, link))))
             continue;
         while (requests < end &&

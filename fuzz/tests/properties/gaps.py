@@ -62,7 +62,7 @@ def check_case(path, name):
     trace = [event for event in trace if "record" in event]
     source = path.read_text().splitlines()
     shown = {line["record"]: line for line in answer["lines"] if line["part"] == "chain" and "record" in line}
-    counted = {trace[i]["line"] for i, line in shown.items() if re.search("rounds? do(es)? this", line["remark"])}
+    counted = {trace[i]["line"] for i, line in shown.items() if "by this line" in line["remark"]}
     seen["explanations"] += 1
     for i, line in shown.items():
         number = trace[i]["line"]

@@ -62,7 +62,7 @@ programs 'lead term 1\n  repeat every 500ms: send spare "beat" n 1' \
     'repeat:\n    receive "beat" within 2s\n    on timeout: break\n  let my.n = 2\n  save my.n\n  lead term my.n'
 printf 'until 5s\nmay pause spare up to 1h\nmay pause main up to 5s\nat most 1 faults\n' >>a.fence
 check "a long pause behind steady heartbeats is decided" 0 check a.fence --work 10%
-says 'there can be two leaders'
+says 'there can be an overlap'
 
 for order in 'timers|2s|my.n > 0' 'messages|7s|my.n < 3'; do
     rest=${order#*|}

@@ -271,7 +271,7 @@ check "a stall after an overlap of terms is no split-brain" 1 fuzz -j 1 stall.fe
 holds_not err SPLIT-BRAIN
 check "though JSON has the overlap" 1 fuzz -j 1 stall.fence --with store-token --find finishes --json
 says '"split_brain":"a and b both led'
-check "a split-brain names its harm once" 1 fuzz -j 1 stall.fence --find no-stale-write
+check "an overlap names its harm once" 1 fuzz -j 1 stall.fence --find no-stale-write
 complains SPLIT-BRAIN
 holds_not err 'broke at'
 

@@ -51,7 +51,7 @@ says_not 'avoids it'
 check "the file with the fix runs" 0 run fixed.fence
 holds fixed.fence '[fixed] if unchanged'
 check "its new case is safe" 0 check fixed.fence --case fixed
-begins "SAFE, if each start of a worker may change db again. Apart from that, no single fault that the \`may\` lines allow does harm, though there can be two holders."
+begins "SAFE, if each start of a worker may change db again. Apart from that, no single fault that the \`may\` lines allow does harm, though there can be an overlap."
 check "but not for --strict" 1 check fixed.fence --case fixed --strict
 begins 'NOT SAFE: one pause of a worker can make two holders.'
 cp fixed.fence before.fence
@@ -67,11 +67,11 @@ says_not 'lease-check'
 sed_lines 's/^case today .*/case today violates no-stale-write\ncase fenced with store-token/; /^  read /d
     s/write db n + 10/write db me/; /^at 1s/d; /expect/d' balance.fence >two.fence
 check "a cell is taken from another design only if no gate tells them apart" 0 check two.fence -j 1
-row_is 'a worker pauses' '1m STALE from 30s no harm: two holders (only pause tried)'
+row_is 'a worker pauses' '1m STALE from 30s overlap (only pause tried)'
 row_is 'a worker crashes' '1m30s safe safe'
 sed '2{h;d;};3G' two.fence >swapped.fence
 check "also where the safe design comes first" 0 check swapped.fence -j 1
-row_is 'a worker pauses' '1m no harm: two holders (only pause tried) STALE from 30s'
+row_is 'a worker pauses' '1m overlap (only pause tried) STALE from 30s'
 COLUMNS=80
 check "a design that does not fit goes into a second table" 0 check swapped.fence -j 1
 row_is 'one fault' "$(printf 'up to %s\n' fenced today)"

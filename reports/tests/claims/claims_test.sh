@@ -35,8 +35,11 @@ late:
   write db/x 9
 END
 check "the rounds of a loop that changed data are shown or counted" 0 explain rounds.fence
-says 'db stores db/beat = 1 for counter   <- other rounds do this 3 more times, from 2.005s to 4.011s'
-says_not 'left out'
+says 'db stores db/beat = 1 for counter   <- left out: 3 more changes by this line, from 1.002s to 3.008s'
+says_not 'changed no data'
+sed_lines 's|write db/beat 1|read db/beat as n\n    write db/beat n + 1|; s/^store db/& beat 0/' rounds.fence >counts.fence
+check "rounds that write different values are each shown" 0 explain counts.fence
+for n in 1 2 3 4; do says "db stores db/beat = $n for counter"; done
 
 cat >clock.fence <<'END'
 fencepost 2

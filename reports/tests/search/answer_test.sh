@@ -85,7 +85,7 @@ w2:
 at 500ms: pause w1 for 8s
 END
 check "the design can cause both ends" 0 shrink narrow.fence
-complains 's is enough, and it must be under 9.499s'
+complains 's to 9.498s is enough'
 
 cat >counter.fence <<'END'
 fencepost 2

@@ -157,13 +157,13 @@ check "--verbose adds what each kind of fault does" 0 check class/ada class/cy -
 row_is 'ada not safe'
 says 'NOT SAFE: one pause of a worker can lose an update.'
 says 'a worker pauses: lost update from 28s'
-says 'a worker pauses: two holders (only pause tried)'
+says 'a worker pauses: overlap (only pause tried)'
 check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
 row_is 'file before the fix after the fix why, before the fix'
 row_is 'deposit not safe undecided lost update when a worker pauses'
 row_is 'class/cy/lock undecided - it depends on an assumption'
 check "what --strict fails is not safe" 1 check class/cy class/cy/../cy --strict
-says 'not safe  two holders when a worker pauses'
+says 'not safe  overlap when a worker pauses'
 sed 's/^case today violates no-lost-update/case today/' deposit.fence >unsafe.fence
 check "one unsafe file fails them all" 1 check class/cy unsafe.fence
 check "a file that lacks the case is a row" 2 check class/ada class/cy --case compared
@@ -193,7 +193,7 @@ name='a file that no classmate has is listed apart'
 row_is 'student lock.fence'
 row_begins 'gus/notes safe not tried: a worker pauses'
 check "a row that is tried in part says so" 0 check fewer/all.fence
-says 'two holders (only pause tried)'
+says 'overlap (only pause tried)'
 printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >fewer/blind.fence
 check "without a lock, job, rule or result, nothing is called safe" 4 check fewer/blind.fence
 says 'UNDECIDED: no harm was found, but '

@@ -67,6 +67,13 @@ void slice_follow(struct slice *k);
 /* The changes that a server's answer to a read, a conditional write or a claim rests on. Returns how many. 0: it rests
  * on starting values, or this record is no such answer. */
 uint32_t slice_writes_seen(const struct slice *k, uint32_t record, uint32_t out[SLICE_SOURCES]);
+/* Whether a step that has not ended is held up, and was not just cut off by the end of the first n records. */
+static inline bool slice_step_is_held_up(const struct steps *s, const struct executed *step, uint32_t n)
+{
+    const bool waits_for = step->k->statement != NONE32 && s->p->statements[step->k->statement].waits;
+    const bool is_request = step_is(step->k, ON_DATA) || step->k->op == OP_BEGIN;
+    return waits_for || !is_request || n == 0 || step_record(s, n)->at - step->began >= SLICE_LONG;
+}
 /* The record that stands for a statement: the one that its `sets` follow. */
 uint32_t slice_statement_of(const struct steps *s, uint32_t record);
 /* The `sends` of the message that a `received` takes. */

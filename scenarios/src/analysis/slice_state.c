@@ -227,7 +227,7 @@ static void add_source(struct slice *k, const struct look *look, uint32_t record
     bool own = is_by(k, record, look->step) && !step_at(k->s, step)->failed &&
                slice_uses_result(k->s->p, look->step->k, step_at(k->s, step)->k);
     struct slice_member *added = slice_add_record(k, record, LINK_STATE, distance + SLICE_HOP);
-    if (look->answer == NULL && look->step->end == NONE32 && !own)
+    if (look->answer == NULL && look->step->end == NONE32 && !own && slice_step_is_held_up(k->s, look->step, k->end))
         added->stops = look->step->client;
 }
 

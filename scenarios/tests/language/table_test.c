@@ -99,7 +99,8 @@ TEST("slips in tables are told where they stand")
         {"table t\n  rwo 1", "2:3: unknown word below a table 'rwo'; did you mean 'row'?"},
         {"table t\n  row", "2:6: expected the key of the row, a word or a number, found the end of the line"},
         {"table t\n  row 1 state", "2:14: expected a number, a duration, a text or none, found the end of the line"},
-        {"table t\n  row 1 state ready", "2:15: expected a number, a duration, a text or none, found 'ready'"},
+        {"table t\n  row 1 state ready", "2:15: expected a number, a duration, a text or none, found 'ready'; a text "
+                                         "or a node's name needs quotes: \"ready\""},
         {"table t\n  row 1 state -\"x\"", "2:15: expected a number, a duration, a text or none, found '-'"},
         {"table t\n  row 1 a 5ppm", "2:11: expected a number, a duration, a text or none, found '5ppm'"},
         {"table t\n  row 1 and 5", "2:9: 'and' is a reserved word; give the column another name"},

@@ -114,7 +114,7 @@ a, b:
 may pause a b up to 20s
 END
 check "a late write of the only possible value is excused" 0 check cache.fence --strict=half-done
-begins 'though there can be two holders'
+begins 'though there can be an overlap'
 check "exhaust counts it, and says that it harmed no data" 1 exhaust cache.fence --faults 1 --json
 says '"harmed_no_data":true'
 sed 's/"rendered"/me/' cache.fence >mine.fence
