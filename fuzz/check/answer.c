@@ -73,20 +73,20 @@ const struct requirement *answer_first(const struct answer *a, enum requirement_
     return first;
 }
 
-rule_set answer_broken_rules(const struct answer *a)
+rule_set answer_bugs_left(const struct answer *a)
 {
-    rule_set broken = 0;
+    rule_set broken = a->bugs_seen;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         broken |= r->state == REQUIREMENT_BROKEN ? r->wanted : 0;
-    return broken;
+    return broken & a->bugs;
 }
 
-enum requirement_state answer_of_rule(const struct answer *a, uint32_t rule)
+enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule)
 {
     uint32_t states = 0;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         states |= r->wanted == RULE_BIT(rule) ? 1U << r->state : 0;
-    if (states >> REQUIREMENT_BROKEN & 1)
+    if (answer_bugs_left(a) >> rule & 1)
         return REQUIREMENT_BROKEN;
     return states == 1U << REQUIREMENT_HOLDS ? REQUIREMENT_HOLDS : REQUIREMENT_UNDECIDED;
 }

@@ -58,16 +58,18 @@ struct answer {
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
     rule_set bugs;             /* of an unsafe design: see bugs_to_fix() */
-    uint64_t bug_runs;         /* of the search for those alone */
+    rule_set bugs_seen;        /* those that some run has violated, with or without harm */
+    rule_set bugs_searched;    /* in a search for them alone, */
+    uint64_t bug_runs;         /* which had so many runs */
 };
 
 /* CELL_SAFE, CELL_HALF_DONE, CELL_UNDECIDED or CELL_HARM, from the states alone. */
 enum finding_kind answer_verdict(const struct answer *a);
 /* The most important requirement in this state; NULL: there is none. */
 const struct requirement *answer_first(const struct answer *a, enum requirement_state state);
-/* What is known of all requirements with this rule: broken, holds or undecided. */
-enum requirement_state answer_of_rule(const struct answer *a, uint32_t rule);
-rule_set answer_broken_rules(const struct answer *a);
+/* What is known of one of the bugs to fix: broken, holds or undecided. */
+enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule);
+rule_set answer_bugs_left(const struct answer *a); /* those that are known to be still there */
 /* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
  * any `decide` that ran, but each `expect` has to run. */
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);

@@ -129,26 +129,39 @@ static uint32_t last_unusual_refusal(const struct chain *k)
     return 0;
 }
 
-/* Of a case that held: what was refused when it would have broken without the gate that it rests on; 0: nothing was. */
-static uint32_t last_refusal(const struct chain *k)
+/* What was refused when the case would have broken without one of its gates, or before; 0: nothing was. */
+static uint32_t refusal_by(const struct chain *k, const struct replayed *without)
 {
     const struct explanation *x = k->x;
-    const struct replayed *first = NULL;
     uint32_t any = 0;
-    for (uint32_t i = 0; i < x->n_gates; i++)
-        if (replay_breaks(&x->gate[i].replay) && (first == NULL || x->gate[i].replay.at < first->at))
-            first = &x->gate[i].replay;
-    for (uint32_t i = k->n; first != NULL && i-- > 0;) {
+    for (uint32_t i = k->n; i-- > 0;) {
         const struct record *r = &k->records[i];
-        if (!is_refusal(&x->c->model, r) || r->at > first->at || is_inner_event(&x->c->model, r) ||
+        if (!is_refusal(&x->c->model, r) || r->at > without->at || is_inner_event(&x->c->model, r) ||
             (any > 0 && r->at < k->records[any - 1].at))
             continue;
         /* Of several at one instant, that of the node which would have broken the rule. */
-        if (r->verb == V_REFUSES && first->node != NULL && strcmp(x->c->sim.names->text[r->object], first->node) == 0)
+        if (r->verb == V_REFUSES && without->node != NULL &&
+            strcmp(x->c->sim.names->text[r->object], without->node) == 0)
             return i + 1;
         any = any > 0 ? any : i + 1;
     }
     return any;
+}
+
+/* Of a case that held: the refusal of each gate that it needs. Only the first may come long before the rule would break. */
+static void add_refusals(struct chain *k)
+{
+    const struct explanation *x = k->x;
+    ns first = NS_NEVER;
+    for (const struct gate_fact *g = x->gate; g < x->gate + x->n_gates; g++)
+        first = replay_breaks(&g->replay) && g->replay.at < first ? g->replay.at : first;
+    for (const struct gate_fact *g = x->gate; g < x->gate + x->n_gates; g++) {
+        const uint32_t refusal = replay_breaks(&g->replay) ? refusal_by(k, &g->replay) : 0;
+        if (refusal != 0 && (g->replay.at == first || g->replay.at - k->records[refusal - 1].at < SLICE_LONG))
+            chain_add(k, refusal, LINK_BROKE);
+    }
+    if (k->slice.members.n == 0 || !x->c->sim.is_seeded) /* a seeded run has many, of which the last means little */
+        chain_add(k, last_unusual_refusal(k), LINK_STATE);
 }
 
 uint32_t explain_open_lock(const struct run *run, const struct violation *v, uint32_t after)
@@ -217,10 +230,8 @@ static void add_failover(struct chain *k, const struct failover *f)
 static void begin(struct chain *k)
 {
     const struct explanation *x = k->x;
-    if (x->what == EXPLAINED_HOLDS && last_refusal(k) != 0)
-        chain_add(k, last_refusal(k), LINK_BROKE);
-    else if (x->what == EXPLAINED_HOLDS)
-        chain_add(k, last_unusual_refusal(k), LINK_STATE);
+    if (x->what == EXPLAINED_HOLDS)
+        add_refusals(k);
     if (x->what == EXPLAINED_RULE) {
         chain_add(k, x->run->violation[x->index].record, LINK_BROKE);
         chain_add(k, explain_conflict(x->run, &x->run->violation[x->index]), LINK_CONFLICT);

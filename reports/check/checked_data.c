@@ -108,8 +108,8 @@ static void json_answer(struct text *t, const struct design *d)
         json_open(t, "bugs_to_fix", '[');
         for (rule_set left = d->answer->bugs; left != 0; left &= left - 1)
             JSON_OBJECT(t, "rule", judged_rule_name(d->c, lowest_bit(left)), "state",
-                        requirement_state_name[answer_of_rule(d->answer, lowest_bit(left))], "schedules",
-                        d->answer->bug_runs);
+                        requirement_state_name[answer_of_bug(d->answer, lowest_bit(left))], "schedules",
+                        d->answer->bugs_searched >> lowest_bit(left) & 1 ? d->answer->bug_runs : 0);
         text_char(t, ']');
     }
     json_open(t, "overdue_lines", '[');

@@ -149,7 +149,7 @@ static struct grid lay_out(const struct checked *k, uint32_t rows)
             g.rows &= ~(UINT32_C(1) << row);
     while (is_brief && g.brevity < CELLS_WITHOUT_LENGTHS && designs_that_fit(&g, 0) < k->n)
         g.brevity++;
-    g.brevity = designs_that_fit(&g, 0) < k->n ? CELLS_IN_FULL : g.brevity;
+    g.brevity = is_brief && designs_that_fit(&g, 0) < k->n ? CELLS_SHORT : g.brevity;
     return g;
 }
 

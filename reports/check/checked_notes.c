@@ -57,7 +57,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, enum brevity b
                 cell->lengths.all.least > NS_PER_MS, brevity == CELLS_WITHOUT_LENGTHS,
                 length_text(cell->lengths.all.least), brevity == CELLS_SHORT);
         unproved |= cell_is_partial(cell) && brevity != CELLS_WITHOUT_LENGTHS;
-        said |= cell->said && (k->o->verbose || cell->kind == CELL_NOT_TRIED);
+        said |= cell->said &&
+                (k->o->verbose || cell->kind == CELL_NOT_TRIED || (brevity != CELLS_IN_FULL && cell_is_narrow(cell)));
         for (uint32_t m = 0; d->c != NULL && m < n_allowing(d->c); m++)
             has_skew |= d->c->mays[m].kind == FAULT_SKEW && d->cell[ROW_NONE].kind != CELL_HARM;
         if (cell->kind == CELL_TWO_HOLDERS) {

@@ -381,11 +381,13 @@ static struct text divergence_words(const struct telling *k, const struct chain_
                   d->at != NS_NEVER, d->at == NS_NEVER ? 0 : d->at);
 }
 
-static struct text unshown_words(const struct chain_link *link)
+static struct text unshown_words(const struct telling *k, const struct chain_link *link)
 {
-    return PHRASE("[?left out: {#more change|more changes} by this line, [?at {:moment}|from {:moment} to {:moment}]]",
-                  link->unshown.n > 0 && link->wrong.repeats_until == 0, link->unshown.n,
-                  link->unshown.from == link->unshown.to, link->unshown.from, link->unshown.from, link->unshown.to);
+    return PHRASE(
+        "[?left out: {} more [?side effect|write][?s] by this line, [?at {:moment}|from {:moment} to {:moment}]]",
+        link->unshown.n > 0 && link->wrong.repeats_until == 0, link->unshown.n,
+        record_of(k, link->record)->verb == V_EFFECTS, link->unshown.n > 1, link->unshown.from == link->unshown.to,
+        link->unshown.from, link->unshown.from, link->unshown.to);
 }
 
 /* A crash between two changes can leave work half done, so it matters which change was next. */
@@ -439,7 +441,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
     else if (r->verb == V_CHECKS && !gate_on(&k->x->c->model, GATE_LEASE_CHECK))
         text_add(t, "check skipped: lease-check is off");
     else if (r->verb == V_FAILED && link->step != 0 && step_of(k, link)->k->op == OP_CHECK)
-        text_add(t, "its check finds that the lease is over");
+        text_add(t, "its check finds that the lease is over, or within its margin");
     else if (r == k->x->failover.missed.done && r->verb == V_LOGS)
         SAY(t, "{:name} lacks this", &k->x->c->sim, failover_name(&k->x->failover, k->x->failover.missed.lacker));
     else if (is_power_off(&k->x->c->model, r))
@@ -484,7 +486,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     add_clause(&row->words, origin_words(k, link));
     add_clause(&row->words, fate_words(k, link));
     add_clause(&row->words, divergence_words(k, link));
-    add_clause(&row->words, unshown_words(link));
+    add_clause(&row->words, unshown_words(k, link));
     SAY(&row->source, "{}", source_words(k, link));
 }
 

@@ -107,7 +107,7 @@ static struct text lost_tie(const struct space *sp, struct step step, const stru
 }
 
 static struct key_event fault_event(const struct finding_made *m, const struct run *r, const struct found_lines *lines,
-                                    uint32_t i)
+                                    uint32_t i, uint32_t *windows)
 {
     const struct finding_told *f = &m->of;
     const struct step step = lines->made.row[i];
@@ -120,10 +120,12 @@ static struct key_event fault_event(const struct finding_made *m, const struct r
         return (struct key_event){.at = at, .words = as_one};
     struct text words = PHRASE("[?|fault: ]{:shown}", step_is_timing(f->target->sp, step),
                                fault_words(&f->player->sp->c, lines->fault[i]));
+    const size_t without_window = words.n;
     for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows && m->text != NULL; w++)
         if (schedule_find(&lines->made, w->step.address, w->step.fault) == i && (!w->start || f->o->verbose) &&
             !is_reached(f->z->culprit))
             SAY(&words, "[ ({})]", window_text(m, lines->line[i], lines->fault[i], w));
+    *windows += words.n > without_window;
     return (struct key_event){.at = at, .words = words};
 }
 
@@ -169,7 +171,7 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
     const struct shrunk *z = m->of.z;
     struct key_event all[SCHEDULE_MAX + OWN_FAULTS_SHOWN + KEY_EVENTS_MAX];
     struct run *r = m->text != NULL ? replay_text(m->text, (struct replay_ending){0}) : NULL;
-    uint32_t n = 0;
+    uint32_t n = 0, windows = 0;
     if (r != NULL && !is_reached(z->culprit) && !is_error(z->culprit)) /* an error would name the found file's line */
         n = key_events_of(r, lowest_bit(culprit_bit(z->culprit)), all);
     for (uint32_t i = 0; i < n; i++)
@@ -186,8 +188,9 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
     }
     for (uint32_t i = 0; i < lines->n; i++)
         if (schedule_find(&lines->made, lines->made.row[i].address, lines->made.row[i].fault) == i)
-            all[n++] = fault_event(m, r, lines, i);
+            all[n++] = fault_event(m, r, lines, i, &windows);
     all[n++] = last;
     key_events_add(t, all, n, 2);
+    SAY(t, "[?Each length in brackets was tried with the other faults unchanged.\n]", windows > 1);
     run_free(r);
 }

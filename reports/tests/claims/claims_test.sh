@@ -35,7 +35,7 @@ late:
   write db/x 9
 END
 check "the rounds of a loop that changed data are shown or counted" 0 explain rounds.fence
-says 'db stores db/beat = 1 for counter   <- left out: 3 more changes by this line, from 1.002s to 3.008s'
+says 'db stores db/beat = 1 for counter   <- left out: 3 more writes by this line, from 1.002s to 3.008s'
 says_not 'changed no data'
 sed_lines 's|write db/beat 1|read db/beat as n\n    write db/beat n + 1|; s/^store db/& beat 0/' rounds.fence >counts.fence
 check "rounds that write different values are each shown" 0 explain counts.fence
@@ -194,6 +194,24 @@ says "The bug that 'fenced' should fix (no-stale-write) is gone"
 says "The bug that 'checked' should fix (no-stale-write) is still there"
 check "a search that is not complete does not say so" 1 check mail.fence --case fenced -j 1 --work 1% --json
 says '"bugs_to_fix":[{"rule":"no-stale-write","state":"undecided"'
+cat >restored.fence <<'END'
+fencepost 2
+case today with store-token violates token-order
+case fixed with store-token lease-check
+lock l central ttl 10s
+store db
+node a b
+may crash a b
+a, b:
+  acquire l
+  work 2s
+  effect "mail" key me
+  write db/x me
+  release l
+[today] at 1s: restore l to 0s
+END
+check "a bug is not gone if the fault that shows it has no row" 1 check restored.fence --case fixed -j 1
+says 'should fix (token-order) is still there'
 check '`fuzz` searches on for the bug' 1 fuzz mail.fence --case fenced -j 1
 begins_with err 'The bug that case fenced should fix (no-stale-write) was not found in 5,000 schedules'
 complains 'violates effect-once'
