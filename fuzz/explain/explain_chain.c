@@ -148,7 +148,8 @@ static uint32_t refusal_by(const struct chain *k, const struct replayed *without
     return any;
 }
 
-/* Of a case that held: the refusal of each gate that it needs. Only the first may come long before the rule would break. */
+/* Of a case that held: the refusal of each gate that it needs. Only the first may come long before the rule
+ * would break. */
 static void add_refusals(struct chain *k)
 {
     const struct explanation *x = k->x;

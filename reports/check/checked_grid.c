@@ -42,7 +42,7 @@ static struct text shown_cell(const struct design *d, enum row row, enum brevity
                   cell_brief_text(d, row, brevity), in_full && row == ROW_NONE && cell->kind == CELL_HARM);
 }
 
-/* The longest fault of a row. It can differ between designs. Merged rows were all tried up to the shortest of theirs. */
+/* The longest fault of a row. It can differ between designs. Merged rows show the shortest of theirs. */
 static struct text bound_text(const struct grid *g, enum row row)
 {
     const uint32_t rows = row == HEADING ? 0 : stands_for_merged(g, row) ? g->merged : UINT32_C(1) << row;

@@ -37,8 +37,8 @@ struct outcome_file {
 /* One case and its evidence, for text_wrap(). again: the command that shows it again, NULL: none. */
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
 
-/* The verdict names the violations that the case predicts, those that fail it, and any harm or split-brain that is worse
- * than what it predicts. */
+/* The verdict names the violations that the case predicts, those that fail it, and any harm or split-brain that is
+ * worse than what it predicts. */
 bool outcome_names(const struct run *r, uint32_t i);
 /* How many violations people read before this one: those that are named come first, from the most serious on. */
 uint32_t outcome_rank(const struct run *r, uint32_t i);

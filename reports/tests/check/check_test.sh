@@ -53,7 +53,7 @@ holds fixed.fence '[fixed] if unchanged'
 check "its new case is safe" 0 check fixed.fence --case fixed
 begins "SAFE, if each start of a worker may change db again. Apart from that, no single fault that the \`may\` lines allow does harm, though there can be an overlap."
 check "but not for --strict" 1 check fixed.fence --case fixed --strict
-begins 'NOT SAFE: one pause of a worker can make two holders.'
+begins 'NOT SAFE: one pause of a worker can lead to an overlap.'
 cp fixed.fence before.fence
 check "--fix writes over no file" 2 check balance.fence --fix fixed.fence
 same fixed.fence before.fence
@@ -72,7 +72,7 @@ row_is 'a worker crashes' '1m30s safe safe'
 sed '2{h;d;};3G' two.fence >swapped.fence
 check "also where the safe design comes first" 0 check swapped.fence -j 1
 row_is 'a worker pauses' '1m overlap (only pause tried) STALE from 30s'
-COLUMNS=80
+COLUMNS=50
 check "a design that does not fit goes into a second table" 0 check swapped.fence -j 1
 row_is 'one fault' "$(printf 'up to %s\n' fenced today)"
 COLUMNS=1000
@@ -195,7 +195,7 @@ may delay a -> x up to 4s
 may delay b -> x up to 4s
 END
 check "Fischer's lock fails from an exact delay on, and two holders are its harm" 1 check fischer.fence
-row_is 'a message is late' '4s TWO HOLDERS from 2.002s'
+row_is 'a message is late' '4s SPLIT-BRAIN from 2.002s'
 row_is 'takeover after a crash' 'never'
 says 'No fix'
 
