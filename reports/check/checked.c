@@ -133,8 +133,12 @@ const char *cell_rule_name(const struct design *d, const struct check_cell *cell
 static const struct harm_words *words_of(const struct design *d, const struct check_cell *cell)
 {
     static const struct harm_words stall = {INV_NO_LOCK_FOREVER, "NEVER WORKS AGAIN", "never works again", NULL};
+    static const struct harm_words permits = {INV_SINGLE_GRANT, "TWO HOLDERS", "two holders",
+                                              "give the lock to two at once"};
     if (cell->sample.is_real && cell->rule_bit == RULE_BIT(stall.rule))
         return &stall;
+    if (d->cell[ROW_NONE].design.has_permits && cell->rule_bit == RULE_BIT(permits.rule))
+        return &permits;
     for (uint32_t i = 0; i < sizeof leaders_words / sizeof *leaders_words && d->has_leaders; i++)
         if (cell->rule_bit == RULE_BIT(leaders_words[i].rule))
             return &leaders_words[i];

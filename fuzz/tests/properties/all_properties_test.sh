@@ -10,7 +10,6 @@
 property views 200
 property fencing 5000
 property agreement 1000
-property bystanders 1000
 property vary 20
 property additions 20
 property leases 24

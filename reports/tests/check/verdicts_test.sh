@@ -3,7 +3,7 @@
 #
 # verdicts_test.sh: `check` gives each design in verdicts/ the answer of its `# check:` line, and prints its `# says:` lines.
 # The answers are model-labelled. `A or B` allows both, and `safe` includes `safe-if`.
-# With `# decided`, no cell may be undecided.
+# With `# decided`, no cell may be undecided. With `# verbose`, `check` gets -v.
 # Slow: it works out some fifty tables.
 . sim/tests/outside.sh
 
@@ -18,7 +18,8 @@ for file in "$tree"/reports/tests/check/verdicts/*.fence; do
     fi
     if samples && [ $turn -ne 0 ]; then continue; fi
     name="the answer for ${file##*/}"
-    "$fencepost" check "$file" -j 1 >out 2>err
+    if grep -qx '# verbose' "$file"; then set -- -v; else set --; fi
+    "$fencepost" check "$file" -j 1 "$@" >out 2>err
     case $?:$(head -n 1 out) in
     0:SAFE:*) answer=safe ;;
     '0:SAFE, if '*) answer='safe(-if)?' ;;
