@@ -20,7 +20,8 @@ from order_designs import KINDS, WITH_PROTOCOL
 NAME = r"(?<!\w)[A-Za-z][\w-]*"
 PROTOCOLS = {f.stem: re.sub(r"#.*", "", f.read_text()) for f in sorted((TREE / "scenarios/protocols").glob("*.fence"))}
 DECLARATIONS = ("node", "group", "lock", "store", "table", "queue", "server", "start", "net", "may")
-OPTIONS = ("", " replicas 3", " replicas 2", " servers r1..r3")  # that a protocol may need
+OPTIONS = ("", " replicas 3", " replicas 2", " servers r1..r3", " permits 2", " ttl 10s",
+           " replicas 3 sentinels s1..s3")  # that a protocol may need
 WORDS_OF_A_COUNT = 3  # each protocol has under 400
 
 

@@ -165,7 +165,7 @@ function drawFlag(p, f) {
 function drawBroken(p) {
   const g = drawn(p.svg, "g", { class: "spoils" }), star = p.places.get(p.run.decisive);
   if (star) drawn(drawn(g, "path", { class: "star", d: starPath(...star) }), "title", {}, p.run.reason);
-  for (const s of p.run.said) {
+  for (const s of bySeriousness(p.run)) {
     const place = p.places.get(s.event);
     if (!place) continue;
     if (s.role === "warning") warnAt(p, g, s, place);

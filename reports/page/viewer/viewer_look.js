@@ -70,8 +70,13 @@ function viewOf(run) {
     to: placeOf(scale, last === n - 1 ? run.end : run.events[last][0]) };
 }
 
+/** The violations of a run, the most serious first. @param {any} run @returns {any[]} */
+function bySeriousness(run) {
+  return [...run.said].sort((a, b) => a.rank - b.rank);
+}
+
 function firstOfInterest(run) {
-  const s = run.said.find(x => x.role !== "warning" && x.event >= 0);
+  const s = bySeriousness(run).find(x => x.role !== "warning" && x.event >= 0);
   return look.chosen >= 0 ? look.chosen : s ? s.event : 0;
 }
 

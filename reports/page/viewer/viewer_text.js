@@ -88,7 +88,7 @@ function saidLine(list, s, go) {
 function fillSaid(e, run, gate, go) {
   removeAll(e);
   const list = made(e, "ul", {}), warnings = run.said.filter(s => s.role === "warning");
-  for (const s of [...run.said].sort((a, b) => a.rank - b.rank)) if (s.role !== "warning") saidLine(list, s, go);
+  for (const s of bySeriousness(run)) if (s.role !== "warning") saidLine(list, s, go);
   for (const text of run.misses) named(made(list, "li", { class: "broken" }, "\u2717 not as the file expects: "), text);
   if (run.error) named(made(list, "li", { class: "broken" }, "\u2717 error: "), run.error);
   for (const text of run.undecided) named(made(list, "li", {}, "? undecided: "), text);

@@ -127,7 +127,7 @@ tables() {
         offers "$(options_of "$command")" fencepost "$command" --
     done
     offers "$(listed gates | words)" fencepost run --without ''
-    offers "$({ listed invariants; echo split-brain; } | words)" fencepost fuzz --find ''
+    offers "$({ listed invariants; echo split-brain; echo two-leaders; } | words)" fencepost fuzz --find ''
     for command in run trace; do
         offers "$(fencepost $command --help | sed -n '/^formats/,/^$/s/^  \([a-z]*\) .*/\1/p' | words)" \
             fencepost $command --format ''
