@@ -25,7 +25,7 @@ may pause a b up to 1m
 END
 check "one pause loses an update" 1 exhaust --faults 1 counter.fence
 says 'before a writes db: pause a for 29s'
-complains '(anything from 28.101s to 30.104s is enough)'
+complains '(28.101s to 30.104s is enough)'
 for length in 28100ms:0 28101ms:1 28102ms:1 30103ms:1 30104ms:1 30105ms:0; do
     { cat counter.fence && echo "before a writes db: pause a for ${length%:*}"; } >one.fence
     check "run agrees at ${length%:*}" "${length#*:}" run one.fence
@@ -33,7 +33,7 @@ done
 check "JSON has the window" 1 exhaust --faults 1 --json counter.fence
 says '"least_ns":28101000000,"most_ns":30104000000,"exact":true'
 check "fuzz finds it with one fault" 1 fuzz counter.fence
-complains '(anything from 28.101s to 30.104s is enough)'
+complains '(28.101s to 30.104s is enough)'
 check "gates finds it with one fault" 0 gates --json -n 100 --seeds 1 counter.fence
 says 'no-lost-update'
 if samples; then longest=3s; else longest=27s; fi

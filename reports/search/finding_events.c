@@ -75,7 +75,7 @@ static struct text window_text(const struct finding_made *m, const char *line, s
     if (try_value(m, line, f, w->start, most + unit) == TRIED_HOLDS &&
         try_value(m, line, f, w->start, most) == TRIED_VIOLATES)
         return PHRASE(w->start ? "it may begin at any time from {:duration} to {:duration}"
-                               : "anything from {:duration} to {:duration} is enough",
+                               : "{:duration} to {:duration} is enough",
                       least, most);
     return PHRASE("[?[?it may begin as early as {:duration}|{:duration} is enough]]",
                   least < own && try_value(m, line, f, w->start, least - unit) == TRIED_HOLDS, w->start, least, least);

@@ -55,7 +55,7 @@ def replay_window(title, rule, found, own, claim):
         Path("changed.fence").write_text(found.replace(lines[0], with_length(lines[0], own, length)))
         return shows(rule, *outcome("run", "-w", "changed.fence"))
     ends = [ns_of(end) for end in re.findall(LENGTH, claim)]
-    if not expect(re.fullmatch(rf"(anything from {LENGTH} to )?{LENGTH} is enough", claim),
+    if not expect(re.fullmatch(rf"({LENGTH} to )?{LENGTH} is enough", claim),
                   f"{title}: this test cannot replay the claim '{claim}'"):
         return
     seen["a window with two ends" if len(ends) == 2 else "a window with one end"] += 1

@@ -89,7 +89,7 @@ says_not 'No fix was found'
 # --- an answer claims only what was tried ---
 
 check "a window does not claim that longer faults are harmless" 1 fuzz must-be-under.fence -j 1
-complains 'anything from 4.999s to 7.002s is enough'
+complains '4.999s to 7.002s is enough'
 check "the length of a fault lies within its window" 1 fuzz longer-jump-is-enough.fence --case bug -j 1
 complains_not '(2ms is enough'
 check "an overlap says that one fault can do harm" 1 fuzz harm-only-with-other-faults.fence --find split-brain --seed 2 -j 1
