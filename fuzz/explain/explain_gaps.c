@@ -18,6 +18,7 @@
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
+#include "model/tables/statement.h"
 
 #define ADDED_MAX 96 /* events, of one explanation */
 #define ALIKE_MAX 2
@@ -232,6 +233,8 @@ bool explain_is_unusual_refusal(const struct explanation *x, uint32_t record)
     if (step == NULL || !step->failed || step->k->origin != 0 || step_is(step->k, ASKS_FOR_GRANT) || x->n_faults == 0 ||
         !x->fault->came || r->at < x->fault->at ||
         !(r->verb == V_REQUIRES || (r->verb == V_REFUSES && step_is(step->k, CHANGES_DATA))))
+        return false;
+    if (step->k->statement != NONE32 && statement_claims(s->p, step->k)) /* whoever comes second is refused */
         return false;
     for (const struct executed *other = s->list.row; other < LIST_END(&s->list); other++)
         if (other != step && other->k == step->k && other->client == step->client && other->failed)

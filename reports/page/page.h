@@ -22,7 +22,7 @@
 #include "reports/page/window.h"
 #include "reports/verdict/outcome.h"
 
-#define PAGE_BYTES 267000u /* of a page without styles and viewer; one of many cases may be larger */
+#define PAGE_BYTES 264000u /* of a page without styles and viewer; one of many cases may be larger */
 #define PAGE_EVENTS 2000u  /* of all cases of a page: those with fewer leave room to those with more */
 
 /* A page being built. Each case is added when it has been played, and may be freed then. */

@@ -17,6 +17,7 @@ from order_designs import WITH_PROTOCOL, race_without_lock, slow_worker
 
 UNITS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
 LENGTH = r"(?:[\d.]+(?:ns|us|ms|s|m|h))+"
+WINDOW = rf"({LENGTH})(?: later| apart| late)?(?:\. [^()]*?)? \(([^()]*(?:enough|under|most)[^()]*)\)"
 RESULTS = {"right-result": "harm", "whole-work": "half-done"}
 
 
@@ -59,7 +60,8 @@ def replay_window(title, rule, found, own, claim):
                   f"{title}: this test cannot replay the claim '{claim}'"):
         return
     seen["a window with two ends" if len(ends) == 2 else "a window with one end"] += 1
-    expect(ends[0] <= ns_of(own) and (len(ends) == 1 or ns_of(own) <= ends[1]), f"{title}: {own} lies outside '{claim}'")
+    expect(ends[0] <= ns_of(own) and (len(ends) == 1 or ns_of(own) <= ends[1]),
+           f"{title}: {own} lies outside '{claim}'")
     for length in {*ends, (ends[0] + ns_of(own)) // 2, (ends[-1] + ns_of(own)) // 2}:
         expect(breaks(length), f"{title}: '{claim}', but {rule} holds with {length} ns", found)
 
@@ -71,7 +73,7 @@ def replay_fuzz(title, text, options):
         return
     said = " ".join(execute("fuzz", text, *options).stderr.split())
     found = Path("found.fence").read_text()
-    for own, claim in re.findall(rf"({LENGTH})(?: later| apart| late)?(?:\. [^()]*?)? \(([^()]*(?:enough|under|most)[^()]*)\)", said):
+    for own, claim in re.findall(WINDOW, said):
         replay_window(title, answer["finding"]["invariant"], found, own, claim)
     for other in answer.get("also", []):
         if other["rule"] not in ("always", "error"):
@@ -88,7 +90,8 @@ def replay_cell(title, text, design, cell):
     def outcome_with(length):
         lines = [*cell["faults"][:-1], with_length(cell["faults"][-1], last[1], length)]
         lines += [cell["window_until"]] if "window_until" in cell else []
-        return outcome("run", "-w", "design.fence", "--case", design["case"], *(w for line in lines for w in ("--only", line)))
+        faults = (word for line in lines for word in ("--only", line))
+        return outcome("run", "-w", "design.fence", "--case", design["case"], *faults)
     for length in cell["window"].values():
         seen["an end of a cell's window"] += 1
         rules, severity = outcome_with(length)
@@ -96,10 +99,12 @@ def replay_cell(title, text, design, cell):
                f"{title}, {cell['row']}: {cell['rule']} holds with {length} ns", text)
     least, most = cell["lengths"]["least_ns"], cell["lengths"]["most_ns"]
     beyond = [least // 2, least * 9 // 10] if cell["least_proved"] and least > UNITS["ms"] else []
-    beyond += [n for n in (most * 3 // 2, most * 3, cell["bound_ns"]) if cell["most_proved"] and most < n <= cell["bound_ns"]]
+    bound = cell["bound_ns"]
+    beyond += [n for n in (most * 3 // 2, most * 3, bound) if cell["most_proved"] and most < n <= bound]
     for length in beyond:
         seen["a length beyond a limit"] += 1
-        expect(outcome_with(length)[1] != "harm", f"{title}, {cell['row']}: '{cell['text']}', but {length} ns does harm", text)
+        expect(outcome_with(length)[1] != "harm",
+               f"{title}, {cell['row']}: '{cell['text']}', but {length} ns does harm", text)
 
 
 def replay_check(title, text, options):
@@ -114,13 +119,15 @@ def replay_check(title, text, options):
         seen["a command of check"] += 1
         explained = run(*shlex.split(command[1]), "--json").stdout
         named = {v["invariant"] for v in json.loads(explained)["violations"]}
-        expect(rule[1] in named or rule[1] in RESULTS and named, f"{title}: `{command[1]}` does not show {rule[1]}", text)
+        expect(rule[1] in named or rule[1] in RESULTS and named,
+               f"{title}: `{command[1]}` does not show {rule[1]}", text)
 
 
 def periodic_reader(r):
     return ["table acct at pg", "  row x bal 100", "node a b",
             r.choice(["may pause a up to 1m", "may delay up to 40s", "may pause a up to 6s"]),
-            "a:", "  update acct/x set bal bal + 5", "b:", f"  wait {r.choice([1, 5])}s", f"  repeat {r.choice([1, 3])}:",
+            "a:", "  update acct/x set bal bal + 5",
+            "b:", f"  wait {r.choice([1, 5])}s", f"  repeat {r.choice([1, 3])}:",
             "    read acct/x as r", f"    work {r.choice(['2s', '700ms', '300us'])}",
             "    update acct/x set bal r.bal + 1", f"    wait {r.choice([1, 10])}s"]
 
@@ -133,7 +140,8 @@ def try_claims(title, text, options=()):
 rng = random.Random(SEED)
 for name in ("must-be-under", "also-names-another-rule", "harm-only-with-other-faults"):
     try_claims(name, (TREE / f"reports/tests/claims/{name}.fence").read_text())
-cases = [(path, case) for folder in ("seeds", "faults", "incidents") for path in sorted((TREE / "scenarios" / folder).glob("*.fence"))
+cases = [(path, case) for folder in ("seeds", "faults", "incidents")
+         for path in sorted((TREE / "scenarios" / folder).glob("*.fence"))
          for case in re.findall(r"^case (\S+) .*\bviolates\b", path.read_text(), re.M)[:1]]
 for path, case in rng.sample(cases, min(COUNT, len(cases))):
     try_claims(f"{path.stem}, case {case}", path.read_text(), ["--case", case])

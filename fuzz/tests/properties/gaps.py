@@ -40,7 +40,8 @@ def writes_seen(trace, i, line, source):
     read = trace[i]
     fields = read["fields"]
     if read["verb"] == "answers" and "version" in fields:
-        yield "a key", last_write(trace, i, lambda e: e["verb"] in ("commits", "removes") and e["actor"] == read["actor"]
+        yield "a key", last_write(trace, i, lambda e: e["verb"] in ("commits", "removes")
+                                  and e["actor"] == read["actor"]
                                   and all(e["fields"].get(name) == fields.get(name) for name in ("key", "version")))
     elif read["verb"] == "answers":
         for column, value in re.findall(r"([\w-]+)=(-?\d+|\"[^\"]*\")(?:,|;|$)", line["remark"]):
@@ -74,7 +75,8 @@ def check_case(path, name):
             else:
                 seen[kind] += 1
                 expect(any(k in shown for k in statement_of(trace, write)),
-                       f"{path.name}, case {name}: '{line['text']}' at {line['at_ns']} ns lacks its write", trace[write])
+                       f"{path.name}, case {name}: '{line['text']}' at {line['at_ns']} ns lacks its write",
+                       trace[write])
 
 
 files = sorted(path for folder in FOLDERS for path in (TREE / "scenarios" / folder).glob("*.fence"))
