@@ -269,10 +269,11 @@ b:
 END
 check "a stall after an overlap of terms is no split-brain" 1 fuzz -j 1 stall.fence --with store-token --find finishes
 holds_not err SPLIT-BRAIN
+holds_not err 'Overlap in case'
 check "though JSON has the overlap" 1 fuzz -j 1 stall.fence --with store-token --find finishes --json
 says '"split_brain":"a and b both led'
 check "an overlap names its harm once" 1 fuzz -j 1 stall.fence --find no-stale-write
-complains SPLIT-BRAIN
+complains 'Overlap in case today'
 holds_not err 'broke at'
 
 printf '%s\n' 'fencepost 2' 'store db served 1' 'node served' 'served: read db/served' >a.fence

@@ -57,7 +57,7 @@ function labelFlaws() {
   const found = /** @type {string[]} */ ([]);
   const press = (/** @type {string} */ key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
   for (const [k, run] of data.cases.entries()) {
-    const failures = [...new Set([run.said.find(s => s.role === "expected"), ...run.said])].filter(s => s && s.role !== "warning");
+    const failures = [...new Set([run.said.find(s => s.rank === 0), ...run.said])].filter(s => s && s.role !== "warning");
     const conflict = failures.find(s => s.other >= 0);
     const inspect = (/** @type {string} */ view, svg = panels[0].svg) => {
       const flaws = [...textFlaws(svg)];
