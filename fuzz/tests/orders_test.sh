@@ -37,6 +37,11 @@ for file in "$tree"/fuzz/tests/orders/*.fence; do
     done
 done
 
+like quorum-retries ''
+printf '\0\0\0\0\17\0\0\1\0\150\211\11\0\0\0\2\0\0\0\0\0\0\0\3' >input # from libFuzzer: start a at 160ms
+check "shrink replays a fuzzer input in which a rival starts late" 0 shrink design.fence input -o shrunk.fence
+complains 'a starts 160ms late'
+
 # --- ties ---
 
 like tied-watchers '' 'net a - t delay 5ms' 'net b - t delay 5ms'

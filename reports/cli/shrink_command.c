@@ -153,6 +153,7 @@ static int from_input(struct shrinking *k)
         return STATUS_WRONG;
     }
     (void)input_read(k->target.sp, bytes, k->n, &k->d.schedule);
+    k->target.sp->draws_rivals = true; /* as in the fuzz target; else the player refuses a rival's late start */
     k->player->low_addresses = true;
     int status = finds_break(k, k->target.wanted) ? STATUS_GOOD : complain_whole(k);
     k->player->low_addresses = false;
