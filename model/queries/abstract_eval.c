@@ -62,17 +62,22 @@ struct guess guess_of(const struct m *m, uint32_t expr, uint32_t row, struct non
 /* --- errors ---------------------------------------------------------------------------------------------- */
 
 /* Beside the tags of values. */
-enum { ANY_TAG = TAGS, MAY_FAIL };
+enum { ANY_TAG = TAGS, MAY_FAIL, TRUTH_OR_FAIL };
 
-static uint32_t tag_of_pair(uint16_t code, uint32_t a, uint32_t b)
+static bool may_fail(uint32_t tag) { return tag >= MAY_FAIL; }
+
+static uint32_t tag_of_pair(uint16_t code, uint32_t a, uint32_t b, struct guess left)
 {
+    const bool fails = may_fail(a) || may_fail(b);
     bool numbers = a == b && (a == TAG_INT || a == TAG_NS);
     if (code == EX_EQ || code == EX_NE)
-        return TAG_BOOL;
+        return fails ? TRUTH_OR_FAIL : TAG_BOOL;
     if (code >= EX_LT && code <= EX_GE)
-        return numbers || a == TAG_NONE || b == TAG_NONE ? TAG_BOOL : MAY_FAIL;
+        return !fails && (numbers || a == TAG_NONE || b == TAG_NONE) ? TAG_BOOL : TRUTH_OR_FAIL;
+    if (code == EX_AND && a == TAG_BOOL && left.is == NO && b == TRUTH_OR_FAIL) /* an error on the right is ignored */
+        return TAG_BOOL;
     if (code == EX_AND || code == EX_OR)
-        return a == TAG_BOOL && b == TAG_BOOL ? TAG_BOOL : MAY_FAIL;
+        return a == TAG_BOOL && b == TAG_BOOL ? TAG_BOOL : TRUTH_OR_FAIL;
     return (code == EX_ADD || code == EX_SUB) && numbers && a == TAG_NS ? TAG_NS : MAY_FAIL;
 }
 
@@ -87,23 +92,25 @@ static uint32_t tag_of_operand(const struct m *m, const struct expr_op *op, uint
 static uint32_t tag_of(const struct m *m, uint32_t expr, uint32_t row)
 {
     uint32_t stack[EXPR_STACK] = {0}, n = 0;
+    struct guess guess[EXPR_STACK];
     for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++) {
         if (is_scan_op(op) || (is_unary(op) && op->code != EX_NOT))
             return MAY_FAIL;
         if (is_operand(op)) {
+            guess[n] = guess_of_operand(m, op, row, (struct nones){0});
             stack[n++] = tag_of_operand(m, op, row);
         } else if (op->code == EX_NOT) {
             ASSERT(n > 0);
-            stack[n - 1] = stack[n - 1] == TAG_BOOL ? TAG_BOOL : MAY_FAIL;
+            stack[n - 1] = stack[n - 1] == TAG_BOOL ? TAG_BOOL : TRUTH_OR_FAIL;
+            guess[n - 1].is = UNKNOWN;
         } else {
             ASSERT(n > 1);
             n--;
-            stack[n - 1] = tag_of_pair(op->code, stack[n - 1], stack[n]);
+            stack[n - 1] = tag_of_pair(op->code, stack[n - 1], stack[n], guess[n - 1]);
+            guess[n - 1] = guess_of_pair(op->code, guess[n - 1], guess[n]);
         }
-        if (stack[n - 1] == MAY_FAIL)
-            return MAY_FAIL;
     }
-    return stack[0];
+    return may_fail(stack[0]) ? MAY_FAIL : stack[0];
 }
 
 /* The compiler has checked a plain constant. */
