@@ -172,26 +172,28 @@ static bool is_acquire_without_keep(const struct model_plan *p, const struct exe
     return true;
 }
 
-static const struct record *session_before(const struct steps *s, const struct executed *keep, const struct record *r)
+/* A client has one slot for each lock, and one for the sessions that belong to no lock. */
+static uint32_t session_slot(const struct model_plan *p, const struct executed *step)
 {
-    while (s->p->n_opens > 0 && r-- > s->record) {
-        const struct executed *opener = r->verb == V_ADMITS ? users_step(s, s->step_of[r - s->record]) : NULL;
-        if (opener != NULL && opener->client == keep->client && opener->k->lock == keep->k->lock)
-            return r;
-    }
-    return NULL;
+    return step->client * (p->n_locks + 1) + (step->k->lock < p->n_locks ? step->k->lock : p->n_locks);
 }
 
 void outcomes_read_renewals(struct reader *x)
 {
     const struct steps *s = x->s;
-    for (const struct record *r = s->record; r < s->record + s->n_records; r++) {
+    const size_t slots = (size_t)x->p->n_clients * (x->p->n_locks + 1);
+    const struct record **last_session = arena_alloc(&x->arena, (slots + 1) * sizeof(const struct record *));
+    for (const struct record *r = s->record; last_session != NULL && r < s->record + s->n_records; r++) {
         const uint32_t number = s->step_of[r - s->record];
         const struct executed *step = users_step(s, number);
+        if (r->verb == V_ADMITS && step != NULL)
+            last_session[session_slot(x->p, step)] = r;
         if (r->verb == V_KEEPS ? step != NULL && step == step_at(s, number)
                                : r->verb == V_ACQUIRES && is_acquire_without_keep(x->p, step))
-            follow_lease(x, (struct kept_lease){.keep = step, .name = r->object, .session = session_before(s, step, r)},
-                         r + 1);
+            follow_lease(
+                x,
+                (struct kept_lease){.keep = step, .name = r->object, .session = last_session[session_slot(x->p, step)]},
+                r + 1);
     }
     for (const struct executed *step = s->list.row; step < LIST_END(&s->list); step++)
         if (is_users(x->p, step) && step->k->op == OP_SHARE && step->k->step_end != 0 &&

@@ -154,6 +154,8 @@ static void commit(struct store *w, uint16_t call)
     shared_count_saved(w->m, k, w->m->p->registers[k->reg].name, 0);
     if (RARELY(w->m->p->ran != NULL))
         hold_note_overwrite(w->m, k->client, (struct value){r->value, r->tag}, v);
+    w->m->other_keys_unchanged &= w->m->changed_key == NONE16;
+    w->m->changed_key = k->reg;
     r->version++;
     r->exists = !is_delete;
     r->value = is_delete ? 0 : k->arg[ARG_VALUE];
@@ -272,6 +274,7 @@ static void store_crashed(struct m *m, uint16_t service, enum losing losing)
             continue;
         struct value f = value_int(r->version);
         data_record(m, w.process, w.plan->name, V_FORGETS, m->p->registers[reg].name, &f, 1, 0);
+        m->other_keys_unchanged = false;
         r->exists = 0;
         r->value = 0;
         r->tag = TAG_NONE;

@@ -10,6 +10,8 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
 {
     ns *begins = arena_alloc(&j->arena, (j->c->sim.n_processes + 1) * sizeof *begins);
     o->step = arena_alloc(&j->arena, (j->c->model.n_clients + 1) * sizeof *o->step);
+    o->key_hash = arena_alloc(&j->arena, (j->c->model.n_registers + 1) * sizeof *o->key_hash);
+    o->keys_hash = 0;
     if (j->arena.failed)
         return false;
     o->flow = *j->flow;

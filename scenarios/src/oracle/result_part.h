@@ -108,6 +108,9 @@ enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject);
 
 uint32_t result_capacity(const struct subjects *x);
 void result_read(const struct subjects *x, struct sim *s, struct result *out);
+struct observer;
+/* The hash that result_read() would give, without reading unchanged keys. Other subjects need observer_moved(). */
+uint64_t observed_result_hash(const struct subjects *x, struct observer *o, struct result *scratch);
 struct result result_kept(struct arena *arena, const struct result *r);
 
 /* --- observe.c --- */
@@ -121,6 +124,7 @@ struct observer {
     const uint64_t *asks;
     uint64_t events;
     uint64_t served; /* the locks that a step has asked for with success; its caller may clear it */
+    uint64_t *key_hash, keys_hash; /* for observed_result_hash(): by register, and their sum */
     /* What the last event did. */
     bool broken;     /* the run has ended with an error, or at a limit */
     uint16_t client; /* that has left a change or the end of a round; NONE16: none has */

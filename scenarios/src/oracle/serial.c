@@ -474,10 +474,10 @@ static void try_refusal(struct serial *x, struct node *n, uint32_t i)
 
 static bool result_changed(struct serial *x, struct node *n)
 {
-    result_read(&x->j->subjects, x->o->r->sim, &x->j->scratch[0]);
-    if (x->j->scratch[0].hash == n->hash)
+    const uint64_t hash = observed_result_hash(&x->j->subjects, x->o, &x->j->scratch[0]);
+    if (hash == n->hash)
         return false;
-    n->hash = x->j->scratch[0].hash;
+    n->hash = hash;
     n->changed_at = sim_now(x->o->r->sim);
     n->quiet = 0;
     n->offered = false;
@@ -662,9 +662,7 @@ static bool switch_operators_off(struct serial *x)
 
 static void play_from_start(struct serial *x)
 {
-    struct node n = {.offered = true};
-    result_read(&x->j->subjects, x->o->r->sim, &x->j->scratch[0]);
-    n.hash = x->j->scratch[0].hash;
+    struct node n = {.offered = true, .hash = observed_result_hash(&x->j->subjects, x->o, &x->j->scratch[0])};
     if (others_make_changes(x->j))
         play(x, n);
     else

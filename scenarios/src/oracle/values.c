@@ -121,14 +121,23 @@ static void drop_hidden(const struct subjects *x, struct result *r)
     r->n = n;
 }
 
-void result_read(const struct subjects *x, struct sim *s, struct result *r)
+/* The hash of a result is the sum of these, so that one entry can change without a look at the others. */
+static uint64_t entry_hash(const struct result_entry *e)
+{
+    const uint64_t place = (uint64_t)e->place.kind << 56 | e->value.tag << 48 | (uint64_t)e->place.index << 32 |
+                           (uint64_t)e->place.column << 16 | e->place.tag;
+    return hash_mix(hash_mix(hash_mix(place) + (uint64_t)e->place.key) + (uint64_t)e->value.v);
+}
+
+/* Of the registers, it reads only `keys`. */
+static void read_with_keys(const struct subjects *x, struct sim *s, struct ids keys, struct result *r)
 {
     const struct model_plan *p = x->p;
     r->n = 0;
     read_effects(x, s, r);
-    for (uint16_t i = 0; i < (uint16_t)p->n_registers; i++)
+    for (uint32_t i = keys.first; i < keys.first + keys.n; i++)
         if (x->left_out[i] == LEFT_IN)
-            put(r, place_of(PLACE_KEY, i, 0, no_key), query_register(s, i));
+            put(r, place_of(PLACE_KEY, i, 0, no_key), query_register(s, (uint16_t)i));
     for (uint32_t row = 0; row < p->n_rows; row++)
         read_row(x, s, row, r);
     for (uint32_t i = 0; i < p->n_jobs; i++)
@@ -137,15 +146,31 @@ void result_read(const struct subjects *x, struct sim *s, struct result *r)
     ASSERT(r->n <= result_capacity(x));
     if (x->hidden != 0)
         drop_hidden(x, r);
-    struct hasher h = {0, 0};
-    for (const struct result_entry *e = r->entry; e < r->entry + r->n; e++) {
-        hash_words(&h,
-                   (uint64_t)e->place.kind << 56 | e->value.tag << 48 | (uint64_t)e->place.index << 32 |
-                       (uint64_t)e->place.column << 16 | e->place.tag,
-                   (uint64_t)e->place.key);
-        hash_word(&h, (uint64_t)e->value.v);
+}
+
+void result_read(const struct subjects *x, struct sim *s, struct result *r)
+{
+    read_with_keys(x, s, (struct ids){0, x->p->n_registers}, r);
+    r->hash = 0;
+    for (const struct result_entry *e = r->entry; e < r->entry + r->n; e++)
+        r->hash += entry_hash(e);
+}
+
+uint64_t observed_result_hash(const struct subjects *x, struct observer *o, struct result *scratch)
+{
+    const struct ids keys = query_take_changed_keys(o->r->sim);
+    uint64_t rest = 0;
+    for (uint32_t i = keys.first; i < keys.first + keys.n; i++) {
+        o->keys_hash -= o->key_hash[i];
+        o->key_hash[i] = 0;
     }
-    r->hash = h.h;
+    read_with_keys(x, o->r->sim, keys, scratch);
+    for (const struct result_entry *e = scratch->entry; e < scratch->entry + scratch->n; e++)
+        if (e->place.kind == PLACE_KEY)
+            o->keys_hash += o->key_hash[e->place.index] = entry_hash(e);
+        else
+            rest += entry_hash(e);
+    return o->keys_hash + rest;
 }
 
 struct result result_kept(struct arena *arena, const struct result *r)

@@ -169,23 +169,24 @@ static int64_t backed_off(const struct program *g, const struct instr *wait, int
     return rounds;
 }
 
-/* The last jump back to this instruction; NONE32: no loop begins there. */
-static uint32_t back_edge(const struct program *g, uint32_t head)
+/* For each instruction, the last jump back to it; NONE32: no loop begins there. A handler's jump into the body is none. */
+static void find_back_edges(const struct program *g, uint32_t *back_edge)
 {
-    for (uint32_t pc = head < g->handlers ? g->handlers : g->end; pc-- > head;)
-        if (step_closes_loop(g->p->code, pc) && g->p->code[pc].jump == head)
-            return pc;
-    return NONE32;
+    for (uint32_t pc = g->first; pc < g->end; pc++) {
+        back_edge[pc] = NONE32;
+        if (step_closes_loop(g->p->code, pc) && (pc < g->handlers || g->p->code[pc].jump >= g->handlers))
+            back_edge[g->p->code[pc].jump] = pc;
+    }
 }
 
 /* Counters are the bound of the outermost loop without a count, so that each is a factor only once. */
-static void count_loops(const struct program *g)
+static void count_loops(const struct program *g, const uint32_t *back_edge)
 {
     const struct instr *code = g->p->code;
     uint32_t counters_from = g->first;
     int64_t most = 1;
     for (uint32_t head = g->first; head < g->end; head++) {
-        uint32_t back = back_edge(g, head);
+        uint32_t back = back_edge[head];
         int64_t rounds = 1;
         if (back != NONE32 && loop_count(g->p, head) != NULL) {
             rounds = bound_of(g, loop_count(g->p, head));
@@ -207,7 +208,8 @@ static void count_loops(const struct program *g)
 const int64_t *flow_find_rounds(struct arena *arena, const struct model_plan *p)
 {
     int64_t *rounds = arena_alloc(arena, (p->n_code + 1) * sizeof *rounds);
-    for (uint32_t i = 0; rounds != NULL && i < p->n_clients; i++) {
+    uint32_t *back_edge = arena_alloc(arena, (p->n_code + 1) * sizeof *back_edge);
+    for (uint32_t i = 0; !arena->failed && i < p->n_clients; i++) {
         const struct client_plan *c = &p->clients[i];
         if (c->keeps_for != NONE16)
             continue;
@@ -216,8 +218,9 @@ const int64_t *flow_find_rounds(struct arena *arena, const struct model_plan *p)
             g.handlers = p->handlers[k].code < g.handlers ? p->handlers[k].code : g.handlers;
         for (uint32_t pc = g.first; pc < g.end; pc++) /* several nodes may run this code */
             rounds[pc] = 1;
+        find_back_edges(&g, back_edge);
         if (!c->background) /* a server protocol has an option for its patience, and that is a timer */
-            count_loops(&g);
+            count_loops(&g, back_edge);
     }
     return rounds;
 }
