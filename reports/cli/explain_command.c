@@ -43,6 +43,8 @@ static bool did_harm(const struct run *r) { return ((r->judgement.harms & ~ERROR
 static bool has_faults_of(const struct compiled *other, const struct compiled *c)
 {
     for (const struct fault_plan *f = c->sim.faults; f < c->sim.faults + c->sim.n_faults; f++) {
+        if (f > c->sim.faults && f[-1].line == f->line)
+            continue;
         uint32_t i = 0;
         while (i < other->sim.n_faults && other->sim.faults[i].line != f->line)
             i++;

@@ -156,6 +156,13 @@ at 1s: crash whoever rules|'leads', or 'holds'
 at 1s: cut one of peers - whoever leads|only one
 at 1s: isolate a peers|one of
 END
+printf '%s\n' 'fencepost 2' 'node w1..w100' 'w1..w100: wait 2s' 'node a' 'a:' '  lead term 1' '  wait 2s' 'until 1s' >crowd.fence
+with crowd 'every 800us: pause whoever leads for 1us'
+check "the limit of faults counts each once, however many nodes it could hit" 0 run --json a.fence
+says '"faults_struck":1249,'
+with crowd 'every 20us: pause whoever leads for 1us'
+check "the limit of faults times nodes has its own message" 2 run a.fence
+complains 'faults times nodes'
 printf '%s\n' 'fencepost 2' 'node a' 'a: work 1s' 'every 1s: crash a' >a.fence
 check "every needs an end" 2 run a.fence
 complains 'until 1h'

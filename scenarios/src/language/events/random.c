@@ -12,6 +12,7 @@
 #include "scenarios/src/language/syntax/print.h"
 
 #define REPEATED_FAULTS_MAX 100000U
+#define VICTIM_FAULTS_MAX 2000000U /* bounds the memory of `whoever`, which has one fault for each node */
 
 /* A copy of the rest of the line, with this name in place of the tokens from..to. Without a name, it ends there. */
 static const struct token *tokens_with(struct compile *c, const struct token *from, const struct token *to,
@@ -239,9 +240,14 @@ void compile_every(struct compile *c)
          at += draw_between(lot, least, most)) {
         add_once(c, &v, lot, at, NULL);
         lot = split_mix(lot + 3);
-        if (c->faults.n > REPEATED_FAULTS_MAX)
+        if (++c->events.n_repeated > REPEATED_FAULTS_MAX)
             complain(c, every, "this gives over %u faults; choose a longer period, or an earlier 'until'",
                      REPEATED_FAULTS_MAX);
+        else if (c->faults.n > VICTIM_FAULTS_MAX)
+            complain(
+                c, every,
+                "with 'whoever', faults times nodes can be at most %u; choose a longer period, or an earlier 'until'",
+                VICTIM_FAULTS_MAX);
     }
 }
 

@@ -20,7 +20,7 @@
 
 /* How long the lists were that a line adds to, and which expectation stood above. */
 struct mark {
-    uint32_t faults, triggers, trigger_lines, mays, ids, exprs, expectations, asks, ask_places, choices;
+    uint32_t faults, repeated, triggers, trigger_lines, mays, ids, exprs, expectations, asks, ask_places, choices;
     uint32_t code, condition, handlers, statements, sets, captures;
     bool has_above;
     uint8_t above;
@@ -29,6 +29,7 @@ struct mark {
 static struct mark mark_now(const struct compile *c)
 {
     return (struct mark){.faults = c->faults.n,
+                         .repeated = c->events.n_repeated,
                          .triggers = c->triggers.n,
                          .trigger_lines = c->events.trigger_lines.n,
                          .mays = c->mays.n,
@@ -51,6 +52,7 @@ static struct mark mark_now(const struct compile *c)
 static void take_back(struct compile *c, const struct mark *m)
 {
     c->faults.n = m->faults;
+    c->events.n_repeated = m->repeated;
     c->triggers.n = m->triggers;
     c->events.trigger_lines.n = m->trigger_lines;
     c->mays.n = m->mays;
