@@ -210,7 +210,7 @@ static struct goal find_goal(void)
 {
     const char *names = setting("FENCEPOST_FIND");
     struct diags diags = {0};
-    struct goal goal = {.phases = true};
+    struct goal goal = {0};
     if (names == NULL)
         return goal;
     const struct compiled *c = scenario_compile(scenario, case_index, find_gates(), 0, &diags);
@@ -279,7 +279,7 @@ static void set_up(void)
         .written = scenario, .name = scenario_case_name(scenario, case_index), .without = find_gates()};
     if (rediscover != NULL)
         remove_own_faults(rediscover);
-    t->goal = find_goal();
+    t->goal = goal_of_inputs(find_goal());
     enum space_problem problem = goal_open(&t->goal, scenario, case_index, find_gates(), 0, &diags, &space, &t->wanted);
     if (problem != SPACE_OK)
         give_up(problem_text[problem], diags.n > 0 ? diags.row[0].text : "");

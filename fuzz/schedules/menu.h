@@ -34,7 +34,10 @@ struct build {
     uint16_t offered[OFFERED_SLOTS]; /* a hash table of 1 + the index of each offer */
 };
 
-static inline bool menu_failed(const struct build *b) { return b->offers.n > OFFERS_MAX || b->arena->failed; }
+static inline bool menu_failed(const struct build *b)
+{
+    return b->sp->lacks_menu || b->offers.n > OFFERS_MAX || b->arena->failed;
+}
 
 /* --- magnitude.c ----------------------------------------------------------------------------- */
 

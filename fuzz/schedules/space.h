@@ -115,6 +115,7 @@ struct space {
     bool draws_rivals;        /* they also let another of the rivals go first: see order.h */
     uint64_t tied;            /* a process_bit() for each node whose ties `exhaust` saw go one way only */
     bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
+    bool lacks_menu;          /* see space_new_for_replays() */
     rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */
     bool loops_change;        /* as in struct result_scope */
     struct run *ahead;        /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */
@@ -157,6 +158,9 @@ enum space_problem {
  * them; with one of RULES_OF_RESULTS, the space has a judge of results. On SPACE_OK *out is to be freed. */
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
                              rule_set signs, struct diags *diags, struct space **out);
+/* The same without candidate faults, so that no case is too large. It can only judge runs with given faults. */
+enum space_problem space_new_for_replays(const struct scenario *s, uint32_t case_index, uint32_t without,
+                                         uint32_t put_back, rule_set signs, struct diags *diags, struct space **out);
 struct fault_times {
     ns last_start; /* no fault begins later, although the run goes on; NS_NEVER: any time */
     ns patience;   /* the longest fault outlasts this too, beside all that the text of the programs shows */

@@ -120,7 +120,9 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     rule_set signs = g->signs | signs_among(g->rules) | (harms & OVERLAP_RULES);
     if (is_plain || harms & RIGHT_RESULT_WANTED)
         signs |= RIGHT_RESULT_WANTED;
-    const enum space_problem problem = space_new(s, case_index, without, put_back, signs, diags, out);
+    enum space_problem problem = space_new(s, case_index, without, put_back, signs, diags, out);
+    if (problem == SPACE_TOO_MUCH && g->faults_given)
+        problem = space_new_for_replays(s, case_index, without, put_back, signs, diags, out);
     if (problem != SPACE_OK)
         return problem;
     struct space *sp = *out;

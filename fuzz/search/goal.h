@@ -21,7 +21,15 @@ struct goal {
     bool merges_states; /* the search keeps no history, so its harm leaves out `linearizable` */
     bool phases;        /* its samples vary the starts of periodic nodes */
     bool situations;    /* it looks for those, and for no rule */
+    bool faults_given;  /* so a case with too many candidate faults is opened without any */
 };
+
+/* The goal with which the fuzz target opens a case. An input means the same run only to a reader that does so too. */
+static inline struct goal goal_of_inputs(struct goal g)
+{
+    g.phases = true;
+    return g;
+}
 
 /* Adds what one value of --find stands for. A rule of the file may be called `harm` or `two-leaders`.
  * False: it is unknown. */

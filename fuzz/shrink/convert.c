@@ -109,9 +109,9 @@ static uint32_t find_machine(const struct sim_plan *plan, const char *name)
  * out, for nothing runs there, are on any side. */
 static bool same_sides(const struct pair *k, struct ids file, struct ids plan)
 {
-    uint32_t other[64];
+    uint32_t other[CONVERT_IDS_MAX];
     const uint16_t *x = &k->file->ids[file.first], *y = &k->plan->ids[plan.first];
-    if (file.n > 64)
+    if (file.n > CONVERT_IDS_MAX)
         return false;
     for (uint32_t m = 0; m < file.n; m++) {
         other[m] = find_machine(k->plan, k->file->names->text[k->file->machines[m].name]);
@@ -282,8 +282,8 @@ static void leave_out(struct converted *out, uint32_t line, const char *why)
 /* The processes of the space with these names. False: it lacks one, or there is no room. */
 static bool bring_ids(const struct pair *k, struct ids file, struct ids *out)
 {
-    uint16_t list[64];
-    if (file.n > 64)
+    uint16_t list[CONVERT_IDS_MAX];
+    if (file.n > CONVERT_IDS_MAX)
         return false;
     for (uint32_t i = 0; i < file.n; i++) {
         list[i] = find_process(k, k->file->ids[file.first + i]);
@@ -297,8 +297,8 @@ static bool bring_ids(const struct pair *k, struct ids file, struct ids *out)
 /* Sides by machine of the space; whom the file does not have sees all. */
 static bool bring_sides(const struct pair *k, struct ids file, struct ids *out)
 {
-    uint16_t list[64] = {0};
-    if (k->plan->n_machines > 64)
+    uint16_t list[CONVERT_IDS_MAX] = {0};
+    if (k->plan->n_machines > CONVERT_IDS_MAX)
         return false;
     for (uint32_t m = 0; m < file.n; m++) {
         uint32_t to = find_machine(k->plan, k->file->names->text[k->file->machines[m].name]);

@@ -7,6 +7,8 @@
 
 #include "fuzz/shrink/input.h"
 
+#define CONVERT_IDS_MAX 64 /* the processes that one fault names, or all machines of a partition */
+
 struct converted {
     struct schedule schedule; /* whole addresses, each of a point of the file's own run */
     uint32_t left_out;        /* fault lines that are none of this space's deviations */

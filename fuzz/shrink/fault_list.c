@@ -264,7 +264,7 @@ const char **fault_list_lines(struct fault_list *l)
     char line[LINE_BYTES];
     for (uint32_t i = 0; lines != NULL && i < l->all.n; i++) {
         const size_t n = fault_line_text(&l->plan, &l->all.row[i], line, sizeof line);
-        if (n == 0)
+        if (n == 0 || n >= sizeof line)
             return NULL;
         lines[i] = arena_text(&l->arena, line, n);
     }

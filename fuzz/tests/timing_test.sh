@@ -29,6 +29,9 @@ check "no search moves a written start" 0 fuzz lease.fence -n 3000
 check "a rule that a phase breaks without a fault is told, and passes" 0 fuzz slots.fence -n 500 --json
 says '"kind":"start-together"'
 check "--strict fails for it" 1 fuzz slots.fence -n 500 --strict
+printf '\0\0\0\0\5\0\0\1\0\145\315\35\0\0\0\2\0\0\0\0\0\0\0\3' >input # start a at 500ms
+check "shrink keeps the common start for a fuzzer input, as the fuzz target does" 2 shrink slots.fence input
+complains 'breaks nothing'
 echo 'ignore rule any-start-time' >>slots.fence
 check "a line confirms the common start to fuzz" 0 fuzz slots.fence -n 500 --strict --json
 says_not start-together

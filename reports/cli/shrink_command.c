@@ -60,7 +60,8 @@ static int read_input(struct shrinking *k)
     if (problem != FILE_OK)
         return front_complain_file(path, problem, error);
     enum shard_result result = shards_read(k->bytes, k->n, &k->records, &line);
-    if (result == SHARD_FOREIGN) /* an input, then */
+    k->own.look.from_input = result == SHARD_FOREIGN;
+    if (k->own.look.from_input)
         return STATUS_GOOD;
     if (result != SHARD_OK)
         return looking_complain_shard(path, line, result);
@@ -122,7 +123,10 @@ static int from_lines(struct shrinking *k, const struct compiled *c, enum strip_
     target_close(&k->target);
     /* A fuzzer input names places on the menu of --rediscover. */
     o.look.rediscover = 1 + (strip == STRIP_KINDS && !o.look.to_input ? STRIP_MILDER : strip);
+    o.look.faults_given = !o.look.to_input;
     int status = target_open(&k->target, &k->l, k->case_index, &o);
+    if (status == STATUS_GOOD && k->target.sp->lacks_menu) /* no schedule can name them, so they stay a list */
+        return status;
     if (status == STATUS_GOOD && !convert_from_file(k->target.sp, c, true, &from))
         status = front_no_memory();
     if (status != STATUS_GOOD)
@@ -153,7 +157,6 @@ static int from_input(struct shrinking *k)
         return STATUS_WRONG;
     }
     (void)input_read(k->target.sp, bytes, k->n, &k->d.schedule);
-    k->target.sp->draws_rivals = true; /* as in the fuzz target; else the player refuses a rival's late start */
     k->player->low_addresses = true;
     int status = finds_break(k, k->target.wanted) ? STATUS_GOOD : complain_whole(k);
     k->player->low_addresses = false;
@@ -314,7 +317,8 @@ static bool fits_schedule(const struct sim_plan *plan)
 {
     bool fits = plan->n_faults <= SCHEDULE_MAX;
     for (uint32_t i = 0; i < plan->n_faults; i++)
-        fits &= plan->faults[i].what == 0 && plan->faults[i].kind != FAULT_SLOW_LINK;
+        fits &= plan->faults[i].what == 0 && plan->faults[i].kind != FAULT_SLOW_LINK &&
+                plan->faults[i].a.n <= CONVERT_IDS_MAX && plan->faults[i].b.n <= CONVERT_IDS_MAX;
     for (uint32_t i = 0; i < plan->n_triggers; i++)
         fits &= plan->triggers[i].what == 0 || plan->triggers[i].fault == NONE32;
     return fits;
@@ -377,7 +381,9 @@ static int shrink_list(struct shrinking *k)
 {
     struct target whole;
     struct fault_list list = {0};
-    int status = target_open(&whole, &k->l, k->case_index, k->o);
+    struct options o = *k->o;
+    o.look.faults_given = true;
+    int status = target_open(&whole, &k->l, k->case_index, &o);
     if (status == STATUS_GOOD)
         k->listed = front_compile(&k->l, k->case_index, whole.without, whole.put_back, &status);
     if (k->listed != NULL) {
@@ -405,10 +411,11 @@ static int shrink_file(struct shrinking *k)
         return shrink_list(k);
     }
     status = from_lines(k, c, STRIP_KINDS, &breaks);
-    if (status == STATUS_GOOD && !breaks) /* times matter: those that a person chose stay */
+    if (status == STATUS_GOOD && !breaks &&
+        !k->target.sp->lacks_menu) /* times matter: those that a person chose stay */
         status = from_lines(k, c, STRIP_LOOSE, &breaks);
     if (status == STATUS_GOOD)
-        status = breaks ? put_shrunk(k) : complain_whole(k);
+        status = breaks ? put_shrunk(k) : k->target.sp->lacks_menu ? shrink_list(k) : complain_whole(k);
     compiled_free(c);
     return status;
 }

@@ -31,7 +31,7 @@ struct looking {
     uint32_t jobs;
     uint32_t shard, shards; /* shard from 1; 0: none */
     bool merge, keep_going, enumerate;
-    bool as_is, to_input;                /* shrink */
+    bool as_is, from_input, to_input;    /* shrink */
     uint32_t seeds;                      /* gates: that the median is of. fuzz: of a file with random lines */
     const char *state;                   /* folder, NULL: none */
     unsigned arms;                       /* bits of enum arm */
@@ -40,6 +40,7 @@ struct looking {
     bool harm;                           /* as `--find harm`, also if the file has a rule of that name */
     rule_set signs;                      /* bits INV_x of signs that count besides */
     bool phases;                         /* fuzz: see struct goal */
+    bool faults_given;                   /* shrink: see struct goal */
     bool merges_states;                  /* exhaust: see struct goal */
     const bool *unsearched;              /* by case: it is not searched if this one has a finding. NULL: all are */
     bool reaches;                        /* looks for situations: */

@@ -281,6 +281,7 @@ static int open_target(struct target *t, struct loaded *l, uint32_t case_index, 
     t->goal = (struct goal){.signs = o->look.signs,
                             .harm = o->look.harm,
                             .phases = o->look.phases,
+                            .faults_given = o->look.faults_given,
                             .strict = o->strict != STRICT_NOT,
                             .merges_states = o->look.merges_states,
                             .situations = o->look.reaches};
@@ -293,6 +294,8 @@ static int open_target(struct target *t, struct loaded *l, uint32_t case_index, 
     }
     if (status != STATUS_GOOD)
         return status;
+    if (o->look.from_input)
+        t->goal = goal_of_inputs(t->goal);
     const enum space_problem problem = goal_open(&t->goal, t->scenario, t->case_index, front_without(o, t->scenario),
                                                  front_put_back(o, t->scenario), &diags, &t->sp, &t->wanted);
     return is_quiet && problem != SPACE_OK ? STATUS_WRONG : complain_space(t, problem, &diags);

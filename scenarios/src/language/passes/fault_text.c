@@ -374,12 +374,27 @@ static void say_end(struct said *s, const struct fault_plan *f, uint32_t nth)
         say_processes(s, nth == 1 ? f->a : f->b);
 }
 
+/* A partition of all machines in two, whose names would leave no room in a line for the rest. */
+static bool needs_isolate(const struct sim_plan *plan, const struct fault_plan *f)
+{
+    return f->kind == FAULT_PARTITION && f->text != NONE16 &&
+           strlen(plan->names->text[f->text]) > LINE_BYTES_MAX * 7 / 8 && !ids_hold(plan, f->a, 0) &&
+           !ids_hold(plan, f->a, 3);
+}
+
 static void say_fault(struct said *s, const struct fault_plan *f, const char *form)
 {
     ASSERT(f->kind < FAULTS);
     s->unsayable = f->kind == FAULT_RESUME_ORDER && f->order == RESUME_MERGED;
+    if (needs_isolate(s->plan, f) && take_gap(&form, "partition {whom}")) {
+        say(s, "isolate ");
+        for (const char *side = s->plan->names->text[f->text]; side[0] != '\0' && side[1] != '|'; side++)
+            say(s, (char[]){*side, '\0'});
+    }
     while (*form != '\0') {
-        if (take_gap(&form, "{whom}"))
+        if (*form != '{')
+            say(s, (char[]){*form++, '\0'});
+        else if (take_gap(&form, "{whom}"))
             say_whom(s, f);
         else if (take_gap(&form, "{a}") || take_gap(&form, "{b}") || take_gap(&form, "{c}"))
             say_end(s, f, (uint32_t)(form[-2] - 'a') + 1);
