@@ -42,6 +42,7 @@ enum open_because {
     OPEN_BY_SERVED,
     OPEN_BY_COUNTER, /* see counters.c */
     OPEN_BY_TIE,     /* see TIES_UNSHOWN */
+    OPEN_BY_POLL,    /* a finding with skipped polls does not replay: see polls.c */
     OPEN_BY_STATES,  /* they do not fit into the memory that a search may use */
     OPEN_BY_MEMORY,  /* the machine has no more */
     OPEN_BY_DEATH
@@ -90,6 +91,7 @@ struct search_reach {
     struct line_set excused;  /* requirements that were false, and did not count because of a fault */
     struct line_set overdue;  /* see RAN_OVERDUE */
     struct endings endings;
+    struct skipped_polls polls;
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */

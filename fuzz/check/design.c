@@ -88,6 +88,7 @@ bool design_narrow(struct design *d, const struct design *whole, const struct ch
     static struct diags diags;
     *d = (struct design){
         .o = o, .written = whole->written, .case_index = whole->case_index, .quick = true, .narrowing = n};
+    d->is_brief = o->work < whole->o->work;
     bool opened = open_table(d, &diags);
     design_leave_out(d, ROW_OWN_FAULTS);
     return opened;

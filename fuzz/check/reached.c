@@ -124,6 +124,12 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     endings_join(&all->endings, &more->endings);
     if (!lock_is_assumed(all->left_out))
         all->left_out = more->left_out;
+    if (more->polls.line > 0 && (all->polls.line == 0 || more->polls.period < all->polls.period)) {
+        all->polls.line = more->polls.line;
+        all->polls.period = more->polls.period;
+    }
+    all->polls.rounds += more->polls.rounds;
+    all->polls.sleeps += more->polls.sleeps;
     all->leaders |= more->leaders;
     all->late |= more->late;
     all->unordered |= more->unordered;

@@ -22,6 +22,7 @@ struct listing {
     struct outcome *row;
     uint32_t n, max;
     uint64_t until;        /* see sweeper_work() */
+    uint64_t judge_until;  /* the same for result_judge_events(), which that leaves out; 0: no limit */
     struct culprit wanted; /* of a window */
     ns grid;               /* the unit of the rows */
     bool whole;
@@ -30,6 +31,8 @@ struct listing {
 static void list(struct listing *l, const struct stretch *s, uint64_t what)
 {
     l->whole &= s->end != STRETCH_UNDECIDED;
+    if (l->judge_until > 0 && result_judge_events(l->w->run->judge) >= l->judge_until && l->w->stop == SWEEP_GOES_ON)
+        l->w->stop = SWEEP_STOPPED;
     if (s->end == STRETCH_UNDECIDED)
         return;
     if (LIST_ROOM(l->row, l->n, l->max))
@@ -199,6 +202,7 @@ bool schedule_window(struct player *p, const struct schedule *schedule, uint32_t
     }
     if (base != NULL) {
         run_copy(w.run, base);
+        l.judge_until = w.run->judge != NULL ? result_judge_events(w.run->judge) + 2 * work : 0;
         list_all(&l, &s, tell_break);
         *out = window_around(&l, value);
         l.until += work / 2;

@@ -166,6 +166,7 @@ struct fault_times {
     ns patience;   /* the longest fault outlasts this too, beside all that the text of the programs shows */
     /* The roles of the file, if the scenario is that file with `start` lines of a search. NULL: its own. */
     const uint16_t *role;
+    bool may_skip_polls; /* see space_skip_polls() */
 };
 /* The same, with other times for its faults. */
 enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs,
@@ -213,6 +214,8 @@ void space_end_at(struct space *sp, struct until end); /* also between two runs 
 void space_note_arrival(struct space *sp, ns at);      /* see last_arrival in struct model_plan */
 /* Gives the runs that are made from now on these members of a model_plan. Each may be NULL. */
 void space_instrument(struct space *sp, uint8_t *ran, struct difference *differences, struct omission *omission);
+/* The same for `skipped`, in a space that was made with `may_skip_polls`. */
+void space_skip_polls(struct space *sp, struct skipped_polls *skipped);
 /* The same for these members of its plans, which put the programs of a copy in another order. */
 void space_reorder(struct space *sp, const ns *lags, const ns *begins, const struct client_plan *clients);
 

@@ -18,6 +18,7 @@
 #include "model/clients/custom_lock.h"
 
 #include "model/clients/client_part.h"
+#include "model/clients/idle_polls.h"
 #include "model/queries/expr.h"
 #include "model/tables/session.h"
 #include "model/tables/table.h"
@@ -192,6 +193,8 @@ static void released(struct m *m, uint16_t client)
         client_next(m, client);
     } else {
         m->clients[client].stage = STAGE_RETRY;
+        if (RARELY(m->skips_polls) && polls_skip(m, client, m->p->locks[run.lock].retry, TIMER_RETRY))
+            return;
         client_timer_set(m, client, T_RETRY, CLOCK_MONOTONIC,
                          client_clock(m, client, CLOCK_MONOTONIC) + m->p->locks[run.lock].retry, TIMER_RETRY);
     }

@@ -4,6 +4,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/clients/idle_polls.h"
 #include "model/clients/start_notes.h"
 #include "model/program/access.h"
 #include "model/queries/entries.h"
@@ -54,6 +55,8 @@ void act_wait(struct m *m, uint16_t client, const struct instr *k)
     if (!step_duration(m, client, k, &duration))
         return;
     m->clients[client].stage = STAGE_WAIT;
+    if (RARELY(m->skips_polls) && polls_skip(m, client, duration, TIMER_KEEPS))
+        return;
     client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, client_clock(m, client, CLOCK_MONOTONIC) + duration,
                      TIMER_KEEPS);
 }
@@ -255,6 +258,8 @@ bool step_assigns(struct m *m, uint16_t client, const struct instr *k)
     if (!expr_value(m, client, k->expr, k->line, &v))
         return false;
     step_stores(m, client, k, v);
+    if (round_is_idle(m, client))
+        round_note_assignment(m, client, k);
     return true;
 }
 
@@ -401,12 +406,14 @@ void act_every_next(struct m *m, uint16_t client, const struct instr *k)
     struct var_state *v = client_variable(m, client, k->var);
     ns now = client_clock(m, client, CLOCK_MONOTONIC);
     ASSERT(k->duration > 0);
-    if (!time_before(m->s, now, v->v)) /* else it is still to come: a loss interrupted the waiting */
-        v->v += (1 + time_units(m->s, time_later(m->s, now - v->v, 1) - 1, k->duration)) * k->duration;
     m->clients[client].stage = STAGE_WAIT;
     unsigned flags = k->every_mode == EVERY_POLLS ? TIMER_RETRY : 0;
     if (m->p->endless || polls_to_the_end(m, client, k))
         flags = TIMER_KEEPS;
+    if (RARELY(m->skips_polls) && polls_skip(m, client, k->duration, flags))
+        return;
+    if (!time_before(m->s, now, v->v)) /* else it is still to come: a loss interrupted the waiting */
+        v->v += (1 + time_units(m->s, time_later(m->s, now - v->v, 1) - 1, k->duration)) * k->duration;
     client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v, flags);
 }
 

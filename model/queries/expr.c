@@ -13,6 +13,7 @@
 #include "model/queries/expr.h"
 #include "model/queries/entries.h"
 #include "model/queries/own_rule.h"
+#include "model/queries/poll_round.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
 #include "model/queries/visible.h"
@@ -554,11 +555,17 @@ void expr_force(const struct expr_op *op, struct value sides[2], bool result)
         sides[1] = value_int(result == (op->code == EX_LT || op->code == EX_LE) ? 1 : -1);
 }
 
+APART bool expr_run_traced(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
+                           struct expr_tracer *tracer, struct value *out, enum model_failure *failure)
+{
+    return evaluate(m, client, scope, first_op, tracer, out, failure);
+}
+
 COLD bool expr_trace(struct m *m, uint32_t first_op, struct expr_tracer *tracer)
 {
     struct value v;
     enum model_failure failure;
-    return evaluate(m, NONE16, &of_rule, first_op, tracer, &v, &failure) && v.v != 0;
+    return expr_run_traced(m, NONE16, &of_rule, first_op, tracer, &v, &failure) && v.v != 0;
 }
 
 /* Most expressions are one operand. */
@@ -643,7 +650,8 @@ static bool run_plain(const struct m *m, uint16_t client, const struct expr_op *
 APART FLAT static bool run_or_fail(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out)
 {
     enum model_failure failure;
-    if (expr_run(m, client, expr, out, &failure))
+    if (round_is_idle(m, client) ? round_evaluate(m, client, NULL, expr, out, &failure)
+                                 : expr_run(m, client, expr, out, &failure))
         return true;
     sim_fail(m->s, (int32_t)failure, failing_line(m, client, line));
     return false;
@@ -652,6 +660,8 @@ APART FLAT static bool run_or_fail(struct m *m, uint16_t client, uint32_t expr, 
 FLAT bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out)
 {
     const struct expr_op *op = &m->p->exprs[expr];
+    if (RARELY(m->skips_polls))
+        return run_or_fail(m, client, expr, line, out);
     if (op[1].code == EX_END && is_plain(op)) {
         *out = plain_value(m, client, op);
         return true;

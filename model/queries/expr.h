@@ -35,6 +35,9 @@ struct expr_scope {
 _Static_assert(sizeof(struct expr_scope) == 16, "struct expr_scope has no padding");
 bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
                     enum model_failure *failure);
+/* As expr_run() without a scope, and as expr_on_server() with one. */
+bool expr_run_traced(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
+                     struct expr_tracer *tracer, struct value *out, enum model_failure *failure);
 /* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:
  * of none. */
 uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);

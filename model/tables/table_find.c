@@ -6,18 +6,26 @@
  * go in the order of the keys, numbers before texts, and their `some`, `no` and `count` do not see their own changes.
  * A `where` before `or update` decides about a new row only.
  */
-#include "model/queries/expr.h"
+#include "model/queries/poll_round.h"
 #include "model/queries/scan.h"
 #include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
 
 #include <string.h>
 
+static bool evaluate_in(struct m *m, const struct expr_scope *scope, uint32_t expr, struct value *out,
+                        enum model_failure *failure)
+{
+    const uint16_t client = m->calls[scope->call].client;
+    return round_is_idle(m, client) ? round_evaluate(m, client, scope, expr, out, failure)
+                                    : expr_on_server(m, scope, expr, out, failure);
+}
+
 bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t expr, struct value *out,
                     enum model_failure *failure)
 {
     struct expr_scope scope = {.first_cell = first_cell(t, row), .call = call};
-    return expr_on_server(t->m, &scope, expr, out, failure);
+    return evaluate_in(t->m, &scope, expr, out, failure);
 }
 
 bool table_broken(const struct table *t, uint16_t call, enum model_failure failure)
@@ -115,7 +123,7 @@ bool table_value(const struct table *t, uint16_t call, struct value *out)
     uint32_t value = statement_of(t, &t->m->calls[call])->value;
     enum model_failure failure;
     ASSERT(value != NONE32);
-    return expr_on_server(t->m, &scope, value, out, &failure) || table_broken(t, call, failure);
+    return evaluate_in(t->m, &scope, value, out, &failure) || table_broken(t, call, failure);
 }
 
 bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum model_failure *failure)

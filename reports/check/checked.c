@@ -368,6 +368,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
              "limit, or bound the faults with `may ... up to`"),
         [OPEN_BY_TIE] = ("a run fails if another node wins each tie, but no short list of lines repeats that run; "
                          "swap the names in the `node` line, and check again"),
+        [OPEN_BY_POLL] = ("a run fails if an idle worker polls right after a change, and the runs with its real timing "
+                          "are too many to try; let it poll less often, or raise --work"),
         [OPEN_BY_SERVED] = "nodes that serve a lock or store are only sampled, which is no proof",
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
         [OPEN_BY_STATES] = "there are too many states to keep; bound the faults with `may ... up to`",

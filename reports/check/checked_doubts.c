@@ -93,6 +93,41 @@ static struct text late_text(const struct design *d, uint64_t late)
     return PHRASE("{} may happen after its lock has gone to another worker", names);
 }
 
+#define POLLS_ASSUMPTION "the exact moment of a poll does not matter"
+
+static struct text polls_text(struct skipped_polls polls)
+{
+    return PHRASE("Line {} polls every {}, which gives too many runs to try.", polls.line, length_text(polls.period));
+}
+
+static struct text skipped_polls_method(const struct design *d)
+{
+    uint64_t samples = 0;
+    uint32_t kinds = 0;
+    for (uint32_t left = rows_with_skipped_polls(d); left != 0; left &= left - 1, kinds++)
+        samples += d->cell[lowest_bit(left)].sample.played;
+    return PHRASE(
+        "{} So for {#kind|kinds} of fault, an idle worker asked only when something had changed, and then at once."
+        "[? {:grouped} samples with the real timing found no harm, which is no proof.]",
+        polls_text(d->answer->reached.polls), kinds, samples > 1, samples);
+}
+
+struct text checked_skipped_polls(const struct checked *k)
+{
+    const struct design *shown = &k->design[k->shown];
+    struct skipped_polls polls = {0};
+    struct text names = {0};
+    for (const struct design *d = k->design; d < k->design + k->n; d++) {
+        if (d->answer == NULL || d->answer->reached.polls.line == 0 ||
+            (d == shown && design_worst(d) < CELL_HALF_DONE && design_doubts(d) >> DOUBT_POLLS & 1))
+            continue;
+        polls = d->answer->reached.polls;
+        SAY(&names, "[?, ]'{:shown}'", names.n > 0, checked_design_title(k, (uint32_t)(d - k->design)));
+    }
+    return PHRASE("[?{} So some results without harm[? in {}] assume that " POLLS_ASSUMPTION ".]", polls.line > 0,
+                  polls_text(polls), k->n > 1, names);
+}
+
 struct text doubts_of_fix(const struct design *fixed)
 {
     struct search_reach reached = {0};
@@ -106,6 +141,8 @@ struct text doubts_of_fix(const struct design *fixed)
         SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, &reached.endings));
     if (lock_is_assumed(reached.left_out))
         SAY(&t, "[? ]An {}.", t.n > 0, assumed_lock_text(&fixed->c->model, reached.left_out, LEFT_OUT_WORDS));
+    if (reached.polls.line > 0 && !(fixed->c->confirmed >> DOUBT_POLLS & 1))
+        SAY(&t, "[? ]The search of this fix assumes that " POLLS_ASSUMPTION ".", t.n > 0);
     return t;
 }
 
@@ -134,6 +171,8 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_EXCUSED_DEADLINE)));
     if (doubt == DOUBT_TOGETHER)
         return PHRASE("the nodes start together");
+    if (doubt == DOUBT_POLLS)
+        return PHRASE(POLLS_ASSUMPTION);
     if (doubt == DOUBT_RANDOM)
         return PHRASE("the random faults of {} do no harm with other seeds either (`fuzz` tries those)",
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_RANDOM)));
@@ -236,6 +275,8 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_TOGETHER)
         return PHRASE(
             "With other start times, a rule breaks without any fault. `{fencepost} fuzz --strict` shows how.");
+    if (doubt == DOUBT_POLLS)
+        return skipped_polls_method(d);
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
@@ -250,7 +291,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_SKIPPED] = "that work may be skipped",
                                                        [DOUBT_LATE] = "a side effect may come late",
                                                        [DOUBT_EXCUSED] = "it need not",
-                                                       [DOUBT_TOGETHER] = "they always start together"};
+                                                       [DOUBT_TOGETHER] = "they always start together",
+                                                       [DOUBT_POLLS] = "the moment does not matter"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)

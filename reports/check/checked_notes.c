@@ -96,6 +96,7 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
     checked_scope_notes(k, note);
     explain_cells(k, whys, brevity, note);
     note[NOTE_PROGRESS] = harmless_runs(&k->design[k->shown]);
+    note[NOTE_SKIPPED_POLLS] = checked_skipped_polls(k);
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
     scenario_simplified(k->l->scenario, k->o->verbose ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);

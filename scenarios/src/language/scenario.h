@@ -117,6 +117,7 @@ enum doubt {
     DOUBT_LATE,     /* a side effect comes after its lock has gone to a worker that does something else */
     DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
     DOUBT_TOGETHER, /* a rule breaks without any fault, unless the periodic nodes start together */
+    DOUBT_POLLS,    /* a search has skipped idle polls, so their exact moments were only sampled */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
     DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */

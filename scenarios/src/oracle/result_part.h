@@ -123,7 +123,7 @@ struct observer {
     uint32_t *step; /* by client: where it was before the last event */
     const uint64_t *asks;
     uint64_t events;
-    uint64_t served; /* the locks that a step has asked for with success; its caller may clear it */
+    uint64_t served;               /* the locks that a step has asked for with success; its caller may clear it */
     uint64_t *key_hash, keys_hash; /* for observed_result_hash(): by register, and their sum */
     /* What the last event did. */
     bool broken;     /* the run has ended with an error, or at a limit */

@@ -270,6 +270,7 @@ static bool copy_run(struct result_judge *j, struct sim *s)
         return false;
     sim_snapshot(s, j->snapshot, size);
     sim_restore(j->later.r->sim, j->snapshot);
+    query_wake_polls(j->later.r->sim);
     observer_moved(&j->later);
     return true;
 }

@@ -100,6 +100,7 @@ static void make_reference(struct compiled *c, const struct reference_run *refer
 {
     c->model.flow = reference->flow;
     c->model.roles = reference->roles;
+    c->model.skipped = NULL;
     c->judge = NULL;
     c->signs &= reference->is_plain ? 0 : ~RULES_OF_RESULTS;
     c->n_expectations = c->n_asks = c->n_choices = 0;

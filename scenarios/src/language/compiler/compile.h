@@ -274,7 +274,7 @@ struct events_state {
     ns longest; /* of a fault `for D..D`; else 0 */
     uint32_t n_fault_lines;
     uint32_t n_repeated; /* faults of `every` lines, each once, however many victims it may have */
-    uint64_t seed; /* 1 + that of the `seed` line; 0: there is none */
+    uint64_t seed;       /* 1 + that of the `seed` line; 0: there is none */
     LIST(uint32_t) random_lines;
     LIST(uint64_t) lots; /* the seeds of those that draw */
     LIST(struct fault_plan) lossy;

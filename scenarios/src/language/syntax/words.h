@@ -409,6 +409,9 @@
     X("any-start-time", WORDS_EXPECTATIONS, 1, "ignore rule any-start-time",                                           \
       "confirms that periodic nodes start together, so that no search varies their phases",                            \
       "ignore rule any-start-time")                                                                                    \
+    X("exact-polls", WORDS_EXPECTATIONS, 1, "ignore rule exact-polls",                                                 \
+      "confirms that the exact moment of a poll does not matter, if `check` has to skip idle polls",                   \
+      "ignore rule exact-polls")                                                                                       \
     X("lacks", WORDS_DECLARATIONS, 1, "lacks SAFEGUARD...",                                                            \
       "in a protocol, names the safeguards that the real system does not have by default",                             \
       "protocol forgetful \"It has no disk\"\n  lacks durable-grant\n  to acquire: hold for 10s")                      \

@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * polls.c - the search of a row with idle polls skipped (model/clients/idle_polls.h). See table_polls.c for its use.
+ *
+ * Only the sweeps skip polls. Their runs are not those of the file, so:
+ *
+ *  - a finding counts only if a fault like it breaks a rule of the file as written. Otherwise the row stays undecided;
+ *  - a row without a finding also gets samples as written, and its design is "SAFE, if" at best (DOUBT_POLLS).
+ */
+#include "fuzz/check/cell_search.h"
+#include "model/plan/poll_period.h"
+#include "model/program/graph.h"
+#include "scenarios/src/runner/flow.h"
+
+#define EVENTS_IN_ROUND 10
+#define MANY_POLLS 50 /* in the longest timer */
+#define SHIFTS 256    /* into which a period is divided, to replay a finding */
+
+/* --- which designs poll ------------------------------------------------------------------------------------------- */
+
+/* 0: the step is no sleep of a loop. A computed `wait` counts with its shortest constant, as in `random 1s..2s`. */
+static ns period_of(const struct model_plan *p, const struct flow *flow, uint32_t pc)
+{
+    const struct instr *k = &p->code[pc];
+    if (k->op == OP_ACQUIRE)
+        return p->locks[k->lock].kind == LOCK_CUSTOM ? p->locks[k->lock].retry : 0;
+    if (step_awaits_round(k))
+        return k->duration;
+    if (k->op != OP_WAIT || loop_around(p, pc) == NONE32)
+        return 0;
+    if (k->expr == NONE32)
+        return k->duration;
+    ns least = longest_poll_period(flow);
+    for (const struct expr_op *op = &p->exprs[k->expr]; op->code != EX_END; op++)
+        if (op->code == EX_CONST && op->tag == TAG_NS && op->imm > 0 && op->imm < least)
+            least = op->imm;
+    return least;
+}
+
+enum polling design_polling(const struct design *d)
+{
+    const struct model_plan *p = d->c == NULL ? NULL : &d->c->model;
+    struct arena arena = {0};
+    int64_t most = 0;
+    if (p == NULL || p->n_replicas > 0 || plan_is_opaque(p))
+        return POLLING_NONE;
+    const struct flow *flow = flow_new(&arena, d->c);
+    for (uint32_t pc = 0; flow != NULL && pc < p->n_code; pc++) {
+        const ns period = period_of(p, flow, pc);
+        if (is_poll_period(flow, period) && flow->longest / period > most)
+            most = flow->longest / period;
+    }
+    arena_free(&arena);
+    return most >= MANY_POLLS ? POLLING_OFTEN : most > 0 ? POLLING_SELDOM : POLLING_NONE;
+}
+
+uint32_t rows_with_skipped_polls(const struct design *d)
+{
+    uint32_t rows = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        if (d->cell[row].kind < CELL_UNDECIDED && d->cell[row].search.reached.polls.line > 0)
+            rows |= UINT32_C(1) << row;
+    return rows;
+}
+
+/* Measured on queues and locks with 3 to 20 rounds in an average sleep: the exact search took 0.8 to 1.6 times the
+ * rounds as much work, and the factor grows with them. That holds only where polls make most of the events. */
+uint64_t work_with_all_polls(const struct check_cell *skipping)
+{
+    const struct skipped_polls *polls = &skipping->search.reached.polls;
+    const double work = (double)skipping->search.work + 1, rounds = (double)polls->rounds / ((double)polls->sleeps + 1);
+    const double by_rounds = rounds * (rounds < 16 ? 0.5 : rounds < 40 ? rounds / 32 : 1.25);
+    const double longer = 1 + EVENTS_IN_ROUND * (double)polls->rounds / work, by_events = longer * longer * longer;
+    const double needs = work * (by_rounds < by_events ? by_rounds : by_events);
+    return needs < (double)(UINT64_MAX >> 8) ? (uint64_t)needs : UINT64_MAX >> 8;
+}
+
+/* --- around a sweep ----------------------------------------------------------------------------------------------- */
+
+void polls_set_skipping(struct sweeping *w, bool skips)
+{
+    space_skip_polls(w->sp, skips && w->d->skips_polls ? &w->cell->search.reached.polls : NULL);
+}
+
+/* Reservoir sampling, so that a narrow interval is as likely to be kept as a wide one. */
+bool polls_note_interval(void *sweeping, const struct schedule *s)
+{
+    struct sweeping *w = sweeping;
+    if (s->n == 1 && !step_is_timing(w->sp, s->row[0])) {
+        const uint64_t n = w->n_intervals++, slot = n < INTERVALS_KEPT ? n : hash_mix(n) % (n + 1);
+        if (slot < INTERVALS_KEPT)
+            w->interval[slot] = s->row[0];
+    }
+    return true;
+}
+
+struct step step_shifted(const struct space *sp, struct step step, ns later, ns longer)
+{
+    const struct offer *o = offer_of(sp, step.fault);
+    const ns start = (ns)step.address + (step_is_dated(&step) ? later : 0), size = step_size(sp, step);
+    if (step_is_dated(&step) && !o->at_start && start > 0 && start <= sp->last_start)
+        step.address = (uint64_t)start;
+    if (size <= o->most && !(fault_table[o->kind].sizes & SIZE_RATE) && size + longer > 0 && size + longer <= o->most)
+        step.size = size + longer;
+    return step;
+}
+
+/* --- replaying a finding ------------------------------------------------------------------------------------------ */
+
+static bool replays(struct sweeping *w, const struct schedule *s)
+{
+    if (!player_play(w->player, s) || !w->player->found)
+        return false;
+    w->x.schedule = w->player->made;
+    w->x.culprit = w->player->culprit;
+    return true;
+}
+
+/* A real poll comes up to a period later. So step i is shifted by whole periods, then by halves, and so on. */
+static bool replays_shifted(struct sweeping *w, struct schedule s, uint32_t i, bool by_start)
+{
+    const struct step step = s.row[i];
+    const ns period = w->cell->search.reached.polls.period;
+    const uint64_t most_work = w->player->steps_played + w->d->o->work / SHARE_TRIAL;
+    for (int64_t parts = 1; parts <= SHIFTS; parts *= 2)
+        for (int64_t k = -parts; k <= 2 * parts && w->player->steps_played < most_work; k++) {
+            const ns shift = period * k / parts;
+            s.row[i] = step_shifted(w->sp, step, by_start ? shift : 0, by_start ? 0 : shift);
+            if ((parts == 1 || k % 2 != 0) && replays(w, &s))
+                return true;
+        }
+    return false;
+}
+
+/* When step i strikes while polls are skipped. NS_NEVER: not known. */
+static ns time_of_fault(struct sweeping *w, const struct schedule *s, uint32_t i)
+{
+    polls_set_skipping(w, true);
+    struct player *p = player_new(w->sp, 0);
+    if (p != NULL)
+        p->note_points = true;
+    const ns at = p != NULL && player_play(p, s) ? step_time(p, s->row[i]) : NS_NEVER;
+    player_free(p);
+    polls_set_skipping(w, false);
+    return at;
+}
+
+/* The address of a point counts the steps before it, so after skipped polls it names an earlier round as written.
+ * The same step is then looked for near the same time. */
+static bool replays_at_same_time(struct sweeping *w, struct schedule s, uint32_t i)
+{
+    const ns at = time_of_fault(w, &s, i), period = w->cell->search.reached.polls.period;
+    const uint64_t most_work = w->player->steps_played + w->d->o->work / SHARE_TRIAL;
+    const struct step step = s.row[i];
+    struct player *calm = at == NS_NEVER ? NULL : player_new(w->sp, 0);
+    bool found = false;
+    if (calm == NULL)
+        return false;
+    calm->note_points = true;
+    const uint32_t n = player_play(calm, NULL) ? calm->n_points : 0;
+    for (uint32_t k = 0; k < n && !found && w->player->steps_played < most_work; k++) {
+        const struct passed *point = &calm->points[k];
+        if (point->at < at - period || point->at > at + 4 * period || point->at > w->sp->last_start ||
+            !space_offers(w->sp, &point->p, step.fault - w->sp->own))
+            continue;
+        for (ns longer = 0; longer <= 2 * period && !found; longer += period / 2 + 1) {
+            s.row[i] = step_shifted(w->sp, (struct step){point->p.address, step.fault, 0, step.size}, 0, longer);
+            found = replays(w, &s);
+        }
+    }
+    player_free(calm);
+    return found;
+}
+
+static bool replays_somehow(struct sweeping *w, rule_set wanted)
+{
+    const struct schedule s = w->x.schedule;
+    uint32_t i = 0;
+    while (i < s.n && step_is_timing(w->sp, s.row[i]))
+        i++;
+    w->player->wanted = wanted;
+    if (replays(w, &s))
+        return true;
+    return i < s.n && (replays_shifted(w, s, i, false) || replays_at_same_time(w, s, i) ||
+                       (step_is_dated(&s.row[i]) && replays_shifted(w, s, i, true)));
+}
+
+void polls_confirm_finding(struct sweeping *w)
+{
+    polls_set_skipping(w, false);
+    const rule_set rule = culprit_bit(w->x.culprit);
+    if (!w->d->skips_polls || !w->x.found || replays_somehow(w, w->harms | rule))
+        return;
+    /* The sweep went on past two holders that did no harm. As written, the same fault may give a mere overlap. */
+    w->lacks_replay = (rule & (w->harms | WHOLE_WORK_WANTED)) != 0;
+    w->x.found = !w->lacks_replay && replays_somehow(w, w->lesser);
+    if (w->lacks_replay)
+        w->x.rest = EXPLORE_STEPS;
+}

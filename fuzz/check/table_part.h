@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table_part.h - a table while it is worked out. It is private to table.c and table_polls.c.
+ */
+#ifndef FENCEPOST_FUZZ_TABLE_PART_H
+#define FENCEPOST_FUZZ_TABLE_PART_H
+
+#include "fuzz/check/job.h"
+
+#define BIT(row) (UINT32_C(1) << (row))
+#define SINGLE_ROWS (BIT(ROW_OWN_FAULTS) - 1)
+
+struct column {
+    struct design *d;
+    struct allowance allowed;
+    uint32_t due;                             /* the rows that are to go on in this round, a bit each */
+    bool is_hopeless;                         /* a cell was given up early, so the design cannot be proved safe */
+    struct job own[ROWS];                     /* they may also serve later columns */
+    struct job *asks[ROWS];                   /* the job that works for this cell now; NULL: none */
+    uint32_t skipped;                         /* the rows that were searched with idle polls skipped */
+    struct check_cell second[ROW_OWN_FAULTS]; /* what those searches found */
+    bool takes_skipped;                       /* their exact searches cannot finish, so those cells count */
+};
+
+struct table {
+    struct column *column;
+    uint32_t n, round;
+    struct pool jobs;
+};
+
+/* table.c */
+uint64_t column_budget(const struct table *t, const struct column *c);
+bool has_used_first_round(const struct design *d, enum row row); /* and its search is still under way */
+void row_cut_short(struct design *d, enum row row, enum open_because why);
+
+/* table_polls.c. Both are called between two rounds. */
+void search_with_skipped_polls(struct table *t);
+void take_skipped_cells(const struct table *t, struct column *c); /* in place of those that the exact search lacks */
+
+#endif
