@@ -63,16 +63,19 @@ uint32_t rows_with_skipped_polls(const struct design *d)
     return rows;
 }
 
-/* Measured on queues and locks with 3 to 20 rounds in an average sleep: the exact search took 0.8 to 1.6 times the
- * rounds as much work, and the factor grows with them. That holds only where polls make most of the events. */
+static uint64_t between(uint64_t n, uint64_t least, uint64_t most) { return n < least ? least : n < most ? n : most; }
+
+/* If an average sleep stands for R rounds, the exact search takes 0.8 R to 1.6 R times as much work. That was measured
+ * on queues and locks with R from 3 to 20, and the factor grows with R. It holds only if polls make most of the events.
+ * So if the skipped rounds would make the runs N times as long, the estimate is at most N cubed. */
 uint64_t work_with_all_polls(const struct check_cell *skipping)
 {
     const struct skipped_polls *polls = &skipping->search.reached.polls;
-    const double work = (double)skipping->search.work + 1, rounds = (double)polls->rounds / ((double)polls->sleeps + 1);
-    const double by_rounds = rounds * (rounds < 16 ? 0.5 : rounds < 40 ? rounds / 32 : 1.25);
-    const double longer = 1 + EVENTS_IN_ROUND * (double)polls->rounds / work, by_events = longer * longer * longer;
-    const double needs = work * (by_rounds < by_events ? by_rounds : by_events);
-    return needs < (double)(UINT64_MAX >> 8) ? (uint64_t)needs : UINT64_MAX >> 8;
+    const uint64_t work = skipping->search.work + 1, rounds = between(polls->rounds / (polls->sleeps + 1), 0, 10000);
+    const uint64_t by_rounds = rounds * between(rounds, 16, 40) / 32;
+    const uint64_t tenths = between(10 + polls->rounds * EVENTS_IN_ROUND * 10 / work, 10, 1000); /* of N */
+    const uint64_t by_events = tenths * tenths * tenths / 1000;
+    return work * between(by_rounds, 1, by_events);
 }
 
 /* --- around a sweep ----------------------------------------------------------------------------------------------- */

@@ -169,7 +169,8 @@ static int64_t backed_off(const struct program *g, const struct instr *wait, int
     return rounds;
 }
 
-/* For each instruction, the last jump back to it; NONE32: no loop begins there. A handler's jump into the body is none. */
+/* For each instruction, the last jump back to it; NONE32: no loop begins there.
+ * A handler's jump into the body is none. */
 static void find_back_edges(const struct program *g, uint32_t *back_edge)
 {
     for (uint32_t pc = g->first; pc < g->end; pc++) {
