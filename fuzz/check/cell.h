@@ -140,6 +140,7 @@ struct cell_lengths {
     bool most_proved;       /* no longer one does, up to `bound` */
     bool for_good; /* the cell's lines are of a fault that never ends, and not all shorter ones were seen to do harm */
     struct lengths window;            /* every length in it breaks the rule, at the moment of the cell's lines */
+    bool is_delay;                    /* the window is of the D in `slow X by D for T`, and not of T */
     char window_end[CELL_LINE_BYTES]; /* an `until` line that only the longer of these lengths need; "": none */
 };
 

@@ -59,6 +59,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         text_key_bool(t, "window_exact", cell->lengths.window.exact);
     if (cell->lengths.window.most > 0 && cell->lengths.window_end[0] != '\0')
         JSON_FIELDS(t, "window_until", (const char *)cell->lengths.window_end);
+    if (cell->lengths.window.most > 0 && cell->lengths.is_delay)
+        text_key_bool(t, "window_is_delay", true);
     if (cell->lengths.all.most > 0) {
         text_key_bool(t, "least_proved", cell->lengths.least_proved);
         text_key_bool(t, "most_proved", cell->lengths.most_proved);

@@ -88,7 +88,9 @@ def replay_cell(title, text, design, cell):
         return
 
     def outcome_with(length):
-        lines = [*cell["faults"][:-1], with_length(cell["faults"][-1], last[1], length)]
+        *lines, fault = cell["faults"]
+        lines.append(re.sub(rf"\bby {LENGTH}", f"by {length}ns", fault) if cell.get("window_is_delay")
+                     else with_length(fault, last[1], length))
         lines += [cell["window_until"]] if "window_until" in cell else []
         faults = (word for line in lines for word in ("--only", line))
         return outcome("run", "-w", "design.fence", "--case", design["case"], *faults)
