@@ -1,0 +1,42 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# polls_test.sh: `check` decides designs whose workers poll, and says when it has skipped their idle polls.
+# Slow: it works out seven tables.
+. sim/tests/outside.sh
+polls=$tree/reports/tests/check/polls
+
+check "a run ends with its work, also if the looks keep step with a poll" 0 \
+    check "$polls/looks-miss-every-rest.fence" -j 1 --work 1%
+says 'SAFE: '
+check "a sum behind a false condition keeps no run going" 0 \
+    exhaust "$polls/spent-ignores-short-circuit.fence" --faults 1 -j 1 --json
+if [ "$(grep -o '"events":[0-9]*' out | uniq | wc -l)" -eq 1 ]; then good; else bad "the cases differ in events"; fi
+
+{ cat "$polls/queue.fence" && echo 'may crash w1 w2 w3'; } >fast.fence
+check "fast polls give SAFE, if, which --strict=safe fails" 1 check fast.fence --work 3% --strict=safe
+says 'SAFE, if the exact moment of a poll does not matter.'
+says 'Line 18 polls every 200ms'
+says 'ignore rule exact-polls'
+check "JSON names the assumption" 0 check fast.fence --work 3% --json -j 1
+says '"safe_if":["the exact moment of a poll does not matter"]'
+says '"skipped_polls":{"rule":"exact-polls","line":18,"period_ns":200000000}'
+cp out one
+check "the number of processes changes nothing" 0 check fast.fence --work 3% --json -j 2
+same one out
+
+{ cat fast.fence && echo 'ignore rule exact-polls'; } >confirmed.fence
+check "a line confirms the assumption, and a note remains" 0 check confirmed.fence --work 3% --strict=safe
+says 'SAFE: '
+says 'Line 18 polls every 200ms'
+
+sed 's/ with effect-key//' fast.fence >unkeyed.fence
+check "a fix is decided too, and has the assumption" 1 check unkeyed.fence --work 10% --json
+says 'The search of this fix assumes'
+says_not 'Undecided'
+
+sed 's/200ms/600ms/; s/^may crash.*/may crash w1/' fast.fence >slower.fence
+check "a design that the exact search can decide stays exact" 0 check slower.fence --work 10% --json
+says '"safe_if":[]'
+says_not skipped_polls
+conclude
