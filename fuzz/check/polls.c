@@ -47,8 +47,8 @@ enum polling design_polling(const struct design *d)
     const struct flow *flow = flow_new(&arena, d->c);
     for (uint32_t pc = 0; flow != NULL && pc < p->n_code; pc++) {
         const ns period = period_of(p, flow, pc);
-        if (is_poll_period(flow, period) && flow->longest / period > most)
-            most = flow->longest / period;
+        if (is_poll_period(flow, period) && costly_rounds(flow->longest, period) > most)
+            most = costly_rounds(flow->longest, period);
     }
     arena_free(&arena);
     return most >= MANY_POLLS ? POLLING_OFTEN : most > 0 ? POLLING_SELDOM : POLLING_NONE;

@@ -142,7 +142,7 @@ static void begin_round(struct m *m, uint16_t client)
     struct poll_round *round = &m->polls[client];
     const ns now = client_clock(m, client, CLOCK_MONOTONIC);
     if (round->period > 0 && now > round->began) { /* only a statistic, so a sweep need not split here */
-        m->p->skipped->rounds += (uint64_t)((now - round->began) / round->period);
+        m->p->skipped->rounds += (uint64_t)costly_rounds(now - round->began, round->period);
         m->p->skipped->sleeps++;
     }
     *round = (struct poll_round){.began = now,

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # polls_test.sh: `check` decides designs whose workers poll, and says when it has skipped their idle polls.
-# Slow: it works out seven tables.
+# Slow: it works out eight tables.
 . sim/tests/outside.sh
 polls=$tree/reports/tests/check/polls
 
@@ -38,5 +38,8 @@ says_not 'Undecided'
 sed 's/200ms/600ms/; s/^may crash.*/may crash w1/' fast.fence >slower.fence
 check "a design that the exact search can decide stays exact" 0 check slower.fence --work 10% --json
 says '"safe_if":[]'
+says_not skipped_polls
+{ cat "$polls/../verdicts/outbox-polls-in-a-transaction.fence" && echo 'may cut'; } >keepalive.fence
+check "the many rounds in a keepalive of hours do not end the exact search" 0 check keepalive.fence --json
 says_not skipped_polls
 conclude
