@@ -233,7 +233,10 @@ says_not ' safe'
 
 printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 'a, b:' '  acquire l' '  read db/n as n' \
     '  work 5s' '  write db/n n + 1 if unchanged' '  release l' 'may pause' >polls.fence
-check "a cell that uses up its work names the loop, and the lines that would help" 4 check polls.fence --work 1%
+check "a cell that uses up its work is searched again without its idle polls" 0 check polls.fence --work 1%
+begins 'SAFE, if the exact moment of a poll does not matter'
+sed 's/a b$/a b c d/; s/^a, b/&, c, d/' polls.fence >four.fence
+check "a cell that uses up its work names the loop, and the lines that would help" 4 check four.fence --work 1%
 says 'Most events come from line 6, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
 says "make \`may pause up to 40s\`"
