@@ -103,6 +103,10 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
     for (uint32_t i = 0; i < plan->rules->n_mays; i++)
         if (allows(&plan->rules->may[i], k, victim))
             all->mays |= 1U << i;
+    if ((k->action == REAL_CUT || k->action == REAL_DROP) && !all->fault_free->run->uses_network) {
+        all->without_network |= 1U << k->row;
+        return;
+    }
     struct candidate c = {.row = k->row, .draft = {{f}, 1}, .rank = rank};
     c.is_longest = k->action == REAL_PAUSE || k->action == REAL_CUT || (k->action == REAL_CRASH && f.length > RESTART);
     if ((c.is_longest || k->action == REAL_JUMP) && f.length > all->longest[k->row])
@@ -121,6 +125,8 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
 static bool fits(const struct row_fault *k, const struct point *p, bool is_after)
 {
     const bool is_request = p->kind == REAL_SENDS;
+    if (p->is_minor)
+        return k->row == (is_after ? ROW_WORKER_CRASHES : ROW_WORKER_PAUSES);
     if (p->kind == REAL_FILE)
         return k->row == ROW_WORKER_PAUSES || k->row == ROW_WORKER_CRASHES;
     if (k->action == REAL_DROP)
@@ -213,9 +219,10 @@ void candidates_begin(struct candidates *all, const struct trial *fault_free)
     else if (points != NULL)
         memcpy(points, found, n * sizeof *points);
     free(found);
-    for (uint32_t i = 0, waits = 0; i < n && points != NULL && !all->arena.failed; i++) {
-        add_point(all, &points[i], i);
-        if (points[i].at - points[i].silent_from >= LONG_SILENCE)
+    for (uint32_t i = 0, major = 0, waits = 0; i < n && points != NULL && !all->arena.failed; i++) {
+        add_point(all, &points[i], major);
+        major += !points[i].is_minor;
+        if (!points[i].is_minor && points[i].at - points[i].silent_from >= LONG_SILENCE)
             add_wait(all, &points[i], waits++);
     }
     for (uint32_t i = 0; i < fault_free->run->n_processes && points != NULL && !all->arena.failed; i++)

@@ -78,13 +78,24 @@ static uint64_t kind_of(const struct trial *t, const struct real_event *e)
     return kind;
 }
 
+/* Several locks belong to one transaction of SQLite. The first stands for it, and the others are inner ones. */
+static bool is_inner_lock(const struct real_event *e) { return e->is_of_sqlite && e->number == 0; }
+
+/* Equal for statements that do the same. Transactions of SQLite differ by the pages that they change. */
+static uint64_t statement_of(const struct trial *t, const struct real_event *e)
+{
+    if (e->kind == REAL_FILE && e->number != 0)
+        e = &t->run->events[e->number - 1];
+    return hash_step(request_shape(t->run, e), e->kind == REAL_WRITES ? e->size : 0);
+}
+
 /* How many points of its node lie between this one and the next judged line in that direction, up to FAR. */
 static uint32_t points_to_judged(const struct trial *t, const struct real_event *e, int direction)
 {
     uint32_t n = 0;
     for (int64_t i = e - t->run->events + direction; i >= 0 && i < t->run->n_events && n < FAR; i += direction) {
         const struct real_event *x = &t->run->events[i];
-        if (x->node != e->node || !is_point(t, x))
+        if (x->node != e->node || !is_point(t, x) || is_inner_lock(x))
             continue;
         if (x->kind == REAL_PRINTS)
             return n;
@@ -113,11 +124,13 @@ static uint32_t rank_of(const struct trial *t, const struct real_event *e, uint3
     char label[REAL_LABEL_BYTES];
     const char *text = real_text(t->run, e);
     request_label(text, label);
+    if (e->is_of_sqlite && (is_inner_lock(e) || t->run->events[e->number - 1].kind == REAL_READS))
+        return distance + NEAR;
     if (e->kind != REAL_SENDS)
         return distance;
     if (is_handshake(t, e))
         return distance + 2 * FAR;
-    if (real_begins_with(text, "GET|MGET|HGET|HGETALL|EXISTS|TTL|PTTL|SCAN|KEYS|LLEN|SMEMBERS|SISMEMBER|TIME"))
+    if (real_begins_with(text, REDIS_READS))
         return distance + NEAR;
     const bool is_about_lock = request_contains(label, "lock") || request_contains(label, "lease") ||
                                request_contains(label, "leader") || request_contains(label, "SETNX");
@@ -130,13 +143,36 @@ static int by_rank(const void *a, const void *b)
     return p->rank != q->rank ? (int)p->rank - (int)q->rank : (int)p->index - (int)q->index;
 }
 
+/* The statements that a node has made so far. */
+struct statements {
+    struct kinds seen;
+    uint64_t previous[REAL_NODES_MAX + 1], current[REAL_NODES_MAX + 1]; /* its latest transactions in SQLite */
+    ns started[REAL_NODES_MAX + 1];
+};
+
+/* A statement is also new when it first changes rows, as a poll does that gets a job. SQLite shows no text, so there a
+ * write is told apart by the transaction before it too, and by whether the node is still starting. */
+static bool is_new_statement(struct statements *s, const struct trial *t, const struct real_event *e)
+{
+    const struct real_event *answer = e->protocol >= PROTOCOL_POSTGRES ? real_answer_to(t->run, e) : NULL;
+    if (e->is_of_sqlite ? is_inner_lock(e) : answer == NULL)
+        return false;
+    uint64_t context = answer == NULL ? 0 : answer->reply & REPLY_CHANGED_ROWS;
+    const bool is_sqlite_write = e->is_of_sqlite && t->run->events[e->number - 1].kind == REAL_WRITES;
+    if (is_sqlite_write)
+        context = hash_step(s->previous[e->node], e->at == s->started[e->node]);
+    context = hash_step(hash_step(context, kind_of(t, e)), statement_of(t, e));
+    return count_kind(&s->seen, context, e->node) < (is_sqlite_write ? PER_KIND : 1);
+}
+
 struct point *points_of(const struct trial *t, uint32_t *n)
 {
     struct kinds kinds = {0}, contexts = {0};
+    struct statements statements = {0};
     struct roles roles = {0};
     uint32_t server[REAL_NODES_MAX];
     ns latest[REAL_NODES_MAX + 1] = {0};
-    struct point *points = calloc((size_t)KINDS_MAX * (PER_KIND + 1), sizeof *points);
+    struct point *points = calloc((size_t)KINDS_MAX * (2 * PER_KIND + 1), sizeof *points);
     memset(server, 0xff, sizeof server);
     *n = 0;
     for (uint32_t i = 0; i < t->run->n_events && points != NULL; i++) {
@@ -144,6 +180,12 @@ struct point *points_of(const struct trial *t, uint32_t *n)
         const ns silent_from = latest[e->node];
         if (e->kind == REAL_STARTS || is_point(t, e))
             latest[e->node] = e->at;
+        if (e->kind == REAL_STARTS)
+            statements.started[e->node] = e->at;
+        if (e->kind > REAL_FILE) {
+            statements.previous[e->node] = statements.current[e->node];
+            statements.current[e->node] = statement_of(t, e);
+        }
         roles_follow(&roles, e);
         if (!is_point(t, e))
             continue;
@@ -154,19 +196,21 @@ struct point *points_of(const struct trial *t, uint32_t *n)
         const ns waited = (e->at - silent_from) / NS_PER_S;
         const uint64_t context = hash_step(distance < NEAR ? distance : NEAR,
                                            (uint64_t)(waited < LONG_WAIT ? waited : LONG_WAIT));
-        const bool is_new = count_kind(&contexts, hash_step(kind_of(t, e), context), e->node) == 0;
-        if (!is_new && earlier >= PER_KIND)
+        const bool is_new = !is_inner_lock(e) && count_kind(&contexts, hash_step(kind_of(t, e), context), e->node) == 0;
+        const bool is_different = is_new_statement(&statements, t, e), is_minor = !is_new && earlier >= PER_KIND;
+        if (is_minor && !is_different)
             continue;
         const uint32_t last = server[e->node];
         const struct real_cluster *cluster = last == NONE32 ? NULL : real_cluster_of(t->plan, last);
         points[*n] = (struct point){.node = e->node,
                                     .server = last,
                                     .primary = cluster == NULL ? last : roles_current(&roles, cluster),
-                                    .rank = rank_of(t, e, distance) + (is_new ? 0 : FAR),
+                                    .rank = rank_of(t, e, distance) + (is_new || is_different ? 0 : FAR),
                                     .index = i,
                                     .silent_from = silent_from,
                                     .at = e->at,
                                     .kind = e->kind,
+                                    .is_minor = is_minor,
                                     .is_datagram = e->is_datagram,
                                     .is_handshake = earlier == 0 && is_handshake(t, e)};
         name_event(t, e, &points[(*n)++]);

@@ -19,12 +19,14 @@ struct point {
     uint32_t index;     /* of its event */
     ns silent_from, at; /* of its node's previous event, and of its own */
     enum real_event_kind kind;
+    bool is_minor; /* it gets only a pause before it, and a crash after it */
     bool is_datagram;
     bool is_handshake; /* the first of its kind */
 };
 
-/* The first two of each kind, and the first in each context, of one node for each command. They are sorted by rank.
- * The caller frees them. NULL: no memory. */
+/* The first two of each kind, and the first in each context, of one node for each command. A kind is a label, such
+ * as "UPDATE jobs". Each different statement, or transaction of SQLite, that this leaves out gives a minor point.
+ * They are sorted by rank, and the caller frees them. NULL: no memory. */
 struct point *points_of(const struct trial *trial, uint32_t *n);
 
 /* A *step* is a kind of event together with the kind before it on its node. This adds a run's steps to those that are

@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define SHORT_EXTRA_TIME (20 * NS_PER_S)
+
 struct pool_job {
     struct pool_job *next;
     struct trial *trial; /* it has a run when it is done */
@@ -133,7 +135,7 @@ static void wait_for_a_job(struct pool *pool)
             job->trial->run = NULL;
         }
     }
-    pool->has_stopped |= !pool->goes_on(pool);
+    pool->has_stopped |= !pool->goes_on(pool, 0);
 }
 
 static struct trial *finish_first_job(struct pool *pool)
@@ -158,9 +160,9 @@ static struct trial *finish_first_job(struct pool *pool)
 }
 
 /* Takes over the plan, and plays it before all that wait. */
-static struct trial *play_now(struct pool *pool, struct real_plan *plan)
+static struct trial *play_now(struct pool *pool, const char *schedule, struct real_plan *plan)
 {
-    struct pool_job *job = job_new(pool, NULL, plan);
+    struct pool_job *job = job_new(pool, schedule, plan);
     if (job == NULL)
         return NULL;
     job->next = pool->jobs;
@@ -171,27 +173,63 @@ static struct trial *play_now(struct pool *pool, struct real_plan *plan)
 const struct real_baseline *pool_baseline(struct pool *pool)
 {
     if (!pool->baseline.is_known)
-        trial_free(play_now(pool, plan_of(pool, "")));
+        trial_free(play_now(pool, NULL, plan_of(pool, "")));
     return &pool->baseline;
 }
 
 static bool has_stalled(const struct trial *t) { return trial_harms(t) && trial_broken(t, 0)->harm == HARM_STALL; }
 
-/* An `at end:` line is found false only when the nodes are gone. So it takes a longer run to rule out late work. */
-static void judge_progress(struct pool *pool, struct trial *t)
+/* Whether its harm may be only that the work was not yet done when `until` ended the run. */
+static bool may_be_cut_short(const struct trial *t)
 {
-    static const struct real_baseline no_evidence = {.is_known = true, .producers = UINT32_MAX};
-    if (t->verdict.needs_baseline)
+    bool ends_badly = has_stalled(t) && !trial_broken(t, 0)->is_stated;
+    for (uint32_t i = 0; i < t->verdict.n_violations; i++)
+        ends_badly |= trial_broken(t, i)->harm >= HARM_LOST_UPDATE;
+    return ends_badly && t->run->end >= t->plan->until && t->run->end - t->plan->until < REAL_EXTRA_TIME;
+}
+
+static bool have_same_end(const struct trial *a, const struct trial *b)
+{
+    char words[2][400];
+    bool is_same = a->verdict.broken == b->verdict.broken;
+    for (uint32_t i = 0; i < a->plan->rules->n_checks && is_same; i++) {
+        real_check_words(&a->plan->rules->check[i], a->plan, a->run, words[0], sizeof words[0]);
+        real_check_words(&b->plan->rules->check[i], b->plan, b->run, words[1], sizeof words[1]);
+        is_same = strcmp(words[0], words[1]) == 0;
+    }
+    return is_same;
+}
+
+static void judge_with_baseline(struct pool *pool, struct trial *t)
+{
+    if (t != NULL && t->verdict.needs_baseline)
         real_judge(t->plan, t->run, pool_baseline(pool), &t->verdict);
-    if (!has_stalled(t) || trial_broken(t, 0)->is_stated || t->run->end - t->plan->until >= REAL_EXTRA_TIME)
-        return;
+}
+
+static struct trial *play_longer(struct pool *pool, const struct trial *t, ns extra_time)
+{
     struct real_plan *plan = plan_of(pool, t->schedule);
     if (plan != NULL)
-        plan->until += REAL_EXTRA_TIME;
-    struct trial *longer = play_now(pool, plan);
-    if (longer != NULL && longer->run->is_whole && !has_stalled(longer))
-        real_judge(t->plan, t->run, &no_evidence, &t->verdict);
-    trial_free(longer);
+        plan->rules->extra_time = extra_time;
+    struct trial *longer = play_now(pool, t->schedule, plan);
+    judge_with_baseline(pool, longer);
+    return longer;
+}
+
+/* The commands of `output` run when the nodes are gone, so to play on means to play again. Most late work needs only a
+ * short time. If the whole extra time changes nothing, the first run is kept, because it is easier to read. */
+static struct trial *wait_for_late_work(struct pool *pool, struct trial *t)
+{
+    if (t == NULL || !may_be_cut_short(t))
+        return t;
+    struct trial *longer = t->plan->n_finals > 0 ? play_longer(pool, t, SHORT_EXTRA_TIME) : NULL;
+    if (longer == NULL || (may_be_cut_short(longer) && longer->run->end - t->plan->until >= SHORT_EXTRA_TIME)) {
+        trial_free(longer);
+        longer = play_longer(pool, t, REAL_EXTRA_TIME);
+    }
+    const bool keeps_first = longer != NULL && have_same_end(t, longer);
+    trial_free(keeps_first ? longer : t);
+    return keeps_first ? t : longer;
 }
 
 struct trial *pool_play(struct pool *pool, const char *schedule)
@@ -205,8 +243,8 @@ struct trial *pool_play(struct pool *pool, const char *schedule)
     job->next = pool->jobs;
     pool->jobs = job;
     struct trial *trial = finish_first_job(pool);
-    if (trial != NULL)
-        judge_progress(pool, trial);
+    judge_with_baseline(pool, trial);
+    trial = wait_for_late_work(pool, trial);
     if (pool->has_stopped) {
         trial_free(trial);
         return NULL;
@@ -232,9 +270,28 @@ struct repetition pool_repeat(struct pool *pool, const struct trial *trial, uint
     return r;
 }
 
+void pool_cancel_all(struct pool *pool)
+{
+    while (pool->jobs != NULL)
+        remove_job(pool, &pool->jobs);
+}
+
+struct repetition pool_confirm(struct pool *pool, const struct trial *trial, uint32_t times)
+{
+    const bool had_stopped = pool->has_stopped;
+    if (had_stopped)
+        pool_cancel_all(pool);
+    pool->is_confirming = true;
+    pool->has_stopped = pool->problem.trouble != TROUBLE_NONE || !pool->goes_on(pool, 0);
+    const struct repetition r = pool_repeat(pool, trial, times);
+    pool->is_confirming = false;
+    pool->has_stopped |= had_stopped;
+    return r;
+}
+
 static void set_up_server(struct pool *pool, uint32_t server)
 {
-    struct trial *setup = play_now(pool, real_setup_plan(pool->plan, server));
+    struct trial *setup = play_now(pool, NULL, real_setup_plan(pool->plan, server));
     if (setup == NULL)
         return;
     const struct real_event *last = setup->run->events + setup->run->n_events - 1;
@@ -260,8 +317,7 @@ bool pool_open(struct pool *pool, const char *path, const char *user)
 
 void pool_close(struct pool *pool)
 {
-    while (pool->jobs != NULL)
-        remove_job(pool, &pool->jobs);
+    pool_cancel_all(pool);
     trial_free(pool->setup);
     workspace_close(pool->workspace);
 }

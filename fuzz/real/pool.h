@@ -24,11 +24,13 @@ struct pool {
     /* The caller sets these. The plan outlives the pool and its trials. */
     const struct real_plan *plan;
     uint32_t cores;
-    bool (*goes_on)(struct pool *pool); /* asked about ten times a second */
+    /* Whether there is time for so many further runs. It is asked about ten times a second. */
+    bool (*goes_on)(struct pool *pool, uint32_t runs);
     void *context;
 
     uint32_t played;             /* runs that were asked for */
     bool has_stopped;            /* by goes_on() or by the problem */
+    bool is_confirming;          /* then a time limit must not stop it */
     struct real_problem problem; /* why nothing can be played */
     struct trial *setup;         /* if that is a failed set-up of a server: its run */
     struct real_lacks lacks;     /* of all runs that were asked for */
@@ -43,6 +45,7 @@ void pool_close(struct pool *pool);
 
 void pool_foresee(struct pool *pool, const char *schedule);
 void pool_cancel(struct pool *pool, const char *schedule); /* takes one pool_foresee() back */
+void pool_cancel_all(struct pool *pool);
 /* The caller frees it. NULL: the pool has stopped. */
 struct trial *pool_play(struct pool *pool, const char *schedule);
 /* Plays the fault-free run, unless that has been done. It is still unknown if the pool has stopped. */
@@ -71,5 +74,7 @@ struct repetition {
     struct trial *different; /* the first that was not alike; the caller frees it */
 };
 struct repetition pool_repeat(struct pool *pool, const struct trial *trial, uint32_t times);
+/* The same for the main finding of a search, even if the time is up. */
+struct repetition pool_confirm(struct pool *pool, const struct trial *trial, uint32_t times);
 
 #endif

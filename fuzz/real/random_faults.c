@@ -74,7 +74,7 @@ static uint64_t kind_of(const struct trial *t, const struct real_event *e)
 {
     uint64_t kind = e->kind;
     if (e->kind == REAL_SENDS)
-        return request_kind(t->run, e);
+        return request_shape(t->run, e);
     for (const char *word = real_text(t->run, e); *word != '\0' && e->kind == REAL_PRINTS; word += strspn(word, " ")) {
         size_t n = strcspn(word, " ");
         kind = strcspn(word, " 0123456789") == n ? hash_step(kind, hash_bytes(word, n)) : kind;
@@ -127,7 +127,7 @@ static bool learn(struct search *s, const struct trial *t, const struct draft *d
         is_faulty |= e->kind == REAL_FAULT_BEGINS;
         has_failover |= is_faulty && e->kind == REAL_PROMOTED;
         history = is_role ? hash_step(history, (uint64_t)e->kind << 8 | e->node) : history;
-        if (e->kind == REAL_SENDS && (e->is_reply || e->protocol == PROTOCOL_OTHER))
+        if (e->kind > REAL_FILE || (e->kind == REAL_SENDS && (e->is_reply || e->protocol == PROTOCOL_OTHER)))
             continue;
         uint64_t kind = is_role ? history : kind_of(t, e);
         covers_more |= is_new(s->covered, COVERAGE_SLOTS, kind);
@@ -406,7 +406,7 @@ static void search_and_shrink(struct search *s)
     if (fuzz->finding == NULL)
         return;
     shrink(s);
-    fuzz->repeated = pool_repeat(fuzz->pool, fuzz->finding, FINDING_REPEATS);
+    fuzz->repeated = pool_confirm(fuzz->pool, fuzz->finding, FINDING_REPEATS);
 }
 
 void random_faults_search(struct real_fuzz *fuzz)

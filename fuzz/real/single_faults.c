@@ -162,11 +162,20 @@ static void foresee(struct search *s)
 
 /* --- the search ---------------------------------------------------------------------------------------------- */
 
-static void confirm(struct pool *pool, struct real_finding *f)
+static void confirm(const struct real_search *out, struct real_finding *f)
 {
-    finding_shorten(pool, f);
+    finding_shorten(out->pool, f);
     if (f->repeated.runs == 0)
-        f->repeated = pool_repeat(pool, f->trial, FINDING_REPEATS);
+        f->repeated = (f == out->findings ? pool_confirm : pool_repeat)(out->pool, f->trial, FINDING_REPEATS);
+}
+
+/* To shorten a finding takes about as many runs as to repeat it. */
+static uint32_t runs_to_confirm(const struct real_search *out)
+{
+    uint32_t runs = 0;
+    for (const struct real_finding *f = out->findings; f != NULL; f = f->next)
+        runs += f->repeated.runs == 0 ? 2 * FINDING_REPEATS : 0;
+    return runs;
 }
 
 /* Lasting harm waits only for the few planned faults. Other harm waits until no candidate could come before it. */
@@ -192,7 +201,7 @@ static void tell_if_worst(struct search *s)
     finding_shorten(out->pool, first);
     out->has_told = true;
     out->found(out);
-    confirm(out->pool, first);
+    confirm(out, first);
 }
 
 static void play_candidates(struct search *s)
@@ -201,6 +210,10 @@ static void play_candidates(struct search *s)
     for (struct candidate *next; !s->candidates.arena.failed && (next = next_candidate(s, s->spent)) != NULL;) {
         if (s->spent[next->row] > 0) /* each row has had its first turn */
             tell_if_worst(s);
+        if (!pool->goes_on(pool, runs_to_confirm(s->out))) {
+            pool_cancel_all(pool);
+            return;
+        }
         foresee(s);
         struct trial *t = draft_play(pool, &next->draft);
         if (t == NULL)
@@ -284,10 +297,13 @@ void single_faults_search(struct real_search *search)
     if (can_be_searched(search->fault_free) && search->findings == NULL)
         play_faults(&s);
     for (struct real_finding *f = search->findings; f != NULL; f = f->next)
-        confirm(search->pool, f);
+        confirm(search, f);
+    search->pool->has_stopped |= search->left > 0;
     for (enum row row = ROW_NONE; row < ROWS; row++) {
         search->design->cell[row].sample.planned = s.candidates.planned[row];
         search->design->cell[row].lengths.bound = s.candidates.longest[row];
+        if (s.candidates.without_network >> row & 1)
+            search->design->cell[row].kind = CELL_NOT_TRIED;
         if (finding_of_row(search, row) != NULL)
             finding_find_window(search->pool, finding_of_row(search, row), s.candidates.longest[row]);
     }

@@ -298,7 +298,7 @@ struct text cell_brief_text(const struct design *d, enum row row, enum brevity b
     switch (cell->kind) {
     case CELL_ABSENT:
     case CELL_SKIPPED: return PHRASE("-");
-    case CELL_NOT_TRIED: return PHRASE("not tried");
+    case CELL_NOT_TRIED: return PHRASE("not tried[?: no program uses the network]", cell->sample.is_real);
     case CELL_TAKEOVER:
         if (row == ROW_WRITES_LOST)
             return PHRASE("[?{} of {}|none seen]", cell->writes.lost > 0, cell->writes.lost, cell->writes.acknowledged);

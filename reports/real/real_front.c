@@ -96,13 +96,14 @@ struct text real_again(const struct real_file *f, const char *verb, const struct
     return line;
 }
 
-static bool goes_on(struct pool *pool)
+static bool goes_on(struct pool *pool, uint32_t runs)
 {
     const struct real_file *f = pool->context;
     ns spent = machine_now() - f->began;
     if (spent > NS_PER_S)
         looking_progress("%s: %u runs in %llds", f->path, (unsigned)pool->played, (long long)(spent / NS_PER_S));
-    return !interrupted() && (f->o->look.time == 0 || spent < f->o->look.time);
+    const ns needed = spent / (pool->played + 1) * runs;
+    return !interrupted() && (f->o->look.time == 0 || pool->is_confirming || spent + needed < f->o->look.time);
 }
 
 static int read_only(struct real_file *f, struct diags *diags)

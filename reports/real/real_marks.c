@@ -18,7 +18,7 @@ static bool is_write(const struct trial *t, const struct real_event *e)
 {
     if (!is_request(t, e) || !real_begins_with(real_text(t->run, e), "SET|SETEX|MSET|HSET|HMSET|UPDATE"))
         return false;
-    const struct real_event *answer = story_answer(t, e);
+    const struct real_event *answer = real_answer_to(t->run, e);
     return answer != NULL && !real_begins_with(real_text(t->run, answer), "nil|QUEUED|ERROR|UPDATE 0");
 }
 
@@ -53,7 +53,8 @@ static const struct real_event *step_before(const struct trial *t, const struct 
             continue;
         if (e->kind == REAL_STARTS)
             break;
-        if (e->kind == REAL_FILE || (is_request(t, e) && real_text(t->run, e)[0] != '\0'))
+        if (e->kind > REAL_FILE || (e->kind == REAL_FILE && !e->is_of_sqlite) ||
+            (is_request(t, e) && !request_is_handshake(t->run, e)))
             return e;
     }
     return NULL;
@@ -68,6 +69,8 @@ struct story_mark story_find_mark(const struct trial *t)
     const struct real_promise *p = trial_broken(t, 0);
     if (p->harm == HARM_STALL && v->other != 0 && (p->is_stated || t->verdict.stopped.nodes != 0))
         return (struct story_mark){&events[v->other - 1], "the last of its kind"};
+    if (p->harm == HARM_STALE_WRITE) /* the verdict knows both writes */
+        return (struct story_mark){0};
     if (v->record == 0 && v->other != 0)
         return (struct story_mark){&events[v->other - 1], "this job was never done"};
     if (v->record != 0 && events[v->record - 1].kind == REAL_PRINTS)

@@ -39,8 +39,7 @@ static int y_of(const struct diagram *d, uint32_t row) { return d->layout->top +
 static uint32_t row_of(const struct diagram *d, const struct real_subject *subject, uint32_t record)
 {
     uint32_t row = 0;
-    while (row < d->story.rows.n &&
-           (record == 0 || real_number(d->trial->run, d->story.rows.row[row].event) < subject->events[record - 1]))
+    while (row < d->story.rows.n && (record == 0 || d->story.rows.row[row].place < subject->events[record - 1]))
         row++;
     return row;
 }
@@ -94,8 +93,8 @@ static void draw_roles(struct diagram *d)
 static void draw_words(struct diagram *d, const struct story_row *row, int y)
 {
     const int x = x_of(d, d->trial->plan->n_nodes) - d->layout->column / 3;
-    const ns at = in_milliseconds(row->event->at);
-    struct text words = PHRASE("{}[  <- {}]", story_words(d->trial, row, d->layout->word_bytes), row->remark);
+    const ns at = in_milliseconds(row->at);
+    struct text words = PHRASE("{}[  <- {}]", story_words(d->trial, row, d->layout->word_bytes, false), row->remark);
     if (d->layout->is_narrow)
         SAY(d->out,
             "<foreignObject x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"><div style=\"font-size:13px;line-height:{}px;"

@@ -45,7 +45,7 @@ struct text real_again(const struct real_file *f, const char *verb, const struct
 /* real_words.c */
 /* Threads wake a nanosecond late, or microseconds early if their clock is ahead, and nobody needs to see that. */
 static inline ns in_milliseconds(ns at) { return (at + NS_PER_MS / 10) / NS_PER_MS * NS_PER_MS; }
-extern const char *const real_event_name[REAL_FILE + 1];
+extern const char *const real_event_name[REAL_WRITES + 1];
 const char *real_harm_words(enum real_harm harm); /* "lose an update" */
 /* `w1 sends db: SET balance 10`, cut to about so many bytes. It is not escaped. */
 struct text real_event_words(const struct trial *t, const struct real_event *e, size_t most);
@@ -54,7 +54,8 @@ struct text real_cut(const char *text, size_t most);
 struct text real_violation_text(const struct trial *t, uint32_t promise); /* which it broke; not escaped */
 /* `w1 sent "BZPOPMIN" every 5s ...`, for an activity that has stopped. `last` is its last event, or 0. */
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last);
-struct text real_outcome(const struct trial *t); /* one line, not escaped */
+struct text real_unprinted_words(const struct trial *t, const char *text); /* why no line counted for this text */
+struct text real_outcome(const struct trial *t);                           /* one line, not escaped */
 /* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */
 const char *real_doubt_words(const struct trial *fault_free);
 struct text real_lacks_text(const struct real_plan *plan, const struct real_lacks *lacks); /* not escaped */
@@ -82,9 +83,13 @@ const char *real_error_of(const struct trial *t, const struct real_event *exit);
 struct story_row {
     const struct real_event *event, *answer;
     const char *remark; /* why it matters for the harm, or NULL */
+    ns at, last;        /* when it happened, and when it was last repeated. A request happens when it is executed */
+    uint32_t place;     /* the number of the event at which it stands */
+    uint64_t shape;     /* see request_shape() */
     uint32_t count;
+    bool has_variants; /* some of its repetitions have other literals or numbers */
     bool is_pipelined; /* the answer is also that to earlier requests */
-    ns last;           /* when it was last repeated */
+    bool is_needed;    /* it is kept, and shown whole, however long the story gets */
     uint32_t distance;
     bool follows_gap; /* rows before it were left out */
 };
@@ -92,11 +97,12 @@ struct story {
     LIST(struct story_row) rows;
     struct arena arena;
 };
-/* Keeps at most so many rows: those nearest to the faults, the judged lines and the harm. */
+/* Keeps the needed rows, and fills up to so many with those nearest to the faults, the judged lines and the harm. */
 void story_make(struct story *s, const struct trial *t, uint32_t most);
-struct text story_words(const struct trial *t, const struct story_row *row, size_t most);
-const struct real_event *story_answer(const struct trial *t, const struct real_event *request); /* or NULL */
 bool story_breaks_rule(const struct trial *t, const struct real_event *e);
+
+/* real_story_words.c. Texts are cut to about `most` bytes. With whole_sql, a needed statement is not. */
+struct text story_words(const struct trial *t, const struct story_row *row, size_t most, bool whole_sql);
 
 /* real_page.c */
 int real_write_page(struct real_file *f, const struct trial *t, const char *name);

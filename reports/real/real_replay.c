@@ -170,8 +170,8 @@ static void explain_in_json(struct real_file *f, const struct trial *t, const st
     text_char(&f->out, ']');
     json_open(&f->out, "story", '[');
     for (const struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
-        JSON_OBJECT(&f->out, "record", real_number(t->run, row->event), "at_ns", row->event->at, "text",
-                    story_words(t, row, TRACE_BYTES), "remark", row->remark);
+        JSON_OBJECT(&f->out, "record", real_number(t->run, row->event), "at_ns", row->at, "text",
+                    story_words(t, row, TRACE_BYTES, true), "remark", row->remark);
     text_add(&f->out, "]}\n");
 }
 
@@ -182,7 +182,7 @@ static void explain_in_words(struct real_file *f, const struct trial *t, const s
     SAY(&f->out, "\nWhat [?led to it|happened]\n", trial_harms(t));
     for (const struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
         SAY(&f->out, "[?         ...\n]{:>12}  {:shown}[   <- {}]\n", row->follows_gap,
-            PHRASE("{:time}", in_milliseconds(row->event->at)), story_words(t, row, STORY_BYTES), row->remark);
+            PHRASE("{:time}", in_milliseconds(row->at)), story_words(t, row, STORY_BYTES, true), row->remark);
     add_comparison(f, t);
     if (trial_harms(t))
         SAY(&f->out, "\nWhich faults were needed\n[?  This run has no faults.\n]", t->plan->n_faults == 0);

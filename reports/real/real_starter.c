@@ -106,10 +106,28 @@ static struct text find_counter(const char *script, struct text *command)
     return step;
 }
 
+static bool ends_with_token(struct text *printed)
+{
+    const char *word = strrchr(text_c(printed), ' ');
+    return word != NULL && real_shows(word, "token|fence|epoch");
+}
+
+/* A line that reports finished work is the best guess, and one that reports trouble is none. */
+static bool find_effect(const char *script, struct text *printed)
+{
+    static const char troubles[] = "error|fail|exception|warn|cannot|could not|couldn|unable|retry|timeout|timed out|"
+                                   "refused|reject|lost|usage|stale|fenced o|expired|skip";
+    static const char results[] = "wrote|written|complet|finish|done|processed|committed|saved|sent|charged|paid";
+    return find_print(script, strstr(script, "not lead") != NULL ? "lead" : results, troubles, printed) ||
+           find_print(script, NULL, troubles, printed);
+}
+
 static void add_rule(struct text *t, const char *script, const char *name)
 {
-    struct text printed = PHRASE("done"), reader = {0}, step = find_counter(script, &reader);
-    bool is_guessed = find_print(script, NULL, "", &printed);
+    struct text printed = PHRASE("done"), reader = {0}, step = {0};
+    if (!request_contains(script, "sqlite"))
+        step = find_counter(script, &reader);
+    bool is_guessed = find_effect(script, &printed);
     struct text opposite = PHRASE("not {}", &printed);
     if (is_guessed)
         SAY(t, "# What harm is. This is a guess from the text of {:shown}: check it.\n", name);
@@ -117,6 +135,8 @@ static void add_rule(struct text *t, const char *script, const char *name)
         text_add(t, "# What harm is. Have your program print this text, or write another rule.\n");
     if (strstr(script, text_c(&opposite)) != NULL)
         SAY(t, "line {:quoted} means holding\nline {:quoted} means not holding\n", &printed, &opposite);
+    else if (ends_with_token(&printed))
+        SAY(t, "line {:quoted} means write  # add `per key` if the name of a job follows the token\n", &printed);
     else if (step.n > 0)
         SAY(t, "at end: expect output {:quoted} >= {} * (count prints {:quoted})\n", &reader, &step, &printed);
     else
@@ -202,13 +222,20 @@ static bool are_peers(struct text *command, const char *script)
 static void add_clients(struct text *t, struct text *command, const char *script)
 {
     const bool uses_postgres = mentions(command, script, postgres_clues);
-    text_add(t, "# Nodes start in the folder of this file. They find the server as db, or as localhost.\n");
+    const bool uses_redis = request_contains(script, "redis") ||
+                            (!uses_postgres && !mentions(command, script, "sqlite"));
+    const bool is_worker = mentions(command, script, worker_clues);
+    SAY(t,
+        "# Nodes start in the folder of this file. They [?find the server as db, or as localhost|share its files].\n",
+        uses_postgres || uses_redis);
     if (uses_postgres)
         SAY(t, "server db runs postgres[? with \"schema.sql\"]\n", exists("schema.sql"));
-    if (!uses_postgres || request_contains(script, "redis"))
+    if (uses_redis)
         SAY(t, "server [?cache|db] runs redis\n", uses_postgres);
-    SAY(t, "node w1 w2 runs {:quoted}[? restart after 2s\nuntil 1m  # workers never end by themselves]\n\n", command,
-        mentions(command, script, worker_clues));
+    SAY(t,
+        "node w1 w2 runs {:quoted}[? restart after 2s]\n[?until 1m  # for programs that never end by themselves\n]\n",
+        command, is_worker,
+        is_worker || real_shows(script, "while |while(|for (;;|for {|loop {|loop do|setInterval|forever"));
 }
 
 void real_starter(struct text *t, const char *const *words, uint32_t n_words, const char *output)
@@ -236,6 +263,7 @@ void real_starter(struct text *t, const char *const *words, uint32_t n_words, co
                 "#   line \"queued\" means job             each key that is queued has its effect by the end\n"
                 "#   line \"leading\" means holding        no two nodes hold at once\n"
                 "#   line \"not leading\" means not holding\n"
+                "#   line \"wrote with token\" means write   no write with an old token commits\n"
                 "#   line \"tick\" means progress          it keeps being printed once the faults are over\n"
                 "# `fencepost list real` has more, such as `effect at least once` and `holding per key`.\n"
                 "# If your program never ends, say when the run does:\n"

@@ -1,12 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_story.c - picks the events of a run that a reader needs.
+ *
+ *  1. Each request, printed line and file operation of a node becomes a row. A late request moves to its execution.
+ *  2. A row that only repeats an earlier one of its node is folded into that.
+ *  3. Some rows are *needed*: the faults and the harm, each different SQL statement, and the steps of a *suspect* after
+ *     the fault. The suspects are the workers that a fault hit, and the one that broke a rule.
+ *  4. The rows nearest to the faults, the judged lines and the harm fill the remaining room.
  */
 #include "reports/real/real_part.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-enum { LOOK_BACK = 64, FAR = 1000 };
+enum { LOOK_BACK = 64, FAR = 1000, STEPS_BEFORE_FAULT = 2, STEPS_AFTER_FAULT = 8 };
+#define LATE (3 * NS_PER_MS / 2) /* a request usually takes 1 ms to its server */
 
 bool story_breaks_rule(const struct trial *t, const struct real_event *e)
 {
@@ -17,15 +25,6 @@ bool story_breaks_rule(const struct trial *t, const struct real_event *e)
             return true;
     }
     return false;
-}
-
-const struct real_event *story_answer(const struct trial *t, const struct real_event *request)
-{
-    const struct real_event *end = t->run->events + t->run->n_events;
-    for (const struct real_event *e = request + 1; e < end && e < request + FAR && request->kind == REAL_SENDS; e++)
-        if (e->kind == REAL_SENDS && e->number == request->number)
-            return e->is_reply ? e : NULL;
-    return NULL;
 }
 
 static bool follows_request(const struct trial *t, const struct real_event *request)
@@ -43,35 +42,215 @@ static bool is_landmark(const struct trial *t, const struct real_event *e)
            real_is_judged(t->plan, t->run, e);
 }
 
+/* --- rows ---------------------------------------------------------------------------------------------------- */
+
+static bool is_told(const struct trial *t, const struct real_event *e)
+{
+    if (e->kind == REAL_EXITS)
+        return e->number != 0;
+    if (!real_is_worker(t->plan, e->node))
+        return false;
+    if (e->kind == REAL_SENDS)
+        return !e->is_reply && !request_is_handshake(t->run, e);
+    if (e->kind == REAL_FILE) /* a transaction stands for its locks */
+        return !e->is_of_sqlite;
+    return e->kind > REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
+}
+
+static struct story_row row_for(const struct trial *t, const struct real_event *e, struct story_mark mark)
+{
+    struct story_row row = {.event = e, .at = e->at, .place = real_number(t->run, e), .count = 1};
+    row.shape = request_shape(t->run, e);
+    row.answer = real_answer_to(t->run, e);
+    row.is_pipelined = row.answer != NULL && follows_request(t, e);
+    if (row.answer != NULL && e->protocol != PROTOCOL_OTHER && row.answer->at - e->at > LATE) {
+        row.at = row.answer->at;
+        row.place = real_number(t->run, row.answer);
+    } else if (e->arrived_at - e->at > LATE) {
+        row.at = e->arrived_at;
+        row.place = e->arrived;
+    }
+    row.last = row.at;
+    if (story_breaks_rule(t, e))
+        row.remark = "the violation";
+    else if (e == t->verdict.stale_change || e == t->verdict.newer_change)
+        row.remark = e == t->verdict.stale_change ? "the stale write" : "the other node's write";
+    else if (e == mark.event)
+        row.remark = mark.remark;
+    row.is_needed = row.remark != NULL || e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS ||
+                    real_number(t->run, e) == t->verdict.violation[0].other;
+    return row;
+}
+
+/* A request that arrived late stands behind the event at its place. */
+static int by_place(const void *a, const void *b)
+{
+    const struct story_row *p = a, *q = b;
+    if (p->place != q->place)
+        return p->place < q->place ? -1 : 1;
+    if ((p->at > p->event->at) != (q->at > q->event->at))
+        return p->at > p->event->at ? 1 : -1;
+    return (p->event > q->event) - (p->event < q->event);
+}
+
+static uint32_t workers_hit(const struct trial *t, const struct real_event *e)
+{
+    if (e->kind != REAL_FAULT_BEGINS && e->kind != REAL_FAULT_ENDS)
+        return 0;
+    const struct real_fault *f = &t->plan->fault[e->number];
+    uint32_t nodes = f->nodes;
+    for (uint32_t i = 0; i < t->plan->n_nodes; i++) /* a worker that is only cut off from another one is a bystander */
+        if (f->links[i] != 0 && (t->plan->servers == 0 || t->plan->servers >> i & 1))
+            nodes |= f->links[i] | 1U << i;
+        else if ((f->links[i] & t->plan->servers) != 0)
+            nodes |= 1U << i;
+    return nodes & real_workers(t->plan);
+}
+
+/* A check that the fault makes outdated is among these steps. */
+static void need_steps_before(struct story *s, uint32_t row, uint32_t nodes)
+{
+    for (uint32_t left = STEPS_BEFORE_FAULT; left > 0 && nodes != 0 && row-- > 0;)
+        if (nodes >> s->rows.row[row].event->node & 1) {
+            s->rows.row[row].is_needed = true;
+            left--;
+        }
+}
+
+/* --- folding ------------------------------------------------------------------------------------------------- */
+
+static bool have_same_text(const struct trial *t, const struct real_event *a, const struct real_event *b)
+{
+    return a == NULL || b == NULL ? a == b : strcmp(real_text(t->run, a), real_text(t->run, b)) == 0;
+}
+
 /* Text of an unknown protocol is mostly noise, so its answers are not compared. */
 static bool repeats(const struct trial *t, const struct story_row *earlier, const struct story_row *row)
 {
     const struct real_event *a = earlier->event, *b = row->event;
+    if (a->kind != b->kind || earlier->shape != row->shape)
+        return false;
     if (b->kind != REAL_SENDS)
-        return a->kind == b->kind && a->number == b->number && strcmp(real_text(t->run, a), real_text(t->run, b)) == 0;
-    return a->to == b->to && request_kind(t->run, a) == request_kind(t->run, b) &&
-           (b->protocol == PROTOCOL_OTHER ||
-            (earlier->answer == NULL || row->answer == NULL
-                 ? earlier->answer == row->answer
-                 : strcmp(real_text(t->run, earlier->answer), real_text(t->run, row->answer)) == 0));
+        return a->size == b->size && (b->kind != REAL_EXITS || a->number == b->number) && have_same_text(t, a, b);
+    return a->to == b->to && (earlier->at > a->at) == (row->at > b->at) && (a->arrived == 0) == (b->arrived == 0) &&
+           (b->protocol == PROTOCOL_OTHER || have_same_text(t, earlier->answer, row->answer));
 }
 
-/* A request or a line is folded into an equal one of its node, unless that node has since printed a judged line. */
-static bool fold(struct story *s, const struct trial *t, const struct story_row *row)
+static void merge_rows(const struct trial *t, struct story_row *earlier, const struct story_row *row)
 {
-    for (uint32_t i = s->rows.n; i-- > 0 && i + LOOK_BACK > s->rows.n && !is_landmark(t, row->event);) {
+    earlier->count += row->count;
+    earlier->last = row->last > earlier->last ? row->last : earlier->last;
+    earlier->has_variants |= row->has_variants || !have_same_text(t, earlier->event, row->event) ||
+                             !have_same_text(t, earlier->answer, row->answer);
+}
+
+/* Whether its node's next judged line, from this row on, is this line once more. The node is then in a routine. */
+static bool leads_to(const struct story *s, const struct trial *t, const struct story_row *row,
+                     const struct real_event *line)
+{
+    for (uint32_t n = 0; row < LIST_END(&s->rows) && n < LOOK_BACK; row++, n++)
+        if (row->event->node == line->node && is_landmark(t, row->event))
+            return row->remark == NULL &&
+                   (row->event->kind == REAL_FAULT_BEGINS || have_same_text(t, row->event, line));
+    return true;
+}
+
+static bool changes_sqlite(const struct real_event *e) { return e->kind == REAL_WRITES && e->size != 0; }
+
+/* Without their text, two transactions on one table may be different statements, such as a claim and a renewal. They
+ * count as a routine only if time has passed between them, and their node has printed nothing new. */
+static bool ends_routine(const struct trial *t, const struct story_row *earlier, const struct story_row *row)
+{
+    if (!changes_sqlite(row->event))
+        return changes_sqlite(earlier->event) && earlier->at == row->at;
+    return earlier->event->kind == REAL_PRINTS ? !is_landmark(t, earlier->event) && earlier->count == 1
+                                               : earlier->at == row->at && repeats(t, earlier, row);
+}
+
+/* Folds a row into an equal one of its node among the first `kept`, unless that node has since done something new. */
+static bool fold(struct story *s, const struct trial *t, const struct story_row *row, uint32_t kept)
+{
+    const bool is_judged = is_landmark(t, row->event);
+    bool has_passed_line = false;
+    if (row->is_needed || (is_judged && row->event->kind != REAL_PRINTS))
+        return false;
+    for (uint32_t i = kept; i-- > 0 && i + LOOK_BACK > kept;) {
         struct story_row *earlier = &s->rows.row[i];
+        if (workers_hit(t, earlier->event) >> row->event->node & 1)
+            return false;
         if (earlier->event->node != row->event->node)
             continue;
-        if (is_landmark(t, earlier->event) || earlier->remark != NULL)
+        if (earlier->remark != NULL || (row->event->is_of_sqlite && ends_routine(t, earlier, row)))
             return false;
         if (repeats(t, earlier, row)) {
-            earlier->count++;
-            earlier->last = row->last;
+            if (has_passed_line && row->event->protocol == PROTOCOL_REDIS &&
+                !have_same_text(t, earlier->event, row->event))
+                return false;
+            merge_rows(t, earlier, row);
             return true;
         }
+        if (is_judged || (is_landmark(t, earlier->event) && (has_passed_line || !leads_to(s, t, row, earlier->event))))
+            return false;
+        has_passed_line |= is_landmark(t, earlier->event);
     }
     return false;
+}
+
+/* --- choosing ------------------------------------------------------------------------------------------------ */
+
+/* The latest needed row from `first` on that is this step of this node, but for its literals. */
+static struct story_row *needed_twin(struct story_row *first, struct story_row *row)
+{
+    for (struct story_row *other = row; other > first; other--)
+        if (other[-1].is_needed && other[-1].shape == row->shape && other[-1].event->node == row->event->node &&
+            other[-1].remark == NULL)
+            return other - 1;
+    return NULL;
+}
+
+/* From the first fault up to the violation. After a few steps, one that is like an earlier one is counted with that. */
+static void need_steps_of_suspects(struct story *s, const struct trial *t)
+{
+    const uint32_t violation = t->verdict.violation[0].record;
+    uint32_t suspects = violation == 0 ? 0 : 1U << t->run->events[violation - 1].node, kept = 0, steps = 0;
+    struct story_row *fault = NULL;
+    for (uint32_t i = 0; i < s->rows.n; i++) {
+        struct story_row *row = &s->rows.row[kept++], *twin = NULL;
+        *row = s->rows.row[i];
+        if (row->event->kind == REAL_FAULT_BEGINS || row->event->kind == REAL_FAULT_ENDS) {
+            suspects |= workers_hit(t, row->event);
+            fault = row;
+            steps = 0;
+        }
+        if (fault == NULL || row->is_needed || !(suspects >> row->event->node & 1) ||
+            (violation != 0 && row->place > violation))
+            continue;
+        if (++steps > STEPS_AFTER_FAULT && (twin = needed_twin(fault, row)) != NULL) {
+            merge_rows(t, twin, row);
+            kept--;
+        }
+        row->is_needed = true;
+    }
+    s->rows.n = kept;
+}
+
+/* Of each statement, the first row that changed data is preferred. A schema that a library creates is left out. */
+static void need_each_statement(struct story *s, const struct trial *t)
+{
+    struct interner shown = {0};
+    for (int pass = 0; pass < 3; pass++)
+        for (struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++) {
+            const bool changes = row->answer != NULL && row->answer->reply & REPLY_CHANGED_ROWS;
+            if (row->event->protocol < PROTOCOL_POSTGRES || (pass == 0 && !row->is_needed) || (pass == 1 && !changes) ||
+                !real_shows(real_statement(t->run, row->event), "SELECT |UPDATE |INSERT |DELETE |MERGE |CALL ") ||
+                real_begins_with(real_statement(t->run, row->event), "CREATE|ALTER"))
+                continue;
+            struct text name = PHRASE("{}", row->shape);
+            const uint32_t known = shown.text.n;
+            row->is_needed |= intern(&s->arena, &shown, text_c(&name), name.n) == known;
+            s->arena.failed |= name.failed;
+            text_free(&name);
+        }
 }
 
 /* What leads up to a landmark matters more than what follows it. The faults and the harm outrank other lines. */
@@ -90,6 +269,8 @@ static void measure_distances(struct story *s, const struct trial *t)
     for (uint32_t i = s->rows.n; i-- > 1;)
         if (s->rows.row[i].distance + 1 < s->rows.row[i - 1].distance)
             s->rows.row[i - 1].distance = s->rows.row[i].distance + 1;
+    for (struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
+        row->distance = row->is_needed ? 0 : row->distance + 1;
 }
 
 static void keep_nearest(struct story *s, uint32_t most)
@@ -102,8 +283,9 @@ static void keep_nearest(struct story *s, uint32_t most)
         most -= at_distance[limit];
     for (uint32_t i = 0; i < s->rows.n; i++) {
         struct story_row row = s->rows.row[i];
-        bool is_kept = row.distance < limit || ((row.distance == limit || limit == FAR - 1) && most > 0);
-        most -= is_kept && row.distance >= limit;
+        bool is_kept = row.is_needed || row.distance < limit ||
+                       ((row.distance == limit || limit == FAR - 1) && most > 0);
+        most -= is_kept && most > 0 && row.distance >= limit;
         row.follows_gap = is_gap;
         is_gap = !is_kept;
         if (is_kept)
@@ -112,43 +294,26 @@ static void keep_nearest(struct story *s, uint32_t most)
     s->rows.n = kept;
 }
 
-static bool is_told(const struct trial *t, const struct real_event *e)
-{
-    if (e->kind == REAL_EXITS)
-        return e->number != 0;
-    if (!real_is_worker(t->plan, e->node))
-        return false;
-    if (e->kind == REAL_SENDS)
-        return !e->is_reply && !request_is_handshake(t->run, e);
-    return e->kind == REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
-}
-
 void story_make(struct story *s, const struct trial *t, uint32_t most)
 {
     const struct story_mark mark = story_find_mark(t);
+    uint32_t kept = 0;
     *s = (struct story){0};
-    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
-        if (!is_landmark(t, e) && !is_told(t, e) && e != mark.event)
-            continue;
-        struct story_row row = {.event = e, .answer = story_answer(t, e), .count = 1, .last = e->at};
-        row.is_pipelined = row.answer != NULL && follows_request(t, e);
-        if (story_breaks_rule(t, e))
-            row.remark = "the violation";
-        else if (e == mark.event)
-            row.remark = mark.remark;
-        if (row.remark != NULL || !fold(s, t, &row))
-            *LIST_ADD(&s->arena, &s->rows) = row;
-    }
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++)
+        if (is_landmark(t, e) || is_told(t, e) || e == mark.event)
+            *LIST_ADD(&s->arena, &s->rows) = row_for(t, e, mark);
+    if (s->rows.n > 0)
+        qsort(s->rows.row, s->rows.n, sizeof *s->rows.row, by_place);
+    for (uint32_t i = 0; i < s->rows.n; i++)
+        if (s->rows.row[i].event->kind == REAL_FAULT_BEGINS)
+            need_steps_before(s, i, workers_hit(t, s->rows.row[i].event));
+    for (uint32_t i = 0; i < s->rows.n; i++)
+        if (!fold(s, t, &s->rows.row[i], kept))
+            s->rows.row[kept++] = s->rows.row[i];
+    s->rows.n = kept;
+    if (s->rows.n > most)
+        need_steps_of_suspects(s, t);
+    need_each_statement(s, t);
     measure_distances(s, t);
     keep_nearest(s, most);
-}
-
-struct text story_words(const struct trial *t, const struct story_row *row, size_t most)
-{
-    bool shows_answer = row->answer != NULL && row->answer->protocol != PROTOCOL_OTHER;
-    const char *error = row->event->kind == REAL_EXITS ? real_error_of(t, row->event) : "";
-    return PHRASE("{}[, after it printed: {}][  => [?(with earlier requests) ]{}][?  ({} times, until {:time})]",
-                  real_event_words(t, row->event, most), real_cut(error, 2 * most), row->is_pipelined,
-                  real_cut(shows_answer ? real_text(t->run, row->answer) : "", most / 2), row->count > 1, row->count,
-                  in_milliseconds(row->last));
 }

@@ -42,10 +42,16 @@ static struct text why_undecided(const struct real_search *s)
             "no fault of the `may` line {} could be tried[?: no two processes of a node take turns to send or print]",
             s->untried->line, s->untried->scope == SCOPE_PROCESS);
     if (s->pool->played <= 2)
-        return PHRASE("no fault could be tried");
+        return PHRASE("no fault could be tried[?: no program uses the network]",
+                      s->design->cell[ROW_CUT].kind == CELL_NOT_TRIED ||
+                          s->design->cell[ROW_LOST].kind == CELL_NOT_TRIED);
     if (has_lone_holder(s))
-        return PHRASE("only {} ever printed a line that means holding or leading",
+        return PHRASE("only {} ever printed a line that means holding, leading or write",
                       real_node_name(s->pool->plan, lowest_bit(s->holders)));
+    const struct real_rules *rules = s->pool->plan->rules;
+    for (const struct real_line *l = rules->line; l < rules->line + rules->n_lines && untested != NULL; l++)
+        if (l->line == untested->line && real_longer_line(s->pool->plan, s->fault_free->run, l->text) != NULL)
+            return real_unprinted_words(s->fault_free, l->text);
     if (untested != NULL)
         return PHRASE("no run printed the lines of this requirement: {}", untested->sentence);
     return PHRASE("some runs are undecided");
@@ -206,8 +212,11 @@ static const char *row_id(enum row row)
 
 static void add_json_cell(struct text *out, const struct real_search *s, enum row row)
 {
-    static const char *const results[] = {
-        [CELL_ABSENT] = "skipped", [CELL_SAFE] = "no-harm-found", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
+    static const char *const results[] = {[CELL_ABSENT] = "skipped",
+                                          [CELL_NOT_TRIED] = "skipped",
+                                          [CELL_SAFE] = "no-harm-found",
+                                          [CELL_UNDECIDED] = "undecided",
+                                          [CELL_HARM] = "harm"};
     const struct check_cell *cell = &s->design->cell[row];
     const struct real_finding *f = finding_of_row(s, row);
     struct repetition repeated = {0};
@@ -278,7 +287,7 @@ static void add_test_points(const struct checked_file *c)
     const struct real_search *s = &c->search;
     const struct design *d = s->design;
     for (const enum row *row = data_rows; row < data_rows + DATA_ROWS; row++)
-        if (d->cell[*row].kind != CELL_ABSENT)
+        if (d->cell[*row].kind > CELL_NOT_TRIED)
             add_test_point(c->file, checked_row_title(c->k, *row), statuses[d->cell[*row].kind], cell_text(d, *row),
                            example_of(s, *row));
     if (status_of(s) != STATUS_GOOD && d->cell[design_worst_row(d)].kind < CELL_UNDECIDED)

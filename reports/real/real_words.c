@@ -8,18 +8,16 @@
 
 enum { LAST_LINES = 8, LINE_BYTES = 160, LABELS_SHOWN = 12, FAILURES_TOLD = 3 };
 
-const char *const real_event_name[REAL_FILE + 1] = {"starts",       "sends",      "prints",   "exits",
-                                                    "fault-begins", "fault-ends", "promoted", "demoted",
-                                                    "note",         "output",     "does"};
+const char *const real_event_name[REAL_WRITES + 1] = {"starts",     "sends",    "prints",  "exits", "fault-begins",
+                                                      "fault-ends", "promoted", "demoted", "note",  "output",
+                                                      "does",       "reads",    "writes"};
 
-static const char *const harms[] = {[HARM_STALL] = "stop the work for good",
-                                    [HARM_TWO_LEADERS] = "make two leaders in one term",
-                                    [HARM_TWO_HOLDERS] = "make two holders at once",
-                                    [HARM_TWICE] = "make a side effect happen twice",
-                                    [HARM_LOST_JOB] = "lose a job",
-                                    [HARM_TWO_PRIMARIES] = "make two primaries",
-                                    [HARM_LOST_UPDATE] = "lose an update",
-                                    [HARM_WRONG_RESULT] = "give a wrong result"};
+static const char *const harms[] = {
+    [HARM_STALL] = "stop the work for good",          [HARM_TWO_LEADERS] = "make two leaders in one term",
+    [HARM_TWO_HOLDERS] = "make two holders at once",  [HARM_STALE_WRITE] = "let a stale write commit",
+    [HARM_TWICE] = "make a side effect happen twice", [HARM_LOST_JOB] = "lose a job",
+    [HARM_TWO_PRIMARIES] = "make two primaries",      [HARM_LOST_UPDATE] = "lose an update",
+    [HARM_WRONG_RESULT] = "give a wrong result"};
 
 const char *real_harm_words(enum real_harm harm) { return harms[harm]; }
 
@@ -46,12 +44,17 @@ struct text real_event_words(const struct trial *t, const struct real_event *e, 
                                         [REAL_DEMOTED] = "{node} is no longer a primary",
                                         [REAL_NOTE] = "note: {node} {text}",
                                         [REAL_OUTPUT] = "the output at the end[: {text}| is empty]",
-                                        [REAL_FILE] = "{node} does: {text}"};
+                                        [REAL_FILE] = "{node} does: {text}",
+                                        [REAL_READS] = "{node} reads {text} in a transaction",
+                                        [REAL_WRITES] = "{node} writes {text}"};
+    const char *form = forms[e->kind];
+    if (e->kind == REAL_WRITES && e->is_of_sqlite)
+        form = e->size != 0 ? "{node} writes {text} in a transaction"
+                            : "{node} tries to write {text}, but changes nothing";
     struct text text = e->kind == REAL_SENDS && real_text(t->run, e)[0] == '\0' ? PHRASE("({#byte|bytes})", e->size)
                                                                                 : real_cut(real_text(t->run, e), most);
-    return PHRASE(forms[e->kind], NAMED("node", real_node_name(t->plan, e->node)),
-                  NAMED("to", real_node_name(t->plan, e->to)), NAMED("text", text),
-                  NAMED("status", PHRASE("[?{}]", e->number != 0, e->number)));
+    return PHRASE(form, NAMED("node", real_node_name(t->plan, e->node)), NAMED("to", real_node_name(t->plan, e->to)),
+                  NAMED("text", text), NAMED("status", PHRASE("[?{}]", e->number != 0, e->number)));
 }
 
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last)
@@ -106,6 +109,32 @@ static const char *violation_form(const struct real_promise *p, const struct vio
     }
 }
 
+static struct text stale_write_text(const struct trial *t, const struct real_event *stale,
+                                    const struct real_event *newer)
+{
+    const char *rest[2] = {"", ""};
+    uint64_t token[2] = {0};
+    const struct real_line *line = real_line_of(t->plan, t->run, stale, &rest[0]);
+    (void)real_line_of(t->plan, t->run, newer, &rest[1]);
+    const char *key = real_token_of(rest[0], &token[0]), *other_key = real_token_of(rest[1], &token[1]);
+    return PHRASE(
+        "{} wrote with token {}[ ({})], after {} had written with [?the same token, so no store can tell them "
+        "apart|token {}][?. If \"{}\" and \"{}\" have separate tokens, add `per key` to line {}]",
+        real_node_name(t->plan, stale->node), token[0], real_cut(line->is_per_key ? key : "", LINE_BYTES),
+        real_node_name(t->plan, newer->node), token[0] == token[1], token[1],
+        t->run->injected == 0 && strcmp(key, other_key) != 0, real_cut(key, LINE_BYTES),
+        real_cut(other_key, LINE_BYTES), line->line);
+}
+
+struct text real_unprinted_words(const struct trial *t, const char *text)
+{
+    const struct real_line *longer = real_longer_line(t->plan, t->run, text);
+    if (longer == NULL)
+        return PHRASE("no node printed {:quoted}; check its spelling", text);
+    return PHRASE("each printed {:quoted} counted for {:quoted} (line {}) instead; " REAL_LONGER_ADVICE, text,
+                  longer->text, longer->line);
+}
+
 struct text real_violation_text(const struct trial *t, uint32_t promise)
 {
     const struct real_rules *rules = t->plan->rules;
@@ -124,6 +153,8 @@ struct text real_violation_text(const struct trial *t, uint32_t promise)
         return PHRASE("it never works again: {}", real_stopped_words(t, &t->verdict.stopped, v->other));
     const struct real_event *earlier = &t->run->events[v->other == 0 ? 0 : v->other - 1];
     const struct real_event *e = v->record == 0 ? earlier : &t->run->events[v->record - 1];
+    if (p->harm == HARM_STALE_WRITE)
+        return stale_write_text(t, e, earlier);
     const bool names_line = p->is_stated && rules->line[p->source].meaning != MEANS_JOB;
     (void)real_line_of(t->plan, t->run, e, &key);
     return PHRASE(violation_form(p, v, e, ended_without_release(t, earlier, e)),
@@ -339,16 +370,19 @@ static void add_lock_keys(struct text *out, const struct trial *t)
 /* All these can be right, so they are no errors. But a misspelt key or text looks the same. */
 static void add_silent_rules(struct text *out, const struct trial *t)
 {
-    uint32_t meanings = 0;
+    uint32_t meanings = 0, printed = 0;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         const char *key;
-        meanings |= 1U << real_meaning_of(t->plan, t->run, e, &key);
+        const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
+        meanings |= line == NULL ? 0 : 1U << line->meaning;
+        printed |= line == NULL ? 0 : 1U << (line - t->plan->rules->line);
         if (e->kind == REAL_OUTPUT && real_text(t->run, e)[0] == '\0')
             text_add(out, "Note: a command of `output` printed nothing, which counts as 0. Is it spelt right?\n");
     }
     for (uint32_t i = 0; i < t->plan->rules->n_lines; i++)
-        if (t->plan->rules->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1))
-            SAY(out, "Note: no node printed {:quoted}. Is it spelt right?\n", t->plan->rules->line[i].text);
+        if ((t->plan->rules->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1)) ||
+            (t->plan->rules->line[i].meaning == MEANS_WRITE && !(printed >> i & 1)))
+            SAY(out, "Note: {}.\n", real_unprinted_words(t, t->plan->rules->line[i].text));
     if (has_only_empty_holds(t))
         text_add(out, "Note: every hold ended in the instant in which it began. If the output goes through a pipe, "
                       "flush each line.\n");
@@ -507,7 +541,7 @@ void real_add_difference(struct text *out, const struct trial *a, const struct t
 void real_add_repetition(struct text *out, const struct repetition *r)
 {
     if (r->runs == 0)
-        text_add(out, "No time was left to play the finding again.");
+        text_add(out, "The search was interrupted before it could play the finding again.");
     else if (r->different == NULL)
         SAY(out, "The finding repeated {#time|times} in {}.", r->harmful, r->runs);
     else

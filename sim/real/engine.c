@@ -135,6 +135,7 @@ static struct real_event *add_event(enum real_event_kind kind, const struct node
     struct real_event *e = &run->events[run->n_events];
     *e = (struct real_event){.at = engine.now, .text = run->n_text_bytes, .kind = (uint8_t)kind};
     e->node = (uint8_t)n->index;
+    e->statement = e->text;
     memcpy(run->texts + run->n_text_bytes, text, size);
     run->n_text_bytes += (uint32_t)size;
     run->n_events++;
@@ -150,24 +151,28 @@ struct real_event *engine_record(enum real_event_kind kind, const struct node *n
                     "%s too much: a run has room for %u requests and lines; `limit events N` gives it more",
                     kind == REAL_PRINTS ? "printed" : "sent", (unsigned)engine.plan->limits.events);
     struct real_event *e = add_event(kind, n, text);
-    if ((kind == REAL_SENDS || kind == REAL_PRINTS) && engine.running != NULL)
+    if ((kind == REAL_SENDS || kind == REAL_PRINTS) && engine.running != NULL) {
         process_has_acted(engine.running->node, engine.running->process, e);
+        e->thread = engine.running->id;
+        e->waited = engine.running->waited;
+    }
     return e;
 }
 
-/* No rule reads these events, so a run goes on when their room is full. */
-void engine_record_file(const struct node *n, const char *text)
+/* Most rules do not read these events, so a run goes on when their room is full. */
+struct real_event *engine_record_file(const struct thread *t, enum real_event_kind kind, const char *text)
 {
     static const char last[] = "... more operations on files, which `limit events N` would show";
-    static bool is_full;
-    if (is_full)
-        return;
-    is_full = ++n_file_events == engine.plan->limits.events ||
-              strlen(text) + sizeof last >= engine.text_room - n_file_bytes;
-    if (is_full)
-        text = last;
-    n_file_bytes += (uint32_t)strlen(text) + 1;
-    (void)add_event(REAL_FILE, n, text);
+    if (engine.run->lacks_file_events)
+        return NULL;
+    const bool is_full = ++n_file_events == engine.plan->limits.events ||
+                         strlen(text) + sizeof last >= engine.text_room - n_file_bytes;
+    struct real_event *e = add_event(is_full ? REAL_FILE : kind, t->node, is_full ? last : text);
+    n_file_bytes += (uint32_t)strlen(real_text(engine.run, e)) + 1;
+    e->process = t->process->id;
+    e->thread = t->id;
+    engine.run->lacks_file_events = is_full;
+    return is_full ? NULL : e;
 }
 
 void engine_note(const struct node *n, const char *format, ...)

@@ -110,6 +110,9 @@ struct thread {
     uint64_t moved; /* bytes that a blocking call has written or read so far */
     uint64_t rest;  /* where a sleep that is interrupted stores what is left of it */
 
+    uint32_t waited;                      /* see struct real_event */
+    struct real_event *reading, *writing; /* its latest reading transaction in SQLite, and its open writing one */
+
     uint64_t futex_order;
     bool is_woken;
     bool has_downgraded; /* by its last event of a file lock */
@@ -211,7 +214,8 @@ void *engine_alloc(size_t size);
 /* Stops the run if it was told to, or if time has stood still for too long while this node ran. */
 void engine_watch(const struct node *n);
 void engine_count_cpu(struct process *p);
-void engine_record_file(const struct node *n, const char *text);
+/* NULL: there is no room for it. */
+struct real_event *engine_record_file(const struct thread *t, enum real_event_kind kind, const char *text);
 struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text);
 /* The same note is made only once. */
 void engine_note(const struct node *n, const char *format, ...) __attribute__((format(printf, 2, 3)));

@@ -18,20 +18,36 @@ enum real_event_kind {
     REAL_DEMOTED,  /* or is one no longer, also by a crash */
     REAL_NOTE,     /* something that the engine refused, such as an address outside the scenario */
     REAL_OUTPUT,   /* the standard output of a final command */
-    REAL_FILE      /* an operation on a shared file has succeeded, such as "rmdir ledger.lock". No digest has it */
+    /* No digest has the following kinds. */
+    REAL_FILE,  /* an operation on a shared file has succeeded, such as "rmdir ledger.lock" */
+    REAL_READS, /* a transaction of SQLite that only reads; the text is the path */
+    REAL_WRITES /* one that has the write lock, or a write to another shared file */
 };
+
+enum { REAL_LAST_PAGE = 31 }; /* of SQLite; its bit stands for all later pages too */
+
+/* What an answer says about its request. */
+enum { REPLY_FAILED = 1, REPLY_CHANGED_ROWS = 2, REPLY_IS_LAST = 4, REPLY_ENDS_TRANSACTION = 8 };
 
 struct real_event {
     ns at;
     uint32_t text; /* an offset into the run's texts */
     /* SENDS: the connection. EXITS: the status, or 128 + a signal. PROMOTED: its rank.
      * PRINTS: how many events there were when its process ended, or 0.
+     * WRITES of SQLite: the same for its transaction. FILE: the transaction's event, if this lock opens one, or 0.
      * A fault or an output: its index. NOTE: 1 + the index of a fault that it tells did not happen, or 0 */
     uint32_t number;
     /* The virtual id of the process that sent or printed, that a fault hit, or that started beside others. Else 0 */
     int process;
-    uint32_t size; /* SENDS: in bytes */
-    uint8_t kind;  /* enum real_event_kind */
+    int thread;         /* that sent, printed or used a file */
+    uint32_t size;      /* SENDS: in bytes. WRITES of SQLite: the pages that it changed, a bit each */
+    uint32_t statement; /* as `text`; but if it executes a prepared statement, the text that prepared it */
+    uint32_t waited;    /* PRINTS: how many events there were when its thread last began a wait that is no sleep */
+    uint32_t arrived;   /* SENDS over TCP: how many events there were when it arrived; 0: it never did */
+    ns arrived_at;
+    uint8_t reply; /* REPLY_ flags */
+    bool is_of_sqlite;
+    uint8_t kind; /* enum real_event_kind */
     uint8_t node, to;
     uint8_t protocol; /* as the plan's `describe` has set it */
     bool is_reply;    /* SENDS: from the side that accepted the connection */
@@ -76,12 +92,13 @@ struct real_run {
     struct real_event *events;
     char *texts;
     uint32_t n_events, n_text_bytes;
-    uint32_t injected;    /* the faults that began, a bit each */
-    uint32_t hit_message; /* the drops and delays that met one */
-    uint32_t unfinished;  /* the nodes that still ran at `until` */
-    ns end;               /* before the final commands */
-    bool is_whole;        /* it was played to its end */
-    bool must_restart;    /* it says nothing. The workspace has learnt from it, and the plan must be played again */
+    uint32_t injected;                    /* the faults that began, a bit each */
+    uint32_t hit_message;                 /* the drops and delays that met one */
+    uint32_t unfinished;                  /* the nodes that still ran at `until` */
+    ns end;                               /* before the final commands */
+    bool is_whole;                        /* it was played to its end */
+    bool uses_network, lacks_file_events; /* the latter: there was no room for all */
+    bool must_restart; /* it says nothing. The workspace has learnt from it, and the plan must be played again */
     struct real_problem problem;
     struct real_lacks lacks;
     struct real_process process[REAL_PROCESSES_MAX];
@@ -92,6 +109,10 @@ void real_run_free(struct real_run *run);
 static inline const char *real_text(const struct real_run *run, const struct real_event *e)
 {
     return run->texts + e->text;
+}
+static inline const char *real_statement(const struct real_run *run, const struct real_event *e)
+{
+    return run->texts + e->statement;
 }
 static inline uint32_t real_number(const struct real_run *run, const struct real_event *e) /* from 1 */
 {

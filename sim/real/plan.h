@@ -88,13 +88,15 @@ struct real_limits {
     uint32_t events;
 };
 
-/* The bytes of one write to a socket. The plan's `describe` fills in the last three members. */
+/* The bytes of one write to a socket. The plan's `describe` fills in the members from `protocol` on. */
 struct real_message {
     const unsigned char *bytes;
     size_t size;
     bool is_reply;
-    uint8_t protocol; /* 0 at a connection's first message. The engine keeps it for the next one */
-    bool is_error;    /* or any other reply that certainly confirms no write */
+    uint8_t protocol;            /* 0 at a connection's first message. The engine keeps it for the next one */
+    bool is_error;               /* or any other reply that certainly confirms no write */
+    uint8_t reply;               /* REPLY_ flags */
+    uint64_t prepares, executes; /* hashes of the names of prepared statements, or 0 */
     char words[REAL_TEXT_BYTES];
 };
 
@@ -122,6 +124,7 @@ struct real_plan {
     uint32_t n_clusters, servers;
     ns nodes_start, until;
     bool until_is_given;
+    bool records_writes; /* also to files that are no SQLite databases */
     struct real_limits limits;
     void (*describe)(struct real_message *message);
     /* Gets the run so far, and returns the time up to which it goes on before the next call. `run->end` ends it.

@@ -113,4 +113,10 @@ answers 'an undecided run is no edge of a window' 1 'one pause of a worker' 'lin
     'at end: expect output "test $(cat t) -lt 3 -o $(cat t) -ge 10 && echo 1" = 1'
 says 'TWICE'
 says_not 'TWICE from'
+
+# The search goes on after its finding, because the second rule could still break. It has hundreds of runs to play.
+words=$(for a in a b c d e f g h i j k l m n o p; do for b in a b c d e f g h i j k l m n o p; do printf ' %s' "d$a$b"; done; done)
+one_node "echo passed; for d in $words; do : >\$d; done; echo ended" 'at end: expect count prints "ended" >= 0' 'may crash'
+check 'a finding is confirmed although the time runs out' 1 check --real -j 1 --time 3s w.fence
+says 'The finding repeated 3 times in 3.'
 conclude

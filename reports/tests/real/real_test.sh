@@ -77,6 +77,7 @@ check 'check finds the pause' 1 check --real -o table lead.fence
 says 'NOT SAFE: one pause of a worker can make two holders at once.'
 says 'before w1 does "create lease": pause w1 for 2s'
 says 'TWO HOLDERS 1.100s to 3s'
+says 'not tried: no program uses the network'
 says 'The finding repeated 3 times in 3.'
 holds table/index.html '<a href="worker-pauses.html">'
 holds table/index.html 'is true of one node at a time'
@@ -266,6 +267,13 @@ check 'it guesses the names of peers, and a leader without terms' 0 new real -- 
 says 'node node0 node1 runs'
 says 'line "is the leader" means holding unless paused'
 says 'line "is no longer the leader" means not holding'
+printf '%s\n' 'import sqlite3' 'def beat(e): print("heartbeat failed:", e)' 'while True: print("handled job", 1)' >w.py
+check 'SQLite needs no server, an error is no effect, and a loop gets an end' 0 new real -- python3 w.py
+says_not 'server'
+says 'line "handled job" means effect'
+says 'until 1m'
+check 'it guesses the rule of a token' 0 new real -- python3 "$tree/scenarios/real/examples/sqlite_lease.py"
+says 'line "wrote with token" means write  # add'
 check 'it needs a command' 2 new real
 complains 'takes the command of your program'
 conclude

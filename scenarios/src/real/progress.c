@@ -175,6 +175,7 @@ static void judge_line(struct judging *j, uint32_t promise)
     while (a < end && a->line != line)
         a++;
     if (a == end) {
+        real_find_longer_line(j, text, TROUBLE_UNDECIDED);
         real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
                       "no run without faults shows how often \"%.150s\" is printed; is it spelt right?", text);
         return;
@@ -269,7 +270,6 @@ static bool is_settled(const struct real_plan *plan, const struct real_run *run)
            (producers & (run->unfinished | ~succeeded)) == 0 && !real_has_open_job(plan, run);
 }
 
-/* The extra time must not push a run over its limit of events, which would hide a lost job. */
 ns real_next_stop(const struct real_plan *plan, const struct real_run *run)
 {
     const ns now = run->end;
@@ -279,8 +279,10 @@ ns real_next_stop(const struct real_plan *plan, const struct real_run *run)
             return plan->until;
         return is_settled(plan, run) ? now : next;
     }
-    if (now - plan->until >= REAL_EXTRA_TIME || run->n_events > plan->limits.events / 4 * 3)
+    if (now - plan->until >= REAL_EXTRA_TIME)
         return now;
+    if (now - plan->until < plan->rules->extra_time && !real_checks_hold(plan, run))
+        return now + NS_PER_S;
     for (uint32_t i = 0; i < plan->rules->n_promises; i++)
         if (!plan->rules->promise[i].is_ignored && is_awaited(plan, run, &plan->rules->promise[i]))
             return now + STEP;

@@ -9,8 +9,9 @@
 #include <string.h>
 
 /* By enum real_harm. */
-static const char *const rule_names[] = {
-    "progress", "single-primary", "one-leader-per-term", "single-holder", "effect-once", "no-lost-job", END_RULE, NULL};
+static const char *const rule_names[] = {"progress",      "single-primary", "one-leader-per-term",
+                                         "single-holder", "no-stale-write", "effect-once",
+                                         "no-lost-job",   END_RULE,         NULL};
 
 static enum real_harm rule_of_harm(enum real_harm harm) { return harm == HARM_WRONG_RESULT ? HARM_LOST_UPDATE : harm; }
 
@@ -30,9 +31,31 @@ static void read_hold_options(struct cursor *c, struct real_line *line)
     }
 }
 
+static void read_write_options(struct cursor *c, struct real_line *line)
+{
+    static const char *const options[] = {"per", "by", NULL};
+    c->plan->records_writes = true;
+    while (c->at->kind != T_END) {
+        if (cursor_choice(c, "word", options) == 0) {
+            cursor_need(c, "key");
+            line->is_per_key = true;
+        } else if (cursor_takes(c, "last")) {
+            cursor_need(c, "change");
+            line->is_last_change = true;
+        } else if (line->statement != NULL) {
+            cursor_fail(c, c->at - 1, "this line names its statement already");
+        } else {
+            const struct token *text = cursor_token(c, T_STRING, "`last change`, or a part of the statement in quotes");
+            line->statement = text->text;
+            if (text->text[0] == '\0')
+                cursor_fail(c, text, "this text is empty, so every statement would match");
+        }
+    }
+}
+
 void real_read_meaning(struct cursor *c)
 {
-    static const char *const meanings[] = {"effect", "job", "holding", "not", "leading", "progress", NULL};
+    static const char *const meanings[] = {"effect", "job", "holding", "not", "leading", "progress", "write", NULL};
     struct real_rules *rules = c->plan->rules;
     const struct token *text = cursor_token(c, T_STRING, "a text in quotes that your program prints");
     struct real_line line = {.text = text->text, .line = text->line, .column = text->column};
@@ -47,6 +70,8 @@ void real_read_meaning(struct cursor *c)
         cursor_need(c, "holding");
     if (line.meaning == MEANS_HOLDING || line.meaning == MEANS_NOT_HOLDING)
         read_hold_options(c, &line);
+    if (line.meaning == MEANS_WRITE)
+        read_write_options(c, &line);
     if (line.meaning == MEANS_LEADING && !(cursor_takes(c, "in") && cursor_takes(c, "term")))
         cursor_expected(c, "`leading in term`, or `holding` for a leader without terms");
     line.may_repeat = line.meaning == MEANS_EFFECT && c->at->kind != T_END;
@@ -142,6 +167,7 @@ static void promise_locks(struct real_plan *plan, struct diags *diags)
     uint32_t keyed = 0;
     for (uint32_t i = 0; i < plan->rules->n_lines; i++)
         keyed |= (uint32_t)plan->rules->line[i].is_per_key << i;
+    keyed &= holds | releases;
     if (keyed != 0 && (keyed & holds) == 0) {
         const struct real_line *l = &plan->rules->line[lowest_bit(keyed)];
         diag_add(diags, (struct place){.line = l->line, .column = l->column}, "no line means `holding per key`");
@@ -166,6 +192,17 @@ static void promise_leaders(struct real_plan *plan)
                       plan->cluster[i].has_terms ? "%s has at most one primary in each term"
                                                  : "no old primary of %s confirms a write",
                       plan->cluster[i].name);
+}
+
+static void promise_writes(struct real_plan *plan)
+{
+    const uint32_t writes = real_lines_meaning(plan->rules, MEANS_WRITE);
+    if (writes == 0)
+        return;
+    const struct real_line *l = &plan->rules->line[lowest_bit(writes)];
+    promise(plan, HARM_STALE_WRITE, lowest_bit(writes), l->line, "no write with an old token commits%s",
+            l->is_per_key ? ", for each key" : "")
+        ->lines = writes;
 }
 
 static void promise_results(struct real_plan *plan)
@@ -195,6 +232,7 @@ void real_list_promises(struct real_plan *plan, struct diags *diags)
     promise_effects(plan, diags);
     promise_locks(plan, diags);
     promise_leaders(plan);
+    promise_writes(plan);
     promise_results(plan);
     promise_progress(plan);
     for (uint32_t i = 0; i < plan->rules->n_promises; i++)

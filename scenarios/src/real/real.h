@@ -24,7 +24,8 @@ enum real_meaning {
     MEANS_HOLDING,
     MEANS_NOT_HOLDING,
     MEANS_LEADING,
-    MEANS_PROGRESS
+    MEANS_PROGRESS,
+    MEANS_WRITE
 };
 
 struct real_line {
@@ -32,6 +33,8 @@ struct real_line {
     enum real_meaning meaning;
     uint32_t line, column;
     bool may_repeat, is_per_key, excuses_pauses; /* `at least once`, `per key`, `unless paused` */
+    bool is_last_change;                         /* `write by last change` */
+    const char *statement;                       /* `write by "TEXT"`, or NULL */
 };
 
 enum real_term_kind { TERM_NUMBER, TERM_TEXT, TERM_OUTPUT, TERM_COUNT, TERM_ADD, TERM_SUBTRACT, TERM_MULTIPLY };
@@ -71,6 +74,7 @@ enum real_harm {
     HARM_TWO_PRIMARIES,
     HARM_TWO_LEADERS,
     HARM_TWO_HOLDERS,
+    HARM_STALE_WRITE,
     HARM_TWICE,
     HARM_LOST_JOB,
     HARM_LOST_UPDATE,
@@ -99,6 +103,7 @@ struct real_rules {
     uint32_t n_promises;
     uint32_t ignored;   /* by `ignore rule`: bits of enum real_harm */
     uint32_t producers; /* if not 0, a run with faults ends once these nodes have ended and every job is done */
+    ns extra_time;      /* past `until`, for a run whose `at end:` line was false without it */
 };
 
 /* For `fencepost list real`. The last row has no form. */
@@ -130,8 +135,13 @@ struct real_plan *real_setup_plan(const struct real_plan *plan, uint32_t server)
 uint64_t real_digest(const struct real_plan *plan, const struct real_run *run);
 /* False if they are alike. Otherwise the first events that differ; NULL stands for the end of a run. */
 bool real_differ(const struct real_plan *plan, const struct real_run *const runs[2], const struct real_event *at[2]);
+/* The first reply after this request arrived, but not a mere notice. NULL: there is none. */
+const struct real_event *real_answer_to(const struct real_run *run, const struct real_event *request);
 
-/* --- requests as words (request.c) ------------------------------------------------------------------------------ */
+/* --- requests as words (request.c, request_kind.c) -------------------------------------------------------------- */
+
+#define REDIS_READS "GET|MGET|HGET|HGETALL|EXISTS|TTL|PTTL|SCAN|KEYS|LLEN|SMEMBERS|SISMEMBER|TIME"
+#define SQL_WRITES "INSERT|UPDATE|DELETE|MERGE|TRUNCATE"
 
 enum { REAL_LABEL_BYTES = 48 };
 enum real_protocol {
@@ -148,8 +158,13 @@ void request_label(const char *words, char label[REAL_LABEL_BYTES]);
 bool real_begins_with(const char *request, const char *commands); /* one of "GET|SET", in any case of letters */
 /* What a client library says when it connects or leaves. In a pipeline, every request must be of that kind. */
 bool request_is_handshake(const struct real_run *run, const struct real_event *e);
-/* Equal for requests, or printed lines, that do the same. */
+/* Equal for requests, or printed lines, that have the same label. */
 uint64_t request_kind(const struct real_run *run, const struct real_event *e);
+/* Finer: equal for SQL statements that differ only in their literals, and lines that differ only in digits. */
+uint64_t request_shape(const struct real_run *run, const struct real_event *e);
+bool request_only_reads(const struct real_run *run, const struct real_event *e); /* known only for Redis */
+/* PostgreSQL's answer does not count the rows that a function, or a WITH clause, has changed. */
+bool request_may_hide_write(const struct real_run *run, const struct real_event *e);
 
 /* --- progress (progress.c) ----------------------------------------------------------------------------------- */
 
@@ -192,8 +207,9 @@ struct real_verdict {
     uint64_t broken, tested, lasting;
     struct real_activity stopped; /* the evidence of a stall without a `progress` line, if it has `nodes` */
     bool needs_baseline;          /* the verdict is incomplete, because the baseline was not known */
+    const struct real_event *stale_change, *newer_change; /* the two writes of no-stale-write; NULL: not known */
     struct real_problem problem;
-    uint32_t holders;      /* the nodes that printed a line which means holding or leading */
+    uint32_t holders;      /* the nodes that printed a line which means holding, leading or write */
     const char *unprinted; /* the text of a rule that no line had. If faults are not the cause, it is misspelt */
 };
 
@@ -209,6 +225,11 @@ const struct real_line *real_line_of(const struct real_plan *plan, const struct 
                                      const struct real_event *e, const char **key);
 enum real_meaning real_meaning_of(const struct real_plan *plan, const struct real_run *run, const struct real_event *e,
                                   const char **key);
+/* If a node printed this text, but a `line` with a longer text took that line: the latter. Else NULL. */
+const struct real_line *real_longer_line(const struct real_plan *plan, const struct real_run *run, const char *text);
+#define REAL_LONGER_ADVICE "a printed line has only one meaning, so print a separate line for each"
+/* Reads the number with which the rest of a line begins, and returns what follows it. NULL: there is none. */
+const char *real_token_of(const char *rest, uint64_t *token);
 int64_t real_term_of(const char *key); /* its first number that is no part of a name; -1: it has none */
 /* Whether a rule or an `at end:` line looks at this event. */
 bool real_is_judged(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);

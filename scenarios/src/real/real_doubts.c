@@ -127,6 +127,15 @@ static void find_printing_server(struct judging *j, const char *text)
                       text, real_node_name(j->plan, server));
 }
 
+void real_find_longer_line(struct judging *j, const char *text, enum real_trouble trouble)
+{
+    const struct real_line *longer = real_longer_line(j->plan, j->run, text);
+    if (longer != NULL)
+        real_complain(&j->verdict->problem, trouble, NONE32,
+                      "each printed \"%.100s\" counted for \"%.100s\" (line %u) instead; " REAL_LONGER_ADVICE, text,
+                      longer->text, (unsigned)longer->line);
+}
+
 static void find_idle_run(struct judging *j)
 {
     if (j->run->unfinished != 0 && !j->plan->until_is_given)
@@ -134,6 +143,8 @@ static void find_idle_run(struct judging *j)
                       "%s had not ended after 5m, without any fault; if it is meant to run on, add a line such as "
                       "`until 2m`",
                       real_node_name(j->plan, lowest_bit(j->run->unfinished)));
+    if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
+        real_find_longer_line(j, j->verdict->unprinted, TROUBLE_PROGRAM);
     if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
         find_printing_server(j, j->verdict->unprinted);
     if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
@@ -162,6 +173,15 @@ static void find_bad_keys(struct judging *j)
         const struct real_line *line = real_line_of(j->plan, j->run, e, &key);
         if (line == NULL)
             continue;
+        uint64_t token;
+        if (line->meaning == MEANS_WRITE &&
+            ((key = real_token_of(key, &token)) == NULL || (line->is_per_key && *key == '\0'))) {
+            real_complain(
+                &j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+                "line %u needs a token, which is a whole number, right after its text%s, but %s printed: %.200s",
+                (unsigned)line->line, line->is_per_key ? ", and then the key" : "", node, real_text(j->run, e));
+            continue;
+        }
         const char *what = line->is_per_key ? "lock" : "effect";
         if (line->meaning == MEANS_JOB)
             (void)intern(&arena, &jobs, key, strlen(key));

@@ -25,6 +25,8 @@ const struct real_syntax real_syntax[] = {
     {"line \"TEXT\" means effect at least once", "each job must have this effect, which may repeat"},
     {"line \"TEXT\" means holding [per key] [unless paused]", "each key is a lock; a paused holder does not count"},
     {"line \"TEXT\" means leading in term", "harm is that two nodes print it with the same number"},
+    {"line \"TEXT\" means write [per key] [by \"STATEMENT\" | by last change]",
+     "the token follows the text; harm is a write that commits after one with a larger token"},
     {"line \"TEXT\" means progress", "harm is that it is never printed again, though the faults are over"},
     {"ignore rule NAME", "accepts that this rule breaks"},
     {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",

@@ -2,7 +2,8 @@
  *
  * real_judge.c - the verdict on a run of real programs.
  *
- * The rules of the models judge each subject of the trace. `at end:` lines and progress have files of their own.
+ * The rules of the models judge each subject of the trace. `at end:` lines, progress and stale writes have files of
+ * their own.
  */
 #include "model/judge/rule.h"
 #include "scenarios/src/real/real_part.h"
@@ -39,6 +40,17 @@ enum real_meaning real_meaning_of(const struct real_plan *plan, const struct rea
 {
     const struct real_line *line = real_line_of(plan, run, e, key);
     return line == NULL ? MEANS_NOTHING : line->meaning;
+}
+
+const struct real_line *real_longer_line(const struct real_plan *plan, const struct real_run *run, const char *text)
+{
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
+        const char *key;
+        const struct real_line *line = real_line_of(plan, run, e, &key);
+        if (line != NULL && strcmp(line->text, text) != 0 && strstr(real_text(run, e), text) != NULL)
+            return line;
+    }
+    return NULL;
 }
 
 int64_t real_term_of(const char *key)
@@ -183,6 +195,16 @@ bool real_has_open_job(const struct real_plan *plan, const struct real_run *run)
     return j.ends_badly || verdict.problem.trouble != TROUBLE_NONE;
 }
 
+bool real_checks_hold(const struct real_plan *plan, const struct real_run *run)
+{
+    struct real_verdict verdict = {0};
+    struct judging j = {.plan = plan, .run = run, .verdict = &verdict};
+    for (uint32_t i = 0; i < plan->rules->n_promises && plan->n_finals == 0; i++)
+        if (plan->rules->promise[i].harm >= HARM_LOST_UPDATE)
+            real_judge_check(&j, i);
+    return plan->n_finals == 0 && !j.ends_badly;
+}
+
 void real_judge(const struct real_plan *plan, const struct real_run *run, const struct real_baseline *baseline,
                 struct real_verdict *verdict)
 {
@@ -194,11 +216,15 @@ void real_judge(const struct real_plan *plan, const struct real_run *run, const 
         if (line == NULL)
             continue;
         j.printed |= 1U << (line - plan->rules->line);
-        verdict->holders |= (uint32_t)(line->meaning == MEANS_HOLDING || line->meaning == MEANS_LEADING) << e->node;
+        if (line->meaning == MEANS_HOLDING || line->meaning == MEANS_LEADING || line->meaning == MEANS_WRITE)
+            verdict->holders |= 1U << e->node;
     }
     const bool judges_end = real_find_doubts(&j);
     const bool has_outputs = verdict->problem.trouble == TROUBLE_NONE || verdict->problem.node != plan->n_nodes;
     judge_trace(&j, judges_end);
+    for (uint32_t i = 0; i < plan->rules->n_promises && verdict->problem.trouble < TROUBLE_PROGRAM; i++)
+        if (plan->rules->promise[i].harm == HARM_STALE_WRITE && !plan->rules->promise[i].is_ignored)
+            real_judge_writes(&j, i);
     if (!judges_end)
         return;
     for (uint32_t i = 0; i < plan->rules->n_promises; i++) {

@@ -19,6 +19,9 @@ struct cursor {
     bool failed;
 };
 
+static inline bool is_digit(int c) { return c >= '0' && c <= '9'; }
+static inline bool is_letter(int c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+
 /* cursor.c */
 void cursor_fail(struct cursor *c, const struct token *where, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -77,6 +80,10 @@ void real_judge_progress(struct judging *j);
 
 /* real_doubts.c: sets the verdict's problem. False: the end of this run cannot be judged. */
 bool real_find_doubts(struct judging *j);
+void real_find_longer_line(struct judging *j, const char *text, enum real_trouble trouble);
+
+/* stale_writes.c */
+void real_judge_writes(struct judging *j, uint32_t promise);
 
 /* real_check.c */
 void real_read_check(struct cursor *c);
@@ -90,6 +97,8 @@ const char *real_counted_text(const struct real_plan *plan);
 /* A traceback quotes the program's own print statements, but it indents them. */
 bool real_is_statement(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);
 void real_violate(struct judging *j, uint32_t promise, ns at, uint32_t event, uint32_t earlier);
+/* Of a run that is still under way. False if a line needs an `output`, whose command runs only after the end. */
+bool real_checks_hold(const struct real_plan *plan, const struct real_run *run);
 bool real_has_open_job(const struct real_plan *plan, const struct real_run *run);
 
 #endif

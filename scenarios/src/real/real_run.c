@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_run.c - whether two runs of real programs are alike.
+ * real_run.c - whether two runs of real programs are alike, and which events of a run belong together.
  */
 #include "scenarios/src/real/real.h"
 
@@ -11,7 +11,7 @@ static const struct real_event *next_compared(const struct real_plan *plan, cons
                                               const struct real_event *e)
 {
     while (e < run->events + run->n_events &&
-           (e->kind == REAL_FILE || (e->kind == REAL_PRINTS && !real_is_worker(plan, e->node))))
+           (e->kind >= REAL_FILE || (e->kind == REAL_PRINTS && !real_is_worker(plan, e->node))))
         e++;
     return e < run->events + run->n_events ? e : NULL;
 }
@@ -45,4 +45,23 @@ bool real_differ(const struct real_plan *plan, const struct real_run *const runs
         if (event_digest(plan, runs[0], at[0]) != event_digest(plan, runs[1], at[1]))
             return true;
     }
+}
+
+/* In an unknown protocol, a request need not have an answer. */
+const struct real_event *real_answer_to(const struct real_run *run, const struct real_event *request)
+{
+    enum { FAR = 20000 };
+    if (request->is_reply || request->arrived == 0)
+        return NULL;
+    for (uint32_t i = request->arrived; i < run->n_events && i - request->arrived < FAR; i++) {
+        const struct real_event *e = &run->events[i];
+        if (e->kind != REAL_SENDS || e->number != request->number)
+            continue;
+        if (e->is_reply &&
+            (e->protocol < PROTOCOL_POSTGRES || e->reply != 0 || e->size == 1 || strcmp(real_text(run, e), "OK") != 0))
+            return e;
+        if (e->protocol == PROTOCOL_OTHER)
+            return NULL;
+    }
+    return NULL;
 }

@@ -5,20 +5,18 @@
  * It knows Redis' RESP and PostgreSQL's frontend/backend protocol. Each write is read by itself. Bytes that begin in
  * the middle of a message, and those of any other protocol, are shown as far as they are printable.
  */
-#include "scenarios/src/real/real.h"
+#include "scenarios/src/real/real_part.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 struct words {
     char *text;
     size_t n;
     bool has_written, commits; /* PostgreSQL's open transaction, and whether this reply confirms such a one */
+    uint8_t reply;
+    uint64_t prepares, executes;
 };
-
-static bool is_digit(int c) { return c >= '0' && c <= '9'; }
-static bool is_letter(int c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 /* Anything that is not printable separates words. */
 static void add_words(struct words *w, const unsigned char *bytes, size_t n)
@@ -125,10 +123,13 @@ static void postgres_values(struct words *w, const unsigned char *body, size_t a
 static void postgres_request(struct words *w, unsigned char type, const unsigned char *body, size_t n)
 {
     size_t at = type == 'Q' ? 0 : behind_text(body, 0, n);
+    if (type == 'P')
+        w->prepares = hash_bytes(body, at);
     if (type == 'Q' || type == 'P') {
         begin_statement(w);
         add_words(w, body + at, behind_text(body, at, n) - at);
     } else if (type == 'B') {
+        w->executes = hash_bytes(body + at, behind_text(body, at, n) - at);
         at = behind_text(body, at, n);
         begin_statement(w);
         add_word(w, "BIND");
@@ -144,11 +145,12 @@ static void follow_transaction(struct words *w, unsigned char type, const unsign
 {
     const char *tag = type == 'C' && n > 3 && body[n - 1] == 0 ? (const char *)body : "";
     const bool ends = (type == 'Z' && n == 1 && body[0] == 'I') || strcmp(tag, "COMMIT") == 0;
+    const bool fails = type == 'E' || strcmp(tag, "ROLLBACK") == 0;
+    const bool writes = real_begins_with(tag, SQL_WRITES) && strcmp(tag + n - 3, " 0") != 0;
     w->commits |= ends && w->has_written;
-    if (ends || type == 'E' || strcmp(tag, "ROLLBACK") == 0)
-        w->has_written = false;
-    else if (real_begins_with(tag, "INSERT|UPDATE|DELETE|MERGE|TRUNCATE"))
-        w->has_written |= strcmp((const char *)body + n - 3, " 0") != 0;
+    w->has_written = !ends && !fails && (w->has_written || writes);
+    w->reply |= (uint8_t)((fails ? REPLY_FAILED : 0) | (writes ? REPLY_CHANGED_ROWS : 0) |
+                          (type == 'Z' ? REPLY_IS_LAST : 0) | (ends ? REPLY_ENDS_TRANSACTION : 0));
 }
 
 static void postgres_reply(struct words *w, unsigned char type, const unsigned char *body, size_t n)
@@ -220,6 +222,7 @@ void request_describe(struct real_message *m)
     if (m->protocol == PROTOCOL_REDIS) {
         understood = redis_words(&w, m->is_reply, m->bytes, m->size);
         m->is_error = m->bytes[0] == '-';
+        w.reply = m->is_error ? REPLY_FAILED : 0;
     } else if (m->protocol != PROTOCOL_OTHER) {
         understood = postgres_words(&w, m->is_reply, m->bytes, m->size);
         m->protocol = w.has_written ? PROTOCOL_POSTGRES_WRITING : PROTOCOL_POSTGRES;
@@ -228,59 +231,7 @@ void request_describe(struct real_message *m)
     ASSERT(understood <= m->size);
     other_words(&w, m->bytes + understood, m->size - understood);
     m->words[w.n] = '\0';
-}
-
-/* How much of a word is the same in every run: "order" of "order:7", "task-meta" of "task-meta-af31". */
-static size_t stable_length(const char *word)
-{
-    size_t stable = 0, n = 0;
-    for (; is_letter(word[n]) || (word[n] != '\0' && strchr("_-:./{}", word[n]) != NULL); n++)
-        if (is_letter(word[n]) && !is_letter(word[n + 1]) && !is_digit(word[n + 1]))
-            stable = n + 1;
-    return stable;
-}
-
-void request_label(const char *words, char label[REAL_LABEL_BYTES])
-{
-    while (*words != '\0' && stable_length(words) < 3) {
-        words += strcspn(words, " ");
-        words += *words == ' ';
-    }
-    size_t n = stable_length(words), second = words[n] == ' ' ? stable_length(words + n + 1) : 0;
-    n += second > 0 ? 1 + second : 0;
-    n = n < REAL_LABEL_BYTES ? n : REAL_LABEL_BYTES - 1;
-    memcpy(label, words, n);
-    label[n] = '\0';
-}
-
-/* The words of an unknown protocol say little, so there the size counts too. */
-uint64_t request_kind(const struct real_run *run, const struct real_event *e)
-{
-    char label[REAL_LABEL_BYTES];
-    request_label(real_text(run, e), label);
-    uint64_t size = e->protocol == PROTOCOL_OTHER ? e->size / 8 : 0;
-    return hash_step(hash_text(label), size << 8 | e->kind);
-}
-
-bool real_begins_with(const char *request, const char *commands)
-{
-    for (size_t n; *commands != '\0'; commands += n + (commands[n] == '|')) {
-        n = strcspn(commands, "|");
-        if (strncasecmp(request, commands, n) == 0 && strchr(" ;", request[n]) != NULL)
-            return true;
-    }
-    return false;
-}
-
-bool request_is_handshake(const struct real_run *run, const struct real_event *e)
-{
-    const char *commands = e->protocol == PROTOCOL_REDIS
-                               ? "HELLO|AUTH|SELECT|INFO|COMMAND|QUIT|CLIENT SETINFO|CLIENT SETNAME"
-                               : "NEGOTIATE|CONNECT|SYNC|TERMINATE";
-    for (const char *at = real_text(run, e); *at != '\0'; at += strspn(at, "; ")) {
-        if (e->protocol == PROTOCOL_OTHER || !real_begins_with(at, commands))
-            return false;
-        at += strcspn(at, ";");
-    }
-    return true;
+    m->reply = w.reply;
+    m->prepares = w.prepares;
+    m->executes = w.executes;
 }

@@ -133,8 +133,19 @@ plays 'a silent worker that takes no new job' 1 'no job was done from 31.000s' "
     'node w runs "sh work.sh 9999 | grep --line-buffered paid"' \
     'node shop runs "for n in 1 2; do sleep 30; touch job$n; echo queued job$n; done"'
 plays 'a false result and no more polls' 1 'progress' "$stuck" "$shop" "$count" "$crash"
-plays 'a false result of late work is no stall' 1 'at-end' "$late" "$shop" "$count" "$crash"
+plays 'late work is no false result' 0 'ended at 23' "$late" "$shop" "$count" "$crash"
+plays 'nor is it for an output' 0 'no harm' "$late" "$shop" "$crash" 'at end: expect output "ls | grep ^job | wc -l" = 0'
+plays 'a result that stays false is harm, and no stall' 1 'at-end' "$sound" "$shop" "$count" 'at 22s: crash w for 1s'
 says_not 'progress'
+plays 'a result counts as soon as it is true' 0 'no harm' "$sound" 'at end: expect count prints "polls" = 15'
+plays 'a worker that is down at until may still finish' 0 'no harm' "$sound" "$shop" "$count" 'at 18s: crash w for 2m'
+chatty='node w runs "echo queued 1; for i in $(seq 30); do echo a; sleep 1; done; echo paid 1; sleep 999"
+limit events 25
+until 10s'
+plays 'a limit that ends the extra time loses no job' 4 '`limit events N`' "$chatty" "$jobs"
+plays 'nor does it make a result false' 4 '`limit events N`' "$chatty" "$count"
+plays 'a longer text that takes every line is named' 2 'each printed "poll" counted for "polls" (line 4)' "$sound" \
+    "$polls" 'line "poll" means effect'
 plays 'a producer that never ends loses no job' 0 'no harm' "$sound" "$jobs" \
     'node shop runs "while sleep 7; do n=$((n + 1)); touch job$n; echo queued job$n; done"'
 plays 'a run ends when nothing can break any more' 0 'ended at 36.000s' "$sound" "$shop" "$jobs" "$crash"

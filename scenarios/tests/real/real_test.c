@@ -79,6 +79,40 @@ TEST("a label has no time token or generated name")
     }
 }
 
+static struct real_event sql_event = {.kind = REAL_SENDS, .protocol = PROTOCOL_POSTGRES};
+
+static const struct real_run *run_with(const char *statement)
+{
+    static char text[REAL_TEXT_BYTES];
+    static const struct real_run run = {.events = &sql_event, .texts = text, .n_events = 1};
+    (void)append_text(text, sizeof text, 0, statement);
+    return &run;
+}
+
+TEST("statements differ by their text without its literals")
+{
+    static const struct {
+        const char *a, *b;
+        bool are_same;
+    } pairs[] = {{"UPDATE j SET a = 'it''s' WHERE id IN (1, 2.5)", "UPDATE j SET a = NULL WHERE id IN (3)", true},
+                 {"UPDATE j SET a = $1; BIND x y", "UPDATE j SET a = $1", true},
+                 {"UPDATE j SET a = 1 WHERE id = 1", "UPDATE j SET a = 1 WHERE id = 1 AND token = 2", false},
+                 {"UPDATE j SET a = 1 WHERE t < 2", "UPDATE j SET a = 1 WHERE t <= 2", false},
+                 {"UPDATE j SET a = 'no end", "UPDATE j SET b = 'no end", false}};
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        const uint64_t shape = request_shape(run_with(pairs[i].a), &sql_event);
+        CHECK((shape == request_shape(run_with(pairs[i].b), &sql_event)) == pairs[i].are_same);
+    }
+}
+
+TEST("a function or a WITH clause may hide a write")
+{
+    CHECK(request_may_hide_write(run_with("select queue.finish(7)"), &sql_event));
+    CHECK(request_may_hide_write(run_with("WITH u AS (UPDATE j SET a = 1 RETURNING a) SELECT * FROM u"), &sql_event));
+    CHECK(request_may_hide_write(run_with("CALL finish(7)"), &sql_event));
+    CHECK(!request_may_hide_write(run_with("SELECT max(t) FROM j WHERE e < now() FOR UPDATE"), &sql_event));
+}
+
 /* A copy of exactly its size, so that a sanitizer sees a read past its end. The caller frees it. */
 static char *damaged(const char *bytes, size_t *n, uint64_t seed)
 {
@@ -116,6 +150,7 @@ TEST("a damaged file gives a plan or a message")
                                "line \"a\" means not holding\nat 1s: partition c w1 | db for 2s\n"
                                "after w1 sends \"x\" #2: delay w1 -> db by 1s\nmay pause w1 up to 3s\nuntil 1m\n"
                                "at end: expect output \"x\" >= 10 * (count w1 prints \"a\" - 1)\nlimit events 9\n"
+                               "line \"w\" means write per key by \"x\" by last change\n"
                                "writable \"logs\"\nserver p runs patroni ttl 20s synchronous on\n";
     static struct diags diags;
     uint32_t plans = 0;

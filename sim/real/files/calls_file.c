@@ -51,8 +51,11 @@ static int64_t run_and_set_times(struct thread *t, const struct file *f, unsigne
 /* A descriptor that is open for writing never leads to an original. To wait for the result would cost a stop. */
 enum next call_write_file(struct thread *t)
 {
-    if (t->call.number != SYS_write || t->call.arg[2] > 0)
-        set_times_of_descriptor(t, t->call.arg[t->call.number == SYS_copy_file_range ? 2 : 0], MTIME | CTIME);
+    const uint64_t fd = t->call.arg[t->call.number == SYS_copy_file_range ? 2 : 0];
+    if (t->call.number != SYS_write || t->call.arg[2] > 0) {
+        set_times_of_descriptor(t, fd, MTIME | CTIME);
+        data_event_write(t, (int)fd);
+    }
     return GOES_ON;
 }
 

@@ -11,16 +11,14 @@
 #if ENGINE_IS_BUILT
 #include <sys/file.h>
 
-enum strength { UNLOCKED, SHARED, EXCLUSIVE };
-
 struct lock {
-    enum strength strength;
+    enum lock_strength strength;
     uint64_t first, last; /* bytes */
     pid_t owner;
     bool is_posix;
 };
 
-static enum strength stronger(enum strength a, enum strength b) { return a > b ? a : b; }
+static enum lock_strength stronger(enum lock_strength a, enum lock_strength b) { return a > b ? a : b; }
 
 /* Reads a line of /proc/PID/fdinfo such as "lock:\t1: POSIX  ADVISORY  WRITE 4711 08:01:1234 0 EOF". */
 static bool read_lock(const char *line, struct lock *lock)
@@ -40,7 +38,7 @@ static bool read_lock(const char *line, struct lock *lock)
 static const char *verb_for(const struct thread *t, struct lock wanted)
 {
     char info[PAGE];
-    enum strength before = UNLOCKED, after = wanted.strength;
+    enum lock_strength before = UNLOCKED, after = wanted.strength;
     descriptor_info(t, t->call.arg[0], info);
     for (const char *line = info; (line = strstr(line, "lock:")) != NULL; line++) {
         struct lock held;
@@ -63,9 +61,10 @@ static enum next change_lock(struct thread *t, struct lock wanted, struct call a
 {
     char path[PATH_MAX];
     const char *verb = verb_for(t, wanted);
-    const bool is_event = verb != NULL && descriptor_path(t, (int)t->call.arg[0], path) &&
-                          file_is_shared(t, without_upper(path));
-    if (!is_event && !waits)
+    const bool is_watched = (verb != NULL || may_be_sqlite_lock(wanted.first)) &&
+                            descriptor_path(t, (int)t->call.arg[0], path) && file_is_shared(t, without_upper(path));
+    const bool is_event = is_watched && verb != NULL;
+    if (!is_watched && !waits)
         return GOES_ON;
     if (is_event && file_event_announce(t, verb, without_upper(path), NULL) == STOPS)
         return STOPS;
@@ -74,6 +73,8 @@ static enum next change_lock(struct thread *t, struct lock wanted, struct call a
     const int64_t result = run_call(t, attempt);
     if (is_event && result == 0)
         t->has_downgraded = strcmp(verb, "downgrade") == 0;
+    if (is_watched && result == 0)
+        data_event_lock(t, without_upper(path), wanted.strength, wanted.first);
     t->restarts = true;
     if (waits && (result == -EAGAIN || result == -EACCES))
         return wait_and_repeat(t, THREAD_WAITS_FOR_LOCK, NS_NEVER);

@@ -10,14 +10,11 @@
 #if ENGINE_IS_BUILT
 
 static char announced[REAL_TEXT_BYTES];
-
-static bool ends_with(const char *text, const char *end)
-{
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
+static bool is_of_sqlite;
+static uint32_t opened_transaction;
 
 /* A path in the scenario's folder starts there, so that it is the same in each clone. */
-static const char *shown_path(const char *path)
+const char *shown_path(const char *path)
 {
     const char *here = engine.workspace->here;
     if (!lies_in(path, here))
@@ -38,9 +35,9 @@ static bool is_journal(const char *path)
 {
     struct file database;
     char name[PATH_MAX];
-    if (!ends_with(path, "-journal") && !ends_with(path, "-wal") && !ends_with(path, "-shm"))
+    if (path[database_length(path)] == '\0')
         return false;
-    (void)snprintf(name, sizeof name, "%.*s", (int)(strrchr(path, '-') - path), path);
+    (void)snprintf(name, sizeof name, "%.*s", (int)database_length(path), path);
     return overlay_resolve(NULL, AT_FDCWD, name, true, &database) == 0 && S_ISREG(database.type);
 }
 
@@ -73,15 +70,26 @@ enum next file_event_announce_entry(struct thread *t, const char *verb, const st
     return file_event_announce(t, verb, f->path, NULL);
 }
 
+void file_event_is_of_sqlite(const struct real_event *opened)
+{
+    is_of_sqlite = true;
+    opened_transaction = opened == NULL ? 0 : real_number(engine.run, opened);
+}
+
 enum next file_event_finish(struct thread *t, enum next next)
 {
     if (announced[0] != '\0' && next == GOES_ON && t->state != THREAD_GONE && processor_result(t) >= 0) {
-        engine_record_file(t->node, announced);
+        struct real_event *e = engine_record_file(t, REAL_FILE, announced);
+        if (e != NULL && is_of_sqlite) {
+            e->is_of_sqlite = true;
+            e->number = opened_transaction;
+        }
         (void)faults_see(REAL_BEFORE, t->node, REAL_FILE, announced);
         if (faults_see(REAL_AFTER, t->node, REAL_FILE, announced))
             next = park(t, THREAD_READY, NS_NEVER);
     }
     announced[0] = '\0';
+    is_of_sqlite = false;
     return next;
 }
 

@@ -197,11 +197,22 @@ static inline bool is_cache(const char *path)
     return strstr(path, "/__pycache__") != NULL || strstr(path, "/.cache") != NULL;
 }
 
+const char *shown_path(const char *path);
 bool file_is_shared(const struct thread *t, const char *path);
 /* STOPS: a fault comes first, and the call will be made again. Otherwise the handler must run the call or answer it.
  * Only a rename has a new path. */
 enum next file_event_announce(struct thread *t, const char *verb, const char *path, const char *new_path);
 enum next file_event_announce_entry(struct thread *t, const char *verb, const struct file *f);
+void file_event_is_of_sqlite(const struct real_event *opened); /* the transaction that the lock opens, or NULL */
+
+/* --- data_events.c ------------------------------------------------------------------------------------------- */
+
+enum lock_strength { UNLOCKED, SHARED, EXCLUSIVE };
+size_t database_length(const char *path); /* without the suffix of SQLite's journal, log or index */
+bool may_be_sqlite_lock(uint64_t first);  /* by its first byte */
+void data_event_lock(struct thread *t, const char *path, enum lock_strength strength,
+                     uint64_t first); /* it succeeded */
+void data_event_write(struct thread *t, int fd);
 
 /* --- calls_path.c: what the handlers of calls with paths share ---------------------------------------------------- */
 

@@ -27,6 +27,7 @@ struct packet {
     enum packet_kind kind;
     ns sent, arrives;
     ns delayed_until; /* by a fault */
+    struct real_event *event;
     size_t size, delivered;
     unsigned char bytes[];
 };
@@ -106,14 +107,15 @@ static void send_control(const struct end *from, enum control kind)
 }
 
 /* After a timeout the congestion window is one packet, so new ones wait although the link may work. */
-static void post(struct end *from, enum packet_kind kind, const struct real_message *m, ns delay)
+static void post(struct end *from, enum packet_kind kind, const struct real_message *m, struct real_event *event,
+                 ns delay)
 {
     struct end *to = from->peer;
     if (to->control_arrives[RESET] != NS_NEVER)
         return;
     const size_t size = m == NULL ? 0 : m->size;
     struct packet *p = engine_alloc(sizeof *p + size);
-    *p = (struct packet){.kind = kind, .sent = engine.now, .arrives = LOST, .size = size};
+    *p = (struct packet){.kind = kind, .sent = engine.now, .arrives = LOST, .event = event, .size = size};
     if (m != NULL)
         memcpy(p->bytes, m->bytes, size);
     p->delayed_until = engine.now + one_way(from) + delay;
@@ -179,7 +181,7 @@ void tcp_connect(struct thread *t, struct socket *s, uint32_t to)
     *last = c;
     s->error = EINPROGRESS;
     block_writes(t, c->end);
-    post(c->end, PACKET_SYN, NULL, 0);
+    post(c->end, PACKET_SYN, NULL, NULL, 0);
 }
 
 static size_t send_buffer(const struct socket *s)
@@ -209,8 +211,9 @@ void tcp_send(struct thread *t, struct socket *s, const struct real_message *m, 
 {
     struct end *from = s->end, *to = from->peer;
     ns delay = 0;
+    struct real_event *e = NULL;
     if (is_event) {
-        struct real_event *e = network_record(from->node, to->node, from->connection->flow, m);
+        e = network_record(from->node, to->node, from->connection->flow, m);
         if (e != NULL)
             e->confirms = m->is_reply && !m->is_error && exists(to) && !to->socket->has_sent_fin;
         delay = faults_on_message(from->node, to->node, NULL);
@@ -218,7 +221,7 @@ void tcp_send(struct thread *t, struct socket *s, const struct real_message *m, 
     if (delay == NS_NEVER) /* TCP loses no single message, so a drop resets the connection */
         from->control_arrives[RESET] = to->control_arrives[RESET] = engine.now + one_way(from);
     else
-        post(from, PACKET_DATA, m, delay);
+        post(from, PACKET_DATA, m, e, delay);
     if (to->queued_bytes >= send_buffer(s))
         block_writes(t, from);
     if (from->is_full && user_timeout(from) != 0)
@@ -267,7 +270,7 @@ void tcp_shut_down(struct socket *s)
     if (s->has_sent_fin)
         return;
     s->has_sent_fin = true;
-    post(s->end, PACKET_FIN, NULL, 0);
+    post(s->end, PACKET_FIN, NULL, NULL, 0);
 }
 
 void tcp_closed(struct socket *s, bool has_unread_data)
@@ -333,7 +336,7 @@ static void join_listener(struct end *e, struct socket *listener)
     while (listener->unaccepted != NULL)
         listener = listener->unaccepted;
     listener->unaccepted = s;
-    post(e, PACKET_SYN_ACK, NULL, 0);
+    post(e, PACKET_SYN_ACK, NULL, NULL, 0);
     network_wake(e->node);
 }
 
@@ -381,6 +384,10 @@ static bool arrive(struct end *e, struct packet *p)
         return true;
     }
     e->coming = p->next;
+    if (p->event != NULL) {
+        p->event->arrived = engine.run->n_events;
+        p->event->arrived_at = engine.now;
+    }
     if (p->kind == PACKET_SYN_ACK)
         e->socket->error = 0;
     hear(e);
