@@ -87,6 +87,8 @@ static void take_result(struct search *s, const struct candidate *c, struct tria
         out->hung++;
     if (trial_is_judged(t)) {
         cell->harmless_runs++;
+        out->late += t->plan->rules->extra_time > 0;
+        out->unreported += t->verdict.unreported_change != NULL;
     } else if (out->undecided[c->row] == NULL || !t->run->is_whole) {
         trial_free(out->undecided[c->row]);
         out->undecided[c->row] = t;

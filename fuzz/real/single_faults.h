@@ -31,6 +31,8 @@ struct real_search {
     const struct real_may *untried; /* a line that no fault fits; NULL: there is none */
     uint32_t holders;               /* the nodes that held in some run */
     uint32_t hung;                  /* harmless runs in which a node no longer ended by itself */
+    uint32_t late;                  /* harmless runs in which an `at end:` line came true only after `until` */
+    uint32_t unreported;            /* harmless runs with a write whose token was not printed */
     uint32_t left;                  /* candidates that were still to be played */
     bool has_told;
 };

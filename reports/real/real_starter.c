@@ -229,7 +229,10 @@ static void add_clients(struct text *t, struct text *command, const char *script
         "# Nodes start in the folder of this file. They [?find the server as db, or as localhost|share its files].\n",
         uses_postgres || uses_redis);
     if (uses_postgres)
-        SAY(t, "server db runs postgres[? with \"schema.sql\"]\n", exists("schema.sql"));
+        SAY(t,
+            "server db runs postgres[? with \"schema.sql\"|  # to create your tables first, add: with "
+            "\"schema.sql\"]\n",
+            exists("schema.sql"));
     if (uses_redis)
         SAY(t, "server [?cache|db] runs redis\n", uses_postgres);
     SAY(t,
@@ -265,9 +268,9 @@ void real_starter(struct text *t, const char *const *words, uint32_t n_words, co
                 "#   line \"not leading\" means not holding\n"
                 "#   line \"wrote with token\" means write   no write with an old token commits\n"
                 "#   line \"tick\" means progress          it keeps being printed once the faults are over\n"
-                "# `fencepost list real` has more, such as `effect at least once` and `holding per key`.\n"
-                "# If your program never ends, say when the run does:\n"
-                "#   until 2m\n");
+                "# `fencepost list real` has more, such as `effect at least once` and `holding per key`.\n");
+    if (strstr(text_c(t), "\nuntil ") == NULL)
+        text_add(t, "# If your program never ends, say when the run does:\n#   until 2m\n");
     text_done(t, &command);
     text_done(t, &script);
 }

@@ -73,8 +73,10 @@ static struct story_row row_for(const struct trial *t, const struct real_event *
     row.last = row.at;
     if (story_breaks_rule(t, e))
         row.remark = "the violation";
-    else if (e == t->verdict.stale_change || e == t->verdict.newer_change)
-        row.remark = e == t->verdict.stale_change ? "the stale write" : "the other node's write";
+    else if (e == t->verdict.stale_change)
+        row.remark = t->verdict.have_same_token ? "another node's write with that token" : "the stale write";
+    else if (e == t->verdict.newer_change)
+        row.remark = t->verdict.have_same_token ? "the first write with this token" : "the write with the newer token";
     else if (e == mark.event)
         row.remark = mark.remark;
     row.is_needed = row.remark != NULL || e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS ||

@@ -151,6 +151,11 @@ static struct text notes_of(const struct checked_file *c)
             "Note: in {#run|runs} a node had not ended when the run did. That counts as harm only with a line such as "
             "`at end: expect count prints \"done\" >= 1`.\n",
             s->hung);
+    SAY(&out, "[?Note: in {#run|runs} an `at end:` line came true only after `until`.\n]", s->late > 0, s->late);
+    SAY(&out,
+        "[?Note: in {#run|runs} a node seems to have written without printing its token. Such a write is not "
+        "judged.\n]",
+        s->unreported > 0 && s->findings == NULL, s->unreported);
     if (s->left > 0)
         SAY(&out,
             "At least {} runs are left, which would take about {:duration}. `may` lines or an earlier `until` make "

@@ -302,6 +302,8 @@ static void add_named_key(struct text *out, const struct trial *t)
         const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
         if (workers == 1U << e->node || line == NULL || (line->meaning != MEANS_EFFECT && !line->is_per_key))
             continue;
+        if (line->meaning == MEANS_WRITE && (key = real_token_of(key, &(uint64_t){0})) == NULL)
+            continue;
         struct text words = PHRASE(" {} ", key), name = PHRASE(" {} ", node);
         const bool is_named = strchr(key, ' ') != NULL && strstr(text_c(&words), text_c(&name)) != NULL;
         text_done(out, &words);
@@ -515,6 +517,14 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
         if (fault->action == REAL_DROP || fault->action == REAL_DELAY)
             SAY(out, "Note: this fault met no message, so it tested nothing: {:shown}\n", fault->written);
     }
+    if (v->unreported_change != NULL && real_status(t) == STATUS_GOOD)
+        SAY(out, "Note: {} seems to have written at {:time}, but printed no token for it. That write was not judged.\n",
+            real_node_name(t->plan, v->unreported_change->node), in_milliseconds(v->unreported_change->at));
+    if (t->plan->rules->extra_time > 0)
+        SAY(out, "Note: an `at end:` line was false at `until` ({:duration}), so the run went on to {:time}.\n",
+            t->plan->until, in_milliseconds(t->run->end));
+    if (t->run->injected != 0 && real_status(t) == STATUS_GOOD)
+        add_named_key(out, t);
     real_add_failed_nodes(out, t);
     real_add_lacks(out, t->plan, &t->run->lacks);
 }

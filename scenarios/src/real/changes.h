@@ -21,6 +21,7 @@ struct change {
     uint32_t from, to; /* it took effect somewhere between these two */
     uint32_t ends;     /* its transaction */
     bool is_lost;      /* it never arrived, or was not committed */
+    bool is_reported;  /* for the judge: a printed line may stand for it */
 
     /* Only while the list is made: */
     bool is_answered;

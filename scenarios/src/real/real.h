@@ -208,6 +208,8 @@ struct real_verdict {
     struct real_activity stopped; /* the evidence of a stall without a `progress` line, if it has `nodes` */
     bool needs_baseline;          /* the verdict is incomplete, because the baseline was not known */
     const struct real_event *stale_change, *newer_change; /* the two writes of no-stale-write; NULL: not known */
+    bool have_same_token;
+    const struct real_event *unreported_change; /* it looks like a write, but no line tells its token */
     struct real_problem problem;
     uint32_t holders;      /* the nodes that printed a line which means holding, leading or write */
     const char *unprinted; /* the text of a rule that no line had. If faults are not the cause, it is misspelt */

@@ -40,7 +40,7 @@ const char *real_token_of(const char *rest, uint64_t *token)
 {
     rest += strspn(rest, " =:#(['\"");
     const char *end = rest + strspn(rest, "0123456789");
-    if (end == rest || strchr(" ,;:.)]}'\"", *end) == NULL || (*end == '.' && end[1] >= '0' && end[1] <= '9'))
+    if (end == rest || strchr(" ,;:.)]}'\"", *end) == NULL || ((*end == '.' || *end == ',') && is_digit(end[1])))
         return NULL;
     for (*token = 0; rest < end; rest++)
         if (__builtin_mul_overflow(*token, 10U, token) ||
@@ -63,22 +63,25 @@ static const struct write *previous_write(const struct write_judge *x, const str
     return NULL;
 }
 
-static bool mentions_token(const char *text, uint64_t token)
+/* "claimed job 3 with token 7". Any other line with that number, such as "releasing token 7", may follow the write. */
+static bool announces_token(const char *text, uint64_t token)
 {
-    uint64_t number = 0;
-    for (; *text != '\0'; text += strcspn(text, " ="), text += *text != '\0')
-        if (real_token_of(text, &number) != NULL && number == token)
+    bool has_verb = false;
+    for (uint64_t number = 0; *text != '\0'; text += strcspn(text, " ="), text += *text != '\0') {
+        has_verb |= real_begins_with(text, "acquired|claimed|got|took|won");
+        if (has_verb && real_token_of(text, &number) != NULL && number == token)
             return true;
+    }
     return false;
 }
 
-/* A line such as "got token 7" shows where the taking of a lease ends. Without one, this returns `since`. */
-static const struct real_event *first_mention(const struct write_judge *x, const struct write *w,
-                                              const struct real_event *since)
+/* What a thread changed before it announced its token was the claim. Without such a line, this returns `since`. */
+static const struct real_event *find_announcement(const struct write_judge *x, const struct write *w,
+                                                  const struct real_event *since)
 {
     for (const struct real_event *e = since + 1; e < w->printed; e++)
         if (e->kind == REAL_PRINTS && e->thread == w->printed->thread &&
-            mentions_token(real_text(x->j->run, e), w->token))
+            announces_token(real_text(x->j->run, e), w->token))
             return e;
     return since;
 }
@@ -122,7 +125,7 @@ static void add_candidate(struct write *w, const struct change *c, uint32_t prin
  * then a poll that failed, or the opening of the file. */
 static void find_candidates(const struct write_judge *x, struct write *w, uint32_t n, const struct real_event *since)
 {
-    const struct change *all = x->changes.list.row, *own = NULL;
+    struct change *all = x->changes.list.row, *own = NULL;
     bool has_data = false;
     for (uint32_t i = n; i-- > 0 && all[i].event > since && own == NULL;)
         if (all[i].event->thread == w->printed->thread && could_be(x, &all[i], w))
@@ -133,6 +136,7 @@ static void find_candidates(const struct write_judge *x, struct write *w, uint32
             (own != NULL && c->event->thread != w->printed->thread && !may_be_delegated(x, c, own, w)))
             continue;
         add_candidate(w, c, real_number(x->j->run, w->printed));
+        all[i].is_reported = true;
         has_data |= c->kind == CHANGE_DATA || w->is_lost;
         if (w->line->is_last_change && (own == NULL || c == own))
             return;
@@ -147,7 +151,7 @@ static void date_write(const struct write_judge *x, struct write *w, uint32_t n,
         previous = NULL;
     const struct real_event *since = previous == NULL ? start : previous->printed;
     if (previous == NULL || previous->token != w->token || strcmp(previous->key, w->key) != 0)
-        find_candidates(x, w, n, first_mention(x, w, since));
+        find_candidates(x, w, n, find_announcement(x, w, since));
     if (w->last == NULL)
         find_candidates(x, w, n, since);
     if (w->last == NULL && previous != NULL && previous->to != 0) { /* one commit may be reported in several lines */
@@ -191,20 +195,23 @@ static void leave_unjudged(const struct write_judge *x, const struct write *w)
     struct real_problem *problem = &x->j->verdict->problem;
     if (w->last == NULL)
         real_complain(problem, TROUBLE_UNDECIDED, NONE32,
-                      "no-stale-write was not judged: %s printed \"%.100s\", but no commit or write to a shared file%s "
-                      "came before that line, so the time of the write is unknown",
-                      node, text, w->line->statement == NULL ? "" : " that has the text after `by`");
+                      "no-stale-write was not judged: %s printed \"%.100s\", but since its start or its previous such "
+                      "line it had changed no data%s, so the time of the write is unknown",
+                      node, text,
+                      w->line->statement == NULL ? "" : " with the text after `by` in a request or in a file's name");
     else if (w->first == w->last)
         real_complain(problem, TROUBLE_UNDECIDED, NONE32,
                       "no-stale-write was not judged: %s printed \"%.100s\", but the server had another write at the "
                       "same time, and their order is unknown",
                       node, text);
     else
-        real_complain(problem, TROUBLE_UNDECIDED, NONE32,
-                      "no-stale-write was not judged: %s made several changes before it printed \"%.100s\", and the "
-                      "answer depends on which was the write. Say that at the end of line %u: `by last change`, or "
-                      "`by \"TEXT\"` with a part of its statement or of its file's name. The last one was: %.160s",
-                      node, text, (unsigned)w->line->line, real_statement(run, w->last->event));
+        real_complain(
+            problem, TROUBLE_UNDECIDED, NONE32,
+            "no-stale-write was not judged: %s made several changes before it printed \"%.100s\", and the "
+            "answer depends on which was the write. Have it print `got token N` after its claim, or end line %u "
+            "with %s`by last change` if nothing else changes between the write and its print",
+            node, text, (unsigned)w->line->line,
+            w->last->event->is_of_sqlite ? "" : "`by \"TEXT\"` to name the statement or file, or with ");
 }
 
 static void violate(const struct write_judge *x, const struct write *stale, const struct write *newer)
@@ -215,6 +222,7 @@ static void violate(const struct write_judge *x, const struct write *stale, cons
     real_violate(x->j, x->promise, stale->printed->at, printed, real_number(run, newer->printed));
     for (uint32_t i = 0; i < verdict->n_violations; i++)
         if (verdict->violation[i].record == printed) {
+            verdict->have_same_token = stale->token == newer->token;
             verdict->stale_change = stale->first == stale->last && stale->last != NULL ? stale->last->event : NULL;
             verdict->newer_change = newer->first == newer->last && newer->last != NULL ? newer->last->event : NULL;
         }
@@ -262,11 +270,49 @@ static const struct write *compare_writes(const struct write_judge *x)
         else if (w->printed->node != first_of_token->printed->node && first_of_token->from != 0 && w->from != 0)
             violate(x, w, first_of_token);
         else if (newer.begins != NULL && newer.begins->from < w->to)
-            unjudged = w->from < w->to && newer.begins->first == newer.begins->last ? w : newer.begins;
+            unjudged = w->from < w->to && (newer.begins->first == newer.begins->last || newer.begins->to < w->to)
+                           ? w
+                           : newer.begins;
         all.begins = all.begins == NULL || w->from < all.begins->from ? w : all.begins;
         all.ends = all.ends == NULL || w->to < all.ends->to ? w : all.ends;
     }
     return unjudged;
+}
+
+static bool is_last_of_thread(const struct write_judge *x, const struct change *c)
+{
+    for (const struct change *later = c + 1; later < LIST_END(&x->changes.list); later++)
+        if (later->event->thread == c->event->thread)
+            return false;
+    return true;
+}
+
+/* A node that crashes or times out prints no line for its write, so that token is unknown. Every search has such runs,
+ * so they only get a note. But a write that another node's write has overtaken in the network is likely to be stale. */
+static void find_unreported(const struct write_judge *x)
+{
+    const struct real_run *run = x->j->run;
+    const struct write *known = x->writes.row;
+    while (known < LIST_END(&x->writes) && (known->last == NULL || known->first != known->last))
+        known++;
+    if (known == LIST_END(&x->writes) || run->injected == 0)
+        return;
+    const struct real_event *usual = known->last->event;
+    for (const struct change *c = x->changes.list.row; c < LIST_END(&x->changes.list); c++) {
+        if (c->is_reported || c->is_lost || c->kind != CHANGE_DATA ||
+            request_shape(run, c->event) != request_shape(run, usual) ||
+            (usual->kind != REAL_SENDS && (c->event->size != usual->size || !is_last_of_thread(x, c))))
+            continue;
+        x->j->verdict->unreported_change = c->event;
+        for (const struct write *w = x->writes.row; w < LIST_END(&x->writes); w++)
+            if (!w->line->is_per_key && w->last != NULL && w->printed->node != c->event->node &&
+                w->first->event->at > c->event->at && w->to < c->from)
+                real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                              "no-stale-write was not judged: a delayed write of %s committed after a later one of %s, "
+                              "but no line tells its token. It may be stale: %.200s",
+                              real_node_name(x->j->plan, c->event->node), real_node_name(x->j->plan, w->printed->node),
+                              real_statement(run, c->event));
+    }
 }
 
 void real_judge_writes(struct judging *j, uint32_t promise)
@@ -289,6 +335,8 @@ void real_judge_writes(struct judging *j, uint32_t promise)
         const struct write *unjudged = compare_writes(&x);
         if (unjudged != NULL && !(j->verdict->broken >> promise & 1))
             leave_unjudged(&x, unjudged);
+        if (!(j->verdict->broken >> promise & 1))
+            find_unreported(&x);
         j->verdict->tested |= UINT64_C(1) << promise;
     }
     arena_free(&x.changes.arena);

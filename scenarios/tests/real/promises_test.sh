@@ -134,6 +134,7 @@ plays 'a silent worker that takes no new job' 1 'no job was done from 31.000s' "
     'node shop runs "for n in 1 2; do sleep 30; touch job$n; echo queued job$n; done"'
 plays 'a false result and no more polls' 1 'progress' "$stuck" "$shop" "$count" "$crash"
 plays 'late work is no false result' 0 'ended at 23' "$late" "$shop" "$count" "$crash"
+says 'was false at `until` (2m)'
 plays 'nor is it for an output' 0 'no harm' "$late" "$shop" "$crash" 'at end: expect output "ls | grep ^job | wc -l" = 0'
 plays 'a result that stays false is harm, and no stall' 1 'at-end' "$sound" "$shop" "$count" 'at 22s: crash w for 1s'
 says_not 'progress'

@@ -42,6 +42,11 @@ plays 'a misspelt name is not judged' 4 'the text after `by`' "$rule by \"dta\""
 plays 'both changes would be stale' 1 "$stale" "$rule" "$a" "$b" 'at 500ms: pause a for 9s'
 plays 'a claim comes before the first print of its token' 1 "$stale" "$rule" "$b" \
     'node a runs "echo >>first; echo got token=1; sleep 5; echo >>data; echo wrote 1"'
+plays 'another line with that number rules nothing out' 4 'which was the write' "$rule" "$b" \
+    'node a runs "echo >>data; echo releasing token 1; sleep 5; echo >>log; echo wrote 1"'
+plays 'a write without its print gets a note' 0 'b seems to have written at 4.000s' "$rule by last change" "$a" "$b" \
+    'before b prints "wrote": crash b'
+plays 'a token with a comma' 2 'needs a token' "$rule" 'node a runs "echo wrote 1,001"'
 plays 'too many file operations' 4 'operations on files' "$rule" "$b" 'limit events 20' \
     'node a runs "for i in $(seq 20); do echo >f; done; echo wrote 1"'
 plays 'a line without a token' 2 'needs a token' "$rule" 'node a runs "echo wrote job 7 with token 1"'
@@ -137,5 +142,9 @@ if has_packages_for deposit; then
         'node b runs "sleep 5; redis-cli -h db set x new; echo wrote 2"'
     check 'explain shows it when it is executed' 0 explain --real p.fence
     says '16.057s  a -> db: set x old  => OK  (sent at 3.000s, but delayed in the network)'
+    plays 'its sender has given up' 4 'a delayed write of a committed after a later one of b' "$rule" \
+        'server db runs redis' 'before a sends "set": delay a -> db by 9s' \
+        'node a runs "timeout 2 redis-cli -h db set x old && echo wrote 1; sleep 12"' \
+        'node b runs "sleep 5; redis-cli -h db set x new; echo wrote 2"'
 fi
 conclude

@@ -24,10 +24,11 @@ static struct interner databases; /* by the paths that events show */
 
 size_t database_length(const char *path)
 {
+    static const char *const suffixes[] = {"-journal", "-wal", "-shm", "-shm (deleted)"};
     const char *suffix = strrchr(path, '-');
-    if (suffix != NULL &&
-        (strcmp(suffix, "-journal") == 0 || strcmp(suffix, "-wal") == 0 || strcmp(suffix, "-shm") == 0))
-        return (size_t)(suffix - path);
+    for (size_t i = 0; i < sizeof suffixes / sizeof *suffixes && suffix != NULL; i++)
+        if (strcmp(suffix, suffixes[i]) == 0)
+            return (size_t)(suffix - path);
     return strlen(path);
 }
 
