@@ -41,7 +41,7 @@ static struct text why_undecided(const struct real_search *s)
         return PHRASE(
             "no fault of the `may` line {} could be tried[?: no two processes of a node take turns to send or print]",
             s->untried->line, s->untried->scope == SCOPE_PROCESS);
-    if (s->pool->played <= 2)
+    if (s->fault_free == NULL || s->pool->played <= 2)
         return PHRASE("no fault could be tried[?: no program uses the network]",
                       s->design->cell[ROW_CUT].kind == CELL_NOT_TRIED ||
                           s->design->cell[ROW_LOST].kind == CELL_NOT_TRIED);
