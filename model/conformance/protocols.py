@@ -88,8 +88,10 @@ class Player:
         events = [line for line in lines if "verb" in line]
         until = re.search(r"^until (\d+)s$", self.files[side].read_text(), re.MULTILINE)
         if side == REAL and until and verdict["end_ns"] > (end := int(until[1]) * 10**9):
-            # The model stops at `until`. The real run has gone on, because a job was still open then.
-            broken = {"no-lost-job"} | {v["invariant"] for v in verdict["violations"] if v["at_ns"] <= end}
+            # The model stops at `until`. The real run has gone on, because an `at end` line was false then, or
+            # else because a job was still open.
+            broken = {"at-end" if "at-end" in broken else "no-lost-job"}
+            broken |= {v["invariant"] for v in verdict["violations"] if v["at_ns"] <= end}
             events = [event for event in events if event["at_ns"] <= end]
         harms = [any(rule in broken for rule in rules[side].split()) for rules in self.protocol.harms]
         begins = next((event["at_ns"] for event in events if event["verb"] in FAULT_VERBS), 0)
