@@ -35,11 +35,14 @@ static bool choose_rule(struct explanation *x)
     const struct run *r = x->run;
     bool found = false;
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        if (!run_counts(r, i) || (found && !comes_first(r, &r->violation[i], &r->violation[x->index])))
+        const bool is_asked = x->base.about >> r->violation[i].invariant & 1;
+        if (!is_asked && (!run_counts(r, i) || (found && !comes_first(r, &r->violation[i], &r->violation[x->index]))))
             continue;
         found = true;
         x->index = i;
         x->invariant = r->violation[i].invariant;
+        if (is_asked)
+            break;
     }
     return found;
 }

@@ -35,6 +35,7 @@ struct change {
     uint32_t n;                 /* revisions, each of another line */
     const struct revision *revision;
     bool half_done; /* half-done work is explained as a broken rule, and not only noted */
+    rule_set about; /* if one of these rules broke, it is the one that is explained */
     enum explain_depth depth;
 };
 

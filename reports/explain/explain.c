@@ -200,6 +200,7 @@ struct explanation *explain_as_asked(const struct loaded *l, uint32_t case_index
                                   o->n_revisions,
                                   o->revision,
                                   o->n_only > 0,
+                                  0,
                                   depth};
     return explain_new(l->written != NULL ? l->written : l->scenario, case_index, &change, diags);
 }

@@ -38,6 +38,16 @@ static const char *const labels[VERBS] = {
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 
+const struct violation *most_serious_failure(const struct run *r)
+{
+    for (uint32_t rank = 0; rank < r->n_violations; rank++) {
+        const uint32_t i = outcome_ranked(r, rank);
+        if (violation_is_failure(r, i) || r->judgement.finding[i].severity >= SEVERITY_HALF_DONE)
+            return &r->violation[i];
+    }
+    return NULL;
+}
+
 const struct violation *conflict_of(const struct run *r)
 {
     const struct violation *found = NULL;

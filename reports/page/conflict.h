@@ -7,6 +7,8 @@
 
 #include "reports/page/timeline.h"
 
+/* The violation that the overview picture marks. NULL: the run has only warnings, or none. */
+const struct violation *most_serious_failure(const struct run *r);
 /* The failure of the headline if it has two events, or else the first that has. NULL: none has. */
 const struct violation *conflict_of(const struct run *r);
 /* "write, token 1". The lane names the actor. */

@@ -5,6 +5,7 @@
 #include "reports/page/knowledge.h"
 
 #include "fuzz/explain/explain.h"
+#include "reports/page/conflict.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
 #include "reports/verdict/event_words.h"
@@ -81,7 +82,11 @@ static void read_explanation(struct knowledge *k, const struct explanation *x)
         return;
     for (const struct chain_link *link = x->link; link != NULL && link < x->link + x->n_links; link++)
         k->part[link->record] = link->told ? PART_TOLD : PART_IN_SLICE;
-    if (d->kind == DECISIVE_NONE)
+    struct violation *failure = x->what == EXPLAINED_RULE ? arena_alloc(&k->arena, sizeof *failure) : NULL;
+    if (failure != NULL)
+        *failure = x->run->violation[x->index];
+    k->failure = failure;
+    if (d->kind == DECISIVE_NONE || x->c->model.n_sends == 0)
         return;
     k->part[d->record] = k->part[d->earlier] = k->part[d->message] = PART_EVIDENCE;
     k->decisive = d->record;
@@ -103,7 +108,11 @@ static bool is_same_run(const struct timeline *t, const struct run *again)
 static bool from_explanation(struct knowledge *k, const struct timeline *t)
 {
     const struct compiled *c = t->h.run->c;
-    const struct change change = {.without = c->without, .put_back = c->put_back, .depth = EXPLAIN_CHAIN};
+    const struct violation *failure = most_serious_failure(t->h.run);
+    const struct change change = {.without = c->without,
+                                  .put_back = c->put_back,
+                                  .depth = EXPLAIN_CHAIN,
+                                  .about = failure == NULL ? 0 : RULE_BIT(failure->invariant)};
     struct diags *diags = arena_alloc(&k->arena, sizeof *diags);
     if (diags == NULL)
         return false;
@@ -111,14 +120,11 @@ static bool from_explanation(struct knowledge *k, const struct timeline *t)
                                         diags);
     bool fits = x != NULL && (x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS) && is_same_run(t, x->run);
     k->arena.failed |= diags->no_memory;
-    k->in_slice = fits ? arena_alloc(&k->arena, t->h.n_records + 1) : NULL;
-    for (uint32_t i = 0; k->in_slice != NULL && i < x->n_links; i++)
-        k->in_slice[x->link[i].record] = true;
-    fits = fits && t->h.plan->n_sends > 0;
-    if (fits) {
+    if (fits)
         read_explanation(k, x);
+    fits = fits && t->h.plan->n_sends > 0;
+    if (fits)
         knowledge_variables(k, t, &x->steps, x);
-    }
     explain_free(x);
     return fits;
 }
@@ -144,10 +150,10 @@ static bool sets_my_variable(const struct model_plan *p)
     return false;
 }
 
-void knowledge_make(struct knowledge *k, const struct timeline *t, bool with_slice)
+void knowledge_make(struct knowledge *k, const struct timeline *t)
 {
     *k = (struct knowledge){.made = true};
-    bool explains = (with_slice || t->h.plan->n_sends > 0) && outcome_verdict(t->h.run) == VERDICT_VIOLATES;
+    bool explains = most_serious_failure(t->h.run) != NULL || outcome_verdict(t->h.run) == VERDICT_VIOLATES;
     if (!(explains && from_explanation(k, t)) && sets_my_variable(t->h.plan))
         from_steps(k, t);
     knowledge_native(k, t);

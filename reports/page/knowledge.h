@@ -51,19 +51,19 @@ struct known_row {
 struct knowledge {
     struct arena arena;
     LIST(struct known_row) rows;
-    uint8_t *part;         /* [record]: enum record_part; NULL: no failure of nodes is explained */
-    bool *in_slice;        /* [record]: the failure depends on it; NULL: that is not known */
-    uint32_t decisive;     /* the record that `explain` names; 0: it names none */
-    const char *reason;    /* that step and its circumstances, which never name a fix */
-    const char *overwrite; /* a sentence about the first decided entry that is overwritten; or NULL */
+    uint8_t *part;                   /* [record]: enum record_part; NULL: no failure is explained */
+    const struct violation *failure; /* the one that is explained, with the records that `explain` blames; or NULL */
+    uint32_t decisive;               /* the record that `explain` names; 0: it names none */
+    const char *reason;              /* that step and its circumstances, which never name a fix */
+    const char *overwrite;           /* a sentence about the first decided entry that is overwritten; or NULL */
     bool made;
 };
 
 /* A record's part in a failure. */
 enum record_part { PART_NONE, PART_IN_SLICE, PART_TOLD, PART_EVIDENCE };
 
-/* Ask k->arena whether memory ran out. knowledge_free() in any case. A slice costs some replays. */
-void knowledge_make(struct knowledge *k, const struct timeline *t, bool with_slice);
+/* Ask k->arena whether memory ran out. knowledge_free() in any case. A failure costs some replays. */
+void knowledge_make(struct knowledge *k, const struct timeline *t);
 static inline void knowledge_free(struct knowledge *k) { arena_free(&k->arena); }
 /* The variable that a `let` sets, as the file writes it: `my.voted`. "": the step is no `let` of the file. */
 const char *assigned_name(const struct compiled *c, const struct instr *k, struct arena *arena);

@@ -98,11 +98,11 @@ static void evidence(const struct data *d)
                     conflict_label(d->line, v->other));
         text_char(d->t, '}');
     }
-    if (d->known->in_slice == NULL)
+    if (d->known->part == NULL)
         return;
     open(d, "slice");
     for (uint32_t i = 0; i < d->w->n; i++)
-        if (d->known->in_slice[d->w->number[i]])
+        if (d->known->part[d->w->number[i]])
             JSON_ITEMS(d->t, i);
     close(d);
 }

@@ -10,27 +10,8 @@
  */
 #include "reports/page/picture_part.h"
 
-#include "reports/page/timeline_svg.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
-
-#include <string.h>
-
-enum { LONG_NUMBER = 10, DIGITS_KEPT = 4 };
-
-/* The numbers of `unique` are long, and their first digits tell them apart. It frees the words. */
-const char *picture_shortened(struct picture *p, struct text words)
-{
-    struct text t = {0};
-    for (const char *at = text_c(&words); *at != '\0';) {
-        size_t digits = strspn(at, "0123456789"), n = digits > 0 ? digits : 1;
-        text_bytes(&t, at, digits >= LONG_NUMBER ? DIGITS_KEPT : n);
-        text_add(&t, digits >= LONG_NUMBER ? "..." : "");
-        at += n;
-    }
-    text_done(&t, &words);
-    return text_to_arena(&t, &p->line.h.arena);
-}
 
 /* --- captions ---------------------------------------------------------------------------------------------- */
 
@@ -57,7 +38,7 @@ static uint8_t part_of(const struct picture *p, uint32_t record)
         return PART_EVIDENCE + 1;
     if (history_record(&p->line.h, record)->verb == V_DECIDES)
         return PART_EVIDENCE;
-    return k->part == NULL ? PART_TOLD : k->part[record];
+    return k->part != NULL && k->part[record] == PART_EVIDENCE ? PART_EVIDENCE : PART_TOLD;
 }
 
 static bool is_decision(const struct picture *p, const struct caption *c)
@@ -89,23 +70,15 @@ void picture_find_captions(struct picture *p)
     bool *drawn = arena_alloc(&h->arena, h->n_records + 1);
     if (drawn == NULL)
         return;
-    for (uint32_t i = 0; i < p->line.n_flights; i++)
-        if (flight_is_of_nodes(&p->line, &p->line.flights[i]) && picture_has_arrow(p, &p->line.flights[i]))
-            drawn[p->line.flights[i].a] = true;
+    for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++)
+        drawn[a->flight->a] |= flight_is_of_nodes(&p->line, a->flight);
     for (uint32_t i = 1; i <= h->n_records; i++)
         if (drawn[i] || i == p->knowledge->decisive ||
             (history_record(h, i)->verb == V_DECIDES && h->plan->n_sends > 0))
             add_caption(p, i);
 }
 
-static const char *caption_look(const struct picture *p, const struct caption *c)
-{
-    if (c->record == p->knowledge->decisive)
-        return "alarm halo";
-    if (c->part == PART_EVIDENCE)
-        return "name halo";
-    return c->part < PART_TOLD ? "soft halo" : "halo";
-}
+static const char *caption_look(const struct caption *c) { return c->part >= PART_EVIDENCE ? "name halo" : "halo"; }
 
 static const char *caption_text(struct picture *p, const struct caption *c, int brevity)
 {
@@ -124,29 +97,27 @@ static ns next_caption(const struct picture *p, const struct caption *c, uint8_t
 /* It begins below its step. Where that is too tight, it may begin earlier, as long as it reaches the step. */
 static void put_caption(struct picture *p, const struct caption *c)
 {
-    const ns next = next_caption(p, c, (uint8_t)least(most(c->part, PART_IN_SLICE), PART_EVIDENCE));
-    const int x = picture_x(p, c->at), y = p->lane_y[c->lane] + CAPTION + 1;
+    const ns next = next_caption(p, c, (uint8_t)least(c->part, PART_EVIDENCE));
+    const int x = picture_x(p, c->at), y = p->lane_y[c->lane] + BAR / 2 + 13;
     const int end = next == NS_NEVER ? p->right + MARGIN / 2 : picture_x(p, next) - 6;
-    const char *look = caption_look(p, c);
-    for (int i = c->part < PART_TOLD ? 1 : 0; i < WORDINGS; i++) {
+    const char *look = caption_look(c);
+    for (int i = 0; i < WORDINGS; i++) {
         const char *words = caption_text(p, c, i);
         const int width = picture_width(words, look), left = least(x - 3, end - width);
-        const bool may_shift = c->part >= PART_EVIDENCE && i > 0;
-        if (left >= p->left - 3 && (left == x - 3 || (may_shift && left + width >= x)) &&
-            picture_label(p, (struct box){left, y, left + width, y, BY_WORDS}, look, words))
+        if (left >= p->left - 3 && (left == x - 3 || (i > 0 && left + width >= x - 8)) &&
+            picture_label(p, (struct box){left, y, left + width + 10, y, BY_WORDS}, look, words))
             return;
     }
-    const struct box dot = {x - 5, p->lane_y[c->lane] - 5, x + 5, p->lane_y[c->lane] + 5, BY_WORDS};
-    if (is_decision(p, c))
-        (void)picture_beside(p, dot, look, caption_text(p, c, WORDINGS - 1), false);
+    if (c->part >= PART_EVIDENCE)
+        (void)picture_beside(p, x, p->lane_y[c->lane], look, caption_text(p, c, WORDINGS - 1), false);
 }
 
-void picture_put_captions(struct picture *p, uint8_t lowest, uint8_t highest)
+void picture_put_captions(struct picture *p)
 {
-    for (int part = highest; part >= lowest; part--)
+    for (int part = PART_EVIDENCE + 1; part >= PART_TOLD; part--)
         for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
-            if (c->part == part && !picture_in_conflict(p, c->record) && p->lane_y[c->lane] != 0 &&
-                picture_shows(p, c->at, c->at))
+            if (c->part == part && history_record(&p->line.h, c->record)->verb != V_TAKES_LEAD &&
+                !picture_in_conflict(p, c->record) && p->lane_y[c->lane] != 0 && picture_shows(p, c->at, c->at))
                 put_caption(p, c);
 }
 
@@ -154,7 +125,7 @@ void picture_put_captions(struct picture *p, uint8_t lowest, uint8_t highest)
 
 static void put_star(struct picture *p, int x, int y)
 {
-    picture_put(p->t, "<path class=\"alarm solid star\" d=\"M% %l2 6h7l-5 4l2 7l-6 -4l-6 4l2 -7l-5 -4h7z\"/>\n",
+    picture_put(p->t, "<path class=\"solid star\" d=\"M% %l2 6h7l-5 4l2 7l-6 -4l-6 4l2 -7l-5 -4h7z\"/>\n",
                 (int[]){x, y - 9});
     picture_take(p, (struct box){x - 9, y - 9, x + 9, y + 5, BY_WORDS});
 }
@@ -166,8 +137,8 @@ void picture_put_steps(struct picture *p)
         if (y == 0 || !picture_shows(p, c->at, c->at))
             continue;
         if (c->record == p->knowledge->decisive)
-            put_star(p, picture_fails_at(p, c->at, c->lane) ? x - 19 : x, y);
-        else if (is_decision(p, c) && !picture_fails_at(p, c->at, c->lane))
+            put_star(p, picture_has_pin(p, PIN_FAILURE, c->at, c->lane) ? x - 19 : x, y);
+        else if (is_decision(p, c) && !picture_has_pin(p, PIN_FAILURE, c->at, c->lane))
             picture_put(p->t, "<circle class=\"solid\" cx=\"%\" cy=\"%\" r=\"3\"/>\n", (int[]){x, y});
     }
 }
@@ -207,7 +178,7 @@ static void put_entry(struct picture *p, const struct known_entry *e, int x, int
         picture_put(p->t, place, (int[]){x - 1, y - 1, box[2] + 2, KNOWN});
     }
     if (spare >= 0 && *e->words != '\0')
-        picture_text(p, x + (spare + 1) / 2, y + KNOWN - 5, e->decided ? "decided" : "", entry_text(p, e));
+        picture_text(p, x + (spare + 1) / 2, y + KNOWN - 6, e->decided ? "decided" : "", entry_text(p, e));
 }
 
 /* Boxes that lack room get narrower, and at last lose their words. */
@@ -220,7 +191,7 @@ static void put_log(struct picture *p, const struct known *v, int x, int end, in
         x += width;
     }
     if (v->note != NULL)
-        (void)picture_label(p, (struct box){x + 4, 0, end, y + KNOWN - 5, BY_WORDS}, "alarm halo",
+        (void)picture_label(p, (struct box){x + 4, 0, end, y + KNOWN - 6, BY_WORDS}, "name halo",
                             picture_shortened(p, PHRASE("{}", v->note)));
 }
 
@@ -237,29 +208,6 @@ void picture_put_logs(struct picture *p)
 
 /* --- the legend -------------------------------------------------------------------------------------------- */
 
-/* Breaks a sentence into lines, after the `lines` that the legend has. Returns how many it has then. */
-static int put_sentence(struct picture *p, int y, int lines, struct text sentence)
-{
-    enum { INDENT = MARGIN + 24 };
-    for (const char *at = picture_shortened(p, sentence); *at != '\0'; lines++) {
-        const char *line = "";
-        for (size_t n = 0; at[n] != '\0';) {
-            n += 1 + strcspn(at + n + 1, " ");
-            const char *longer = arena_text(&p->line.h.arena, at, n);
-            if (*line != '\0' && INDENT + picture_width(longer, "") > p->right)
-                break;
-            line = longer;
-        }
-        if (*line == '\0')
-            break;
-        if (y != 0)
-            picture_text(p, INDENT, y + lines * CAPTION, "", line);
-        at += strlen(line);
-        at += *at == ' ';
-    }
-    return lines;
-}
-
 /* Whether some box of the picture has the marks of this one. */
 static bool has_entry_like(const struct picture *p, const struct known_entry *like)
 {
@@ -271,30 +219,41 @@ static bool has_entry_like(const struct picture *p, const struct known_entry *li
     return false;
 }
 
-int picture_put_legend(struct picture *p, int y)
+/* The keys to the boxes of logs share a line if they fit. */
+int picture_put_legend(struct picture *p, int top)
 {
-    const struct {
+    enum { INDENT = KNOWN + 5 };
+    static const struct {
         struct known_entry box;
         const char *meaning;
     } keys[] = {
-        {{.words = ""}, "An entry, coloured by its value. Index 1 is at the left."},
-        {{.words = "", .decided = true}, "A node has decided (committed) this entry."},
-        {{.words = "", .replaces = true}, "This entry replaces another."},
-        {{.words = "", .overwrites = true, .colour = 1}, p->knowledge->overwrite},
+        {{.words = ""}, "log entry"},
+        {{.words = "", .decided = true}, "decided"},
+        {{.words = "", .replaces = true}, "replaces one"},
+        {{.words = "", .overwrites = true, .colour = 1}, "overwrites a decided one"},
     };
-    int lines = 0;
+    int height = 0, x = p->right;
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        const int width = INDENT + picture_width(keys[i].meaning, "") + 14;
         if (!has_entry_like(p, &keys[i].box))
             continue;
-        if (y != 0)
-            put_entry(p, &keys[i].box, MARGIN + 1, y + lines * CAPTION - (KNOWN - 5), KNOWN);
-        lines = put_sentence(p, y, lines, PHRASE("{}", keys[i].meaning));
+        if (x + width > p->right) {
+            x = MARGIN;
+            height += KNOWN + 2;
+        }
+        if (top != 0) {
+            put_entry(p, &keys[i].box, x, top + height - KNOWN - 1, KNOWN);
+            picture_text(p, x + INDENT, top + height - 7, "soft", keys[i].meaning);
+        }
+        x += width;
     }
-    if (p->knowledge->decisive == 0)
-        return lines;
-    if (y != 0)
-        put_star(p, MARGIN + 9, y + lines * CAPTION - 5);
-    return put_sentence(p, y, lines, PHRASE("At the star: {}.", p->knowledge->reason));
+    if (top != 0 && p->knowledge->decisive != 0)
+        put_star(p, MARGIN + 9, top + height + LINE / 2);
+    const struct box within = {.left = MARGIN + INDENT, .top = top == 0 ? 0 : top + height, .right = p->right};
+    struct text words = PHRASE("[{}.][? ][{}]", p->knowledge->reason,
+                               p->knowledge->reason != NULL && p->knowledge->overwrite != NULL,
+                               p->knowledge->overwrite);
+    return height + picture_paragraph(p, within, 0, "", picture_shortened(p, words));
 }
 
 /* --- rows -------------------------------------------------------------------------------------------------- */
@@ -313,7 +272,7 @@ static const char *known_text(struct picture *p, const struct known_row *row, co
 static const char *known_look(const struct known_row *row, const struct known *v)
 {
     if (v->lost != NULL && v->decisive)
-        return "alarm";
+        return "fault name";
     return v->lost != NULL || row->is_clock ? "fault" : "";
 }
 
@@ -339,7 +298,7 @@ static void put_known(struct picture *p, const struct known_row *row, const stru
     picture_take(p, at);
     struct text kind = PHRASE("[{} ]halo", look);
     for (int i = 0; i < WORDINGS; i++)
-        if (picture_label(p, (struct box){at.left + 4, 0, at.right, at.bottom - 3, BY_WORDS}, text_c(&kind),
+        if (picture_label(p, (struct box){at.left + 4, 0, at.right, at.bottom - 4, BY_WORDS}, text_c(&kind),
                           known_text(p, row, v, i)))
             break;
     text_done(p->t, &kind);
@@ -349,7 +308,7 @@ static void put_known(struct picture *p, const struct known_row *row, const stru
 static void put_row(struct picture *p, const struct known_row *row, int y)
 {
     int x = 0;
-    picture_text(p, MARGIN + ROW_INDENT, y + KNOWN - 5, "soft", row->name);
+    picture_text(p, MARGIN + ROW_INDENT, y + KNOWN - 6, "soft", row->name);
     for (const struct known *v = row->values.row; v < LIST_END(&row->values); v++) {
         if (!picture_shows(p, v->from, v->to) || (*v->words == '\0' && v->lost == NULL))
             continue;
@@ -371,35 +330,32 @@ void picture_put_rows(struct picture *p)
 
 /* --- room -------------------------------------------------------------------------------------------------- */
 
-static void row_needs(struct picture *p, const struct known_row *row, int level, struct needs *out)
+static void row_needs(struct picture *p, const struct known_row *row, int brevity)
 {
-    const int brevity = level < 2 ? 1 : 2;
-    const int decisive_brevity = level < 2 && p->right > SVG_NARROW ? 0 : 1;
-    int carried = 0;
-    for (const struct known *v = row->values.row; v < LIST_END(&row->values) && v->from <= p->until; v++) {
-        if (*v->words == '\0' && v->lost == NULL)
+    int carried = 0; /* for the values before this one that last no time */
+    for (const struct known *v = row->values.row; v < LIST_END(&row->values); v++) {
+        if ((*v->words == '\0' && v->lost == NULL) || !picture_shows(p, v->from, v->to))
             continue;
-        carried += known_width(p, row, v, v->decisive ? decisive_brevity : brevity);
-        if (v->from == v->to)
+        carried += known_width(p, row, v, brevity);
+        if (v->from == v->to && v + 1 < LIST_END(&row->values))
             continue;
-        *LIST_ADD(&p->line.h.arena, &out->all) = (struct need){v->from, v->to, carried};
+        const struct interval when = {v->from, v + 1 == LIST_END(&row->values) ? NS_NEVER : v->to};
+        picture_need(p, when, carried, v->decisive || row->is_clock || v->entries.n > 0 ? ESSENTIAL : IMPORTANT,
+                     brevity);
         carried = 0;
     }
 }
 
-/* Each level gives room to fewer captions, or to shorter ones. */
-void picture_knowledge_needs(struct picture *p, int level, struct needs *out)
+void picture_knowledge_needs(struct picture *p)
 {
-    static const struct {
-        uint8_t lowest, brevity;
-    } levels[LEVELS] = {{PART_IN_SLICE, 1}, {PART_IN_SLICE, 2}, {PART_TOLD, 2}, {PART_EVIDENCE, 2}};
-    for (const struct known_row *row = p->knowledge->rows.row; row < LIST_END(&p->knowledge->rows); row++)
-        row_needs(p, row, level, out);
-    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++) {
-        if (c->part < levels[level].lowest || !picture_shows(p, c->at, c->at))
-            continue;
-        const int brevity = c->part >= PART_EVIDENCE && level + 1 < LEVELS ? 1 : levels[level].brevity;
-        const int width = picture_width(caption_text(p, c, brevity), caption_look(p, c)) + 8;
-        *LIST_ADD(&p->line.h.arena, &out->all) = (struct need){c->at, next_caption(p, c, levels[level].lowest), width};
+    for (int brevity = WORDINGS - 1; brevity >= 0; brevity--) {
+        for (uint32_t i = 0; i < p->knowledge->rows.n; i++)
+            if (p->row_y[i] != 0)
+                row_needs(p, &p->knowledge->rows.row[i], brevity);
+        for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
+            if (picture_shows(p, c->at, c->at))
+                picture_need(p, (struct interval){c->at, next_caption(p, c, PART_TOLD)},
+                             picture_width(caption_text(p, c, brevity), caption_look(c)) + 8,
+                             c->part >= PART_EVIDENCE ? ESSENTIAL : IMPORTANT, brevity);
     }
 }

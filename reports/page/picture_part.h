@@ -1,30 +1,69 @@
 /* SPDX-License-Identifier: MIT
  *
- * picture_part.h - the parts of timeline_svg(): what is drawn and where, and room for words.
+ * picture_part.h - the steps that turn a run into the overview picture.
+ *
+ *     jobs  [w1, token 1 ][w2, token 2        ]
+ *     w1    [paused for 1m       ][works on, without the job]
+ *     w2                  [works              ]             |
+ *                              write, token 2 v             v
+ *     db                                      [result = w2  ][= w1]
+ *                                    db accepted a stale write from w1
+ *
+ * Each process has a lane, with one row of bars. A message is an arrow, and any other event is a pin on its lane.
+ *
+ *  1. picture_content.c chooses the failure, the arrows and the pins.
+ *  2. picture_bars.c reduces the overlapping bars of each lane to one row of segments.
+ *  3. picture_time.c gives each instant an x, so that the most important labels have room.
+ *  4. picture_layout.c gives each lane a y.
+ *  5. timeline_svg.c has the shapes drawn, and then the labels, which picture_words.c keeps from overlapping.
  *
  * All positions are integers, so every machine writes the same bytes.
  */
 #ifndef FENCEPOST_REPORTS_PICTURE_PART_H
 #define FENCEPOST_REPORTS_PICTURE_PART_H
 
-#include "reports/page/conflict.h"
 #include "reports/page/knowledge.h"
 
-/* Pixels. */
-enum { BAR = 20, ROW = 23, MARGIN = 12, AXIS = 30, STRIPE = 12, CAPTION = 18, KNOWN = 18, ROW_INDENT = 8 };
-enum { INSTANTS = 320, BOXES = 2048 };
-enum { WORDINGS = 3 }; /* of one label, each shorter than the one before */
-enum { LEVELS = 4 };   /* of a whole picture, likewise */
+/* Pixels. LINE is the height of a line of text, and KNOWN that of the row of a variable. */
+enum { BAR = 24, LINE = 19, KNOWN = 20, MARGIN = 10, AXIS = 28, STRIPE = 10, ROW_INDENT = 8 };
+enum { INSTANTS = 512, BOXES = 2048 };
+enum { WORDINGS = 3 }; /* of one label. A `brevity` of 0 is the longest */
 
-/* Something that happens at one instant and gets a few words. */
-enum pin_kind { PIN_FAILURE, PIN_EARLIER /* event of the conflict */, PIN_FAULT, PIN_NOTE, PIN_TOLD, PIN_GONE };
+/* When room is short, labels get it in this order. */
+enum priority { ESSENTIAL, IMPORTANT, ORDINARY, OPTIONAL };
+
+/* In the order in which their labels are placed. */
+enum pin_kind {
+    PIN_FAILURE,
+    PIN_PREVENTED, /* in a run without a failure: the refusal, or the like, that the picture is about */
+    PIN_EARLIER,   /* the event that the failure conflicts with */
+    PIN_REFUSAL,
+    PIN_GONE, /* a replica loses a write */
+    PIN_TOLD, /* a client was told that this write is stored */
+    PIN_FAULT,
+    PIN_NOTE
+};
 struct pin {
     ns at;
-    const struct record *record;       /* NULL for a failure */
-    const struct violation *violation; /* of a failure; NULL: an `always` is false */
+    const struct record *record; /* NULL for a loss, and for a failure that no event causes */
     uint16_t lane;
     uint8_t kind;
     const struct loss *loss; /* PIN_TOLD, PIN_GONE */
+};
+
+struct arrow {
+    const struct flight *flight;
+    ns from, to;  /* they are equal for a quick request, which is drawn straight up or down */
+    bool is_main; /* it leads to the main pin */
+    bool is_earlier, is_refused;
+};
+
+/* A stretch of a lane in which one bar is on top. */
+struct segment {
+    ns from, to; /* NS_NEVER: it reaches the right edge */
+    const struct span *bar;
+    const struct span *also; /* a covered bar that the label mentions too, such as a second holder; or NULL */
+    bool mistaken;           /* the node has lost its lock or job, and does not know it */
 };
 
 /* A step of a node that is named below its lane. */
@@ -35,19 +74,18 @@ struct caption {
     uint8_t part; /* enum record_part; the decisive step is one above the highest */
 };
 
-/* Words need so many pixels between two times. */
+/* A label asks for so many pixels between two instants, which are indexes. A lower rank is served first. */
 struct need {
-    ns from, to;
-    int width;
-};
-struct needs {
-    LIST(struct need) all;
+    uint32_t from, to;
+    int width, rank;
+    bool granted;
 };
 
 struct instant {
     ns at;
     int x;
-    bool key;          /* of a fault or a failure */
+    bool key;          /* of a fault, a refusal or the failure */
+    bool has_event;    /* an arrow or a pin is here, which must stand apart from the one before */
     bool after_stripe; /* instants before it are left out */
 };
 
@@ -63,69 +101,109 @@ struct picture {
     struct text words; /* they come last, on top of everything */
     struct timeline line;
     const struct knowledge *knowledge;
-    const struct violation *conflict;     /* or NULL */
-    LIST(struct caption) captions;        /* in the order of time */
-    LIST(struct pin) pins;                /* failures first */
+    const struct violation *failure; /* the one that is marked; NULL: none, or an `always` line is false */
+    LIST(struct pin) pins;
+    LIST(struct arrow) arrows;
+    LIST(struct segment) segments; /* by lane, and then by time */
+    LIST(struct caption) captions; /* in the order of time */
+    LIST(struct need) needs;
+    LIST(uint32_t) lanes;                 /* those that are drawn, from top to bottom. The network is n_lanes */
     struct instant instant[INSTANTS + 1]; /* the last is the right edge */
     uint32_t n_instants, n_taken;
     struct box taken[BOXES];
-    int *lane_y; /* the network's is last; 0: not drawn */
-    int *bar_y;  /* 0: not drawn */
-    int *row_y;  /* of the rows of the knowledge; likewise */
+    int *lane_y; /* the middle of each lane's bars; 0: not drawn */
+    int *row_y;  /* the top of each row of the knowledge; likewise */
     ns until;    /* nothing later is drawn */
     int left, right, height;
-    int bottom; /* of the lanes */
-    bool partial, waits_at_end;
+    int sentence_y; /* the top of the main pin's sentence */
+    int bottom;     /* of the lanes */
+    int footer_y;
+    bool partial; /* a stretch of time is left out */
 };
 
 static inline int least(int a, int b) { return a < b ? a : b; }
 static inline int most(int a, int b) { return a > b ? a : b; }
+static inline bool picture_lane_is(const struct picture *p, uint32_t lane, enum lane_kind kind)
+{
+    return lane < p->line.h.n_lanes && p->line.h.lanes[lane].kind == kind;
+}
+static inline bool picture_hides(const struct picture *p, uint32_t lane)
+{
+    return lane < p->line.h.n_lanes && p->line.role[lane] == SHOWN_NOT;
+}
+static inline uint32_t picture_lane_of(const struct picture *p, const struct segment *s)
+{
+    return s->bar->lane == NONE16 ? p->line.h.n_lanes : s->bar->lane;
+}
 static inline bool picture_in_conflict(const struct picture *p, uint32_t record)
 {
-    return p->conflict != NULL && (record == p->conflict->record || record == p->conflict->other);
+    return p->failure != NULL && record != 0 && (record == p->failure->record || record == p->failure->other);
 }
+/* The pin that gets the picture's one sentence; or NULL. */
+static inline const struct pin *picture_main_pin(const struct picture *p)
+{
+    return p->pins.n > 0 && p->pins.row[0].kind <= PIN_PREVENTED ? p->pins.row : NULL;
+}
+
+/* picture_content.c */
+void picture_choose(struct picture *p);
+bool picture_tells(const struct picture *p, uint32_t record); /* `explain` tells it, or there is no explanation */
+bool picture_has_pin(const struct picture *p, enum pin_kind kind, ns at, uint16_t lane);
+
+/* picture_bars.c */
+void picture_find_segments(struct picture *p);
+void picture_bar_needs(struct picture *p);
+void picture_put_bars(struct picture *p);
+void picture_name_bars(struct picture *p, enum priority priority);
+bool picture_has_bar_at(const struct picture *p, uint32_t lane, int x);
+
+/* picture_events.c */
+void picture_event_needs(struct picture *p);
+void picture_put_events(struct picture *p);
+void picture_name_events(struct picture *p, enum priority priority);
+struct text picture_pin_words(const struct picture *p, const struct pin *pin, bool full);
+
+/* picture_sentence.c. These return their height. With a `top` of 0, they only measure it. */
+int picture_put_sentence(struct picture *p, int top);
+int picture_put_footer(struct picture *p, int top);
+
+/* picture_time.c */
+void picture_lay_time(struct picture *p);
+void picture_need(struct picture *p, struct interval when, int width, enum priority priority, int brevity);
+bool picture_shows(const struct picture *p, ns from, ns to);
+int picture_x(const struct picture *p, ns at);
+struct text picture_time_words(const struct picture *p, ns at);
+void picture_put_axis(struct picture *p);
 
 /* picture_layout.c */
 void picture_lay(struct picture *p, int width); /* ask the arena whether it failed */
 const char *picture_lane_name(const struct picture *p, uint32_t lane);
 bool picture_is_server(const struct picture *p, uint32_t lane);
 bool picture_is_storage(const struct picture *p, uint32_t lane);
-bool picture_has_captions(const struct picture *p, uint32_t lane);
-bool picture_has_arrow(const struct picture *p, const struct flight *f);
-bool picture_is_minor(const struct picture *p, const struct flight *f); /* the explanation does not tell of it */
-bool picture_fails_at(const struct picture *p, ns at, uint16_t lane);
 const char *picture_hue(const struct picture *p, uint16_t lane);
-bool picture_has_rounds(const struct picture *p, const struct folded_rounds *s);
-bool picture_brings_failure(const struct picture *p, const struct flight *f);
-ns picture_lands(const struct picture *p, const struct flight *f);
-bool picture_shows(const struct picture *p, ns from, ns to);
-int picture_x(const struct picture *p, ns at);
-int picture_end(const struct picture *p, const struct span *b, ns to);
-
-/* picture_spread.c: gives each instant an x from 0 on, for the most words that fit the room. Returns the last. */
-int picture_spread(struct picture *p, int room);
 
 /* picture_knowledge.c */
-const char *picture_shortened(struct picture *p, struct text words);
 void picture_find_captions(struct picture *p);
-void picture_knowledge_needs(struct picture *p, int level, struct needs *out);
+void picture_knowledge_needs(struct picture *p);
 void picture_put_rows(struct picture *p);
 void picture_put_logs(struct picture *p);
 void picture_put_steps(struct picture *p);
-void picture_put_captions(struct picture *p, uint8_t lowest, uint8_t highest); /* those with such a part */
-int picture_put_legend(struct picture *p, int y); /* returns the number of its lines; y 0: it only counts them */
+void picture_put_captions(struct picture *p);
+int picture_put_legend(struct picture *p, int top); /* as picture_put_footer() */
 
-/* picture_words.c */
+/* picture_words.c. `kind` is the CSS class of the words. */
 /* Adds markup with the next number in the place of each '%'. */
 void picture_put(struct text *t, const char *markup, const int *numbers);
+const char *picture_shortened(struct picture *p, struct text words);
 int picture_width(const char *words, const char *kind);
 void picture_take(struct picture *p, struct box b);
 void picture_text(struct picture *p, int x, int y, const char *kind, const char *words);
 /* Writes on the baseline along.bottom, at the first place that none of along.by has taken. False: there is none. */
 bool picture_label(struct picture *p, struct box along, const char *kind, const char *words);
-/* Writes beside a thing, as near as there is room. With `must`, even if there is none. */
-bool picture_beside(struct picture *p, struct box thing, const char *kind, const char *words, bool must);
-/* A box at a pin, with a line for each text that is not empty. Without `must`, only if it covers no words. */
-void picture_callout(struct picture *p, const struct pin *pin, const char *event, const char *rule, bool must);
+/* Writes next to a point. With `must`, it goes farther away if there is no room. */
+bool picture_beside(struct picture *p, int x, int y, const char *kind, const char *words, bool must);
+/* Breaks words into lines within the box, each as near to x as it can be. Returns their height. With a box whose top
+ * is 0, it only measures. */
+int picture_paragraph(struct picture *p, struct box within, int x, const char *kind, const char *words);
 
 #endif

@@ -139,7 +139,7 @@ struct text timeline_leaders(const struct timeline *t, const struct span *b)
 uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t lane)
 {
     const struct sim_plan *sim = t->h.plan->sim;
-    if (b->kind != SPAN_PARTITION || !t->h.plan->has_node_steps || t->h.lanes[lane].machine == NONE16)
+    if (b->kind != SPAN_PARTITION || t->h.lanes[lane].machine == NONE16)
         return 0;
     for (uint32_t i = 0; i < sim->n_faults; i++)
         if (kind_has(sim->faults[i].kind, KIND_SIDES) && sim->faults[i].text == b->of)

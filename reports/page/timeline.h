@@ -118,7 +118,7 @@ static inline bool lane_is_of_leaders(const struct timeline *t, const struct lan
 }
 /* "main and spare", of a SPAN_LEADERS. */
 struct text timeline_leaders(const struct timeline *t, const struct span *b);
-/* The side of a partition that a lane is on, from 1. 0: none, or the bar is no partition of nodes that lead or send. */
+/* The side of a partition that a lane is on, from 1. 0: none, or the bar is no partition. */
 uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t lane);
 /* A fault begins. A message that is lost is only the result of one. */
 bool record_begins_fault(const struct record *r);

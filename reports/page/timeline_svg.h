@@ -2,9 +2,9 @@
  *
  * timeline_svg.h - a run as one SVG picture, for a README, a slide or the front page.
  *
- * The picture has no script and brings its own background, light or dark. It shows less than the viewer: the bars, the
- * requests to stores and queues, side effects, refusals, the faults and the failures. Rounds that only repeat are a
- * dotted line. A run that is still too long is cut to the parts around its faults and failures.
+ * The picture has no script and brings its own background, light or dark. It shows less than the viewer: one row of bars
+ * for each process, the faults, the most serious failure with the messages that lead to it, and every refused write.
+ * A run that is still too long is cut to the parts around those. Its labels are 15 pixels high.
  */
 #ifndef FENCEPOST_REPORTS_TIMELINE_SVG_H
 #define FENCEPOST_REPORTS_TIMELINE_SVG_H
@@ -12,7 +12,7 @@
 #include "reports/text/text.h"
 #include "scenarios/src/runner/run.h"
 
-enum { SVG_WIDE = 960, SVG_NARROW = 440 };
+enum { SVG_WIDE = 960, SVG_NARROW = 360 };
 
 extern const char timeline_styles[]; /* a <style> element */
 

@@ -27,8 +27,9 @@ function messageText(run, m) {
 }
 
 function fateOf(p, m, from, to) {
-  const share = m.fate === "arrives" ? 1 : 0.6;
-  return [p.inView(m.at), from.line + (to.line - from.line) * share];
+  const between = p.pic.lanes.filter(l => l !== to && (l.line - from.line) * (l.line - to.line) <= 0);
+  const gap = Math.min(...between.map(l => Math.abs(to.line - l.line)));
+  return [p.inView(m.at), to.line - (m.fate === "arrives" ? 0 : 0.3 * gap * Math.sign(to.line - from.line))];
 }
 
 /* Messages that would lie on one another (to folded voters, say) are one arrow with their number. */

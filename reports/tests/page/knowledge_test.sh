@@ -8,11 +8,11 @@ lessons=$tree/scenarios/lessons
 
 # row_is FILE LANE NAME TEXTS: the lane's row of this name has these texts, from left to right. "": it has no such row.
 row_is() {
-    found=$(sed -n 's/^<text class="\([^"]*\)" x="\([0-9]*\)" y="\([0-9]*\)">\(.*\)<.*/\3"\2"\1"\4/p' "$1" |
+    found=$(sed -n 's/^<text class="\([^"]*\)" x="\([0-9]*\)" y="\([0-9]*\)"[^>]*>\(.*\)<.*/\3"\2"\1"\4/p' "$1" |
         sort -t'"' -k1,1n -k2,2n | awk -F'"' -v lane="$2" -v name="$3" '
-            $3 == "name" && $2 == 12 { here = $4 == lane }
+            $3 == "name" && $2 == 10 { here = $4 == lane }
             y == $1 { printf "%s%s", bar, $4; bar = " | " }
-            here && $2 == 20 && $4 == name { y = $1 }')
+            here && $2 == 18 && $4 == name { y = $1 }')
     if [ "$found" = "$4" ]; then good; else bad "$2 has for $3: $found"; fi
 }
 

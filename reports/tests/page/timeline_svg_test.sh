@@ -49,8 +49,8 @@ systems=$tree/scenarios/systems
 times_in() { if [ "$(grep -cF -- "$2" "$1")" -eq "$3" ]; then good; else bad "$1 does not hold $3 times: $2"; fi; }
 # bars_of FILE LANE COLOURS: the lane's row has bars of these colours, from left to right. "-" is a gap.
 bars_of() {
-    y=$(sed -n "s/.* y=\"\([0-9]*\)\">$2<.*/\1/p" "$1")
-    found=$(awk -F'"' -v y=$((y - 14)) '/^<rect class="bar / && $6 == y {
+    y=$(sed -n "s/.* y=\"\([0-9]*\)\"[^>]*>$2<.*/\1/p" "$1")
+    found=$(awk -F'"' -v y=$((y - 17)) '/^<rect class="bar / && $6 == y {
         printf "%s%s", (end && $4 > end + 20 ? "-" : " "), substr($2, 5); end = $4 + $8 }' "$1")
     if [ "$found" = " $3" ]; then good; else bad "$2 has the bars$found"; fi
 }
