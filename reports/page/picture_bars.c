@@ -40,7 +40,8 @@ static ns end_of_programs(const struct history *h, uint16_t lane)
     return end;
 }
 
-/* A program that has ended believes nothing, unless a rule holds just that against it. A fault of no length is drawn. */
+/* A program that has ended believes nothing, unless a rule holds just that against it.
+ * A fault of no length is drawn too. */
 static ns end_of_bar(const struct picture *p, const struct span *b)
 {
     if (!is_open(p, b))

@@ -2,9 +2,9 @@
  *
  * timeline_svg.h - a run as one SVG picture, for a README, a slide or the front page.
  *
- * The picture has no script and brings its own background, light or dark. It shows less than the viewer: one row of bars
- * for each process, the faults, the most serious failure with the messages that lead to it, and every refused write.
- * A run that is still too long is cut to the parts around those. Its labels are 15 pixels high.
+ * The picture has no script and brings its own background, light or dark. It shows less than the viewer: one row of
+ * bars for each process, the faults, the most serious failure with the messages that lead to it, and every refused
+ * write. A run that is still too long is cut to the parts around those. Its labels are 15 pixels high.
  */
 #ifndef FENCEPOST_REPORTS_TIMELINE_SVG_H
 #define FENCEPOST_REPORTS_TIMELINE_SVG_H

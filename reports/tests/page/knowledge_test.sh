@@ -23,8 +23,7 @@ row_is e/election.svg n3 term '0 | 1'
 row_is e/election.svg n1 votes '0 | 1 | 2'
 row_is e/election.svg n1 patience ''
 row_is e/election.svg n3 'wall clock' ''
-holds e/election.svg 'At the star: n3 sends &quot;vote&quot; (term=1) to n2, after its crash lost my.voted.'
-holds e/election.svg '>This ends at the failure. '
+holds e/election.svg '>n3 sends &quot;vote&quot; (term=1) to n2, after its crash lost my.voted.'
 holds e/election.html '"kind":"forgot","of":"voted","who":3,"token":"","from":1100000000,"to":1502000000'
 
 name="the viewer's decisive event is the one that explain names"
@@ -67,7 +66,7 @@ check "Figure 8 shows the three logs, and the committed entry that is replaced" 
 row_is f/raft.svg n1 log '1 | 1 | 4 | 1 | 4'
 row_is f/raft.svg n2 log '1 | 1 | 2 | 2 | n3 overwrote 1'
 row_is f/raft.svg n3 log '2 | 2 | 6 | 2 | 6'
-holds f/raft.svg 'At the star: n1 decides 1 for index 1, after counting'
+holds f/raft.svg '>n1 decides 1 for index 1, after counting'
 holds_not f/raft.svg 'lost'
 
 check "a decision without an index marks its entry too" 0 report -o g --case happened "$lessons"/1[25]-*.fence

@@ -37,19 +37,32 @@ function* conflictFlaws(svg, failure, points) {
     gapTo(e, points[k]) < Math.min(LABEL_WITHIN, gapTo(e, points[1 - k]));
   if (!texts.some(e => e.textContent.includes(failure.invariant) && isAt(e, 0)))
     yield `${failure.invariant} is not nearest to the guilty event`;
-  const labels = texts.filter(e => e.closest(".flag, .callout") && !/^(violates|\u2717) /.test(e.textContent));
+  const labels = texts.filter(e => e.closest(".flag") && !/^(violates|\u2717) /.test(e.textContent));
   for (const [k, event] of [failure.event, failure.other].entries()) {
     const sentence = captionOf(current().events[event]);
     if (!labels.some(e => e.textContent.includes(essenceOf(sentence)) && isAt(e, k))) yield `no label for: ${sentence}`;
   }
 }
 
-/** The overview has one ring for each place that fails, the headline's first.
- * @param {SVGElement} svg @param {any[]} failures @param {any} conflict */
-function ringsOf(svg, failures, conflict) {
-  const place = (/** @type {any} */ s) => current().events[s.event]?.slice(0, 2).join();
-  const guilty = svg.querySelectorAll("circle.alarm")[[...new Set(failures.map(place))].indexOf(place(conflict))];
-  return [guilty, svg.querySelector(".ring-other")].map(e => e && ["cx", "cy"].map(key => Number(e.getAttribute(key))));
+/** @param {SVGSVGElement} svg @param {any[]} failures */
+function* overviewFlaws(svg, failures) {
+  const texts = [...svg.querySelectorAll("text")], scale = svg.getScreenCTM().a;
+  if (svg.getBoundingClientRect().bottom + scrollY > innerHeight) yield "it is not on the first screen";
+  for (const e of texts)
+    if (parseFloat(getComputedStyle(e).fontSize) * scale < 14) yield `"${e.textContent}" is under 14 px`;
+  if (!failures.length) return;
+  if (svg.querySelectorAll("circle.alarm[r='8']").length !== 1) yield "it does not mark exactly one failure";
+  if (!svg.querySelector(".sentence.alarm")) yield "no sentence says what went wrong";
+  if (!texts.some(e => e.textContent === `violates ${failures[0].invariant}`)) yield "it does not mark the headline";
+}
+
+/** A lost message must end nearer to its receiver than to any other lane. @param {any} panel */
+function* lostMessageFlaws(panel) {
+  for (const { m, to, ends } of panel.messages) {
+    const distance = (/** @type {any} */ lane) => Math.abs(panel.geo.xy(0, lane.line)[1] - ends[3]);
+    if (panel.pic.lanes.some((/** @type {any} */ lane) => distance(lane) < distance(to)))
+      yield `"${m.what}" ends at a bystander`;
+  }
 }
 
 /** Of all cases, in each view. */
@@ -62,9 +75,9 @@ function labelFlaws() {
     const inspect = (/** @type {string} */ view, svg = panels[0].svg) => {
       const flaws = [...textFlaws(svg)];
       if (look.hide && svg.querySelector(".flag")) flaws.push("it gives the answer away");
-      if (conflict && !look.hide)
-        flaws.push(...conflictFlaws(svg, conflict, svg === panels[0].svg
-          ? [conflict.event, conflict.other].map(i => panels[0].places.get(i)) : ringsOf(svg, failures, conflict)));
+      flaws.push(...(svg === panels[0].svg ? lostMessageFlaws(panels[0]) : overviewFlaws(svg, failures)));
+      if (conflict && !look.hide && svg === panels[0].svg)
+        flaws.push(...conflictFlaws(svg, conflict, [conflict.event, conflict.other].map(i => panels[0].places.get(i))));
       found.push(...flaws.map(flaw => `${run.name}, ${view}: ${flaw}`));
     };
     Object.assign(look, { projector: false, ask: -1 });

@@ -30,9 +30,9 @@ holds picture '>orders/7 confirmed<'
 holds_not picture 'class="alarm'
 
 draw "two primaries name each other" pair-without-a-link split
-holds picture '>primary, and so is db.1<'
-holds picture '>primary, and so is db.2<'
-holds picture '>has orders/1, orders/3<'
+holds page 'primary, and so is db.1"'
+holds page 'primary, and so is db.2"'
+holds picture '>also primary; has orders/1, orders/3<'
 holds_not page '"name":"db.2.programs","kind"'
 
 draw "a power-off is no fault, and its switch has no lane" pair-without-a-link stonith

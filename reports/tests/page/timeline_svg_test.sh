@@ -12,7 +12,7 @@ same readme/lock.svg "$tree/scenarios/manual/timeline.svg"
 
 check "a picture names the broken rule" 0 report -o today --case today "$story"
 holds today/redis-lock.svg '>violates no-stale-write<'
-holds today/redis-lock.svg '>still thinks so, wrongly<'
+holds today/redis-lock.svg '>works on, without the lock<'
 holds_not today/redis-lock.svg '<script'
 holds_not today/redis-lock.svg '>redis.keys<'
 holds_not today/redis-lock.svg '>redis-server<'
@@ -23,7 +23,7 @@ done
 
 check "--case chooses the run" 0 report -o fenced --case fenced "$story"
 holds fenced/redis-lock.svg '<title>Case fenced: holds.</title>'
-holds_not fenced/redis-lock.svg 'class="alarm"'
+holds_not fenced/redis-lock.svg 'class="alarm'
 
 cat >long.fence <<'END'
 fencepost 1
@@ -38,11 +38,13 @@ w:
   wait 10s
   write s 1 token 1
 END
-check "the picture shows the first case that fails, and the part around its failure" 0 report -o long long.fence
-holds long/long.svg '<circle class="alarm"'
-holds long/long.svg 'This is a part of the run.'
+check "the picture shows the first case that fails" 0 report -o long long.fence
+holds long/long.svg '<circle class="alarm'
 holds long/long.svg '&lt;&amp;&gt;'
 holds long/long.svg '>violates no-stale-write<'
+check "a run with too many requests is cut to the part around its refusal" 0 report -o long --case safe long.fence
+holds long/long.svg 'This is a part of the run.'
+holds long/long.svg '>refused: token 1 is older than 2<'
 
 systems=$tree/scenarios/systems
 # times_in FILE TEXT N: so many lines have the text.
@@ -55,21 +57,20 @@ bars_of() {
     if [ "$found" = " $3" ]; then good; else bad "$2 has the bars$found"; fi
 }
 
-check "hours of polls are folded, and leave room for the claim, the cut and the takeover" 0 \
+check "hours of polls are folded, and leave room for the cut and the missed deadline" 0 \
     report -o dead --case night "$tree/scenarios/faults/dead-connection.fence"
-times_in dead/dead-connection.svg '>claim<' 2
-for words in 'cut w1 - db' 'update (lost)' 'violates done-in-time' '2h11m15s' 'Time is not to scale.'; do
+for words in 'cut w1 - db' 'update (lost)' 'violates done-in-time' '1h5s' 'Time is not to scale.'; do
     holds dead/dead-connection.svg ">$words<"
 done
 polls=$("$fencepost" trace --case night "$tree/scenarios/faults/dead-connection.fence" |
     awk '/ cuts / { on = 1 } /grants w2/ { on = 0 } on && /jobs refuses w2/ { n++ } END { print n }')
-holds dead/dead-connection.svg ">polls $polls times<"
+holds_not dead/dead-connection.svg polls
 holds dead/dead-connection.html "\"count\":$((polls - 1)),\"text\":\"w2 polls\""
 holds_not dead/dead-connection.html '"window":['
 
-check "renewals are folded, and the first shows the system's word" 0 report -o beats --case extended "$systems/sqs.fence"
-holds beats/sqs.svg '>renews 4 times<'
-times_in beats/sqs.svg '>change visibility<' 1
+check "successful renewals are left to the step-by-step view" 0 report -o beats --case extended "$systems/sqs.fence"
+holds beats/sqs.html '"what":"change visibility"'
+times_in beats/sqs.svg '>change visibility<' 0
 check "a fault in one round is not folded away" 0 \
     report -o beat --case extended --only 'at 15s: drop w1 -> orders' "$systems/sqs.fence"
 holds beat/sqs.svg '>change visibility (lost)<'
@@ -79,8 +80,8 @@ for case in jumped restarted; do
         report -o $case --case $case "$systems/redlock.fence"
     for server in r1 r2; do bars_of $case/redlock.svg $server h0; done
     for server in r4 r5; do bars_of $case/redlock.svg $server h1; done
-    times_in $case/redlock.svg '>held by w1<' 3
-    times_in $case/redlock.svg '>held by w2<' 3
+    times_in $case/redlock.svg '>held by w1<' 4 # three servers, and the lock as a whole
+    times_in $case/redlock.svg '>held by w2<' 4
     holds $case/redlock.svg '>SET NX (lost)<'
     holds_not $case/redlock.svg 4437694103
     holds_not $case/redlock.html '"text":"4437694103"'
@@ -91,9 +92,8 @@ bars_of restarted/redlock.svg r3 'h0 fault-h1'
 holds jumped/redlock.html '"from":8000000,"to":3000000000,"text":"w1 holds r3/lock"'
 
 check "SQS receives and deletes" 0 report -o sqs --case slow "$systems/sqs.fence"
-times_in sqs/sqs.svg '>receive<' 2
 times_in sqs/sqs.svg '>delete<' 2
-holds sqs/sqs.svg 'is deleted, by w1<'
+holds sqs/sqs.svg '>deleted by w1<'
 holds sqs/sqs.html '"what":"receive"'
 holds_not sqs/sqs.html '"what":"update"'
 
@@ -101,7 +101,7 @@ holds_not sqs/sqs.html '"what":"update"'
 sed 's/^queue orders/use "mine.fence"\
 &/' "$systems/sqs.fence" >own.fence
 check "the words come from the protocol's file, and stay text" 0 report -o own --case slow own.fence
-times_in own/own.svg '>&lt;take&gt;<' 2
+holds own/own.html '"what":"\u003ctake'
 times_in own/own.svg '>update<' 2
 
 name="the requests of each protocol name its own actions, threads and statements"
@@ -136,6 +136,62 @@ survives 'at 3s: cut w1 - etcd for 2s' 'cut w1 - etcd for 2s'
 printf '%s\n' 'fencepost 2' 'queue jobs lease 9s' '  job "1"' 'node w' 'w:' '  claim jobs as job' '  keep job' \
     '  work 1m' '  complete job' 'at 1s: pause jobs for 40s' >unanswered.fence
 check "heartbeats that get no answer are no polls" 0 report -o unanswered unanswered.fence
-holds unanswered/unanswered.svg '>tries in vain'
-holds_not unanswered/unanswered.svg '>polls'
+holds unanswered/unanswered.html ' tries in vain"'
+holds_not unanswered/unanswered.html ' polls"'
+
+cat >zombie.fence <<'END'
+fencepost 2
+scenario "Zombie worker"
+case by-id without complete-token heartbeat-token violates owner-completes and owner-extends and no-stale-write
+case fenced with stop-on-loss
+queue jobs lease 30s
+  job "42"
+store db
+node a b
+a, b:
+  claim jobs as job
+  keep job
+  work 20s
+  write db/result me
+  complete job
+at 5s: pause a for 35s
+END
+check "each of the four lanes of a zombie worker has one row of bars" 0 report -o z zombie.fence
+grep '^<rect class="bar ' z/zombie.svg | cut -d'"' -f5,6 | sort -u >rows
+times_in rows y= 4
+bars_of z/zombie.svg a 'hollow h0 fault dashed h0'
+name="only the two writes that the failure depends on are drawn"
+times_in z/zombie.svg 'class="message ' 2
+times_in z/zombie.svg '>write, token ' 2
+name="one failure is marked and said in a sentence, and the others are listed"
+times_in z/zombie.svg '>violates ' 1
+holds z/zombie.svg '>db accepted a stale write from a, after a newer one from b<'
+holds z/zombie.svg '>Also violated: owner-extends, owner-completes, final-stays-final.'
+
+cat >late.fence <<'END'
+fencepost 2
+case fenced with store-token
+lock leader central ttl 10s
+store db
+node w1 w2
+w1:
+  acquire leader
+  work 1s
+  write db/x me
+  release leader
+w2:
+  acquire leader
+  write db/x me
+  release leader
+at 0s: delay w1 -> db by 12s
+END
+check "a refused write is drawn, with its reason" 0 report -o late late.fence
+holds late/late.svg '>refused: token 1 is older than 2<'
+check "also after a failure" 0 report -o late --case by-name "$tree/scenarios/seeds/f5-late-release.fence"
+holds late/f5-late-release.svg '>refused: token 2 is older than 3<'
+
+check "a partition lies between its two sides" 0 report -o split --case half "$tree/scenarios/seeds/f2-even-split.fence"
+times_in split/f2-even-split.svg 'class="side ' 2
+sed -n 's/^<text class="name" x="10"[^>]*>\(.*\)<.*/\1/p' split/f2-even-split.svg | tr '\n' ' ' >lanes
+holds lanes 'leader.1 leader.2 w1 network leader.3 leader.4 w2'
 conclude
