@@ -146,9 +146,8 @@ static bool continues(const struct picture *p, const struct segment *last, const
 /* A belief shows for a millisecond before and after each stretch of work, which would only be clutter. */
 static void add_segment(struct picture *p, struct segment s)
 {
-    struct segment *last = p->segments.n == 0 ? NULL : &p->segments.row[p->segments.n - 1];
-    if (last != NULL && continues(p, last, &s))
-        last->to = s.to;
+    if (p->segments.n > 0 && continues(p, &p->segments.row[p->segments.n - 1], &s))
+        p->segments.row[p->segments.n - 1].to = s.to;
     else if (!is_belief(s.bar) || s.to - s.from >= SHORT_NS || picture_in_conflict(p, s.bar->first))
         *LIST_ADD(&p->line.h.arena, &p->segments) = s;
 }

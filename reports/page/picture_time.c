@@ -144,7 +144,7 @@ static void find_instants(struct picture *p)
 {
     struct moments m = {.p = p};
     find_moments(&m);
-    if (p->line.h.arena.failed)
+    if (p->line.h.arena.failed || m.all.row == NULL)
         return;
     merge_moments(&m);
     join_first_events(&m);
@@ -255,8 +255,8 @@ void picture_lay_time(struct picture *p)
         stretch += place(p, stretch + bit) ? bit : 0;
     const bool fits = place(p, stretch);
     for (uint32_t i = 0; i < p->n_instants && !fits; i++)
-        p->instant[i].x = p->left +
-                          (p->instant[i].x - p->left) * (p->right - p->left) / (p->instant[p->n_instants].x - p->left);
+        p->instant[i].x = p->left + (p->instant[i].x - p->left) * (p->right - p->left) /
+                                        most(1, p->instant[p->n_instants].x - p->left);
     p->instant[p->n_instants].x = p->right;
 }
 

@@ -42,7 +42,7 @@ function fillLede(e, data) {
 
 /* What was broken, by the case's own measure: a warning does not make a verdict. */
 function brokenNames(run) {
-  const names = run.said.filter(s => s.role !== "warning" && s.role !== "then").map(s => s.invariant);
+  const names = bySeriousness(run).filter(s => s.role !== "warning" && s.role !== "then").map(s => s.invariant);
   return [...new Set(names)];
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "reports/page/page.h"
 #include "reports/page/timeline.h"
+#include "reports/page/timeline_svg.h"
 #include "reports/text/line.h"
 #include "scenarios/src/files/files.h"
 #include "scenarios/tests/played.h"
@@ -8,6 +9,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* --- the whole library ------------------------------------------------------------------------------------- */
 
@@ -137,6 +139,19 @@ static void check_losses(const struct timeline *t)
 
 static uint32_t cases_seen;
 
+static void check_picture(const struct timeline *t, int width)
+{
+    struct text svg = {0};
+    timeline_svg(&svg, t->h.run, width);
+    if (outcome_verdict(t->h.run) == VERDICT_VIOLATES && strstr(text_c(&svg), "\"sentence alarm") == NULL)
+        wrong(t, "its picture does not say what went wrong", (uint32_t)width);
+    for (const struct record *r = t->h.records; r < t->h.records + t->h.n_records; r++)
+        if (r->verb == V_REFUSES && field_name(r, REFUSES_VALUE) == t->h.plan->error_name[ERR_STALE_TOKEN] &&
+            strstr(text_c(&svg), ">refused") == NULL)
+            wrong(t, "its picture lacks a refused write", (uint32_t)width);
+    text_free(&svg);
+}
+
 static void check_case(const struct scenario *s, uint32_t i)
 {
     struct diags diags = {0};
@@ -148,6 +163,7 @@ static void check_case(const struct scenario *s, uint32_t i)
         timeline_make(&t, r);
         CHECK(!t.failed);
         check_bars(&t);
+        check_picture(&t, cases_seen % 2 ? SVG_NARROW : SVG_WIDE);
         if (t.n_bars < 2000)
             check_words(&t);
         check_flights(&t);
