@@ -43,6 +43,7 @@ EMBED_FILE(embedded_node_makefile, "../model/native/examples/node.mk");
 EMBED_FILE(embedded_course_page, "../model/native/course/README.md");
 EMBED_FILE(embedded_course_server, "../model/native/course/server.c");
 EMBED_FILE(embedded_course_stages, "../model/native/course/stages.fence");
+EMBED_FILE(embedded_course_grader, "../model/native/course/grade.sh");
 EMBED_FILE(embedded_course_makefile, "../model/native/course/course.mk");
 
 /* The files of `fencepost editors`, with gaps for the words. */

@@ -77,9 +77,9 @@ int command_new(const struct options *o)
                                              PROJECT_FILE("election.fence", embedded_node_scenario),
                                              PROJECT_FILE("Makefile", embedded_node_makefile)};
     const struct embedded_file course[] = {
-        PROJECT_FILE("README.md", embedded_course_page), PROJECT_FILE("server.c", embedded_course_server),
+        PROJECT_FILE("README.md", embedded_course_page),      PROJECT_FILE("server.c", embedded_course_server),
         PROJECT_FILE("stages.fence", embedded_course_stages), PROJECT_FILE("Makefile", embedded_course_makefile),
-        PROJECT_FILE("node.mk", embedded_node_makefile)};
+        PROJECT_FILE("grade.sh", embedded_course_grader),     PROJECT_FILE("node.mk", embedded_node_makefile)};
     if (o->n_operands == 1 && strcmp(o->operand[0], "c-election") == 0)
         return write_project(o, election, sizeof election / sizeof *election,
                              "    make\n"

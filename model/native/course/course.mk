@@ -1,4 +1,4 @@
-# make grade                  searches each stage, and says why it fails
+# make grade                  grades each stage with grade.sh, and says why it fails
 # make grade STAGES=crashes   one stage
 # make coverage CASE=crashes  lcov's pages of your source
 NODE ?= server.c
@@ -7,8 +7,6 @@ STAGES ?= pauses messages crashes clocks replicas
 SCHEDULES ?= 20000
 LONG_SCHEDULES ?= 500
 CFLAGS ?= -O2 -g -Wall
-SEARCH = COLUMNS=74 ./my-sim fuzz $(SCENARIO_FILES) --case $$stage --seed 1 -o found/$$stage.fence >found/$$stage.txt 2>>found/$$stage.err
-SHOW = awk '{ print "      " $$0 }' found/$$stage.err
 # These runs outlast the deadlines, and go on long after their faults. That shows whether work gets done.
 LONG = --strict $(if $(shell grep '^param length' $(SCENARIO_FILES)),--set length=6s)
 
@@ -19,11 +17,7 @@ grade: my-sim
 	        $(call may_replace,$$file,{ [ -f found/$$stage.txt ] && [ -f found/$$stage.err ]; }); done; \
 	    rm -f found/$$stage.txt found/$$stage.err found/$$stage.fence; \
 	    n=$(SCHEDULES); [ $$stage != replicas ] || n=$$((2 * n)); \
-	    if $(SEARCH) -n $$n && $(SEARCH) -n $(LONG_SCHEDULES) $(LONG); then \
-	        echo "pass  $$stage"; $(SHOW); \
-	    else \
-	        echo "FAIL  $$stage"; $(SHOW) found/$$stage.txt; failed="$$failed $$stage"; \
-	    fi; \
+	    sh grade.sh $$stage $$n $(LONG_SCHEDULES) $(call quoted,$(LONG)) $(SCENARIO_FILES) || failed="$$failed $$stage"; \
 	    [ $$stage != replicas ] || ./my-sim trace $(SCENARIO_FILES) --case replicas 2>&1 | grep -q ' takes-lead' || \
 	        echo "note  No replica called fencepost_lead, so elections were not judged."; \
 	done; [ -z "$$failed" ] || { echo "Stages that fail:$$failed"; false; }

@@ -12,11 +12,13 @@ schedules=20000 long_schedules=500
 
 grade() { MAKEFLAGS='' make -s grade SCHEDULES=$schedules LONG_SCHEDULES=$long_schedules "$@" >out 2>err; }
 each_stage() { for stage in pauses messages crashes clocks replicas; do says "$1  $stage"; done; }
+begins_with() { sed -n 2p out >first && holds first "$1"; }
 
 check "new writes the project" 0 new c-lock-service
 name="the naive server fails each stage"
 grade CFLAGS='-Wall -Wextra -Werror'
 each_stage FAIL
+begins_with 'Your server accepted a write with an old token.'
 fencepost=$PWD/my-sim
 check "a finding tells who answered" 0 explain found/pauses.fence
 says 's0 sends "answer"'
@@ -37,10 +39,56 @@ sed -e 's/int64_t lease_ends;/int64_t lease_ends, highest;/' \
 grade NODE=changed.c STAGES='pauses messages'
 says 'pass  pauses'
 says 'FAIL  messages'
+cp changed.c first_stage.c
+name="a server that refuses its holder's token is told so first"
+sed 's/r->token < s->highest/r->token <= s->highest/' first_stage.c >changed.c
+grade NODE=changed.c STAGES=pauses
+begins_with 'Your server refused every write with stale-token, even without a fault.'
+says 'w1 sends "write" for db/n with token 1'
+name="a server that ends the simulator with status 0 fails"
+sed 's/node->start = start;/exit(0); &/' server.c >changed.c
+grade NODE=changed.c
+each_stage FAIL
+name="also after its declarations, and it is told so"
+sed 's/fencepost_declare_variable.*/& exit(0);/' server.c >changed.c
+grade NODE=changed.c
+each_stage FAIL
+begins_with 'Your server ended the simulator early'
+name="a search that reports nothing is no pass"
+mkdir early early/found
+cat >early/my-sim <<'END'
+#!/bin/sh
+[ "$1" = fuzz ] || exec ../my-sim "$@"
+END
+chmod +x early/my-sim
+MAKEFLAGS='' make -s my-sim NODE=first_stage.c
+(cd early && sh ../grade.sh pauses 10 10 '' ../stages.fence) >out 2>err
+begins_with 'Your server ended the simulator early'
+name="a fixed run shows a missing sync at the start"
+grade NODE="$tree/model/tests/native/unsynced_start_server.c" STAGES=crashes
+says 'FAIL  crashes'
+says 'it had not synced them'
+
+name="the manual's loop prints a row for each student, by the teacher's stages"
+mkdir -p submissions/ada 'submissions/bo b' submissions/cy
+cp "$solution" submissions/ada/server.c
+cp first_stage.c 'submissions/bo b/server.c'
+echo 'no C' >submissions/cy/server.c
+echo '[pauses] test after w1 acquires l: crash s0 for 10ms' | cat stages.fence - >teacher.fence
+sed -n '/^    for student in/,/^    done/p' "$tree/scenarios/manual/teaching.md" >class.sh
+if command -v timeout >out; then
+    MAKEFLAGS='' STAGES='pauses messages' SCHEDULES=50 LONG_SCHEDULES=10 sh class.sh >out 2>err
+    printf '%s\n' 'ada,pass pauses,pass messages' 'bo b,FAIL pauses,FAIL messages' 'cy,not graded' >rows
+    same out rows
+else
+    skip "it needs timeout"
+fi
+
 name="the solution passes"
 grade NODE="$solution" CFLAGS='-O2 -Wall -Wextra -Werror'
 each_stage pass
 says_not fencepost_lead
+says_not "This fixed run"
 name="so does one with the longest lease allowed"
 sed 's|time / 4|time / 2|' "$solution" >changed.c
 grade NODE=changed.c STAGES=pauses
@@ -73,6 +121,11 @@ while IFS='~' read -r how bug stage edit <&3; do
     name="planted: $bug"
     sed "$edit" "$solution" >changed.c
     grade NODE=changed.c STAGES="$stage"
-    if [ "$how" = missed ]; then says 'pass  '; else says violates; fi
+    if [ "$how" = missed ]; then
+        says 'pass  '
+    else
+        begins_with 'Your server '
+        grep -q ', even without a fault' first || says violates
+    fi
 done 3<"$tree/model/tests/native/planted.txt"
 conclude
