@@ -95,7 +95,7 @@ static const struct command commands[] = {
      "For each case and each kind of fault, it tries one fault at every moment and of every length. It also measures "
      "how long a takeover lasts, and looks for the smallest edit that removes the harm. Several files or a folder get "
      "one overview, with a row for each file or each student.",
-     command_check, ON_CHECK, 1},
+     NATIVE(command_check), ON_CHECK, 1},
     {"explain", "FILE", "explain why a case fails or holds",
      "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL,
      "It tells what happened, which faults were needed, and the fix that `check` finds. FILE:CASE names a case.",

@@ -12,6 +12,8 @@
  * @property {string} [kept]  what this tab last read or wrote under that key
  * @property {string} [lesson]  the Markdown of its lesson
  * @property {{questions: Question[], guesses: string[]}} [answered]  is set once the lesson's answers have been shown
+ * @property {boolean} [library]  it was opened from the library
+ * @property {boolean} [revealed]  the reader has asked for the solution of its lesson
  * @property {boolean} [first]  it is the scenario of the first screen
  */
 /** @typedef {{text: string, caseName: string, origin: Origin, label: string}} UndoStep */

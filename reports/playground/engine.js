@@ -102,6 +102,11 @@ const engine = {
     return JSON.parse(await engine.threads.aside.run(["verdicts", caseName, param, ...values], text, { signal }));
   },
 
+  /** @param {string} text @param {string} caseName @param {"wide" | "narrow"} size @returns {Promise<string>} as SVG */
+  async overview(text, caseName, size) {
+    return JSON.parse(await engine.threads.play.run(["overview", caseName, size], text)).svg;
+  },
+
   /**
    * @param {string} text @param {string} caseName @param {boolean} withFix the search for a fix takes some seconds
    * @returns {Promise<{story: string, text: string}>} the summary of `explain`, and all of it

@@ -6,6 +6,7 @@
  *
  *     play [NAME VALUE]...            all cases, with these values for params
  *     verdicts CASE NAME VALUE...     one case, for each value of one param
+ *     overview CASE wide|narrow       the overview picture of one case
  *     table CELL...                   the table of `check`; entry_check.c says what a CELL is
  *     harm CASE CELL...               whether `check` finds harm in one case
  *     faults CASE LINE...             the text with other faults
@@ -16,6 +17,7 @@
 #include "reports/playground/entry.h"
 
 #include "reports/page/page.h"
+#include "reports/page/timeline_svg.h"
 #include "reports/text/json.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
@@ -170,6 +172,20 @@ static void try_value(struct text *t, struct outcome_file f, const char *case_na
     scenario_free(s);
 }
 
+static void draw_overview(struct text *t, struct outcome_file f, const char *case_name, int width)
+{
+    struct diags diags = {0};
+    struct text svg = {0};
+    struct scenario *s = scenario_parse_using(f.source, f.n, f.path, NULL, 0, refuse_file, &diags);
+    struct run *r = REPLAY(CASE_NAMED(s, case_name), .reads.what = FOR_JUDGEMENT, .diags = &diags);
+    if (r != NULL)
+        timeline_svg(&svg, r, width);
+    JSON_OBJECT(t, "svg", svg);
+    t->failed |= r == NULL;
+    run_free(r);
+    scenario_free(s);
+}
+
 static void list_words(struct text *t)
 {
     uint32_t n;
@@ -203,6 +219,8 @@ int playground_answer(char *request, size_t size, uint32_t argc)
         for (uint32_t i = 4; i < argc; i++)
             try_value(&t, file, argv[2], (struct setting){argv[3], argv[i]});
         text_char(&t, ']');
+    } else if (strcmp(argv[1], "overview") == 0 && argc == 4) {
+        draw_overview(&t, file, argv[2], strcmp(argv[3], "narrow") == 0 ? SVG_NARROW : SVG_WIDE);
     } else if (strcmp(argv[1], "table") == 0) {
         answer_check(&t, file, NULL, argv + 2, argc - 2);
     } else if (strcmp(argv[1], "harm") == 0 && argc > 2) {

@@ -3,6 +3,7 @@
  * lesson.js - a lesson in the playground: first its questions, then the answers and the exercise.
  *
  * Until the reader asks for the answers, the picture ends at the first question, and all that tells the end is hidden.
+ * What names the fix stays hidden after that, until the reader opens the solution.
  */
 
 /** @typedef {{question: string, choices: string[], answer: string}} Question */
@@ -12,6 +13,11 @@ function lessonTitle(markdown) {
   return markdown.split("\n")[0].replace(/^# /, "");
 }
 
+/** As in the files for students, the other lines keep their numbers. @param {string} text @returns {string} */
+function withoutSolution(text) {
+  return text.replace(/^ *(lesson|decided-by) .*/gm, "");
+}
+
 const lesson = {
   /** @type {Origin | null} The text that the panel was built for. */
   origin: null,
@@ -19,6 +25,14 @@ const lesson = {
   /** @returns {boolean} */
   isAsking() {
     return Boolean(app.origin.lesson) && !app.origin.answered && !app.origin.draft && !app.old;
+  },
+
+  /** For the link on a lesson's page, whose reader has answered the questions there. @param {string} name  of its file */
+  openExercise(name) {
+    const file = libraryDialog.files.find(each => each.markdown && each.name === name);
+    if (!file) return app.say("This playground does not have that lesson. Open its file under \u201cStart from\u201d.");
+    const answered = { questions: [], guesses: [] };
+    app.open({ text: withoutSolution(file.text), lesson: file.markdown, library: true, answered }, "yours");
   },
 
   /** @param {HTMLElement} parent @param {string} heading  of a section of the lesson; "" is its opening */
@@ -72,16 +86,21 @@ const lesson = {
       if (guesses[i]) line.append(guesses[i] === answer ? " You were right." : ` You said: ${guesses[i]}.`);
     });
     for (const [heading, summary] of [["Run", "What to look at"], ["Change one line", "Your turn: fix the case \u201cyours\u201d"],
-      ["Why", "The reasons and the fix"]]) {
+      ["Why", "Show the solution"]]) {
       const details = made(panel, "details");
       made(details, "summary", {}, summary);
       lesson.addSection(details, heading);
     }
+    panel.lastElementChild.addEventListener("toggle", () => {
+      app.origin.revealed = true;
+      lesson.hideOutcome();
+    });
   },
 
   /** @returns {void} */
   hideOutcome() {
     document.body.classList.toggle("questions-first", lesson.isAsking());
+    document.body.classList.toggle("unsolved", Boolean(app.origin.lesson) && !app.origin.revealed);
     document.body.classList.toggle("predicting", lesson.isAsking());
   },
 

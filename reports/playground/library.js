@@ -28,7 +28,8 @@ const libraryDialog = {
 
   /** @param {LibraryFile} file */
   openFile({ text, markdown, folder }) {
-    app.open({ text: folder === "start" ? withNarrowComments(text) : text, lesson: markdown, first: folder === "playground" });
+    const shown = markdown ? withoutSolution(text) : folder === "start" ? withNarrowComments(text) : text;
+    app.open({ text: shown, lesson: markdown, library: true, first: folder === "playground" });
   },
 
   /** A lesson's own title and name would tell its end. @param {LibraryFile} file @returns {ShelfEntry} */

@@ -27,6 +27,7 @@ const picture = {
     page.figure.prepend(tools);
     button(tools, { id: "add-fault", "aria-haspopup": "dialog" }, "Add a fault\u2026", faultMenu.openAtPlayhead);
     made(tools, "span", { class: "soft" }, "or choose a moment on a line");
+    button(tools, { id: "show-overview" }, "Overview", overview.toggle);
     button(tools, { id: "save-image", title: "Save the timeline as an image for a slide" }, "Save image", slideImage.save);
     picture.events = made(root, "details", { id: "events" });
     made(picture.events, "summary", {}, "Every event, as a table");

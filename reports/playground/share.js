@@ -60,14 +60,16 @@ const share = {
   /** @param {string} text @param {string} source  such as "the link" @param {string} [caseName] */
   receive(text, source, caseName) {
     libraryDialog.dialog.close();
-    const known = libraryDialog.files.find(file => file.text === text); /* a shared lesson asks its questions first */
-    if (known?.markdown) libraryDialog.openFile(known);
+    /* A shared lesson asks its questions first. */
+    const known = libraryDialog.files.find(file => file.markdown && [file.text, withoutSolution(file.text)].includes(text));
+    if (known) libraryDialog.openFile(known);
     else app.open({ text: text.replace(/\r\n?/g, "\n") }, caseName);
     app.say(drafts.all().length ? `Opened ${source}. Your own texts are under \u201cStart from\u201d.` : "");
   },
 
   /** @param {string} fragment @returns {Promise<void>} */
   async openLink(fragment) {
+    if (fragment.startsWith("#lesson=")) return lesson.openExercise(fragment.slice("#lesson=".length));
     if (!/^#(v|text|case)=/.test(fragment)) return;
     try {
       const { text, caseName } = await unpackLink(fragment);

@@ -44,7 +44,7 @@ async function openFirstText() {
 async function startPlayground() {
   followTheme();
   /* The text is stored before anything else can fail. */
-  for (const part of [drafts, editor, completion, verdicts, lesson, faultTable, controls, share, lastView]) part.start();
+  for (const part of [drafts, editor, completion, verdicts, lesson, overview, faultTable, controls, share, lastView]) part.start();
   app.onText(showHeader);
   byId("top").append(finder.button);
   finder.button.addEventListener("click", () => (byId("results").scrollTop = 0));

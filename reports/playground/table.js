@@ -119,7 +119,7 @@ const faultTable = {
         each.setAttribute("aria-current", String(each.parentElement.dataset.cell === run.cell));
       const faults = run.own ? "its own faults" : run.faults.map(line => `\u201c${line}\u201d`).join(" and ") || "no fault";
       app.say(`This is case ${run.caseName} with ${faults}. Undo leads back.`);
-      page.figure.scrollIntoView({ block: "nearest" });
+      (byId("overview").hidden ? page.figure : byId("overview")).scrollIntoView({ block: "nearest" });
     } catch (error) {
       app.say("Cannot show this run: " + error.message);
     }

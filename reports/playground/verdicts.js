@@ -36,7 +36,7 @@ const verdicts = {
       const card = button(group, { class: played.verdict === "holds" ? "case-holds" : "case-fails", "aria-pressed": chosen }, "",
         () => app.old || app.chooseCase(played.name));
       made(made(card, "b", {}, played.name + " "), "span", {}, `${VERDICT_WORDS[played.verdict]} ${many ? "" : played.rule}`);
-      if (!many) made(card, "span", {}, verdicts.sentence(played));
+      if (!many && played.sentence !== played.verdict) made(card, "span", {}, verdicts.sentence(played));
       if (chosen && hadFocus) card.focus({ preventScroll: true });
     }
     byId("spoken").classList.toggle("unseen", !many);

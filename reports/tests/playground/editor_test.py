@@ -90,6 +90,32 @@ def test_a_lesson_tells_nothing_before_its_questions_are_answered(tab):
     assert "violates" in tab.text("body")
 
 
+def test_a_lesson_names_its_fix_only_on_request(tab):
+    for open_lesson in (lambda: tab.load("#lesson=01-a-lock-that-stops-nobody"),
+                        lambda: (start_from(tab, "lessons stops nobody client-1 storage"), tab.click("#show-answers"))):
+        open_lesson()
+        tab.js("faultTable.done")
+        shown = tab.text("body")
+        assert "Your turn" in shown and "violates" in shown, shown
+        assert not [told for told in ("store-token", "must reject", "would have stopped") if told in shown]
+        tab.click("#lesson details:last-child summary")
+        tab.wait("byId('switches').offsetHeight && document.body.innerText.includes('store-token')")
+
+
+def test_the_overview_follows_the_text_and_leads_to_the_steps(tab):
+    tab.load("#lesson=01-a-lock-that-stops-nobody")
+    title = "document.querySelector('#overview:not([hidden]) svg > title')?.textContent"
+    tab.wait(title)
+    before = tab.js(title)
+    tab.js("app.edit(app.text.replace(/case yours.*/, 'case yours with store-token holds'), 'typing')")
+    tab.wait(f"{title} !== {json.dumps(before)}")
+    tab.click("#show-steps")
+    assert tab.js("panels[0].svg.clientHeight > 0 && current().verdict") == "holds"
+    assert tab.js("document.activeElement.id") == "show-overview"
+    tab.click("#show-overview")
+    tab.wait(title)
+
+
 def test_a_phone_shows_the_picture_before_the_text_and_needs_no_sideways_scrolling(tab):
     tab.resize(400, 720)
     try:

@@ -183,6 +183,7 @@ def test_the_image_for_a_slide_has_names_verdict_and_title_as_text(tab):
 
 def test_the_table_of_a_protocol_is_drawn_only_once_a_fault_hits_it(tab):
     start_from(tab, "starters redis-lock")
+    tab.click("#show-steps")
     text = tab.js("app.text")
     assert "redis.keys" not in tab.text("#picture .names")
     tab.click_at(*spot(tab, "redis", 15))
