@@ -5,6 +5,7 @@
 #include "reports/site/lesson_page.h"
 
 #include "reports/page/page.h"
+#include "reports/page/timeline_svg.h"
 #include "reports/text/code.h"
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
@@ -159,18 +160,19 @@ static void put_events(struct text *t, const struct run *r, ns from, ns to, uint
 
 /* --- questions ----------------------------------------------------------------------------------- */
 
-/* With its choices, and without the answer. */
+/* With its choices, and without the answer. A form of its own keeps it apart from the other questions of a page. */
 static void put_question(struct text *t, const struct lesson_page *x, uint32_t i)
 {
     const struct compiled *c = x->before->c;
     const struct ask *ask = &c->asks[i];
-    text_add(t, "<li><p>");
+    text_add(t, "<li><form><fieldset><legend>");
     if (i == 0 || ask->at != ask[-1].at)
         SAY(t, "The time is {:time}. ", ask->at);
-    SAY(t, "{:html}</p>\n<ul class=\"choices\">\n", line_name(&c->sim, ask->question));
+    SAY(t, "{:html}</legend>\n", line_name(&c->sim, ask->question));
     for (uint32_t k = 0; k < ask->n_choices; k++)
-        SAY(t, "<li>{:html}</li>\n", line_name(&c->sim, c->choices[ask->first_choice + k].text));
-    text_add(t, "</ul></li>\n");
+        SAY(t, "<label><input type=\"radio\" name=\"choice\"> {:html}</label>\n",
+            line_name(&c->sim, c->choices[ask->first_choice + k].text));
+    text_add(t, "</fieldset></form></li>\n");
 }
 
 static void put_questions(struct text *t, const struct lesson_page *x)
@@ -218,7 +220,7 @@ static void put_predict(struct text *t, const struct lesson_page *x)
     put_heading(t, x, "Predict");
     put_file(t, x);
     put_questions(t, x);
-    text_add(t, "<p>Answer on ");
+    text_add(t, "<p>Answer here, on ");
     lesson_page_link(t, x->worksheet, "", "the worksheet");
     text_add(t, " or in ");
     lesson_page_link(t, x->run, "#predict=1", "the timeline");
@@ -227,19 +229,29 @@ static void put_predict(struct text *t, const struct lesson_page *x)
     text_add(t, ".</p>\n");
 }
 
+static void put_picture(struct text *t, const struct lesson_page *x)
+{
+    text_add(t, "<figure>\n");
+    timeline_svg(t, x->before, SVG_WIDE);
+    timeline_svg(t, x->before, SVG_NARROW);
+    text_add(t, "<figcaption>");
+    lesson_page_link(t, x->run, "", "Step through this run");
+    text_add(t, "</figcaption>\n</figure>\n");
+}
+
 static void put_run(struct text *t, const struct lesson_page *x)
 {
     struct text trace = PHRASE("trace --case {:shell}", x->before->c->name);
-    put_heading(t, x, "Run");
+    text_add(t, "<h2>Run</h2>\n");
+    put_picture(t, x);
+    prose_add(t, x->words, x->n_words, "Run");
     if (x->students)
         SAY(t, "<p>Save <a href=\"{:link}\" download>{:html}</a>, and run this in its folder:</p>\n", x->path, x->path);
     text_add(t, "<pre>");
     put_command(t, x, "run");
     put_command(t, x, text_c(&trace));
     text_done(t, &trace);
-    text_add(t, "</pre>\n<p>Or look at ");
-    lesson_page_link(t, x->run, "", "the timeline");
-    text_add(t, ".</p>\n");
+    text_add(t, "</pre>\n");
 }
 
 static void put_change(struct text *t, const struct lesson_page *x)
@@ -253,6 +265,8 @@ static void put_change(struct text *t, const struct lesson_page *x)
         scenario_change(x->file->scenario));
     put_copy(t, x);
     text_add(t, "fencepost run --grade mine.fence\n</pre>\n");
+    if (x->playground != NULL)
+        SAY(t, "<p>Or <a href=\"{}\">try your fix in the playground</a>.</p>\n", x->playground);
 }
 
 static void put_reach(struct text *t, const struct lesson_page *x)

@@ -22,6 +22,7 @@ struct lesson_page {
     size_t n_words;
     const char *title;           /* that of the words, because the scenario's own may tell the outcome */
     const char *run, *worksheet; /* names of the pages, in the folder of this one */
+    const char *playground;      /* a link to it; NULL: the site has none, or it does not have this lesson */
     const struct checked *table; /* of the case to mend, before the fix and with it; NULL: it has none */
     bool students;               /* the file stands beside the page, and the table is not revealed */
 };

@@ -14,11 +14,13 @@
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
 #include "reports/text/template.h"
+#include "scenarios/src/embedded.h"
 #include "sim/base/arena.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#define PLAYGROUND "playground.html"
 #define DOT " &middot; "
 
 /* --- one lesson ---------------------------------------------------------------------------------- */
@@ -123,11 +125,27 @@ static void put_entry(struct lesson_row *row, const struct lesson_page *page, co
     text_add(t, "</p>\n");
 }
 
+/* Empty unless --see names a playground. That has only the built-in lessons, and it has their solutions. */
+static struct text playground_link(const struct options *o, const struct outcome_file *file, const char *from)
+{
+    struct text link = {0};
+    bool is_built = false;
+    for (uint32_t i = 0; i < o->n_links; i++)
+        is_built |= strcmp(o->link[i].link, PLAYGROUND) == 0;
+    for (uint32_t i = 0; i < lessons_n && is_built && !o->students; i++)
+        if (lessons[i].n == file->n && memcmp(lessons[i].text, file->source, file->n) == 0) {
+            report_link(&link, from, PLAYGROUND);
+            SAY(&link, "#lesson={:link}", lessons[i].name);
+            break;
+        }
+    return link;
+}
+
 /* All of its pages, from runs that were played. */
 static int draw(struct lesson_row *row, const struct loaded *l, const struct run *before, const struct mended *m,
-                const struct checked *table, const char *run, bool students)
+                const struct checked *table, const char *run, const struct options *o)
 {
-    struct text handout = {0};
+    struct text handout = {0}, playground = playground_link(o, &l->file, row->name[LESSON_READ]);
     lesson_handout_name(&handout, run);
     char *words;
     size_t n;
@@ -135,7 +153,7 @@ static int draw(struct lesson_row *row, const struct loaded *l, const struct run
     if (words == NULL || !prose_title(&row->title, words, n))
         text_add(&row->title, scenario_title(l->scenario));
     struct lesson_page page = {.file = &l->file,
-                               .path = students ? text_c(&handout) : export_path(l->file.path),
+                               .path = o->students ? text_c(&handout) : export_path(l->file.path),
                                .before = before,
                                .mended = m->run,
                                .key = m->run == NULL ? NULL : m->line.bytes,
@@ -144,8 +162,9 @@ static int draw(struct lesson_row *row, const struct loaded *l, const struct run
                                .title = text_c(&row->title),
                                .run = in_folder(run),
                                .worksheet = in_folder(row->name[LESSON_WORKSHEET]),
+                               .playground = playground.n > 0 ? text_c(&playground) : NULL,
                                .table = table,
-                               .students = students};
+                               .students = o->students};
     lesson_page_read(&row->article[LESSON_READ], &page);
     lesson_page_worksheet(&row->article[LESSON_WORKSHEET], &page);
     lesson_page_answers(&row->article[LESSON_ANSWERS], &page);
@@ -153,6 +172,7 @@ static int draw(struct lesson_row *row, const struct loaded *l, const struct run
     prose_add(&row->topics, page.words, page.n_words, NULL);
     lesson_page_about(&row->topics, &page);
     text_done(&row->title, &handout);
+    text_done(&row->title, &playground);
     free(words);
     return row->title.failed ? front_no_memory() : status;
 }
@@ -199,7 +219,7 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
         x->n++;
         row->run = run;
         struct checked *table = table_of(l, x->o, &m, &status);
-        status = front_worse(status, draw(row, l, before, &m, table, run, x->o->students));
+        status = front_worse(status, draw(row, l, before, &m, table, run, x->o));
         checked_free(table);
         status = front_worse(status, read_course(x, path));
         if (x->o->students)

@@ -63,6 +63,22 @@ for file in lessons/*.fence; do
     holds "pages/$name-answers.html" "The usual wrong answer"
 done
 
+name="a lesson has boxes to tick, and its picture only after them"
+for page in pages/*-lesson.html; do
+    sed '/^<details>/,$d' "$page" >before
+    holds before '<label><input type="radio"'
+    holds_not before '<svg'
+    holds "$page" 'class="timeline'
+    holds_not "$page" playground.html
+done
+holds_not pages/lessons-worksheets.html '<svg'
+mkdir -p mixed/below
+cp lessons/01-*.fence mixed/below/first.fence
+sed 's/for 15s/for 15001ms/' lessons/01-*.fence >mixed/own.fence
+check "only a lesson that the playground has links to it" 0 report -o linked --see playground.html=Play mixed
+holds linked/below/first-lesson.html 'href="../playground.html#lesson=01-a-lock-that-stops-nobody"'
+holds_not linked/own-lesson.html playground.html
+
 name="only the answers name the fix"
 for file in lessons/*.fence; do
     page=pages/$(basename "$file" .fence)
