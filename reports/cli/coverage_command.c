@@ -19,6 +19,7 @@
 #include <string.h>
 
 #define MORE_COVERAGE "<h2 id=\"counts\">More coverage</h2>\n"
+#define OVERVIEW_LINKS_MAX 4
 #define SURVEY_FILES_MAX 50 /* each takes seconds, and the counts take milliseconds */
 
 /* --- the kinds -------------------------------------------------------------------------------------------- */
@@ -86,17 +87,46 @@ static int write_counts(const struct covered *c)
     return status;
 }
 
-static int write_index(const struct covered *c, const struct survey *s)
+static int write_list(const struct covered *c, const char *name)
 {
     struct text t = {0};
-    if (s->n > 0)
-        survey_html(&t, s);
-    else
-        survey_begin_page(&t, "Coverage");
-    text_add(&t, s->n > 0 ? MORE_COVERAGE : "<h1>Coverage</h1>\n");
+    survey_begin_page(&t, "Coverage");
+    text_add(&t, "<h1>Coverage</h1>\n");
     coverage_links(&t, c, coverage_kinds, KINDS);
     survey_end_page(&t);
-    int status = front_write(c->folder, "index.html", &t);
+    int status = front_write(c->folder, name, &t);
+    text_free(&t);
+    return status;
+}
+
+static uint32_t count_links(const struct covered *c)
+{
+    uint32_t n = c->n_links + (c->pages != NULL);
+    for (const struct coverage_kind *kind = coverage_kinds; kind < coverage_kinds + KINDS; kind++)
+        n += kind->page != NULL && (kind->is_there == NULL || kind->is_there(c));
+    return n;
+}
+
+/* A long list of links gets a page of its own. The overview keeps the examples and the scenarios. */
+static int write_index(const struct covered *c, const struct survey *s)
+{
+    if (s->n == 0)
+        return write_list(c, "index.html");
+    struct text t = {0};
+    int status = STATUS_GOOD;
+    survey_html(&t, s);
+    text_add(&t, MORE_COVERAGE);
+    if (count_links(c) <= OVERVIEW_LINKS_MAX) {
+        coverage_links(&t, c, coverage_kinds, KINDS);
+    } else {
+        coverage_links(&t, &(struct covered){.n_files = c->n_files, .n_runs = c->n_runs, .pages = c->pages},
+                       coverage_kinds, 1);
+        text_add(&t, "<p><a href=\"all-pages.html\">All pages</a>, with safeguards and faults in detail.</p>\n");
+        status = write_list(c, "all-pages.html");
+    }
+    survey_end_page(&t);
+    if (status == STATUS_GOOD)
+        status = front_write(c->folder, "index.html", &t);
     text_free(&t);
     return status;
 }

@@ -189,4 +189,12 @@ says 'fencepost coverage FILE...'
 says 'fencepost coverage -o coverage scenarios'
 says '0  the results were shown, whether the cases hold or not'
 
+mkdir short
+cp "$tree"/scenarios/lessons/01-*.fence short
+check "the overview has at most four further links, and one leads to the rest" 0 \
+    coverage -o linked --pages runs --see a.html=A --see b.html=B short
+if [ "$(sed -n '/id="counts"/,$p' linked/index.html | grep -c href)" -le 4 ]; then good; else bad "too many links"; fi
+holds linked/index.html 'href="all-pages.html"'
+for link in a b protocol situations; do holds linked/all-pages.html "href=\"$link.html\""; done
+
 conclude
