@@ -20,6 +20,10 @@
 /* A pause at just the right moment reaches these too, but a cut link is the hint that a student can follow. */
 #define BEST_BY_CUT (1U << OUTCOME_RETRIES | 1U << OUTCOME_NO_MAJORITY | 1U << OUTCOME_RENEWAL_UNANSWERED)
 
+/* A replay ends at `until`, and excuses no fault. So only a search can say that a fault breaks one of these rules. */
+#define RULES_FOR_SEARCH \
+    (RULES_OF_FILE | RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_NO_LOST_ACK) | RULE_BIT(INV_NO_LOCK_FOREVER))
+
 struct outcome_search {
     const struct design *d;
     struct outcome_coverage *out;
@@ -36,8 +40,41 @@ struct replayed {
     struct outcomes outcomes;
     struct line_set breaks;     /* every line at which a rule breaks, also if another is blamed */
     struct line_outcome blamed; /* line 0: it does no harm, or at no line */
+    bool breaks_others;         /* a rule breaks at another step too */
     ns end;                     /* of its last step; NS_NEVER: a step never ends */
 };
+
+/* Whether the search of the design has found one of these rules violated. line 0: in any line. */
+static bool is_known_broken(const struct design *d, rule_set rules, uint32_t line)
+{
+    for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++)
+        if (r->state == REQUIREMENT_BROKEN && r->wanted & rules && (line == 0 || r->line == line))
+            return true;
+    return false;
+}
+
+static name_id wrong_subject(const struct cell_run *x)
+{
+    for (uint32_t i = 0; i < x->r->n_violations; i++)
+        if (x->r->violation[i].invariant == INV_RIGHT_RESULT)
+            return x->r->result.about;
+    return NONE16;
+}
+
+/* Harm that no step's outcome explains belongs to the violated `expect` line, or else to the last change of the wrong
+ * data. 0: there is no such line. */
+static uint32_t line_of_result(const struct design *d, const struct cell_run *x, const struct steps *steps)
+{
+    for (uint32_t i = 0; i < x->r->n_violations; i++) {
+        const uint32_t rule = x->r->violation[i].invariant;
+        if (rule >= INVARIANTS && x->harms >> rule & 1 && is_known_broken(d, RULE_BIT(rule), 0))
+            return x->r->evidence[rule - INVARIANTS].breach.line->line;
+    }
+    for (uint32_t i = 0; x->always_false && i < x->r->n_misses; i++)
+        if (is_known_broken(d, ALWAYS_WANTED, x->c->expectations[x->r->misses[i].expectation].line))
+            return x->c->expectations[x->r->misses[i].expectation].line;
+    return line_of_last_change(steps, wrong_subject(x));
+}
 
 /* False: the faults do not fit the design. out->x is to be freed in any case. */
 static bool replay(struct outcome_search *s, const struct check_cell *faults, struct replayed *out)
@@ -54,7 +91,10 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
                       outcomes_of_run(&steps, &out->outcomes);
     if (read && does_harm)
         out->blamed = outcome_to_blame(&steps, &out->outcomes, &s->calm,
-                                       x->harm == NONE32 ? NULL : &x->r->violation[x->harm]);
+                                       x->harm == NONE32 ? NULL : &x->r->violation[x->harm], wrong_subject(x));
+    const uint32_t of_result = read && does_harm ? line_of_result(s->d, x, &steps) : 0;
+    if (out->blamed.line == 0 && of_result < LINES_MAX)
+        out->blamed = (struct line_outcome){of_result, OUTCOME_BREAKS};
     out->end = 0;
     for (uint32_t i = 1; read && i <= steps.list.n; i++) {
         const ns end = step_at(&steps, i)->end == NONE32 ? NS_NEVER : step_at(&steps, i)->ended;
@@ -64,6 +104,11 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
     for (uint32_t i = 0; read && i < x->r->n_violations; i++)
         if (run_counts(x->r, i))
             line_set_put(&out->breaks, line_of_violation(&steps, &x->r->violation[i]), true);
+    out->breaks_others = false;
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        out->breaks_others |= line != out->blamed.line && line_set_has(&out->breaks, line);
+    if (read && !line_does(steps.p, of_result, CHANGES_DATA))
+        line_set_put(&out->breaks, of_result, true);
     if (out->blamed.line != 0)
         out->outcomes.of_line[out->blamed.line] |= 1U << out->blamed.outcome;
     s->no_memory |= !read;
@@ -91,10 +136,26 @@ static rule_set broken_rule(const struct cell_run *x)
     return broken == NONE32 ? ERRORS_WANTED : RULE_BIT(x->r->violation[broken].invariant);
 }
 
-static void mark_harm(struct covered_outcome *one, const struct cell_run *x, enum row row,
+/* A picture marks only one failure, so the best example of an outcome's harm has no other. */
+static bool is_better_example(const struct covered_outcome *one, const struct replayed *run)
+{
+    if (cell_run_kind(&run->x) != one->faults.kind)
+        return cell_run_kind(&run->x) > one->faults.kind;
+    return one->shares_run && !run->breaks_others && broken_rule(&run->x) == one->faults.rule_bit;
+}
+
+static bool shows_harm(const struct design *d, const struct cell_run *x)
+{
+    return cell_run_kind(x) == design_worst(d) &&
+           (!(broken_rule(x) & RULES_FOR_SEARCH) || is_known_broken(d, broken_rule(x), 0));
+}
+
+static void mark_harm(struct covered_outcome *one, const struct replayed *run, enum row row,
                       const struct check_cell *faults)
 {
+    const struct cell_run *x = &run->x;
     one->does_harm = true;
+    one->shares_run = run->breaks_others;
     one->row = row;
     one->faults = *faults;
     one->faults.kind = cell_run_kind(x);
@@ -106,6 +167,8 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
 {
     if (is_test)
         s->sometimes |= sometimes_reached(run->x.r->sim);
+    if (is_test && shows_harm(s->d, &run->x))
+        s->out->misses_harm = false;
     for (const struct covered_outcome *one = s->out->list.row; one < LIST_END(&s->out->list); one++)
         if (one->at.outcome == OUTCOME_BREAKS && line_set_has(&run->breaks, one->at.line))
             run->outcomes.of_line[one->at.line] |= 1U << OUTCOME_BREAKS;
@@ -120,8 +183,8 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
                 *one = (struct covered_outcome){.at = one->at, .row = row, .faults = *faults};
             if (run->blamed.line != line || run->blamed.outcome != outcome)
                 continue;
-            if (!one->does_harm)
-                mark_harm(one, &run->x, row, faults);
+            if (!one->does_harm || (row < ROW_OWN_FAULTS && one->tests == 0 && is_better_example(one, run)))
+                mark_harm(one, run, row, faults);
             if (is_test && one->harmful_test.kind == CELL_ABSENT && broken_rule(&run->x) == one->faults.rule_bit) {
                 one->harmful_test = *faults;
                 one->harmful_test.kind = one->faults.kind;
@@ -280,7 +343,7 @@ static void try_test(struct outcome_search *s, const struct fault_line *lines, u
     if (played && lines->test != 0) {
         take_run(s, &run, ROW_OWN_FAULTS, faults, true);
         note_test(s, lines->line, &run);
-        if (s->out->idle.n == known && is_subset(&run.outcomes, &s->calm))
+        if (s->out->idle.n == known && run.x.c->sim.n_faults > 0 && is_subset(&run.outcomes, &s->calm))
             note_idle(s, lines, why_no_news(s, &run.x.c->sim));
     }
     cell_run_free(&run.x);
@@ -348,10 +411,6 @@ static bool is_worth_trying(const struct space *sp, const struct choice_point *p
                          o->peer == actor;
     return is_near && space_offers(sp, point, k) && (k == family->first || k + 3 >= family->first + family->n);
 }
-
-/* A replay ends at `until`, and excuses no fault. So only a search can say that a fault breaks one of these rules. */
-#define RULES_FOR_SEARCH \
-    (RULES_OF_FILE | RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_NO_LOST_ACK) | RULE_BIT(INV_NO_LOCK_FOREVER))
 
 static rule_set rules_not_to_blame(struct outcome_search *s, struct prober *x)
 {
@@ -476,7 +535,9 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
 {
     struct outcome_search s = {.d = d, .out = out};
     struct replayed calm;
-    *out = (struct outcome_coverage){0};
+    const enum finding_kind worst = design_worst(d);
+    *out = (struct outcome_coverage){.misses_harm = (worst == CELL_HARM || worst == CELL_HALF_DONE) &&
+                                                    d->cell[ROW_OWN_FAULTS].kind != worst && !design_has_error(d)};
     const bool plays = replay(&s, &(struct check_cell){0}, &calm);
     if (plays) {
         take_run(&s, &calm, ROW_NONE, &(struct check_cell){0}, true);

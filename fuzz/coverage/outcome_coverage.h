@@ -15,6 +15,7 @@ struct covered_outcome {
     struct line_outcome at;
     uint32_t tests;                 /* that have it */
     bool does_harm;                 /* then `faults` is a run in which it does, and names the rule */
+    bool shares_run;                /* other lines break a rule in that run too */
     enum row row;                   /* ROWS: no run is known that has it */
     struct check_cell faults;       /* for design_replay() */
     struct check_cell harmful_test; /* one that does the same harm; kind CELL_ABSENT: none does */
@@ -53,7 +54,8 @@ struct outcome_coverage {
     LIST(struct idle_fault) idle;
     LIST(struct played_test) tests;
     bool has_test_lines;
-    uint32_t tested; /* outcomes */
+    bool misses_harm; /* the design does harm or leaves work half done, and no test shows that */
+    uint32_t tested;  /* outcomes */
 };
 
 /* The design has its answer, and `lines` is worked out. False: no memory. The arena is to be freed in any case. */

@@ -6,6 +6,7 @@
 
 #include "model/judge/ledger_trace.h"
 #include "model/plan/internal_events.h"
+#include "model/program/summary.h"
 #include "model/tables/statement.h"
 #include "model/tables/table.h"
 
@@ -375,16 +376,49 @@ uint32_t line_of_violation(const struct steps *s, const struct violation *v)
     return line == 0 || (v->invariant == INV_NO_LOST_ACK && earlier != 0) ? earlier : line;
 }
 
+/* Whether the line has the side effect, or changes the store or table, that has this name. */
+static bool line_changes(const struct model_plan *p, uint32_t line, name_id subject)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->line == line && step_changes_user_data(p, k) &&
+            (step_is(k, HAS_SIDE_EFFECT) ? k->text == subject
+                                         : step_is(k, ON_DATA) && step_server_name(p, k) == subject))
+            return true;
+    return false;
+}
+
+uint32_t line_of_last_change(const struct steps *s, name_id subject)
+{
+    for (uint32_t i = s->list.n; i > 0; i--)
+        if (is_users(s->p, step_at(s, i)) && line_changes(s->p, step_at(s, i)->k->line, subject))
+            return step_at(s, i)->k->line;
+    return 0;
+}
+
+/* A `ping` only notices trouble. A side effect that only a fault leads to, such as a log line, reacts to it. */
+static struct outcomes without_reactions(const struct model_plan *p, const struct outcomes *got,
+                                         const struct outcomes *calm, name_id wrong)
+{
+    struct outcomes left = *got;
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        if (got->of_line[line] != 0 &&
+            (line_has_op(p, line, OP_PING) ||
+             (calm->of_line[line] == 0 && line_does(p, line, HAS_SIDE_EFFECT) && !line_changes(p, line, wrong))))
+            left.of_line[line] &= 1U << OUTCOME_REPEATS;
+    return left;
+}
+
 struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,
-                                     const struct violation *v)
+                                     const struct violation *v, name_id wrong)
 {
     const uint32_t line = line_of_violation(s, v);
+    const struct outcomes suspects = without_reactions(s->p, got, calm, wrong);
     struct line_outcome blamed = gravest(got, calm, 0, OUTCOME_FORGOTTEN);
     if (blamed.line == 0 && line != 0)
         blamed = gravest(got, NULL, line, OUTCOME_AFTER_LEASE);
     if (blamed.line == 0 && line != 0)
         return (struct line_outcome){line, OUTCOME_BREAKS};
     if (blamed.line == 0)
-        blamed = gravest(got, calm, 0, OUTCOME_REFUSED);
-    return blamed.line != 0 ? blamed : gravest(got, NULL, 0, OUTCOME_TAKES_OVER);
+        blamed = gravest(&suspects, calm, 0, OUTCOME_REFUSED);
+    return blamed.line != 0 ? blamed : gravest(&suspects, NULL, 0, OUTCOME_TAKES_OVER);
 }

@@ -33,7 +33,7 @@ enum outcome {
     OUTCOME_AFTER_LEASE,
     OUTCOME_REPEATS,
     OUTCOME_FORGOTTEN, /* a crash loses the `my.` variable that it has set, after the node has told others */
-    OUTCOME_BREAKS,    /* it breaks a requirement, with none of the outcomes above */
+    OUTCOME_BREAKS,    /* it breaks a requirement, with none of the outcomes above; or it states one that is violated */
     OUTCOMES
 };
 
@@ -56,8 +56,10 @@ bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties);
 /* All but OUTCOME_BREAKS. False: no memory. */
 bool outcomes_of_run(const struct steps *s, struct outcomes *out);
 uint32_t line_of_violation(const struct steps *s, const struct violation *v); /* 0: none */
-/* Where a run with these outcomes went wrong. v may be NULL. calm: the outcomes of the run without faults. */
+uint32_t line_of_last_change(const struct steps *s, name_id subject); /* a side effect, store or table. 0: none */
+/* Where a run with these outcomes went wrong. v may be NULL. calm: the outcomes of the run without faults.
+ * wrong: the side effect, store or table that has a wrong result, or NONE16. */
 struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,
-                                     const struct violation *v);
+                                     const struct violation *v, name_id wrong);
 
 #endif

@@ -36,10 +36,11 @@ static struct text shown_cell(const struct design *d, enum row row, enum brevity
     if (in_full && cell->kind == CELL_UNDECIDED && proved > 0 && proved < cell->lengths.bound)
         return PHRASE("undecided (no harm up to {})", length_text(proved));
     /* Capitals alone would not tell HALF DONE from `half done`, nor SPLIT-BRAIN from `split-brain`. */
-    return PHRASE("[?no harm: ][?harm: ]{}[? with no fault]",
+    return PHRASE("[?no harm: ][?harm: ]{}[? with {}]",
                   cell->kind == CELL_TWO_HOLDERS && !cell->sample.is_real && !cell_is_overlap(d, cell),
                   cell->kind == CELL_HARM && cell->rule_bit == RULE_BIT(INV_WHOLE_WORK),
-                  cell_brief_text(d, row, brevity), in_full && row == ROW_NONE && cell->kind == CELL_HARM);
+                  cell_brief_text(d, row, brevity), in_full && row == ROW_NONE && cell->kind == CELL_HARM,
+                  faultless_title(cell));
 }
 
 /* The longest fault of a row. It can differ between designs. Merged rows show the shortest of theirs. */

@@ -89,8 +89,9 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
         SAY(t, "<a href=\"{:link}/{}\">", links->folder, cell_run_name(i, row));
     if (row < ROW_OWN_FAULTS && !cell->sample.is_real)
         add_strip(t, cell, kind, row_bound(k, row));
-    SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[?, with no fault][? up to {}][?</a>]</td>", cell_looks[kind].sign,
-        cell_words(d, row), row == ROW_NONE && kind == CELL_HARM, shorter, length_text(cell->lengths.bound), linked);
+    SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[?, with {}][? up to {}][?</a>]</td>", cell_looks[kind].sign,
+        cell_words(d, row), row == ROW_NONE && kind == CELL_HARM, faultless_title(cell), shorter,
+        length_text(cell->lengths.bound), linked);
 }
 
 static bool was_tried(const struct checked *k, enum row row)
@@ -150,8 +151,8 @@ void checked_table_html(struct text *t, const struct checked *k, const struct ta
             (one_takeover && (row == ROW_AFTER_CUT || row == ROW_AFTER_HANG)))
             continue;
         SAY(t, "<tr><th scope=\"row\">{:html}[?, cut or hang][? <small>up to {}</small>]</th>",
-            row == ROW_NONE ? "no fault" : checked_row_title(k, row), row == ROW_AFTER_CRASH && one_takeover,
-            row_bound(k, row) > 0, length_text(row_bound(k, row)));
+            row == ROW_NONE ? faultless_title(&k->design[k->shown].cell[row]) : checked_row_title(k, row),
+            row == ROW_AFTER_CRASH && one_takeover, row_bound(k, row) > 0, length_text(row_bound(k, row)));
         for (uint32_t i = 0; i < k->n; i++)
             add_cell(t, k, i, row, links);
         text_add(t, "</tr>\n");

@@ -177,7 +177,7 @@ static void show_progress(struct checked *k)
 /* Links may lead to the place that the page has among many files, so that place leads on to it. */
 static int write_report(const struct covered *c, const struct design_report *r)
 {
-    struct text footer = PHRASE(MORE_COVERAGE), info = {0}, link = {0}, name = PHRASE("designs/{}", c->file->page);
+    struct text footer = {0}, info = {0}, link = {0}, name = PHRASE("designs/{}", c->file->page);
     coverage_links(&footer, c, coverage_kinds, KINDS);
     design_lines_info(&info, r->k);
     survey_begin_page(&link, "Coverage");
@@ -199,6 +199,7 @@ static int write_report(const struct covered *c, const struct design_report *r)
 static int report_designs(const struct covered *c, struct checked *k)
 {
     k->how->lines = true;
+    k->ranks_by_harm = lesson_case(k->l->scenario) < 0;
     k->progress = show_progress;
     interrupt_listen();
     checked_work_out(k, c->folder != NULL && lesson_case(k->l->scenario) < 0);

@@ -2,7 +2,9 @@
  *
  * design_grid.c - the requirements of a design by kinds of fault, as HTML.
  */
-#include "reports/coverage/design_report.h"
+#include "model/program/summary.h"
+#include "model/tables/statement.h"
+#include "reports/coverage/design_page.h"
 #include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
@@ -30,9 +32,9 @@ static void add_table(struct text *t, const struct covered_design *c, uint32_t f
         const struct check_cell *cell = &c->d->cell[row];
         if (!(g->rows >> row & 1))
             continue;
-        SAY(t, "<tr><th scope=\"row\">{:html} <small>[?up to {}][? (in part)]</small></th>", row_title(row),
-            cell->lengths.bound > 0, length_text(cell->lengths.bound),
-            cell->only_kinds != 0 || cell->lengths.untried.most > 0);
+        SAY(t, "<tr><th scope=\"row\">{:html} <small>[?up to {}][? (in part)]</small></th>",
+            row == ROW_NONE ? faultless_title(cell) : row_title(row), cell->lengths.bound > 0,
+            length_text(cell->lengths.bound), cell->only_kinds != 0 || cell->lengths.untried.most > 0);
         for (uint32_t i = first; i < end; i++)
             add_cell(t, &g->requirement[i], row);
         text_add(t, "</tr>\n");
@@ -47,17 +49,32 @@ static const char *state_of(const struct graded_requirement *one)
     return one->r.state == REQUIREMENT_HOLDS ? "holds" : "undecided";
 }
 
-void design_grid_html(struct text *t, const struct covered_design *c, const char *role)
+/* A queue hands the job of a failed worker to another. Elsewhere, the result is judged without that worker. */
+static bool excuses_failed_workers(const struct design *d, const struct requirement *r)
+{
+    const struct model_plan *p = &d->c->model;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (step_claims_job(p, k))
+            return false;
+    return r->topic == TOPIC_DATA || r->topic == TOPIC_EFFECT;
+}
+
+void design_grid_html(struct text *t, const struct checked *k, const struct covered_design *c, const char *role)
 {
     uint32_t open = 0;
     SAY(t, "<div class=\"grid\">\n<h3>{} <code>{:html}</code></h3>\n<ul>\n", role, &c->name);
     for (uint32_t i = 0; i < c->grid.n; i++) {
         const struct graded_requirement *one = &c->grid.requirement[i];
-        SAY(t, "<li class=\"[?harm|[?safe|open]]\"><b>R{} {}</b> <span>{:html}[? <small>assumed</small>]</span></li>\n",
+        SAY(t,
+            "<li class=\"[?harm|[?safe|open]]\"><b>R{} {}</b> <span>{:html}[?, or as if a worker that failed had not "
+            "run]"
+            "[? <small>assumed</small>]</span></li>\n",
             one->broken != 0, one->r.state == REQUIREMENT_HOLDS, one->label, state_of(one),
-            requirement_text(c->d, &one->r), one->r.source == SOURCE_ASSUMED);
+            with_users_lines(k, c->d, requirement_text(c->d, &one->r)), excuses_failed_workers(c->d, &one->r),
+            one->r.source == SOURCE_ASSUMED);
     }
-    SAY(t, "[<li class=\"open\"><b>accepted</b> <span>{:html}</span></li>\n]</ul>\n<div>\n", doubts_text(c->d));
+    SAY(t, "[<li class=\"open\"><b>accepted</b> <span>{:html}</span></li>\n]</ul>\n<div>\n",
+        with_users_lines(k, c->d, doubts_text(c->d)));
     for (uint32_t first = 0; first < c->grid.n; first += COLUMNS_MAX)
         add_table(t, c, first);
     for (uint32_t i = 0; i < c->grid.n; i++)
@@ -70,6 +87,7 @@ void design_grid_html(struct text *t, const struct covered_design *c, const char
     SAY(t, "[?<p class=\"place\">The file's <code>may</code> lines choose these faults. Others were not tried.</p>\n]",
         restricts_faults(c->d->c));
     SAY(t,
-        "[?<p class=\"place\">It is not safe even without a fault, so the search ended there.</p>\n]</div>\n</div>\n",
-        c->d->cell[ROW_NONE].kind == CELL_HARM);
+        "[?<p class=\"place\">It is not safe even with {}, so the search ended there.</p>"
+        "\n]</div>\n</div>\n",
+        c->d->cell[ROW_NONE].kind == CELL_HARM, faultless_title(&c->d->cell[ROW_NONE]));
 }

@@ -4,8 +4,7 @@
  */
 #include <string.h>
 
-#include "reports/coverage/design_report.h"
-#include "reports/text/code.h"
+#include "reports/coverage/design_page.h"
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 
@@ -18,86 +17,81 @@ struct listing {
     const struct checked *k;
     const struct covered_design *c;
     const struct line_coverage *lines;
-    const struct text *pictures;
+    struct design_page *page;
+    const struct covered_outcome *worst; /* it is chosen at first; may be NULL */
 };
 
 static size_t indent_of(struct text *code) { return strspn(text_c(code), " \t"); }
 
-static void add_code(struct text *t, const struct listing *l, uint32_t line)
+/* Something to click on, and the panel that it opens. */
+struct choice {
+    uint32_t line;
+    bool is_tested, does_harm, is_first;
+    bool is_line; /* it stands for a line that needs a fault to run, and is no outcome */
+    struct text label, panel;
+};
+
+static void add_choice(struct text *t, struct text *panels, const struct listing *l, struct choice x)
 {
-    struct text code = source_code(l->k, line);
+    const uint32_t id = ++l->page->n_choices;
+    SAY(t,
+        "<label class=\"[?reached|outcome] [?tested|untested][? harm]\"><input type=\"radio\" name=\"d{}\" "
+        "id=\"c{}\"[? checked] ",
+        x.is_line, x.is_tested, x.does_harm, l->c - l->page->report->design, id, x.is_first);
+    SAY(t, "aria-label=\"line {}: {:html}, [?|not ]tested[?, does harm]\">", x.line, &x.label, x.is_tested,
+        x.does_harm);
+    SAY(t, "[?&#10007; |[?&#10003; ]]{:html}[? (tested)]</label>", x.does_harm, x.is_tested, &x.label,
+        x.does_harm && x.is_tested);
+    SAY(panels, "<div class=\"panel[? first]\" id=\"p{}\">\n{}</div>\n", x.is_first, id, x.panel);
+    text_done(t, &x.label);
+}
+
+/* What the outcomes of a step do not say: that it needs a fault to run, or that it or a branch is never reached. */
+static void add_reach(struct text *t, struct text *panels, const struct listing *l, uint32_t line)
+{
+    const struct reaching_run *run = probe_run(l->lines, PROBE_LINE, line);
+    const bool is_tested = line_coverage_run(l->lines, ROW_OWN_FAULTS, PROBE_LINE, line) != NULL;
+    if (run != NULL && panels->n == 0 && (run->row != ROW_NONE || run->faults.n_lines > 0))
+        add_choice(t, panels, l,
+                   (struct choice){line, is_tested, .is_line = true,
+                                   .label = PHRASE("[?runs in a test|needs [?other timing|a fault]]", is_tested,
+                                                   run->row == ROW_NONE),
+                                   .panel = line_panel(l->page, l->c, line)});
+    for (uint32_t probe = 0; probe < PROBES; probe++)
+        if (probe == PROBE_LINE ? run == NULL : branch_is_unreached(l->lines, probe, line))
+            SAY(t, "<i>{:html}</i>", probe_words(l->c, probe, line));
+}
+
+static void add_line(struct text *t, const struct listing *l, uint32_t line)
+{
+    const bool is_step = line_set_has(&l->lines->all.at[PROBE_LINE], line);
+    struct text code = source_code(l->k, line), choices = {0}, panels = {0};
     const size_t indent = indent_of(&code);
-    SAY(t, "<span>{}</span><code style=\"--indent:{}\">", line, indent);
-    code_html(t, text_c(&code) + indent, code.n - indent);
-    text_add(t, "</code>");
+    for (const struct covered_outcome *one = l->c->outcomes.list.row; one < LIST_END(&l->c->outcomes.list); one++)
+        if (one->at.line == line)
+            add_choice(&choices, &panels, l,
+                       (struct choice){line, one->tests > 0, one->does_harm, one == l->worst,
+                                       .label = outcome_label(l->c, one),
+                                       .panel = outcome_panel(l->page, l->c, one, one == l->worst)});
+    if (is_step)
+        add_reach(&choices, &panels, l, line);
+    SAY(t,
+        "<div class=\"step[? {}]\" data-line=\"{}\" "
+        "style=\"--indent:{}\"><small>{}</small><code>{:html}</code>[<div>{}</div>]</div>\n{}",
+        is_step, reach_class[line_coverage_reach(l->lines, PROBE_LINE, line)], line, indent, line,
+        text_c(&code) + indent, choices, panels);
     text_done(t, &code);
 }
 
-static void add_runs(struct text *t, const struct listing *l, enum probe probe, uint32_t line)
+/* A segment for each outcome: the tested ones first. */
+static void add_bar(struct text *t, const struct outcome_coverage *all)
 {
-    const struct reaching_run *first = probe_run(l->lines, probe, line);
-    struct text others = {0};
-    for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS && first->row != ROW_NONE; row++) {
-        const struct reaching_run *run = line_coverage_run(l->lines, row, probe, line);
-        if (run == NULL || run == first)
-            continue;
-        SAY(&others, "<li>{:html}:", row_title(row));
-        for (uint32_t i = 0; i < run->faults.n_lines; i++)
-            SAY(&others, "[?,] <code>{:html}</code>", i > 0, (const char *)run->faults.line[i]);
-        text_add(&others, "</li>\n");
-    }
-    SAY(t, "<div class=\"run\">\n{}[<p>These faults reach it too:</p>\n<ul>\n{}</ul>\n]</div>",
-        &l->pictures[first - l->lines->run], others);
-}
-
-static bool goes_wrong(const struct listing *l, uint32_t line)
-{
-    for (const struct covered_outcome *one = l->c->outcomes.list.row; one < LIST_END(&l->c->outcomes.list); one++)
-        if (one->at.line == line && one->does_harm)
-            return true;
-    return false;
-}
-
-static void add_outcome(struct text *t, const struct listing *l, const struct covered_outcome *one)
-{
-    const struct text *picture = &l->pictures[l->lines->n_runs + (uint32_t)(one - l->c->outcomes.list.row)];
-    const bool opens = one->faults.n_lines > 0 || picture->n > 0;
-    SAY(t, "<[?details|div] class=\"outcome [?tested|untested][? harm]\" data-outcome=\"{}\"><[?summary|div]>", opens,
-        one->tests > 0, one->does_harm, one->at.line, opens);
-    SAY(t, "<b>[?&#10003; tested|not tested]</b> <span>{:html}", one->tests > 0, outcome_text(l->c, one));
-    if (one->does_harm)
-        SAY(t, ". <strong>&#10007; That can {:html}{:html}.</strong>", outcome_harm(l->c, one),
-            outcome_cause(l->c, one));
-    SAY(t, "</span></[?summary|div]>", opens);
-    if (opens)
-        SAY(t, "<div class=\"run\">[<pre>{:html}</pre>]{}</div>", outcome_test(one, ""), picture);
-    SAY(t, "</[?details|div]>\n", opens);
-}
-
-/* A branch gets a row of its own, below its line. */
-static void add_probe(struct text *t, const struct listing *l, enum probe probe, uint32_t line)
-{
-    const enum reach reach = line_coverage_reach(l->lines, probe, line);
-    const struct reaching_run *run = probe_run(l->lines, probe, line);
-    const bool opens = run != NULL && l->pictures[run - l->lines->run].n > 0;
-    const bool tested = line_coverage_run(l->lines, ROW_OWN_FAULTS, probe, line) != NULL;
-    SAY(t, "<[?details|div] class=\"{}\" data-[?line|branch]=\"{}\"><[?summary|div] class=\"row[? wrong|[? tested]]\">",
-        opens, reach_class[reach], probe == PROBE_LINE, line, opens, probe == PROBE_LINE && goes_wrong(l, line),
-        tested && reach == REACH_BY_FAULT);
-    if (probe == PROBE_LINE)
-        add_code(t, l, line);
-    else
-        text_add(t, "<span></span><span></span>");
-    text_add(t, "<span>");
-    if (reach != REACH_WITHOUT_FAULTS || opens)
-        SAY(t, "<span class=\"state\">[?its condition is ]{:html}</span>", probe != PROBE_LINE,
-            probe_words(l->c, probe, line));
-    if (reach == REACH_BY_FAULT)
-        SAY(t, " <span class=\"tag[? tested\">&#10003; tested|\">not tested]</span>", tested);
-    SAY(t, "</span></[?summary|div]>", opens);
-    if (opens)
-        add_runs(t, l, probe, line);
-    SAY(t, "</[?details|div]>\n", opens);
+    static const char *const classes[] = {"tested", "tested harm", "untested", "untested harm"};
+    text_add(t, "<div class=\"shares\">");
+    for (uint32_t i = 0; i < sizeof classes / sizeof *classes; i++)
+        for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++)
+            SAY(t, "[?<i class=\"{}\"></i>]", 2U * (one->tests == 0) + one->does_harm == i, classes[i]);
+    text_add(t, "</div>\n");
 }
 
 /* The steps, the lines that they are indented under, and the lines that continue them. */
@@ -123,47 +117,35 @@ static struct line_set lines_to_show(const struct listing *l)
             above = line_set_has(steps, line) && code.bytes[code.n - 1] != ':' ? indent_of(&code) : SIZE_MAX;
         text_free(&code);
     }
-    for (uint32_t i = 0; i < l->c->outcomes.list.n; i++) /* a `sometimes` line is no step */
+    for (uint32_t i = 0; i < l->c->outcomes.list.n; i++) /* a `sometimes` or `expect` line is no step */
         line_set_put(&shown, l->c->outcomes.list.row[i].at.line, true);
     return shown;
 }
 
-void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,
-                       const struct text *pictures)
+void design_lines_html(struct text *t, struct design_page *p, const struct covered_design *c)
 {
-    const struct listing l = {k, c, &c->lines, pictures};
+    const struct checked *k = p->k;
+    const struct listing l = {k, c, &c->lines, p, worst_outcome(c)};
     const struct line_set shown = lines_to_show(&l);
+    struct text rows = {0};
+    uint32_t n_rows = 0;
     size_t n = 0;
-    text_add(t, "<div class=\"shares\">");
-    const uint32_t tested = c->outcomes.tested, untested = c->outcomes.list.n - tested;
-    SAY(t, "[?<span class=\"plain\" style=\"flex:{}\"><b>{#outcome|outcomes}</b> tested</span>]", tested > 0, tested,
-        tested);
-    SAY(t, "[?<span class=\"faulty\" style=\"flex:{}\"><b>{#outcome|outcomes}</b> not tested</span>]", untested > 0,
-        untested, untested);
-    text_add(t, "</div>\n<div class=\"program\">\n");
-    for (uint32_t line = 1; line < LINES_MAX; line++) {
-        if (line_set_has(&c->lines.all.at[PROBE_LINE], line)) {
-            for (uint32_t probe = 0; probe < PROBES; probe++)
-                if (probe == PROBE_LINE || branch_is_unreached(&c->lines, probe, line))
-                    add_probe(t, &l, probe, line);
-        } else if (line_set_has(&shown, line)) {
-            text_add(t, "<div class=\"row\">");
-            add_code(t, &l, line);
-            text_add(t, "<span></span></div>\n");
+    if (l.worst == NULL)
+        SAY(&rows, "<div class=\"panel first example\">\n{}</div>\n", example_panel(p, c));
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        if (line_set_has(&shown, line)) {
+            add_line(&rows, &l, line);
+            n_rows++;
         }
-        for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
-            if (one->at.line == line)
-                add_outcome(t, &l, one);
-    }
-    SAY(t, "</div>\n<p class=\"answer\">{:html}[ {:html}]</p>\n<ul class=\"notes\">\n", design_lines_summary(c),
-        design_exercise(c));
-    SAY(t,
-        "[?<li>Click an outcome or a yellow line to see a fault that leads to it. To test it, add that "
-        "<code>test</code> line to the file.</li>\n]",
-        untested + c->count[REACH_BY_FAULT] > 0);
+    add_bar(t, &c->outcomes);
+    SAY(t, "<div class=\"program\" style=\"--rows:{}\">\n{}<ul class=\"notes\">\n", n_rows, rows);
+    SAY(t, "[?<li class=\"hint\">Dashed: not tested. Choose an outcome to see its hint and its run.</li>\n]",
+        c->outcomes.tested < c->outcomes.list.n);
+    checked_items_html(t, k, PHRASE("{}[ {}]", design_lines_summary(c), design_exercise(c)));
+    checked_items_html(t, k, design_cases_left_out(k));
     checked_items_html(t, k, idle_faults_text(k, c, true));
     checked_items_html(t, k, idle_faults_text(k, c, false));
     checked_items_html(t, k, design_limits(c));
-    SAY(t, "[?<li>Only the first {} lines are shown and counted.</li>\n]</ul>\n",
+    SAY(t, "[?<li>Only the first {} lines are shown and counted.</li>\n]</ul>\n</div>\n",
         problem_source_line(k->l->file.source, k->l->file.n, LINES_MAX, &n) != NULL, LINES_MAX - 1);
 }

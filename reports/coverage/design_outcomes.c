@@ -11,12 +11,15 @@
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
 
-static bool waits_for_grant(const struct model_plan *p, uint32_t line)
+#define HAS_CONSEQUENCE (CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE)
+
+/* For a message, a lock or a job. */
+static bool only_waits(const struct model_plan *p, uint32_t line)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
         if (k->line == line && k->step_end != 0 && step_claims_job(p, k))
             return true;
-    return line_does(p, line, ASKS_FOR_GRANT);
+    return line_does(p, line, ASKS_FOR_GRANT) || line_has_op(p, line, OP_RECEIVE);
 }
 
 struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one)
@@ -39,10 +42,9 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_INTERRUPTED: return PHRASE("is stopped because the lease is lost");
     case OUTCOME_TAKES_OVER: return PHRASE("takes over [?while another still leads|before the holder lets go]", leads);
     case OUTCOME_NO_ANSWER:
-        if (receives || waits_for_grant(p, one->at.line))
+        if (only_waits(p, one->at.line))
             return PHRASE("times out");
-        return PHRASE("gets no answer[?, and has not happened]",
-                      line_does(p, one->at.line, CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE));
+        return PHRASE("gets no answer[?, and has not happened]", line_does(p, one->at.line, HAS_CONSEQUENCE));
     case OUTCOME_HAPPENS_UNANSWERED: return PHRASE("gets no answer, but has happened");
     case OUTCOME_CRASH_FOLLOWS: return PHRASE("succeeds, and then its worker crashes");
     case OUTCOME_AFTER_LEASE: return PHRASE("runs after [?another leader has taken over|the lease has ended]", leads);
@@ -51,9 +53,41 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_BREAKS:
     case OUTCOMES: break;
     }
+    if (!outcome_is_of_step(c, one))
+        return PHRASE("is violated");
+    if (one->faults.rule_bit == RULE_BIT(INV_RIGHT_RESULT))
+        return PHRASE("makes the last change to a wrong result");
     if (one->faults.rule_bit == RULE_BIT(INV_NO_LOST_ACK))
         return PHRASE("is acknowledged just before its server fails");
     return PHRASE("conflicts with what another node has done");
+}
+
+struct text outcome_label(const struct covered_design *c, const struct covered_outcome *one)
+{
+    static const char *const shorter[OUTCOMES] = {[OUTCOME_TRUE] = "true",
+                                                  [OUTCOME_FALSE] = "false",
+                                                  [OUTCOME_RETRIES] = "no answer, retries",
+                                                  [OUTCOME_NO_MAJORITY] = "no majority",
+                                                  [OUTCOME_RENEWS] = "renews",
+                                                  [OUTCOME_RENEWAL_REFUSED] = "renewal refused",
+                                                  [OUTCOME_RENEWAL_UNANSWERED] = "no answer until the lease ends",
+                                                  [OUTCOME_READS_SAVED] = "reads a saved value",
+                                                  [OUTCOME_REPEAT_IGNORED] = "repeat ignored",
+                                                  [OUTCOME_REFUSED] = "refused",
+                                                  [OUTCOME_INTERRUPTED] = "stopped, lease lost",
+                                                  [OUTCOME_TAKES_OVER] = "takes over",
+                                                  [OUTCOME_HAPPENS_UNANSWERED] = "no answer, done",
+                                                  [OUTCOME_CRASH_FOLLOWS] = "then crashes",
+                                                  [OUTCOME_REPEATS] = "happens again",
+                                                  [OUTCOME_FORGOTTEN] = "lost in a crash"};
+    const struct model_plan *p = &c->d->c->model;
+    if (one->at.outcome == OUTCOME_BREAKS && one->does_harm && outcome_is_of_step(c, one))
+        return cell_harm_words(c->d, &one->faults);
+    if (one->at.outcome == OUTCOME_AFTER_LEASE)
+        return PHRASE("after [?a takeover|the lease]", c->d->has_leaders);
+    if (one->at.outcome == OUTCOME_NO_ANSWER && !only_waits(p, one->at.line))
+        return PHRASE("no answer[?, not done]", line_does(p, one->at.line, HAS_CONSEQUENCE));
+    return PHRASE("[{}|{}]", shorter[one->at.outcome], outcome_text(c, one));
 }
 
 struct text fault_kinds_text(const struct design *d, enum row row, const struct check_cell *faults)
@@ -90,14 +124,37 @@ struct text outcome_harm(const struct covered_design *c, const struct covered_ou
     return cell_harm_phrase(c->d, &one->faults);
 }
 
-/* A `test` begins with a fault, so the lines of the timing come last. */
-struct text outcome_test(const struct covered_outcome *one, const char *indent)
+/* A `test` reads best with its fault first, so the lines of the timing come last. */
+struct text test_lines(const struct check_cell *faults, const char *indent)
 {
     struct text t = {0};
-    for (uint32_t i = one->faults.n_timing; i < one->faults.n_lines + one->faults.n_timing; i++)
+    for (uint32_t i = faults->n_timing; i < faults->n_lines + faults->n_timing; i++)
         SAY(&t, "[?\n]{}[?  |test ]{:shown}", t.n > 0, indent, t.n > 0,
-            (const char *)one->faults.line[i % one->faults.n_lines]);
+            (const char *)faults->line[i % faults->n_lines]);
     return t;
+}
+
+struct text outcome_hint(const struct covered_design *c, const struct covered_outcome *one)
+{
+    return PHRASE("[?most voters are cut off|[{}|other timing]]",
+                  one->at.outcome == OUTCOME_NO_MAJORITY && one->row == ROW_CUT,
+                  fault_kinds_text(c->d, one->row, &one->faults));
+}
+
+/* Harm comes before half-done work, then what the file's own faults show, and then what the verdict names. */
+static uint32_t weight_of(const struct covered_outcome *one, rule_set of_verdict)
+{
+    return 4U * one->faults.kind + 2U * (one->harmful_test.kind != CELL_ABSENT) + (one->faults.rule_bit == of_verdict);
+}
+
+const struct covered_outcome *worst_outcome(const struct covered_design *c)
+{
+    const rule_set of_verdict = design_verdict(c->d, STRICT_NOT).cell.rule_bit;
+    const struct covered_outcome *worst = NULL;
+    for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
+        if (one->does_harm && (worst == NULL || weight_of(one, of_verdict) > weight_of(worst, of_verdict)))
+            worst = one;
+    return worst;
 }
 
 struct text design_headline(const struct covered_design *c)
@@ -160,14 +217,12 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     if (one->tests > 0 || one->row == ROWS)
         SAY(t, "    \\[[?x| ]\\] {}\n", one->tests > 0, outcome_text(c, one));
     else
-        SAY(t, "    \\[ \\] {:<37}  hint: [?most voters are cut off|[{}|other timing]]\n", outcome_text(c, one),
-            one->at.outcome == OUTCOME_NO_MAJORITY && one->row == ROW_CUT,
-            fault_kinds_text(c->d, one->row, &one->faults));
+        SAY(t, "    \\[ \\] {:<37}  hint: {}\n", outcome_text(c, one), outcome_hint(c, one));
     text_style(t, STYLE_BAD);
     if (one->does_harm) /* a hint has named the faults already */
         SAY(t, "        HARM: it can {}[?{}]\n", outcome_harm(c, one), one->tests > 0, outcome_cause(c, one));
     text_style(t, STYLE_PLAIN);
-    SAY(t, "[?[{}\n]]", k->o->verbose, outcome_test(one, "          " PASTED));
+    SAY(t, "[?[{}\n]]", k->o->verbose, test_lines(&one->faults, "          " PASTED));
 }
 
 static bool is_tested_and_harmless(const struct outcome_coverage *all, uint32_t line)
@@ -202,12 +257,32 @@ static void add_test(struct text *t, const struct covered_design *c, const struc
         SAY(t, "  Its node stops for {:duration}, which is shorter than the lease.\n", test->short_stop);
 }
 
-/* Only a file without tests gets an example, the shortest harmless one, because finding faults is the exercise. */
+/* Only a file without `test` lines gets an example, because finding faults is the exercise. It is the worst outcome
+ * that is left to test, and of those the shortest to write. NULL: there is none. */
+static const struct covered_outcome *outcome_to_suggest(const struct covered_design *c)
+{
+    const struct outcome_coverage *all = &c->outcomes;
+    const struct covered_outcome *best = NULL, *worst = worst_outcome(c);
+    if (all->has_test_lines)
+        return NULL;
+    if (worst != NULL && all->misses_harm && worst->faults.n_lines > 0)
+        return worst;
+    for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++) {
+        if (one->tests > 0 || one->faults.n_lines == 0 || (one->faults.n_lines > 1 && !one->does_harm))
+            continue;
+        if (best == NULL ||
+            (one->does_harm != best->does_harm ? one->does_harm
+                                               : strlen(one->faults.line[0]) < strlen(best->faults.line[0])))
+            best = one;
+    }
+    return best;
+}
+
 void design_outcomes_text(struct text *t, const struct checked *k, const struct covered_design *c,
                           struct text unreached)
 {
     const struct outcome_coverage *all = &c->outcomes;
-    const struct covered_outcome *example = NULL;
+    const struct covered_outcome *example = outcome_to_suggest(c);
     bool is_whole = true;
     for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++) {
         if (!k->o->verbose && is_tested_and_harmless(all, one->at.line)) {
@@ -217,16 +292,14 @@ void design_outcomes_text(struct text *t, const struct checked *k, const struct 
         if (one == all->list.row || one[-1].at.line != one->at.line)
             SAY(t, "{}\n", numbered_line(k, one->at.line));
         add_outcome(t, k, c, one);
-        if (!all->has_test_lines && one->tests == 0 && !one->does_harm && one->faults.n_lines == 1 &&
-            (example == NULL || strlen(one->faults.line[0]) < strlen(example->faults.line[0])))
-            example = one;
     }
     SAY(t, "[?-v adds the fully tested lines.\n][?\n]{}", !is_whole, all->list.n > 0, unreached);
     for (uint32_t i = 0; i < all->tests.n; i++)
         add_test(t, c, &all->tests.row[i]);
     SAY(t, "{}", idle_faults_text(k, c, false));
     if (example != NULL)
-        SAY(t, "To test one more, add this line:\n{}\n", outcome_test(example, "  " PASTED));
+        SAY(t, "To test [?the harm of line {}|one more], add [?this line|these lines]:\n{}\n", example->does_harm,
+            example->at.line, example->faults.n_lines == 1, test_lines(&example->faults, "  " PASTED));
     else if (all->tested < all->list.n)
         text_add(
             t, "To test more, add lines of the form `test MOMENT: FAULT`. `fencepost list faults` names the faults.\n");

@@ -40,7 +40,7 @@ void design_report_free(struct design_report *r);
 void design_report_text(struct text *t, const struct design_report *r);
 struct text design_lines_summary(const struct covered_design *c); /* the lines that run, and the requirements */
 struct text design_exercise(const struct covered_design *c);      /* the lines that are left to test; may be empty */
-struct text design_own_harm(const struct design_report *r);       /* what the file's own faults do; may be empty */
+struct text design_cases_left_out(const struct checked *k);       /* may be empty */
 struct text design_cure(const struct design_report *r);           /* may be empty */
 struct text design_limits(const struct covered_design *c); /* what "never" and "not reached" mean; may be empty */
 /* The run to show for it: the shortest to write, and then the most ordinary. NULL: it was not reached. */
@@ -54,10 +54,17 @@ static inline const char *row_title(enum row row) { return row == ROW_NONE ? "no
 
 /* design_outcomes.c */
 struct text design_headline(const struct covered_design *c);
-struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one); /* after "line 7" */
+struct text outcome_text(const struct covered_design *c, const struct covered_outcome *one);  /* after "line 7" */
+struct text outcome_label(const struct covered_design *c, const struct covered_outcome *one); /* the same, shorter */
+struct text outcome_hint(const struct covered_design *c, const struct covered_outcome *one);
 struct text outcome_harm(const struct covered_design *c, const struct covered_outcome *one); /* after "can"; or empty */
 struct text outcome_cause(const struct covered_design *c, const struct covered_outcome *one); /* to append to that */
-struct text outcome_test(const struct covered_outcome *one, const char *indent);              /* its `test` lines */
+struct text test_lines(const struct check_cell *faults, const char *indent); /* to paste into the file */
+const struct covered_outcome *worst_outcome(const struct covered_design *c); /* NULL: none does harm */
+static inline bool outcome_is_of_step(const struct covered_design *c, const struct covered_outcome *one)
+{
+    return line_set_has(&c->lines.all.at[PROBE_LINE], one->at.line);
+}
 /* As words to follow "when". Empty: it has no fault. */
 struct text fault_kinds_text(const struct design *d, enum row row, const struct check_cell *faults);
 /* A line for each fault that tests nothing, or else for each `test` line that does not read. */
@@ -70,11 +77,6 @@ int design_report_write(const struct design_report *r, const char *name, const s
 /* The same for one of many files. back: a link to their table. */
 int design_report_write_row(const struct design_report *r, const char *name, const char *back);
 
-/* design_lines.c. pictures: the HTML of each run of c->lines that probe_run() can give, and then of each outcome. */
-void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,
-                       const struct text *pictures);
-/* design_grid.c */
-void design_grid_html(struct text *t, const struct covered_design *c, const char *role);
 /* design_lcov.c. They add nothing if no tracefile can name the file. */
 void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c);
 void design_tests_tracefile(struct text *t, const struct checked *k, const struct covered_design *c);

@@ -185,21 +185,12 @@ static struct text step_words(const struct checked *k, uint32_t line)
     return t;
 }
 
-/* Harm comes before half-done work, and then the harm that the file's own story shows. */
-static uint32_t weight_of(const struct covered_outcome *one)
-{
-    return 2U * one->faults.kind + (one->harmful_test.kind != CELL_ABSENT);
-}
-
 static void keep_outcomes(struct survey_file *f, const struct checked *k, const struct covered_design *c)
 {
-    const struct covered_outcome *harm = NULL;
+    const struct covered_outcome *harm = worst_outcome(c);
     f->outcomes = (struct outcome_counts){.all = c->outcomes.list.n, .tested = c->outcomes.tested};
-    for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++) {
+    for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
         f->outcomes.untested_harm += one->tests == 0 && one->does_harm;
-        if (one->does_harm && (harm == NULL || weight_of(one) > weight_of(harm)))
-            harm = one;
-    }
     if (harm == NULL)
         return;
     f->harm_step = step_words(k, harm->at.line);

@@ -34,7 +34,7 @@ may drop
 END
 # marked FOLDER DESIGN CLASS: the lines that the page marks so.
 marked() {
-    sed -n "/<section id=\"design-$2\"/,/<\/section>/s/^<[a-z]* class=\"$3\" data-line=\"\([0-9]*\)\".*/\1/p" "$1/index.html" | xargs
+    sed -n "/<section id=\"design-$2\"/,/<\/section>/s/^<[a-z]* class=\"step $3\" data-line=\"\([0-9]*\)\".*/\1/p" "$1/index.html" | xargs
 }
 is() { if [ "$1" = "$2" ]; then good; else bad "has '$1', not '$2'"; fi; }
 counts() { sed -n "/^TN:$2\$/,/^end_of_record/p" "one/index.lcov/$1.info" | grep -E "^(BR)?DA:($3)," | xargs; }
@@ -64,17 +64,14 @@ for line in 13 21; do
     sed "${line}s/stop/effect \"reached\"/" deposit.fence >marked.fence
     check "line $line does not run without faults" 0 trace marked.fence:compared --only none
     says_not reached
-    sed -n '/<section id="design-2"/,$p' one/index.html | sed -n "/data-line=\"$line\"/,/<\/details>/p" >runs
+    sed -n '/<section id="design-2"/,$p' one/index.html | sed -n "/data-line=\"$line\"/,/<\/figure>/p" >runs
     holds runs '<svg'
     is_there "one/$(sed -n 's/.*href="\(index.runs[^"]*\)".*/\1/p' runs)"
-    { grep '^<p><code>' runs | tr -d '\n' && echo && grep '^<li>' runs; } >faults
-    while read -r run; do
-        name="line $line runs with $run"
-        grep -v '^at ' marked.fence >replay.fence
-        echo "$run" | grep -o '<code>[^<]*' | sed 's/<code>//; s/&gt;/>/g' >>replay.fence
-        "$fencepost" trace replay.fence:compared >out 2>err
-        says reached
-    done <faults
+    name="line $line runs with the faults that the page gives"
+    grep -v '^at ' marked.fence >replay.fence
+    tr '\n' '~' <runs | sed 's/.*<pre>test //; s/<\/pre>.*/~/; s/&gt;/>/g; s/~  /~/g' | tr '~' '\n' >>replay.fence
+    "$fencepost" trace replay.fence:compared >out 2>err
+    says reached
 done
 
 name='a tracefile counts what ran, for each kind of fault'
@@ -139,7 +136,7 @@ check "a branch that needs a fault is part of the exercise" 0 coverage branch.fe
 says '[ ] finds its condition true               hint: a worker pauses'
 says '[x] finds its condition false'
 name='the cure names the declaration that it changes, and no prediction'
-is "$(grep -o 'With line [0-9]*' branch/index.html)" 'With line 5'
+is "$(grep 'What differs' branch/index.html | grep -o 'line [0-9]*')" 'line 5'
 
 grep -v 'compare' deposit.fence >alone.fence
 check "a design without a cure stands beside the fix of check" 0 coverage alone.fence -o fixed -j 1
@@ -161,9 +158,10 @@ holds verdict 'undecided: always, db < 100'
 
 check "a report pictures the file's own story, and the cure under the same fault" 0 coverage \
     "$tree/scenarios/start/failover.fence" -o story
-holds story/index.html "own faults lose a write that was acknowledged"
-sed -n '/<h2>What goes wrong/,/<h2>Which fault/p' story/index.html >story.html
-is "$(grep -c '^<p><code>after app effects: crash db.1' story.html)" 2
+holds story/index.html "answer only when the standby has the write"
+holds story/index.html "and your tests show it"
+sed -n '/class="panel first"/,$p' story/index.html | sed '/class="fix"/q' | grep -o 'index.runs/[^"]*' >links
+is "$(cd story && xargs grep -l 'after app effects: crash db.1' <../links | sort -u | grep -c .)" 2
 name='a requirement has the same label in both columns'
 is "$(sed -n '/<h2>Which fault/,/<\/section>/s/.*<b>\(R[0-9]*\) .*has acknowledged is lost.*/\1/p' story/index.html | uniq -c | xargs)" '2 R2'
 check "a crash right after a message loses a value, as a later crash does" 0 coverage -v "$tree"/scenarios/lessons/13-*.fence

@@ -70,7 +70,7 @@ with 'test before a writes db/x: pause a for 5s'
 check "a test reaches the outcome that does harm" 0 coverage design.fence -o pages -j 1
 says 'One tested outcome does harm'
 says '[x] runs after the lease has ended'
-holds pages/index.html 'class="row wrong"><span>7</span>'
+holds pages/index.html 'line 7: after the lease, tested, does harm'
 name='the tracefile of the tests has a branch for each outcome, and no count for what only other faults reach'
 outcomes=$(sed -n 's/^Your tests reach \([0-9]*\) of \([0-9]*\) .*/\1 \2/p' out)
 branches=$(awk -F '[:,]' '$1 == "BRDA" && $3 == 1 { n++; hit += $5 > 0 } END { print hit, n }' pages/index.tests/*.info)

@@ -97,9 +97,10 @@ static void find_failure_handlers(struct result_judge *j)
     struct subjects *x = &j->subjects;
     struct start_set all = {.n = (uint8_t)j->scope.workers};
     uint8_t *ran = arena_alloc(&j->arena, ran_bytes(x->p));
+    const uint8_t *may_be_late = find_late_effects(&j->arena, x, NULL);
     bool any = false;
-    for (uint32_t pc = 0; pc < x->p->n_code; pc++)
-        any |= x->after_failure[pc] && x->roles[pc] & STEP_CHANGE_AHEAD;
+    for (uint32_t pc = 0; may_be_late != NULL && pc < x->p->n_code; pc++)
+        any |= (x->after_failure[pc] || may_be_late[pc]) && x->roles[pc] & STEP_CHANGE_AHEAD;
     if (!any || ran == NULL || j->scope.workers > RESULT_WORKERS_MAX)
         return;
     for (uint8_t i = 0; i < all.n; i++)

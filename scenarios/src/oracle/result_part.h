@@ -76,6 +76,9 @@ void find_after_failure(struct arena *arena, struct subjects *x);
 void find_roles(struct subjects *x); /* again whenever more was left out */
 /* ran: by instruction, whether some run without faults comes there. */
 void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran);
+/* By instruction: a side effect behind a lease check, in a branch that no run without faults takes. A lease check is an
+ * `if` on a clock, below a step that gets a lock or job. ran: of those runs; NULL: in any branch. */
+const uint8_t *find_late_effects(struct arena *arena, const struct subjects *x, const uint8_t *ran);
 
 /* --- stated.c, peers.c --- */
 

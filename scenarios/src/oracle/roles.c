@@ -77,6 +77,52 @@ void find_after_failure(struct arena *arena, struct subjects *x)
     }
 }
 
+/* Here, r->failed marks the variables that were worked out from a clock. */
+static bool depends_on_clock(const struct reach *r, uint32_t expr)
+{
+    for (const struct expr_op *op = &r->p->exprs[expr]; op->code != EX_END; op++)
+        if (op->code == EX_CLOCK)
+            return true;
+    return depends_on_failure(r, expr);
+}
+
+static void reach_on_time(const struct reach *r, uint32_t first, uint32_t end, const uint8_t *ran)
+{
+    r->reached[first] = 1;
+    for (bool grew = true; grew;) {
+        grew = false;
+        for (uint32_t pc = first; pc < end; pc++) {
+            const struct instr *k = &r->p->code[pc];
+            const struct var_span set = step_sets(r->p, k);
+            if (step_is(k, COMPUTES) && set.n > 0 && k->expr != NONE32 && depends_on_clock(r, k->expr))
+                r->failed[set.shared ? r->vars + set.first : set.first] = 1;
+            r->reached[pc] |= ran != NULL && ran[pc];
+            grew |= r->reached[pc] && !(step_is_if(k) && depends_on_clock(r, k->expr)) && reach_on(r, pc);
+        }
+    }
+}
+
+const uint8_t *find_late_effects(struct arena *arena, const struct subjects *x, const uint8_t *ran)
+{
+    const struct model_plan *p = x->p;
+    struct reach r = {p, arena_alloc(arena, p->n_code + 1), arena_alloc(arena, p->n_vars + p->n_shared + 1), p->n_vars};
+    uint8_t *is_late = arena_alloc(arena, p->n_code + 1);
+    for (uint32_t i = 0; i < p->n_clients && !arena->failed; i++) {
+        if (p->clients[i].keeps_for != NONE16)
+            continue;
+        const uint32_t first = p->clients[i].code, end = program_end(p, i);
+        memset(r.failed, 0, p->n_vars);
+        reach_on_time(&r, first, end, ran);
+        bool has_lease = false;
+        for (uint32_t pc = first; pc < end; pc++) {
+            const struct instr *k = &p->code[pc];
+            has_lease |= step_is(k, ASKS_FOR_GRANT | GETS_GRANT) || step_claims_job(p, k);
+            is_late[pc] = has_lease && !r.reached[pc] && !x->after_failure[pc] && step_is(k, HAS_SIDE_EFFECT);
+        }
+    }
+    return is_late;
+}
+
 /* A refusal needs no fault, so `on refused: stop` ends a program too. */
 static bool can_end(const struct reach *r, uint32_t first, uint32_t end)
 {
@@ -144,13 +190,14 @@ static void forget_failure_value(struct subjects *x, struct result_entry usual)
 void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran)
 {
     uint8_t *usual = arena_alloc(arena, x->n + 1);
+    const uint8_t *is_late = find_late_effects(arena, x, ran);
     for (uint32_t pass = 0; pass < 2 && !arena->failed; pass++) {
         for (uint32_t pc = 0; pc < x->p->n_code; pc++) {
             uint32_t cursor = 0, expr, subject;
             bool in_pass = x->of_user[pc] && only_follows_failure(x, pc, ran) == (pass == 0);
             while (in_pass && (subject = step_target(x, &x->p->code[pc], &cursor, &expr)) != NONE32) {
                 struct result_entry constant = constant_of(x, &x->p->code[pc], subject, expr);
-                usual[subject] |= pass == 1;
+                usual[subject] |= pass == 1 && !is_late[pc];
                 x->compensates[pc] = pass == 0;
                 if (pass == 1)
                     forget_failure_value(x, constant);

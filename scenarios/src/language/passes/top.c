@@ -246,8 +246,8 @@ static void top_may(struct compile *c) { compile_may(c); }
 static void top_test(struct compile *c)
 {
     c->t++;
-    if (c->t->kind != T_WORD || !word_among(c->t->text, "at before after start"))
-        complain_expected(c, "'at', 'before', 'after' or 'start', as in test at 1s: pause w1 for 40s");
+    if (c->t->kind != T_WORD || !word_among(c->t->text, "at before after start until"))
+        complain_expected(c, "'at', 'before', 'after', 'start' or 'until', as in test at 1s: pause w1 for 40s");
     for (; c->t->kind != T_END; c->t++)
         if (c->checks != NULL && token_is(c->t, "expect") && c->t[-1].kind == T_COLON)
             diag_warn(c->checks->warnings, DIAG_WARNING, token_place(c->t),

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design_fix.c - what a coverage page says about the fix: a better case of the file, or else the edits of `check`.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/coverage/design_page.h"
+#include "reports/text/template.h"
+
+#define BRIEF_LINES 2 /* of code; more would push the fix off the first screen */
+
+static const char *after_filter(const char *line)
+{
+    line += strspn(line, " \t");
+    if (*line == '[' && strchr(line, ']') != NULL)
+        line = strchr(line, ']') + 1;
+    return line + strspn(line, " \t");
+}
+
+/* --- line numbers ------------------------------------------------------------------------------------------------ */
+
+static struct text line_of(const struct scenario *s, uint32_t line)
+{
+    struct text whole = {0};
+    size_t n = 0;
+    const char *source = scenario_line(s, line, &n);
+    if (source != NULL)
+        text_bytes(&whole, source, n);
+    struct text t = PHRASE("{}", after_filter(text_c(&whole)));
+    text_done(&t, &whole);
+    return t;
+}
+
+static bool line_reads(const struct scenario *s, uint32_t line, const char *words)
+{
+    struct text t = line_of(s, line);
+    const bool same = strcmp(text_c(&t), words) == 0;
+    text_free(&t);
+    return same;
+}
+
+/* The nth line with some words in the copy is the nth in the file. A new line counts as the one above it. */
+static uint32_t users_line(const struct checked *k, uint32_t line)
+{
+    uint32_t found = 0;
+    for (; line > 0 && found == 0; line--) {
+        struct text words = line_of(k->fix.scenario, line);
+        uint32_t nth = 0;
+        for (uint32_t i = 1; i <= line; i++)
+            nth += line_reads(k->fix.scenario, i, text_c(&words));
+        for (uint32_t i = 1; i <= line && found == 0; i++)
+            if (line_reads(k->design[k->shown].written, i, text_c(&words)) && --nth == 0)
+                found = i;
+        text_free(&words);
+    }
+    return found;
+}
+
+struct text with_users_lines(const struct checked *k, const struct design *d, struct text words)
+{
+    struct text t = {0};
+    bool is_quoted = false;
+    if (d->written != k->fix.scenario)
+        return words;
+    for (const char *at = text_c(&words); *at != '\0';) {
+        char *end = NULL;
+        const bool is_word = (*at == ' ' || *at == '(') && strncmp(at + 1, "line ", strlen("line ")) == 0;
+        const unsigned long line = is_word && !is_quoted ? strtoul(at + strlen(" line "), &end, 10) : 0;
+        is_quoted ^= *at == '"' || strncmp(at, "&quot;", strlen("&quot;")) == 0;
+        text_bytes(&t, at++, 1);
+        if (line > 0 && line < LINES_MAX) {
+            SAY(&t, "line {}", users_line(k, (uint32_t)line));
+            at = end;
+        }
+    }
+    text_done(&t, &words);
+    return t;
+}
+
+/* --- what the fix changes ---------------------------------------------------------------------------------------- */
+
+/* Whether the line begins with a filter that names the design's case, and is no fault or prediction. */
+static bool is_written_for(const char *line, const struct design *d)
+{
+    static const char *const of_runs[] = {"at ", "before ", "after ", "may "};
+    const char *name = scenario_case_name(d->written, d->case_index);
+    const char *at = line + strspn(line, " \t"), *end = strchr(at, ']');
+    if (*at != '[' || end == NULL)
+        return false;
+    for (size_t i = 0; i < sizeof of_runs / sizeof *of_runs; i++)
+        if (strncmp(end + strspn(end, "] \t"), of_runs[i], strlen(of_runs[i])) == 0)
+            return false;
+    for (at++; at < end; at += strcspn(at, " ]") + 1)
+        if (strcspn(at, " ]") == strlen(name) && strncmp(at, name, strlen(name)) == 0)
+            return true;
+    return false;
+}
+
+static bool has_line(const struct covered_design *c, uint32_t line, const char *code)
+{
+    return line_set_has(&c->lines.all.at[PROBE_LINE], line) || is_written_for(code, c->d);
+}
+
+/* The first steps and declarations that one design has and the other lacks, as HTML. */
+static struct text lines_only_in(const struct checked *k, const struct covered_design *c,
+                                 const struct covered_design *other, uint32_t most)
+{
+    struct text t = {0};
+    uint32_t n = 0;
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
+        struct text code = source_code(k, line);
+        if (has_line(c, line, text_c(&code)) && !has_line(other, line, text_c(&code)) && n++ < most)
+            SAY(&t, "[?, ]<code>{:html}</code> (line {})", n > 1, after_filter(text_c(&code)), line);
+        text_done(&t, &code);
+    }
+    SAY(&t, "[? and {#more line|more lines}]", n > most, n - most);
+    return t;
+}
+
+static struct text changed_lines(const struct design_report *r, uint32_t most)
+{
+    const struct covered_design *before = &r->design[r->k->shown];
+    const struct fix_told *told = &r->k->fix.told;
+    struct text t = {0};
+    if (r->cure != &r->fix)
+        return PHRASE("[{}|[without {}]]", lines_only_in(r->k, r->cure, before, most),
+                      lines_only_in(r->k, before, r->cure, most));
+    for (uint32_t i = 0; i < told->n && i < most; i++)
+        SAY(&t, "[?, ]<code>{:html}</code> (line {})", i > 0, (const char *)told->change[i].text, told->change[i].line);
+    SAY(&t, "[? and {#more line|more lines}]", told->n > most, told->n - most);
+    return t;
+}
+
+/* Whether the better case differs by more than its safeguards, whose descriptions say it better than their lines. */
+static bool has_lines_of_its_own(const struct design_report *r)
+{
+    bool any = false;
+    for (uint32_t line = 1; line < LINES_MAX && !any; line++) {
+        struct text code = source_code(r->k, line);
+        any = is_written_for(text_c(&code), r->cure->d) != is_written_for(text_c(&code), &r->k->design[r->k->shown]);
+        text_free(&code);
+    }
+    return any;
+}
+
+/* A comment of one line directly above the design's `case` line; empty if there is none. */
+static struct text comment_on_case(const struct design *d)
+{
+    struct text start = PHRASE("case {} ", scenario_case_name(d->written, d->case_index)), comment = {0};
+    bool follows_comment = false, is_found = false;
+    for (uint32_t line = 1; line < LINES_MAX && !is_found; line++) {
+        struct text code = PHRASE("{} ", line_of(d->written, line));
+        const char *words = text_c(&code);
+        is_found = strncmp(words, text_c(&start), start.n) == 0;
+        if (!is_found) {
+            text_free(&comment);
+            comment = PHRASE("[?{}]", *words == '#' && !follows_comment, words + strspn(words, "# "));
+        }
+        follows_comment = *words == '#';
+        text_free(&code);
+    }
+    text_done(&comment, &start);
+    return comment;
+}
+
+static uint32_t added_safeguards(const struct design_report *r)
+{
+    const struct checked *k = r->k;
+    if (r->cure == &r->fix)
+        return k->fix.told.gates;
+    return (k->with[r->cure - r->design] & ~k->with[k->shown]) |
+           (k->design[k->shown].c->model.removed & ~r->cure->d->c->model.removed);
+}
+
+/* A fix can promise something else: with terms, two leaders may act at once. */
+static struct text dropped_requirements(const struct design_report *r)
+{
+    const struct covered_design *before = &r->design[r->k->shown];
+    const struct answer *after = r->cure->d->answer;
+    struct text t = {0};
+    for (uint32_t i = 0; i < before->grid.n; i++) {
+        const struct requirement *old = &before->grid.requirement[i].r;
+        bool is_kept = false;
+        for (const struct requirement *one = after->requirements.row; one < LIST_END(&after->requirements); one++)
+            is_kept |= one->wanted == old->wanted && one->state != REQUIREMENT_IGNORED;
+        if (!is_kept && before->grid.requirement[i].broken != 0)
+            SAY(&t, "[? ]It no longer promises that {:html}.", t.n > 0, requirement_text(before->d, old));
+    }
+    return t;
+}
+
+static const char *what_is_left(const struct design *fixed)
+{
+    switch (design_verdict(fixed, STRICT_NOT).kind) {
+    case DESIGN_SAFE: return NULL;
+    case DESIGN_SAFE_IF: return "safe under an assumption";
+    case DESIGN_HALF_DONE: return "work can stay half done";
+    case DESIGN_UNDECIDED: return "not proved safe";
+    default: return "some harm remains";
+    }
+}
+
+struct text fix_in_brief(const struct design_report *r)
+{
+    const struct scenario *s = r->k->design[r->k->shown].written;
+    struct text names = {0}, meanings = {0};
+    if (r->cure == NULL) {
+        struct text why = {0};
+        checked_items_html(&why, r->k, design_cure(r));
+        return PHRASE("[<ul>{}</ul>]", why);
+    }
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
+        if (added_safeguards(r) >> gate & 1) {
+            SAY(&names, " {:html}", scenario_gate_name(s, gate));
+            SAY(&meanings, "[?; ]{:html}", meanings.n > 0, scenario_gate_text(s, gate));
+        }
+    const bool needs_lines = names.n == 0 || r->cure == &r->fix || has_lines_of_its_own(r);
+    struct text change = PHRASE("[?{}]", needs_lines, changed_lines(r, BRIEF_LINES));
+    SAY(&change, "[[?, and ]<code>with{}</code>]", change.n > 0, names);
+    struct text comment = needs_lines && r->cure != &r->fix ? comment_on_case(r->cure->d) : PHRASE("");
+    return PHRASE("<p><b>The fix:</b> [{}|the case <code>{:html}</code>][ <a href=\"#fix\">({})</a>]</p>\n"
+                  "[<p>From the file: <i>{:html}</i></p>\n|[<p class=\"meaning\">{}.</p>\n]][<p>{}</p>\n]",
+                  change, &r->cure->name, what_is_left(r->cure->d), comment, meanings, dropped_requirements(r));
+}
+
+void design_safeguards_html(struct text *t, const struct design *d, uint32_t gates)
+{
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
+        if (gates >> gate & 1)
+            SAY(t, "<p>With <code>{:html}</code>: {:html}.</p>\n", scenario_gate_name(d->written, gate),
+                scenario_gate_text(d->written, gate));
+}
+
+struct text fix_in_full(const struct design_report *r)
+{
+    const struct checked *k = r->k;
+    if (r->cure == NULL)
+        return (struct text){0};
+    struct text t = PHRASE("<p id=\"fix\">{:html}</p>\n", with_users_lines(k, r->cure->d, design_cure(r)));
+    if (r->cure != &r->fix) {
+        design_safeguards_html(&t, r->cure->d, added_safeguards(r));
+        SAY(&t, "[<p>What differs: {}</p>\n]", changed_lines(r, LINES_MAX));
+    }
+    if (k->fix.text != NULL) {
+        SAY(&t, "<h3>The smallest fix[? for '{:html}']</h3>\n<ul>\n", k->n > 1, checked_design_title(k, k->shown));
+        checked_fix_lines(&t, k, checked_items_html);
+        text_add(&t, "</ul>\n");
+    }
+    return t;
+}
