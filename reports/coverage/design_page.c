@@ -136,7 +136,13 @@ static void put_shown_design(struct text *t, struct design_page *p)
     SAY(t,
         "<section id=\"design-{}\">\n[?<h2>What do the tests of '{:html}' reach?</h2>|<h1 class=\"verdict\">{}</h1>]\n",
         k->shown + 1, p->table_first, &c->name, verdict_html(c));
-    SAY(t, "[?<p>{:html}[ {:html}]</p>\n]", needs_words, checked_headline(k), caveats_sentence(c->d, ALL_CAVEATS));
+    if (needs_words) {
+        text_add(t, "<ul class=\"conditions\">");
+        checked_items_html(t, k, checked_headline(k));
+        if (checked_verdict(k).kind > DESIGN_SAFE_IF) /* the words for a safe design include them */
+            checked_items_html(t, k, caveats_sentence(c->d, ALL_CAVEATS));
+        text_add(t, "</ul>\n");
+    }
     SAY(t, "<p class=\"reach\">{:html} An outcome is one way in which a line can end.</p>\n", design_headline(c));
     design_lines_html(t, p, c);
     SAY(t, "[" FOLD "{}</details>\n]", "The fix in full", fix_in_full(p->report));
