@@ -2,7 +2,6 @@
  *
  * design_fix.c - what a coverage page says about the fix: a better case of the file, or else the edits of `check`.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "reports/coverage/design_page.h"
@@ -64,13 +63,15 @@ struct text with_users_lines(const struct checked *k, const struct design *d, st
     if (d->written != k->fix.scenario)
         return words;
     for (const char *at = text_c(&words); *at != '\0';) {
-        char *end = NULL;
         const bool is_word = (*at == ' ' || *at == '(') && strncmp(at + 1, "line ", strlen("line ")) == 0;
-        const unsigned long line = is_word && !is_quoted ? strtoul(at + strlen(" line "), &end, 10) : 0;
+        const char *end = is_word && !is_quoted ? at + strlen(" line ") : "";
+        uint32_t line = 0;
+        while (*end >= '0' && *end <= '9' && line < LINES_MAX)
+            line = 10 * line + (uint32_t)(*end++ - '0');
         is_quoted ^= *at == '"' || strncmp(at, "&quot;", strlen("&quot;")) == 0;
         text_bytes(&t, at++, 1);
         if (line > 0 && line < LINES_MAX) {
-            SAY(&t, "line {}", users_line(k, (uint32_t)line));
+            SAY(&t, "line {}", users_line(k, line));
             at = end;
         }
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * design_runs.c - the runs of a coverage page: it chooses their faults, writes their step-by-step pages, and draws them.
+ * design_runs.c - the runs of a coverage page: it chooses their faults, writes their pages, and draws them.
  */
 #include <string.h>
 

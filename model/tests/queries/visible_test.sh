@@ -224,8 +224,8 @@ check "the first line names what no run reached" 4 fuzz --strict -n 200 a.fence
 head -n 1 out >first
 holds first 'line 11, whose `sometimes` no run made true'
 check "coverage lists both lines" 0 coverage a.fence -o pages
-holds pages/index.html 'class="outcome untested" data-outcome="11"'
-holds pages/index.html 'class="outcome tested" data-outcome="12"'
+holds pages/index.html 'line 11: true, not tested'
+holds pages/index.html 'line 12: true, tested'
 
 with active 'sometime: expect w1.my.active = 1'
 check "a mistyped word before a condition gets the right ones" 2 run a.fence

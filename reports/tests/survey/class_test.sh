@@ -39,9 +39,9 @@ holds nothing/index.html '2 students, 1 task: 2 with errors.'
 check "the pictures have the file's own fault, and other designs that of the headline" 0 \
     coverage -o keys "$tree/scenarios/start/idempotency-key.fence"
 holds keys/index.html 'one crash of a worker can'
-holds keys/index.html '<b>The design &#39;today&#39; with the file&#39;s own fault</b>'
-holds keys/index.html '<b>The design &#39;keyed&#39; with the same fault</b>'
-holds keys/index.html '<b>The design &#39;retaken&#39; when a worker crashes</b>'
+holds keys/index.html '<b>Tested.</b> It happens when a worker crashes'
+holds keys/index.html '<b>With the fix:</b> No rule is violated'
+holds keys/index.html '<code>retaken</code>: <span><b class="bad">Not safe'
 
 mkdir program tools
 ln -s "$fencepost" program/fencepost

@@ -30,8 +30,8 @@ END
 # line_is DESIGN NUMBER CLASS: how the page marks that line.
 line_is() {
     got=$(sed -n "/<section id=\"design-$1\"/,/<\/section>/{
-        /outcome [a-z]* harm\" data-outcome=\"$2\"/s/.*/harm/p
-        s/^<[a-z]* class=\"\([a-z]*\)\" data-line=\"$2\".*/\1/p
+        /data-line=\"$2\".*outcome [a-z]* harm\"/s/.*/harm/p
+        s/^<div class=\"step \([a-z]*\)\" data-line=\"$2\".*/\1/p
     }" one/index.html | tail -n 1)
     if [ "$got" = "$3" ]; then good; else bad "line $2 of $1 is '$got', not '$3'"; fi
 }
@@ -52,7 +52,8 @@ line_is 1 16 plain
 line_is 1 17 plain
 line_is 2 12 plain
 line_is 2 13 plain
-holds one/index.html 'runs after the lease has ended. <strong>&#10007; That can lose an update when a '
+holds one/index.html '<h2>Line 13 runs after the lease has ended'
+holds one/index.html 'violates no-lost-update'
 holds_not one/index.html 'a comment'
 name='a handler runs only in the design that can have a conflict'
 line_is 1 15 never
@@ -64,8 +65,9 @@ for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash
 done
 holds one/index.runs/1-worker-pauses.html 'no-lost-update: '
 name='the safe design is drawn with the fault that breaks the other'
-if [ "$(grep -A1 '^<p><b>The design ' one/index.html | grep '^<p><code>.*pause a for' | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
-holds one/index.html "The design &#39;compared&#39; with the same fault"
+sed -n '/class="panel first"/,/class="fix"/p' one/index.html | grep -o 'paused for [0-9.]*s' | uniq -c >pauses
+if [ "$(awk '{ print ($1 > 2) }' pauses)" = 1 ]; then good; else bad 'is not'; fi
+holds one/index.html '<b>With the fix:</b> No rule is violated'
 holds one/index.html 'With <code>compare</code>: the write fails if the value has changed.'
 holds one/index.runs/2-worker-crashes.html 'crash a for'
 name='the tracefile says the same'
