@@ -81,13 +81,13 @@ struct text with_users_lines(const struct checked *k, const struct design *d, st
 
 /* --- what the fix changes ---------------------------------------------------------------------------------------- */
 
-/* Whether the line begins with a filter that names the design's case, and is no fault or prediction. */
+/* Whether the line begins with a filter that names the design's case, and is no fault or expectation. */
 static bool is_written_for(const char *line, const struct design *d)
 {
     static const char *const of_runs[] = {"at ", "before ", "after ", "may "};
     const char *name = scenario_case_name(d->written, d->case_index);
     const char *at = line + strspn(line, " \t"), *end = strchr(at, ']');
-    if (*at != '[' || end == NULL)
+    if (*at != '[' || end == NULL || strstr(end, ": expect ") != NULL)
         return false;
     for (size_t i = 0; i < sizeof of_runs / sizeof *of_runs; i++)
         if (strncmp(end + strspn(end, "] \t"), of_runs[i], strlen(of_runs[i])) == 0)
