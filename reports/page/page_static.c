@@ -78,8 +78,11 @@ void page_event(struct text *t, const struct run *run, const struct record *r)
 {
     struct text all = event_words(run, r), actor = {0};
     text_shown(&actor, line_actor(&run->c->sim, r));
+    text_char(&actor, ' ');
+    /* A fault of a server's part begins with the name of the server. */
+    const size_t skipped = strncmp(text_c(&all), text_c(&actor), actor.n) == 0 ? actor.n : 0;
     if (!all.failed && !actor.failed)
-        html_bytes(t, all.bytes + actor.n + 1, all.n - actor.n - 1);
+        html_bytes(t, all.bytes + skipped, all.n - skipped);
     text_done(t, &all);
     text_done(t, &actor);
 }

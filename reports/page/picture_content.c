@@ -108,8 +108,11 @@ static bool has_data(const struct picture *p, uint16_t lane)
     return (picture_is_storage(p, lane) || picture_lane_is(p, lane, LANE_QUEUE)) && !of_lock && !picture_hides(p, lane);
 }
 
+/* A queue refuses each heartbeat of a zombie, so its refusals count only if the failure depends on them. */
 static bool is_refusal(const struct picture *p, const struct record *r)
 {
+    if (picture_lane_is(p, history_lane(&p->line.h, r), LANE_QUEUE) && !picture_tells(p, number_of(p, r)))
+        return false;
     return r->verb == V_REFUSES && !is_poll(p, r) && !timeline_folds(&p->line, number_of(p, r)) &&
            !line_is_detail(p->line.h.plan, r) && has_data(p, history_lane(&p->line.h, r));
 }

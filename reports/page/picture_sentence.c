@@ -19,7 +19,8 @@ static struct text failure_sentence(const struct picture *p)
     }
     const struct record *guilty = v->record == 0 ? NULL : history_record(h, v->record);
     const struct record *earlier = v->other == 0 ? NULL : history_record(h, v->other);
-    const bool of_leaders = v->invariant == INV_SINGLE_PRIMARY && h->plan->has_node_steps;
+    const bool of_leaders = (v->invariant == INV_SINGLE_PRIMARY || v->invariant == INV_ONE_LEADER_PER_TERM) &&
+                            h->plan->has_node_steps;
     if (v->invariant >= INVARIANTS || RULES_OF_RESULTS >> v->invariant & 1 || of_leaders) /* no short form fits */
         verdict_sentence(&t, h->run, v);
     else
@@ -44,6 +45,8 @@ int picture_put_sentence(struct picture *p, int top)
     if (pin == NULL)
         return 0;
     const int x = top == 0 ? 0 : picture_x(p, pin->at);
+    if (top != 0) /* no other label shares its lines */
+        picture_take(p, (struct box){0, top + 2, p->right, top + LINE * (pin->kind == PIN_FAILURE ? 2 : 1), BY_WORDS});
     if (pin->kind == PIN_PREVENTED)
         return picture_paragraph(p, within, x, "sentence prevented name halo",
                                  picture_shortened(p, picture_pin_words(p, pin, true)));
