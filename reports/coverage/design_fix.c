@@ -179,12 +179,19 @@ static struct text dropped_requirements(const struct design_report *r)
 {
     const struct covered_design *before = &r->design[r->k->shown];
     const struct answer *after = r->cure->d->answer;
+    /* An answer lists some built-in rules only when they are violated, although it always judges them. */
+    const rule_set still_judged = design_harms(r->cure->d, r->cure->d->c) & (RULE_BIT(INVARIANTS) - 1) &
+                                  ~(RULES_OF_RESULTS | RULE_BIT(INV_SINGLE_PRIMARY) | RULE_BIT(INV_AGREEMENT) |
+                                    RULE_BIT(INV_ASSERTION));
     struct text t = {0};
     for (uint32_t i = 0; i < before->grid.n; i++) {
         const struct requirement *old = &before->grid.requirement[i].r;
-        bool is_kept = false;
-        for (const struct requirement *one = after->requirements.row; one < LIST_END(&after->requirements); one++)
+        bool is_kept = false, is_listed = false;
+        for (const struct requirement *one = after->requirements.row; one < LIST_END(&after->requirements); one++) {
+            is_listed |= one->wanted == old->wanted;
             is_kept |= one->wanted == old->wanted && one->state != REQUIREMENT_IGNORED;
+        }
+        is_kept |= !is_listed && old->wanted & still_judged;
         if (!is_kept && before->grid.requirement[i].broken != 0)
             SAY(&t, "[? ]It no longer promises that {:html}.", t.n > 0, requirement_text(before->d, old));
     }

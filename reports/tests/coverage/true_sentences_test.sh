@@ -13,6 +13,11 @@ holds mail-twice/index.html 'With faults, 1 of 5 requirements is violated'
 sed -n '/<h3>The smallest fix for/,/<\/ul>/p' mail-twice/index.html >grid
 holds grid '(effect-once)'
 holds_not grid 'a worker that failed'
+printf '%s\n' 'fencepost 2' 'case by-id without complete-token' 'queue jobs lease 30s' '  job "a"' 'node w1 w2' 'w1, w2:' \
+    '  claim jobs as job' '  work 5s' '  complete job' 'at 1s: pause w1 for 40s' >zombie.fence
+cover "and one that is listed only while it is violated" zombie
+holds zombie/index.html '(final-stays-final)'
+holds_not zombie/index.html 'no longer promises'
 
 cover "a fix is told with the lines of the user's file, and a result as it is judged" counter
 holds counter/index.html 'refused a step of w1 in line 10'
