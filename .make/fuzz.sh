@@ -23,7 +23,7 @@
 . .make/libfuzzer.sh
 . .make/own_files.sh
 
-is_chosen=${TARGET:-}${SCENARIO:-} is_brief=
+is_chosen=${TARGET:-}${SCENARIO:-} is_brief='' conclusion=
 [ -n "$is_chosen${RUNS:-}${FLAVOUR:-}" ] || is_brief=yes FLAVOUR=parser FRESH=yes
 TARGET=${TARGET:-$([ -n "${SCENARIO:-}" ] && echo schedule || echo language)}
 RUNS=${RUNS:-100000} SEED=${SEED:-1}
@@ -221,9 +221,10 @@ show_election() {
     env "$@" TARGET= FLAVOUR= RUNS= SEED= FRESH=yes sh .make/fuzz.sh
     status=$?
     if grep -qs '^SPLIT-BRAIN' "$finding"; then
-        printf '\nThat finding is as expected. For a file of your own, change this line:\n  make fuzz %s\n' "$*"
+        printf '\nFor a file of your own, change this line:\n  make fuzz %s\n' "$*"
+        conclusion='libFuzzer found the split-brain in the election, as expected.'
     elif [ $status -eq 0 ]; then
-        echo "That is NOT as expected: this libFuzzer has missed the bug."
+        conclusion='libFuzzer missed the split-brain in the election. That is NOT as expected.'
     else
         exit $status
     fi
@@ -258,6 +259,7 @@ elif ! search; then
     [ "$TARGET" = language ] && subject=" to Fencepost's parser" || subject=
     echo "Nothing found in ${played:-$RUNS} inputs$subject. A sample is no proof."
     [ -n "$is_brief" ] || echo "Next: raise RUNS, to go on from $work/corpus."
+    [ -z "$conclusion" ] || echo "$conclusion"
     exit 0
 fi
 shown=finding

@@ -5,6 +5,7 @@
  * It is the same search, of the file as it was read. Less work for a cell could lead to another fix. So only the total
  * is capped, and a search that exceeds the cap advises nothing. The total does not depend on the order of the cells.
  */
+#include "fuzz/explain/explain.h"
 #include "reports/check/checked.h"
 #include "reports/search/looking.h"
 #include "reports/text/template.h"
@@ -63,10 +64,19 @@ static struct text what_own_fix_leaves(const struct loaded *l, const struct opti
     return t;
 }
 
-void checked_advice(struct text *t, const struct loaded *l, const struct options *o, const struct compiled *c,
+static uint32_t needed_faults(const struct explanation *x)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < x->n_faults; i++)
+        n += x->fault[i].need == NEED_NEEDED;
+    return n;
+}
+
+void checked_advice(struct text *t, const struct loaded *l, const struct options *o, const struct explanation *x,
                     const struct text *otherwise, uint32_t own_fix,
                     bool (*is_acceptable)(const struct loaded *, const struct fix_told *))
 {
+    const struct compiled *c = x->c;
     uint32_t case_index = (uint32_t)scenario_case_find(l->scenario, c->name);
     struct loaded as_read = *l;
     as_read.scenario = l->original != NULL ? l->original : l->written != NULL ? l->written : l->scenario;
@@ -93,8 +103,10 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     } else if (answered) {
         checked_fix_text(t, k);
     }
-    SAY(t, PASTED "Next: {fencepost} check {:path} --case {}", l->file.path,
-        scenario_case_name(l->scenario, case_index));
+    /* `check` searches single faults. So it is no help if it finds no harm, and this run needs several. */
+    const bool suggests_fuzz = needed_faults(x) > 1 && !(answered && design_worst_row(k->design) < ROW_OWN_FAULTS);
+    SAY(t, PASTED "Next: {fencepost} [?fuzz|check] {:path} --case {}[? --rediscover all]", suggests_fuzz, l->file.path,
+        scenario_case_name(l->scenario, case_index), suggests_fuzz);
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, " --set {:shell}", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));
     text_char(t, '\n');

@@ -120,6 +120,20 @@ static const struct harm_words leaders_words[] = {
     {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old leader overwrite newer data"},
 };
 
+bool describe_cell_word(struct text *t, const char *word)
+{
+    bool found = false;
+    for (const struct harm_words *w = harm_words; w->does != NULL; w++)
+        if (strcmp(w->word, word) == 0) {
+            SAY(t, "[?In the table of `check`, {} means that a fault can\n]  [?or ]{}[ (the rule {})]\n", !found, word,
+                found, w->does, w->rule < INVARIANTS ? invariant_table[w->rule].name : "");
+            found = true;
+        }
+    if (strcmp(word, "BROKEN") == 0)
+        text_add(t, "  or violate another rule, such as one of your own\n");
+    return found;
+}
+
 const char *cell_rule_name(const struct design *d, const struct check_cell *cell)
 {
     if (cell->rule_bit == 0)

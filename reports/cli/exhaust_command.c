@@ -74,7 +74,8 @@ static void add_collisions(struct text *t, const struct exhausted *e)
     exponent = 2 * exponent < 61 ? 2 * exponent - 61 : 0;
     SAY(t, "  The chance that it mistook two states for one is at most 2^{}.\n", exponent);
     answer_add(ANSWER_NOT_TRIED, e->cs.target.name,
-               PHRASE("[?with a chance of up to 2^{}, a state that it mistook for another]", exponent > -20, exponent));
+               PHRASE("[?a state whose hash equals that of another state (the chance of that is at most 2^{})]",
+                      exponent > -20, exponent));
 }
 
 static const char *twin_name(const struct exhausted *e, uint32_t i)

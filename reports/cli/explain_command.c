@@ -133,7 +133,7 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
     if (status == STATUS_GOOD && k.gives_fix) {
         struct text safeguards = {.colour = t.colour};
         explain_safeguards_text(&safeguards, &k);
-        checked_advice(&t, l, o, x->c, &safeguards, own_fix, passes_grader);
+        checked_advice(&t, l, o, x, &safeguards, own_fix, passes_grader);
         text_done(&t, &safeguards);
         status = front_put_answer(&t, 1);
     }

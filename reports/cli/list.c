@@ -5,6 +5,7 @@
 #include "reports/cli/list.h"
 
 #include "fuzz/schedules/split_brain.h"
+#include "reports/check/checked.h"
 #include "reports/counts/coverage.h"
 #include "reports/options/front.h"
 
@@ -489,7 +490,8 @@ static void topics(struct text *t)
 static bool pair_named(struct text *t, const char *first, const char *second)
 {
     char name[64];
-    return snprintf(name, sizeof name, "%s %s", first, second) < (int)sizeof name && all_named(t, name, by_name);
+    return snprintf(name, sizeof name, "%s %s", first, second) < (int)sizeof name &&
+           (all_named(t, name, by_name) || describe_cell_word(t, name));
 }
 
 int command_list(const struct options *o)
@@ -504,7 +506,8 @@ int command_list(const struct options *o)
             i++;
             continue;
         }
-        if (list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near))
+        if (list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near) ||
+            describe_cell_word(&t, o->operand[i]))
             continue;
         if (near != NULL)
             front_complain("unknown word '%s'; did you mean '%s'?", o->operand[i], near);

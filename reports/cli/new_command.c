@@ -2,6 +2,7 @@
  *
  * new_command.c - `fencepost new KIND`: a first file to adapt. The files are those of scenarios/start.
  */
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,8 +11,33 @@
 #include "reports/options/front.h"
 #include "reports/real/real_commands.h"
 #include "reports/text/template.h"
+#include "reports/text/wrap.h"
 
 #define KINDS_MAX 32
+
+/* Each starter is described by the title in its `scenario` line. */
+static int list_starters(void)
+{
+    static const char title_line[] = "\nscenario \"", row[] = "  {:<17}{}\n";
+    struct text t = {0};
+    for (uint32_t i = 0; i < starters_n; i++) {
+        struct text source = {0}, title = {0};
+        text_bytes(&source, starters[i].text, starters[i].n);
+        const char *line = strstr(text_c(&source), title_line);
+        if (line != NULL)
+            text_bytes(&title, line + strlen(title_line), strcspn(line + strlen(title_line), "\""));
+        SAY(&t, row, starters[i].name, title);
+        text_done(&t, &source);
+    }
+    SAY(&t, row, "c-election", "An election written in C, with its scenario and Makefile");
+    SAY(&t, row, "c-lock-service", "A course project: fix a lock server in C, in five stages");
+    SAY(&t, row, "real -- COMMAND", "A file that runs your own program under faults");
+    front_complain("name one of these starters, as in: fencepost new redis-lock -o mine.fence");
+    text_wrap(&t, front_columns(2) > 0 ? front_columns(2) : SIZE_MAX);
+    (void)fputs(text_c(&t), stderr);
+    text_free(&t);
+    return STATUS_WRONG;
+}
 
 static int complain_kind(const struct options *o)
 {
@@ -96,7 +122,7 @@ int command_new(const struct options *o)
     else if (file != NULL)
         text_bytes(&t, file->text, file->n);
     else
-        return complain_kind(o);
+        return o->n_operands == 0 ? list_starters() : complain_kind(o);
     int status = o->output == NULL || t.failed ? front_put(&t) : front_write_new(o->output, t.bytes, t.n);
     text_free(&t);
     return status;

@@ -180,7 +180,7 @@ static struct text dropped_requirements(const struct design_report *r)
     const struct covered_design *before = &r->design[r->k->shown];
     const struct answer *after = r->cure->d->answer;
     /* An answer lists some built-in rules only when they are violated, although it always judges them. */
-    const rule_set still_judged = design_harms(r->cure->d, r->cure->d->c) & (RULE_BIT(INVARIANTS) - 1) &
+    const rule_set still_judged = threshold_rules(r->cure->d->c, THRESHOLD_HARM) & (RULE_BIT(INVARIANTS) - 1) &
                                   ~(RULES_OF_RESULTS | RULE_BIT(INV_SINGLE_PRIMARY) | RULE_BIT(INV_AGREEMENT) |
                                     RULE_BIT(INV_ASSERTION));
     struct text t = {0};

@@ -32,9 +32,10 @@ while read -r name; do
     'make fuzz')
         ends_with 0
         says 'both led in term 1'
-        says 'That finding is as expected'
+        tail -n 1 out >last-line
+        holds last-line 'found the split-brain'
         says "inputs to Fencepost's parser"
-        tail -n 14 out >last-lines
+        tail -n 15 out >last-lines
         holds last-lines 'SPLIT-BRAIN'
         ;;
     'make fuzz SCENARIO='*)

@@ -125,6 +125,7 @@ check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/ac
         # shellcheck disable=SC2086 # a command with its options
         { "$fencepost" $command lock.fence 2>&1 || echo "$command failed" >&2; } | sed -n 1p | cut -c 1-45
     done
+    cd "$work/scenarios_manual_replay.md" || exit
     "$fencepost" run --quiet --strict hour.fence
     "$fencepost" run --json --without store-token hour.fence | grep -c '"failed_expectations":\[{'
 ) >"$work/actual" 2>&1
@@ -137,7 +138,7 @@ SAFE: no single fault does harm, though there
 1 scenario, 1 case: all as expected
 1
 END
-check README.md "each command answers for its first file, and the invariant of the second can break" "$work/expected" "$work/actual"
+check README.md "each command answers for its first file, and the invariant of the manual's hour can break" "$work/expected" "$work/actual"
 
 sed -n 's|^    \(fencepost .*mine\.fence[^#]*\).*|build/\1|p' README.md >"$work/commands"
 (cd "$work/README.md" && sh -e "$work/commands" || echo failed) 2>&1 |

@@ -13,8 +13,7 @@ holds mail-twice/index.html 'With faults, 1 of 5 requirements is violated'
 sed -n '/<h3>The smallest fix for/,/<\/ul>/p' mail-twice/index.html >grid
 holds grid '(effect-once)'
 holds_not grid 'a worker that failed'
-printf '%s\n' 'fencepost 2' 'case by-id without complete-token' 'queue jobs lease 30s' '  job "a"' 'node w1 w2' 'w1, w2:' \
-    '  claim jobs as job' '  work 5s' '  complete job' 'at 1s: pause w1 for 40s' >zombie.fence
+cp "$tree"/scenarios/start/sql-jobs.fence zombie.fence
 cover "and one that is listed only while it is violated" zombie
 holds zombie/index.html '(final-stays-final)'
 holds_not zombie/index.html 'no longer promises'
