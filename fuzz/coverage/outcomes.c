@@ -29,6 +29,12 @@ static uint32_t asking_step(const struct steps *s, const struct record *served)
             (!record_has(served, SERVES_VALUE) || r->field[SENDS_3] == served->field[SERVES_VALUE]))
             return step;
     }
+    /* A server that pauses in the middle of a request finishes it later. The causes lead back through the pause. */
+    const bool is_resumed = s->step_of[served - s->record] == 0 && served->cause != 0 &&
+                            step_record(s, served->cause)->verb == V_RESUMES;
+    for (uint32_t i = served->cause; is_resumed && i != 0; i = step_record(s, i)->cause)
+        if (s->step_of[i - 1] != 0 && step_at(s, s->step_of[i - 1])->k->line == served->line)
+            return s->step_of[i - 1];
     return s->step_of[served - s->record];
 }
 

@@ -59,7 +59,7 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
         return PHRASE("makes the last change to a wrong result");
     if (one->faults.rule_bit == RULE_BIT(INV_NO_LOST_ACK))
         return PHRASE("is acknowledged just before its server fails");
-    return PHRASE("conflicts with what another node has done");
+    return PHRASE("violates [{}|a requirement]", cell_rule_name(c->d, &one->faults));
 }
 
 struct text outcome_label(const struct covered_design *c, const struct covered_outcome *one)

@@ -42,6 +42,8 @@ const struct violation *most_serious_failure(const struct run *r)
 {
     for (uint32_t rank = 0; rank < r->n_violations; rank++) {
         const uint32_t i = outcome_ranked(r, rank);
+        if (RULES_OF_RESULTS >> r->violation[i].invariant & 1 && outcome_false_always(r) != NULL)
+            continue; /* the user's own line says more */
         if (violation_is_failure(r, i) || r->judgement.finding[i].severity >= SEVERITY_HALF_DONE)
             return &r->violation[i];
     }

@@ -7,7 +7,7 @@
 
 #include "reports/page/timeline.h"
 
-/* The violation that the overview picture marks. NULL: the run has only warnings, or none. */
+/* The violation that the overview picture marks. NULL: at most a warning or an `always` line is violated. */
 const struct violation *most_serious_failure(const struct run *r);
 /* The failure of the headline if it has two events, or else the first that has. NULL: none has. */
 const struct violation *conflict_of(const struct run *r);

@@ -288,6 +288,8 @@ static struct text segment_words(const struct picture *p, const struct segment *
     const struct span *b = s->bar, *also = s->also;
     if (s->mistaken)
         return PHRASE((also == NULL ? thinks : works)[brevity], NAMED("thing", thing_held(p, also == NULL ? b : also)));
+    if (b->kind == SPAN_LEADS && s->from > b->from)
+        return PHRASE("still {}", bar_words(p, b, brevity));
     if (also != NULL && is_grant(b) && also->of == b->of)
         return PHRASE("[?held by ]{} and {}", brevity == 0, bar_words(p, also, 2), bar_words(p, b, 2));
     if (also == NULL || is_belief(also) || brevity > bar_is_role(b) || (also->kind == SPAN_LOG && also->key == 0))
@@ -311,9 +313,11 @@ static enum priority priority_of(const struct picture *p, const struct segment *
         return s->from == b->from && picture_tells(p, b->first) ? ESSENTIAL : ORDINARY;
     if (is_failure(p, s) || (s->from == b->from && begins_at_pin(p, b, PIN_EARLIER)))
         return ESSENTIAL;
+    if (b->kind == SPAN_LEADS || b->kind == SPAN_LEADERS)
+        return IMPORTANT;
     if (s->to - s->from < SHORT_NS && (picture_is_server(p, b->lane) || b->kind >= SPAN_PRIMARY))
         return OPTIONAL;
-    if (s->mistaken || b->kind == SPAN_LEADS || (is_grant(b) && picture_tells(p, b->first)))
+    if (s->mistaken || (is_grant(b) && picture_tells(p, b->first)))
         return IMPORTANT;
     return b->lapsed || b->kind == SPAN_WAITING || (b->kind == SPAN_VALUE && b->first == 0) ? OPTIONAL : ORDINARY;
 }

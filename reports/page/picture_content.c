@@ -79,7 +79,8 @@ static void pin_failure(struct picture *p)
     p->failure = v;
     p->until = v != NULL ? v->at : outcome_false_always(h->run)->at;
     const struct record *r = v == NULL || v->record == 0 ? NULL : history_record(h, v->record);
-    const bool is_event = r != NULL && !rule_waits(v->invariant) && v->invariant < INVARIANTS;
+    const bool is_event = r != NULL && !rule_waits(v->invariant) && v->invariant < INVARIANTS &&
+                          (v == p->knowledge->failure || !(RULES_OF_RESULTS >> v->invariant & 1));
     add_pin(p,
             (struct pin){is_event ? r->at : p->until, is_event ? r : NULL, lane_of_failure(p, r), PIN_FAILURE, NULL});
     if (is_event && v->other != 0 && v->other != v->record)
@@ -181,6 +182,8 @@ static bool is_noted(const struct picture *p, const struct record *r)
     if (picture_hides(p, history_lane(h, r)) || timeline_folds(&p->line, number_of(p, r)) ||
         !picture_tells(p, number_of(p, r)))
         return false;
+    if (r->verb == V_FAILED) /* nothing else shows that a request went unanswered */
+        return p->knowledge->part != NULL && h->plan->n_sends == 0 && r->object == h->plan->error_name[ERR_TIMEOUT];
     if (r->verb == V_UNDOES)
         return field_name(r, UNDOES_WHY) != h->plan->why_undone[UNDO_ROLLBACK];
     return r->verb == V_EFFECTS || r->verb == V_REPEATS || (r->verb == V_DECIDES && h->plan->n_sends == 0);

@@ -19,7 +19,7 @@ static struct text message_word(const struct picture *p, const struct record *fa
     for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT) && !flight_is_of_nodes(&p->line, f) &&
             f->what != p->line.h.plan->what[WHAT_WRITE])
-            return timeline_word(&p->line, f);
+            return picture_lane_is(p, f->to, LANE_CLIENT) ? PHRASE("answer") : timeline_word(&p->line, f);
     return PHRASE("{what}", p->line.h.plan->sim, fault);
 }
 
@@ -70,7 +70,8 @@ struct text picture_pin_words(const struct picture *p, const struct pin *pin, bo
     case V_STALLS: return PHRASE("no answer");
     case V_UNDOES: return PHRASE("rolls back[?: {why}]", sim, r, full);
     case V_REFUSES: return PHRASE("refused[?[: {}]]", full, refusal_reason(p, pin));
-    case V_FAILED: return PHRASE("[?{actor} ]stops: {object}", sim, r, full);
+    case V_FAILED:
+        return PHRASE("[?{actor} notices that its lease is lost|error: {object}]", sim, r, pin->kind == PIN_PREVENTED);
     case V_RENEWS_LEAD:
         return PHRASE("[?[?shortens|extends] ]lease [?to {}|for ever]", full, r->field[RENEWS_LEAD_SHORTER] != 0,
                       r->tag[RENEWS_LEAD_UNTIL] != TAG_NONE, picture_time_words(p, r->field[RENEWS_LEAD_UNTIL]));

@@ -56,16 +56,19 @@ int picture_put_sentence(struct picture *p, int top)
     return height + picture_paragraph(p, within, x, "soft halo", picture_shortened(p, rule_words(p)));
 }
 
+/* A wrong result is left out, because it follows from nearly any failure. */
 static struct text other_violations(const struct picture *p)
 {
     const struct run *r = p->line.h.run;
-    rule_set named = p->failure == NULL ? 0 : RULE_BIT(p->failure->invariant);
+    rule_set named = RULES_OF_RESULTS | (p->failure == NULL ? 0 : RULE_BIT(p->failure->invariant));
     struct text t = {0};
     for (uint32_t i = 0; i < r->n_violations; i++)
         if (violation_is_failure(r, i) && !(named >> r->violation[i].invariant & 1)) {
             SAY(&t, "[?, ]{}", t.n > 0, rule_of(p->line.h.plan, r->violation[i].invariant)->name);
             named |= RULE_BIT(r->violation[i].invariant);
         }
+    if (p->failure != NULL && outcome_false_always(r) != NULL)
+        SAY(&t, "[?, ]line {}", t.n > 0, r->c->expectations[outcome_false_always(r)->expectation].line);
     return t;
 }
 

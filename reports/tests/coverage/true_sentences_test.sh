@@ -74,4 +74,9 @@ says 'Case unlocked:'
 for n in 1 2 3 4 5 6 7 8 9 10; do echo "case more-$n"; done >>cases.fence
 check "cases that are left out are mentioned" 0 coverage cases.fence -j 1 --work 1%
 says 'Only the first and the last of 12 cases'
+printf '%s\n' 'fencepost 2' 'store db' 'node c' 'c:' '  write db/n 1' 'test before db commits c: pause db for 7s' >slow.fence
+cover "a write that a paused store finishes late has happened" slow
+says '[x] gets no answer, but has happened'
+says '[ ] gets no answer, and has not happened'
+
 conclude
