@@ -7,11 +7,13 @@
 
 #include <sys/syscall.h>
 
-/* A handler returns what becomes of the thread. If it has done nothing, the kernel runs the call as it was made. */
+/* A handler returns whether the thread is resumed or stays parked. If the handler has done nothing, the kernel runs
+ * the call as it was made. */
 enum next { GOES_ON, STOPS };
 struct thread;
 typedef enum next call_handler(struct thread *t);
 
+/* call_table.c explains each treatment above its rows. */
 enum call_treatment { CALL_LACKING, CALL_HANDLED, CALL_MAPS_MEMORY, CALL_ALLOWED, CALL_IGNORED, CALL_OPTIONAL };
 
 /* What a call does if the last part of its path is a symbolic link. */

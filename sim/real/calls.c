@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls.c - makes the seccomp filter from the table of system calls, and hands each stop to its row's handler.
+ *
+ * The filter is a classic BPF program. For each call it returns ALLOW (the kernel runs it), FAIL with an errno, or
+ * TRACE (the thread stops, and calls_handle() is called). A call of another ABI kills the process. engine_part.h
+ * explains handlers. For debugging, FENCEPOST_LOG_CALLS=FILE logs each call that stops, with its result.
  */
 #include "sim/real/engine_part.h"
 
@@ -36,8 +40,10 @@ static uint32_t action_of(uint32_t number)
     }
 }
 
+/* Appends two instructions, which return `action` if the outcome of the comparison with `value` equals `returns_if`. */
 static void add_test(uint16_t jump, uint32_t value, bool returns_if, uint32_t action)
 {
+    ASSERT(filter_length + 2U <= sizeof filter / sizeof *filter);
     filter[filter_length++] = (struct instruction){jump, !returns_if, returns_if, value};
     filter[filter_length++] = (struct instruction){RETURN, 0, 0, action};
 }
@@ -154,6 +160,7 @@ static void log_call(const struct thread *t)
     const struct path_argument *named = name == NULL ? NULL : call_table[t->call.number].path;
     const uint64_t *arg = t->call.arg;
     char path[PATH_MAX] = "";
+    /* A row without paths is all zeros, so its `path` equals its `folder`. */
     if (named != NULL && named->path != NO_ARG && named->path != named->folder)
         peek_text(t, arg[named->path], path, sizeof path);
     for (char *c = path; *c != '\0'; c++)

@@ -13,6 +13,7 @@
 
 #define FIRST_MAPPING UINT64_C(0x600000000000)
 
+/* A bump allocator that leaves a page between mappings. A size of 2^44 or more reserves nothing. */
 static uint64_t choose_address(struct process *p, uint64_t size)
 {
     const uint64_t huge_page = 2 << 20, unit = size >= huge_page ? huge_page : PAGE;
@@ -36,7 +37,7 @@ enum next call_mremap(struct thread *t)
     return GOES_ON;
 }
 
-/* malloc then uses mmap. A static glibc cannot start without brk. */
+/* Makes brk fail, so that malloc uses mmap. A static glibc cannot start without brk, and keeps it. */
 enum next call_brk(struct thread *t) { return t->process->is_static ? GOES_ON : answer(t, 0); }
 
 /* --- System V segments --------------------------------------------------------------------------------------- */

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls_process.c - process ids, signals, and what a program may know of its machine.
+ *
+ * Programs see virtual process ids (threads.c), so these handlers translate ids in arguments and results. A signal
+ * reaches only processes of the sender's node. The machine always shows one core and 8 GB, and its random bytes come
+ * from the node's own generator, so that runs repeat. engine_part.h explains handlers.
  */
 #include "sim/real/engine_part.h"
 
@@ -145,7 +149,7 @@ enum next call_tgkill(struct thread *t) { return signal_thread(t, (int)t->call.a
 
 enum next call_clone(struct thread *t)
 {
-    const uint64_t pidfd = 0x1000, namespaces = 0x7E020000;
+    const uint64_t pidfd = 0x1000, namespaces = 0x7E020000; /* CLONE_PIDFD, and the CLONE_NEW flags */
     if (t->call.arg[0] & (CLONE_UNTRACED | namespaces))
         return call_is_lacking(t, " for an untraced process or a namespace");
     return t->call.arg[0] & pidfd ? answer(t, -EINVAL) : GOES_ON;
@@ -164,7 +168,7 @@ enum next call_exit_group(struct thread *t)
     return GOES_ON;
 }
 
-/* These would shut the engine out, or let the program out. */
+/* These options would hide the program from the engine, or give it the real cycle counter. */
 enum next call_prctl(struct thread *t)
 {
     switch ((int)t->call.arg[0]) {

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls_time.c - clocks, sleeps and busy waits.
+ *
+ * A clock reads engine.now plus its *origin*, which includes the node's `lead` (struct shared in engine_part.h). A
+ * sleep parks its thread until a virtual deadline. Computing takes no virtual time, so a loop that polls a clock would
+ * never end. Therefore each node has a budget of READINGS per instant, and spin() parks the thread that exhausts it.
  */
 #include "sim/real/engine_part.h"
 

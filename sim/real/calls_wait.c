@@ -72,7 +72,7 @@ bool futex_waits_for_wall_time(const struct call *call)
     return ((uint32_t)call->arg[1] & ~(uint32_t)PRIVATE) == (WAIT_BITSET | ON_WALL_CLOCK);
 }
 
-/* Every waiter must expect to be woken for nothing, so the rarer operations wake them all. */
+/* Futex users must tolerate spurious wake-ups, so the rarer operations wake all waiters. */
 enum next call_futex(struct thread *t)
 {
     const uint64_t *arg = t->call.arg;
@@ -92,9 +92,11 @@ enum next call_futex(struct thread *t)
 
 /* --- descriptors and signals --------------------------------------------------------------------------------- */
 
+/* The address of a timeout of zero, in the thread's memory. */
 static uint64_t no_time(const struct thread *t) { return scratch(t, 1, (int64_t[2]){0}, 16); }
 
-/* Node spins on a poll while it waits for V8's threads, so a call that returns at once gives those a turn. */
+/* Ends a wait that was tried with a timeout of zero: parks the thread if it has to wait on. Node.js spins on a poll
+ * while it waits for V8's threads, so a call that returns at once gives the other threads a turn. */
 static enum next finish_try(struct thread *t, bool is_ready, ns timeout)
 {
     ns deadline = deadline_after(t, timeout);

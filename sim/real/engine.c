@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * engine.c - the process that plays one run: its set-up, its main loop, its limits and its end.
+ *
+ * play_run() starts the servers, then the workers, and at last the final commands. Each phase uses the loop in play():
+ * apply the faults that are due, deliver packets, and run each node until all its threads wait. If none of that did
+ * anything, virtual time jumps to the next deadline. A real timer drives the watchdog, engine_watch(), which ends a run
+ * whose virtual time no longer advances. engine_part.h defines the terms.
  */
 #include "sim/real/engine_part.h"
 
@@ -38,7 +43,7 @@ static _Noreturn void kill_all_and_exit(void)
             (void)kill(t->process->pid, SIGKILL);
     for (pid_t pid; (pid = waitpid(-1, &status, __WALL)) > 0 || errno == EINTR;)
         if (pid > 0 && WIFSTOPPED(status))
-            (void)kill(pid, SIGKILL); /* it was born a moment ago */
+            (void)kill(pid, SIGKILL); /* a new child that the engine did not know yet */
     _exit(0);
 }
 
@@ -108,7 +113,7 @@ void engine_watch(const struct node *n)
     if (!has_ticked)
         return;
     has_ticked = 0;
-    static struct process own;
+    static struct process own; /* pid 0 stands for the engine itself */
     engine_count_cpu(&own);
     for (uint32_t i = 0; i < engine.n_nodes; i++)
         FOR_THREADS (t, &engine.node[i])
@@ -252,6 +257,7 @@ static ns next_deadline(void)
     return next;
 }
 
+/* The subset of these nodes that have threads, or are waiting to restart. */
 static uint32_t running(uint32_t nodes)
 {
     for (uint32_t i = 0; i < engine.n_nodes; i++)
@@ -259,7 +265,7 @@ static uint32_t running(uint32_t nodes)
     return nodes;
 }
 
-/* Plays up to a time, or until these nodes have ended. */
+/* Plays up to a time, or until the `awaited` nodes have ended. With an empty set, only the time counts. */
 static void play(ns until, uint32_t awaited)
 {
     while (engine.now < until && (awaited == 0 || running(awaited) != 0 || faults_will_restart(awaited))) {
@@ -279,7 +285,8 @@ static void play(ns until, uint32_t awaited)
 
 static void start_nodes(uint32_t nodes)
 {
-    for (uint32_t i = 0; i < engine.plan->n_faults; i++) /* one that has crashed before its start waits */
+    /* A node that has crashed before its start is not started here. */
+    for (uint32_t i = 0; i < engine.plan->n_faults; i++)
         if (engine.run->injected >> i & 1 && engine.plan->fault[i].action == REAL_CRASH)
             nodes &= ~engine.plan->fault[i].nodes;
     for (uint32_t i = 0; i < engine.plan->n_nodes; i++)

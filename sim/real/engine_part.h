@@ -10,6 +10,17 @@
  *  4. Time jumps to the next deadline only at quiescence: no thread can run, and each has asked since the last change.
  *
  * Each run has a process of its own, so its state is one global, and it frees nothing at its end.
+ *
+ * A *stop* is a ptrace stop. At a stop for a system call, the handler finds the call in t->call, and has four choices:
+ *
+ *     return GOES_ON               the kernel runs the call as it was made
+ *     answer(t, result)            the call is skipped, and returns this result
+ *     run_call(), INJECT()         the thread makes another call, whose result becomes the answer
+ *     wait_and_repeat()            the thread is *parked* (left stopped), and later makes the same call again
+ *
+ * A *change* is anything that may end a wait, such as a completed call or a packet; node_changed() counts them. A
+ * *lack* is a feature that the engine does not simulate. A *worker* is a node that is no server. The *final commands*
+ * are those of the scenario's `output` expressions; they run after the workers, on an extra node.
  */
 #ifndef FENCEPOST_SIM_LINUX_ENGINE_PART_H
 #define FENCEPOST_SIM_LINUX_ENGINE_PART_H
@@ -23,8 +34,8 @@
 
 enum {
     THREADS_MAX = 500,
-    FIRST_CLUSTER = 100 /* its address, from the first */,
-    FIRST_ID = 5000000,
+    FIRST_CLUSTER = 100 /* cluster i has the address FIRST_ADDRESS + FIRST_CLUSTER + i */,
+    FIRST_ID = 5000000, /* virtual process ids begin here, above all real ids */
     IDS_PER_NODE = 100000,
     SCRIPT_ARGUMENTS_MAX = 8192,
     PAGE = 4096
@@ -67,7 +78,7 @@ enum thread_state {
 struct process {
     struct process *next; /* of its node, in the order of their creation */
     pid_t pid;
-    int id;
+    int id; /* the virtual pid, which programs see */
     uint32_t threads;
     uint64_t mapped; /* how much address space the engine has handed out */
     struct process *parent;
@@ -79,9 +90,9 @@ struct process {
     ns started_at;
     uint32_t pauses;                    /* the faults that pause it alone, a bit each */
     bool is_stopped, has_reported_stop; /* by SIGSTOP, and to its parent */
-    bool has_acted;
-    struct real_event *first_line; /* that it has printed */
-    struct real_process *listed;
+    bool has_acted;                     /* it has sent or printed, or a child has for it (processes.c) */
+    struct real_event *first_line;      /* that it has printed */
+    struct real_process *listed;        /* its row in run->process, or NULL */
 };
 
 enum { NOT_BEGUN = -1 }; /* a fault has stopped the thread in front of its call */
@@ -96,29 +107,29 @@ struct thread {
     ns deadline;
     uint64_t seen;          /* the count of changes when it was parked */
     uint32_t tries_in_vain; /* how often in a row it has made its call again, and found nothing */
-    bool has_written_byte;  /* by its last call */
+    bool has_written_byte;  /* its last call was a write() of one byte */
     bool may_have_signal;
     bool takes_signal; /* it was last resumed with one */
 
     struct call call; /* at which it stands */
     struct registers registers;
-    bool repeats;   /* it was wound back, and will make this call again */
+    bool repeats;   /* the thread was rewound, and will make this call again */
     bool is_repeat; /* for handlers: it has made this call before */
     bool has_run;   /* the kernel has run a call at this stop, so another one needs a new stop */
     bool restarts;  /* after a signal handler, this call is made again */
     ns call_ends;   /* the call's deadline, or NOT_BEGUN */
     uint64_t moved; /* bytes that a blocking call has written or read so far */
-    uint64_t rest;  /* where a sleep that is interrupted stores what is left of it */
+    uint64_t rest;  /* the address at which an interrupted sleep stores its remaining time, or 0 */
 
     uint32_t waited;                      /* see struct real_event */
     struct real_event *reading, *writing; /* its latest reading transaction in SQLite, and its open writing one */
 
-    uint64_t futex_order;
-    bool is_woken;
-    bool has_downgraded; /* by its last event of a file lock */
-    ns spins_since;      /* NS_NEVER: it has waited or done something since it last spun */
-    int put_off_signal;
-    int fork_result;
+    uint64_t futex_order;       /* engine.order when its futex wait began */
+    bool is_woken;              /* its futex wait has been woken */
+    bool has_downgraded;        /* its last event of a file lock was a downgrade */
+    ns spins_since;             /* NS_NEVER: it has waited or done something since it last spun */
+    int put_off_signal;         /* a signal to send when the thread is next resumed, or 0 */
+    int fork_result;            /* the virtual pid that its fork must return, or 0 */
     bool has_changed_arguments; /* of an execve; if that fails, they are restored */
     struct thread *vfork_parent;
 };
@@ -132,7 +143,7 @@ struct node {
     uint64_t changes;
     uint32_t reboots;
     ns wall_offset;
-    uint64_t random, ticks;
+    uint64_t random, ticks; /* the state of its random generator; its readings of the cycle counter */
     uint64_t sent, printed; /* bytes */
 
     struct process *last_actor; /* that sent or printed */
@@ -148,7 +159,7 @@ struct node {
     struct shared *shared;
     int shared_file, terminal;
     struct stat terminal_file;
-    char line[REAL_TEXT_BYTES];
+    char line[REAL_TEXT_BYTES]; /* the printed line that has no newline yet */
     size_t line_length;
 };
 
@@ -157,8 +168,8 @@ struct engine {
     const struct real_plan *plan;
     struct real_run *run;
     size_t text_room;
-    char folder[ROOT_BYTES + 8], upper[ROOT_BYTES + 16];
-    char work[PATH_MAX]; /* under which the kernel finds the folder in which nodes start */
+    char folder[ROOT_BYTES + 8], upper[ROOT_BYTES + 16]; /* the slot's folder, and the overlay's upper folder in it */
+    char work[PATH_MAX];                                 /* the real path of the folder in which workers start */
     dev_t upper_device;
     bool spans_devices; /* a folder of another device than that has been copied */
     struct early_copies *early_copies;
@@ -166,14 +177,14 @@ struct engine {
     struct node node[REAL_NODES_MAX + 1];
     uint32_t n_nodes, n_threads;
     ns now;
-    uint64_t changes; /* on all nodes */
-    uint64_t order;   /* counts up, for first come, first served */
-    uint32_t paused, closed[REAL_NODES_MAX + 1];
+    uint64_t changes;                            /* on all nodes */
+    uint64_t order;                              /* counts up, for first come, first served */
+    uint32_t paused, closed[REAL_NODES_MAX + 1]; /* sets of nodes: those paused; by sender, those cut off */
     struct roles roles;
     const struct thread *running;
-    pid_t early_thread; /* a new one that has stopped before its parent told us of it */
+    pid_t early_thread; /* a new thread that has stopped before its parent reported the fork, or 0 */
     bool has_fault_due;
-    bool plays_finals;      /* before that, their node runs the commands of failovers */
+    bool plays_finals;      /* the final commands have begun; until then, their node runs the commands of failovers */
     bool chooses_addresses; /* address randomisation cannot be switched off */
     bool nodes_share;       /* a unix socket may join two nodes, so a change on one may concern all */
 };
@@ -209,7 +220,7 @@ static inline void node_changed(struct node *n)
 /* Ends the run and all its processes. The text follows the node's name, if there is a node. */
 _Noreturn void engine_stop(enum real_trouble trouble, const struct node *n, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-void engine_need(bool good, const char *what); /* else it stops, with errno */
+void engine_need(bool good, const char *what); /* if not good, ends the run with "cannot WHAT" and errno */
 void *engine_alloc(size_t size);
 /* Stops the run if it was told to, or if time has stood still for too long while this node ran. */
 void engine_watch(const struct node *n);
@@ -233,7 +244,7 @@ bool faults_see(enum real_when when, const struct node *n, enum real_event_kind 
 /* The same before an attempt that may fail, and so is not counted yet. */
 bool faults_foresee(const struct node *n, enum real_event_kind verb, const char *text);
 bool faults_are_under_way(void); /* a deployment or a failover */
-bool faults_apply(void);         /* true: one has begun or ended */
+bool faults_apply(void);         /* begins and ends the faults that are due. True: there were any */
 ns faults_next(void);
 bool faults_will_restart(uint32_t nodes);
 bool faults_end_all(void); /* true: a server was paused, down or cut off */
@@ -291,6 +302,7 @@ bool node_has_id(struct node *n, int id); /* of a living thread, or of a zombie 
 void trace(const struct thread *t, int request, uint64_t address, uint64_t data);
 /* The same, for a caller that needs the result. False: the thread was killed, or this stop has no signal to ask for. */
 bool try_trace(const struct thread *t, int request, uint64_t address, uint64_t data);
+/* peek() reads the thread's memory, and poke() writes it. False: the address is bad. */
 bool peek(const struct thread *t, uint64_t address, void *to, size_t size);
 bool poke(const struct thread *t, uint64_t address, const void *from, size_t size);
 void peek_text(const struct thread *t, uint64_t address, char *to, size_t size);
@@ -303,7 +315,7 @@ static inline ns peek_timeout(const struct thread *t, uint64_t address, ns unit)
 void poke_zeros(const struct thread *t, uint64_t address, size_t size);
 void poke_time(const struct thread *t, uint64_t address, ns time, ns unit);
 void poke_random(const struct thread *t, uint64_t address, size_t size);
-/* Copies an argument to where the thread can read it, and returns that address. There are two places. */
+/* Copies an argument into shared page `place` (0 or 1), and returns its address in the thread. */
 uint64_t scratch(const struct thread *t, int place, const void *from, size_t size);
 bool descriptor_stat(const struct thread *t, uint64_t fd, struct stat *st);
 bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX]);  /* as the kernel has it; also of AT_FDCWD */
@@ -343,7 +355,7 @@ static inline struct call with_arg(struct call call, int i, uint64_t value)
 /* --- x86_64.c: all that belongs to the processor ---------------------------------------------------------------- */
 
 extern const uint32_t processor_audit_arch,
-    processor_foreign_calls; /* numbers from the last on belong to another ABI */
+    processor_foreign_calls; /* call numbers from this value on belong to another ABI */
 extern const uint16_t processor_elf_machine;
 void processor_read_call(struct thread *t);
 void processor_set_call(const struct thread *t, const struct call *call);

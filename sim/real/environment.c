@@ -59,8 +59,9 @@ static bool has_command(struct workspace *w, const struct real_plan *plan, const
     return false;
 }
 
-/* In a folder that is closed to it, the shell would take each missing command for a forbidden one.
- * With a plan, the list is a PATH, and only a folder with one of the plan's commands is worth a note. */
+/* Returns a search path without the folders that the programs' user cannot enter: there, the shell would report each
+ * missing command as forbidden. With a plan, the list is a PATH, and only a folder with one of the plan's commands
+ * is worth a note. */
 static const char *open_folders(struct workspace *w, const char *list, const struct real_plan *plan)
 {
     const char *kept = "";

@@ -21,7 +21,7 @@ enum real_event_kind {
     /* No digest has the following kinds. */
     REAL_FILE,  /* an operation on a shared file has succeeded, such as "rmdir ledger.lock" */
     REAL_READS, /* a transaction of SQLite that only reads; the text is the path */
-    REAL_WRITES /* one that has the write lock, or a write to another shared file */
+    REAL_WRITES /* a transaction that has the write lock, or a write to another shared file */
 };
 
 enum { REAL_LAST_PAGE = 31 }; /* of SQLite; its bit stands for all later pages too */
@@ -93,12 +93,12 @@ struct real_run {
     char *texts;
     uint32_t n_events, n_text_bytes;
     uint32_t injected;                    /* the faults that began, a bit each */
-    uint32_t hit_message;                 /* the drops and delays that met one */
+    uint32_t hit_message;                 /* the drops and delays that hit a message, a bit each */
     uint32_t unfinished;                  /* the nodes that still ran at `until` */
     ns end;                               /* before the final commands */
     bool is_whole;                        /* it was played to its end */
     bool uses_network, lacks_file_events; /* the latter: there was no room for all */
-    bool must_restart; /* it says nothing. The workspace has learnt from it, and the plan must be played again */
+    bool must_restart; /* this run is void, and the plan must be played again: see rule 3 of overlay_part.h */
     struct real_problem problem;
     struct real_lacks lacks;
     struct real_process process[REAL_PROCESSES_MAX];

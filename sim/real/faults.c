@@ -4,16 +4,20 @@
  *
  * A fault that waits for a request stops the thread at its `send`. If the network held the request instead, the
  * client's own timeout would fire, which a real pause does not cause.
+ *
+ * Each fault of the plan has a fault_state. Its `begins` is set from the plan, or by faults_see() when the triggering
+ * event comes. faults_apply() begins and ends the faults that are due. Faults can overlap, so it then recomputes the
+ * paused nodes and the cut links from all active faults. A drop or delay stays active until it meets its message.
  */
 #include "sim/real/engine_part.h"
 
 #if ENGINE_IS_BUILT
 
 static struct fault_state {
-    ns begins, ends;
-    uint32_t events, messages; /* that it has counted */
-    uint32_t nodes;            /* a crash takes a node out of its pauses, and out of earlier crashes */
-    uint32_t primary;          /* FAILOVER: the one that it replaces */
+    ns begins, ends;           /* NS_NEVER: not scheduled */
+    uint32_t events, messages; /* the matching events and messages so far */
+    uint32_t nodes;            /* the nodes that it still affects; a later crash takes a node out of this set */
+    uint32_t primary;          /* FAILOVER: the primary that it replaces */
     struct process *process;   /* NULL: it hits whole nodes */
     bool is_on;
 } states[REAL_FAULTS_MAX];
@@ -74,7 +78,10 @@ static void record(enum real_event_kind kind, uint32_t i)
 }
 
 /* These faults end when the programs have done their part, and not at a given time. */
-static bool is_planned(const struct real_fault *f) { return f->action == REAL_DEPLOY || f->action == REAL_FAILOVER; }
+static bool ends_when_done(const struct real_fault *f)
+{
+    return f->action == REAL_DEPLOY || f->action == REAL_FAILOVER;
+}
 
 static bool is_on(enum real_action action)
 {
@@ -100,7 +107,8 @@ static void end(uint32_t i)
     states[i].ends = NS_NEVER;
     if (states[i].process != NULL)
         states[i].process->pauses &= ~(1U << i);
-    if (!is_planned(f) && f->action != REAL_CUT && (f->action > REAL_CUT || states[i].nodes == 0))
+    /* An end is recorded for a deployment, a failover, a cut, and a pause or crash that still affects a node. */
+    if (!ends_when_done(f) && f->action != REAL_CUT && (f->action > REAL_CUT || states[i].nodes == 0))
         return;
     record(REAL_FAULT_ENDS, i);
     for (uint32_t node = 0; node < engine.plan->n_nodes && f->action == REAL_CRASH; node++)
@@ -108,7 +116,7 @@ static void end(uint32_t i)
             node_start(&engine.node[node]);
 }
 
-/* A node that does not run is left alone: one that has done its work would do it again. */
+/* A node that does not run is left alone, because a node that has finished its work would do it again. */
 static void begin_deployment(struct fault_state *s)
 {
     for (uint32_t rest = s->nodes; rest != 0; rest &= rest - 1) {
@@ -162,7 +170,7 @@ static void begin_failover(uint32_t i)
     node_start(n);
 }
 
-/* True: it is over. One that brings no new primary has tested nothing, so the run cannot count as harmless. */
+/* True: the failover is over. Without a new primary it has tested nothing, so the run cannot count as harmless. */
 static bool follow_failover(uint32_t i)
 {
     struct node *n = &engine.node[engine.plan->n_nodes];
@@ -178,7 +186,7 @@ static bool follow_failover(uint32_t i)
     return true;
 }
 
-/* True: it is over. */
+/* Advances an active fault. True: the fault is over. */
 static bool follow(uint32_t i)
 {
     switch (engine.plan->fault[i].action) {
@@ -246,7 +254,7 @@ static void begin(uint32_t i)
         hit_nodes(i);
     else if (!hit_process(i))
         return;
-    if (!f->duplicates) /* that happens only if a datagram follows */
+    if (!f->duplicates) /* a duplication counts as injected only when it meets a datagram */
         engine.run->injected |= 1U << i;
     states[i].ends = f->duration == NS_NEVER ? NS_NEVER : engine.now + f->duration;
     states[i].nodes = f->nodes;
@@ -257,6 +265,7 @@ static void begin(uint32_t i)
         begin_failover(i);
 }
 
+/* Recomputes the paused nodes, the cut links and the machines that are down. */
 static void sum_up(void)
 {
     uint32_t off = 0;
@@ -319,7 +328,7 @@ bool faults_end_all(void)
         states[i].events = UINT32_MAX;
         states[i].nodes &= f->action == REAL_CRASH && f->duration == NS_NEVER ? 0 : engine.plan->servers;
         wakes_server |= states[i].is_on && (f->action == REAL_CUT || (f->action <= REAL_CRASH && states[i].nodes != 0));
-        if (states[i].is_on && is_planned(f) && (states[i].nodes != 0 || f->action == REAL_FAILOVER))
+        if (states[i].is_on && ends_when_done(f) && (states[i].nodes != 0 || f->action == REAL_FAILOVER))
             wakes_server = true;
         else if (states[i].is_on)
             end(i);

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * nodes.c - starts a node's command under ptrace, and ends its processes.
+ *
+ * node_start() forks. The child resets what it has inherited, asks to be traced, installs the seccomp filter, and runs
+ * `sh -c COMMAND`. A crash sends SIGKILL to all of a node's processes. A deployment sends SIGTERM, and SIGKILL after a
+ * grace period. This file also follows the replicas' log lines, to learn which is the primary.
  */
 #include "sim/real/engine_part.h"
 
@@ -10,6 +14,7 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
+/* CANNOT_TRACE is an exit status of the child. */
 enum { OWN_VARIABLES = 5, CANNOT_TRACE = 125 };
 #define NEW_START NS_PER_S /* after the end of a node in a deployment */
 

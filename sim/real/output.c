@@ -59,7 +59,7 @@ static bool has_folder_at(const char *line, size_t length, size_t at, const char
            (end == length || !is_in_name(line[end]));
 }
 
-/* Without colours, and without the paths that differ from run to run or from clone to clone. */
+/* Copies a line without colours, and without the paths that differ from run to run or from clone to clone. */
 static void tidy(const char *line, size_t length, char text[REAL_TEXT_BYTES])
 {
     const char *here = engine.workspace->here;

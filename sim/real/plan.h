@@ -36,9 +36,9 @@ struct real_node {
 /* Servers of which one is the primary. */
 struct real_cluster {
     const char *name;
-    uint32_t replicas;
-    const char *primary, *standby[2]; /* in their logs */
-    const char *reads;                /* " GET PING " */
+    uint32_t replicas;                /* the set of servers that can be the primary */
+    const char *primary, *standby[2]; /* the texts in a replica's log that announce these roles */
+    const char *reads;                /* the commands that change no data, between spaces: " GET PING " */
     const char *failover;             /* the command that hands over to another replica */
     bool has_terms, can_fail_over;
 };
@@ -127,8 +127,8 @@ struct real_plan {
     bool records_writes; /* also to files that are no SQLite databases */
     struct real_limits limits;
     void (*describe)(struct real_message *message);
-    /* Gets the run so far, and returns the time up to which it goes on before the next call. `run->end` ends it.
-     * NULL: it ends at `until`. */
+    /* Gets the run so far, and returns the time up to which the run goes on before the next call. Returning
+     * `run->end` ends the run. NULL: the run ends at `until`. */
     ns (*next_stop)(const struct real_plan *plan, const struct real_run *run);
     const struct real_program_folder *program_folders; /* the last row has no program */
     struct real_rules *rules;                          /* for the judge; the engine does not look at them */
@@ -150,7 +150,7 @@ static inline bool real_is_worker(const struct real_plan *p, uint32_t node)
 
 struct roles {
     uint32_t primaries;
-    /* It counts up with each promotion of a standby. An old primary that only starts again keeps its rank. */
+    /* Each promotion of a standby gets a higher rank. An old primary that only starts again keeps its rank. */
     uint32_t rank[REAL_NODES_MAX];
 };
 

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * processes.c - the single processes of a node: how a fault names one, and which of them a search should aim at.
+ *
+ * A fault names a process by a part of its *title*, which is its command line without folders. A process *acts* when it
+ * sends or prints. Processes of one node that act in turns, such as a worker and its heartbeat, can fail separately, so
+ * they are listed in run->process for the search.
  */
 #include "sim/real/engine_part.h"
 

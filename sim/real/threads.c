@@ -4,6 +4,10 @@
  *
  * The kernel ends the threads of a process at its own pace. The engine waits for each such death at once, so that none
  * is seen a moment later in one run than in the next.
+ *
+ * thread_run() is the ptrace loop: it resumes the thread, waits for its next stop, and passes that to take_stop(),
+ * until a handler parks the thread (engine_part.h). An ended thread stays in its list as THREAD_GONE until
+ * threads_sweep(), so pointers to it stay valid. Any call of thread_wait() can end a thread.
  */
 #include "sim/real/engine_part.h"
 
@@ -12,6 +16,7 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+/* The kernel's internal restart errors, and the stop signal at the exit of a system call. */
 enum { ERESTARTSYS = 512, ERESTARTNOHAND = 514, CALL_ENDS = SIGTRAP | 0x80 };
 
 /* --- ids ----------------------------------------------------------------------------------------------------- */
@@ -19,7 +24,7 @@ enum { ERESTARTSYS = 512, ERESTARTNOHAND = 514, CALL_ENDS = SIGTRAP | 0x80 };
 /* Redis seeds itself from its process id, so programs see virtual ones. They lie above all real ids, so a number shows
  * which kind it is: libc keeps the real id of a thread, and passes it to tgkill. */
 enum { IDS_END = FIRST_ID + IDS_PER_NODE * (REAL_NODES_MAX + 1) };
-static int *counterpart; /* by an id of either kind; 0: none. Only the pages that are used take memory */
+static int *counterpart; /* maps real ids to virtual ids and back; 0: none. Only the pages that are used take memory */
 
 static int counterpart_of(int id) { return counterpart != NULL && id > 0 && id < IDS_END ? counterpart[id] : 0; }
 
@@ -233,7 +238,7 @@ static void has_executed(struct thread *t)
     t->has_changed_arguments = false;
 }
 
-/* A handler interrupts a parked call. The kernel then decides between EINTR and a restart. */
+/* A signal handler interrupts a parked call. The kernel then decides between EINTR and a restart. */
 static void interrupt_call(struct thread *t)
 {
     t->repeats = false;
@@ -248,7 +253,7 @@ static void interrupt_call(struct thread *t)
     t->moved = 0;
 }
 
-/* Returns the signal that the thread gets. */
+/* Handles a stop for a signal. Returns the signal to deliver, or 0. */
 static int has_signal(struct thread *t, int signal)
 {
     struct node *n = t->node;
@@ -318,6 +323,7 @@ void thread_run(struct thread *t)
     t->deadline = NS_NEVER;
     t->may_have_signal = false;
     vdso_show_time(n);
+    /* A thread that is already in a busy wait gets a smaller budget of clock readings. */
     if (t->spins_since != NS_NEVER && n->shared->readings > READINGS / 20)
         n->shared->readings = READINGS / 20;
     if (is_in_vain && t->repeats) {

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * workspace.c - makes the temporary folder, has it removed whatever happens, and starts an engine for each run.
+ *
+ * slot_start() forks an engine, which writes its events into shared memory; slot_take() copies them out. The *cleaner*
+ * is a process that blocks on a pipe, the *lifeline*. Fencepost and each engine hold its write end, so the cleaner
+ * wakes when they have all gone, even by SIGKILL, and removes the folder. workspace_part.h shows the folder's layout.
  */
 #include "sim/real/workspace_part.h"
 
@@ -103,8 +107,8 @@ static void choose_user(struct workspace *w, const char *name, struct real_probl
 
 /* --- the folder ---------------------------------------------------------------------------------------------- */
 
-/* It has a session and a name of its own, so that neither Ctrl-C nor `pkill fencepost` ends it. Programs that are
- * being killed may still make a file, so it tries more than once. */
+/* The cleaner has a session and a name of its own, so that neither Ctrl-C nor `pkill fencepost` ends it. Programs
+ * that are being killed may still make a file, so the cleaner tries more than once. */
 static _Noreturn void clean_up_later(const char *root, int folder, int lifeline)
 {
     char byte;
@@ -149,6 +153,7 @@ static int make_root(struct workspace *w)
     return root;
 }
 
+/* Gives the folder to the programs' user, and closes the descriptor. */
 static bool hand_over(const struct workspace *w, int folder)
 {
     bool good = folder >= 0 && (!w->changes_user || fchown(folder, w->user, w->group) == 0);

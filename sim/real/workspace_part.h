@@ -48,12 +48,13 @@ struct slot {
 
 struct workspace {
     char root[ROOT_BYTES], data[ROOT_BYTES + 8];
+    /* The scenario's folder; and the first needed folder that `user` cannot enter, or "". */
     char here[PATH_MAX], closed[PATH_MAX];
     const char *writable[REAL_LIST_MAX]; /* absolute, and without links */
     uint32_t n_writables;
     struct early_copies early_copies; /* what all runs so far have needed */
     struct timespec made_at;          /* no file of a run has an earlier real time */
-    bool changes_user;
+    bool changes_user;                /* programs run as `user`, who is not the user of Fencepost */
     uid_t user;
     gid_t group;
     const char *variable[VARIABLES_MAX];

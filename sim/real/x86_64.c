@@ -12,12 +12,14 @@
 #include <sys/user.h>
 #include <sys/wait.h>
 
+/* AUDIT_ARCH_X86_64, and the bit that marks the calls of the x32 ABI. */
 const uint32_t processor_audit_arch = 0xC000003E, processor_foreign_calls = 0x40000000;
 const uint16_t processor_elf_machine = EM_X86_64;
 
 /* --- registers ----------------------------------------------------------------------------------------------- */
 
 enum { SYSCALL_BYTES = 2 };
+/* In orig_rax, this value makes the kernel skip the call. */
 #define NO_CALL UINT64_MAX
 
 static struct user_regs_struct saved(const struct thread *t)
@@ -162,9 +164,10 @@ bool processor_emulate_counter(struct thread *t, uint64_t value)
 
 /* --- the clock functions of the vDSO ------------------------------------------------------------------------- */
 
-/* Each takes one from shared.readings and divides the time and its lead into seconds and the rest. When none is left,
- * or for an unusual clock, it makes the real call.
- * The mask 0xf3 has the wall clocks 0 and 5, and the monotonic clocks 1, 4, 6 and 7. */
+/* Each function decrements shared.readings, adds the lead to the time, and splits the sum into seconds and the rest.
+ * When no readings are left, or for an unusual clock, it makes the real call. From %rcx, the offsets 0, 8, 16 and 24
+ * are `wall`, `monotonic`, `lead` and `readings`. The mask 0xf3 has the wall clocks 0 and 5, and the monotonic
+ * clocks 1, 4, 6 and 7. */
 _Static_assert(SHARED_ADDRESS + offsetof(struct shared, wall) == 0x4ff000001000, "the code below has this address");
 __asm__(".pushsection .rodata\n"
         "fencepost_clock_gettime:\n"

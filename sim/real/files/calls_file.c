@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls_file.c - the calls that open, make, change, move or remove a file. Each first copies what it would change.
+ *
+ * A handler resolves the path, announces the event (file_events.c), copies the file to the upper folder (copies.c),
+ * runs the call on the copy, and updates the virtual times (file_times.c). If the announcement returns STOPS, a fault
+ * comes first, and the handler later runs again from its start. overlay_part.h has the terms and the invariants.
  */
 #include "sim/real/files/overlay_part.h"
 
@@ -27,7 +31,8 @@ static void set_times_of_descriptor(const struct thread *t, uint64_t fd, unsigne
         file_times_update(t->node, &st, which);
 }
 
-/* Its entry was made or removed. A folder can be a lock too, as in `mkdir lock; echo $$ >lock/pid`. */
+/* Updates a folder's times after this entry was made or removed. A folder can be a lock too, as in `mkdir lock; echo
+ * $$ >lock/pid`. */
 static void set_time_of_folder(const struct thread *t, const struct file *entry)
 {
     struct kernel_path path = overlay_path(entry);
@@ -80,7 +85,7 @@ static unsigned touched_times(const struct thread *t)
 
 /* --- what cannot be copied ----------------------------------------------------------------------------------- */
 
-/* Where Linux would forbid the change too, the program only gets the error. */
+/* Ends the run for a change to a file that cannot be copied. If Linux would forbid it too, the program gets EACCES. */
 static int forbid(const struct file *f)
 {
     if (f->type == 0 ? geteuid() != 0 : access(overlay_path(f).text, W_OK) != 0)
@@ -88,7 +93,8 @@ static int forbid(const struct file *f)
     refuse_change(f->path, f->layer == LAYER_KERNEL ? "it belongs to the kernel" : "it is a device");
 }
 
-/* Whoever has started Fencepost could have made this change, so its failure must not pass for the program's own. */
+/* Resolves a path that is to be changed. If only the switch to the programs' user forbids that, the run ends:
+ * whoever started Fencepost could have made the change, so the failure must not pass for the program's own. */
 static int resolve_for_change(const struct thread *t, int which, struct file *f)
 {
     const int error = path_resolve(t, which, f);
@@ -111,7 +117,7 @@ static bool keeps_no_data(const struct file *f)
     return (kind == TERMINALS && number != CONSOLE) || lies_in(f->path, "/dev/pts");
 }
 
-/* Such as /proc/self/oom_score_adj. */
+/* Whether the file is a setting of one of the node's threads, such as /proc/self/oom_score_adj. */
 static bool is_own_setting(const struct thread *t, const struct file *f)
 {
     char folder[32];

@@ -34,7 +34,8 @@ static bool read_lock(const char *line, struct lock *lock)
     return true;
 }
 
-/* NULL: the call is no event. If `wanted` has an owner, only the locks of that process count. */
+/* The verb of the event for this change of locks; NULL: the call is no event. If `wanted` has an owner, only the
+ * locks of that process count. */
 static const char *verb_for(const struct thread *t, struct lock wanted)
 {
     char info[PAGE];
@@ -57,6 +58,7 @@ static const char *verb_for(const struct thread *t, struct lock wanted)
     return before == SHARED && !t->has_downgraded ? "read-release" : "release";
 }
 
+/* `attempt` is the non-blocking form of the thread's call. waits: the thread's own call would block. */
 static enum next change_lock(struct thread *t, struct lock wanted, struct call attempt, bool waits)
 {
     char path[PATH_MAX];

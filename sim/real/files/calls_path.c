@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls_path.c - the paths of a call, and the calls that only look at a file or a folder.
+ *
+ * The first section resolves the path arguments that a call's row in call_table.c describes, and *reroutes* them: it
+ * replaces the program's path by the real path of the file. The handlers of stat, readlink, getcwd and getdents then
+ * hide the overlay (overlay_part.h): they show the original paths and inode numbers, virtual times and merged folders.
  */
 #include "sim/real/files/overlay_part.h"
 
@@ -100,6 +104,7 @@ int64_t path_run(struct thread *t, const struct file *f)
 
 /* --- looking at a file --------------------------------------------------------------------------------------- */
 
+/* The nth argument after the call's path. */
 static uint64_t behind_path(const struct thread *t, int nth) { return t->call.arg[argument(t, 0)->path + nth]; }
 
 enum next call_look(struct thread *t)
@@ -161,7 +166,7 @@ static bool shows_other_owner(const struct file *f)
     return f->layer == LAYER_ORIGINAL && engine.workspace->changes_user && lies_in(f->path, engine.workspace->here);
 }
 
-/* It also finds the path that disguise_file() needs. */
+/* Stats the file that the call names, and finds the path that disguise_file() needs. */
 static int stat_of_call(const struct thread *t, struct stat *st, struct kernel_path *path)
 {
     struct file f;
@@ -287,6 +292,7 @@ static size_t put_entry(const struct thread *t, unsigned char *to, size_t room, 
 {
     const char *name = listing->names.text.row[i];
     const uint64_t next = (uint64_t)i + 1;
+    /* The name is followed by a NUL, the type takes a byte, and entries are aligned to 8 bytes. */
     const uint16_t size = (uint16_t)((TYPE_OR_NAME + strlen(name) + 2 + 7) / 8 * 8);
     if (size > room)
         return 0;

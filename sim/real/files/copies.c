@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * copies.c - copy-up: gives the run its own copy of a file, or ends the run if that cannot be done.
+ *
+ * As in overlayfs, the parent folders are copied first, without their entries. Then the file is copied with its mode,
+ * times and extended user attributes. A table maps each copy's inode to the stat of its original, for file_identity.c.
+ * If a program still has the original open, the run restarts (rule 3 of overlay_part.h, which also has the terms).
  */
 #include "sim/real/files/overlay_part.h"
 
@@ -91,14 +95,14 @@ static mode_t mode_of_copy(const char *path, const struct stat *st)
     return mode;
 }
 
-/* If it cannot even be looked at, the attempt to copy it will say so. */
+/* True also if the original cannot be examined: the attempt to copy it will then report the error. */
 bool may_write_original(const struct file *f)
 {
     struct stat st;
     return geteuid() == 0 || original_stat(f->path, &st) != 0 || mode_of_copy(f->path, &st) & S_IWUSR;
 }
 
-/* Each read and each stat needs one, and snprintf would be a large part of their cost. */
+/* Encodes device and inode as a key for hash tables. Each read and stat needs a key, and snprintf would be too slow. */
 struct inode_name inode_name(const struct stat *st)
 {
     struct inode_name name = {""};
@@ -215,7 +219,7 @@ static bool make_like(const char *path, const struct stat *st, bool with_content
     return chmod(to.text, mode_of_copy(path, st)) == 0;
 }
 
-/* The copy of a file with several hard links has one more, by which the copies of the others are made. */
+/* The copy of a file with several hard links gets an extra link here, from which its other names are linked. */
 static struct kernel_path spare_link(const struct stat *st)
 {
     struct kernel_path path;
@@ -235,7 +239,7 @@ static bool make_copy(const char *path, const struct stat *st, bool with_content
     return make_like(path, st, true) && (st->st_nlink <= 1 || link(upper_path(path).text, spare_link(st).text) == 0);
 }
 
-/* Its folder has been copied. */
+/* Copies one file or folder. Its parent must have been copied. */
 static void copy_one(const char *path, bool with_contents)
 {
     struct original *o = original_find(path);

@@ -9,7 +9,7 @@
 
 #if ENGINE_IS_BUILT
 
-/* It keeps a new file apart from the originals on the device that it shows. JavaScript's numbers still hold it. */
+/* This bit keeps a new file's inode number apart from those of originals. JavaScript's numbers can still hold it. */
 #define NEW_INODE_BIT (UINT64_C(1) << 48)
 
 /* By the inode of an original with several hard links: how many the run has added, less those that it has removed. */

@@ -14,7 +14,7 @@ enum { DAY = 86400, DAYS_PER_CENTURY = 36500 };
 static struct interner keys;
 static LIST(struct file_times) table;
 
-/* A copy goes by its original. */
+/* A copy's times are kept under the inode of its original. */
 static const struct stat *identity(const struct stat *st)
 {
     const struct copy *copy = copy_find(st);
@@ -26,7 +26,7 @@ static bool is_before(struct timespec a, struct timespec b)
     return a.tv_sec < b.tv_sec || (a.tv_sec == b.tv_sec && a.tv_nsec < b.tv_nsec);
 }
 
-/* The last day before the run stands for the century that begins with it. */
+/* Maps a real time to before the run: the century from REAL_EPOCH - DAY on is compressed into that one day. */
 static struct timespec before_run(struct timespec real)
 {
     const int64_t last_day = REAL_EPOCH - DAY;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * overlay.c - resolves a path in the run's view of the files, and lists a folder there. See overlay_part.h.
+ *
+ * Resolution goes one component at a time, as in the kernel. overlay_step() finds the layer of the next component, and
+ * walk() replaces a symbolic link by its target. There are no whiteout files: a removed original is known as
+ * LAYER_UPPER, and is missing from the upper folder.
  */
 #include "sim/real/files/overlay_part.h"
 
@@ -62,7 +66,7 @@ static int look_in(struct file *f, enum layer layer)
     return 0;
 }
 
-/* f has its own path already, but still the layer of its folder. */
+/* Sets the layer and type of f. On entry, f has its own path, but still the layer of its folder. */
 static int look_up(struct file *f)
 {
     struct stat st;

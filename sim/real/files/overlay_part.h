@@ -28,18 +28,18 @@
 enum { LONGEST_PATH = PATH_MAX - 128 }; /* which leaves room for the path of the upper folder */
 
 enum layer {
-    LAYER_ORIGINAL,
-    LAYER_MERGED,
-    LAYER_UPPER,  /* only the upper folder counts. If the file is not there, it was removed or never made */
-    LAYER_DIRECT, /* it is changed in place: the run's own folder, and the scenario's `writable` folders */
-    LAYER_KERNEL  /* /proc, /sys and terminals, which cannot be copied */
+    LAYER_ORIGINAL, /* the run has no copy of it */
+    LAYER_MERGED,   /* a folder that shows the entries of both its copy and its original */
+    LAYER_UPPER,    /* only the upper folder counts. If the file is not there, it was removed or never made */
+    LAYER_DIRECT,   /* it is changed in place: the run's own folder, and the scenario's `writable` folders */
+    LAYER_KERNEL    /* /proc, /sys and terminals, which cannot be copied */
 };
 
 struct file {
     char path[LONGEST_PATH];
     enum layer layer;
     mode_t type;        /* S_IFREG and so on; 0: it does not exist */
-    bool is_rerouted;   /* on the way to it, the kernel would read the program's path in another way than we did */
+    bool is_rerouted;   /* the kernel would resolve the program's own path differently, so the path must be replaced */
     const char *ending; /* "/" or "/." if the program's path ended so, which matters to some calls */
 };
 
@@ -62,6 +62,7 @@ struct listing {
     bool has_read_original;
 };
 
+/* What the engine has saved of a folder that the programs' user cannot enter. */
 struct closed_folder {
     struct stat st;
     struct statfs filesystem;

@@ -15,7 +15,7 @@ enum { MAPPED_PAGES = 25600, RESIDENT_PAGES = 2560 };
 
 /* --- which processes there are ------------------------------------------------------------------------------- */
 
-/* One that has ended stays until its parent has waited for it. After that, its real id may go to a stranger. */
+/* A process that has ended stays until its parent has waited for it. After that, its real id may be reused. */
 static bool is_reaped(const struct node *n, const struct process *p)
 {
     if (p->threads > 0)
@@ -145,7 +145,7 @@ __attribute__((format(printf, 2, 3))) static void put(struct contents *c, const 
 
 static int shown_id(const char *real) { return virtual_id((pid_t)number_after(real, "", 10)); }
 
-/* To the kernel, all of them are stopped by their tracer. */
+/* The state that /proc shows. The real state is useless, because to the kernel each thread is stopped by its tracer. */
 static const char *state_of(const struct thread *reader, const struct process *p, pid_t tid)
 {
     if (p->threads == 0)

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls_datagram.c - reads and writes on UDP and netlink sockets, one message or several.
+ *
+ * A read takes the bytes from the program's unix socket, and the sender's address from udp.c. A write never reaches the
+ * kernel: its bytes go to udp.c, or to interfaces.c for netlink. A fault can stop a sendmmsg between two messages, and
+ * the repeated call goes on from `batch_sent`. net_part.h defines the terms.
  */
 #include "sim/real/net/net_part.h"
 
@@ -27,6 +31,7 @@ static int64_t receive(struct thread *t, const struct transfer *x)
     if (size < 0 && size != -EFAULT)
         return size;
     memcpy(&m, t->node->shared->scratch[0], sizeof m);
+    /* Sets msg_controllen and msg_flags. */
     if (x->header != 0)
         (void)poke(t, x->header + offsetof(struct message, control_size), (uint64_t[]){0, m.flags}, 12);
     poke_endpoint(t, x->message.name, x->name_size_address, s, udp_take_sender(s, x->flags & MSG_PEEK));

@@ -5,6 +5,9 @@
  *     a file                        the kernel does it
  *     a virtual socket, the output  a write is an event: the engine takes the bytes, and the call is skipped
  *     any other socket, a pipe      it is tried without waiting, and a blocking call goes on when it can
+ *
+ * Each call is first turned into a `struct transfer` (net_part.h), whose *pieces* are its iovecs. A blocking call may
+ * be parked and repeated several times; t->moved counts the bytes that it has transferred so far.
  */
 #include "sim/real/net/net_part.h"
 
@@ -34,7 +37,7 @@ struct transfer transfer_of_message(const struct thread *t, uint64_t header, uin
     return x;
 }
 
-/* Returns them in a static list that ends with a size of 0, and their total size. */
+/* Returns the non-empty pieces in a static list that ends with a size of 0. *size is their total size. */
 static const struct piece *pieces_of(const struct thread *t, const struct transfer *x, uint64_t *size)
 {
     static struct piece list[PIECES_MAX + 1];
@@ -66,7 +69,7 @@ static struct piece next_piece(const struct piece *piece, uint64_t moved)
     return (struct piece){piece->address + moved, piece->size - moved};
 }
 
-/* False: the call cannot wait, and the kernel may run it as it is. */
+/* Fills in x->file and x->socket. False: a call on this descriptor cannot block. */
 static bool examine(const struct thread *t, struct transfer *x)
 {
     if (!descriptor_stat(t, x->fd, &x->file))
@@ -254,7 +257,7 @@ static bool send_on_stream(struct thread *t, struct socket *s, const unsigned ch
     return true;
 }
 
-/* Behind a write of which `t->moved` bytes are sent. */
+/* Ends a write of which `t->moved` bytes are sent. A blocking write that is not whole waits for more room. */
 static enum next finish_stream(struct thread *t, const struct transfer *x, bool is_whole)
 {
     if (!is_whole && transfer_wait(t, x, true) == STOPS)

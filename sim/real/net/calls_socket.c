@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * calls_socket.c - the calls that make, name, connect and shut down sockets.
+ *
+ * For a TCP, UDP or netlink socket, the program gets a unix socket, and the engine keeps the addresses in a `struct
+ * socket` (net_part.h). A TCP listener is bound to a path in the run's folder, to which tcp.c connects when a SYN
+ * arrives. Where socket_at() returns NULL, the socket is not virtual, and unix_sockets.c or the kernel takes the call.
  */
 #include "sim/real/net/net_part.h"
 

@@ -5,6 +5,10 @@
  *
  * The engine takes what a program sends out of its memory. It writes what arrives into the other end of the program's
  * unix socket, so the kernel does the reading and polling.
+ *
+ * A `struct socket` holds what the program believes that it has: a TCP, UDP or netlink socket, with its addresses and
+ * options. Node i has the address 192.0.2.(i + 1). A *flow* is the number of a connection or UDP socket in events. A
+ * send is *put off* if a fault must begin first; the thread repeats the call later. engine_part.h explains handlers.
  */
 #ifndef FENCEPOST_SIM_LINUX_NET_NET_PART_H
 #define FENCEPOST_SIM_LINUX_NET_NET_PART_H
@@ -48,12 +52,12 @@ struct socket_options {
 /* Datagrams, by their arrival. */
 struct datagram_queue {
     struct datagram *first;
-    struct datagram *last_on_time; /* only delayed ones follow it, so most new ones belong here. NULL: unknown */
+    struct datagram *last_on_time; /* only delayed datagrams follow it, so most insertions are here. NULL: unknown */
 };
 
 struct socket {
-    struct socket *next, *next_bound;
-    ino_t inode;
+    struct socket *next, *next_bound; /* the hash chains by inode (sockets.c) and by port (ports.c) */
+    ino_t inode;                      /* of the program's unix socket */
     enum socket_kind kind;
     uint32_t node, id;
     int fd; /* the engine's end of it. -1: not yet open, or closed */
@@ -62,7 +66,7 @@ struct socket {
     struct socket_options options;
 
     /* TCP */
-    struct end *end;
+    struct end *end;           /* its end of a connection, or NULL */
     struct socket *unaccepted; /* the next in a listener's queue */
     bool has_told_progress;    /* a connect has returned EINPROGRESS */
     bool is_listening, has_sent_fin, has_received_fin;
@@ -70,7 +74,7 @@ struct socket {
     /* UDP and netlink */
     struct datagram_queue unread;
     uint32_t flow;       /* the number in its events */
-    uint32_t batch_sent; /* messages of a sendmmsg that a fault has stopped */
+    uint32_t batch_sent; /* how many messages a sendmmsg had sent when a fault stopped it */
 };
 
 static inline bool is_loopback(uint32_t address) { return address == INADDR_ANY || address >> 24 == 127; }
@@ -191,8 +195,10 @@ uint64_t transfer_size(const struct thread *t, const struct transfer *x);
 unsigned char *transfer_bytes(struct thread *t, const struct transfer *x, uint64_t size);
 /* For a call that cannot go on now. It waits, or returns what it has moved, or EAGAIN. */
 enum next transfer_wait(struct thread *t, const struct transfer *x, bool sends);
-/* A fault that is due before an event finds the thread still in front of its call, and one after it just behind. */
+/* Whether the thread repeats a call that a `before` fault has put off. The faults have then counted the event
+ * already. */
 static inline bool was_put_off(const struct thread *t) { return t->is_repeat && t->call_ends == NOT_BEGUN; }
+/* Answers the call. If an `after` fault is due, this parks the thread so that the fault can begin. */
 enum next finish_event(struct thread *t, int64_t result);
 
 enum next datagram_read(struct thread *t, const struct transfer *x);

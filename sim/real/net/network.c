@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * network.c - what TCP and UDP share: the unix sockets between programs and the engine, and the main loop's calls.
+ *
+ * A *hub* is a listening unix socket of the engine. network_attach() connects a program's socket to a hub, and keeps
+ * the accepted end in s->fd. The engine writes arriving data to that end. It also watches all such ends in the epoll
+ * set `closes`, which is how it learns that a program has closed a socket.
  */
 #include "sim/real/net/net_part.h"
 
@@ -17,7 +21,8 @@ struct sockaddr_un network_path(const char *kind, uint64_t number)
     return path;
 }
 
-/* The file outlasts its socket. A listener does not notice this attempt, because it has another type. */
+/* A socket's file outlasts the socket, so this tries to connect. A listener does not notice the attempt, because
+ * `prober` has another type. */
 bool network_path_is_bound(const struct sockaddr_un *path)
 {
     return connect(prober, (const struct sockaddr *)path, sizeof *path) == 0 || errno == EPROTOTYPE || errno == EPERM;

@@ -14,6 +14,7 @@ enum { BUFFER_BYTES = 212992 /* net.core.wmem_max */, BUFFER_MIN = 4608, TCP_INF
 const struct socket_options default_options = {.keep_idle = 7200, .keep_interval = 75, .keep_count = 9, .syn_count = 6};
 static bool has_unix_timeouts;
 
+/* The first three kinds are simulated. The others are only stored, and a change to a NOTED option is reported. */
 enum option_kind { FLAG, NUMBER, BUFFER, HARMLESS, NOTED };
 
 /* clang-format off */

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * ports.c - which node an address leads to, and which socket has a port there.
+ *
+ * Bound sockets are in a hash table by port. port_route() maps an address to a node; a cluster's address leads to its
+ * current primary. port_receiver() then picks the socket that matches best, and spreads senders over the sockets that
+ * share a port by SO_REUSEPORT. A closed TCP socket stays in the table, so that localhost still leads to a crashed
+ * server.
  */
 #include "sim/real/net/net_part.h"
 
@@ -60,7 +65,7 @@ bool port_is_taken(const struct socket *s, struct endpoint e)
     return false;
 }
 
-/* A closed TCP socket stays only so that its port is known, and the new owner sees to that. */
+/* A closed TCP socket stays in the table only to keep its port known. A new owner of the port makes it unnecessary. */
 static void release_closed(const struct socket *s, uint16_t port)
 {
     for (const struct socket *owner = NULL; (owner = port_next(owner, s->kind, s->node, port)) != NULL;)
@@ -122,7 +127,8 @@ int port_refuse(const struct socket *s, struct endpoint to)
     return -ENETUNREACH;
 }
 
-/* Many servers listen only on 127.0.0.1 by default. A scenario may still call them by name. */
+/* From the worst match to the best. OTHER_ADDRESS is accepted because many servers listen only on 127.0.0.1 by
+ * default, and a scenario may still call them by name. */
 enum match { NO_MATCH, OTHER_ADDRESS, ANY_ADDRESS, SAME_ADDRESS, SAME_PEER };
 
 static enum match match_of(const struct socket *s, const struct socket *sender, struct endpoint to)

@@ -6,6 +6,11 @@
  *
  * A packet that is sent into a cut is lost, and stays in its queue until it is retransmitted. While nothing is lost,
  * acknowledgements and keepalive probes are only computed, so they cost no step. A paused node's kernel still answers.
+ *
+ * Each write is one packet, and there are no sequence numbers. post() appends a packet to the receiving end's queue,
+ * arrive() takes it at its time of arrival, and pass_packet() writes it into the program's unix socket (net_part.h).
+ * Packets arrive only in order, so a lost packet holds up all later ones. step() also runs each end's timer, which is
+ * for retransmission or for keepalive. A *cut* is a link that a fault has closed.
  */
 #include "sim/real/net/net_part.h"
 
@@ -25,7 +30,7 @@ enum control { PROBE, ACK, RESET, CONTROLS }; /* packets that are neither ordere
 struct packet {
     struct packet *next;
     enum packet_kind kind;
-    ns sent, arrives;
+    ns sent, arrives; /* `arrives` is LOST until a lost packet is sent again */
     ns delayed_until; /* by a fault */
     struct real_event *event;
     size_t size, delivered;
@@ -43,14 +48,14 @@ struct end {
     /* Packets for this end. Those before `coming` have arrived, and wait until the program reads. */
     struct packet *first, *coming, *last;
     size_t queued_bytes;
-    ns control_arrives[CONTROLS];
+    ns control_arrives[CONTROLS]; /* by kind, when the next control packet arrives; NS_NEVER: none */
 
     ns unacknowledged_since, retransmits_at; /* the latter is NS_NEVER while nothing is lost */
     int retransmissions;
     bool lacks_only_ack; /* the packet for which the timer runs has arrived */
 
-    ns heard_at, probed_at;
-    int probes; /* of keepalive, without an answer */
+    ns heard_at, probed_at; /* when this end last received a packet, and last sent a keepalive probe */
+    int probes;             /* of keepalive, without an answer */
 };
 
 static struct connection {
@@ -67,6 +72,7 @@ static struct connection {
         for (struct end *e = c->end; e < c->end + 2; e++)
 /* NOLINTEND(bugprone-macro-parentheses) */
 
+/* Whether this end's simulated kernel knows the connection. */
 static bool exists(const struct end *e) { return e->socket->fd >= 0; }
 static bool is_connecting(const struct end *e) { return e->socket->error == EINPROGRESS; }
 static bool is_retransmitting(const struct end *e) { return e->retransmits_at != NS_NEVER; }
@@ -106,7 +112,8 @@ static void send_control(const struct end *from, enum control kind)
     from->peer->control_arrives[kind] = earlier(from->peer->control_arrives[kind], arrival_from(from));
 }
 
-/* After a timeout the congestion window is one packet, so new ones wait although the link may work. */
+/* Sends a packet. After a timeout the congestion window is one packet, so new packets wait although the link may
+ * work. */
 static void post(struct end *from, enum packet_kind kind, const struct real_message *m, struct real_event *event,
                  ns delay)
 {
@@ -145,7 +152,8 @@ static void send_lost_packets(struct end *from)
     }
 }
 
-/* Filler in a small buffer keeps the program's unix socket unwritable until the engine reads it. */
+/* Makes poll() show the program's unix socket as unwritable: shrinks its buffer, and fills it with dummy bytes.
+ * allow_writes() reads them out again. */
 static void block_writes(struct thread *t, struct end *e)
 {
     const uint64_t fd = t->call.arg[0];
@@ -297,7 +305,7 @@ void tcp_forget(uint32_t node)
 
 /* --- receiving ----------------------------------------------------------------------------------------------- */
 
-/* Each packet acknowledges all that its sender has received. */
+/* Notes that a packet from the peer has reached this end. Each packet acknowledges all that its sender has received. */
 static void hear(struct end *e)
 {
     e->heard_at = engine.now;
@@ -544,6 +552,7 @@ static bool step(struct end *e)
             take_control(e, (enum control)kind);
             has_changed = true;
         }
+    /* A full socket becomes writable again when a third of its send buffer is free. */
     if (e->is_full && exists(e) && !is_connecting(e) && e->peer->queued_bytes <= send_buffer(e->socket) / 3 * 2) {
         allow_writes(e);
         has_changed = true;

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * udp.c - datagrams. The program's socket is a SOCK_SEQPACKET, which keeps their bounds, and loses them when it is
- * full. The engine keeps the sender of each unread one.
+ * udp.c - virtual UDP.
+ *
+ * Datagrams wait in `in_flight`, sorted by their time of arrival, and are then written into the receiver's unix socket.
+ * That is a SOCK_SEQPACKET, which keeps message boundaries; a datagram is lost if it is full. It cannot carry a
+ * sender's address, so the socket's `unread` queue must have one entry for each message in it, in the same order.
  */
 #include "sim/real/net/net_part.h"
 
