@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * gauge.c - see gauge.h.
+ * gauge.c - records the margins of comparisons, and tests whether two runs took the same path. gauge.h defines the
+ * terms.
  */
 #include "sim/gauge.h"
 
@@ -15,6 +16,7 @@ struct gauge *sim_gauge(struct sim *s, struct gauge *g)
     return before;
 }
 
+/* Whether one comparison had the same outcome in two runs. For `steps`, see gauges_agree(). */
 static bool margins_agree(struct margin a, struct margin b, int64_t steps)
 {
     int64_t way = b.value - a.value;
@@ -38,11 +40,11 @@ bool gauges_agree(const struct gauge *a, const struct gauge *b, int64_t steps, u
     return i == a->n && i == b->n;
 }
 
-static int64_t within_reach(int64_t v) { return v > MARGIN_FAR ? MARGIN_FAR : v < -MARGIN_FAR ? -MARGIN_FAR : v; }
+static int64_t clamp_margin(int64_t v) { return v > MARGIN_FAR ? MARGIN_FAR : v < -MARGIN_FAR ? -MARGIN_FAR : v; }
 
 void gauge_add(struct gauge *g, struct margin m)
 {
-    m.value = within_reach(m.value);
+    m.value = clamp_margin(m.value);
     if (g->n < g->max)
         g->row[g->n] = m;
     else if (m.kind == MARGIN_SIGN)
@@ -52,6 +54,7 @@ void gauge_add(struct gauge *g, struct margin m)
 
 void gauge_difference(struct gauge *g, int64_t a, int64_t b, int64_t less)
 {
+    /* The fast path: a and b are within MARGIN_FAR / 2 of zero, so their difference needs no clamping. */
     if ((uint64_t)a + MARGIN_FAR / 2 < MARGIN_FAR && (uint64_t)b + MARGIN_FAR / 2 < MARGIN_FAR && g->n < g->max) {
         g->row[g->n++] = (struct margin){.value = a - b - less, .kind = MARGIN_SIGN};
         return;
@@ -59,7 +62,7 @@ void gauge_difference(struct gauge *g, int64_t a, int64_t b, int64_t less)
     bool overflows = b < 0 ? a > INT64_MAX + b : a < INT64_MIN + b;
     int64_t difference = overflows ? (b < 0 ? INT64_MAX : INT64_MIN) : a - b;
     ASSERT(less == 0 || less == 1);
-    gauge_add(g, (struct margin){.value = within_reach(difference) - less, .kind = MARGIN_SIGN});
+    gauge_add(g, (struct margin){.value = clamp_margin(difference) - less, .kind = MARGIN_SIGN});
 }
 
 uint64_t time_words_add(struct time_words *words, ns value, ns least, ns most)

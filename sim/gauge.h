@@ -1,16 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
- * gauge.h - the one home of comparisons of times.
+ * gauge.h - compares times, and records the comparisons for searches, like path constraints in symbolic execution.
  *
  * While a run takes the same decisions, every time in it is a linear function of the length of a fault. So if two
- * lengths decide each comparison alike, all lengths between them do. The same holds for the rounds of a loop. A search
- * rests on this, and a comparison that it does not see can make it say "complete" wrongly.
+ * lengths give each comparison the same outcome, all lengths between them do too. The same holds for the rounds of a
+ * loop. Searches rely on this, and a comparison that they do not see can make them say "complete" wrongly.
  *
- *  1. Kernel, model and rules compare and divide times only through this file. So they do with numbers that a program
+ * The *margin* of a comparison says how far it was from the other outcome. A *gauge* is the list of a run's margins.
+ * For example, a lease ends at 10s, and its holder resumes from a pause at 4s in one run and at 7s in another. `now <
+ * end` has margins of about 6s and 3s. Their signs agree, so every pause in between gives that outcome too.
+ *
+ *  1. Kernel, model and rules compare and divide times only through this file. The same goes for numbers that a program
  *     can count up.
- *  2. A gauge notes the margin of each comparison: by how much it came out as it did. Plain runs have no gauge.
- *  3. The order of events is not noted here: see sim_same_next().
- *  4. A digest takes each time through time_word().
+ *  2. Plain runs have no gauge, and record nothing.
+ *  3. The order of events is not recorded here: see sim_same_next().
+ *  4. A state's digest takes each time through time_word().
  */
 #ifndef FENCEPOST_SIM_GAUGE_H
 #define FENCEPOST_SIM_GAUGE_H
@@ -18,8 +22,8 @@
 #include "sim/base/base.h"
 
 enum margin_kind {
-    MARGIN_SIGN,     /* whether the value is below 0 decided */
-    MARGIN_QUOTIENT, /* value / unit decided */
+    MARGIN_SIGN,     /* the outcome depends on whether `value` is negative */
+    MARGIN_QUOTIENT, /* the outcome depends on the integer value / unit */
     MARGIN_PART,     /* value / unit is a time, and linear only while the remainder stays the same */
     MARGIN_CURVE     /* two numbers that both depend on a clock were multiplied or divided */
 };
@@ -27,7 +31,7 @@ enum margin_kind {
 struct margin {
     int64_t value, unit;
     uint32_t kind; /* enum margin_kind */
-    uint32_t op;   /* 1 + the op of an expression that it comes from; 0: of none */
+    uint32_t op;   /* 1 + the index of the expression op that compared; 0: it comes from no expression */
 };
 
 struct gauge {
@@ -39,8 +43,8 @@ struct gauge {
 
 /* What a search attaches to a run. All zeros: nothing is noted. sim.h lets a `struct sim` stand for its gauging. */
 struct gauging {
-    struct gauge *gauge;
-    struct time_words *words; /* of the digest under way, if it lists its times */
+    struct gauge *gauge;      /* NULL: comparisons are not recorded */
+    struct time_words *words; /* if not NULL, the digest under way lists its times here instead of hashing them */
     bool searching;           /* that digest is sim_search_digest() */
 };
 
@@ -49,7 +53,8 @@ struct gauging {
 bool gauges_agree(const struct gauge *a, const struct gauge *b, int64_t steps, uint32_t *at);
 
 void gauge_add(struct gauge *g, struct margin m);
-void gauge_difference(struct gauge *g, int64_t a, int64_t b, int64_t less); /* the sign of a - b - less */
+/* Records the sign of a - b - less; `less` is 0 or 1. */
+void gauge_difference(struct gauge *g, int64_t a, int64_t b, int64_t less);
 
 static inline void gauge_note(const struct gauging *g, struct margin margin)
 {
@@ -106,7 +111,7 @@ struct time_words {
 
 uint64_t time_words_add(struct time_words *words, ns value, ns least, ns most);
 
-/* What a digest takes of a time. */
+/* Returns the word that a digest hashes for a time: the clamped time, or its position if the times are listed. */
 static inline uint64_t time_word_within(const struct gauging *g, ns value, ns least, ns most)
 {
     if (RARELY(g->words != NULL))
@@ -119,7 +124,7 @@ static inline uint64_t time_word(const struct gauging *g, ns value)
     return time_word_within(g, value, INT64_MIN, INT64_MAX);
 }
 
-/* The same for what is left of a wait: all that is over is alike. */
+/* The same for the rest of a wait. All waits that are over count as 0. */
 static inline uint64_t time_word_left(const struct gauging *g, ns left)
 {
     return time_word_within(g, left, 0, INT64_MAX);

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * interpolate.c - see interpolate.h.
+ * interpolate.c - linear interpolation and extrapolation of snapshots, word by word. interpolate.h defines the terms.
  *
- *  1. A sample has its queue in the order of insertion, not of time: later events may be due in any order.
- *  2. Counters of 32 bits share a word. They stay linear as long as none overflows, which the caller sees to.
- *  3. What the kernel remembers of states, to end retries in vain, is hashes. A blended world forgets it.
+ *  1. A sample lists its queued events in the order of insertion, because their order in time may differ between runs.
+ *  2. Two counters of 32 bits share a word. The word stays linear unless a counter overflows, which the caller
+ *     prevents.
+ *  3. The kernel keeps hashes of earlier states, to end retries that make no progress. Hashes are not linear, so they
+ *     are left out of comparisons, and a computed world forgets them.
  */
 #include "sim/interpolate.h"
 
@@ -12,12 +14,14 @@
 #include "sim/lane.h"
 
 enum {
+    /* The words from SEEN_FIRST up to SEEN_END hold the hashes of point 3. */
     SEEN_FIRST = offsetof(struct world, seen_state) / 8,
     SEEN_END = offsetof(struct world, trace_n) / 8,
     BLOCK = 32,              /* words that are compared at once */
     LOW_ROUNDS_MAX = 1 << 16 /* a point that is known by half of its address is looked for in so many rounds */
 };
 
+/* Whether this word of a sample holds the kernel's hashes of earlier states. */
 static bool is_seen(size_t word) { return word >= SEEN_FIRST && word < SEEN_END; }
 
 static struct world world_of(const uint64_t *sample)
@@ -55,6 +59,7 @@ static struct key next_or_horizon(const struct sim *s)
     return next.at > s->world->horizon || next.at == NS_NEVER ? (struct key){s->world->horizon, UINT64_MAX} : next;
 }
 
+/* When the event with this order key is due. Returns the horizon if no such event is pending. */
 static ns due_at(const struct sim *s, uint64_t order)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++)
@@ -66,6 +71,7 @@ static ns due_at(const struct sim *s, uint64_t order)
     return s->world->horizon;
 }
 
+/* By how much `first` precedes `second`. The result is negative if `second` runs first, also by a tie-break. */
 static int64_t lead(struct key first, struct key second)
 {
     int64_t by = second.at == NS_NEVER ? 2 * NS_MAX : second.at;
@@ -182,7 +188,7 @@ bool rounds_are_even(const struct rounds *r)
     return true;
 }
 
-/* What hash_step() made `h` of: its two words, joined by xor. */
+/* Inverts hash_step(): returns the xor of the two words from which it made `h`. */
 static uint64_t hash_step_undone(uint64_t h)
 {
     h ^= h >> 29 ^ h >> 58;
@@ -196,6 +202,9 @@ static uint32_t count_in(const uint64_t *sample, size_t counts_at, uint32_t labe
     return count;
 }
 
+/* A point's address is a hash of its label and of an occurrence number. Each label's count starts at `first` and
+ * grows by `each` per round, so the occurrence number gives the round. A full address is inverted to get that
+ * number; with only the low half, the numbers are tried in turn. */
 uint64_t sim_rounds_before(const struct sim *s, const struct rounds *r, uint64_t address, bool low, uint64_t most)
 {
     ASSERT(r->words == sim_sample_words(s));

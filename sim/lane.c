@@ -12,7 +12,8 @@ void lane_empty(struct sim *s)
     w->pending[KEEP_RUN] -= w->lane_n;
     w->lane_n = 0;
     for (const struct laned *l = s->lane; l < end; l++) {
-        uint32_t message = message_new(s, NONE16), slot = event_new(s); /* its flight is counted already */
+        /* The message is already counted as in flight, by lane_push(). */
+        uint32_t message = message_new(s, NONE16), slot = event_new(s);
         ASSERT(message != NONE32 && slot != NONE32);
         s->messages[message] = l->message;
         s->events[slot] = (struct event){.subject = message};

@@ -11,7 +11,7 @@
 
 #include "sim/event.h"
 
-/* Puts the lane's messages at the start of its room. */
+/* Copies the lane's messages from `from` to the start of its buffer, and adds the end marker. */
 static inline void lane_load(struct sim *s, const void *from)
 {
     s->lane = s->lane_room;
@@ -34,13 +34,14 @@ static ALWAYS_INLINE void lane_push(struct sim *s, const struct message *m, ns a
     flight_begins(s, m->call);
 }
 
+/* Compares by time, and then by order. As an unsigned number, LANE_END is later than any time. */
 static inline bool laned_before(const struct laned *l, const struct key *k)
 {
     return (uint64_t)l->key.at < (uint64_t)k->at + (l->key.order < k->order);
 }
 static inline bool lane_is_next(const struct sim *s) { return laned_before(s->lane, s->queue.keys); }
 
-/* What it returns stays as it is until the next event. */
+/* The returned entry stays valid until the next event. */
 static ALWAYS_INLINE const struct laned *lane_pop(struct sim *s)
 {
     struct world *w = s->world;
@@ -51,9 +52,9 @@ static ALWAYS_INLINE const struct laned *lane_pop(struct sim *s)
     return s->lane++;
 }
 
-/* Moves all of its messages into the queue. */
+/* Moves all messages of the lane into the queue. */
 void lane_empty(struct sim *s);
-/* Call this when more slots were given out. */
+/* Limits the lane so that lane_empty() finds a slot for each message. Call this when more slots were given out. */
 void lane_limit(struct sim *s);
 
 #endif

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * range.c - times that a file leaves open. Each takes the lower end of its range, unless a seed or `stretch` chooses.
+ * range.c - chooses the durations that a scenario gives as a range, such as `work 1s..1m`.
  *
- * A stretch waits among the armed faults. `stretch all` stays there for the rest of the run.
+ * A duration is the lower end of its range, unless the run's seed (seeded.h) or a `stretch` fault chooses another.
+ * `stretch ... to` sets one duration, and `stretch all` selects the upper end. Both wait in the list of *armed* faults,
+ * which have begun but have yet to meet their step or message. `stretch all` stays there for the rest of the run.
  */
 #include "sim/choice.h"
 #include "sim/net.h"
@@ -37,6 +39,8 @@ ns sim_step_length(struct sim *s, uint16_t thread, uint16_t range)
     return sim_stretched(s, thread, range, usual_length(s, range));
 }
 
+/* Draws a step's length from the seed. A `stretch` takes precedence, but the draw is still consumed. The kind FAULTS
+ * tells the observer that the draw has changed nothing. */
 COLD static ns draw_length(struct sim *s, uint16_t thread, uint16_t range, ns length, bool is_stretched)
 {
     const struct range_plan *r = &s->plan->ranges[range];
@@ -53,6 +57,7 @@ ns sim_stretched(struct sim *s, uint16_t thread, uint16_t range, ns length)
 {
     struct world *w = s->world;
     uint32_t kept = 0;
+    /* Counts this step in each armed `stretch` of the thread. A fault that reaches 0 is applied and removed. */
     for (uint32_t i = 0; i < w->armed_n; i++) {
         struct armed armed = s->armed[i];
         const struct fault_plan *f = &s->plan->faults[armed.fault];

@@ -4,6 +4,7 @@
  */
 #include "sim/seeded.h"
 
+/* Loss rates are in parts per billion. */
 #define PPB 1000000000
 #define VALUES_LEAST 10
 
@@ -16,6 +17,8 @@ ns draw_between(uint64_t lot, ns least, ns most)
     return least + (ns)(split_mix(lot) % (uint64_t)((most - least) / unit + 1)) * unit;
 }
 
+/* Returns the next random number (a *lot*) of one stream. There is a counter for each thread, and then for each pair
+ * of processes. The names a and b identify the stream. */
 static uint64_t next_lot(struct sim *s, uint32_t counter, name_id a, name_id b)
 {
     const uint64_t address = hash_step(hash_step(split_mix(s->plan->seed), s->name_hash[a]), s->name_hash[b]);
@@ -31,6 +34,7 @@ const struct fault_plan *seeded_message(struct sim *s, uint16_t from, uint16_t t
     const struct fault_plan *loss = NULL;
     s->tally->sent++;
     *takes = link->range == 0 ? -1 : draw_between(lot, link->delay_min, link->delay_max);
+    /* The last line that names this link takes precedence over a line for all links. */
     for (uint32_t i = 0; i < p->n_lossy; i++)
         if (fault_covers_link(p, &p->lossy[i], from, to) && (loss == NULL || !p->lossy[i].all))
             loss = &p->lossy[i];

@@ -7,14 +7,14 @@
 
 #include "sim/base/base.h"
 
-/* Words are fed to a state digest through this. Times must be fed relative to now.
+/* An incremental hash of a state. Times must be fed relative to now.
  *
- * What is added up for a word depends on where it stands, or on its tag, and on every bit of it: no word waits for the
- * one before, so that a processor works on several at once. Whatever stands at its default in most states is fed under
- * a tag of its own where it differs, and not at all else. */
+ * The hash is a sum with one term for each word. A term depends on every bit of its word, and on the word's position
+ * or tag. No term depends on the previous term, so a processor computes several at once. A field that has its
+ * default value in most states is fed with hash_tagged(), and only if it differs from that default. */
 struct hasher {
     uint64_t h;
-    uint64_t at; /* where the next word stands */
+    uint64_t at; /* encodes the position of the word that was fed last */
 };
 
 static inline uint64_t hash_mix(uint64_t word)
@@ -43,15 +43,15 @@ static inline void hash_four(struct hasher *h, uint64_t a, uint64_t b, uint64_t 
                      hash_spread(d, UINT64_C(0xA0761D6478BD642F)));
 }
 
-/* Tags below 2^40 are the model's. */
+/* Feeds a word under a tag instead of a position. Tags below 2^40 are reserved for the model. */
 static inline void hash_tagged(struct hasher *h, uint64_t tag, uint64_t word)
 {
     h->h += hash_mix(word ^ (tag + 1) * UINT64_C(0xD6E8FEB86659FD93));
 }
 
-/* Digests of a state can tell nodes apart by these numbers in place of their own: two states that differ in nothing but
- * which of some nodes is where have the same digest under the right two renamings. Each is a map by index, or by name;
- * whatever is not renamed maps to itself. */
+/* A permutation of nodes, for symmetry reduction. A digest can use these numbers in place of the nodes' own. Two
+ * states that differ only by a permutation of nodes then have the same digest under suitable renamings. Each array
+ * maps an index or a name to its replacement; whatever is not renamed maps to itself. */
 struct renaming {
     const uint16_t *machine, *process, *thread, *conn;
     const name_id *name; /* of the machines, processes and threads */

@@ -31,18 +31,18 @@ struct process_plan {
 enum thread_start { THREAD_WAITS, THREAD_RUNS_PROGRAM, THREAD_SETS_TIMERS };
 
 struct thread_plan {
-    name_id name; /* of what it does; a main thread's is its process's */
+    name_id name; /* the actor in its events; a main thread has the name of its process */
     uint16_t process;
     uint16_t starts; /* enum thread_start; unless it is 0, the kernel calls model->start() at 0s and at each restart */
-    name_id alone;   /* of a pause of it alone: tells a main thread from its process; any other's is its name */
+    name_id alone;   /* names this thread in a pause of it alone. Only for a main thread does it differ from `name` */
 };
 
 /* Links are directed and lie between machines. The default covers every pair that no row names. */
 struct link_plan {
     uint16_t from, to;       /* machines */
-    uint16_t datagram;       /* 1: messages come as they come; 0: in order for each connection */
+    uint16_t datagram;       /* 1: messages may overtake each other; 0: each connection keeps their order */
     uint16_t range;          /* 1 + its row of plan->ranges; 0: its delay is fixed */
-    ns delay_min, delay_max; /* the calm run takes delay_min */
+    ns delay_min, delay_max; /* the fault-free run takes delay_min */
 };
 
 /* A line that leaves a time open: `net delay 1ms..200ms`, `work 1s..1m`. A run takes the least, unless it is
@@ -92,8 +92,8 @@ struct fault_plan {
     uint8_t overtaken; /* delay: see sim_conn_give_up() */
     uint16_t what;     /* message faults: 1 + the name of the only kind of message that counts; 0: any */
     uint16_t point;    /* HITS_POINT: which failure point */
-    /* `whoever holds` is a row of faults, one for each victim. The first has their number, and strikes in the place of
-     * the one whose victim is the holder. The others do nothing when their own turn comes. */
+    /* `whoever holds` compiles to consecutive faults, one for each possible victim. The first has their number in
+     * `victims`, and injects the fault whose victim is the holder. The others do nothing when their own turn comes. */
     uint16_t holder_of; /* 1 + the model's resource; 0: it is no such fault */
     uint16_t victim, victims;
     /* A crash, pause or suspension of a search that interrupts a broadcast: the receivers that it has not reached,
@@ -130,10 +130,10 @@ static inline bool fault_suspends(const struct fault_plan *f)
     return kind_has(f->kind, KIND_FREEZES) && fault_hits(f, HITS_MACHINES);
 }
 
-/* A fault of the plan as it strikes. */
+/* A fault of the plan as it is injected. */
 struct strike {
     uint32_t fault;
-    ns size; /* in place of its own, see fault_sized(); 0: its own */
+    ns size; /* replaces the fault's own size, see fault_sized(); 0: no replacement */
 };
 
 /* A trigger waits for the ordinal-th record (or sim_before()) with this actor, verb and object.
@@ -209,7 +209,7 @@ bool fault_covers_link(const struct sim_plan *plan, const struct fault_plan *f, 
 #define ALL_PROCESSES UINT64_MAX
 static inline uint64_t process_bit(uint32_t process) { return UINT64_C(1) << process % 64; }
 
-/* Those of the thread, process or machine with this name. Any other name stands for all. */
+/* The processes of the thread, process or machine with this name. Any other name stands for all processes. */
 static inline uint64_t processes_named(const struct sim_plan *plan, name_id name)
 {
     uint64_t processes = 0;
