@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * caveat.c - see caveat.h.
+ * caveat.c - the wording of each kind of caveat (caveat.h), and the caveats that a compiled case shows without any run.
  */
 #include "scenarios/src/runner/caveat.h"
 #include "model/program/graph.h"
@@ -117,6 +117,7 @@ void caveats_add_rules(struct arena *arena, struct caveats *all, enum caveat_kin
 rule_set rules_hidden_by_servers(const struct compiled *c, rule_set asked, const uint8_t *ran)
 {
     const struct model_plan *p = &c->model;
+    /* By what a rule needs: whether the replies of the user's servers fail to show it. */
     bool lacks[] = {
         [NEEDS_VERSIONS] = ran != NULL && ran[ran_mishaps(p)] & MISHAP_NO_VERSION, [NEEDS_ALL_STATE] = true};
     rule_set hidden = 0;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * caveat.h - the lines of a file that a search does not judge, has excused, or was told to ignore.
+ * caveat.h - the list of what a run or a search has not judged, has excused, or was told to ignore.
+ *
+ * A *caveat* qualifies an answer. For example, `ignore rule no-stale-write` gives a CAVEAT_IGNORED_RULE with that
+ * rule's name. Reports, JSON and `--strict` read the same list. To add a kind, extend the enum, give the kind a row in
+ * caveat_table (caveat.c), and call caveats_add() where it is detected. That table also says what each kind means.
  */
 #ifndef FENCEPOST_SCENARIOS_CAVEAT_H
 #define FENCEPOST_SCENARIOS_CAVEAT_H
@@ -11,7 +15,7 @@
 
 enum caveat_kind {
     CAVEAT_OUTSIDE_RULE, /* an expectation at a time or after an event, which a reader may take for a requirement */
-    CAVEAT_OF_ONE_RUN,   /* one that plainly describes the run of a case: it names that case, or is of language 1 */
+    CAVEAT_OF_ONE_RUN,   /* an expectation that plainly describes one run: it names its case, or is of language 1 */
     CAVEAT_EXCUSED_DEADLINE,
     CAVEAT_EXCUSED_END,
     CAVEAT_IGNORED_RULE,
@@ -59,18 +63,19 @@ _Static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each
 #define NO_REFERENCE_RUN "the workers break a rule even without faults, if they run one after another"
 
 struct caveat_row {
-    const char *name;   /* in JSON */
-    const char *words;  /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
-    enum doubt doubt;   /* with which `check` says "SAFE, if"; DOUBTS: it only names the caveat */
-    const char *reason; /* a clause, if the user asked for this, so that --strict does not pass without it. Else NULL */
+    const char *name;  /* in JSON */
+    const char *words; /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
+    enum doubt doubt;  /* the doubt with which `check` says "SAFE, if"; DOUBTS: `check` only lists the caveat */
+    /* Why --strict does not pass, as a clause, if the user asked for this to be judged; else NULL. */
+    const char *reason;
 };
 extern const struct caveat_row caveat_table[CAVEAT_KINDS];
 
 struct caveat {
     enum caveat_kind kind;
-    uint32_t line;    /* or 0, */
-    const char *name; /* and then the rule or place that is ignored */
-    uint32_t rank;    /* its line among those that runs judge, which a new comment does not change */
+    uint32_t line;    /* the scenario line that it is about; 0: see `name` */
+    const char *name; /* the rule, place or node that it is about, or NULL */
+    uint32_t rank;    /* the line's index among the judged lines, which a new comment in the file does not change */
     bool is_at_end;   /* an `at end` line that is not judged at all */
 };
 struct caveats {
@@ -78,6 +83,7 @@ struct caveats {
 };
 
 uint32_t caveats_count(const struct caveats *all, caveat_set kinds);
+/* Joins the reasons with "; ". Each of these kinds that is in the list must have a `reason`. */
 struct text caveats_reasons(const struct caveats *all, caveat_set kinds);
 
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
@@ -86,7 +92,7 @@ bool values_pass_through_c(const struct model_plan *p);
 /* The rules that the case or `asked` names, and that the clients of its served locks and stores cannot judge. */
 rule_set rules_hidden_by_servers(const struct compiled *c, rule_set asked, const uint8_t *ran);
 
-/* These leave out what the list has already. The arena owns all. */
+/* These functions skip duplicates. The arena owns the list and its names. */
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c); /* what its text shows */
 void caveats_add(struct arena *arena, struct caveats *all, struct caveat c);
 void caveats_add_rules(struct arena *arena, struct caveats *all, enum caveat_kind kind, rule_set built_in);

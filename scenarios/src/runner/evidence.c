@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * evidence.c - see evidence.h.
+ * evidence.c - finds the event that last changed a value which a broken rule has read.
+ *
+ * For `expect db/x == 1`, that is the last commit, removal or loss of db/x. last_change() scans the trace backwards,
+ * and record_changes() knows for each kind of operand which events can change it. A new operand that reads state needs
+ * a case there. A `struct found` (expect.h) is one operand with the value that it had.
  */
 #include "scenarios/src/runner/evidence.h"
 
@@ -36,7 +40,8 @@ bool record_changes_cell(const struct model_plan *p, uint32_t cell, const struct
            (r->verb == V_ERASES && field_is(p, r, "of", p->rows[row].name));
 }
 
-/* The row that matched comes or goes, or gets a new value in a column of the `where`. If none matched: any row. */
+/* Whether the event adds or erases the row that matched, or changes a column that the `where` reads in it. If no row
+ * matched, any row counts. */
 static bool changes_matches(const struct model_plan *p, const struct found *found, const struct record *r)
 {
     const struct expr_op *scan = &p->exprs[found->op];

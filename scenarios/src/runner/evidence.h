@@ -16,7 +16,8 @@ struct evidence {
 /* Whether an event changes what this part of an expression reads, or this cell. */
 bool record_changes(const struct model_plan *p, const struct found *found, const struct record *r);
 bool record_changes_cell(const struct model_plan *p, uint32_t cell, const struct record *r);
-/* The last of the first n records that changed what this part of an expression reads: 1 + index; 0: none did. */
+/* Returns 1 + the index of the last of the first n records that changed this operand, or 0. If a failover has lost
+ * that write, the result is the failover's record. */
 uint32_t last_change(const struct model_plan *p, const struct found *found, const struct record *records, uint32_t n);
 
 #endif

@@ -9,11 +9,11 @@
 
 struct run_finding {
     uint32_t rule;
-    uint32_t violation; /* an index into the run's; NONE32: it has none */
+    uint32_t violation; /* an index into the run's violations; NONE32: the finding has none */
     ns at;
     enum severity severity;
-    uint32_t circumstances; /* those that have raised or excused it */
-    bool is_failure;        /* views show it as one, and the others as warnings */
+    uint32_t circumstances; /* the circumstances (severity.h) that have raised or excused the finding */
+    bool is_failure;        /* views show it as a failure; otherwise as a warning */
 };
 
 struct judgement {

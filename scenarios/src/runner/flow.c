@@ -1,10 +1,22 @@
 /* SPDX-License-Identifier: MIT
  *
- * flow.c - the sort of each variable and column, and the times of a case.
+ * flow.c - static analysis of a case: what kinds of value each variable and column can hold, and how long its timers
+ * are.
  *
- * Each expression is evaluated on sorts in place of values, again and again, until no place gets a new sort. The order
- * of steps is not looked at. Whatever is not plainly harmless makes the flow `absolute`, or not `opaque`: a search then
- * merges fewer states, and is still right.
+ * The result is a `struct flow` (model/plan/flow.h), with which a search merges states. The method is flow-insensitive
+ * abstract interpretation. A *sort* is an abstract value: a set of flags such as "duration" or "clock reading". Each
+ * expression is evaluated on sorts, until no variable or column gains a flag. The order of steps is ignored.
+ *
+ *     reading + duration    is a reading
+ *     reading - reading     is a duration
+ *     reading < reading     depends only on their distance, so states that differ by a shift in time can merge
+ *     reading < duration    depends on the time itself, so the flow becomes `absolute`
+ *
+ * The analysis must be conservative. Any use that is not plainly harmless sets `absolute` or clears `opaque`. A search
+ * then merges fewer states, and is still right.
+ *
+ * The section "times" estimates from the case's constants how long its work and recovery can take. A *date* there is a
+ * constant that stands for a reading of the wall clock, which starts at 12h, and not for a duration.
  */
 #include "scenarios/src/runner/flow.h"
 
@@ -16,7 +28,7 @@
 enum {
     SORT_TIMES = SORT_DURATION | SORT_READING,
     SORT_TIME_OF_DAY = 2 * SORT_DATE, /* a constant of a program that may be meant as a reading of a wall clock */
-    SORT_UPTIME = 4 * SORT_DATE       /* a reading of another clock */
+    SORT_UPTIME = 4 * SORT_DATE       /* a reading of a clock other than the wall clock */
 };
 #define INT_SMALL 1000000                       /* no sum of such numbers is taken for a value of `unique` */
 #define TIME_LONGEST (NS_PER_S * 3600 * 24 * 8) /* a run with a few such times still fits into simulated time */
@@ -25,18 +37,19 @@ struct sorter {
     const struct model_plan *p;
     struct flow *flow;
     uint8_t *vars, *columns, *captures, *curves, *counts;
-    uint8_t stored; /* in any register */
-    bool grew, has_unique, has_reading;
-    bool dates_last;                    /* some SORT_DATE is used as a duration */
+    uint8_t stored;                     /* the union of the sorts in all registers, messages and saved variables */
+    bool grew, has_unique, has_reading; /* `grew`: this pass has added a flag, so another pass is needed */
+    bool date_is_duration;              /* some SORT_DATE is used as a duration */
     ns time_of_day;                     /* the greatest SORT_TIME_OF_DAY; 0: there is none */
-    bool meets_wall, time_of_day_lasts; /* one of them is compared with a wall clock; one is used as a duration */
-    /* of the expression under way */
+    bool meets_wall, time_of_day_is_duration; /* such a constant is compared with a wall clock; is used as a duration */
+    /* The context of the current expression. If `expects` is set, its constants do not count as timers. */
     bool expects;
     uint32_t first_var;
     uint16_t table;
     const struct statement_plan *statement;
 };
 
+/* Raises *longest to the magnitude of `time`, up to TIME_LONGEST. NS_NEVER is ignored. */
 static void note_time(ns *longest, ns time)
 {
     time = time < 0 ? -(time + 1) : time;
@@ -57,12 +70,13 @@ static uint8_t read_from(struct sorter *x, uint8_t *place)
     return *place & (uint8_t)~SORT_READ;
 }
 
-/* The value itself matters from here on: not only how old it is, or what it equals. */
-static void use_as_is(struct sorter *x, uint8_t sort)
+/* Notes a use that depends on the exact value, and not only on a reading's age or on the equality of `unique`
+ * values. */
+static void use_exact_value(struct sorter *x, uint8_t sort)
 {
     x->flow->absolute |= (sort & SORT_READING) != 0;
     x->flow->opaque &= !(sort & SORT_UNIQUE);
-    x->time_of_day_lasts |= (sort & SORT_TIME_OF_DAY) != 0;
+    x->time_of_day_is_duration |= (sort & SORT_TIME_OF_DAY) != 0;
 }
 
 static uint8_t *column_of(const struct sorter *x, uint32_t table, uint32_t column)
@@ -71,7 +85,7 @@ static uint8_t *column_of(const struct sorter *x, uint32_t table, uint32_t colum
     return &x->columns[x->p->tables[table].first_column + column];
 }
 
-/* The `my.` variables of all processes are taken together, in the places of the last one. */
+/* Each `my.` variable has one sort for all processes. It is kept in the last process's entry. */
 static uint8_t *shared_of(const struct sorter *x, uint32_t which)
 {
     return &x->vars[x->p->n_vars - x->p->n_shared + which];
@@ -130,6 +144,7 @@ static uint8_t of_sum(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
         return clocked;
     if (!(b & SORT_READING))
         return clocked | (a & SORT_TIMES);
+    /* Reading + reading, and duration - reading, depend on the absolute time. */
     x->flow->absolute |= (code == EX_ADD) == ((a & SORT_READING) != 0);
     return clocked | (code == EX_ADD ? SORT_READING : SORT_DURATION);
 }
@@ -148,7 +163,7 @@ static uint8_t follow_time_of_day(struct sorter *x, uint16_t code, uint8_t a, ui
         return SORT_TIME_OF_DAY;
     const bool compares = one_wall && code >= EX_EQ && code <= EX_GE;
     x->meets_wall |= compares;
-    x->time_of_day_lasts |= !compares;
+    x->time_of_day_is_duration |= !compares;
     return 0;
 }
 
@@ -156,13 +171,13 @@ static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a
 {
     uint8_t both = a | b;
     if (op->code == EX_ENTRY) { /* the variable has the sorts of all its entries */
-        use_as_is(x, b);
+        use_exact_value(x, b);
         return a;
     }
-    x->dates_last |= both & SORT_DATE && !(op->code >= EX_EQ && op->code <= EX_GE && both & SORT_READING);
+    x->date_is_duration |= both & SORT_DATE && !(op->code >= EX_EQ && op->code <= EX_GE && both & SORT_READING);
     const uint8_t kept = follow_time_of_day(x, op->code, a, b) | (both & SORT_UPTIME);
     if (op->code != EX_EQ && op->code != EX_NE)
-        use_as_is(x, both & SORT_UNIQUE);
+        use_exact_value(x, both & SORT_UNIQUE);
     if (op->code == EX_ADD || op->code == EX_SUB)
         return of_sum(x, op->code, a, b) | kept;
     if (op->code != EX_MUL && op->code != EX_DIV && op->code != EX_REMAINDER) {
@@ -170,9 +185,10 @@ static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a
         return op->code == EX_MIN || op->code == EX_MAX ? both : 0;
     }
     bool gives_time = op->code == EX_MUL ? both & SORT_TIMES : a & SORT_TIMES && !(b & SORT_TIMES);
-    use_as_is(x, both);
+    use_exact_value(x, both);
     x->flow->scales |= (both & SORT_CLOCKED) != 0;
     x->flow->opaque &= gives_time || (op->code != EX_MUL && !(a & SORT_TIMES)) || !x->has_unique;
+    /* A product of two clocked values, or a division by a clocked value, is not linear (MARGIN_CURVE). */
     x->curves[op - x->p->exprs] |= b & SORT_CLOCKED && (op->code != EX_MUL || a & SORT_CLOCKED);
     return (both & SORT_CLOCKED) | (gives_time ? SORT_DURATION : 0);
 }
@@ -199,7 +215,7 @@ static uint8_t sort_of(struct sorter *x, uint32_t expr)
             stack[n - 1] = op->code == EX_COUNT || op->arg == 1 ? 0 : stack[n - 1];
         } else if (is_unary(op)) {
             ASSERT(n > 0);
-            use_as_is(x, stack[n - 1]);
+            use_exact_value(x, stack[n - 1]);
             if (op->code == EX_CELL_AT)
                 stack[n - 1] = read_from(x, column_of(x, op->arg, (uint32_t)op->imm));
         } else {
@@ -224,16 +240,17 @@ static void sort_statement(struct sorter *x, const struct instr *k)
          s->sets.n > 0 && set < &x->p->sets[s->sets.first + s->sets.n]; set++)
         add(x, column_of(x, k->table, set->column), sort_of(x, set->expr));
     (void)sort_of(x, s->where);
-    use_as_is(x, sort_of(x, s->key));
+    use_exact_value(x, sort_of(x, s->key));
     if (s->by != NONE16)
-        use_as_is(x, read_from(x, column_of(x, k->table, s->by)) & SORT_UNIQUE);
+        use_exact_value(x, read_from(x, column_of(x, k->table, s->by)) & SORT_UNIQUE);
     uint8_t value = sort_of(x, s->value);
-    use_as_is(x, value & SORT_READING);
+    use_exact_value(x, value & SORT_READING);
     if (s->value != NONE32 && k->var != NONE16)
         add(x, &x->vars[x->first_var + k->var], value);
     x->statement = NULL;
 }
 
+/* For a step that reads a row into variables: sorts flow from columns to variables, and SORT_READ flows back. */
 static void sort_row(struct sorter *x, const struct instr *k)
 {
     for (uint32_t i = 0; i < x->p->tables[k->table].columns; i++) {
@@ -243,7 +260,7 @@ static void sort_row(struct sorter *x, const struct instr *k)
     }
 }
 
-/* A sum with a variable in it, and with no clock. */
+/* Whether the expression may advance a counter: it does arithmetic, has a variable, and reads no clock. */
 static bool may_count(const struct expr_op *op)
 {
     bool sum = false, variable = false;
@@ -264,7 +281,7 @@ static void sort_node_step(struct sorter *x, const struct instr *k)
         add(x, &x->stored, read_from(x, shared_of(x, x->p->exprs[i].arg)));
     for (uint32_t i = MESSAGE_FIRST_FIELD; op_of(k)->var == VAR_MESSAGE && i < set.n; i++)
         add(x, &x->vars[x->first_var + set.first + i], x->stored);
-    use_as_is(x, x->stored & SORT_READING);
+    use_exact_value(x, x->stored & SORT_READING);
 }
 
 /* Unless the step only assigns its expression, the exact values of all its inputs may matter. */
@@ -279,14 +296,14 @@ static void sort_computation(struct sorter *x, const struct instr *k, uint8_t so
     if (step_is(k, ASSIGNS) || op_of(k)->var == VAR_ENTRY)
         x->counts[k - x->p->code] = may_count(&x->p->exprs[k->expr]);
     else if (op_of(k)->var != VAR_ENTRIES)
-        use_as_is(x, sort | read_from(x, place));
+        use_exact_value(x, sort | read_from(x, place));
 }
 
-/* A step compares it with a reading of one of its clocks. */
+/* For a deadline, which its step compares with a clock reading. */
 static void sort_due(struct sorter *x, uint8_t sort)
 {
     x->flow->absolute |= (sort & SORT_DURATION) != 0;
-    x->time_of_day_lasts |= (sort & SORT_TIME_OF_DAY) != 0;
+    x->time_of_day_is_duration |= (sort & SORT_TIME_OF_DAY) != 0;
 }
 
 static void sort_step(struct sorter *x, const struct instr *k)
@@ -295,7 +312,7 @@ static void sort_step(struct sorter *x, const struct instr *k)
     if (step_has_due(k))
         sort_due(x, sort_of(x, k->due_expr));
     else
-        use_as_is(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
+        use_exact_value(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
     if (step_is(k, OF_NODE))
         sort_node_step(x, k);
     if (k->statement != NONE32)
@@ -308,10 +325,10 @@ static void sort_step(struct sorter *x, const struct instr *k)
         sort_computation(x, k, sort);
     } else if (step_writes_register(k)) {
         add(x, &x->stored, sort);
-        use_as_is(x, sort & SORT_READING);
+        use_exact_value(x, sort & SORT_READING);
     } else {
-        x->dates_last |= (sort & SORT_DATE) != 0;
-        use_as_is(x, sort);
+        x->date_is_duration |= (sort & SORT_DATE) != 0;
+        use_exact_value(x, sort);
     }
 }
 
@@ -326,7 +343,7 @@ static void sort_table(struct sorter *x, uint16_t table)
     }
     for (uint32_t i = 0; i < t->columns; i++) {
         uint8_t sort = column_has_meaning(t, i) ? read_from(x, column_of(x, table, i)) : 0;
-        use_as_is(x, i == t->until ? 0 : i == t->owner ? sort & SORT_READING : sort);
+        use_exact_value(x, i == t->until ? 0 : i == t->owner ? sort & SORT_READING : sort);
         x->flow->absolute |= i == t->until && sort & SORT_DURATION;
     }
 }
@@ -335,7 +352,7 @@ static void sort_all(struct sorter *x, const struct compiled *c)
 {
     const struct model_plan *p = x->p;
     do {
-        x->grew = x->dates_last = x->time_of_day_lasts = false;
+        x->grew = x->date_is_duration = x->time_of_day_is_duration = false;
         for (uint32_t i = 0; i < p->n_clients; i++) {
             uint32_t end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
             x->first_var = p->clients[i].first_var;
@@ -370,7 +387,7 @@ static void sort_first_values(struct sorter *x)
     x->grew = true;
 }
 
-/* Of the wall clock that is furthest behind. */
+/* The initial reading of the wall clock that is furthest behind. */
 static ns first_reading(const struct sim_plan *plan)
 {
     ns start = WALL_START;
@@ -388,7 +405,7 @@ static void note_times_of_rows(const struct sorter *x)
         if (cell->tag != TAG_NS)
             continue;
         note_time(&x->flow->greatest, cell->v);
-        if (!(*cell_column(x, i) & SORT_READING) && (cell->v < WALL_START || x->dates_last))
+        if (!(*cell_column(x, i) & SORT_READING) && (cell->v < WALL_START || x->date_is_duration))
             note_time(&x->flow->longest, cell->v);
         else if (cell->v > start && *cell_column(x, i) & SORT_READ)
             note_time(&x->flow->last_date, cell->v - start);
@@ -427,7 +444,7 @@ static ns time_of_step(const struct model_plan *p, const struct instr *k)
     return time < TIME_LONGEST ? time : TIME_LONGEST;
 }
 
-/* 0: a silent client loses all that it has by `idle` first. */
+/* Returns 0 if the keepalive does not matter, because the `idle` timeout ends a silent client first. */
 static ns keepalive_of(const struct model_plan *p, uint32_t server)
 {
     return p->n_opens > 0 || p->servers[server].idle == NS_NEVER ? p->servers[server].keepalive : 0;
@@ -479,8 +496,9 @@ static ns add_rounds(ns sum, ns time, int64_t rounds)
     return time > (TIME_LONGEST - sum) / rounds ? TIME_LONGEST : sum + time * rounds;
 }
 
-/* A program may go through all of its steps before anything comes of them. Returns how long that takes. Its patience
- * leaves out what happens once and is none of its own waiting: requests that end it if they time out, and protocols. */
+/* Returns how long a program takes for all its steps, since it may need them all to have an effect. `computed` is
+ * the length assumed for a wait that an expression gives. *patience is raised to the program's own waiting time,
+ * which leaves out requests whose timeout ends the program, and steps of protocols that run only once. */
 static ns time_of_program(const struct model_plan *p, uint32_t client, const int64_t *rounds, ns computed, ns *patience)
 {
     ns all = 0, waited = 0;
@@ -496,6 +514,7 @@ static ns time_of_program(const struct model_plan *p, uint32_t client, const int
     return all;
 }
 
+/* Fills in the times of the flow. Only keepalives shorter than `keepalives_below` count towards `longest`. */
 static void add_times(const struct model_plan *p, const int64_t *rounds, ns keepalives_below, struct flow *flow)
 {
     ns longest = longest_of_services(p, keepalives_below), program = 0;
@@ -521,6 +540,7 @@ static void add_times(const struct model_plan *p, const int64_t *rounds, ns keep
     flow->ripe = flow->last_date + program + 3 * longest;
 }
 
+/* If the longest timer is a keepalive of at least 8 times any other timer, this also notes the times without it. */
 static void find_times(const struct model_plan *p, const int64_t *rounds, struct flow *flow)
 {
     const ns far = 8;
@@ -534,14 +554,14 @@ static void find_times(const struct model_plan *p, const int64_t *rounds, struct
     flow->near_recovery = near.recovery;
 }
 
-/* A time of day is a date, and no timer. But the digests and the keys of saved searches depend on `greatest` and on
- * `ripe`, so these two count it as one. */
+/* A time of day is a date, and not a timer. But the digests and the keys of saved searches depend on `greatest` and
+ * `ripe`, so these two count it as a timer. */
 static void find_times_with_dates(const struct sorter *x, const int64_t *rounds, bool is_frozen)
 {
     struct flow dated = *x->flow;
     note_time(&x->flow->longest, x->time_of_day);
     find_times(x->p, rounds, x->flow);
-    if (is_frozen || !x->meets_wall || x->time_of_day_lasts)
+    if (is_frozen || !x->meets_wall || x->time_of_day_is_duration)
         return;
     note_time(&dated.last_date, x->time_of_day - first_reading(x->p->sim));
     find_times(x->p, rounds, &dated);
@@ -550,8 +570,8 @@ static void find_times_with_dates(const struct sorter *x, const int64_t *rounds,
     *x->flow = dated;
 }
 
-/* Replicas, keepers, sessions and connections act on each other without a change of any data. So do the events of
- * two threads, for a rule that relates them. */
+/* Whether threads can affect each other only by changing data. Replicas, keepers (threads that renew a lease),
+ * sessions and connections interact without such a change. So do two threads whose events a rule relates. */
 static bool loops_are_apart(const struct model_plan *p)
 {
     bool apart = !p->has_node_steps && p->n_replicas == 0 && p->n_opens == 0 && p->n_connections == 0;
@@ -603,6 +623,7 @@ static struct flow *find_flow(struct arena *arena, const struct compiled *c, boo
     sort_all(&x, c);
     sort_first_values(&x);
     sort_all(&x, c);
+    /* Copies the sorts of the `my.` variables from the last process to all others. */
     for (uint32_t i = 0; i < p->sim->n_processes * p->n_shared; i++)
         x.vars[p->n_vars - 1 - i] = *shared_of(&x, p->n_shared - 1 - i % p->n_shared);
     x.flow->absolute |= plan_is_opaque(p) || rules_name_a_time(p) || (x.has_reading && p->row_locks);

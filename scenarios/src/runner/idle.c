@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * idle.c - see idle.h.
+ * idle.c - detects idle rounds and skips them. idle.h has the method, the terms and the numbered points.
+ *
+ * Read from the end: look() finds a candidate round, rehearse() tests it, and try_rounds() skips its repetitions.
+ * only_loops_are_left() and has_gone_quiet() are the two tests of point 3. A *story* is a hash of the events that were
+ * played, by which two rounds or two runs are compared. The *jury* is the state of the file's expectations; it lies
+ * outside the world, so a rehearsal saves and restores it separately.
  */
 #include "scenarios/src/runner/idle.h"
 
@@ -9,32 +14,33 @@
 #include "scenarios/src/runner/run.h"
 
 enum {
-    FIRST_LOOK = 96, /* most runs are over by then */
+    FIRST_LOOK = 96, /* events before the first look; most runs are over by then */
     SAMPLE_FIRST_LOOK = 480,
     QUIET_EVENTS = 32,
-    WATCH_EVENTS = 256, /* of the first watch; later ones are longer */
-    MISSES_MAX = 4,
-    FAST_FORWARD_LEAST = 3, /* rounds */
-    LAST_ROUNDS = 8,        /* are played before a horizon, if the kernel may see in them that the state repeats */
-    EVENT_MARGINS = 1024,
-    ALONE_EVENTS = 64, /* of one round of one loop */
-    ALONE_ROUNDS = 3,
-    SAVED_LEAST = 256, /* events that the rest of a run must have, before its loops are rehearsed alone */
-    WALKED_LEAST = 2048,
-    TALK_LEAST = 4096, /* events that the rest of a sample with messages must have, before it is watched */
+    WATCH_EVENTS = 256,     /* of the first watch; later ones are longer */
+    MISSES_MAX = 4,         /* how often the length of a watch can double */
+    FAST_FORWARD_LEAST = 3, /* the fewest rounds that are worth skipping */
+    LAST_ROUNDS = 8, /* rounds that are still played before a horizon, so that the kernel can see the state repeat */
+    EVENT_MARGINS = 1024, /* the most comparisons that one rehearsed event may make */
+    ALONE_EVENTS = 64,    /* the most events in one round of a single loop */
+    ALONE_ROUNDS = 3,     /* the most rounds of a single loop that are tried as one period */
+    SAVED_LEAST = 256,    /* events that the rest of a run must have, before its loops are rehearsed alone */
+    WALKED_LEAST = 2048,  /* the same for IDLE_ENDS */
+    TALK_LEAST = 4096,    /* events that the rest of a sample with messages must have, before it is watched */
     OUTAGE_EVENTS = 20000
 };
 #define SKIPPED_MAX (UINT64_C(1) << 31) /* events: no counter of 32 bits may overflow */
 
+/* A run's buffers for rehearsals, and the results of the last rehearsal. */
 struct idle_room {
-    uint64_t *samples; /* three, room for a fourth, and the jury */
-    size_t words;
+    uint64_t *samples; /* three snapshots a round apart, a fourth for sim_fast_forward(), and the saved jury */
+    size_t words;      /* the capacity of `samples` */
     struct gauge gauge;
     struct rounds rounds;
     uint64_t story; /* a hash of the events of a round */
-    uint64_t most;  /* rounds that go as the first */
+    uint64_t most;  /* how many rounds take the same decisions as the first */
     ns period;
-    uint64_t activity;       /* after the rounds */
+    uint64_t activity;       /* query_activity() after the rehearsed rounds */
     struct idle_loops loops; /* that were rehearsed alone */
 };
 
@@ -54,15 +60,15 @@ void idle_begin_sample(struct idler *i, uint64_t steps)
     *i = (struct idler){.from = SAMPLE_FIRST_LOOK, .sample_steps = steps};
 }
 
-/* Events without progress, before it watches for a round. */
+/* How many events without progress start a watch. */
 static uint64_t quiet_events(const struct idler *i) { return i->sample_steps > 0 ? 3 * QUIET_EVENTS : QUIET_EVENTS; }
-/* After so many, a run counts as ended while a server is gone for good. */
+/* After this many events, a run in which a server is gone for good counts as ended. */
 static uint64_t outage_events(const struct idler *i)
 {
     return i->sample_steps > 0 ? i->sample_steps / 4 : OUTAGE_EVENTS;
 }
-/* That it may rehearse in vain in one watch. */
-static uint64_t vain_events(const struct idler *i, uint64_t watch)
+/* How many events one watch may spend on failed rehearsals. */
+static uint64_t rehearsal_budget(const struct idler *i, uint64_t watch)
 {
     return i->sample_steps > 0 ? watch / 8 : 2 * watch;
 }
@@ -98,7 +104,8 @@ static bool make_room(struct run *r)
     return room->samples != NULL;
 }
 
-static bool fits_an_event(struct gauge *g)
+/* Grows the gauge so that it can take the margins of one more event. False: it has overflowed, or no memory. */
+static bool reserve_margins(struct gauge *g)
 {
     if (g->n + EVENT_MARGINS <= g->max)
         return true;
@@ -108,7 +115,7 @@ static bool fits_an_event(struct gauge *g)
     return grown != NULL;
 }
 
-/* Plays so many events and takes the sample behind them. Returns a hash of which they were; 0: it is no round. */
+/* Plays this many events, and then takes a snapshot. Returns their story, or 0 if they cannot be a round. */
 static uint64_t play_round(struct run *r, uint64_t events, uint64_t *sample)
 {
     struct gauge *g = &r->room->gauge;
@@ -117,7 +124,7 @@ static uint64_t play_round(struct run *r, uint64_t events, uint64_t *sample)
     r->rehearsed += events;
     for (uint64_t i = 0; i < events; i++) {
         uint32_t before = g->n;
-        if (!fits_an_event(g) || sim_next_resumes(r->sim))
+        if (!reserve_margins(g) || sim_next_resumes(r->sim))
             return 0;
         story = hash_step(story, sim_next_event(r->sim).what);
         sim_gauge_queue(r->sim);
@@ -131,7 +138,8 @@ static uint64_t play_round(struct run *r, uint64_t events, uint64_t *sample)
     return story | 1;
 }
 
-/* In how many rounds a comparison comes out as in the first, given the first two. */
+/* Extrapolates a comparison's margins in two rounds. Returns for how many rounds its outcome stays that of the
+ * first; UINT64_MAX: for ever. */
 static uint64_t rounds_alike(struct margin first, struct margin second)
 {
     int64_t step = second.value - first.value;
@@ -156,7 +164,7 @@ static bool is_piled_up(const struct run *r)
     return sim_queued(r->sim) > 32 + 2 * (r->c->sim.n_threads + n_grantable(&r->model));
 }
 
-/* Leaves the run where it was, and what it found in its room. False: these events are no round. */
+/* Plays two rounds of this many events, and restores the run. The results are in r->room. False: they do not repeat. */
 static bool rehearse(struct run *r, uint64_t events, struct awaited awaited)
 {
     if (is_piled_up(r) || !make_room(r))
@@ -203,7 +211,7 @@ static bool is_endless(const struct run *r)
            r->room->most + 2 >= (uint64_t)((NS_MAX - sim_now(r->sim)) / r->room->period);
 }
 
-/* Adds how each comparison came out. */
+/* Adds the outcome of each comparison to the story. */
 static uint64_t gauge_story(uint64_t story, const struct gauge *g)
 {
     for (const struct margin *m = g->row; m < g->row + g->n; m++)
@@ -222,11 +230,12 @@ static void end_after(struct run *r, ns time)
     sim_end_at(r->sim, sim_now(r->sim) + time < NS_MAX ? sim_now(r->sim) + time : NS_MAX);
 }
 
-/* Returns how many rounds go as the first; 0: these events are no round. *changed: it skipped, or set an end. */
+/* Rehearses a round in each run, and skips as many repetitions as all runs allow. Returns 1 + the number of
+ * repetitions that are left, or 0 if these events are no round. *changed: rounds were skipped, or an end was set. */
 static uint64_t try_rounds(struct run *const *runs, uint32_t n, uint64_t events, enum idling how,
                            struct awaited awaited, bool *changed)
 {
-    uint64_t most = UINT64_MAX, ripe = 0;
+    uint64_t most = UINT64_MAX, ripe = 0; /* `ripe`: the rounds after which all timers have had their effect */
     bool endless = true;
     for (uint32_t k = 0; k < n; k++) {
         if (!rehearse(runs[k], events, awaited) || (k > 0 && !rounds_agree(runs[0]->room, runs[k]->room)))
@@ -257,8 +266,8 @@ static uint64_t try_rounds(struct run *const *runs, uint32_t n, uint64_t events,
 
 /* --- each loop alone ------------------------------------------------------------------------------------ */
 
-/* Plays until the same timer is next again, or to the horizon. Returns the events; 0: it changed something, or that
- * does not come. */
+/* Plays until the same timer is next again, or to the horizon. Returns the number of events, or 0 if they changed
+ * something or the timer did not come back. */
 static uint64_t play_alone(struct run *r, uint64_t *story)
 {
     uint64_t activity = query_activity(r->sim), shared = query_shared(r->sim), events = 0;
@@ -279,8 +288,8 @@ static uint64_t play_alone(struct run *r, uint64_t *story)
     return idle ? events : 0;
 }
 
-/* Whether all its rounds until that time go as the first, and change nothing. Slots take turns, so a round of the world
- * may be several of the loop. */
+/* Whether all rounds of this thread's loop up to `until` repeat the first, and change nothing. Slots are used in
+ * rotation, so the world may repeat only after several rounds of the loop. */
 static bool loop_is_idle(struct run *r, uint16_t thread, ns until, struct awaited awaited, uint64_t *story)
 {
     const struct model_plan *p = &r->model;
@@ -335,13 +344,14 @@ static bool loops_are_idle(struct run *r, struct awaited awaited, uint64_t *stor
     return idle && any;
 }
 
-/* See 3. A short rest of the run is cheaper to play, and a search then strikes in all of it. */
+/* The first test of point 3 in idle.h. It is skipped if little of the run is left: that rest is cheaper to play, and
+ * a search can then inject faults in all of it. */
 static bool only_loops_are_left(struct idler *i, struct run *const *runs, uint32_t n, enum idling how,
                                 struct awaited awaited)
 {
     struct sim *s = runs[0]->sim;
     uint64_t steps = sim_steps(s), stories[2] = {0, 0}, least = how == IDLE_ENDS ? WALKED_LEAST : SAVED_LEAST;
-    ns each = sim_now(s) / (ns)(steps + sim_skipped(s)) + 1;
+    ns each = sim_now(s) / (ns)(steps + sim_skipped(s)) + 1; /* the mean time per event so far */
     if (how == IDLE_COUNTED || steps < i->alone_from || !runs[0]->model.flow->apart ||
         (uint64_t)((sim_horizon(s) - sim_now(s)) / each) < least)
         return false;
@@ -363,7 +373,8 @@ static bool only_loops_are_left(struct idler *i, struct run *const *runs, uint32
 
 /* --- watching ------------------------------------------------------------------------------------------- */
 
-/* See 3. After the first half, all that was under way at the beginning has happened. */
+/* The second test of point 3 in idle.h. It needs two periods of flow->ripe without activity, or four if faults are
+ * awaited. After the first period, all that was under way at its beginning has happened. */
 static bool has_gone_quiet(struct idler *i, struct run *const *runs, uint32_t n, struct awaited awaited)
 {
     struct sim *s = runs[0]->sim;
@@ -392,7 +403,7 @@ bool idle_end_if_quiet(struct idler *i, struct run *const *runs, uint32_t n, str
     return quiet;
 }
 
-/* Ends a watch, and looks again after so many events. */
+/* Ends a watch, and schedules the next look after this many events. True: the runs were quiet, and have been ended. */
 static bool rest(struct idler *i, struct run *const *runs, uint32_t n, struct awaited awaited, uint64_t events)
 {
     bool quiet = idle_end_if_quiet(i, runs, n, awaited);
@@ -405,7 +416,7 @@ static uint64_t watch_events(const struct idler *i) { return (uint64_t)WATCH_EVE
 
 static bool watch_is_over(const struct idler *i, uint64_t steps)
 {
-    return steps - i->since > watch_events(i) || i->rehearsed > vain_events(i, watch_events(i));
+    return steps - i->since > watch_events(i) || i->rehearsed > rehearsal_budget(i, watch_events(i));
 }
 
 /* Rounds of nodes that talk are long, and a short run ends before a fast-forward could pay for their rehearsal. */
@@ -418,7 +429,8 @@ static bool ends_before_a_fast_forward(const struct idler *i, const struct run *
     return (sim_horizon(s) - sim_now(s)) / each < TALK_LEAST;
 }
 
-/* A round is found by Brent's method: one moment is remembered, for a span that doubles. */
+/* Finds a round by Brent's cycle detection: each quiescent moment is compared with one marked moment, and the mark
+ * moves on after a span that doubles. */
 APART static bool look(struct idler *i, struct run *const *runs, uint32_t n, enum idling how, struct awaited awaited)
 {
     struct sim *s = runs[0]->sim;

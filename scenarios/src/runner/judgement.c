@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * judgement.c - see judgement.h.
+ * judgement.c - gives each finding of a run its severity, lists what was left unjudged, and says what makes each
+ * command fail. judgement.h defines the terms.
+ *
+ * judge() collects the violations, the verdict on the result, the first false `always` line and any error. For each,
+ * severity_under() combines the rule with its circumstances. The run's severity is the worst of them.
  */
 #include "scenarios/src/runner/judgement.h"
 
@@ -11,8 +15,8 @@
 
 /* --- the findings of a run ------------------------------------------------------------------------------------- */
 
-/* Adds those of the case to those of the lock. The promises of a lock without data matter only because they keep a
- * second holder out, so they are no harm in a file that accepts one. */
+/* Adds the circumstances of the case to those of the lock. The promises of a lock without data matter only because
+ * they keep a second holder out, so breaking them is no harm in a file that accepts a second holder. */
 static uint32_t circumstances_in_case(const struct compiled *c, uint32_t rule, uint32_t of_lock)
 {
     uint32_t circumstances = of_lock;
@@ -56,7 +60,7 @@ static uint32_t circumstances_of(const struct run *r, const struct violation *v,
     return circumstances & (row->raised_by | row->excused_by);
 }
 
-/* is_open: only a comparison that could not be made would tell whether it is harm. */
+/* Adds a finding. is_open: only a comparison of results that could not be made would tell whether it is harm. */
 static void add(struct judgement *j, struct run_finding f, bool is_open)
 {
     f.severity = severity_under(f.rule, f.circumstances);
@@ -98,7 +102,8 @@ static void judge(const struct run *r, const struct violation *v, uint32_t n, bo
         add(out, f, has_result && r->result.unproved >> f.rule & 1);
     }
     const uint32_t of_result = has_result ? result_rule(r->result.kind) : NONE32;
-    if (of_result != NONE32 && !((r->c->signs | r->model.hidden_rules) >> of_result & 1)) /* a sign has a violation */
+    /* A warning that the case names in `signs` is already among the violations. */
+    if (of_result != NONE32 && !((r->c->signs | r->model.hidden_rules) >> of_result & 1))
         add(out, finding_at(of_result, sim_now(r->sim)), false);
     if (has_result && r->result.may_be_wrong)
         add(out, finding_at(INV_RIGHT_RESULT, sim_now(r->sim)), true);
@@ -152,7 +157,7 @@ static bool judge_deadlock(struct run *r)
     return true;
 }
 
-/* Comparing a result takes further runs. They are saved where no result can change the severity. False: no memory. */
+/* Comparing a result takes further runs. They are skipped where no result can change the severity. False: no memory. */
 bool complete_judgement(struct run *r)
 {
     const rule_set certain = (usual_harms() | RULE_BIT(INV_NO_LOCK_FOREVER)) & ~rules_excused_by(WITH_ONLY_RESULT);
@@ -168,7 +173,8 @@ bool complete_judgement(struct run *r)
     return r->compared != NULL;
 }
 
-static bool needs_occasion(const struct own_line *l) { return l->when != OWN_ALWAYS || l->within > 0; }
+/* Whether the line is judged only when something triggers it, and not in every state. */
+static bool needs_trigger(const struct own_line *l) { return l->when != OWN_ALWAYS || l->within > 0; }
 
 /* A follower may never set what a leader sets, so a value on any node will do. */
 const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr)
@@ -199,7 +205,7 @@ uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set 
     const struct model_plan *p = &c->model;
     uint32_t next = NONE32;
     for (const struct own_line *l = p->own_lines; l != NULL && l < p->own_lines + p->n_own_lines; l++)
-        if (rules >> l->rule & 1 && !needs_occasion(l) && l->line > after && l->line < next &&
+        if (rules >> l->rule & 1 && !needs_trigger(l) && l->line > after && l->line < next &&
             reads_raced(p, ran, l->expr))
             next = l->line;
     for (const struct expectation *e = c->expectations; e != NULL && e < c->expectations + c->n_expectations; e++)
@@ -209,7 +215,7 @@ uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set 
     return next;
 }
 
-/* An `expect` step may stand in a branch that is meant never to run, so one that has run does for all. */
+/* An `expect` step may stand in a branch that is meant never to run. So if any has run, all count as judged. */
 uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after)
 {
     const struct model_plan *p = &c->model;
@@ -227,7 +233,7 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
         const struct own_line *l = &p->own_lines[i];
         if (!(rules >> l->rule & 1) || l->line <= after || l->line >= next)
             continue;
-        if ((needs_occasion(l) && !(ran[ran_trigger(p, i)] & RAN_JUDGED)) ||
+        if ((needs_trigger(l) && !(ran[ran_trigger(p, i)] & RAN_JUDGED)) ||
             variable_without_value(p, ran, l->expr) != NULL)
             next = l->line;
     }
@@ -259,7 +265,7 @@ uint32_t run_unjudged_line(const struct run *r, uint32_t after)
     return next_unjudged_line(r->c, r->model.ran, ~r->judgement.harms, after);
 }
 
-/* Where the user wrote each fault, the end of a worker is a part of the story. */
+/* Dead workers are a caveat only in a seeded run. If the user wrote each fault, a worker's death is intended. */
 caveat_set run_unjudged(const struct run *r)
 {
     caveat_set kinds = run_unjudged_line(r, 0) != NONE32 ? CAVEAT_BIT(CAVEAT_NEVER_JUDGED) : 0;
@@ -277,7 +283,7 @@ caveat_set run_unjudged(const struct run *r)
     return served_unanswered(m_of(r->sim)) != NULL ? kinds | CAVEAT_BIT(CAVEAT_UNANSWERED) : kinds;
 }
 
-/* "w1 w2" */
+/* The names of the nodes whose work has died, as in "w1 w2". */
 static const char *dead_nodes(struct arena *arena, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
@@ -315,7 +321,7 @@ void caveats_add_run(struct arena *arena, struct caveats *all, const struct run 
 /* The commands differ because their exit statuses are promised. */
 static const struct threshold_row {
     bool by_severity; /* else all failures and protocol rules count, and the warnings that the case names */
-    rule_set besides;
+    rule_set besides; /* rules that count in either case */
 } threshold_table[THRESHOLDS] = {
     [THRESHOLD_RUN] = {false, ALWAYS_WANTED},
     [THRESHOLD_GRADER] = {false, ALWAYS_WANTED | RULE_BIT(INV_RIGHT_RESULT)},
@@ -323,6 +329,7 @@ static const struct threshold_row {
     [THRESHOLD_HARM] = {true, ALWAYS_WANTED | ERRORS_WANTED},
 };
 
+/* The rules that reach the threshold, if the locks' circumstances in `left_out` are ignored. */
 static rule_set rules_above(const struct compiled *c, enum threshold t, uint32_t left_out)
 {
     const struct threshold_row *row = &threshold_table[t];

@@ -6,6 +6,10 @@
  *
  * The detectors are the rules, the judge of results, and the `always` lines. The judgement gives each of their findings
  * its severity (model/plan/severity.h). A command's *threshold* says which findings make that command fail.
+ *
+ * A *circumstance* is a fact that raises or excuses a finding, such as a clock that was stepped. *Harm* is the severity
+ * SEVERITY_HARM. A *sign* is a rule that is only a warning, unless the case names it. `ran` is an array of flags in
+ * which runs note the steps and lines that they have reached (ran_bytes()).
  */
 #ifndef FENCEPOST_SCENARIOS_JUDGEMENT_H
 #define FENCEPOST_SCENARIOS_JUDGEMENT_H
@@ -42,10 +46,11 @@ uint32_t next_unjudged_line(const struct compiled *c, const uint8_t *ran, rule_s
 uint32_t run_unjudged_line(const struct run *r, uint32_t after); /* the same for one replay */
 /* The same for an `always` line that may have missed a value: see before_overwrite() in model/queries/visible.c. */
 uint32_t next_raced_line(const struct compiled *c, const uint8_t *ran, rule_set rules, uint32_t after);
-struct caveat unjudged_line_caveat(const struct compiled *c, const uint8_t *ran, uint32_t line); /* which of the two */
+/* CAVEAT_RACED or CAVEAT_NEVER_JUDGED. */
+struct caveat unjudged_line_caveat(const struct compiled *c, const uint8_t *ran, uint32_t line);
 /* What a finished run has left unjudged. */
 caveat_set run_unjudged(const struct run *r);
-/* Lists that, as far as it is of these kinds. */
+/* Adds a caveat for each item of run_unjudged() that is of these kinds. */
 void caveats_add_run(struct arena *arena, struct caveats *all, const struct run *r, caveat_set kinds);
 /* A variable of this condition that those runs never gave a value, so that it was not judged. NULL: there is none. */
 const struct visible_plan *variable_without_value(const struct model_plan *p, const uint8_t *ran, uint32_t expr);

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * live.c - which variables may still be read, at each step of a program. It is the usual backward analysis.
+ * live.c - liveness analysis: which variables may still be read, at each step of a program.
  *
- *  1. A step sets its variable only if it succeeds. So the ways to its handlers kill nothing.
- *  2. Sections of a custom lock and handlers of a whole program lead nowhere here. The digest adds what is live where
- *     they will go back to.
+ * A search leaves dead variables out of a state's digest, and so merges more states. This is the usual backward
+ * data-flow analysis with a bit set for each instruction, iterated to a fixed point. A *handler* is code that runs when
+ * a step fails. A *section* is a subroutine that implements an operation of a custom lock.
+ *
+ *  1. A step sets its variable only if it succeeds. So the edges to its handlers kill nothing.
+ *  2. Sections and program-wide handlers have no return edge here. The digest adds what is live where they will return.
  *  3. A section may begin at any time, also on another thread. What is live at its beginning is live everywhere.
- *  4. The server sets the variables of a script while the client still stands before it. So the way by its `jump`,
- *     which kills nothing, must count.
+ *  4. The server sets the variables of a script while the client still stands before that script. So the edge along the
+ *     script's `jump`, which kills nothing, must count.
  */
 #include "model/program/access.h"
 #include "model/program/graph.h"
@@ -16,8 +19,8 @@
 struct liveness {
     const struct model_plan *p;
     const struct client_plan *client;
-    uint64_t *rows, *row; /* of all steps, and the one in the making */
-    uint32_t words, end;
+    uint64_t *rows, *row; /* the live sets of all instructions, and the set that is being computed */
+    uint32_t words, end;  /* the words in each set; the end of the client's program */
 };
 
 static void set_live(const struct liveness *x, uint32_t var, bool live)
@@ -32,6 +35,7 @@ static void add_read(void *liveness, struct var_span read)
         set_live(liveness, read.first + i, true);
 }
 
+/* Adds what is live at the successor `pc`. NONE32 adds nothing. */
 static void add_way(const struct liveness *x, uint32_t pc)
 {
     for (uint32_t i = 0; pc < x->end && i < x->words; i++)
@@ -44,7 +48,7 @@ static void add_handlers(const struct liveness *x, struct ids handlers)
         add_way(x, x->p->handlers[i].code);
 }
 
-/* Only the way to the next instruction kills variables: every other way may be taken before they are set. */
+/* Only the edge to the next instruction kills variables: every other edge may be taken before they are set. */
 static void add_success(const struct liveness *x, const struct instr *k, uint32_t pc)
 {
     const struct var_span set = step_sets(x->p, k);
@@ -64,14 +68,14 @@ static void add_failure(const struct liveness *x, const struct instr *k, uint32_
         return;
     add_handlers(x, x->client->handlers);
     if (step_is(k, IS_SILENT) || step_ends_thread(k))
-        return; /* it cannot fail, and after an interruption it is taken anew */
+        return; /* the step cannot fail, and is repeated after an interruption */
     add_way(x, pc + 1);
     add_way(x, pc + 2);
     add_way(x, k->step_end == 0 ? NONE32 : k->step_end);
     add_way(x, k->flags & STEP_IN_TRANSACTION ? transaction_end(x->p, pc) : NONE32);
 }
 
-/* The rules also ask what the conditions above a step have looked at. */
+/* The variables of enclosing conditions count as read too, because the rules ask what those conditions have read. */
 static void add_reads(struct liveness *x, const struct instr *k)
 {
     step_reads(x->p, k, add_read, x);
@@ -81,7 +85,7 @@ static void add_reads(struct liveness *x, const struct instr *k)
     }
 }
 
-/* Returns whether its row grew. */
+/* Recomputes the live set of one instruction. Returns whether the set grew. */
 static bool look_at(struct liveness *x, uint32_t pc)
 {
     const struct instr *k = &x->p->code[pc];
@@ -97,13 +101,14 @@ static bool look_at(struct liveness *x, uint32_t pc)
     return grew;
 }
 
-static void look_at_program(struct liveness *x)
+static void analyse_program(struct liveness *x)
 {
     for (bool grew = true; grew;) {
         grew = false;
         for (uint32_t pc = x->end; pc > x->client->code; pc--)
             grew |= look_at(x, pc - 1);
     }
+    /* Point 3: what is live at the beginning of any section is added to every set. */
     memset(x->row, 0, x->words * sizeof *x->row);
     for (uint32_t pc = x->client->code; pc < x->end; pc++)
         add_way(x, x->p->code[pc].op == OP_RETURN ? x->p->code[pc].jump : NONE32);
@@ -123,7 +128,7 @@ void flow_find_live(struct arena *arena, const struct model_plan *p, struct flow
             continue;
         x.client = &p->clients[i];
         x.end = program_end(p, i);
-        look_at_program(&x);
+        analyse_program(&x);
     }
     flow->live = x.rows;
     flow->live_words = x.words;

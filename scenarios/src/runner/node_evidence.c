@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * node_evidence.c - the values of nodes that a false line has read. Which entries those are shows only while the
- * line is
- * evaluated, so it is evaluated again, op by op.
+ * node_evidence.c - collects the variables of nodes that a false `expect` line has read, so that a report can show
+ * their values.
+ *
+ * Which entry of a variable a line reads is known only during its evaluation. So the line is evaluated again, with a
+ * callback before each op. A second pass tests whether the line is false only because <, <=, > or >= met the value
+ * `none`. If so, the first such comparison is listed too.
  */
 #include "model/queries/entries.h"
 #include "model/queries/expr.h"
@@ -14,8 +17,8 @@ struct collector {
     struct m *m;
     struct found *found;
     uint32_t n;
-    uint32_t count, kept; /* within a `count ... where` of entries: its row, and the rows that stay in any case */
-    uint32_t none_op;     /* the first comparison by size that met none; 0: there was none */
+    uint32_t count, kept; /* in a `count ... where`: the count's index in `found`, and how much of `found` is final */
+    uint32_t none_op;     /* the first ordering comparison that met `none`; 0: no comparison did */
 };
 
 static void add(struct collector *x, const struct expr_op *op, struct value index, struct value v)
@@ -31,7 +34,7 @@ static void add(struct collector *x, const struct expr_op *op, struct value inde
 
 static struct value value_of(const struct var_state *var) { return (struct value){var->v, var->tag}; }
 
-/* Of the entries that are counted, it keeps the values of the first that matches. */
+/* Notes what the op is about to read. A `count ... where` keeps only the values of its first matching entry. */
 static void collect(struct expr_tracer *self, const struct expr_op *op, struct value *stack, uint32_t n,
                     uint32_t counted)
 {
@@ -59,7 +62,7 @@ static void collect(struct expr_tracer *self, const struct expr_op *op, struct v
     }
 }
 
-/* Makes each comparison by size true that has none on one side. */
+/* Forces each ordering comparison to true if one side is `none`. */
 static void excuse_none(struct expr_tracer *self, const struct expr_op *op, struct value *stack, uint32_t n,
                         uint32_t counted)
 {

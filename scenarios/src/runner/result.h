@@ -11,6 +11,10 @@
  * twice. Each of its values is where some start could have stopped, so it is only half done.
  *
  * The verdict depends only on the state in which the run ends, so a search may still merge equal states.
+ *
+ * A *start* is one execution of a worker's program. A *reference run* is one of the serial, fault-free runs. A
+ * *subject* is a key, column, table, queue or effect, and a *place* is one value of a subject, such as a cell. The
+ * judge is implemented in scenarios/src/oracle.
  */
 #ifndef FENCEPOST_SCENARIOS_RESULT_H
 #define FENCEPOST_SCENARIOS_RESULT_H
@@ -108,12 +112,13 @@ static inline uint32_t result_rule(enum result_kind kind)
     return kind > RESULT_HALF_DONE ? INV_RIGHT_RESULT : kind == RESULT_HALF_DONE ? INV_WHOLE_WORK : NONE32;
 }
 
-/* It plays a few runs of the case, and later whichever a verdict needs. The case outlives it. NULL: no memory. */
+/* The judge plays a few runs of the case now, and more as verdicts need them. The case must outlive it. NULL: no
+ * memory. */
 struct result_judge *result_judge_new(const struct compiled *c);
 void result_judge_free(struct result_judge *j);
 uint64_t result_judge_events(const struct result_judge *j); /* of all runs that it has played itself */
 
-/* Every run that it is to judge needs these in its plan. */
+/* Every run that this judge is to judge needs these `roles` in its plan. */
 const uint8_t *result_roles(const struct result_judge *j);
 /* s: a run of the case that has ended. It is not changed. False: no memory. */
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
@@ -160,7 +165,7 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 #define SKIPPED_SUBJECTS_MAX 4
 struct endings {
     uint32_t n;
-    bool more;        /* than there is room for */
+    bool more;        /* there are more than ENDINGS_MAX */
     rule_set excused; /* the rules that some run broke, and was excused for by its result */
     /* 1 + a subject whose change a worker has skipped in a right run (skipped_work.c), highest first; 0: no more */
     uint32_t skipped[SKIPPED_SUBJECTS_MAX];

@@ -18,6 +18,7 @@ struct program {
     int64_t *rounds;
 };
 
+/* Multiplies, and saturates at ROUNDS_MAX. A factor b below 1 counts as 1. */
 static int64_t times(int64_t a, int64_t b) { return b <= 1 ? a : a > ROUNDS_MAX / b ? ROUNDS_MAX : a * b; }
 
 static bool is_variable(const struct expr_op *op) { return op->code == EX_VAR || op->code == EX_SHARED; }
@@ -125,8 +126,8 @@ static bool is_bypassed(const struct model_plan *p, uint32_t head, uint32_t pc, 
     return bypassed;
 }
 
-/* The induction variable that this step is the first to count. One that each round sets anew, like a tally of votes, is
- * none. */
+/* The induction variable of the loop from `head` to `back` that the step at `pc` is the first to count, or NULL. A
+ * variable that each round resets, like a tally of votes, is no induction variable. */
 static const struct expr_op *induction_at(const struct program *g, uint32_t head, uint32_t back, uint32_t pc)
 {
     const struct expr_op *counter = is_in_loop(g, head, back, pc) ? counter_at(g->p, pc) : NULL;
@@ -149,8 +150,8 @@ static int64_t counted_rounds(const struct program *g, uint32_t head, uint32_t b
     return rounds;
 }
 
-/* For a wait with a backoff: as how many of its first rounds all of them count. An exponential one that is tested has a
- * cap, and that is one of the program's durations. */
+/* The total length of a wait with backoff over all rounds, in units of its first length. An exponential backoff
+ * whose variable is tested has a cap, which already counts among the program's durations. */
 static int64_t backed_off(const struct program *g, const struct instr *wait, int64_t rounds)
 {
     for (uint32_t pc = g->first; pc < g->end; pc++) {
@@ -180,7 +181,7 @@ static void find_back_edges(const struct program *g, uint32_t *back_edge)
     }
 }
 
-/* Counters are the bound of the outermost loop without a count, so that each is a factor only once. */
+/* Induction variables bound only the outermost loop without a count, so that each is a factor only once. */
 static void count_loops(const struct program *g, const uint32_t *back_edge)
 {
     const struct instr *code = g->p->code;

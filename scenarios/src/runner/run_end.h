@@ -16,7 +16,7 @@
 #define SHORTER_ENDS 4 /* a run that meets a limit is tried so often with a quarter of the extra time */
 
 static inline ns time_sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
-ns round_up(ns d); /* to two digits that count: 3.33s becomes 3.4s, 11.97s becomes 12s */
+ns round_up(ns d); /* to two significant digits: 3.33s becomes 3.4s, 11.97s becomes 12s */
 
 static inline struct until until_of(const struct compiled *c) { return (struct until){c->sim.horizon, c->lasts_until}; }
 /* `until END`, or `until END exactly`. */

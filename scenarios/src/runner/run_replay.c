@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * run_replay.c - see run.h. From the value of a replay to its run: the case, its changes, and what the run must keep.
+ * run_replay.c - turns a `struct replay` (run.h) into a run. open_run() takes three steps:
+ *
+ *  1. It compiles the case, or takes the caller's compiled case.
+ *  2. It applies the replay's faults, end and rules. A compiled case is constant, so changes go to a shallow copy.
+ *  3. It makes the run, which records only what the caller will read (FOR_x), because a trace is expensive.
+ *     run_replay() also plays the run; run_new() leaves that to a search.
  */
 #include <stdlib.h>
 
@@ -11,11 +16,12 @@
 /* --- the case -------------------------------------------------------------------------------------------------- */
 
 struct replayed_case {
-    struct scenario *scenario; /* owned, as the next one. NULL: the caller has it */
+    struct scenario *scenario; /* this and `compiled` are owned; NULL: there is nothing to free */
     const struct compiled *compiled;
-    const struct compiled *c; /* what is played. Without a change it is no copy, so that a search can move its end */
+    /* The case that is played. Without a change it is the original, so that a search can move its end. */
+    const struct compiled *c;
     struct compiled copy;
-    bool is_cut;
+    bool is_cut; /* the replay has lowered the limit of events */
 };
 
 static void close_case(struct replayed_case *k)
@@ -147,6 +153,7 @@ static void keep_evidence(void *run, const struct breach *b)
     e->n_found = expect_found(r->c, r->sim, b->line->expr, e->found, 0);
 }
 
+/* Allocates a run with these SIM_x options, in which the `unjudged` rules are off. NULL: no memory. */
 static struct run *new_with(const struct compiled *c, const struct replay *x, unsigned options, rule_set unjudged)
 {
     struct run *r = calloc(1, sizeof *r);
@@ -240,7 +247,9 @@ static bool verdict_needs_trace(const struct compiled *c)
     return run_judges_history(c);
 }
 
-/* A trace is reserved whole, and a million records are a hundred megabytes. So the run begins with a short one. */
+/* A trace is allocated whole, and a million records are a hundred megabytes. So the run begins with a short trace.
+ * If the trace outgrows its limit, a FOR_BRIEF replay may instead return a run without a trace that has nothing to
+ * report. */
 static struct run *played_for_trace(const struct compiled *c, const struct replay *x)
 {
     const unsigned length = c->sim.limits.records > SHORT_TRACE ? SIM_SHORT_TRACE : 0;
@@ -267,7 +276,7 @@ static bool play_events(struct run *r, const struct replay *x)
     return true;
 }
 
-/* A limit of records can be a gigabyte, so beyond a point they are counted first. */
+/* The limit of records can amount to a gigabyte. If it is large, a first run counts the records that are needed. */
 static struct run *played_for_events(const struct compiled *c, const struct replay *x)
 {
     uint32_t records = c->sim.limits.records;
@@ -302,7 +311,8 @@ static struct run *played(const struct compiled *c, const struct replay *x)
     return kept_if(r == NULL || !is_judged || complete_judgement(r), r);
 }
 
-/* The tied lines cost a run. One that breaks no line does not depend on them, unless it has an `at end` line. */
+/* Finding the tied lines (tied_lines.h) costs a run. A run that breaks no line does not depend on them, unless the
+ * case has an `at end` line. */
 static struct run *with_tied_lines(struct compiled *c, const struct replay *x,
                                    struct run *(*make)(const struct compiled *, const struct replay *))
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * tied_lines.c - see tied_lines.h.
+ * tied_lines.c - finds the tied lines (tied_lines.h): it plays the longer run without faults, and takes the lines that
+ * break only after the file's own end.
  */
 #include "scenarios/src/runner/tied_lines.h"
 
@@ -28,7 +29,8 @@ void tie_line(struct tied_lines *set, uint32_t line)
         set->line[set->n++] = line;
 }
 
-/* Sorts the lines that broke by `until` from those that broke later. A deadline is neither: the run goes on for it. */
+/* Separates the lines that broke by `until` from those that broke later. A line with a deadline is in neither set,
+ * because the run goes on for its sake. */
 static void sort_broken_lines(const struct run *r, struct tied_lines *early, struct tied_lines *late)
 {
     for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++) {
