@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * history.c - see history.h. This file has the lanes, the names and the walk over the records.
+ * history.c - builds a history in one pass over a trace. history.h defines the terms.
+ *
+ * history_begin() makes the lanes, and a table that says what each name in the trace stands for. history_step()
+ * advances the time to the next record, and hands that record to each part (history_part.h). All spans are in one list
+ * in the order of their beginning. The spans under way are also in a list for their kind, h->open[kind].
  */
 #include "scenarios/src/history/history_part.h"
 
@@ -99,11 +103,13 @@ name_id history_answered_by(const struct history *h, uint32_t number)
     return NONE16;
 }
 
+/* The process of a replica's power switch, or NONE16. */
 static uint16_t switch_of(const struct roster *p, const struct replica_plan *r)
 {
     return r->power == NONE16 ? NONE16 : p->sim->threads[p->services[r->power].thread].process;
 }
 
+/* Whether any fault hits this actor or one of its messages. The verbs before V_RECEIVES are those of faults. */
 static bool is_hit(const struct history *h, name_id name)
 {
     for (const struct record *r = h->records; r < h->records + h->n_records; r++) {
@@ -116,7 +122,7 @@ static bool is_hit(const struct history *h, name_id name)
     return false;
 }
 
-/* The process whose lane this one is on. */
+/* The process whose lane shows this process: its replica, or else the process itself. */
 static uint16_t host_of(const struct history *h, uint16_t process)
 {
     const struct roster *p = h->roster;
@@ -195,7 +201,7 @@ static void name_actors(struct history *h)
         h->names[t->name].lane = h->names[t->alone].lane = lane_of(h, sim->processes[t->process].name);
         h->names[t->name].process = h->names[t->alone].process = t->process;
     }
-    for (uint32_t i = 0; i < h->roster->n_replicas; i++) /* its main program has its name too */
+    for (uint32_t i = 0; i < h->roster->n_replicas; i++) /* a replica's main program has the replica's name too */
         h->names[h->roster->replicas[i].name].process = process_of_replica(h->roster, i);
     for (uint16_t i = 0; i < h->roster->n_clients; i++)
         h->names[sim->threads[h->roster->clients[i].thread].name].client = i;

@@ -11,6 +11,11 @@
  *
  * Pictures, exports, explanations and situations all read these spans. The rules do not, because a search keeps no
  * trace. Records are numbered from 1, and 0 means none.
+ *
+ * The *roster* (model/plan/roster.h) lists the actors and resources of a case. A *record* is an event of the trace, and
+ * a *note* is a record that is not printed by default. A *resource* is a lock, job or row. A *lane* is one row of a
+ * timeline. A *span* is an interval on a lane, and is *open* until a record ends it. The *fold* is the pass over the
+ * trace.
  */
 #ifndef FENCEPOST_SCENARIOS_HISTORY_H
 #define FENCEPOST_SCENARIOS_HISTORY_H
@@ -95,7 +100,7 @@ struct span {
     int64_t first_token;         /* HOLDS, ATTEMPT: the token before the holder's renewals raised it */
     struct log_point made, gone; /* on a replica: the writes that begin and end it. Position 0: none */
     uint64_t votes;              /* HOLDS of a quorum: the voters that it rests on */
-    /* BELIEVES, HAS, ACTS: when the service agrees. The intervals ascend and do not touch. */
+    /* BELIEVES, HAS, ACTS: the intervals in which the service agrees. They ascend and do not touch. */
     LIST(struct interval) truth;
     struct span *next;      /* in the order in which they began */
     struct span *next_open; /* of the same kind */
@@ -105,7 +110,7 @@ struct span {
     uint32_t
         key; /* a thread's span: its client. MARK: its register or store. A quorum's: `who`. LOG: 1 + its last write */
     name_id of;    /* the lock, job, row, register or issuer; NONE16: nothing */
-    uint16_t lane; /* who says so; NONE16: the network */
+    uint16_t lane; /* the lane that the span is on; NONE16: the network */
     uint16_t who;  /* the lane that holds, believes or wrote; NONE16: nobody */
     uint8_t kind;
     bool lapsed;  /* ATTEMPT: this is the part after the end of its lease */
@@ -116,7 +121,7 @@ struct span {
 /* What a name in the trace stands for. NONE16: no such thing. */
 struct name_ref {
     struct span *latest;    /* the latest state of a lock, job, row, voter or register, open or not; or NULL */
-    uint16_t lane, process; /* a machine stands for its first one */
+    uint16_t lane, process; /* for a machine: its first lane and process */
     uint16_t machine, client;
     uint16_t resource; /* a lock (also by a voter's name), a job in its quotes, or a row */
     uint16_t job;      /* the resource of the job with this text, which may read like any other name */
@@ -169,10 +174,11 @@ struct history {
     /* How far the fold has come. */
     ns now;
     uint32_t number; /* of the latest record */
+    /* By kind, the spans under way; the last span; and a dummy for when memory runs out. */
     struct span *open[SPAN_KINDS], *newest, spare;
-    struct judge *ledger;              /* it says who holds a lock with several holders; NULL: there is no such lock */
-    LIST(struct slew) slews;           /* under way */
-    uint32_t *bad_news;                /* by client: a table's latest answer that shows that a row is not its own */
+    struct judge *ledger;    /* it says who holds a lock with several holders; NULL: there is no such lock */
+    LIST(struct slew) slews; /* under way */
+    uint32_t *bad_news;      /* by client: the latest record in which a table showed that a row is not the client's */
     uint16_t viewed[ALL_REPLICAS_MAX]; /* by server: the replica whose states are in `names` */
     struct log_point entry;            /* the write that the latest record tells of. Position 0: none */
 };

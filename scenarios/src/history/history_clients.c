@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_clients.c - what threads believe and do, and when the service agrees with them.
+ * history_clients.c - the spans of threads: what they believe, wait for and do, and when the service agrees with them.
  *
- * For locks and jobs, the notes `believes` and `doubts` say what a thread believes. A row has no such notes. A thread
- * has it from `acquires` until all programs of its process have ended, or until one of them learns that it is gone.
+ * For locks and jobs, the notes `believes` and `doubts` say what a thread believes. A row has no such notes, so the
+ * belief (SPAN_HAS) is inferred. It lasts from `acquires` until all programs of the process have ended, or until one of
+ * them receives an answer which shows that the row is lost.
+ *
+ * A *claim* here is a BELIEVES, HAS or ACTS span. Whenever time passes, each open claim is compared with the service's
+ * grants, and the time is added to its `truth` if a grant backs it. history.h defines the other terms.
  */
 #include "scenarios/src/history/history_part.h"
 
@@ -50,7 +54,8 @@ static name_id row_of(const struct history *h, const struct record *r)
     return is_row(h->roster, resource) ? resource_name(h->roster, resource) : NONE16;
 }
 
-/* A refusal tells a rightful holder nothing about its lease. A read tells nothing while the row bears its name. */
+/* Notes an answer that shows the caller that it does not own the row. A refusal tells a rightful holder nothing
+ * about its lease. A read tells nothing while the row still names the caller. */
 static void answered(struct history *h, const struct record *r)
 {
     const struct name_ref *caller = history_name(h, r->object);
@@ -70,6 +75,7 @@ static bool gives_up(const struct record *r)
            r->verb == V_REWRITES || r->verb == V_ERASES;
 }
 
+/* A thread receives an answer. If that shows a row to be lost or given up, the lane's older claims on the row end. */
 static void hears(struct history *h, uint16_t client, const struct record *r)
 {
     uint32_t cause = r->cause; /* back to the table's own record, past whatever held the answer up */
@@ -123,7 +129,7 @@ void history_clients_start(struct history *h, uint32_t lane)
     }
 }
 
-/* The other threads go on with the rows that this one was given. */
+/* Ends a program. Its rows pass to the other threads of the lane, and are given up when the last of them ends. */
 static void ends(struct history *h, uint16_t client, uint16_t lane)
 {
     span_end(h, of_thread(h, SPAN_RUNS, client));
@@ -133,7 +139,7 @@ static void ends(struct history *h, uint16_t client, uint16_t lane)
     end_on_lane(h, SPAN_HAS, lane);
 }
 
-/* A belief is not among these: its own note ends it. */
+/* A crash does not end SPAN_BELIEVES here, because a `doubts` note does that. */
 static void crashed(struct history *h, uint16_t lane)
 {
     static const enum span_kind lost[] = {SPAN_RUNS, SPAN_WORKS, SPAN_WAITS, SPAN_HAS, SPAN_ACTS};
@@ -190,7 +196,7 @@ void history_clients(struct history *h, const struct record *r)
 {
     uint16_t lane = history_lane(h, r);
     if (r->verb < V_RECEIVES && lane != NONE16 && h->lanes[lane].kind == LANE_REPLICA && !is_of_programs(h, r))
-        return; /* its database alone */
+        return; /* the fault hits only the replica's database, and not its programs */
     if (r->verb == V_CRASHES)
         crashed(h, lane);
     else if (r->verb == V_RESTARTS)
@@ -205,6 +211,7 @@ void history_clients(struct history *h, const struct record *r)
 
 /* --- truth ------------------------------------------------------------------------------------------- */
 
+/* Whether the grant s backs the claim. The claim's token may date from before a renewal raised the grant's token. */
 static bool backs(const struct span *s, const struct span *claim)
 {
     if (!span_is_open(s) || !span_is_grant(s) || s->who != claim->who)

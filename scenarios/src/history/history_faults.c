@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_faults.c - what is paused, down, slow or cut off, and what the clocks read.
+ * history_faults.c - the spans of faults (paused, down, slow, cut off), and the readings of clocks. history.h defines
+ * the terms.
  *
- * A fault ends when its record said it would, because one that ends inside another has no record of its end. Nor has
- * a slew. The clocks are played again with the arithmetic of sim/clock.h, so their readings are exact.
+ * A fault of a process gets its end from the length in its first record, because a fault that ends during another has
+ * no record of its end. Nor has a slew, which is a gradual adjustment of a clock. Each change of a machine's clocks is
+ * replayed with the arithmetic of sim/clock.h and stored, so history_clock() gives exact readings.
  */
 #include "scenarios/src/history/history_part.h"
 
@@ -90,6 +92,7 @@ static struct span *begin(struct history *h, enum span_kind kind, uint16_t lane,
     return s;
 }
 
+/* Ends the spans whose announced end is now. */
 static void end_due(struct history *h, enum span_kind kind, uint16_t lane, name_id of)
 {
     FOR_OPEN (s, h, kind)
@@ -120,7 +123,7 @@ static void end_pauses(struct history *h, uint16_t lane, const struct record *r)
             span_end(h, s);
 }
 
-/* What befalls a replica and its programs at once is one span. */
+/* A fault that hits a replica and its programs at once has two records, but one span. True for the programs' record. */
 static bool is_echo(const struct history *h, enum span_kind kind, const struct record *r)
 {
     FOR_OPEN (s, h, kind)
@@ -146,7 +149,7 @@ void history_faults(struct history *h, const struct record *r)
         break;
     case V_SUSPENDS: suspends_or_resumes(h, r); break;
     case V_RESUMES:
-        if (r->start == 0) /* a machine has no starts */
+        if (r->start == 0) /* the actor is a machine, and not a process */
             suspends_or_resumes(h, r);
         else
             end_due(h, SPAN_PAUSED, lane, thread);
@@ -172,6 +175,7 @@ void history_faults(struct history *h, const struct record *r)
     }
 }
 
+/* Takes the spans whose announced end has passed off the lists. No record ends them, so their `last` stays 0. */
 void history_faults_pass(struct history *h, ns to)
 {
     end_slews(h, to);

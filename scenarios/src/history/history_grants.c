@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_grants.c - a span for each tenure of the ledger: who holds a lock or has a vote, and what state a job is in.
+ * history_grants.c - the spans of services: who holds a lock or has a vote, and what state a job is in.
+ *
+ * The *ledger* (model/judge/ledger_trace.h) is the state machine that says how a record changes who holds a resource. A
+ * *tenure* is one of its states, such as "w1 holds with token 3". This file stores tenures as spans (history.h):
+ *
+ *     open span -> tenure_of() -> ledger_after(record) -> show() ends, begins or updates the span
+ *
+ * show_holders() chooses the variant. Most resources have one state at a time. A quorum lock has a span for each vote,
+ * and a span for the holder that rests on those votes. A lock with several holders follows the list in h->ledger.
  */
 #include "scenarios/src/history/history_part.h"
 
@@ -41,7 +49,7 @@ static uint16_t service_lane(const struct history *h, uint16_t resource)
     return lane_of(h, resource_name(p, resource));
 }
 
-/* Makes the spans follow a tenure that s has stood for so far. Returns the span that stands for it now, or NULL. */
+/* Applies the new tenure t to s, the span of the previous tenure. Returns the span of t, or NULL if it has none. */
 static struct span *show(struct history *h, struct span *s, struct tenure t, enum span_kind kind, uint16_t resource)
 {
     if (t.begins || t.kind == TENURE_NONE)
@@ -61,7 +69,7 @@ static struct span *show(struct history *h, struct span *s, struct tenure t, enu
 
 /* --- locks, jobs and rows ---------------------------------------------------------------------------- */
 
-/* NULL: it is free, or does not exist. */
+/* The resource's open span. NULL: the resource is free, or does not exist. */
 static struct span *state_of(const struct history *h, uint16_t resource)
 {
     struct span *s = h->names[resource_name(h->roster, resource)].latest;
@@ -123,6 +131,7 @@ static uint32_t voter_of(const struct history *h, const struct span *vote)
     return h->roster->services[h->lanes[vote->lane].service].voter;
 }
 
+/* A candidate has counted its votes: updates its ELECTED and HOLDS spans from the votes that still stand. */
 static void show_count(struct history *h, const struct ledger_event *e)
 {
     name_id lock = resource_name(e->p, e->resource);
@@ -181,14 +190,15 @@ static void show_leases(struct history *h, const struct ledger_event *e)
             span_end(h, s);
 }
 
-/* The grant of the ledger that a span stands for; NULL: it does not run. */
+/* The ledger's grant for the holder and token of this record. NULL: there is none, or it has lapsed. */
 static const struct inv_grant *listed_grant(const struct history *h, uint16_t lock, const struct record *first)
 {
     const struct inv_grant *g = ledger_find(h->ledger, lock, first->object, record_token(first, FIELD_TOKEN));
     return g == NULL || g->lapsed ? NULL : g;
 }
 
-/* A span ends at `expires`, which a reader sees, and not at the note `lapses` of the same instant. */
+/* For a lock with several holders: makes the HOLDS spans match the ledger's list. A span ends at `expires`, which a
+ * user sees, and not at the note `lapses` of the same instant. */
 static void show_list(struct history *h, uint16_t lock, const struct record *r)
 {
     ledger_hear(h->ledger, r, h->number);
@@ -211,6 +221,7 @@ static void show_list(struct history *h, uint16_t lock, const struct record *r)
     s->shared = grant->shared;
 }
 
+/* Keeps a SPAN_LEADERS open while two or more nodes lead. */
 static void show_leaders(struct history *h, uint16_t lock)
 {
     name_id name = resource_name(h->roster, lock);

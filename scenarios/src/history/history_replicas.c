@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_replicas.c - see history_replicas.h. The writes are looked at only when a log goes back or another replica
+ * history_replicas.c - follows each write through the logs of the replicas. history_replicas.h has the terms.
+ *
+ * The logs of a server form a tree (model/plan/branch.h): a promotion starts a new branch. A replica has a write if
+ * that lies on the path to the replica's `head`. All writes are rechecked only when a log goes back or another replica
  * takes over, so a long run without a failover costs one step for each record.
  */
 #include "scenarios/src/history/history_replicas.h"
@@ -20,7 +23,7 @@ static bool is_on(const struct replica_logs *l, const struct replica_write *w, u
            history_has(server_log_of(l, replica)->forks.row, l->head[replica], w->entry);
 }
 
-/* Notes where the writes of a replica's server are now. A change is put down to this record. */
+/* Recomputes which replicas have each write of this replica's server. A loss is attributed to the record `number`. */
 static void look(struct replica_logs *l, uint32_t replica, uint32_t number)
 {
     FOR_WRITES (w, l) {
@@ -75,7 +78,8 @@ static void logged(struct replica_logs *l, uint16_t replica, const struct record
                                                       .by = replica};
 }
 
-/* `leads` begins its branch with an empty entry, and `rewinds` with none. */
+/* Handles a record that moves a log to another branch or back, or changes the current primary. `leads` begins its
+ * branch with an empty entry, and `rewinds` with no entry. */
 static void turned(struct replica_logs *l, uint16_t replica, const struct record *r, uint32_t number, struct arena *a)
 {
     struct server_log *server = &l->servers[l->roster->replicas[replica].set];

@@ -18,14 +18,14 @@
 
 struct replica_write {
     struct log_point entry;
-    uint32_t before; /* 1 + the write before it in its history; 0: none */
-    uint32_t count;  /* of the writes in that history, with this one */
-    uint32_t logged;
+    uint32_t before;    /* 1 + the write before it in its history; 0: none */
+    uint32_t count;     /* of the writes in that history, with this one */
+    uint32_t logged;    /* this and the next four members are numbers of records */
     uint32_t confirmed; /* by the replica that logged it */
     uint32_t
         acknowledged;  /* its client's `relies-on`. Steps inside a protocol have none: no-lost-ack leaves them out */
-    uint32_t lacked;   /* from this record on the current primary lacks it. It may be older than the write */
-    uint32_t dropped;  /* this record took its last copy */
+    uint32_t lacked;   /* from this record on, the current primary lacks the write. The record may precede the write */
+    uint32_t dropped;  /* this record removed the last copy of the write */
     uint32_t had, has; /* the replicas that ever had it on disk, and those that have it at the end */
     name_id client;    /* the thread that wrote it; NONE16: the server itself */
     name_id of;        /* its row or key; NONE16: it has several, or none */
@@ -42,8 +42,8 @@ struct replica_logs {
     const struct roster *roster;
     LIST(struct replica_write) writes;           /* in the order in which they were logged */
     struct server_log servers[ALL_REPLICAS_MAX]; /* by row of roster->replica_sets */
-    struct log_point head[ALL_REPLICAS_MAX];
-    uint32_t primaries, down;
+    struct log_point head[ALL_REPLICAS_MAX];     /* by replica: the last entry of its log */
+    uint32_t primaries, down;                    /* sets of replicas */
 };
 
 /* Reads a trace one record at a time. The arena owns the lists; ask it whether memory ran out.
@@ -62,8 +62,8 @@ static inline const struct server_log *server_log_of(const struct replica_logs *
 struct replica_write *write_of_record(const struct replica_logs *l, const struct record *r);
 /* 1 + the newest write that a replica has now; 0: it has none. */
 uint32_t last_write_on(const struct replica_logs *l, uint32_t replica);
-/* It was confirmed, and will not be back: no replica has it, or the current primary runs without it, or has confirmed
- * other writes in its place. If it is also `acknowledged`, that breaks no-lost-ack. */
+/* Whether a write was confirmed, and will not be back: no replica has it, or the current primary runs without it, or
+ * has confirmed other writes in its place. If the write is also `acknowledged`, that breaks no-lost-ack. */
 bool write_is_lost(const struct replica_logs *l, const struct replica_write *w);
 /* The replicas of its server that never had it. */
 uint32_t write_never_on(const struct replica_logs *l, const struct replica_write *w);

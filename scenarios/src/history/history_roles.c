@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_roles.c - the lane of a replica: its role, its log, and its data while it is a primary.
+ * history_roles.c - the spans on a replica's lane: its role, its log, and its data while it is a primary. history.h
+ * defines the terms.
  *
- *  1. Between two records `names` has the states of the current primary, so a belief is true if that one agrees.
- *  2. The trace tells of a write once. A new primary begins with the states that the writes in its log made.
+ * Each replica of a server has its own version of a row or register, but the other parts of the fold know only
+ * h->names[].latest. So view() swaps in the states of the replica on which a record happens, before those parts see it.
+ *
+ *  1. Between two records, `names` has the states of the current primary. So a belief is true if that primary agrees.
+ *  2. The trace reports a write only once, and not for each copy. So inherit() gives a new primary the states that the
+ *     writes in its log have made.
  */
 #include "scenarios/src/history/history_part.h"
 
@@ -21,6 +26,7 @@ static uint16_t server_of(const struct history *h, name_id name)
     return table == NONE16 ? NONE16 : set_of_service(p, p->tables[table].service);
 }
 
+/* Points the names of the server's stores and tables at this replica's lane. */
 static void place_services(struct history *h, uint16_t replica)
 {
     const struct roster *p = h->roster;
@@ -48,7 +54,8 @@ static void view(struct history *h, uint16_t replica)
     place_services(h, replica);
 }
 
-/* What a primary confirms is told in the records that follow at once. */
+/* Switches to the record's replica, and sets h->entry. The effects of a write are the records that directly follow
+ * its `confirms`, on the same lane and at the same time. */
 void history_enter_replica(struct history *h, const struct record *r)
 {
     if (r->verb == V_CONFIRMS)
@@ -59,7 +66,7 @@ void history_enter_replica(struct history *h, const struct record *r)
         view(h, h->lanes[history_lane(h, r)].index);
 }
 
-/* A lease runs out without a write. */
+/* The write that made this state. A lease runs out without a write, so a lapsed span takes that of its predecessor. */
 static struct log_point made_by(const struct span *s)
 {
     while (s->made.position == 0 && s->lapsed && s->before != NULL)
@@ -69,12 +76,13 @@ static struct log_point made_by(const struct span *s)
 
 static bool is_state(const struct span *s) { return s->kind >= SPAN_ATTEMPT && s->kind <= SPAN_VALUE; }
 
+/* The newest state of one name among the writes that a replica has. */
 struct heir {
     const struct span *state; /* NULL: the name has none */
     uint32_t position;        /* of the write that said so */
 };
 
-/* The ledger has said what each write made of a row. The log only decides which of those writes this replica has. */
+/* Begins a copy of the newest span of each name, among the spans whose writes are in this replica's log. */
 static void inherit(struct history *h, uint16_t replica)
 {
     const struct log_point *forks = server_log_of(&h->logs, replica)->forks.row, head = h->logs.head[replica];
@@ -102,7 +110,8 @@ static void inherit(struct history *h, uint16_t replica)
     }
 }
 
-/* What is not in its log ends by records of its own: a standby can grant it too. */
+/* Ends the spans of a replica's data, and rebuilds them from its log if it serves. A state that is not in the log,
+ * which a standby can grant too, is left to end by its own records. */
 static void show_data(struct history *h, uint16_t replica, bool serves)
 {
     view(h, replica);
@@ -151,7 +160,7 @@ static void show_log(struct history *h, uint16_t replica)
     v->log->value = (struct value){h->logs.head[replica].position, TAG_INT};
 }
 
-/* No record says that a standby obeys a `demote`. One says so if it refuses. */
+/* Whether a standby obeys this `demote` message. Only a refusal has a record, so this looks ahead for one. */
 static bool is_obeyed_demotion(const struct history *h, const struct record *r)
 {
     if (r->verb != V_RECEIVES || field_name(r, RECEIVES_WHAT) != h->roster->what[WHAT_DEMOTE] ||
@@ -192,7 +201,7 @@ void history_roles(struct history *h, const struct record *r)
         of_replica(h, replica, r);
     uint16_t current = server_log_of(&h->logs, replica)->current;
     view(h, current);
-    if (r->verb == V_LAPSES && replica != current) /* it is told once, by the replica that gave the lease */
+    if (r->verb == V_LAPSES && replica != current) /* only the replica that gave the lease records its lapse */
         history_grants(h, r);
 }
 

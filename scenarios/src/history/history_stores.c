@@ -3,6 +3,10 @@
  * history_stores.c - the values of registers and columns, and the highest tokens that a store has seen.
  *
  * The columns that `as lock` or `as queue` names have no spans here: the row's attempts show them.
+ *
+ * A *register* is one key of a store. A *mark* is the highest fencing token that a store has seen from one issuer
+ * (model/services/store.c). Each write ends the previous SPAN_VALUE and begins another. A restore from a backup follows
+ * the `before` links back to the time of the backup. history.h defines the other terms.
  */
 #include "scenarios/src/history/history_part.h"
 

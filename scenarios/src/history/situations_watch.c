@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * situations_watch.c - see situations_watch.h.
+ * situations_watch.c - a state machine for each thread and each request, driven by the records of a trace. See
+ * situations_watch.h.
  *
  *  1. A thread is in the phase of its last record: `writes` begins a write in flight, and the answer ends it.
  *  2. A request is under way from its arrival until it causes a record at the service, or until its answer arrives.
@@ -26,6 +27,7 @@ struct watched_holdings watch_holdings(const struct watch *w, const struct watch
     return bits;
 }
 
+/* Applies a record to the thread's tenure of a resource. */
 static void tell_ledger(struct watch *w, uint32_t client, uint16_t resource, const struct record *r)
 {
     if (resource == NONE16)
@@ -83,7 +85,7 @@ static void acquired(struct watch *w, uint32_t client, uint16_t resource, const 
     w->sent &= ~resource_mask(resource);
 }
 
-/* A thread that asks may hear that it is in line, and goes on asking. */
+/* A thread receives an answer. If it is asking for a resource, the answer may only say that it is queued. */
 static void heard(struct watch *w, struct watched_thread *t)
 {
     if (is_asking(t))
@@ -101,6 +103,7 @@ static void failed(struct watch *w, uint32_t client, const struct record *r)
     if (r->object != w->h.plan->error_name[ERR_LEASE_LOST] && r->object != w->h.plan->error_name[ERR_ZOMBIE])
         return;
     struct watched_holdings has = watch_holdings(w, holder);
+    /* The error names no resource. So the thread loses its expired leases, or all if none has expired. */
     give_up(w, holder, has.over != 0 ? has.over : has.held);
     holder->effect = false;
 }
@@ -111,6 +114,7 @@ static void renewed(struct watch *w, uint32_t client, uint16_t resource, const s
     tell_ledger(w, holder_of(w, client), resource, r);
 }
 
+/* A lock is given up when its release is sent, but a job only when the answer comes. */
 static void gives_back(struct watch *w, struct watched_thread *t, uint64_t resources, enum situation_phase phase)
 {
     begin_doing(t, phase);

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * situations_watch.h - what situations need beyond the history: the step that each thread is at, and the requests that
- * each service is working on.
+ * situations_watch.h - tracks the step that each thread is at, and the requests that each service is working on.
+ *
+ * Coverage reports describe a fault by the *situation* in which it hits (model/judge/situation.h), such as a pause
+ * while a write is in flight. A history (history.h) does not have those phases, so a `struct watch` wraps a history and
+ * adds them. The caller steps through the trace, and reads the state between records. A *tenure* here is one thread's
+ * hold on one resource (model/judge/ledger_trace.h).
  */
 #ifndef FENCEPOST_SCENARIOS_SITUATIONS_WATCH_H
 #define FENCEPOST_SCENARIOS_SITUATIONS_WATCH_H
@@ -11,10 +15,10 @@
 #include "scenarios/src/history/history_run.h"
 
 struct watched_thread {
-    uint64_t reporting; /* the job that it gives up when it hears the answer */
+    uint64_t reporting; /* as a resource_mask(): the job that the thread gives up when it hears the answer */
     enum situation_phase doing;
-    uint16_t stands_at; /* 1 + the lane in whose line it stands */
-    bool in_line;       /* it was told so, even if a crash has since emptied the line */
+    uint16_t stands_at; /* 1 + the lane of the service at which the thread is queued; 0: none */
+    bool in_line;       /* the thread was queued, even if a crash has since emptied the queue */
     bool effect;        /* it has caused a side effect, and has not reported its job yet */
 };
 
