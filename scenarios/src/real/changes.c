@@ -13,7 +13,7 @@
 
 struct connection {
     uint32_t newest_open; /* 1 + the index of its latest request that is not yet answered or committed */
-    bool has_failed;      /* its latest statement */
+    bool has_failed;      /* its latest statement has failed */
 };
 
 struct change_lister {
@@ -54,7 +54,7 @@ static void add_request(struct change_lister *x, const struct real_event *e)
     connection->newest_open = x->out->list.n;
 }
 
-/* These two return whether the answer settles the change. */
+/* This function and the next return whether the answer settles the change. */
 static bool take_sql_answer(const struct change_lister *x, struct change *c, const struct real_event *answer,
                             bool has_failed)
 {

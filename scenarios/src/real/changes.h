@@ -19,7 +19,7 @@ struct change {
     const struct real_event *event;
     enum change_kind kind;
     uint32_t from, to; /* it took effect somewhere between these two */
-    uint32_t ends;     /* its transaction */
+    uint32_t ends;     /* the event at which its transaction ends */
     bool is_lost;      /* it never arrived, or was not committed */
     bool is_reported;  /* for the judge: a printed line may stand for it */
 

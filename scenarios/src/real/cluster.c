@@ -27,12 +27,13 @@
 enum { OPTIONS_MAX = 16, TEXT_MAX = 8192 };
 
 struct builder {
-    struct cursor *user, script;
+    struct cursor *user, script; /* on the user's `server` line, and on the script's "#: " lines */
     struct real_cluster *cluster;
     const struct embedded_file *file;
     const char *name[OPTIONS_MAX + 1];
+    /* By option: its default in the script, and its value. */
     const struct token *declared[OPTIONS_MAX], *value[OPTIONS_MAX];
-    uint32_t n_options, last_group;
+    uint32_t n_options, last_group; /* `last_group`: the set of nodes of the latest `members` line */
 };
 
 struct buffer {
@@ -194,7 +195,7 @@ static void read_user_options(struct builder *x)
     }
 }
 
-/* The options come first in a script, so the user's are read when they have ended. */
+/* A script declares its options first. The user's options are read at the first other declaration. */
 static void read_script(struct builder *x)
 {
     struct buffer declarations = {0};

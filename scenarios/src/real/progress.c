@@ -5,12 +5,16 @@
  * A model shows who waits for what. Real programs do not, so a stall is inferred: the faults are over, a worker lives,
  * and something that recurs in the fault-free run has stopped. A `progress` line is enough by itself. Any other request
  * or line may stop for good reasons, so it counts only in a run that ends with an open job or a false `at end:` line.
+ *
+ * An *activity* is one kind of request or printed line. The *baseline* lists the recurring activities of the fault-free
+ * run, each with its longest gap. A run is *quiet* once its faults are over. An activity has stopped if a quiet run
+ * lacks it for SHORTEST_STALL and for twice its gap. For example, a line that came every 40s must be missing for 80s.
  */
 #include "scenarios/src/real/real_part.h"
 
 #include <string.h>
 
-#define RECOVERY (10 * NS_PER_S) /* in which a restarted server may still fail */
+#define RECOVERY (10 * NS_PER_S) /* for so long, a restarted server may still fail */
 #define STEP (5 * NS_PER_S)
 
 static ns later(ns a, ns b) { return a > b ? a : b; }
@@ -40,7 +44,7 @@ ns real_quiet_from(const struct real_plan *plan, const struct real_run *run)
 
 /* --- the fault-free run -------------------------------------------------------------------------------------- */
 
-/* What kind of activity this event is. False: none that could be recognised in another run. */
+/* Describes the event as an activity. False: it is nothing that could be recognised in another run. */
 static bool identify(const struct real_plan *plan, const struct real_run *run, const struct real_event *e,
                      struct real_activity *a)
 {
@@ -71,6 +75,8 @@ static bool is_same(const struct real_plan *plan, const struct real_activity *a,
     return a->kind == b->kind && strcmp(a->label, b->label) == 0 && (with_peers(plan, b->nodes) & a->nodes) != 0;
 }
 
+/* Whether a node of the activity still runs, and the activity spans more than two gaps and last happened within 1.5
+ * gaps of the end. */
 static bool recurs_to_end(const struct real_activity *a, const struct real_run *run)
 {
     return (a->nodes & run->unfinished) != 0 && 2 * a->gap < a->last - a->first &&
@@ -89,6 +95,7 @@ void real_baseline_make(struct real_baseline *b, const struct real_plan *plan, c
             continue;
         while (a < b->activity + n && !is_same(plan, a, &seen))
             a++;
+        /* The last REAL_LIST_MAX entries are reserved for `progress` lines. */
         if (a == b->activity + n && seen.line == NONE32 && n >= REAL_ACTIVITIES_MAX - REAL_LIST_MAX)
             continue;
         if (a == b->activity + n)
@@ -104,7 +111,7 @@ void real_baseline_make(struct real_baseline *b, const struct real_plan *plan, c
 
 /* --- what has stopped ---------------------------------------------------------------------------------------- */
 
-/* Returns when it last happened, and sets *event. Both are 0 if it never did. */
+/* Returns when the activity last happened, and sets *event. Both are 0 if it never did. */
 static ns last_time(const struct real_plan *plan, const struct real_run *run, const struct real_activity *a,
                     uint32_t *event)
 {
@@ -115,8 +122,8 @@ static ns last_time(const struct real_plan *plan, const struct real_run *run, co
     return 0;
 }
 
-/* The survivors have to take over what a dead node did, except for what it did under its own name. What they did only
- * beside it, such as waiting for its lock, may end. */
+/* Whether a living node should still perform the activity. Survivors must take over what a dead peer did, unless the
+ * label has that peer's name. What only the survivors did, such as waiting for the peer's lock, may end. */
 static bool is_still_due(const struct real_plan *plan, const struct real_run *run, const struct real_baseline *b,
                          const struct real_activity *a)
 {
@@ -166,6 +173,7 @@ static uint32_t last_exit(const struct real_plan *plan, const struct real_run *r
     return 0;
 }
 
+/* Judges one `progress` line. */
 static void judge_line(struct judging *j, uint32_t promise)
 {
     const uint32_t line = j->plan->rules->promise[promise].source;
@@ -196,7 +204,8 @@ static void judge_line(struct judging *j, uint32_t promise)
                       quiet == NS_NEVER ? "a fault was still at work" : "it may only be late; set a later `until`");
 }
 
-/* A single job that nobody takes may be the one whose message a fault has dropped. */
+/* Looks for a stall without a `progress` line: an activity that has stopped, or jobs that nobody takes. A single
+ * such job does not count, because a fault may have dropped its message. */
 static void judge_work(struct judging *j, uint32_t promise)
 {
     const struct real_baseline *b = j->baseline;
@@ -218,6 +227,7 @@ static void judge_work(struct judging *j, uint32_t promise)
     }
 }
 
+/* Whether this promise is a `progress` line that has not been printed since `until`. */
 static bool is_awaited(const struct real_plan *plan, const struct real_run *run, const struct real_promise *p)
 {
     uint32_t last;
@@ -258,6 +268,8 @@ bool real_can_end_early(const struct real_plan *plan)
     return plan->until_is_given && rules->n_checks == 0;
 }
 
+/* Whether a run may end early: all faults have happened and are long over, the nodes that queue jobs have exited
+ * with success, and no job is open. */
 static bool is_settled(const struct real_plan *plan, const struct real_run *run)
 {
     uint32_t producers = plan->rules->producers, succeeded = 0;
@@ -270,6 +282,8 @@ static bool is_settled(const struct real_plan *plan, const struct real_run *run)
            (producers & (run->unfinished | ~succeeded)) == 0 && !real_has_open_job(plan, run);
 }
 
+/* Before `until`, this polls for an early end. After it, the run is extended in steps, by up to REAL_EXTRA_TIME,
+ * while an `at end:` line, a `progress` line or a job may only be late. */
 ns real_next_stop(const struct real_plan *plan, const struct real_run *run)
 {
     const ns now = run->end;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * promises.c - reads `line "TEXT" means ...` and `ignore rule NAME`, and lists what the file's runs are judged on.
+ *
+ * Each such requirement is a *promise* (real.h). For example, `line "queued" means job` and `line "sent" means effect`
+ * give two: "sent" happens at most once for each key, and each "queued" is followed by "sent". Variables such as `jobs`
+ * and `holds` are bit sets over rules->line.
  */
 #include "scenarios/src/real/real_part.h"
 

@@ -5,6 +5,11 @@
  *     text -> real_plan -> the engine (sim/real) -> real_run -> real_verdict
  *
  * Nothing in this folder starts a program.
+ *
+ * Programs report what they do by printing. With `line "sent" means effect`, the printed line "sent mail-7" is a side
+ * effect with the *key* "mail-7". A *promise* is one requirement that follows from the file, such as "at most once for
+ * each key". A *check* is an `at end:` line. A *problem* (sim/real/events.h) is a reason why a run cannot count as
+ * harmless. Events are numbered from 1, and a set of nodes is a bit mask.
  */
 #ifndef FENCEPOST_SCENARIOS_REAL_H
 #define FENCEPOST_SCENARIOS_REAL_H
@@ -69,6 +74,8 @@ struct real_may {
     uint32_t line;
 };
 
+/* The order matters: the harms from HARM_LOST_JOB on show at a run's end, and the last two are false `at end:`
+ * lines. */
 enum real_harm {
     HARM_STALL,
     HARM_TWO_PRIMARIES,
@@ -174,7 +181,7 @@ struct real_activity {
     uint32_t kind; /* REAL_SENDS or REAL_PRINTS */
     uint32_t line; /* the index of its `progress` line, or NONE32 */
     uint32_t nodes;
-    ns first, last, gap; /* `gap` is the longest time between two */
+    ns first, last, gap; /* `gap` is the longest time between two occurrences */
 };
 
 /* What other runs are compared with: the fault-free run's `progress` lines, and all that recurs up to its end. */
@@ -189,9 +196,10 @@ struct real_baseline {
 #define REAL_RESTART_ADVICE "if a supervisor would start them again, add `restart after 2s` to their line"
 #define SHORTEST_STALL (60 * NS_PER_S)
 
-ns real_quiet_from(const struct real_plan *plan, const struct real_run *run); /* NS_NEVER: a fault outlasts the run */
+/* When the last fault is over; NS_NEVER: a fault outlasts the run. */
+ns real_quiet_from(const struct real_plan *plan, const struct real_run *run);
 void real_baseline_make(struct real_baseline *b, const struct real_plan *plan, const struct real_run *run);
-/* Whether it is long overdue, though the faults are over. *last is the number of its last event, or 0. */
+/* Whether the activity is long overdue, though the faults are over. *last is the number of its last event, or 0. */
 bool real_has_stopped(const struct real_plan *plan, const struct real_run *run, const struct real_baseline *b,
                       const struct real_activity *a, uint32_t *last);
 /* Whether no promise can break once every job is done. */

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+/* ONE is 1 in fixed point. PARENTHESIS marks a "(" on the operator stack. */
 enum { ONE = 1000, PARENTHESIS = TERM_MULTIPLY + 1 };
 
 /* --- reading ------------------------------------------------------------------------------------------------- */
@@ -56,6 +57,7 @@ static void read_expression(struct cursor *c, struct real_expression *x)
         for (; open > 0 && cursor_takes(c, ")"); open--)
             while (stack[--depth] != PARENTHESIS)
                 add_term(c, x, (struct real_term){.kind = (enum real_term_kind)stack[depth]});
+        /* TERM_NUMBER stands for "no further operator". */
         uint32_t next = cursor_takes(c, "+")   ? TERM_ADD
                         : cursor_takes(c, "-") ? TERM_SUBTRACT
                         : cursor_takes(c, "*") ? TERM_MULTIPLY

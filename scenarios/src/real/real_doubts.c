@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_doubts.c - reasons to distrust a run. A program that never got to its work breaks no rule.
+ * real_doubts.c - sanity checks on a run of real programs, so that a broken set-up does not pass as harmless.
+ *
+ * A program that never got to its work breaks no rule. So each find_ function looks for one symptom, such as a missing
+ * command or a text that nobody printed, and reports it as the verdict's problem. real_complain() keeps the first of
+ * the worst problems, so the order of the checks in real_find_doubts() decides which message the user sees.
  */
 #include "scenarios/src/real/real_part.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* A node that fails after it has begun its work may have meant to. One that fails before is broken. */
+/* A node that fails after it has begun its work may have meant to. A node that fails before that is broken. */
 static void find_failed_start(struct judging *j)
 {
     enum { CANNOT_EXECUTE = 126, NOT_FOUND = 127 };
@@ -74,7 +78,8 @@ static void find_idle_clusters(struct judging *j)
                           "no node sent a request to %s, without any fault, so there is nothing to judge", c->name);
 }
 
-/* A node may lead to the end, so `not holding` need not be printed. */
+/* A text that the rules need but that nobody printed, or NULL. A node may lead to the end, so `not holding` is
+ * exempt. */
 static const char *unprinted_text(const struct judging *j)
 {
     uint32_t meanings = 1U << MEANS_NOT_HOLDING, promoted = 0;
@@ -95,7 +100,7 @@ static const char *unprinted_text(const struct judging *j)
     return is_counted ? NULL : real_counted_text(j->plan);
 }
 
-/* The node whose output may tell why: one that failed, or else one that printed only other things. */
+/* The node whose output may explain a missing text: a node that failed, or else one that printed only other things. */
 static uint32_t find_suspect(const struct judging *j)
 {
     uint32_t printed = 0, judged = 0;
@@ -153,6 +158,7 @@ static void find_idle_run(struct judging *j)
                       j->verdict->unprinted, j->run->unfinished != 0 ? " before `until`" : "");
 }
 
+/* Whether the key contains the wall time of its event, as Unix seconds or as HH:MM:SS. */
 static bool has_time(const char *key, ns at)
 {
     char number[24], clock[24];

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_fault.c - reads the fault lines and `may` lines of a file with `runs`. They are written as in a model.
+ *
+ * A fault line is a trigger and an action, as in `before w1 sends "SET" #2: pause w1 for 20s`, and becomes a `struct
+ * real_fault` (sim/real/plan.h). A `may` line says which faults a search may add. real_part.h explains the cursor.
  */
 #include "scenarios/src/real/real_part.h"
 
@@ -102,6 +105,7 @@ static void read_process(struct cursor *c, struct real_fault *f)
 
 static void read_action(struct cursor *c, struct real_fault *f)
 {
+    /* The words are in the order of enum real_action. The last three are variants of cut, crash and delay. */
     enum { PARTITION = REAL_FAILOVER + 1, REBOOT, DUPLICATE };
     static const char *const actions[] = {"pause",  "crash",    "cut",       "drop",   "delay",     "wall", "heal",
                                           "deploy", "failover", "partition", "reboot", "duplicate", NULL};
@@ -143,7 +147,7 @@ static void read_action(struct cursor *c, struct real_fault *f)
     if (f->action <= REAL_CUT && cursor_takes(c, "for"))
         f->duration = cursor_duration(c);
     if (f->action == REAL_CUT)
-        (void)cursor_takes(c, "holding"); /* TCP always does */
+        (void)cursor_takes(c, "holding"); /* TCP always holds its messages during a cut */
     refuse_model_faults(c);
 }
 

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_file.c - reads a file with `runs`. It has the tokens of any scenario, but few kinds of line, and one case.
+ * real_file.c - parses a scenario of real programs (a file with `runs`) into a `struct real_plan`.
+ *
+ * The lexer is that of all scenarios, but there are few kinds of line, and only one case. The first word of a line
+ * selects its reader in line_kinds; real_part.h explains the cursor that the readers use. A new kind of line needs a
+ * row there, a row in real_syntax, and a place in the message of read_line().
  */
 #include "scenarios/src/embedded.h"
 #include "scenarios/src/real/real_part.h"

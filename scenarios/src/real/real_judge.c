@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_judge.c - the verdict on a run of real programs.
+ * real_judge.c - judges a run of real programs on each of its promises (real.h).
  *
- * The rules of the models judge each subject of the trace. `at end:` lines, progress and stale writes have files of
- * their own.
+ * real_judge() first checks that the run can be trusted (real_doubts.c). It then translates the events into the records
+ * of a model, partitioned into *subjects* such as one lock or job (real_trace.h), and runs the models' rules on each
+ * subject from a fresh state. Stale writes (stale_writes.c), `at end:` lines (real_check.c) and progress (progress.c)
+ * come last. All report through real_violate().
  */
 #include "model/judge/rule.h"
 #include "scenarios/src/real/real_part.h"
@@ -76,7 +78,8 @@ bool real_is_judged(const struct real_plan *plan, const struct real_run *run, co
 
 /* --- violations ---------------------------------------------------------------------------------------------- */
 
-/* Two holders and a repeated effect are told in the order of their events. */
+/* The order in which violations are reported. Those with an event, such as two holders and a repeated effect, go by
+ * time, unless only one is about two primaries. The others go by enum real_harm. */
 static bool comes_before(const struct real_rules *rules, const struct violation *a, const struct violation *b)
 {
     const enum real_harm first = rules->promise[a->invariant].harm, second = rules->promise[b->invariant].harm;
@@ -93,6 +96,7 @@ void real_violate(struct judging *j, uint32_t promise, ns at, uint32_t event, ui
     const struct real_rules *rules = j->plan->rules;
     const struct violation v = {at, promise, event, earlier, NONE16, NONE16};
     struct real_verdict *verdict = j->verdict;
+    ASSERT(promise < rules->n_promises);
     uint32_t i = 0;
     j->ends_badly |= rules->promise[promise].harm >= HARM_LOST_JOB;
     while (i < verdict->n_violations && verdict->violation[i].invariant != promise)
@@ -119,6 +123,7 @@ static uint32_t first_event(const struct real_subject *s, uint16_t verb)
     return s->events[i];
 }
 
+/* Whether a lock has had two or more holders throughout the last LASTING of the run, with the faults over. */
 static bool has_lasting_holders(const struct judging *j, const struct real_subject *s)
 {
     int holders = 0;
@@ -220,6 +225,7 @@ void real_judge(const struct real_plan *plan, const struct real_run *run, const 
             verdict->holders |= 1U << e->node;
     }
     const bool judges_end = real_find_doubts(&j);
+    /* The node with the index n_nodes runs the `output` commands. If it has the problem, their output is useless. */
     const bool has_outputs = verdict->problem.trouble == TROUBLE_NONE || verdict->problem.node != plan->n_nodes;
     judge_trace(&j, judges_end);
     for (uint32_t i = 0; i < plan->rules->n_promises && verdict->problem.trouble < TROUBLE_PROGRAM; i++)

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_part.h - what the files of this folder share: a cursor on the tokens of one line, and `at end:` lines.
+ * real_part.h - what the files of this folder share: the parser's cursor on the tokens of one line, and the judge's
+ * state.
  *
- * After the first complaint about a line, the cursor stands at the line's end and further complaints are dropped.
- * So a reader goes on without asking after each word.
+ * After the first error in a line, the cursor stands at the line's end and further errors are dropped. So a parsing
+ * function need not check for failure after each word. cursor_sees() tests the next token, cursor_takes() also consumes
+ * it if it matches, and cursor_need() reports an error if it does not.
  */
 #ifndef FENCEPOST_SCENARIOS_REAL_PART_H
 #define FENCEPOST_SCENARIOS_REAL_PART_H
@@ -15,7 +17,7 @@ struct cursor {
     struct real_plan *plan;
     struct source source;
     struct diags *diags;
-    const struct token *first, *at;
+    const struct token *first, *at; /* the line's first token, and the next token to read */
     bool failed;
 };
 
@@ -94,8 +96,10 @@ bool real_is_counted(const struct real_plan *plan, const struct real_run *run, c
 const char *real_counted_text(const struct real_plan *plan);
 
 /* real_judge.c */
-/* A traceback quotes the program's own print statements, but it indents them. */
+/* Whether the event is a worker's printed line that rules may read. Indented lines do not count, because a traceback
+ * quotes the program's own print statements in that form. */
 bool real_is_statement(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);
+/* Reports a broken promise. `event` breaks it, and `earlier` is the related event; each is 0 if there is none. */
 void real_violate(struct judging *j, uint32_t promise, ns at, uint32_t event, uint32_t earlier);
 /* Of a run that is still under way. False if a line needs an `output`, whose command runs only after the end. */
 bool real_checks_hold(const struct real_plan *plan, const struct real_run *run);

@@ -19,6 +19,7 @@ static const struct real_event *next_compared(const struct real_plan *plan, cons
 static uint64_t event_digest(const struct real_plan *plan, const struct real_run *run, const struct real_event *e)
 {
     const char *text = real_text(run, e);
+    /* How much text counts: none of a reply or an unknown protocol, all of a judged line, and else the first word. */
     size_t n = e->protocol == PROTOCOL_OTHER || e->is_reply ? 0
                                                             : strcspn(text, real_is_judged(plan, run, e) ? "" : " ");
     uint64_t who = (uint64_t)e->kind << 16 | (uint64_t)e->node << 8 | e->to;
@@ -50,13 +51,14 @@ bool real_differ(const struct real_plan *plan, const struct real_run *const runs
 /* In an unknown protocol, a request need not have an answer. */
 const struct real_event *real_answer_to(const struct real_run *run, const struct real_event *request)
 {
-    enum { FAR = 20000 };
+    enum { FAR = 20000 }; /* the most events that are searched */
     if (request->is_reply || request->arrived == 0)
         return NULL;
     for (uint32_t i = request->arrived; i < run->n_events && i - request->arrived < FAR; i++) {
         const struct real_event *e = &run->events[i];
         if (e->kind != REAL_SENDS || e->number != request->number)
             continue;
+        /* A PostgreSQL reply that reads "OK", has no flags and is longer than a byte is a mere notice. */
         if (e->is_reply &&
             (e->protocol < PROTOCOL_POSTGRES || e->reply != 0 || e->size == 1 || strcmp(real_text(run, e), "OK") != 0))
             return e;

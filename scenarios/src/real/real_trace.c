@@ -2,6 +2,13 @@
  *
  * real_trace.c - turns printed lines and faults into the records of a model: `line "leading" means holding` makes a
  * `believes`, and a crash of that node makes a `doubts` and a `crashes`.
+ *
+ * real_trace_make() builds a minimal roster, translates each event into records that are tagged with their subject
+ * (real_trace.h), and then groups the records by subject.
+ *
+ * A *hold* is one process's claim to a lock, from its `holding` line on. A node believes that it has the lock while any
+ * of its holds *counts*. With `unless paused`, a hold is *excused*, and does not count, during a pause and for as long
+ * again after it.
  */
 #include "scenarios/src/real/real_trace.h"
 
@@ -114,11 +121,12 @@ struct translator {
     LIST(struct hold) holds;
     uint32_t excused; /* the nodes that are paused, or have just resumed */
     ns excused_until[REAL_NODES_MAX];
-    int excused_process[REAL_NODES_MAX]; /* 0: all of them */
+    int excused_process[REAL_NODES_MAX]; /* the paused process; 0: all processes of the node */
     struct roles roles;
-    uint32_t promotion[REAL_NODES_MAX]; /* the latest such event */
+    uint32_t promotion[REAL_NODES_MAX]; /* by node: the number of its latest REAL_PROMOTED event */
 };
 
+/* Finds or adds a subject. Its name is one byte for the promise, and then the key. */
 static uint32_t subject_of(struct translator *x, uint32_t promise, const char *key)
 {
     struct real_trace *t = x->trace;
@@ -149,7 +157,8 @@ static bool has_lost_process(const struct translator *x, const struct hold *h)
     return real_printer_has_ended(&x->run->events[h->event - 1], x->event);
 }
 
-/* A node holds as long as any of its processes does. */
+/* Sets whether a hold counts. A node holds as long as any of its processes does, so only the first and last add a
+ * record. */
 static void count_hold(struct translator *x, struct hold *h, bool counts)
 {
     if (counts == h->counts)
@@ -200,7 +209,8 @@ static bool is_named(const struct translator *x, const struct hold *h, uint32_t 
     return s->promise == promise && (*key == '\0' || strcmp(key, s->key) == 0);
 }
 
-/* A process that holds speaks only for itself, and for those that have ended. Any other speaks for its whole node. */
+/* For a `not holding` line. From a process that holds, it ends that hold and those of processes that have ended.
+ * From any other process, it ends all such holds of the node. */
 static void end_holds(struct translator *x, uint32_t node, uint32_t promise, const char *key)
 {
     const int process = x->run->events[x->event - 1].process;
@@ -218,7 +228,7 @@ static void end_holds(struct translator *x, uint32_t node, uint32_t promise, con
     }
 }
 
-/* process 0: all those of the node. */
+/* Ends the holds of a process that is gone. Process 0 stands for all processes of the node. */
 static void end_process(struct translator *x, uint32_t node, int process)
 {
     for (uint32_t i = x->holds.n; i-- > 0 && !x->trace->arena.failed;) {
@@ -232,7 +242,7 @@ static void end_process(struct translator *x, uint32_t node, int process)
         x->excused &= ~(1U << node);
 }
 
-/* A pause excuses only as much again, so that it cannot hide an overlap that it has not caused. */
+/* The excuse ends after twice the pause's length, so that a pause cannot hide an overlap that it has not caused. */
 static void excuse(struct translator *x, uint32_t node, int process, ns pause)
 {
     const ns until = pause == NS_NEVER ? NS_NEVER : x->now + 2 * pause;
@@ -243,6 +253,7 @@ static void excuse(struct translator *x, uint32_t node, int process, ns pause)
     count_holds(x);
 }
 
+/* Advances the time, and ends the excuses that run out on the way, in their order. */
 static void advance(struct translator *x, ns to)
 {
     while (x->excused != 0) {

@@ -13,7 +13,7 @@
 struct words {
     char *text;
     size_t n;
-    bool has_written, commits; /* PostgreSQL's open transaction, and whether this reply confirms such a one */
+    bool has_written, commits; /* PostgreSQL: the open transaction has written; this reply commits such a transaction */
     uint8_t reply;
     uint64_t prepares, executes;
 };
@@ -42,7 +42,8 @@ static void begin_statement(struct words *w)
 
 /* --- Redis --------------------------------------------------------------------------------------------------- */
 
-/* Returns how many bytes it understood. */
+/* In RESP, '$' and '=' begin a string with a length, "*%~>" begin aggregates, and '_' or a length of -1 is nil.
+ * Returns how many bytes were understood. */
 static size_t redis_words(struct words *w, bool is_reply, const unsigned char *bytes, size_t n)
 {
     size_t at = 0;
@@ -89,7 +90,8 @@ static size_t behind_text(const unsigned char *body, size_t at, size_t n)
     return end == NULL ? n : (size_t)(end - body) + 1;
 }
 
-/* A value in binary format does not say its type. One that has the size of an integer is taken for one. */
+/* A value in binary format does not say its type. It is taken for an integer if it has such a size and its first
+ * byte does not look like text. */
 static void postgres_value(struct words *w, const unsigned char *bytes, size_t n)
 {
     char digits[24];
@@ -120,6 +122,7 @@ static void postgres_values(struct words *w, const unsigned char *body, size_t a
     }
 }
 
+/* The types of message are Query, Parse, Bind and X for Terminate. */
 static void postgres_request(struct words *w, unsigned char type, const unsigned char *body, size_t n)
 {
     size_t at = type == 'Q' ? 0 : behind_text(body, 0, n);
@@ -153,6 +156,8 @@ static void follow_transaction(struct words *w, unsigned char type, const unsign
                           (type == 'Z' ? REPLY_IS_LAST : 0) | (ends ? REPLY_ENDS_TRANSACTION : 0));
 }
 
+/* The types of message are D (DataRow), C (CommandComplete), E (ErrorResponse) and Z (ReadyForQuery, with I for
+ * idle). */
 static void postgres_reply(struct words *w, unsigned char type, const unsigned char *body, size_t n)
 {
     follow_transaction(w, type, body, n);
@@ -167,6 +172,8 @@ static void postgres_reply(struct words *w, unsigned char type, const unsigned c
             add_words(w, body + at + 1, behind_text(body, at, n) - at - 1);
 }
 
+/* A message is a type byte, a length of 4 bytes that counts itself, and a body. Returns how many bytes were
+ * understood. */
 static size_t postgres_words(struct words *w, bool is_reply, const unsigned char *bytes, size_t n)
 {
     size_t at = 0;

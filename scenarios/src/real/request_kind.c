@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * request_kind.c - tells from the words of requests which of them do the same, and which may change data.
+ * request_kind.c - classifies requests by their words (request.c): which are of the same kind, and which may change
+ * data.
+ *
+ * Ids, tokens and times differ from run to run, so requests are compared without them. The *label* of "SET order:7
+ * paid" is "SET order". The *shape* of an SQL statement is a hash of its words without literals and digits. All of this
+ * is heuristic; no SQL is parsed.
  */
 #include "scenarios/src/real/real_part.h"
 
@@ -123,6 +128,7 @@ uint64_t request_shape(const struct real_run *run, const struct real_event *e)
     return shape;
 }
 
+/* True for a leading CALL, DO or COPY, a write after "(", or a call of an unknown function after SELECT or FROM. */
 bool request_may_hide_write(const struct real_run *run, const struct real_event *e)
 {
     char word[REAL_NAME_BYTES], previous[REAL_NAME_BYTES] = "";

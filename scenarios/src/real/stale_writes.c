@@ -25,8 +25,8 @@ struct write {
     const char *key;
     uint64_t token;
     const struct change *first, *last; /* of its candidates; NULL: it has none */
-    uint32_t from, to;
-    bool is_lost; /* it was printed inside a transaction that did not commit */
+    uint32_t from, to; /* the interval in which it took effect, as numbers of events; `to` is 0 if that is unknown */
+    bool is_lost;      /* it was printed inside a transaction that did not commit */
 };
 
 struct write_judge {
@@ -63,7 +63,8 @@ static const struct write *previous_write(const struct write_judge *x, const str
     return NULL;
 }
 
-/* "claimed job 3 with token 7". Any other line with that number, such as "releasing token 7", may follow the write. */
+/* Whether the line is like "claimed job 3 with token 7". Any other line with that number, such as "releasing token
+ * 7", may follow the write. */
 static bool announces_token(const char *text, uint64_t token)
 {
     bool has_verb = false;
@@ -75,7 +76,8 @@ static bool announces_token(const char *text, uint64_t token)
     return false;
 }
 
-/* What a thread changed before it announced its token was the claim. Without such a line, this returns `since`. */
+/* Finds the line in which the thread announced its token. Earlier changes took the lock, and are not the write.
+ * Without such a line, this returns `since`. */
 static const struct real_event *find_announcement(const struct write_judge *x, const struct write *w,
                                                   const struct real_event *since)
 {
@@ -86,6 +88,8 @@ static const struct real_event *find_announcement(const struct write_judge *x, c
     return since;
 }
 
+/* Whether the change can be this write: it is by the same node, and matches any `by "TEXT"`. A lost change qualifies
+ * only if it is the printing thread's, and was still open at the print. */
 static bool could_be(const struct write_judge *x, const struct change *c, const struct write *w)
 {
     const struct real_run *run = x->j->run;
@@ -143,7 +147,7 @@ static void find_candidates(const struct write_judge *x, struct write *w, uint32
     }
 }
 
-/* `n` changes began before its line, and `start` is the latest start of its node. */
+/* Finds the interval of a write. `n` changes began before its line, and `start` is the latest start of its node. */
 static void date_write(const struct write_judge *x, struct write *w, uint32_t n, const struct real_event *start)
 {
     const struct write *previous = previous_write(x, w);
@@ -246,7 +250,8 @@ struct earliest {
     const struct write *begins, *ends;
 };
 
-/* Returns a write that could not be judged, or NULL. */
+/* Checks the three numbered points in one pass over the writes, sorted by by_key_and_token(). Returns a write that
+ * could not be judged, or NULL. */
 static const struct write *compare_writes(const struct write_judge *x)
 {
     const struct write *first_of_token = NULL, *unjudged = NULL;
