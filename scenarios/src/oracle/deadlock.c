@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * deadlock.c - threads that each hold a lock, and wait for ever for one that the next holds.
+ * deadlock.c - detects deadlocks: cycles in the wait-for graph that never dissolve. result_part.h defines the words.
  *
- * A circle of waiting threads is no deadlock yet: a lease may run out, an `acquire` may give up, or another holder may
- * give a permit back. So the run is played on, and a thread stays a suspect only while it makes no progress. That also
- * finds threads that poll with `try` or `retry`, and so wait at no step.
+ * A cycle at the end of a run is no deadlock yet: a lease may expire, an `acquire` may give up, or another holder may
+ * return a permit. And a thread that polls with `try` or `retry` waits at no single step. So:
+ *
+ *  1. Every thread that holds a lock is a *suspect* at first.
+ *  2. A suspect is cleared if no other suspect holds a lock that it may ask for. This repeats to a fixed point.
+ *  3. A copy of the run is played on. A suspect that makes progress is cleared, and step 2 is repeated.
+ *  4. At the end, step 2 is done with the locks that each suspect really asked for. Any that remain are deadlocked.
  */
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
@@ -12,10 +16,11 @@
 
 struct suspect {
     uint64_t may_want;     /* a bit for each lock that its program asks for */
-    uint64_t holds, wants; /* holds 0: it is no suspect */
-    uint32_t step;         /* when the run ended */
+    uint64_t holds, wants; /* locks held, and asked for during the probe; holds == 0: not a suspect */
+    uint32_t step;         /* the thread's instruction when the judged run ended */
 };
 
+/* A deadlock needs two threads that each ask for at least two locks. Without them, j->suspects stays NULL. */
 void deadlock_prepare(struct result_judge *j)
 {
     const struct model_plan *p = &j->c->model;
@@ -47,8 +52,8 @@ static uint32_t other_holder(const struct result_judge *j, uint32_t client, uint
     return NONE32;
 }
 
-/* Clears each thread that no suspect holds up, by what it has asked for or by what it may ask for. Returns one that is
- * left, or NONE32. */
+/* Clears each suspect that no other suspect blocks. With has_asked, only the locks that it has asked for count; else
+ * all that it may ask for. Returns a remaining suspect, or NONE32. */
 static uint32_t clear_suspects(struct result_judge *j, bool has_asked)
 {
     uint32_t left = NONE32;
@@ -80,7 +85,8 @@ bool deadlock_is_suspected(struct result_judge *j, struct sim *s)
     return clear_suspects(j, false) != NONE32;
 }
 
-/* A round of a `repeat every` without a `break` is a thread's regular work, even if it only tries for a lock. */
+/* Whether a suspect that is now at pc has done more than wait or poll. A round of a `repeat every` without a `break` is
+ * a thread's regular work, even if it only tries for a lock. */
 static bool is_progress(const struct result_judge *j, const struct suspect *x, uint32_t pc)
 {
     const struct model_plan *p = &j->c->model;
@@ -91,7 +97,7 @@ static bool is_progress(const struct result_judge *j, const struct suspect *x, u
                                         j->subjects.roles[pc] & STEP_CHANGES || step_is_periodic(k));
 }
 
-/* False: no suspect is left. */
+/* Updates the suspects after an event. Returns whether any remain. */
 static bool watch_suspects(struct result_judge *j, const struct observer *o)
 {
     const struct model_plan *p = &j->c->model;
@@ -112,8 +118,9 @@ static uint32_t waits_for(const struct result_judge *j, uint32_t client)
     return other_holder(j, client, j->suspects[client].wants);
 }
 
-/* Each suspect waits for another, so enough steps from any of them lead into a circle. */
-static void name_circle(const struct result_judge *j, uint32_t client, struct result_verdict *v)
+/* Writes a cycle into v, from its lowest client on. Each suspect waits for another, so following n_clients edges from
+ * any suspect ends inside a cycle. */
+static void report_cycle(const struct result_judge *j, uint32_t client, struct result_verdict *v)
 {
     const struct model_plan *p = &j->c->model;
     for (uint32_t i = 0; i < p->n_clients; i++)
@@ -134,6 +141,7 @@ static void name_circle(const struct result_judge *j, uint32_t client, struct re
 
 enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
 {
+    ASSERT(j->suspects != NULL);
     const uint64_t end = o->events + 40 * (uint64_t)QUIET_EVENTS;
     for (uint32_t half = 0; half < 2; half++) {
         ns until = observer_later(o, half == 0 ? time_to_recover(j, o->r->sim) : j->scope.settle);
@@ -147,6 +155,6 @@ enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct 
         return DEADLOCK_NONE;
     if (o->events >= end || o->broken)
         return DEADLOCK_UNDECIDED;
-    name_circle(j, client, v);
+    report_cycle(j, client, v);
     return DEADLOCK_FOUND;
 }

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * judge.c - makes a judge for a case: who the workers are, and what it can compare.
+ * judge.c - builds the oracle of a case, and answers questions about what it compares. See result_part.h first.
+ *
+ * prepare() finds the subjects and the workers. It then leaves out, in turn, data that never settles, the data of
+ * peers, and what only failure handlers write. The order matters: the roles of the steps depend on what is left out, so
+ * they are computed again, and the calm result is read last.
  */
 #include <stdlib.h>
 
@@ -10,8 +14,8 @@
 #include "scenarios/src/oracle/result_part.h"
 #include "scenarios/src/runner/flow.h"
 
-/* Such a program has no use for its lock, so nothing is stuck if nobody gets it. */
-static bool only_asks(const struct model_plan *p, uint32_t client)
+/* Whether the program does nothing but ask for locks. No work is stuck if such a program never gets its lock. */
+static bool only_asks_for_locks(const struct model_plan *p, uint32_t client)
 {
     for (const struct instr *k = p->code + p->clients[client].code; k < p->code + program_end(p, client); k++)
         if (step_asks_for(p, k) == 0 && op_of(k)->flow != FLOW_JUMP && k->op != OP_EVERY_INIT && step_has_line(k))
@@ -22,7 +26,7 @@ static bool only_asks(const struct model_plan *p, uint32_t client)
 static void note_worker_steps(struct result_judge *j, uint32_t client, uint16_t process)
 {
     const struct model_plan *p = &j->c->model;
-    bool uses_locks = !only_asks(p, client);
+    bool uses_locks = !only_asks_for_locks(p, client);
     for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
         uint64_t asks = step_asks_for(p, &p->code[pc]);
         uint32_t known = 0;
@@ -58,7 +62,8 @@ static void find_workers(struct result_judge *j)
     }
 }
 
-/* Two programs that do the same thing must count together, or neither would seem to do it twice. */
+/* Hashes the step's opcode, its row and the subjects that it writes, with those of its script or transaction. Equal
+ * steps of two programs must count together, or work that each does once would not show as done twice. */
 static uint64_t hash_of_targets(const struct subjects *x, uint32_t pc)
 {
     const struct instr *k = &x->p->code[pc];
@@ -90,8 +95,8 @@ static void find_step_kinds(struct result_judge *j)
     }
 }
 
-/* `on refused: insert ...` is a usual way to write a missing row. So a handler counts as one of failures only if the
- * workers never come there without faults, in any order. */
+/* Leaves out what only failure handlers write. `on refused: insert ...` is a usual way to write a missing row, so a
+ * handler counts only if no serial order of the workers reaches it without faults. */
 static void find_failure_handlers(struct result_judge *j)
 {
     struct subjects *x = &j->subjects;
@@ -108,13 +113,14 @@ static void find_failure_handlers(struct result_judge *j)
     j->plain.r->model.ran = ran;
     (void)references_of(j, &all, SERIAL_WHOLE);
     j->plain.r->model.ran = NULL;
-    j->references = NULL; /* they have places that are left out from here on */
+    j->references = NULL; /* the cached results have places that are left out from here on */
     leave_out_after_failure(&j->arena, x, ran);
 }
 
 /* --- when a broken rule can be excused ------------------------------------------------------------------------- */
 
-/* A result says only whether a job is open. That is all there is to say if every attempt ends it in the same way. */
+/* Whether every attempt ends a job of this table in the same way. Only then is it enough that a result records just
+ * whether the job is open. */
 static bool jobs_end_alike(const struct model_plan *p, uint32_t table)
 {
     const struct table_plan *t = &p->tables[table];
@@ -150,6 +156,8 @@ static void find_left_out_data(struct result_judge *j)
     }
 }
 
+/* Returns the rules whose violation a right result can excuse (verdict.c). A rule is not among them if its damage could
+ * lie in data that results do not show. */
 static rule_set excusable_rules(const struct result_judge *j)
 {
     const struct subjects *x = &j->subjects;
@@ -166,9 +174,10 @@ static rule_set excusable_rules(const struct result_judge *j)
     return rules;
 }
 
-/* --- life ---------------------------------------------------------------------------------------------------- */
+/* --- building and freeing the oracle ------------------------------------------------------------------------- */
 
-/* `repeat every` keeps a run going only in a main program, and only if the file has `until`. */
+/* Whether a run could end while a periodic loop still makes changes. `repeat every` keeps a run going only in a main
+ * program, and only if the file has `until`. */
 static bool loops_change(const struct result_judge *j)
 {
     const struct model_plan *p = &j->c->model;

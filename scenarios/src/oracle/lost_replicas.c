@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * lost_replicas.c - the steps that die with a replica.
+ * lost_replicas.c - excuses the steps that a replica's program could not take, because a fault stopped it or cut it
+ * off. result_part.h defines the words.
  *
- * A replica's program is no worker, so reference runs let it do all its steps. But no design makes a dead machine take
- * one. So a result that no such run has is held against reference runs in which the lost programs may stop early.
+ * A replica's program is not a worker, so the usual reference runs let it finish. But no design can make a dead machine
+ * take a step. So if no usual reference run has the result, verdict.c also tries reference runs in which the lost
+ * programs may stop early.
  *
  * Example: the primary notes in a table that its standby has caught up. If it dies before that, the note is missing,
- * and that is excused. Two things are not:
+ * and that is excused. Two things are not excused:
  *
- *  1. A write that was acknowledged, and is gone. If it is a worker's, no such run lacks it. no-lost-ack judges all.
- *  2. A step that a survivor could have taken. Those runs have no failover, so they do not show what a spare would do.
+ *  1. An acknowledged write that is gone. The further reference runs still have such a write of a worker, and the rule
+ *     no-lost-ack judges the writes of all programs.
+ *  2. A step that a survivor could have taken. Reference runs have no failover, so they do not show what it would do.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/oracle/result_part.h"
@@ -51,8 +54,8 @@ static uint32_t step_that_changes(const struct result_judge *j, uint32_t pc, uin
     return pc;
 }
 
-bool spare_could_step_in(const struct result_judge *j, struct sim *s, const struct references *all,
-                         const struct result *nearest)
+bool survivor_could_repair(const struct result_judge *j, struct sim *s, const struct references *all,
+                           const struct result *nearest)
 {
     const struct model_plan *p = &j->c->model;
     for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++) {

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * observe.c - a run that the judge plays event by event, to see when a program makes a change or ends a round.
+ *
+ * The observer compares each client's instruction before and after an event. A client that has moved to just behind its
+ * step has succeeded. The findings are in `struct observer` (result_part.h) until the next event. Idle periods are
+ * fast-forwarded.
  */
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
@@ -52,7 +56,7 @@ ns observer_later(const struct observer *o, ns by)
     return by < NS_MAX - 1 - sim_now(o->r->sim) ? sim_now(o->r->sim) + by : NS_MAX - 1;
 }
 
-/* A script can succeed without the lock that it asks for. */
+/* Returns the locks that the successful step at pc has obtained. A script can succeed without getting its lock. */
 static uint64_t served_by(const struct observer *o, uint16_t client, uint32_t pc)
 {
     uint64_t served = o->asks[pc];

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * peers.c - nodes that talk to each other, without a lock or queue.
+ * peers.c - leaves the data of peers out of results. result_part.h defines the other words.
  *
- * They cannot run one after another, so their results are not compared. Tables at these nodes are their own state.
- * Shared data and side effects need a requirement. Only shared counters stay in the result, because an increment that a
- * retry repeats is harm in any design.
+ * *Peers* are nodes that coordinate by messages, pings or each other's tables, in a component without a lock, queue or
+ * replicas. An election is an example. They need each other to make progress, so they cannot run serially.
+ *
+ * Tables at these nodes are their private state. Shared data and side effects need a requirement or a rule, and get
+ * TRAIT_UNWATCHED if they have none. Only shared counters stay in the result, because an increment that a retry repeats
+ * is harmful in any design.
  */
 #include "model/program/summary.h"
 #include "model/tables/statement.h"
@@ -69,7 +72,7 @@ bool expr_adds(const struct model_plan *p, uint32_t expr)
     return false;
 }
 
-/* effect-once watches a side effect whose key is the same in every attempt. */
+/* Whether the side effect has the same key in every attempt, so that the rule effect-once checks it. */
 bool effect_has_stable_key(const struct subjects *x, const struct instr *k)
 {
     return step_is_keyed_effect(k) && x->p->exprs[k->expr].code != EX_ME &&
@@ -81,7 +84,7 @@ static bool has_step(const struct model_plan *p, uint32_t client, uint32_t pc)
     return p->clients[client].keeps_for == NONE16 && pc >= p->clients[client].code && pc < program_end(p, client);
 }
 
-/* The rules for leaders watch what the programs of such a node do. */
+/* Whether only nodes that can lead have this step. The rules for leaders check what such nodes do. */
 static bool is_step_of_leader(const struct model_plan *p, uint32_t pc)
 {
     for (uint32_t i = 0; i < p->n_clients; i++)

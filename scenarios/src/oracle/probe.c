@@ -1,7 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * probe.c - what the judge learns by letting programs run on: which places never stop changing, how the run without
- * faults ends, and whether a run that has ended would still change or is stuck.
+ * probe.c - trial runs that answer what static analysis cannot. result_part.h defines the words.
+ *
+ *     probe_endless()         Which subjects never settle, such as a heartbeat counter? It watches a long run without
+ *                             faults, and leaves out what still changes in the second half.
+ *     probe_calm()            What is the result of the calm run?
+ *     result_try_restarts()   What is done a second time if each worker restarts after it has finished?
+ *     result_try_takeovers()  What differs if one worker takes over from another?
+ *     probe_future()          Would a run that has ended still change its result? Or is it *stuck*: the faults are
+ *                             over, but a worker asks for a lock or a primary for ever?
+ *
+ * Each probe is bounded both in simulated time and in events. Probes overwrite j->scratch.
  */
 #include <stdlib.h>
 
@@ -11,6 +20,7 @@
 #include "model/tables/statement.h"
 #include "scenarios/src/oracle/result_part.h"
 
+/* Resets j->plain, and starts the worker with process number `only`, or all workers if that is NONE32. */
 static void start_workers(struct result_judge *j, uint32_t only)
 {
     const struct sim_plan *plan = &j->c->sim;
@@ -24,8 +34,8 @@ static void start_workers(struct result_judge *j, uint32_t only)
 /* --- places that never stop changing --------------------------------------------------------------------------- */
 
 struct history {
-    ns changed, grew;    /* when it last did */
-    int64_t least, most; /* of its numbers so far */
+    ns changed, grew;    /* when the subject last changed, and last left the range below */
+    int64_t least, most; /* the range of its numbers so far */
     bool has_numbers;
 };
 
@@ -65,7 +75,8 @@ static void watch_changes(struct result_judge *j, ns until, struct history *all)
     }
 }
 
-/* Only a loop without a count can be endless, or a program that starts itself again. */
+/* Whether the subject (NONE32: any) is written in a loop without a count, or by a program that restarts itself. No
+ * other subject can change for ever. */
 static bool may_be_endless(const struct subjects *x, uint32_t subject)
 {
     const struct model_plan *p = x->p;
@@ -94,7 +105,8 @@ static void mark_endless(struct subjects *x, uint32_t subject, bool grows)
             x->left_out[x->columns + t->first_column + i] = LEFT_UNSETTLED;
 }
 
-/* Only a fault starts a keepalive. So data that settles within the other timers needs no watch of hours. */
+/* A shortcut for a keepalive timer that may be hours long. Only a fault starts that timer, so it is enough that the
+ * data settles within the other timers. */
 static bool settles_before_keepalive(struct result_judge *j, struct history *all)
 {
     if (j->flow->far_keepalive == 0 || j->flow->near_recovery >= j->flow->far_keepalive)
@@ -129,7 +141,7 @@ void probe_endless(struct result_judge *j)
 
 /* --- the run without faults ------------------------------------------------------------------------------------ */
 
-/* Plays until the result has not changed for the time in which a run settles. False: that does not come. */
+/* Plays until the result has not changed for scope.settle. Returns false if the run fails or uses up its events. */
 static bool settle(struct result_judge *j, struct result *r)
 {
     struct observer *o = &j->plain;
@@ -158,8 +170,9 @@ void probe_calm(struct result_judge *j)
                        probe_future(j, &j->plain, NULL).what != NONE16;
 }
 
-/* With the file's timing a lock may turn the second worker away. If that one starts later, it adds a row or has a side
- * effect under its own name, which no restart of the first would do. */
+/* Gives TRAIT_REPEATS to rows and side effects of which a serial run has more than the calm run. In the calm run, a
+ * lock may turn the second worker away. If that worker starts later, it adds a row or has a side effect under its own
+ * name, which no restart of the first worker would do. */
 static void mark_repeats_of_rivals(struct result_judge *j)
 {
     const struct result *in_turn = result_reference(j, 0);
@@ -191,7 +204,7 @@ void result_try_restarts(struct result_judge *j)
         if (e->place.kind < PLACE_COUNT && e->place.kind != PLACE_ROW &&
             result_pair_differs(&(struct result_pair){e->place, e->value, result_value(&j->calm, e->place)}))
             x->traits[subject_of_place(x, e->place)] |= TRAIT_REPEATS;
-    for (const struct instr *k = x->p->code; k < x->p->code + x->p->n_code; k++) /* `key me` stops no other node */
+    for (const struct instr *k = x->p->code; k < x->p->code + x->p->n_code; k++) /* `key me` differs by node */
         if (step_is_keyed_effect(k) && x->p->exprs[k->expr].code == EX_ME && result_effects(&j->calm, k->text) > 1)
             x->traits[subject_of_effect(x, k->text)] |= TRAIT_REPEATS;
     find_bounded(j, s);
@@ -262,7 +275,7 @@ static bool some_result_has(const struct references *all, struct result_pair pai
     return false;
 }
 
-/* The locks that this worker asks for, or else those that the others do. */
+/* Returns the locks that this worker asks for; with by_others, those that all other processes ask for. */
 static uint64_t locks_asked(const struct result_judge *j, uint32_t worker, bool by_others)
 {
     const struct model_plan *p = &j->c->model;
@@ -277,6 +290,7 @@ static uint64_t locks_asked(const struct result_judge *j, uint32_t worker, bool 
     return locks;
 }
 
+/* Gives TRAIT_TAKEOVER to the subjects with a value that occurs only if worker `leader` may be stopped. */
 static void try_takeover(struct result_judge *j, struct start_set starts, uint32_t leader)
 {
     struct result_pair pair;
@@ -291,7 +305,8 @@ static void try_takeover(struct result_judge *j, struct start_set starts, uint32
     }
 }
 
-/* A leader that never ends must be taken down before the next can work, and such a reference run counts as right. */
+/* A leader that never ends must be stopped before the next can work, and such a reference run counts as right. So the
+ * comparison does not see what a takeover alone does. This function marks the subjects concerned. */
 void result_try_takeovers(struct result_judge *j)
 {
     struct start_set all = {.n = j->scope.compares ? (uint8_t)j->scope.workers : 0};
@@ -315,7 +330,7 @@ bool message_is_late(const struct result_judge *j, struct sim *s)
            sim_last_arrival(s, j->judged) - sim_now(s) > j->flow->longest;
 }
 
-/* A worker that is down for good is no fault that lasts: the others have to do without it. */
+/* Whether a fault is still in effect. A worker that stays down does not count: the others must do without it. */
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas)
 {
     const struct model_plan *p = &j->c->model;
@@ -353,8 +368,9 @@ bool place_is_down(const struct result_judge *j, struct sim *s, struct result_pl
     return !sim_process_up(s, p->sim->threads[p->services[service].thread].process);
 }
 
-/* After the loss of a replica, a new primary may be unable to confirm writes. That is the price of waiting for
- * standbys, and `check` shows it as an outage. */
+/* Whether the server has no primary although it should. If all replicas are up, one must accept writes. If at least
+ * half are up and the plan promotes, one must have the role. That primary may be unable to confirm writes: this is the
+ * price of waiting for standbys, and `check` shows it as an outage. */
 static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t set)
 {
     const struct model_plan *p = &j->c->model;
@@ -375,7 +391,8 @@ static bool is_past_claim(const struct result_judge *j, uint16_t client, uint32_
     return false;
 }
 
-/* A leader whose claim got no answer does not know of its grant. But it renews the row that has its name, and works. */
+/* Whether the client works while the service counts it as the holder. A leader whose claim got no answer does not know
+ * of its grant, but still renews the row that has its name, and works. */
 static bool works_under(const struct result_judge *j, struct sim *s, uint16_t client, uint16_t lock)
 {
     const struct model_plan *p = &j->c->model;
@@ -385,7 +402,7 @@ static bool works_under(const struct result_judge *j, struct sim *s, uint16_t cl
            query_holds(s, lock, process_of_client(p, client));
 }
 
-/* The locks that a program which still runs has got, a bit each. */
+/* Returns those locks of `among` that a running program holds, one bit each. */
 static uint64_t locks_in_use(const struct result_judge *j, struct sim *s, uint64_t among)
 {
     uint64_t used = 0;
@@ -447,7 +464,8 @@ static uint16_t set_written_by(const struct model_plan *p, const struct instr *k
     return step_writes_rows(k) ? set_of_service(p, p->tables[k->table].service) : NONE16;
 }
 
-/* Who is at a step that asks for something. served: the locks that somebody has, or has had meanwhile. */
+/* Notes in f who is asking for a job, for a lock that nobody gets, or for a missing primary. `served` has the locks
+ * that somebody has held during the probe. */
 static void note_askers(const struct result_judge *j, const struct observer *o, uint64_t served, struct future *f)
 {
     const struct model_plan *p = &j->c->model;
@@ -489,7 +507,8 @@ static bool result_has_changed(struct result_judge *j, const struct observer *o,
     return now != NULL && j->scratch[0].hash != now->hash;
 }
 
-/* The run has time to recover, and then as long again to show who still asks. now NULL: its result does not matter. */
+/* Plays on in two phases: the first lets the run recover, and the second notes who is still asking. `now` is the run's
+ * present result, or NULL if changes of the result do not matter. */
 struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now)
 {
     struct sim *s = o->r->sim;

@@ -1,7 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * roles.c - the control flow of the programs: after which steps a change can still come, and which steps only a failure
- * leads to. See model/plan/step_role.h.
+ * roles.c - control-flow analysis of the programs for the oracle. result_part.h defines the words.
+ *
+ *  1. Forward reachability that enters none of the user's handlers finds the steps that only a failure leads to. What
+ *     only those steps write is left out of results. In `on timeout: write db/state "failed"`, the constant is also
+ *     noted as a *failure value*, unless a normal step writes it too. verdict.c reads it as "not done".
+ *  2. A backward data-flow analysis gives each step its roles (model/plan/step_role.h): whether a change can still
+ *     follow in this round of a loop, or at all. The roles show whether a worker stopped with its work half done.
+ *
+ * Both iterate to a fixed point.
  */
 #include "model/plan/flow.h"
 #include "model/program/access.h"
@@ -13,7 +20,7 @@
 
 struct reach {
     const struct model_plan *p;
-    uint8_t *reached; /* by instruction, without a failure */
+    uint8_t *reached; /* by instruction: it is reachable without a failure */
     uint8_t *failed;  /* by variable of the program, then by `my.` variable: a failure handler sets it */
     uint32_t vars;
 };
@@ -26,7 +33,8 @@ static bool depends_on_failure(const struct reach *r, uint32_t expr)
     return false;
 }
 
-/* A protocol's own handlers are a usual part of its step. */
+/* Marks the successors of pc as reached, and returns whether any is new. Handlers are followed only inside a step that
+ * a queue's protocol makes, where they are normal control flow. */
 static bool reach_on(const struct reach *r, uint32_t pc)
 {
     const struct instr *k = &r->p->code[pc];
@@ -123,7 +131,7 @@ const uint8_t *find_late_effects(struct arena *arena, const struct subjects *x, 
     return is_late;
 }
 
-/* A refusal needs no fault, so `on refused: stop` ends a program too. */
+/* Whether the program can end without a fault. A refusal needs no fault, so `on refused: stop` counts. */
 static bool can_end(const struct reach *r, uint32_t first, uint32_t end)
 {
     bool ends = false;
@@ -167,10 +175,11 @@ static bool is_upsert_half(const struct model_plan *p, const struct instr *k)
 
 static bool only_follows_failure(const struct subjects *x, uint32_t pc, const uint8_t *ran)
 {
-    pc += is_upsert_half(x->p, &x->p->code[pc]); /* it never runs as a step of its own */
+    pc += is_upsert_half(x->p, &x->p->code[pc]); /* the update of an upsert never runs as a step of its own */
     return x->after_failure[pc] && !ran[pc];
 }
 
+/* Returns an entry for x->failure_value. Its tag is TAG_NONE if expr is not a constant. */
 static struct result_entry constant_of(const struct subjects *x, const struct instr *k, uint32_t subject, uint32_t expr)
 {
     const struct expr_op *op = expr == NONE32 ? NULL : &x->p->exprs[expr];
@@ -187,6 +196,8 @@ static void forget_failure_value(struct subjects *x, struct result_entry usual)
             e->place.key = -1;
 }
 
+/* Pass 0 collects the constants that failure handlers write. Pass 1 goes over the other steps: it cancels the constants
+ * that they write too (key -1), and notes their subjects in `usual`. */
 void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran)
 {
     uint8_t *usual = arena_alloc(arena, x->n + 1);
@@ -213,7 +224,8 @@ void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint
 
 /* --- roles -------------------------------------------------------------------------------------------------- */
 
-/* A value that is left out because it varies can still decide what the next worker does. */
+/* Whether the step counts as a change. Some values that are left out, such as times, count too, because they can decide
+ * what the next worker does. */
 static bool makes_change(const struct subjects *x, uint32_t pc)
 {
     uint32_t cursor = 0, value, subject;
@@ -236,8 +248,9 @@ static bool is_same_operand(const struct model_plan *p, const struct instr *k, c
     return a->code == b->code && a->arg == b->arg && a->imm == b->imm;
 }
 
-/* Such a write is refused only as older than the row's. So it counts as done, and some order of the workers has to
- * explain that. A wrong clock can give a result that none does. */
+/* Recognises `set at t where at < t`, where t is a clock's reading. Such a write is refused only if the row has a newer
+ * value. So it counts as done, and some serial order must explain the result. A wrong clock can give a result that no
+ * order does. */
 static bool last_write_wins(const struct subjects *x, const struct instr *k)
 {
     const struct model_plan *p = x->p;
@@ -292,6 +305,7 @@ static void find_own_roles(struct subjects *x)
     }
 }
 
+/* Returns the roles that pc inherits from its successors. `first` is the first instruction of its program. */
 static uint8_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first)
 {
     const struct instr *k = &x->p->code[pc];

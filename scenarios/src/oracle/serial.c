@@ -1,27 +1,33 @@
 /* SPDX-License-Identifier: MIT
  *
- * serial.c - the reference results: what some starts give without faults, one after another.
+ * serial.c - enumerates the reference results: those of a set of starts that run serially, without faults.
+ * result_part.h defines the words.
  *
- * It is a depth-first search over the choices of a scheduler. The next start begins when the run has settled: the last
- * one has ended or only polls, and its leases have run out. SERIAL_WHOLE has no other choices. It does not wait for
- * plain rows to expire, or no idempotency key would ever stop a second charge. SERIAL_ALL adds:
+ * This is a depth-first search over the choices of a scheduler. play() runs until there is a choice, choose() tries
+ * each alternative from a snapshot, is_new() prunes visited states, and record() lists a result.
+ *
+ * SERIAL_WHOLE chooses the order of the starts. The next start begins when the run has settled: the previous start has
+ * ended or only polls, and its leases have expired. It does not wait for plain rows to expire, or no idempotency key
+ * would ever stop a second charge. SERIAL_ALL adds five choices:
  *
  *  1. The next start begins as soon as the others only wait. So a client can get its answer before it gives up.
- *  2. Between two rounds of a loop, a start that holds no lock lets another go on. So two workers can share the jobs.
+ *  2. Between two rounds of a loop, a start that holds no lock is suspended (*parked*), and another goes on. So two
+ *     workers can share the jobs.
  *  3. An optional start ends between two rounds. That run still counts as whole.
- *  4. A start that has stopped ends after one of its changes. That run is not whole.
+ *  4. A start that stopped midway in the judged run ends after one of its changes. That run is not whole.
  *  5. While a start holds a lock, another is refused by its first step, `acquire try`, and does the rest later.
  *
+ * Three kinds of run must not become references:
+ *
+ *  - A run of SERIAL_ALL in which some step has both succeeded and changed the result more often than in any run of
+ *    SERIAL_WHOLE. This tells "charged twice" from "stopped before the second write".
+ *  - A run that is not whole, if other starts have made up for every step. Then nothing is half done, and a new result
+ *    means that the stop has changed the order, as when an old job's value is written last.
+ *  - A whole run that breaks a rule.
+ *
  * A planned switchover or a worker's own time limit makes some writes fail even without faults, and under a fault they
- * may succeed. So if a write fails, the search is done once more, without the nodes that only promote and demote
- * replicas, and without the threads that only give a job back.
- *
- * A run of SERIAL_ALL is dropped as soon as some step has been done more often, and has changed the result more often,
- * than in any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
- * A run that is not whole is also dropped if others have made up for every step. Then nothing is half done, and a new
- * result means that the stop has changed the order, as when an old job's value is written last.
- *
- * A run that breaks a rule is no measure of the right result, so it is not listed.
+ * may succeed. So if a write fails, the search is repeated without the nodes that only promote and demote replicas
+ * (*operators*), and without the threads that only give a job back.
  */
 #include <stdlib.h>
 
@@ -31,27 +37,29 @@
 
 #define SERIAL_EVENTS 2000000
 #define SEEN_SLOTS 16384
-#define FINAL_EVENTS 32 /* after a change, within which its answer has arrived and the others rest */
+#define FINAL_EVENTS 32 /* record_if_final() tries for so many events after a change: enough for its answer */
 #define DEPTH_MAX 200
-#define IDLE_STOPS_MAX 3 /* in a row, after changes that the result does not show */
+#define IDLE_STOPS_MAX 3 /* choice 4 is tried after at most so many changes in a row that no result shows */
 
 enum phase { PHASE_WAITING, PHASE_RUNNING, PHASE_PARKED, PHASE_OVER };
 
-/* All that the search knows beside the world. */
+/* A node of the search tree: the scheduler's state beside the simulator's. Each branch gets a copy. `ran` counts the
+ * starts that have begun. `stopped` says that choice 4 was taken, and `offered` that choice 1 has been tried since the
+ * last change. */
 struct node {
     struct start_state {
         uint8_t phase, idle_stops;
-        uint16_t parked;     /* the thread */
-        uint32_t rounds;     /* with a change */
+        uint16_t parked;     /* in PHASE_PARKED: the suspended thread */
+        uint32_t rounds;     /* finished rounds that changed the result */
         uint32_t changed_at; /* 1 + the step that last changed the result in the round under way; 0: none has */
     } start[STARTS_MAX];
     struct step_counts counts;
     uint32_t ran, depth;
-    uint8_t begun; /* a bit a worker */
+    uint8_t begun; /* one bit for each worker that was started or taken down */
     bool stopped, offered;
     uint8_t tried; /* a bit for each worker that choice 5 has been tried with */
     ns changed_at;
-    uint32_t quiet; /* events since then */
+    uint32_t quiet; /* events since changed_at: the last change of the result, or the last choice */
     uint64_t hash;  /* of the result */
 };
 
@@ -106,7 +114,7 @@ static void go_back(struct serial *x, const void *copy)
     observer_moved(x->o);
 }
 
-/* Only a rule that is harm whatever the result is: the others are excused by these very runs. */
+/* Whether the run broke a rule that no result can excuse. The other rules are judged by means of these very runs. */
 static bool has_done_harm(const struct serial *x)
 {
     const rule_set harms = rules_usually(SEVERITY_HARM) & ~rules_excused_by(WITH_ONLY_RESULT);
@@ -117,8 +125,9 @@ static bool has_done_harm(const struct serial *x)
     return false;
 }
 
-/* Two nodes with one key may still differ in data that is left out. A result that is lost so causes a false alarm at
- * worst, and without this the orders of a few jobs would be too many. */
+/* Adds the node to the visited set (open addressing; 0 is an empty slot), and returns whether it is new. `how` tells
+ * the kinds of choice apart. The key is lossy: two nodes with one key may differ in data that is left out. A missed
+ * result causes a false alarm at worst, and an exact key would give too many orders even for a few jobs. */
 static bool is_new(struct serial *x, const struct node *n, uint32_t how)
 {
     uint64_t key = hash_step(hash_step(n->hash, (uint64_t)how << 2 | (uint64_t)has_done_harm(x) << 1 | n->stopped),
@@ -215,8 +224,8 @@ static void take_down(struct serial *x, struct node n, uint32_t worker)
     go_on(x, n);
 }
 
-/* The starts of one worker keep their order. One that still has something to do or to give back is taken down first,
- * in a step of its own. */
+/* Whether start i may begin or resume. The starts of one worker keep their order. An earlier start that still has
+ * something to do or to release must first be ended by take_down(), as a separate choice. */
 static bool may_begin(const struct serial *x, const struct node *n, uint32_t i)
 {
     const struct start_set *all = &x->out->starts;
@@ -233,7 +242,7 @@ static bool may_begin(const struct serial *x, const struct node *n, uint32_t i)
     return true;
 }
 
-/* A further thread of a worker whose only change is to give a job back. */
+/* Whether the client is a watchdog: a further thread of a worker, whose only change is to give a job back. */
 static bool is_time_limit(const struct result_judge *j, uint32_t client)
 {
     const struct model_plan *p = &j->c->model;
@@ -290,7 +299,7 @@ static void begin(struct serial *x, struct node n, uint32_t i)
     go_on(x, n);
 }
 
-/* It can matter if the worker leads for ever, or if somebody pings it. */
+/* Whether switching this worker off is allowed and can matter: it still runs or holds a grant, or it is pinged. */
 static bool may_take_down(const struct serial *x, const struct node *n, uint32_t worker)
 {
     uint16_t process = x->j->worker[worker];
@@ -302,7 +311,8 @@ static bool may_take_down(const struct serial *x, const struct node *n, uint32_t
            (pinged || query_starts(x->o->r->sim, process).goes_on || holds_something(x, process));
 }
 
-/* Tries each start as the next. settled: else it is choice 1 or 2, and `last` has just had its turn. */
+/* Tries each start as the next to run. If the run has not `settled`, this is choice 1 or 2. `last` is the start that
+ * has just been parked, or NONE32. */
 static void choose(struct serial *x, struct node n, bool settled, uint32_t last)
 {
     if (settled)
@@ -331,8 +341,8 @@ static bool another_holds_something(const struct serial *x, uint16_t process)
     return false;
 }
 
-/* A start that is about to get its lock does not just wait. If the next began now, the two could race, and the
- * result of that race would count as right. */
+/* Whether all running starts with a change ahead are blocked or polling. A start that is about to get its lock is not:
+ * if the next began now, the two could race, and the result of that race would count as right. */
 static bool only_waits(const struct serial *x, const struct node *n)
 {
     const struct model_plan *p = &x->o->r->model;
@@ -350,7 +360,7 @@ static bool only_waits(const struct serial *x, const struct node *n)
     return true;
 }
 
-/* By then every standby has what was written. */
+/* Returns a time after which every standby has what was written. */
 static ns time_to_replicate(const struct model_plan *p)
 {
     ns time = 0;
@@ -359,7 +369,7 @@ static ns time_to_replicate(const struct model_plan *p)
     return time;
 }
 
-/* Returns whether it has done so. */
+/* Explores choice 1, and restores the run. Returns false if that choice is not possible yet. */
 static bool let_another_begin(struct serial *x, const struct node *n)
 {
     struct sim *s = x->o->r->sim;
@@ -378,6 +388,7 @@ static bool let_another_begin(struct serial *x, const struct node *n)
     return true;
 }
 
+/* Explores choice 3 for start i, or choice 4 if part_way, and restores the run. */
 static void try_ending(struct serial *x, struct node n, uint32_t i, bool part_way)
 {
     void *copy = branch_point(x);
@@ -401,6 +412,7 @@ static void try_without(struct serial *x, const struct node *n, uint16_t process
     free(copy);
 }
 
+/* Explores choice 2 for start i, and restores the run. */
 static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t client)
 {
     void *copy = holds_something(x, process_of_start(x, i)) ? NULL : branch_point(x);
@@ -417,7 +429,7 @@ static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t cl
     free(copy);
 }
 
-/* The step of a program that only waits, and then tries a lock and handles the refusal. Else NONE32. */
+/* Returns the program's `acquire try`, if it has a handler and only timed steps come before it. Else NONE32. */
 static uint32_t first_try(const struct model_plan *p, uint16_t client)
 {
     const struct instr *k = &p->code[p->clients[client].code];
@@ -434,7 +446,7 @@ static void hold_running_starts(struct serial *x, const struct node *n, bool hol
             sim_hold_thread(x->o->r->sim, x->o->r->c->sim.processes[process_of_start(x, i)].first_thread, hold);
 }
 
-/* The refused start is parked at once, so it cannot race with the holder. */
+/* Explores choice 5 for start i. The refused start is parked at once, so it cannot race with the holder. */
 static void try_refusal(struct serial *x, struct node *n, uint32_t i)
 {
     struct observer *o = x->o;
@@ -485,7 +497,8 @@ static bool result_changed(struct serial *x, struct node *n)
     return true;
 }
 
-/* False: the run is dropped. */
+/* Counts the change that start i (NONE32: no start) has just tried, and explores stopping there. Returns false if the
+ * run must be dropped, because the step has been done too often. */
 static bool after_change(struct serial *x, struct node *n, uint32_t i)
 {
     uint32_t pc = x->o->pc, kind = x->j->step_kind[pc];
@@ -583,8 +596,8 @@ static bool record_if_final(struct serial *x, const struct node *n)
     return true;
 }
 
-/* Two workers can overwrite each other for ever in just one order. It gets the time and the events after which
- * probe_endless() would say so, and not the whole budget, which every replay would spend again. */
+/* Two workers may overwrite each other for ever in just one order. Such a run is cut off at the limits of
+ * probe_endless(). Otherwise it would use the whole budget, and every replay would spend that again. */
 static bool never_settles(const struct serial *x, ns changing_for, uint32_t events)
 {
     return events > PROBE_EVENTS && changing_for / PROBE_SETTLES > x->j->scope.settle;
@@ -640,7 +653,7 @@ static bool others_make_changes(const struct result_judge *j)
     return false;
 }
 
-/* Returns whether there are any. */
+/* Switches off the nodes that change the roles of replicas and are not workers. Returns whether there are any. */
 static bool switch_operators_off(struct serial *x)
 {
     const struct model_plan *p = &x->j->c->model;
@@ -683,7 +696,8 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
     observer_reset(x->o);
     if (!plan_is_opaque(&j->c->model))
         play_from_start(x);
-    for (uint64_t off = out->lost; off != 0; off = (off - 1) & out->lost) { /* each subset stops before it begins */
+    /* Each subset of them is down from the start. */
+    for (uint64_t off = out->lost; off != 0; off = (off - 1) & out->lost) {
         observer_reset(x->o);
         for (uint64_t left = off; left != 0; left &= left - 1)
             sim_switch_off(x->o->r->sim, (uint16_t)lowest_bit(left), NS_NEVER, 0);
@@ -706,6 +720,7 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
 const struct references *references_without(struct result_judge *j, const struct start_set *starts, uint64_t lost,
                                             enum serial_depth depth)
 {
+    ASSERT(starts->n <= STARTS_MAX);
     struct references *r = j->references;
     while (r != NULL &&
            (memcmp(&r->starts, starts, sizeof *starts) != 0 || r->hidden != j->subjects.hidden || r->lost != lost))

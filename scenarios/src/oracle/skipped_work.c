@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * skipped_work.c - what a run may have although its result is right, so that only the user can judge it.
+ * skipped_work.c - finds two problems that a right result can hide. Only the user can say whether they matter, so they
+ * are noted for the report. result_part.h defines the words.
  *
  * Skipped work. A start that has failed may be left out, as if its request had never come. That is fair if it crashed,
  * or stopped because a server did not answer. But a worker that is turned away by the lock or marker of a dead one
@@ -15,7 +16,8 @@
 #include "model/tables/statement.h"
 #include "scenarios/src/oracle/result_part.h"
 
-/* Such a worker is also turned away if there is just no job. A job that it does skip stays open, and is judged. */
+/* A worker that claims jobs is also turned away when there is no job, so it does not count as skipping. A job that it
+ * does skip stays open, and the comparison sees that. */
 static bool claims_jobs(const struct model_plan *p, uint16_t process)
 {
     const uint32_t client = p->actor_of[p->sim->processes[process].first_thread].client;
@@ -38,7 +40,8 @@ uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s)
 
 bool each_start_is_a_request(const struct compiled *c) { return c->confirmed >> DOUBT_REPEATS & 1; }
 
-/* Of several choices it keeps the highest, so that the order of the runs does not matter. */
+/* Inserts `skipped` (1 + a subject) into a descending list. The highest subjects and the highest example are kept, so
+ * that the order of the runs does not matter. */
 void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example)
 {
     if (skipped > all->skipped[0] ||
@@ -53,8 +56,8 @@ void add_skipped(struct endings *all, uint32_t skipped, const struct result_entr
     }
 }
 
-/* Two workers of one cron job turn each other away on purpose. So unless each start is a request of its own, nothing
- * is missing that the run without faults lacks too. */
+/* Two workers of one cron job turn each other away on purpose. So work counts as missing only if the calm run does it,
+ * or if the file says that each start is a request of its own. */
 void note_skipped_work(struct result_judge *j, struct result_pair pair)
 {
     const uint32_t subject = subject_of_place(&j->subjects, pair.place);
@@ -88,7 +91,8 @@ static uint64_t locks_of(const struct result_judge *j, uint32_t client)
     return locks;
 }
 
-/* If each next holder has the same side effect, its key makes the two one, and so their order cannot matter. */
+/* The order cannot matter if every program that takes the lock has this side effect with a stable key, because the key
+ * deduplicates it. */
 uint32_t result_late_subject(const struct result_judge *j, uint32_t pc)
 {
     const struct subjects *x = &j->subjects;

@@ -1,9 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * stated.c - which places the requirements of the file read, and the endings that they alone judge.
+ * stated.c - relates the file's requirements to the comparison of results. result_part.h defines the words.
  *
- * A saga that cancels its order ends as no run without faults does. If the file says what must be true of the order,
- * its word wins over the comparison. But that word may be weak, so such endings are kept for the answer to show.
+ * A saga that cancels its order ends as no run without faults does. If the file states what must be true of the order,
+ * that requirement judges the run in place of the comparison. Such a result is an *other ending*. The requirement may
+ * be too weak, so these endings are collected for the report.
+ *
+ * The file also classifies the subjects by the requirements that read them:
+ *
+ *     stated     some requirement reads the subject
+ *     demanded   that requirement does not hold just because nobody does anything
+ *     bounded    that requirement forbids the repetition that a restart causes
+ *
+ * TRAIT_MARKED is scratch space: a function marks what a line reads, looks at the marks, and calls clear_marks(). Only
+ * mark_always_read() leaves its marks to the caller.
  */
 #include "model/queries/scan.h"
 #include "scenarios/src/oracle/result_part.h"
@@ -188,7 +198,8 @@ void find_bounded(struct result_judge *j, struct sim *restarted)
     }
 }
 
-/* Clocks, leases and the variables of nodes mean nothing in a run whose workers have taken turns. */
+/* Whether expr reads only lasting data and counts of side effects. Clocks, leases and the variables of nodes mean
+ * nothing in a serial run. */
 static bool reads_only_result(const struct subjects *x, uint32_t expr)
 {
     const struct model_plan *p = x->p;
@@ -238,6 +249,8 @@ static uint8_t influence_of_fact(const struct fact *f, name_id effect)
     return (f->times.least > 0 ? MAKES_TRUE : 0) | (f->times.most != NONE32 ? MAKES_FALSE : 0);
 }
 
+/* A polarity analysis: evaluates the postfix code over sets of MAKES_TRUE and MAKES_FALSE. `not` swaps the two, `and`
+ * and `or` unite the sets, and any other binary operator may work in both directions. */
 static uint8_t influence_on(const struct model_plan *p, uint32_t expr, name_id effect)
 {
     uint8_t stack[EXPR_STACK + 1] = {0};
@@ -308,7 +321,8 @@ void endings_join(struct endings *all, const struct endings *more)
 
 const struct endings *result_endings(const struct result_judge *j) { return &j->endings; }
 
-/* Its values and side effects. That a row is there shows in its values. */
+/* Summarises j->got by the places that differ from the calm run or from the start. The existence of rows is omitted,
+ * because their values show it. */
 static struct other_ending ending_of(const struct result_judge *j)
 {
     struct other_ending ending = {.hash = j->got.hash};
@@ -321,7 +335,8 @@ static struct other_ending ending_of(const struct result_judge *j)
     return ending;
 }
 
-/* A cancelled order is never shipped. So a place that is as it was at the start needs no requirement. */
+/* Whether requirements read the places that differ from `nearest`, and at least one of them. A place that still has its
+ * initial value needs no requirement: a cancelled order is never shipped. */
 static bool all_changes_are_stated(const struct result_judge *j, const struct result *nearest)
 {
     struct result_pair pair;
@@ -352,7 +367,8 @@ static bool shares_component_with_marked(const struct subjects *x, struct result
     return false;
 }
 
-/* Whether the marked places are all that the run has left undone, all related side effects, and one change at least. */
+/* Whether j->got differs from `nearest` only by missing writes, and the marked subjects include all those writes, all
+ * side effects of their component, and at least one change that was made. */
 static bool marks_cover_ending(const struct result_judge *j, const struct result *nearest)
 {
     struct result_pair pair;

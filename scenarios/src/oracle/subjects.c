@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
  * subjects.c - the keys, columns, tables, queues and effects of a case, and which of them a step may write.
+ *
+ * These are the *subjects* of result_part.h. They share one range of numbers, so that their properties are arrays:
+ *
+ *     0 .. registers | x->columns .. | x->tables .. | x->queues .. | x->effects .. | x->n
+ *
+ * So table t is subject x->tables + t. subject_of_effect() returns x->n for an effect that no step has, and the arrays
+ * have a spare entry for that. A subject begins as LEFT_IN if it holds data and a step of the user's writes it; later
+ * analyses leave more out.
  */
 #include <stdio.h>
 
@@ -54,7 +62,7 @@ void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TE
 
 /* --- what a step writes ----------------------------------------------------------------------------------- */
 
-/* First comes the table, and then its columns. */
+/* step_target() for a statement. Cursor 0 stands for the table, and cursor i + 1 for column i. */
 static uint32_t table_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value)
 {
     const struct table_plan *t = &x->p->tables[k->table];

@@ -5,6 +5,9 @@
  * It is a taint analysis that ignores the order of steps. In `let t = wall` and then `write db/seen t`, the clock
  * taints t, and t taints db/seen. A condition taints nothing: a place that is written below `if t > deadline:` is still
  * judged.
+ *
+ * Tainted registers and columns are left out of results (result_part.h). If the keys of a table or side effect are
+ * tainted, its entries are counted without their keys. Columns that implement a lease are left out too.
  */
 #include "model/program/access.h"
 #include "model/program/graph.h"
@@ -14,11 +17,11 @@
 
 struct taint {
     struct subjects *x;
-    uint8_t *subject;               /* for a table or an effect: its keys */
+    uint8_t *subject;               /* by subject: its value is tainted; for a table or effect, its keys */
     uint8_t *var;                   /* of all programs, and then the `my.` variables */
     uint8_t field[FIELD_NAMES_MAX]; /* of messages */
     bool grew;
-    /* of the step under way */
+    /* The step that is being analysed, and the first variable of its program. */
     uint32_t first_var;
     const struct instr *k;
 };
@@ -160,7 +163,7 @@ static void taint_all(struct taint *t)
 
 /* --- leases in tables -------------------------------------------------------------------------------------- */
 
-/* Whether a `where` holds this column against the present time. */
+/* Whether the column is tainted, and some `where` reads both this column and `now`. */
 static bool is_deadline(const struct taint *t, uint32_t table, uint32_t column)
 {
     const struct model_plan *p = t->x->p;
@@ -186,7 +189,8 @@ static bool counts_up(const struct model_plan *p, uint32_t expr, uint32_t column
            op[2].code == EX_ADD;
 }
 
-/* A statement that takes a lease sets its end, and with it perhaps an owner and the number of the grant or attempt. */
+/* If statement k takes a lease, leaves out the lease's columns: the deadline, an owner that is set to `me`, and a
+ * counter of grants or attempts. */
 static void find_lease(struct taint *t, const struct instr *k)
 {
     const struct model_plan *p = t->x->p;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * two_leaders.c - two nodes that both lead, and both go on working, long after the faults are over.
+ * two_leaders.c - detects a lasting split-brain: two nodes that both lead and both go on working, long after the faults
+ * are over. result_part.h defines the words.
  *
  * Even a correct election has two leaders for a while. But each may write to a disk of its own, and then no rule about
  * data ever breaks. So a run that ends with two leaders is played on: for one grace period, in which the old leader can
@@ -60,7 +61,8 @@ static bool fault_lasts(const struct sim *s, uint64_t processes, uint64_t dispen
     return sim_impaired_among(s, processes, 0);
 }
 
-/* The grace counts from the last fault, and from where the run ended: the new leader may be just elected. */
+/* The grace period begins after the last fault, and no earlier than the end of the run, because the new leader may have
+ * just been elected. */
 bool two_leaders_persist(const struct run *r, uint16_t lock, uint64_t dispensable, play_fn play, void *copy)
 {
     const struct model_plan *p = &r->model;
@@ -104,8 +106,9 @@ bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
     return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_outstanding_among(s, j->judged);
 }
 
-/* The properties of the steps that are a leader's work. Where a store refuses the old leader's writes, that leader may
- * still compute and send, and does no harm by it. But a single write before the loop is not that work. */
+/* Returns the property, for step_is(), of the steps that count as a leader's work. If a leader changes data in a loop,
+ * only such changes count: an old leader whose writes the store refuses may still compute and send without harm. A
+ * single write before the loop does not make it so. */
 static uint32_t work_of_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
 {
     uint32_t work = AFFECTS_PEERS;
@@ -163,7 +166,7 @@ bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);)
         if (o->done_by != NONE16 && step_is(&p->code[o->done], work))
             j->worked[process_of_client(p, o->done_by)] = 1;
-    if (o->served >> lock & 1) /* they take turns, and only let each lease run out */
+    if (o->served >> lock & 1) /* the lock was granted again: the nodes take turns, and let each lease expire */
         return false;
     const uint16_t first = next_at_work(p, o, j->worked, lock, 0);
     uint16_t second = first;

@@ -5,6 +5,10 @@
  * A step can go wrong in two ways: it never happens, or it happens too often. The comparison sees both if a place
  * that the step changes is part of the result. The rules for locks and jobs judge the steps of a lock or queue. For any
  * other step, only a rule or a requirement of the file can.
+ *
+ * Example: `write db/seen wall` stores a time, so db/seen is left out, and no result shows that the write was lost.
+ * result_uncompared() reports such a step. A *grant* here is the holding of a lock or job, with the columns that record
+ * it. result_part.h defines the other words.
  */
 #include "model/program/access.h"
 #include "model/tables/row_data.h"
@@ -25,7 +29,7 @@ bool subject_expires(const struct subjects *x, uint32_t subject)
            !(subject >= x->tables && x->p->tables[table].kind == TABLE_QUEUE);
 }
 
-/* As in `set paid max(paid, now) + 1h`. Such a column counts its writes, whoever reads it. */
+/* Whether the column accumulates, as in `set paid max(paid, now) + 1h`. Then each write matters, whoever reads it. */
 static bool adds_to_itself(const struct subjects *x, uint32_t subject)
 {
     const struct model_plan *p = x->p;
@@ -38,8 +42,8 @@ static bool adds_to_itself(const struct subjects *x, uint32_t subject)
     return false;
 }
 
-/* A time, token or expiring value that a program reads back, or the state of a peer, matters only by what the programs
- * do with it. */
+/* Whether the column is internal state that the programs read back: a time, a token, an expiring value, or a peer's own
+ * data. Such a column matters only by what the programs do with it. */
 static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
 {
     const struct subjects *x = &j->subjects;
@@ -52,15 +56,17 @@ static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
     return (is_of_peer || (is_temporary && !adds_to_itself(x, subject))) && is_read_back;
 }
 
-static bool is_table_with_as(const struct subjects *x, uint32_t subject)
+/* Whether the subject is a table with `as lock` or `as queue`. */
+static bool is_lock_or_queue_table(const struct subjects *x, uint32_t subject)
 {
     return subject >= x->tables && subject < x->queues && x->p->tables[subject - x->tables].kind != TABLE_PLAIN;
 }
 
-/* It also holds for a subject that no step writes. */
+/* Whether the subject is the bookkeeping of a lock, lease or queue. Also true if no step writes it. */
 static bool belongs_to_grant(const struct subjects *x, uint32_t subject)
 {
-    return x->left_out[subject] == LEFT_UNWRITTEN || x->left_out[subject] == LEFT_LEASE || is_table_with_as(x, subject);
+    return x->left_out[subject] == LEFT_UNWRITTEN || x->left_out[subject] == LEFT_LEASE ||
+           is_lock_or_queue_table(x, subject);
 }
 
 /* A job that is added twice, or never, shows only in what its workers change. */
@@ -89,7 +95,7 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *k, 
         return true;
     if (!belongs_to_grant(x, subject))
         return is_state_of_protocol(j, subject);
-    /* The answer names an update by a column, and an insert or delete by its table. */
+    /* A report names an update by a column, and an insert or delete by its table. */
     const bool names_step = k->op == OP_UPDATE ? subject < x->tables : subject >= x->tables;
     return !names_step || is_step_of_grant(x, k);
 }
@@ -99,10 +105,10 @@ static bool is_compared(const struct result_judge *j, const struct instr *k, uin
     const struct subjects *x = &j->subjects;
     if (x->left_out[subject] != LEFT_IN || x->component[subject] & j->of_peers || subject_expires(x, subject))
         return false;
-    return !is_table_with_as(x, subject) || is_step_of_grant(x, k);
+    return !is_lock_or_queue_table(x, subject) || is_step_of_grant(x, k);
 }
 
-/* Writing the same value again changes nothing. */
+/* Whether repeating the step changes the subject further, as an increment does, or an insert with a new key. */
 static bool adds_up(const struct subjects *x, const struct instr *k, uint32_t subject, uint32_t value)
 {
     if (subject >= x->tables && subject < x->queues)

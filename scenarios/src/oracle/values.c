@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * values.c - reads the result of a world, and goes through two results side by side.
+ * values.c - reads the result of a run from the simulator's state, and iterates over two results side by side.
+ *
+ * A result is a sparse map from places to values (scenarios/src/runner/result.h). It has only the subjects that are
+ * compared (result_part.h). Equivalent states must give equal results, so:
+ *
+ *  1. The entries are sorted by place_order(), each place occurs once, and `none` is not stored.
+ *  2. A name is stored as a text.
+ *  3. Where keys differ from run to run, rows, values and side effects are counted without their keys.
  */
 #include "scenarios/src/oracle/result_part.h"
 
@@ -25,7 +32,7 @@ static struct result_place place_of(enum place_kind kind, uint32_t index, uint32
                                  plain(key).v};
 }
 
-/* The entries come nearly in order. Only counts come twice, and are added up. */
+/* Inserts by insertion sort, because entries come nearly in order. Only counts come twice, and they are added up. */
 static void put(struct result *r, struct result_place place, struct value value)
 {
     uint32_t i = r->n;
@@ -43,7 +50,8 @@ static void put(struct result *r, struct result_place place, struct value value)
 
 static const struct value one = {1, TAG_INT}, no_key = {0, TAG_NONE};
 
-/* An effect without a key goes by its job, and the name of a row says nothing if rows get their keys as they come. */
+/* Whether `key` names a row whose name differs from run to run. This matters because a side effect without a key of its
+ * own takes the name of its job. */
 static bool is_row_that_varies(const struct subjects *x, struct value key)
 {
     const struct model_plan *p = x->p;
@@ -129,7 +137,7 @@ static uint64_t entry_hash(const struct result_entry *e)
     return hash_mix(hash_mix(hash_mix(place) + (uint64_t)e->place.key) + (uint64_t)e->value.v);
 }
 
-/* Of the registers, it reads only `keys`. */
+/* Reads a result without its hash. Of the registers, only the range `keys` is read. */
 static void read_with_keys(const struct subjects *x, struct sim *s, struct ids keys, struct result *r)
 {
     const struct model_plan *p = x->p;

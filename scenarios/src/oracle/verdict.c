@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * verdict.c - holds the result of a run against the reference results of its starts. The first line that fits decides:
+ * verdict.c - judges a finished run by comparing its result with the reference results of its starts. result_part.h has
+ * an example and defines the words. A *service* here is a worker that is meant to run for ever.
+ *
+ * The first line that fits the result decides:
  *
  *  1. It is the result of a whole reference run: right.
  *  2. It would change or become right if the run went on, or the server that has the difference is down: unfinished.
@@ -31,26 +34,29 @@
 
 #include "scenarios/src/oracle/result_part.h"
 
-/* What became of the workers. */
+/* The starts of the judged run, which the reference runs are to repeat. The flags say that some start `stopped` midway,
+ * that a worker which has worked is `down_for_good`, and that a failure handler has written (`compensated`). */
 struct cast {
     struct start_set starts;
-    bool too_many; /* there is no room for them */
-    bool partial;  /* some starts that need not have run are left out. So no result can be shown to be harm */
+    bool too_many; /* there are more than STARTS_MAX starts */
+    bool partial;  /* some optional starts did not fit, so no result can be proved wrong */
     bool stopped, down_for_good, compensated;
-    uint64_t late_effect; /* the components in which a worker has had one */
-    uint32_t obliged;     /* a bit a worker: its last start counts, although it gave up */
+    uint64_t late_effect; /* the components in which a start has START_LATE_EFFECT */
+    uint32_t obliged;     /* one bit for each worker whose last start is required, although it gave up */
 };
 
 static void add_start(struct cast *c, uint32_t worker, bool optional, bool stops)
 {
+    ASSERT(worker < RESULT_WORKERS_MAX);
     c->too_many |= c->starts.n == STARTS_MAX;
     if (!c->too_many)
         c->starts.start[c->starts.n++] = (struct start){(uint8_t)worker, optional, stops};
     c->stopped |= stops;
 }
 
-/* A start that has written nothing and need not have run is left out. A leader that has lost its lease and goes on
- * counts as restarted, because it begins its work anew. */
+/* Adds the worker's present start, and at most most_earlier of its earlier ones. An optional start that has written
+ * nothing is left out. A leader that has lost its lease and goes on counts as restarted, because it begins its work
+ * anew. */
 static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t process, bool fault_lasts,
                        uint32_t most_earlier)
 {
@@ -79,8 +85,9 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
         c->late_effect |= component_of(sim_model_plan(s), process);
 }
 
-static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts, uint32_t obliged,
-                           uint64_t components)
+/* Collects the starts of the workers in these components, with as many earlier starts as fit. */
+static struct cast collect_starts(const struct result_judge *j, struct sim *s, bool fault_lasts, uint32_t obliged,
+                                  uint64_t components)
 {
     struct cast c = {.too_many = true};
     for (uint32_t most_earlier = EARLIER_STARTS_MAX + 1; c.too_many && most_earlier-- > 0;) {
@@ -115,8 +122,8 @@ static bool is_accepted_repeat(const struct result_judge *j, const struct result
     return ignores(j, INV_EFFECT_ONCE) && pair->place.kind == PLACE_EFFECT && pair->b.v > 0 && pair->a.v > pair->b.v;
 }
 
-/* A value such as "failed", which only a handler writes, says that the work was not done. So it stands for any value
- * but that of the run without faults. */
+/* Whether the run's value, pair->a, matches the reference's, pair->b. A value such as "failed", which only a handler
+ * writes, says that the work was not done. So it matches any value but that of the calm run. */
 static bool fits(const struct result_judge *j, const struct result_pair *pair)
 {
     if (!result_pair_differs(pair) || is_accepted_repeat(j, pair))
@@ -152,6 +159,7 @@ static bool differs_only_in(const struct result_judge *j, const struct result *r
     return components != 0;
 }
 
+/* Whether j->got matches a whole run among the first n references. */
 static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
 {
     bool may_differ = j->subjects.failure_value.n > 0 || ignores(j, INV_EFFECT_ONCE);
@@ -162,6 +170,7 @@ static bool is_whole_result(const struct result_judge *j, const struct reference
     return false;
 }
 
+/* Whether some reference has the value pair.a at this place. */
 static bool is_possible(const struct result_judge *j, const struct references *all, struct result_pair pair)
 {
     for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
@@ -169,10 +178,10 @@ static bool is_possible(const struct result_judge *j, const struct references *a
         if (fits(j, &pair))
             return true;
     }
-    return pair.place.kind == PLACE_JOB; /* another worker may still come for it */
+    return pair.place.kind == PLACE_JOB; /* another worker may still take the job */
 }
 
-/* Whether a number or the count of a side effect is outside of all that it is at the start and in reference runs. */
+/* Whether some number or count lies outside the range of its initial value and its values in the references. */
 static bool something_happened_too_often(const struct result_judge *j, const struct references *all)
 {
     for (const struct result_entry *e = j->got.entry; e < j->got.entry + j->got.n; e++) {
@@ -193,7 +202,8 @@ static bool something_happened_too_often(const struct result_judge *j, const str
 
 static bool has_open_job(const struct result *r) { return r->n > 0 && r->entry[r->n - 1].place.kind == PLACE_JOB; }
 
-/* People expect every job to be done, and of two results that are equally near, that with more starts. */
+/* Returns the whole reference with the fewest differences from j->got. Users expect every job to be done, so an open
+ * job costs a large penalty (NONE16). A tie goes to the run with more starts. */
 static const struct result *nearest(const struct result_judge *j, const struct references *all)
 {
     const struct reference *best = all->list.row;
@@ -231,7 +241,8 @@ static void find_difference(const struct result_judge *j, const struct reference
     }
 }
 
-/* Of the whole results that have the value which differs, the nearest differs in something else. */
+/* Fills v->beside: takes the nearest whole reference that agrees with the run at v->differs, and finds the first place
+ * where it disagrees. The two values do not go together. */
 static void find_mismatch(const struct result_judge *j, const struct references *all, struct result_verdict *v)
 {
     uint32_t least = NONE32;
@@ -245,7 +256,7 @@ static void find_mismatch(const struct result_judge *j, const struct references 
     }
 }
 
-/* A job that is open, but not in that result. */
+/* Finds a job that is open in j->got, but not in `other`. */
 static bool find_open_job(const struct result_judge *j, const struct result *other, struct result_pair *out)
 {
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, other, &i, &k, out);)
@@ -294,10 +305,11 @@ static bool waits_for_restart(const struct result_judge *j, struct sim *s, const
 
 static void find_skipped_work(struct result_judge *j, struct sim *s);
 
-/* A worker that still waits may fail later. That changes no data, but its work is then no longer due. */
+/* Whether j->got is right for the starts of the continued run, j->later. A worker that still waits may fail later. That
+ * changes no data, but makes its start optional. */
 static bool is_right_later(struct result_judge *j, bool fault_lasts)
 {
-    const struct cast cast = cast_of(j, j->later.r->sim, fault_lasts, 0, ~j->subjects.hidden);
+    const struct cast cast = collect_starts(j, j->later.r->sim, fault_lasts, 0, ~j->subjects.hidden);
     const struct references *all = cast.too_many ? NULL : references_of(j, &cast.starts, SERIAL_WHOLE);
     const bool is_right = all != NULL && is_whole_result(j, all, all->n_whole);
     if (is_right && !fault_lasts && j->subjects.hidden == 0)
@@ -305,9 +317,9 @@ static bool is_right_later(struct result_judge *j, bool fault_lasts)
     return is_right;
 }
 
-/* For a result that no whole reference run has. */
-static enum result_kind judge_other(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
-                                    struct result_verdict *v)
+/* Classifies a result that no whole reference run has, by lines 2 and 5 to 7 at the top of this file. */
+static enum result_kind classify_unmatched(struct result_judge *j, struct sim *s, const struct cast *cast,
+                                           bool fault_lasts, struct result_verdict *v)
 {
     struct result_pair job;
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
@@ -331,9 +343,8 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     return wrong ? RESULT_WRONG : half_done ? RESULT_HALF_DONE : RESULT_UNFINISHED;
 }
 
-/* Of several starts of a worker, at most the last must have run. So what one start of each worker gives is right
- * too. Those
- * orders are far fewer, and most runs share them, however their workers have crashed. */
+/* A fast path that tries only the last start of each worker. Earlier starts are always optional, so a match proves the
+ * result right. These orders are far fewer, and most runs share them, however their workers have crashed. */
 static bool is_result_of_single_starts(struct result_judge *j, const struct start_set *starts, bool with_optional)
 {
     struct start_set single = {.may_be_down = starts->may_be_down};
@@ -351,9 +362,11 @@ static const struct references *references_after_loss(struct result_judge *j, st
 {
     const uint64_t lost = lost_replica_programs(j, s);
     const struct references *all = lost == 0 ? NULL : references_without(j, &usual->starts, lost, SERIAL_ALL);
-    return all == NULL || all->incomplete[SERIAL_ALL] || spare_could_step_in(j, s, all, nearest(j, usual)) ? NULL : all;
+    return all == NULL || all->incomplete[SERIAL_ALL] || survivor_could_repair(j, s, all, nearest(j, usual)) ? NULL
+                                                                                                             : all;
 }
 
+/* Looks for j->got in ever larger sets of references, the cheapest first, and classifies it if none has it. */
 static enum result_kind compare(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                                 struct result_verdict *v)
 {
@@ -380,7 +393,7 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     if (!too_often &&
         differs_only_in(j, v->nearest, j->of_peers | query_services_gone(s, j->flow->is_service, j->judged)))
         return RESULT_UNFINISHED;
-    enum result_kind kind = judge_other(j, s, cast, fault_lasts, v);
+    enum result_kind kind = classify_unmatched(j, s, cast, fault_lasts, v);
     if (cast->partial && (kind != RESULT_UNFINISHED || too_often))
         return RESULT_NOT_COMPARED;
     v->by_handler = cast->compensated && !too_often &&
@@ -390,7 +403,7 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     return kind;
 }
 
-/* Of those that can be excused. */
+/* Returns the broken rules that a result can excuse. */
 static rule_set broken_rules(struct sim *s)
 {
     const struct violation *v;
@@ -423,7 +436,8 @@ static bool overwrote_left_out_data(const struct result_judge *j, struct sim *s)
     return false;
 }
 
-/* Where a rule that can be excused has broken. A rule tells only its first violation, but each overwritten place. */
+/* Returns the components in which an excusable rule broke, or all if that is unknown. A rule records only its first
+ * violation, but marks every overwritten place, so both are used. */
 static uint64_t components_to_excuse(const struct result_judge *j, struct sim *s)
 {
     const struct model_plan *p = &j->c->model;
@@ -451,7 +465,8 @@ static bool all_agree_in(const struct result_judge *j, const struct references *
     return all->n_whole > 0;
 }
 
-/* left_out: a bit for each start. Of a result that is not finished, only what was overwritten has to be final. */
+/* Whether all serial orders give one result, and the run has it. left_out has a bit for each start to omit. If the run
+ * is not `finished`, only the overwritten places must match. */
 static bool is_only_result(struct result_judge *j, struct sim *s, const struct start_set *starts, uint32_t left_out,
                            bool finished)
 {
@@ -479,8 +494,8 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
     return true;
 }
 
-/* The rules that broke are excused together, or not at all. A start whose write got no answer may have been
- * overwritten. So it is left out only if no more has happened than a repeated token. */
+/* Returns the excused rules: all excusable rules that broke, or none. A start whose write got no answer may have been
+ * overwritten. So optional starts may be omitted only if token-order alone broke. */
 static rule_set excuse(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
 {
     const rule_set broke = broken_rules(s);
@@ -503,7 +518,7 @@ static void find_excuse(struct result_judge *j, struct sim *s, struct cast cast,
                         struct result_verdict *v)
 {
     if (cast.partial)
-        cast = cast_of(j, s, fault_lasts, 0, components_to_excuse(j, s));
+        cast = collect_starts(j, s, fault_lasts, 0, components_to_excuse(j, s));
     const rule_set rules = excuse(j, s, &cast.starts,
                                   v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));
     if (cast.partial && rules != 0) {
@@ -527,8 +542,9 @@ static bool all_workers_ran_once(const struct result_judge *j, struct sim *s)
     return true;
 }
 
-/* Without reference runs. A late write may be harmless if it left the usual value. Another number may be a sum that
- * lost no update, unless the workers did the same work as without faults. */
+/* Guesses from the calm result whether the broken rules might be excusable, when there are too many workers for
+ * reference runs. A late write may be harmless if it left the calm value. A different number may still be a correct
+ * sum, unless the workers did the same work as in the calm run. */
 static bool may_be_excused(const struct result_judge *j, struct sim *s)
 {
     struct result_pair pair;
@@ -550,7 +566,8 @@ static bool exceeds_calm_result(const struct result_judge *j)
     return something_happened_too_often(j, &(struct references){.list = {.row = &calm, .n = 1}, .n_whole = 1});
 }
 
-/* No result shows what a lock around such effects protects. If there was only one, no two can have met. */
+/* Fills v if side effects without a key happened more than once in these components. No result shows what a lock around
+ * such effects protects. A single effect cannot have overlapped with another. */
 static bool find_late_effect(const struct result_judge *j, struct sim *s, uint64_t components, struct result_verdict *v)
 {
     const struct subjects *x = &j->subjects;
@@ -581,7 +598,7 @@ static bool find_stuck(struct result_judge *j, struct sim *s, struct result_verd
     return true;
 }
 
-/* Whether j->got is right only because the workers that skipped their work were left out. */
+/* Notes the missing work if j->got is right only because the workers that skipped their work were left out. */
 static void find_skipped_work(struct result_judge *j, struct sim *s)
 {
     if (!j->scope.compares || sim_faults_outstanding(s) ||
@@ -590,7 +607,7 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
     const uint32_t skipped = workers_that_skipped(j, s);
     if (skipped == 0)
         return;
-    const struct cast cast = cast_of(j, s, false, skipped, UINT64_MAX);
+    const struct cast cast = collect_starts(j, s, false, skipped, UINT64_MAX);
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
     if (all == NULL || is_whole_result(j, all, all->n_whole))
         return;
@@ -604,7 +621,7 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
             note_skipped_work(j, pair);
 }
 
-/* For the components that are not hidden. */
+/* Judges the components that are not hidden: first their data, then liveness, two leaders and late side effects. */
 static void find_kind(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                       struct result_verdict *v)
 {
@@ -630,6 +647,7 @@ static void find_kind(struct result_judge *j, struct sim *s, const struct cast *
 /* Replaces the verdict by that of a single component, if that is worse. */
 static void judge_components_alone(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
+    ASSERT(j->subjects.hidden == 0);
     const struct model_plan *p = &j->c->model;
     for (uint64_t left = j->components; left != 0 && v->kind <= RESULT_HALF_DONE; left &= left - 1) {
         const uint64_t component = UINT64_C(1) << lowest_bit(left);
@@ -637,7 +655,7 @@ static void judge_components_alone(struct result_judge *j, struct sim *s, struct
         j->subjects.hidden = ~component;
         j->judged = processes_in(p, component);
         const bool fault_lasts = faults_last(j, s, false);
-        const struct cast cast = cast_of(j, s, fault_lasts, 0, component);
+        const struct cast cast = collect_starts(j, s, fault_lasts, 0, component);
         find_kind(j, s, &cast, fault_lasts, &alone);
         if (alone.kind > RESULT_HALF_DONE || (alone.kind == RESULT_HALF_DONE && v->kind == RESULT_UNFINISHED)) {
             if (alone.nearest != NULL && v->nearest != NULL) /* reports show it beside the whole result */
@@ -653,7 +671,7 @@ static void judge_components_alone(struct result_judge *j, struct sim *s, struct
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts, 0, UINT64_MAX);
+    const struct cast cast = collect_starts(j, s, fault_lasts, 0, UINT64_MAX);
     find_kind(j, s, &cast, fault_lasts, v);
     if (j->components != 0 && (v->kind != RESULT_RIGHT || fault_lasts || sim_faults_outstanding(s)))
         judge_components_alone(j, s, v);
@@ -670,12 +688,12 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
     return !j->arena.failed;
 }
 
-/* A worker that comes back later finds nothing to do, so it takes no right result away. But it can add another, and
- * with that an excuse ends. */
+/* A worker that restarts later finds nothing to do, so a right result stays right. But its start can add a second
+ * reference result, which would end an excuse. So nothing is excused here while faults remain. */
 bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
-    const struct cast cast = cast_of(j, s, fault_lasts, 0, UINT64_MAX);
+    const struct cast cast = collect_starts(j, s, fault_lasts, 0, UINT64_MAX);
     rule_set broke = broken_rules(s);
     if (!j->scope.compares || cast.too_many || j->suspects != NULL || lock_with_two_leaders(j, s) != NONE16 ||
         (broke != 0 && (cast.partial || fault_lasts || sim_faults_outstanding(s))))

@@ -8,7 +8,7 @@
 
 #include "scenarios/src/oracle/result_part.h"
 
-/* The runs, a bit each. Bit i is worker i alone. */
+/* The bits of a set of runs. Bit i is worker i alone, IN_TURN the serial orders of all, and AS_WRITTEN the calm run. */
 #define IN_TURN (1U << RESULT_WORKERS_MAX)
 #define AS_WRITTEN (2U << RESULT_WORKERS_MAX)
 #define MIDWAY (4U << RESULT_WORKERS_MAX) /* any moment of a worker alone; only for what an `always` line reads */
@@ -17,13 +17,13 @@ struct work_change {
     uint64_t subject;
     uint64_t detail; /* its place and new value; 0 stands for any change of the subject */
     bool is_amount;  /* the value is a count or a computed number */
-    uint32_t runs;   /* that make this change */
+    uint32_t runs;   /* the set of runs that make this change */
     bool is_endless; /* the subject never stops changing, so no result has it */
 };
 
 struct work_done {
     struct arena arena;
-    LIST(struct work_change) changes; /* a subject that some step writes has one with detail 0, even without runs */
+    LIST(struct work_change) changes; /* each written subject has an entry with detail 0, even if `runs` is 0 */
     uint32_t alone;                   /* the runs of single workers */
     uint32_t unknown;                 /* the runs that came to a limit */
 };
@@ -60,7 +60,7 @@ static uint64_t hash_value(const struct subjects *x, struct value v)
     return hash_bytes(text, strlen(text));
 }
 
-/* A number that only gets constants is a state, like a text. */
+/* Whether the value is a count or a computed number. A number that only gets constants is a state, like a text. */
 static bool is_amount(const struct subjects *x, const struct result_pair *pair)
 {
     const struct model_plan *p = x->p;
@@ -179,8 +179,9 @@ void work_done_free(struct work_done *w)
     free(w);
 }
 
-/* When workers overlap, a fix may refuse some of them. So the run as written need keep only what does not depend on who
- * wins: a change that each worker makes alone, or one that never ends. */
+/* Returns the runs in which the fix must make this change too. When workers overlap, a fix may refuse some of them. So
+ * the calm run need keep only what does not depend on who wins: a change that each worker makes alone, or a change that
+ * never ends. */
 static uint32_t runs_to_keep(const struct work_done *w, const struct work_change *change, enum work_match match)
 {
     uint32_t runs = match == WORK_ALONE ? w->alone : w->alone | IN_TURN | MIDWAY;

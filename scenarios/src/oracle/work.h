@@ -1,24 +1,26 @@
 /* SPDX-License-Identifier: MIT
  *
- * work.h - the work that a case does without faults, in a form that can be compared with that of another file.
+ * work.h - checks that a proposed fix still does the work of the original design.
  *
- * The judge compares a case only with itself, so a program that always fails before its last write looks right to it.
- * A fix must therefore also make the changes that the old design made.
+ * The oracle (result_part.h) compares a case only with its own serial runs, so a program that always fails before its
+ * last write looks right. We therefore record the changes that each design makes without faults, and require the fix to
+ * make those of the original.
  *
- * It must not hide them from a requirement either. With a transaction around "running" and "done", no line sees two
- * rows that are "running", but both jobs still run at once. So an `always` line must still see each value.
+ * A fix must not hide a change from a requirement either. With a transaction around "running" and "done", no line sees
+ * two rows that are "running", but both jobs still run at once. So an `always` line must still see each value.
  */
 #ifndef FENCEPOST_SCENARIOS_WORK_H
 #define FENCEPOST_SCENARIOS_WORK_H
 
 #include "scenarios/src/language/scenario.h"
 
-/* What may differ. */
+/* How closely the new design's changes must match those of the old design. */
 enum work_match {
     WORK_SAME,
     /* Counts and computed numbers need only change. This is for an old design that may do too much without faults. */
     WORK_ANY_AMOUNT,
-    /* Also, only what a worker does alone counts, and only where both write. This is for a different program. */
+    /* As WORK_ANY_AMOUNT, but only for what a worker does alone, and for data that both designs write. This is for a
+     * different program. */
     WORK_ALONE
 };
 
