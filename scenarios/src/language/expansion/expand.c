@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * expand.c - copies lines and replaces the names in them. See expand.h.
+ * expand.c - the core of the macro expander: copies lines, and replaces bound names. expand.h defines the words.
  *
- * The first pass unrolls the user's `for` lines. The next two know every program: one writes out locks per key, and the
- * last puts in the protocols.
+ * expand() runs the passes. The first unrolls the user's `for` lines, so that the next two see every program: one
+ * writes out locks per key, and the last inserts the protocols. In each pass, copy_lines() walks the tree,
+ * expand_statement() offers each line to the other files, and put_replaced() substitutes token by token.
+ *
+ * Nothing is parsed yet, so only its neighbours tell whether a word is a use of a name. With `ttl` bound to 30s, `ttl
+ * ttl` becomes `ttl 30s`, and `row.ttl` stays: see is_label() and may_replace().
  */
 #include "scenarios/src/language/expansion/expand.h"
 
@@ -41,7 +45,7 @@ const char *expander_text(struct expander *x, const char *format, ...)
     return arena_text(x->arena, text, strlen(text));
 }
 
-bool expander_works(struct expander *x)
+bool expander_count_work(struct expander *x)
 {
     if (expander_ok(x) && (++x->work > EXPANDED_WORDS_MAX || x->out.lines.n > LINES_MAX))
         diag_add(x->diags, token_place(&x->place),
@@ -135,12 +139,13 @@ static struct token placed(struct token t, struct place at)
     return t;
 }
 
-/* The compiler compares the names of variables by their address, so a sealed word gets another one. */
+/* The compiler compares the names of variables by address. Sealed words are interned separately, so they never equal a
+ * word of the user. */
 static void add_token(struct expander *x, struct token t)
 {
     struct interner *words = t.sealed ? &x->sealed_words : &x->out.words;
     uint32_t word = intern(x->arena, words, t.text, strlen(t.text));
-    if (!expander_works(x))
+    if (!expander_count_work(x))
         return;
     t.text = words->text.row[word];
     *LIST_ADD(x->arena, &x->out.tokens) = t;
@@ -234,6 +239,8 @@ static bool is_label(struct scope in, const struct token *t)
     return token_is(&t[1], t->text) || (is_value(b) && value_follows);
 }
 
+/* Whether t stands where a name is used. A field behind a dot, the first word of a step and the name of an action do
+ * not. The key of a row or store is replaced only by a BIND_NAME. */
 static bool may_replace(const struct binding *b, const struct token *start, const struct token *t, uint32_t depth)
 {
     if (t == start) /* only the head of a program begins with a name */
@@ -272,7 +279,8 @@ static void put_binding(struct expander *x, const struct binding *b, const struc
     }
 }
 
-/* Forms of several tokens that become one. Returns how many it took. */
+/* Emits a form of several tokens: a lock's key, `[NAME]`, `count NAMES`, a protocol's `my.NAME`, or an inner name that
+ * the user wrote. Returns the number of tokens consumed, or 0 if t begins no such form. */
 static uint32_t put_phrase(struct expander *x, struct scope in, const struct token *start, const struct token *t)
 {
     const struct binding *next = binding_at(in, &t[1]);
@@ -322,7 +330,7 @@ static bool is_keyword(struct scope in, const struct token *start, const struct 
            (token_is(t, "random") && t[1].kind != T_END && t[2].kind == T_DOTS);
 }
 
-/* A token that no binding replaces. */
+/* Copies a token that no binding replaces, and sets its flags for hygiene. */
 static struct token marked(struct scope in, const struct token *start, const struct token *t)
 {
     struct token copy = *t;
@@ -357,7 +365,7 @@ struct scope scope_below(struct scope in)
     return in;
 }
 
-/* t: behind the bracket of [NAME = CHOICE] or [NAME != CHOICE]. A parameter or option that is left out is `none`. */
+/* Evaluates the filter [NAME = CHOICE] or [NAME != CHOICE]; t is at NAME. An omitted parameter or option is `none`. */
 static bool choice_holds(struct expander *x, struct scope in, const struct token *t)
 {
     const struct parameter *p = parameter_find(in.instance->protocol, t->text);
@@ -407,7 +415,8 @@ bool take_filters(struct expander *x, struct scope *in, const struct source *src
     return true;
 }
 
-/* The written file and the expanded one must have the same header. */
+/* Rejects top-level lines that a `for` or a protocol must not generate. In particular, the written file and the
+ * expanded file must have the same cases, params, safeguards and rules. */
 static void check_header_word(struct expander *x, struct scope in, const struct token *t)
 {
     if (in.instance != NULL && (token_is(t, "at") || token_is(t, "before") || token_is(t, "after")))
@@ -456,7 +465,7 @@ void expand_statement(struct expander *x, struct scope in, const struct line *li
 
 void copy_lines(struct expander *x, struct scope in, uint32_t from, uint32_t to)
 {
-    for (uint32_t i = from; i < to && expander_works(x); i = in.src->lines.row[i].end) {
+    for (uint32_t i = from; i < to && expander_count_work(x); i = in.src->lines.row[i].end) {
         const struct line *line = &in.src->lines.row[i];
         struct scope filtered = in;
         if (line->n > 0 && take_filters(x, &filtered, in.src, line))
@@ -494,7 +503,7 @@ static void find_ends(struct source *src)
     }
 }
 
-/* It reads x->user, and leaves its result there and in the scenario. */
+/* Runs one pass over x->user. The output becomes the scenario's source, and the input of the next pass. */
 static void pass(struct expander *x, enum expander_pass which)
 {
     const struct source *in = x->user;

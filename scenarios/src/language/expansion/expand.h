@@ -1,25 +1,40 @@
 /* SPDX-License-Identifier: MIT
  *
- * expand.h - what is resolved while a file is loaded: `for` over names, locks per key, and protocols.
+ * expand.h - the macro expander. It rewrites the tokens of a file before the compiler sees them, in three passes: `for`
+ * over names, locks per key, and protocols. A file that uses none of these is not copied at all.
  *
- * The compiler sees only the expanded lines. Each keeps the number of a line of the user's file, and a token that came
- * from elsewhere has an origin, which error messages show. A file without these words is not copied at all.
+ *     protocol   a macro with parameters that implements a lock, queue or server, as in scenarios/protocols/
+ *     action     a block `to acquire:`, `to claim:`, ... of a protocol
+ *     instance   one use of a protocol with its arguments, such as `lock leader redis-nx ttl 30s`
+ *     binding    a name, and the tokens that replace it
+ *     filter     a prefix such as `[today]`, which keeps a line only for some cases or safeguards ("gates")
+ *     param      a constant of the scenario. Unlike a protocol's parameter, only the compiler knows its value
+ *     origin     the number of a text such as "in FILE:12", which an error message about a token shows; 0: none
+ *
+ * Each pass reads x->user and appends to x->out: line_open(), put_...(), line_close(). Every new line keeps the number
+ * of a line of the user's file. A line's tokens end with T_END, so t[1] is valid if t is not T_END.
  *
  * The expansion is hygienic, as macros are in Scheme: a word keeps the meaning that it has where it was written.
  *
- *  1. What a protocol declares gets the name of its lock, queue or server in front, as in `leader.keys`.
- *  2. All other words of a library's protocol are *sealed*, and so are those that the compiler makes up. The compiler
- *     finds none of the user's params, nodes or variables for a sealed word. It keeps its spelling, because saved
- *     searches hash the expanded text.
- *  3. The user's own protocol may use the names of the scenario. But its keywords are sealed, and its columns hide
- *     the scenario's params.
+ *  1. What a protocol declares gets the name of its lock, queue or server in front. `leader.keys` is an *inner name*.
+ *  2. All other words of a library's protocol are *sealed*, and so are generated words. The compiler never resolves a
+ *     sealed word to a param, node or variable of the user. The word keeps its spelling, because saved searches hash
+ *     the expanded text.
+ *  3. The user's own protocol may use the names of the scenario. But its keywords are sealed, and its columns hide the
+ *     scenario's params.
  *
- * expand.c          copies lines and replaces names;  unroll.c  `for` and lists of names
- * protocol.c        finds protocols and reads their parameters;  protocol_check.c  checks a protocol file alone
- * protocol_use.c    `lock NAME PROTOCOL` and `queue NAME PROTOCOL`;  protocol_queue.c  the steps on such a queue
- * protocol_server.c `server NAME PROTOCOL`;  protocol_change.c  an action that the user's file replaces
- * protocol_warn.c   `warn`, and the parameters that it corrects
- * lock_kinds.c      locks per key, permits and shared grants;  lock_keys.c  which keys a lock has
+ * Files:
+ *     expand.c           runs the passes, copies lines and replaces names
+ *     unroll.c           `for`, and lists of names
+ *     lock_kinds.c       locks per key, permits and shared grants
+ *     lock_keys.c        which keys a lock has
+ *     protocol.c         finds protocols and reads their parameters
+ *     protocol_use.c     makes instances, and emits their declarations
+ *     protocol_queue.c   the steps on a protocol's queue
+ *     protocol_server.c  `server NAME PROTOCOL`
+ *     protocol_change.c  an action or thread that the user's file replaces
+ *     protocol_warn.c    `warn`, and the parameters that it corrects
+ *     protocol_check.c   checks a protocol file alone
  */
 #ifndef FENCEPOST_LANGUAGE_EXPAND_H
 #define FENCEPOST_LANGUAGE_EXPAND_H
@@ -46,7 +61,7 @@ struct binding {
 struct parameter {
     const char *name;
     enum binding_kind kind;
-    const struct token *fallback; /* behind '='; NULL: it has no default */
+    const struct token *fallback; /* the default value, behind '='; NULL: there is none */
     LIST(const char *) choices;
     bool optional; /* it may stay without a value */
 };
@@ -64,12 +79,12 @@ struct protocol {
 /* What is being copied, and where to. It is passed by value, so a block can change it for the lines below. */
 struct scope {
     const struct source *src;
-    const struct instance *instance; /* whose lines these are; NULL: the user's */
-    const struct token *site;        /* the user's word that a protocol's lines point to */
+    const struct instance *instance; /* the instance whose protocol is being copied; NULL: the user's lines */
+    const struct token *site;        /* the user's token at which errors in the protocol's lines are shown */
     const struct binding *bindings;
-    struct tokens filters; /* go before each line of the block */
+    struct tokens filters; /* emitted before each line of the block */
     uint32_t depth;
-    bool verbatim;                  /* below a line that names a protocol: `for` is unrolled with that protocol */
+    bool verbatim;                  /* leave `for` alone: it is unrolled later, with the protocol named above */
     const char *lock_key;           /* of the lock or step that is being written out; NULL: none */
     const struct token *keyed_lock; /* where that step names its lock */
     const struct line *replaced;    /* the protocol's line that these lines of the user stand in for; NULL: none */
@@ -80,23 +95,23 @@ struct instance {
     const struct protocol *protocol; /* NULL: a built-in queue */
     const struct line *line;
     const struct token *name;
-    uint32_t lacks; /* gates, a bit each */
+    uint32_t lacks; /* one bit for each safeguard on the protocol's `lacks` lines */
     struct scope scope;
     const struct binding *given;       /* the parameters before a `warn` corrects them */
-    LIST(struct tokens) options;       /* those of a server that stand among the arguments */
+    LIST(struct tokens) options;       /* the options of a server among the arguments, such as `replicas 3` */
     LIST(const struct line *) changes; /* the user's lines that replace a part of the protocol */
     const struct instance *next;
 };
 
 struct key_list {
     LIST(const char *) keys;
-    bool open; /* the value may be another one too */
+    bool open; /* the list may be incomplete */
 };
 
 /* How the programs acquire the lock of this name, in any case. */
 struct lock_use {
     const char *name;
-    const struct token *keyed, *shared; /* one such step; NULL: there is none */
+    const struct token *keyed, *shared; /* an `acquire` with a key, and one with `shared`; NULL: none */
     struct key_list keys;
     struct lock_use *next;
 };
@@ -109,15 +124,15 @@ struct expander {
     struct diags *diags;
     const struct source *user; /* the input of this pass */
     struct source out;
-    const struct instance *instances; /* in the last pass */
+    const struct instance *instances; /* filled just before PASS_PROTOCOLS */
     struct lock_use *lock_uses;
     enum expander_pass pass;
     bool key_is_used;
     bool has_own_key; /* the user has called something `key` */
     struct interner sealed_words;
-    struct interner inner_names; /* leader.keys */
+    struct interner inner_names; /* the names that instances declare, such as leader.keys */
     const struct line *program;  /* the user's last line at the left margin */
-    struct token place;          /* of the tokens that are made up for the current line */
+    struct token place;          /* the source position that generated tokens get */
     uint32_t work, counters;
 };
 
@@ -135,12 +150,12 @@ void explain_origins(const struct scenario *s, struct diags *d);
 
 /* The first token behind the filters; a T_END for a comment line. */
 const struct token *source_start(const struct source *src, const struct line *line);
-const struct token *find_colon(const struct token *t);       /* or the T_END */
+const struct token *find_colon(const struct token *t);       /* returns the T_END if there is no colon */
 const struct token *step_of_line(const struct token *start); /* the step of a line begins it, or follows its colon */
 const char *expander_text(struct expander *x, const char *format, ...) __attribute__((format(printf, 2, 3)));
 uint32_t origin_add(struct expander *x, const char *text);
 struct place scope_place(struct expander *x, struct scope in, const struct token *t);
-bool expander_works(struct expander *x); /* counts one unit of work; false: the file is too large, or has errors */
+bool expander_count_work(struct expander *x); /* counts one unit of work; false: the file is too large, or has errors */
 
 void bind_tokens(struct expander *x, struct scope *in, const char *name, enum binding_kind kind, struct tokens value);
 void bind_word(struct expander *x, struct scope *in, const char *name, enum binding_kind kind, const char *word);
@@ -159,8 +174,9 @@ void put_text(struct expander *x, const char *text); /* the tokens of this text,
 void put_replaced(struct expander *x, struct scope in, const struct token *start, const struct token *end);
 void line_close(struct expander *x);
 void put_line(struct expander *x, struct scope in, const struct token *at, const char *text);
-void put_empty_line(struct expander *x, struct scope in); /* it lets a block be without steps */
-void put_block(struct expander *x, struct scope in, const struct token *at, const char *head); /* it is one step */
+void put_empty_line(struct expander *x, struct scope in); /* keeps a block valid that has no steps */
+/* A head whose block is one step. */
+void put_block(struct expander *x, struct scope in, const struct token *at, const char *head);
 /* Puts what stands before the step on a line of its own. Returns the scope of the step. */
 struct scope put_head(struct expander *x, struct scope in, const struct token *start, const struct token *step);
 
@@ -185,18 +201,18 @@ void unroll(struct expander *x, struct scope in, const struct line *line, const 
 
 /* --- lock_keys.c, lock_kinds.c --- */
 
-/* key: behind the slash, in a step of this program. */
+/* Adds the possible values of `key`, the token behind the slash in a step of this program. */
 void foresee_lock_keys(struct expander *x, const struct line *program, const struct token *key, struct key_list *list);
 void take_listed_keys(struct expander *x, const struct token *t, struct key_list *list); /* `keys NAME...` */
 bool has_kinds_of_lock(const struct source *src);
 void find_lock_uses(struct expander *x);
 bool put_kind_of_lock(struct expander *x, struct scope in, const struct line *line, const struct token *start);
-/* LOCK/KEY, LOCK/[EXPR] or [key] as one token. Returns how many it took. */
+/* Emits LOCK/KEY, LOCK/[EXPR] or [key] as one token. Returns the number of tokens consumed; 0: t is none of these. */
 uint32_t put_lock_key(struct expander *x, struct scope in, const struct token *start, const struct token *t);
 
 /* --- protocol_change.c --- */
 
-bool is_change(const struct token *start); /* of a line below the line that names a protocol */
+bool is_change(const struct token *start); /* whether a line below an instance replaces a part of its protocol */
 void add_change(struct expander *x, struct instance *of, const struct line *line);
 void copy_part(struct expander *x, struct scope in, const struct line *line); /* of the protocol, or its replacement */
 /* Gives the scope and the line to copy for a line of the protocol: the user's, if there is one in its place. */
@@ -229,10 +245,11 @@ const char *parameter_example(const struct parameter *p);
 void find_instances(struct expander *x);
 bool choice_is_known(struct expander *x, struct scope in, const struct parameter *p, const struct token *t);
 const char *inner_name(struct expander *x, const struct instance *of, const char *name);
-/* Of a lock per key: the name that a `for` gives a table, and the `at` that puts the tables of all keys together. */
+/* For a lock per key. table_of_key() gives each key its own copy of a table that a `for` variable names.
+ * put_shared_place() appends an `at`, so that the copies for all keys are on one server. */
 const char *table_of_key(struct expander *x, struct scope in, const char *variable, const char *name);
 void put_shared_place(struct expander *x, struct scope in, const struct token *start);
-/* These return false if the statement is not theirs. */
+/* These emit nothing and return false if the statement is of another kind. */
 bool put_instance(struct expander *x, const struct line *line);
 bool put_queue_step(struct expander *x, struct scope in, const struct line *line, const struct token *start);
 bool put_queue_part(struct expander *x, struct scope in, const struct line *line, const struct token *start);

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * lock_keys.c - which keys a lock has. A run makes no locks, so the values of `acquire account/[id]` are foreseen from
- * the text: literals, nodes for `me`, the names of jobs, and the keys and cells of rows. `keys` on the lock's line adds
- * more. A value that was not foreseen ends the run with an error.
+ * lock_keys.c - predicts the keys of a lock per key, for lock_kinds.c.
+ *
+ * A run cannot create locks, so the values of `id` in `acquire account/[id]` must be found in the text. We follow the
+ * variable back through `let`, `param` and `as`, ignoring the order of steps, to literals, the nodes that `me` can be,
+ * the names of jobs, and the keys and cells of rows. Where that may miss a value, the list is marked `open`. `keys` on
+ * the lock's line adds more. A value that was not predicted ends the run with an error.
  */
 #include "scenarios/src/language/expansion/expand.h"
 #include "scenarios/src/language/syntax/hints.h"
@@ -46,11 +49,12 @@ static void add_nodes(struct expander *x, const struct line *program, struct key
     }
 }
 
-/* The jobs of a queue or the rows of a table, with those that programs add. column: its values instead; or NULL. */
+/* Adds the job names or row keys of the queue or table `owner`, both declared and inserted. If `column` is not NULL,
+ * adds the literal values of that column instead. */
 static void add_stored(struct expander *x, const char *owner, const char *column, struct key_list *list)
 {
     const char *declared = "";
-    for (uint32_t i = 0; i < x->user->lines.n && expander_works(x); i++) {
+    for (uint32_t i = 0; i < x->user->lines.n && expander_count_work(x); i++) {
         const struct token *t = step_of_line(start_of(x, i));
         if (x->user->lines.row[i].depth == 0 && t->kind == T_WORD)
             declared = word_among(t->text, "table queue") ? t[1].text : "";
@@ -79,13 +83,14 @@ static bool sets_with_as(const struct token *step, const char *variable)
 static void add_values(struct expander *x, const struct line *program, const struct token *t, uint32_t lets,
                        struct key_list *list);
 
-/* t: NAME, NAME.COLUMN or my.NAME. */
+/* Adds the values of each definition of the variable at t: NAME, NAME.COLUMN or my.NAME. `lets` counts the definitions
+ * followed so far. */
 static void add_variable(struct expander *x, const struct line *program, const struct token *t, uint32_t lets,
                          struct key_list *list)
 {
     const char *field = t[1].kind == T_DOT ? t[2].text : NULL;
     bool found = false;
-    for (uint32_t i = 0; i < x->user->lines.n && expander_works(x); i++) {
+    for (uint32_t i = 0; i < x->user->lines.n && expander_count_work(x); i++) {
         const struct token *step = step_of_line(start_of(x, i));
         bool near = token_is(t, "my") || (x->user->lines.row + i >= program && i < program->end);
         bool defines = (token_is(step, "param") || (near && token_is(step, "let") && !step->sealed)) &&

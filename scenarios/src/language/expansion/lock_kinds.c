@@ -122,12 +122,12 @@ void find_lock_uses(struct expander *x)
     for (const struct line *line = lines; line < end; line++)
         if (is_lock_line(line, source_start(x->user, line)))
             note_lock(x, source_start(x->user, line));
-    for (const struct line *line = lines; line < end && expander_works(x); line++) {
+    for (const struct line *line = lines; line < end && expander_count_work(x); line++) {
         program = line->depth == 0 && line->n > 0 ? line : program;
         note_step(x, program, step_of_line(source_start(x->user, line)));
         x->has_own_key |= has_own_key(source_start(x->user, line));
     }
-    for (const struct line *line = lines; line < end && expander_works(x); line++) {
+    for (const struct line *line = lines; line < end && expander_count_work(x); line++) {
         const struct token *t = source_start(x->user, line);
         struct lock_use *use = is_lock_line(line, t) ? use_of(x, &t[1]) : NULL;
         if (use == NULL || use->keyed == NULL)
@@ -199,8 +199,9 @@ uint32_t put_lock_key(struct expander *x, struct scope in, const struct token *s
 
 /* --- `lock` lines ----------------------------------------------------------------------------------- */
 
-/* A built-in server has one holder, so a protocol of the library stands in for it. NULL: the kind stays. */
-static const char *stand_in(struct expander *x, const struct line *line, const struct token *t)
+/* Returns the library protocol that replaces a built-in lock with permits or shared grants, because the built-in
+ * servers allow only one holder. NULL: the lock keeps its kind. */
+static const char *replacement_protocol(struct expander *x, const struct line *line, const struct token *t)
 {
     const struct token *permits = find_option(x->user, line, "permits"), *shared = use_of(x, &t[1])->shared;
     if (permits != NULL && shared != NULL)
@@ -222,7 +223,7 @@ static void put_lock_line(struct expander *x, struct scope in, const struct line
     const struct lock_use *use = use_of(x, &t[1]);
     const struct token *keys = in.lock_key == NULL ? NULL : find_option(x->user, line, "keys");
     const struct token *end = &x->user->tokens.row[line->first + line->n];
-    const char *protocol = stand_in(x, line, t);
+    const char *protocol = replacement_protocol(x, line, t);
     line_open(x, in, t);
     put_token(x, *t);
     if (in.lock_key != NULL)
@@ -250,7 +251,7 @@ static void put_lock_line(struct expander *x, struct scope in, const struct line
             copy_lines(x, in, i, x->user->lines.row[i].end);
 }
 
-/* Both are written `[key]`, so nothing can tell which one is meant. After `let key = [key]`, they are the same. */
+/* Warns of a variable `key` in a lock's steps, where `[key]` means the lock's key. `let key = [key]` is harmless. */
 static void warn_of_hidden_variable(struct expander *x, const struct line *lock)
 {
     for (const struct line *line = lock + 1; line < x->user->lines.row + lock->end; line++)
@@ -283,6 +284,7 @@ static void put_lock_lines(struct expander *x, struct scope in, const struct lin
 
 /* --- steps ------------------------------------------------------------------------------------------ */
 
+/* Emits a test for this key. A key of up to 18 digits fits into 64 bits, and also matches as a number. */
 static void put_key_is(struct expander *x, const char *key)
 {
     put_text(x, expander_text(x, KEY_VARIABLE " = \"%s\"", key));

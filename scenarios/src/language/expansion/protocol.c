@@ -1,8 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * protocol.c - finds protocols and reads their parameters.
+ * protocol.c - finds the definitions of protocols (expand.h), and parses their parameters.
  *
- * Those of the file and its `use` lines hide those of the library, so a larger library changes no file.
+ *     protocol mine "A title"
+ *       ttl DURATION = 30s         parameters come first
+ *       acks early | late
+ *       to acquire: ...            the body stays as tokens, until protocol_use.c copies it
+ *
+ * The body decides the kind: `to claim:` makes a queue, `to acquire:` a lock, and a `server` line without a name a
+ * server. The protocols of the file and of its `use` lines are read first. The embedded library is read only for a name
+ * that is still unknown, so a new protocol in the library changes no existing file.
+ *
+ * The last functions serve reports: they map an origin back to its protocol, and read a protocol's comments.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,7 +36,7 @@ static bool is_built_in(const char *word)
 
 bool names_protocol(const struct token *t)
 {
-    if (token_is(t, "server")) /* a node may have that name, and a program with others */
+    if (token_is(t, "server")) /* a node may also be called `server`, and stand in the head of a program */
         return t[1].kind == T_WORD && t[2].kind == T_WORD && (t[3].kind == T_WORD || t[3].kind == T_END) &&
                server_option_at(&t[2]) == SERVER_OPTIONS && find_colon(t)->kind == T_END;
     return (token_is(t, "lock") || token_is(t, "queue")) && t[1].kind == T_WORD && t[2].kind == T_WORD &&
@@ -187,7 +196,7 @@ static void read_body(struct scenario *s, struct protocol *p, struct diags *d)
         add_optional(s, p, "renew");
 }
 
-/* from: its file and its first line. */
+/* Adds a protocol to s->protocols. The caller has filled in the file and the first line of `from`. */
 static void read_protocol(struct scenario *s, struct protocol from, struct diags *d)
 {
     const struct line *line = &from.src->lines.row[from.line];
@@ -358,6 +367,7 @@ uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h)
     return h;
 }
 
+/* Returns the name of the action, thread or declaration that contains the line with this number. */
 static const char *part_at(const struct protocol *p, uint32_t number)
 {
     const struct line *lines = p->src->lines.row;
@@ -402,7 +412,7 @@ bool scenario_has_own_protocol(const struct scenario *s)
     return s->changes_protocol;
 }
 
-/* The header is the comments above the protocol's line. A further line of one entry is indented. */
+/* Finds `# ENTRY: text` in the comments above the protocol's line, and joins its indented continuation lines. */
 bool protocol_entry(const struct protocol *p, const char *entry, char text[PROTOCOL_ENTRY_BYTES])
 {
     static const char goes_on[] = "#   ";

@@ -56,7 +56,7 @@ const struct line *changed_part(struct expander *x, struct scope *in, const stru
     return line;
 }
 
-/* The protocol's filters say whether there is such a part. Those of the user's line have chosen the instance. */
+/* Only the filters of the protocol's line apply here. Those of a replacement were used when the instance was made. */
 void copy_part(struct expander *x, struct scope in, const struct line *line)
 {
     if (line->n == 0 || !take_filters(x, &in, in.src, line)) {

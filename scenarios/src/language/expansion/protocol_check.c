@@ -55,6 +55,8 @@ static void write_program(struct text *o, const struct protocol *p)
             out_pair(o, "\n  ", steps[i][1]);
 }
 
+/* Compiles the protocol with parameter number `chosen` (NONE32: none) set to `choice`. An error in the appended
+ * scenario is shown at the protocol's first line. */
 static void check_with(const struct protocol *p, uint32_t chosen, const char *choice, struct diags *d)
 {
     struct text o = {0};

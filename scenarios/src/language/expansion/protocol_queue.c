@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * protocol_queue.c - a queue that a protocol makes: its rows, its workers' threads, and the steps on it.
+ * protocol_queue.c - expands a queue that a protocol implements. expand.h defines the words.
+ *
+ * In the protocol, `row job ...` is copied once for each job that the user lists, and `worker.NAME:` becomes a thread
+ * of each node that claims from the queue. In the user's programs, each step on the queue is inlined, and a `claim`
+ * that waits gets a polling loop.
  *
  * A step such as `complete job` becomes one block with the protocol's steps, so that the user's `on` lines handle it as
  * a whole. If the queue differs between cases, there is one block for each `queue` line, with that line's filters.
@@ -13,7 +17,7 @@ static const struct token usual_retry = {.kind = T_DURATION, .text = "1s", .valu
 
 static bool has_replicas(const struct expander *x) { return x->s->written->own_gates.built_in != 0; }
 
-/* The queue of a `claim` in the program. NULL for the queue or the variable: any. */
+/* Returns the queue of the program's first `claim QUEUE ... as VARIABLE`, or NULL. A NULL argument matches any name. */
 static const char *claimed_queue(const struct expander *x, const struct line *program, const char *queue,
                                  const char *variable)
 {
@@ -62,7 +66,7 @@ static void bind_number(struct expander *x, struct scope *in, const char *name, 
     bind_tokens(x, in, name, BIND_NUMBER, (struct tokens){t, 1});
 }
 
-/* The protocol's parameter `partitions`. 0: it has none, or a wrong one. */
+/* Returns the value of the parameter `partitions`, or 0 if it is missing or invalid. */
 static uint32_t partitions_of(struct expander *x, struct scope in)
 {
     const struct binding *b = binding_find(in, "partitions");
@@ -139,7 +143,7 @@ static void put_worker_threads(struct expander *x, struct scope in, const struct
     const char *queue = in.instance->name->text;
     struct interner seen = {0};
     inner_name(x, in.instance, start[2].text); /* checks the length */
-    for (uint32_t i = 0; i < x->user->lines.n && expander_works(x); i = x->user->lines.row[i].end) {
+    for (uint32_t i = 0; i < x->user->lines.n && expander_count_work(x); i = x->user->lines.row[i].end) {
         const struct line *program = &x->user->lines.row[i];
         if (claimed_queue(x, program, queue, NULL) == NULL)
             continue;
@@ -202,7 +206,8 @@ static void put_line_with_time(struct expander *x, struct scope in, const struct
     line_close(x);
 }
 
-/* Attempts follow each other until one succeeds. The time limit is looked at between them. */
+/* Emits a loop that repeats the claim until it succeeds. The limit `within` (NULL: none) is checked between
+ * attempts. */
 static void put_attempts(struct expander *x, struct scope in, struct scope inner, const struct token *within)
 {
     const struct binding *b = binding_find(inner, "retry");

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * protocol_server.c - `server NAME PROTOCOL ...`: the options among its arguments, `replicas`, and `replica.NAME:`.
+ * protocol_server.c - expands `server NAME PROTOCOL ...`. expand.h defines the words.
+ *
+ * `server db raft replicas 3` becomes a plain `server db` with options below it: first those of the protocol's own
+ * `server` lines, which have no name, and then those among the user's arguments. In the protocol, `replicas` is bound
+ * to the names db.1 to db.3, and `replica.agent:` becomes `db.1.agent, db.2.agent, db.3.agent:`.
  */
 #include "scenarios/src/language/expansion/expand.h"
 
@@ -15,7 +19,7 @@ static void bind_replicas(struct expander *x, struct instance *of, const struct 
     if (count->kind != T_NUMBER)
         diag_add(x->diags, token_place(count),
                  "expected a number, as in replicas 3; with a protocol it cannot be a param");
-    /* A number out of range is left to the compiler, which has the words for it. */
+    /* The compiler reports a number that is out of range. */
     for (int64_t i = 1; (i == 1 || i <= count->value) && i <= REPLICAS_MAX && expander_ok(x); i++)
         *LIST_ADD(x->arena, &list.names) = (struct token){.kind = T_WORD,
                                                           .text = inner_name(x, of, expander_text(x, "%d", (int)i))};

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * protocol_use.c - `lock NAME PROTOCOL ...` and `queue NAME PROTOCOL ...`: their arguments, and what they declare.
+ * protocol_use.c - instantiates protocols. expand.h defines the words.
+ *
+ * For `lock leader redis-nx ttl 30s`, find_instances() binds `ttl` to 30s, the other parameters to their defaults, and
+ * each name that the protocol declares to an inner name such as `leader.keys`. put_instance() then replaces the line by
+ * the protocol's declarations, and by `lock leader custom` with the actions below it.
+ *
+ * A file is expanded once for all its cases, but an argument may have a filter, as in `[today] ttl 10s`. Such a line
+ * gets an instance for each group of cases with equal arguments, and each on/off combination of the safeguards in those
+ * filters. Generated filters let the compiler keep only the instance that applies.
  */
 #include "scenarios/src/language/expansion/expand.h"
 #include "scenarios/src/language/syntax/hints.h"
@@ -16,7 +24,8 @@ bool choice_is_known(struct expander *x, struct scope in, const struct parameter
     return false;
 }
 
-/* A `param` stays a name, because its value may depend on the case. */
+/* Returns the token kind of an argument; for a `param`, that of its value. The param itself is not replaced, because
+ * its value may depend on the case. */
 static uint8_t literal_kind(struct expander *x, const struct token *value)
 {
     for (uint32_t i = 0; value->kind == T_WORD && i < x->user->lines.n; i = x->user->lines.row[i].end) {
@@ -65,7 +74,7 @@ static const struct token *take_value(struct expander *x, struct instance *of, c
     return t;
 }
 
-/* False: the word asks for no kind of lock. */
+/* If t asks for a feature that this lock lacks, reports which locks have it, and returns true. */
 static bool complain_no_such_kind(struct expander *x, const struct protocol *p, const struct token *t)
 {
     static const char *const kinds[][3] = {
@@ -80,7 +89,7 @@ static bool complain_no_such_kind(struct expander *x, const struct protocol *p, 
     return false;
 }
 
-/* A protocol that counts is always re-entrant, and its user may say so. */
+/* A protocol with the word `counted` is always re-entrant, so it accepts the argument `reentrant`. */
 static bool is_reentrant(const struct protocol *p)
 {
     for (uint32_t i = p->body; i < p->end; i++)
@@ -201,7 +210,8 @@ static void bind_inner(struct expander *x, struct instance *of, const struct tok
         intern(x->arena, &x->inner_names, name, strlen(name));
 }
 
-/* A new variable of a replaced part keeps its name if the protocol has that word as a column or a keyword. */
+/* Gives inner names to the variables that this line sets. In a user's replacement (of_user), a new variable keeps its
+ * name if the binding would also rename a column or keyword of the protocol. */
 static void bind_variables(struct expander *x, struct instance *of, const struct token *t, bool of_user)
 {
     for (; t->kind != T_END; t++)
@@ -215,7 +225,7 @@ static void bind_inner_names(struct expander *x, struct instance *of)
 {
     const struct protocol *p = of->protocol;
     const char *table = NULL, *jobs = NULL;
-    for (uint32_t i = p->body; i < p->end && expander_works(x); i++) {
+    for (uint32_t i = p->body; i < p->end && expander_count_work(x); i++) {
         const struct token *t = source_start(p->src, &p->src->lines.row[i]);
         if (token_is(t, "as") && (token_is(&t[1], "queue") || token_is(&t[1], "lock")) && t[2].kind != T_END) {
             jobs = token_is(&t[1], "queue") ? table : jobs;
@@ -285,7 +295,7 @@ static void take_lacks(struct expander *x, struct instance *of)
 
 /* --- instances -------------------------------------------------------------------------------------- */
 
-/* One case, with some safeguards off. */
+/* One case, with the safeguards in the bit set `removed` switched off. */
 struct setup {
     uint32_t case_index, removed;
 };
@@ -341,7 +351,8 @@ static void add_filter_token(struct expander *x, struct instance *of, enum token
     add_filters(x, &of->scope, (struct tokens){&t, 1});
 }
 
-/* Cases with the same arguments share the instance of the first of them. */
+/* Adds an instance with the filters `[CASES] [GATE] [-GATE]...` that select this setup. Cases with the same arguments
+ * share the instance of the first of them. */
 static void add_for_setup(struct expander *x, struct instance of, struct setup setup, uint32_t gates)
 {
     const struct scenario *written = x->s->written;
@@ -375,7 +386,7 @@ static void add_for_all_setups(struct expander *x, struct instance of)
     if (n > ARGUMENT_GATES_MAX)
         diag_add(x->diags, token_place(of.name), "at most %u safeguards can choose parameters", ARGUMENT_GATES_MAX);
     do {
-        for (uint32_t i = 0; i < x->s->written->cases.n && expander_works(x); i++)
+        for (uint32_t i = 0; i < x->s->written->cases.n && expander_count_work(x); i++)
             if (keeps(x, (struct setup){i, removed}, of.line))
                 add_for_setup(x, of, (struct setup){i, removed}, gates);
         removed = (removed - gates) & gates; /* the next subset */

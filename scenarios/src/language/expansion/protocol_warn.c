@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * protocol_warn.c - writes out a protocol's `warn` lines, and names the parameters that they correct.
+ * protocol_warn.c - expands a protocol's `warn` lines (see expand.h). They warn of an argument, and may correct it with
+ * a line such as `set ttl to 20s if ttl < 20s`.
  *
  * An argument may be a `param`, whose value only the compiler knows. So a parameter that a `set` line names becomes a
  * param of its own, such as `db.ttl`. A line `given db.ttl VALUE` gives it the user's value, and

@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
  * unroll.c - `for NAME in NAMES:` becomes its lines, once for each name.
+ *
+ * Each copy has NAME bound to one of the names (expand.h). If the body has `break` or `continue`, or an `on` handler
+ * follows it, the copies stand inside a real loop:
+ *
+ *     for s in a b: BODY    -->    let _round1 = 0
+ *                                  repeat 2:
+ *                                    let _round1 = _round1 + 1
+ *                                    if _round1 = 1: BODY with a
+ *                                    if _round1 = 2: BODY with b
+ *
+ * A `for` that may go over a batch of claimed jobs is left to the compiler.
  */
 #include "scenarios/src/language/expansion/expand.h"
 
@@ -26,7 +37,7 @@ static void list_range(struct expander *x, struct scope in, const struct token *
             diag_add(x->diags, scope_place(x, in, t), "expected a range of at most %u names, as in w1..w9", NODES_MAX);
         return;
     }
-    for (int64_t i = r.from; i <= r.to && list->names.n <= NODES_MAX && expander_works(x); i++)
+    for (int64_t i = r.from; i <= r.to && list->names.n <= NODES_MAX && expander_count_work(x); i++)
         *LIST_ADD(x->arena, &list->names) = (struct token){
             .kind = t->kind, .text = expander_text(x, "%s%0*lld", r.stem, r.width, (long long)i), .value = i};
 }
@@ -57,7 +68,7 @@ static void list_group(struct expander *x, struct scope in, const struct token *
     in = (struct scope){.src = x->user, .depth = in.depth + 1};
     for (const struct line *line = group; line < x->user->lines.row + group->end; line++) {
         const struct token *t = line == group ? start + 3 : &x->user->tokens.row[line->first];
-        while (line->n > 0 && t->kind != T_END && expander_works(x))
+        while (line->n > 0 && t->kind != T_END && expander_count_work(x))
             t = list_names(x, in, t, list);
     }
 }
@@ -128,7 +139,7 @@ static void put_rounds(struct expander *x, struct scope in, const struct line *l
         in = scope_below(in);
         put_line(x, in, t, expander_text(x, "let _round%u = _round%u + 1", counter, counter));
     }
-    for (uint32_t i = 0; i < list->names.n && expander_works(x); i++) {
+    for (uint32_t i = 0; i < list->names.n && expander_count_work(x); i++) {
         struct token *name = &list->names.row[i];
         struct scope round = counter > 0 ? scope_below(in) : in;
         if (counter > 0)
@@ -140,8 +151,8 @@ static void put_rounds(struct expander *x, struct scope in, const struct line *l
     }
 }
 
-/* Whether the word names a value, or nothing that the file has anywhere else. */
-static bool is_no_list(const struct source *src, const struct token *name)
+/* Whether the word is probably a mistake for a list: it names a variable or param, or occurs only behind `in`. */
+static bool is_mistaken_for_list(const struct source *src, const struct token *name)
 {
     bool is_known = false;
     for (const struct token *t = src->tokens.row + 1; t < LIST_END(&src->tokens); t++) {
@@ -151,14 +162,14 @@ static bool is_no_list(const struct source *src, const struct token *name)
             return true;
         is_known |= !token_is(t - 1, "in");
     }
-    return !is_known && strpbrk(name->text, "0123456789") == NULL; /* a range may declare it */
+    return !is_known && strpbrk(name->text, "0123456789") == NULL; /* a range such as w1..w9 may declare it */
 }
 
 static void warn_of_one_round(struct expander *x, struct scope in, const struct token *name,
                               const struct name_list *list)
 {
     if (in.instance != NULL || list->names.n != 1 || name->kind != T_WORD || binding_find(in, name->text) != NULL ||
-        group_line(x->user, name->text) != NULL || !is_no_list(x->user, name))
+        group_line(x->user, name->text) != NULL || !is_mistaken_for_list(x->user, name))
         return;
     diag_warn(&x->s->warnings, DIAG_WARNING, token_place(name),
               "'%.40s' is no group, so this loop makes one round, with that word itself; loop over a group or a range "
