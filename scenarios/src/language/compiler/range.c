@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * range.c - times that a file leaves open: `net delay 1ms..200ms`, `work 1s..1m`, `wait 0s..5s`.
+ * range.c - compiles ranges of durations: `net delay 1ms..200ms`, `work 1s..1m`, `random 1s..2s`.
  *
- * One line is one range, however many links or programs it stands for.
+ * Each range is an entry of c->ranges. The links or steps that come from one line share the entry. A `stretch` fault
+ * sets a time within a range, and check_stretches() rejects one that has no range to act on.
  */
 #include "model/program/summary.h"
 #include "scenarios/src/language/compiler/compile.h"
 
+/* Returns 1 + the range's index, or 0 for equal ends or after an error. `ordinal` numbers equal ranges of different
+ * lines, from 1. */
 static uint16_t add_range(struct compile *c, ns least, ns most, bool is_random)
 {
     struct range_plan range = {least, most, c->line->number, 1, is_random};

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * replica_names.c - names with the number of a replica in them: `db.2`, `docs.2/a`, `orders.2/7`.
+ *
+ * The lexer gives `db.2` as three tokens. Functions here return a replica as 1 + its index in c->replicas, or 0 for
+ * none. For a row, fold_replica_numbers() removes the `.2` before the statement is parsed, and stores -1 - 2 in the
+ * `value` of the table's token. compile.h declares the functions.
  */
 #include <stdio.h>
 
@@ -12,7 +16,7 @@ bool replica_number_follows(const struct token *t)
            t[2].text[strspn(t[2].text, "0123456789")] == '\0';
 }
 
-/* Any number that no replica has will do for one that is too long. */
+/* Parses the digits. It stops once the number exceeds REPLICAS_MAX, so it cannot overflow. */
 static int64_t number_of(const struct token *digits)
 {
     int64_t number = 0;

@@ -1,9 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * time_limit.c - `within D` at the end of a request. It is taken off before the step is read.
+ * time_limit.c - parses the time limit `within D` at the end of a request.
  *
- * A column may be called `within`, so `set a 1 within 5s` has two readings. It sets that column if the file uses the
- * word as a name anywhere else, or if version 0.1 could read the file. After a comma, it is always a time limit.
+ * take_with_time_limit() removes the clause from the tokens, lets the step's own parser read the rest, and then sets
+ * the limit in the emitted instructions. So those parsers need not know the clause.
+ *
+ * A column may be called `within`, so `set a 1 within 5s` is ambiguous. After a comma, it is always a time limit.
+ * Otherwise the whole file decides, and c->within_is caches the answer:
+ *
+ *     WITHIN_COLUMN        a column, because some line clearly uses the word as a name
+ *     WITHIN_KEYWORD       else a limit, if the file has syntax that version 0.1 refused
+ *     WITHIN_AS_RELEASED   else a column, as version 0.1 reads it, with a warning
  */
 #include "model/plan/within.h"
 #include "scenarios/src/language/compiler/compile.h"
@@ -25,7 +32,7 @@ static bool says_within(const struct token *t)
     return t->kind != T_END;
 }
 
-/* acquire, claim and ping read their own `within`. */
+/* Whether this file parses the step's limit. `acquire`, `claim` and `ping` parse their own `within`. */
 static bool is_request(const struct token *step)
 {
     if (token_is(step, "wait"))
@@ -34,7 +41,8 @@ static bool is_request(const struct token *step)
     return op != NONE32 && op_table[op].properties & TAKES_LIMIT;
 }
 
-/* Behind `within D`, if that stands at t and ends a step; else NULL. */
+/* t is at a `within`. If a duration follows and ends the step, returns the token behind that duration. Returns NULL
+ * otherwise, or if t stands where a column or an operand is expected. */
 static const struct token *limit_end(const struct token *t)
 {
     static const char *const before_column[] = {"set", "where", "and", "or", "not", NULL};
@@ -70,7 +78,7 @@ static bool line_names_column(const struct token *start, bool has_replicas)
 }
 
 /* True only of lines that version 0.1 refused. */
-static bool line_is_new(const struct line *line, const struct token *start)
+static bool line_has_newer_syntax(const struct line *line, const struct token *start)
 {
     if (line->depth > 0 && (token_is(start, "to") || token_is(start, "transaction")) && start[1].kind == T_WORD &&
         start[2].kind == T_COLON)
@@ -92,7 +100,7 @@ static uint8_t meaning_in_file(const struct scenario *s)
     for (const struct line *line = s->src.lines.row + 1; line < LIST_END(&s->src.lines); line++) {
         if (line->n > 0 && line_names_column(line_start(s, line), has_replicas))
             return WITHIN_COLUMN;
-        if (line->n > 0 && line_is_new(line, line_start(s, line)))
+        if (line->n > 0 && line_has_newer_syntax(line, line_start(s, line)))
             meaning = WITHIN_KEYWORD;
     }
     return meaning;
