@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * custom_lock.c - `lock NAME custom`: its options, and where its three sections stand. sections.c compiles them.
+ * custom_lock.c - declares `lock NAME custom`, a lock whose algorithm the file or a protocol spells out.
+ *
+ * Its *sections* are the blocks `to acquire:`, `to renew:` and `to release:`. This file reads the options, and notes
+ * the sections' lines for programs/sections.c to compile later. It also scans their tokens for what must be known
+ * earlier: whether the lock gives fencing tokens, and their longest duration, which is the default for `ttl`.
  */
 #include "scenarios/src/language/declarations/declarations.h"
 
@@ -62,6 +66,7 @@ static void find_section(struct compile *c, void *above)
     c->broken = c->broken || c->bad;
 }
 
+/* What the sections contain: a `hold` with a token, a `hold for`, the word `shared`, and their longest duration. */
 struct survey {
     bool token, timed, shared;
     ns longest;
@@ -91,7 +96,8 @@ void declare_custom_lock(struct compile *c, uint16_t number)
     custom->line = (uint32_t)(line - line_at(c, 0));
     lock->retry = DEFAULT_RETRY;
     lock->ttl = 0;
-    for (c->t = start; c->t < start + 3 && c->t->kind != T_END;) /* the lines below are no options */
+    /* Skips `lock NAME custom`; only this line has options. */
+    for (c->t = start; c->t < start + 3 && c->t->kind != T_END;)
         c->t++;
     take_options(c, lock);
     statements_below(c, line, find_section, custom);

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * replica_options.c - how the replicas of a server copy, confirm and route.
+ * replica_options.c - parses the options of a replicated server, such as `sync 1`, `lag 5ms` and `reads late`, into its
+ * `struct replica_set` (model/plan/replica_plan.h).
  *
- * A protocol's options stand before the user's, so the later one wins. Each of the two may say a thing once.
+ * Both a protocol and its user may give an option, each at most once. The protocol's tokens have `origin != 0` and come
+ * first, so the user's value overrides the protocol's.
  */
 #include "scenarios/src/language/declarations/declarations.h"
 
@@ -22,7 +24,7 @@ void note_server_option(struct compile *c, struct server_line *l)
     *said = c->t;
 }
 
-/* How many standbys `word` asks for. */
+/* Takes the number of standbys behind `word`, which must be from 1 to replicas - 1. */
 static uint8_t take_standbys(struct compile *c, const char *word, uint32_t replicas, const char *expected)
 {
     const struct token *at = c->t;
@@ -106,6 +108,7 @@ void take_replica_option(struct compile *c, struct replica_set *set)
     }
 }
 
+/* `fallback` is an error with `async`. But if the user chose `async`, a protocol's `fallback` is just dropped. */
 void check_replica_options(struct compile *c, struct replica_set *set, const struct server_line *l)
 {
     const struct token *fallback = l->said[OPTION_FALLBACK], *waits = l->said[OPTION_SYNC];

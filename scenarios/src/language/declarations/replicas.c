@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * replicas.c - what `replicas N` declares: the machines of a server, and the names of what runs on them.
+ * replicas.c - declares the machines and names that `replicas N` creates.
  *
- * It is read before any service. The server's name then stands for its first machine, so `at db` needs no special case.
+ * `server db replicas 2` makes one replica set, and the replicas db.1 and db.2, each with a machine and a server_plan.
+ * `table orders at db` then adds the names orders.1 and orders.2 for its copies. passes/layout_replicas.c creates the
+ * processes later.
+ *
+ * These lines are read before any service. The server's name then stands for its first machine, so `at db` needs no
+ * special case.
  */
 #include <stdio.h>
 
 #include "scenarios/src/language/declarations/declarations.h"
 
-/* NONE32, and the case is broken, if the name is taken. */
+/* Returns the new symbol. If the name is taken, sets c->broken and returns NONE32. */
 uint32_t declare_replica_name(struct compile *c, const struct token *at, const char *text, uint16_t kind,
                               uint16_t replica)
 {

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * server.c - servers. Every machine with a table is one; a `server` line names it and changes its time limits.
+ * server.c - declares database servers. Every machine with a table is a server, with default options unless it has a
+ * line such as `server db keepalive 30s`.
+ *
+ * The time limits model TCP keepalive (`probe`: the first probe; `keepalive`: when the server gives up), idle
+ * transactions (`idle`), and waiting for a row lock (`lock-wait`). replica_options.c parses the options for replicas.
  */
 #include "scenarios/src/language/declarations/declarations.h"
 
@@ -49,8 +53,8 @@ static void server_option(struct compile *c, struct server_plan *server, struct 
         complain_expected(c, "an option of the server, such as 'keepalive' or 'replicas'");
 }
 
-/* Unless the file says when, the probes take the last third of the keepalive, but no longer than Linux's. */
-static void settle_probe(struct compile *c, const struct token *name, struct server_plan *server)
+/* Sets the default of `probe`: probing takes the last third of the keepalive, but no longer than on Linux. */
+static void finish_probe_option(struct compile *c, const struct token *name, struct server_plan *server)
 {
     ns third = server->keepalive / 3;
     if (server->probe == 0)
@@ -65,7 +69,7 @@ static void take_options(struct compile *c, const struct token *name, struct ser
     server->probe = 0;
     while (!c->bad && c->t->kind != T_END)
         server_option(c, server, l);
-    settle_probe(c, name, server);
+    finish_probe_option(c, name, server);
 }
 
 static void take_options_of_replicas(struct compile *c, const struct token *name, struct replica_set *set)

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * warn.c - a protocol's `warn` lines: gives their warnings, and corrects the parameters.
+ * warn.c - evaluates a protocol's `warn` lines at compile time. expansion/protocol_warn.c emits them in this form, and
+ * has checked the names behind `given` and `set`:
+ *
+ *     given db.ttl 10s                        defines a param with the user's argument
+ *     warn "the ttl is too short"             may end with `if CONDITION`
+ *       set db.ttl to 20s if db.ttl < 20s     corrects the param
  *
  * They are read right after the params, so every other line sees the corrected values.
- * expansion/protocol_warn.c writes these lines, and has checked what stands behind `given` and `set`.
  */
 #include <string.h>
 
@@ -65,7 +69,7 @@ static void give_warning(struct compile *c, const struct token *text, const stru
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(text), "%s%s", text->text, values);
 }
 
-/* With lines below it, it warns only if one of them changes a value. */
+/* A `warn` with `set` lines below it gives its warning only if one of them changes a value. */
 static void take_warning(struct compile *c)
 {
     const struct line *line = c->line, *end = c->s->src.lines.row + line->end;
