@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * any_row.c - `before w1 updates jobs`: a table's name in a trigger stands for each of its rows.
+ * any_row.c - decides whether the trigger `before w1 updates jobs` also matches the rows of `jobs`.
  *
- * The trace names the table itself where a statement has no row yet, as in `update first jobs`. Files and saved
- * searches count those events alone. So the name means the rows only for a thread that has no such statement.
+ * The event of `update jobs/7` names the row, but that of `update first jobs` names the table, because no row is chosen
+ * yet. Existing files and saved searches count only the second kind for such a trigger. So the trigger is widened to
+ * the rows (its `parts` is set) only if its thread has no statement of the second kind.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/language/events/events.h"
@@ -16,7 +17,8 @@ static bool names_a_row(const struct model_plan *p, const struct instr *k)
     return !s->waits && (k->row != NONE16 || k->job_var != NONE16 || s->key != NONE32);
 }
 
-/* Whether the actor sends such statements to the table, and each of them names a row. A keeper shares its code. */
+/* Whether the actor sends such statements to the table, and each names a row. A keeper, the thread that renews a lease,
+ * uses the code of its program. */
 static bool sends_only_to_rows(const struct model_plan *p, const struct trigger_plan *t)
 {
     bool sends = false;
@@ -44,7 +46,7 @@ static bool line_names_whole_table(const struct scenario *s, const struct line *
     return false;
 }
 
-/* Cases share their triggers, and one may be meant for a statement of another case alone. */
+/* Whether a step that this case omits names the whole table. Cases share triggers, so that step may be the target. */
 static bool left_out_step_may_be_meant(const struct compile *c, const char *table)
 {
     const struct line *lines = c->s->src.lines.row;

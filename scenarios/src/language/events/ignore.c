@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * ignore.c - `ignore rule NAME`, and `ignore PLACE`. A place is kept as text, and scenarios/src/oracle/ leaves it out.
+ * ignore.c - compiles `ignore PLACE` and `ignore rule NAME`.
+ *
+ * A *place* is a store, key, queue, table, column, row, cell or side effect. It is checked here and kept as text, which
+ * scenarios/src/oracle/subjects.c matches to leave it out of the comparison of results.
+ *
+ * NAME is a built-in rule, or the name of a *doubt*: a question that `check` leaves to the user, such as whether
+ * skipped work matters. Ignoring a doubt sets its bit in `confirmed`.
  */
 #include <stdio.h>
 #include <string.h>
@@ -59,7 +65,8 @@ static bool is_effect(const struct compile *c, const char *name)
     return false;
 }
 
-/* A file that a search has shrunk may have lost the place. There the line counts as unused, and is left out too. */
+/* Reports an unknown place. But shrinking may have removed the place from a found file. The line is then listed as
+ * unused, so that it is removed too. */
 static void complain_of_place(struct compile *c, const struct token *at, const char *text, const struct places *all)
 {
     char key[PLACE_BYTES + 8];

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * random.c - turns a line into its faults, where a seed or the run chooses their times and victims.
+ * random.c - compiles a fault line into its faults, including random times, victims and lengths, and `net loss`.
  *
- *     every 20s..40s: crash one of cluster for 1s..5s     one dated fault for each time, with its own victim and length
- *     at 5s: crash whoever leads                          one fault for each node, of which the run strikes one
+ *     every 20s..40s: crash one of cluster for 1s..5s     one fault for each time, with its own victim and length
+ *     at 5s: crash whoever leads                          one fault for each node, of which the run injects one
  *
- * The line is read once for each possible victim, with that name in place of the words that choose it.
+ * The line is parsed once for each possible victim, with that name in place of the words that choose it.
+ *
+ * Times, lengths and `one of` are drawn here, at compile time. Each line has its own generator state, its *lot*: the
+ * period comes from lot, the victim from lot + 1, the length from lot + 2, and the next state from lot + 3. Changing
+ * this scheme changes the run of every seed.
  */
 #include "scenarios/src/language/events/events.h"
 #include "scenarios/src/language/programs/programs.h"
@@ -57,7 +61,7 @@ void compile_seed(struct compile *c)
     c->events.seed = 1 + (uint64_t)take_count(c, 0, INT64_MAX, "a seed");
 }
 
-/* Returns whether the plan gets the faults of this line. */
+/* Notes that this line depends on the seed. Returns false if the case is compiled without such faults. */
 static bool note_random_line(struct compile *c)
 {
     *LIST_ADD(c->arena, &c->events.random_lines) = c->line->number;
@@ -96,8 +100,8 @@ void compile_loss(struct compile *c)
 /* --- victims ------------------------------------------------------------------------------------------------- */
 
 struct victims {
-    const struct token *from, *to; /* the words that choose one; NULL: the line names its own */
-    uint16_t holder_of;            /* as in a fault_plan */
+    const struct token *from, *to; /* `one of ...` or `whoever ...`; NULL: the line has neither */
+    uint16_t holder_of;            /* for `whoever`: 1 + the lock or other resource; else 0 */
     LIST(uint32_t) symbols;
     LIST(struct fault_plan) faults; /* by victim */
 };
@@ -125,7 +129,7 @@ static void take_whoever(struct compile *c, struct victims *v)
                  "no node can be meant, because none has a 'lead' step; for a lock, write 'whoever holds LOCK'");
 }
 
-/* A declared name keeps its meaning. */
+/* Whether t begins `whoever` or `one of`. If the file declares such a word as a name, it is no keyword. */
 static bool chooses_victim(const struct compile *c, const struct token *t)
 {
     return (token_is(t, "whoever") && symbol_find(c, "whoever") == NONE32) || says_one_of(c->s, t);
@@ -166,7 +170,8 @@ static void read_victims(struct compile *c, struct victims *v, ns at, const stru
 
 /* --- the faults of a line ------------------------------------------------------------------------------------ */
 
-/* From the words of the line, so that moving it changes nothing. So equal lines draw alike. */
+/* Returns the line's first lot. It hashes the seed and the line's words, so moving the line changes nothing. Equal
+ * lines therefore draw the same values, and get a warning. */
 static uint64_t lot_of_line(struct compile *c, const struct token *t)
 {
     const struct token *end = t;
@@ -253,7 +258,8 @@ void compile_every(struct compile *c)
 
 /* --- the plan ------------------------------------------------------------------------------------------------ */
 
-/* Each fault begins a deadline anew, so the run needs a time without faults that is longer than any deadline. */
+/* Returns the end of a run with random faults. Each fault restarts the deadlines of rules, so the run goes on after the
+ * last fault for twice the longest deadline. */
 static ns end_after_settling(const struct compile *c)
 {
     const struct model_plan *p = &c->out->model;

@@ -11,7 +11,7 @@
 
 #include "scenarios/src/language/events/events.h"
 
-/* A fault on a database is a use of its stores and tables, as one on a machine is. */
+/* Marks the replica's stores and tables as used, so that they are not reported as unused names. */
 static void use_data(struct compile *c, uint32_t replica)
 {
     const struct replica_plan *r = &c->replicas.row[replica];

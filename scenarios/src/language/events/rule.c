@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule.c - `rule NAME "TEXT"`, and the lines below it.
+ * rule.c - compiles the file's own rules (invariants), and also `sometimes` and `at end` lines outside a rule.
+ *
+ *     rule paid "every order is charged"
+ *       after w1 writes db within 5s: expect effect "charge"
+ *
+ * Each indented line becomes a `struct own_line`: when to check, and an expression. A *fact* is an operand of that
+ * expression which asks about the run's events, such as `effect "charge"`. Each fact has one bit within its line.
+ * syntax/rule_names.c has numbered the rules before, and model/queries/own_rule.h evaluates them in a run.
  */
 #include <string.h>
 
@@ -21,7 +28,7 @@ bool fact_is_next(struct compile *c)
     return at_word(c, "effect") || pattern_is_next(c);
 }
 
-/* The side effect of any node. */
+/* Takes `effect "NAME"`, as a pattern that matches this side effect of any node. */
 static struct pattern take_effect_event(struct compile *c)
 {
     const struct token *at = ++c->t;
@@ -126,6 +133,7 @@ static void take_when(struct compile *c, struct own_line *l)
     need_symbol(c, T_COLON);
 }
 
+/* Chooses the name that a violation is about: the first node or service in the condition, else the first process. */
 static name_id first_actor(struct compile *c, const struct token *t)
 {
     for (; t->kind != T_END; t++) {
@@ -188,7 +196,7 @@ void compile_rule(struct compile *c)
 void compile_requirement(struct compile *c)
 {
     uint32_t rule = find_rule(c->s, &(struct token){.kind = T_WORD, .text = END_RULE});
-    if (rule == NONE32) { /* there was no room for it, which was said */
+    if (rule == NONE32) { /* the file has too many rules, which tree_add_end_rule() has reported */
         c->bad = true;
         return;
     }
