@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * keys.c - the rows that `insert TABLE/[EXPR]` can make.
+ * keys.c - reserves the rows that `insert TABLE/[EXPR]` may create.
  *
- * A run makes no names, so the keys are foreseen from the text: nodes for `me`, jobs for a job, else small numbers. A
- * wrong guess does no harm, because any other key takes a spare row. See model/tables/table_key.c.
+ * A run can neither allocate rows nor create names, so the keys are predicted from the text: the nodes for `me`, the
+ * jobs for a claimed job, and else small numbers. A table whose keys are uncertain also gets *spare rows*. A wrong
+ * guess does no harm, because any other key takes a spare row (model/tables/table_key.c).
+ *
+ * With `limit rows N`, such a table gets N numbered rows if it needs them, and half as many spare rows. N defaults to
+ * ROWS_DEFAULT, or less if locks, jobs and rows together would exceed RESOURCES_MAX.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,7 +25,7 @@ struct forecast {
 
 struct origin_search {
     const char *variable;     /* compared by address, as in variable_find() */
-    const struct token *step; /* the first that sets it */
+    const struct token *step; /* the first step that sets the variable */
 };
 
 /* The steps of each lock count as one more program, after the real ones. */
@@ -65,7 +69,7 @@ static void add_nodes(struct compile *c, const struct token *at, uint16_t table,
     }
 }
 
-/* For `me`, a literal or a node. False: the token is none of these. */
+/* Adds the rows for `me`, a literal or a declared name. Returns false if t is none of these. */
 static bool add_exact(struct compile *c, const struct token *t, uint16_t table, struct forecast *f)
 {
     c->t = t;
@@ -79,7 +83,7 @@ static bool add_exact(struct compile *c, const struct token *t, uint16_t table, 
     return true;
 }
 
-/* For a variable. False: it is probably a number. */
+/* Guesses the rows for a variable from the first step that sets it. Returns false if it is probably a number. */
 static bool add_likely(struct compile *c, const struct token *t, uint16_t table, struct forecast *f)
 {
     struct origin_search search = {t->text, NULL};
@@ -174,7 +178,8 @@ static uint32_t crowd(const struct compile *c)
     return n + n / 4;
 }
 
-/* A table may need a row for each node. Such rows lie past RESOURCES_MAX, and so do those of all later tables. */
+/* With many nodes, adds spare rows until each node can have one. These rows may lie past RESOURCES_MAX, and so may
+ * those of all later tables. So only the last plain tables get them, and only without row locks or replicas. */
 static void add_crowd_rows(struct compile *c, const struct forecast *f, uint32_t limit)
 {
     uint32_t has = limit + spare_rows(limit), wants = crowd(c);

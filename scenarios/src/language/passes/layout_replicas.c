@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
  * layout_replicas.c - the processes, threads and services of replicas, by the rules of model/plan/replica_plan.h.
+ *
+ * The replica db.1 gets up to three processes:
+ *
+ *     db.1.programs   the programs that run on the replica, if there are any
+ *     db.1            the database: the replica's own thread, an apply thread, and one for each store and table
+ *     db.1.power      its power switch, on a separate machine, if the case uses `power-off`
+ *
+ * A thread joins the process that was added last, and services are found by their offset from the replica's own. So the
+ * order of the calls here matters.
  */
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +18,7 @@
 
 static uint32_t symbol_of(struct compile *c, name_id name) { return symbol_find(c, name_text(c, name)); }
 
-/* db.1.WORD */
+/* Declares a name such as db.1.WORD. Returns its symbol, or NONE32. */
 static uint32_t declare_inner(struct compile *c, uint16_t replica, const char *word, uint16_t kind)
 {
     char text[NAME_BYTES_MAX * 2];
@@ -57,7 +66,8 @@ void layout_replica_programs(struct compile *c)
 
 /* --- the database --------------------------------------------------------------------------------------- */
 
-/* A store or table on the replica. Its thread cannot be paused alone: `pause orders.1` means the whole database. */
+/* Adds the replica's copy of a store or table, if that is at this server. Its thread cannot be paused alone: `pause
+ * orders.1` means the whole database. */
 static void layout_data(struct compile *c, name_id name, enum actor_kind kind, struct service_plan plan,
                         uint16_t *first_service)
 {
@@ -126,7 +136,8 @@ void layout_replicas(struct compile *c)
 
 /* --- the plan ---------------------------------------------------------------------------------------------- */
 
-/* Data beside an empty server was meant to be on it. Its faults would strike nothing, and all would hold. */
+/* Warns of a replicated server without data. The data was probably meant to be there: as it is, faults on the server
+ * hit nothing, and every rule holds. */
 static void warn_of_empty_server(struct compile *c, const struct token *server)
 {
     const struct table_plan *other = NULL;

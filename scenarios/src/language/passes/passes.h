@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * passes.h - the passes of the compiler over a case, which scenario.c runs in order.
+ *
+ * They share `struct compile` (compiler/compile.h). *Layout* turns the declared nodes and services into the simulator's
+ * processes and threads. The warnings are in ../warnings/.
  */
 #ifndef FENCEPOST_LANGUAGE_PASSES_H
 #define FENCEPOST_LANGUAGE_PASSES_H
@@ -8,7 +11,7 @@
 #include "scenarios/src/language/events/events.h"
 
 /* scenario.c */
-/* As scenario_parse(), but names that nothing uses are no problem: they stand in `unused`. */
+/* As scenario_parse(), but an unused name is listed in `unused`, and is not an error. */
 struct scenario *scenario_read_loosely(const char *text, size_t length, struct diags *diags);
 /* The expansion of a file, with its header read. It takes over `written`. NULL: no memory. */
 struct scenario *scenario_expanded(struct scenario *written, struct diags *d);
@@ -36,7 +39,7 @@ void finish_replicas(struct compile *c);
 void compile_top(struct compile *c); /* net, limits, faults, expectations, may: file order */
 
 /* revise.c */
-/* Problems in revised lines are told with the words of the command line. */
+/* If an error is in a line that the command line has changed, restates it in the words of the command line. */
 void explain_revisions(const struct scenario *s, struct diags *diags);
 
 /* finish.c */

@@ -37,7 +37,8 @@ static void find_lines(const struct model_plan *p, struct arena *arena, struct p
     u->n_lines = n;
 }
 
-static bool is_fickle(const struct model_plan *p, const struct statement_plan *statement)
+/* Whether the `where` depends on a value from the client, or on other rows. */
+static bool where_has_outside_input(const struct model_plan *p, const struct statement_plan *statement)
 {
     for (uint32_t op = statement->where; op != NONE32 && p->exprs[op].code != EX_END; op++) {
         uint16_t code = p->exprs[op].code;
@@ -55,20 +56,22 @@ static bool scans_its_table(const struct model_plan *p, const struct instr *k)
     return false;
 }
 
+/* Lists the updates and locking reads that select a row themselves, and not through a variable that holds one. */
 static void find_pickers(const struct model_plan *p, struct arena *arena, struct program_usage *u)
 {
     LIST(struct picker) pickers = {0};
     for (uint32_t i = 0; i < p->n_code; i++) {
         const struct instr *k = &p->code[i];
         if ((k->op == OP_UPDATE || reads_for_update(k)) && k->job_var == NONE16 && !p->statements[k->statement].script)
-            *LIST_ADD(arena, &pickers) = (struct picker){
-                k->line, k->table, k->row, is_fickle(p, &p->statements[k->statement]), scans_its_table(p, k)};
+            *LIST_ADD(arena, &pickers) = (struct picker){k->line, k->table, k->row,
+                                                         where_has_outside_input(p, &p->statements[k->statement]),
+                                                         scans_its_table(p, k)};
     }
     u->pickers = pickers.row;
     u->n_pickers = pickers.n;
 }
 
-/* NONE16: it names no table and no register. */
+/* Returns the service of the step's table or register, or NONE16. */
 static uint16_t service_of_step(const struct model_plan *p, const struct instr *k)
 {
     if (k->table != NONE16)
@@ -91,7 +94,8 @@ static void find_lock_servers(const struct model_plan *p, struct arena *arena, s
     u->n_lock_servers = servers.n;
 }
 
-/* The threads that a protocol runs for a table all have the line of the `queue`. */
+/* Returns the longest pause of the threads that a protocol runs for this table. All their steps carry the line number
+ * of the `queue` line. */
 static ns longest_sweep(const struct model_plan *p, uint32_t table)
 {
     uint32_t line = 0;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_text.c - tells a file with real programs from a model, without parsing either.
+ * real_text.c - tells a file for `--real`, which runs real programs, from a model, without parsing either.
  *
- * `runs` reserves no name: a model may have a node or a protocol of that name. But no model has a quote on a `node`
- * line, and a protocol of a server must come from somewhere.
+ * The word `runs` is not reserved, so it is not enough. A file is for real programs if a `node` or `server` line has
+ * `runs` before a quote. So is a file with `server NAME runs ...`, and no `protocol` or `use` line that could define
+ * a protocol called `runs`. The byte 0xE2 counts as a quote, because typographic quotes begin with it.
  */
 #include "scenarios/src/language/scenario.h"
 

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
  * step_text.c - the text of a compiled instruction, as the user or the protocol's author wrote it.
+ *
+ * The text comes from the unexpanded source, without prefixes such as `[today]`, `on timeout:` or `if`. Continuation
+ * lines are appended if the case keeps them.
  */
 
 #include "scenarios/src/language/expansion/expand.h"
 #include "scenarios/src/language/syntax/print.h"
 
-/* Only the expanded file knows what the words in brackets mean. p: the protocol whose line it is, or NULL. */
+/* Whether the case keeps this written line. Filters such as `[today]` are resolved only in the expanded file, so this
+ * looks for the line's copy there. p is the line's protocol, or NULL. */
 static bool case_keeps(const struct compiled *c, const struct protocol *p, const struct line *line)
 {
     const struct scenario *s = c->scenario;
