@@ -146,7 +146,8 @@ static struct expr take_entry(struct compile *c)
     return entry;
 }
 
-/* Behind `where`. In it, `value` is an entry of the variable `counted`, or else that constant. */
+/* Takes the condition behind `where`. `counted` is what `value` stands for: an indexed variable's operand for its
+ * entries, or a constant for one member of a group. */
 static void take_condition(struct compile *c, const struct token *count, struct expr_op counted)
 {
     const struct token *at = c->t;
@@ -189,7 +190,8 @@ static struct expr take_count_of_entries(struct compile *c)
     return count;
 }
 
-/* A file that has a variable or a param called `count` may have a field or a column behind it, in place of a group. */
+/* Whether the file uses `count` as a name. The next word may then be a field or column, even if a group has its
+ * name. */
 static bool count_is_a_name(const struct compile *c)
 {
     for (const struct token *t = c->s->src.tokens.row + 1; t < LIST_END(&c->s->src.tokens); t++)
@@ -262,7 +264,7 @@ static struct expr take_count_of_others(struct compile *c)
     return expr_push(c, (struct expr_op){.code = EX_CONST, .tag = TAG_INT, .imm = others}, TYPE_INT);
 }
 
-/* A variable or a node with that name keeps its meaning. */
+/* Whether the keyword `index` of a `count ... where` is next. A variable or node of that name hides the keyword. */
 static bool index_is_next(struct compile *c)
 {
     return c->expr.indexed.code != EX_CONST && at_word(c, "index") && symbol_find(c, "index") == NONE32 &&

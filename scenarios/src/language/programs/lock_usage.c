@@ -13,9 +13,9 @@
 #include "model/tables/row_data.h"
 #include "model/tables/statement.h"
 
-/* Before one instruction, with a bit for each resource. */
+/* The locks and jobs that may be held before an instruction, one bit each. */
 struct held {
-    uint64_t once, twice; /* a re-entrant lock outlasts its inner release */
+    uint64_t once, twice; /* at least once, and twice: a re-entrant lock outlasts its inner release */
 };
 
 static bool is_on_table(const struct model_plan *p, const struct instr *k, enum table_kind kind)
@@ -23,7 +23,8 @@ static bool is_on_table(const struct model_plan *p, const struct instr *k, enum 
     return step_writes_rows(k) && !step_is_script(p, k) && p->tables[k->table].kind == kind;
 }
 
-/* A protocol's own threads and sections are left out. What it puts in the place of a user's step counts. */
+/* Whether the user wrote the step, or a queue step that expands to it. A protocol's threads and sections do not
+ * count. */
 static bool is_of_user(const struct instr *k)
 {
     return !(k->flags & STEP_IN_SECTION) && (k->origin == 0 || k->step_end != 0);
@@ -63,7 +64,7 @@ static uint64_t grants_ended(const struct model_plan *p, const struct instr *k)
                : 0;
 }
 
-/* Returns whether that added something. */
+/* Unites `from` into *to, and returns whether *to has grown. */
 static bool join(struct held *to, struct held from)
 {
     const bool grows = (from.once & ~to->once) != 0 || (from.twice & ~to->twice) != 0;
@@ -80,7 +81,8 @@ static bool join_handlers(const struct model_plan *p, struct held *before, struc
     return grows;
 }
 
-/* A step that fails has taken nothing, but a release counts as soon as it is sent. */
+/* The transfer function: passes what is held after pc to its successors and handlers, and returns whether any has
+ * grown. A step that fails has taken nothing, but a release counts as soon as it is sent. */
 static bool propagate(const struct model_plan *p, uint32_t client, uint32_t pc, struct held *before)
 {
     const struct instr *k = &p->code[pc];
@@ -113,8 +115,8 @@ static bool changes_data(const struct model_plan *p, const struct instr *k)
 struct thread_usage {
     uint64_t takes, jobs;                /* the locks that it takes, and the jobs that it may claim */
     uint64_t at_changes, at_stores;      /* the locks that it may hold at a change, and at a write to a store */
-    bool takes_exclusive;                /* a job, or a lock that it shares with nobody */
-    bool changes, writes, writes_stores; /* at all */
+    bool takes_exclusive;                /* it takes a job, or a lock that is not shared */
+    bool changes, writes, writes_stores; /* whether it has any such step */
 };
 
 static bool takes_exclusive(const struct model_plan *p, const struct instr *k)
@@ -163,7 +165,7 @@ static void clear_if_read(void *context, struct var_span read)
         unread->n = 0;
 }
 
-/* Whether one step of this process may read the message, key, row or `my.` variable that another writes. */
+/* Whether step r of this process may read the message, key, row or `my.` variable that step w writes. */
 static bool reads_from(const struct model_plan *p, uint32_t process, const struct instr *r, const struct instr *w)
 {
     if (w->op == OP_SEND)
@@ -180,7 +182,7 @@ static bool reads_from(const struct model_plan *p, uint32_t process, const struc
     return unread.n == 0;
 }
 
-/* The resources under which the taker may write something that the reader reads. */
+/* Returns the locks and jobs under which the thread `taker` may write something that the thread `reader` reads. */
 static uint64_t links_between(const struct model_plan *p, uint32_t reader, uint32_t taker, const struct held *before)
 {
     const struct ids reads = program_code(p, reader), writes = program_code(p, taker);

@@ -94,7 +94,7 @@ static bool sends_field(const struct compile *c, const struct token *send, const
     return false;
 }
 
-/* The text in `VARIABLE.kind = "TEXT"`, if the line is an `if` that demands it, before the token `end`; else NULL. */
+/* Returns TEXT if the line at t is an `if` that requires `VARIABLE.kind = "TEXT"` before the token `end`; else NULL. */
 static const char *kind_demanded(const struct token *t, const struct token *end, const char *variable)
 {
     const char *kind = NULL;

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * messages.c - `send` and `receive`.
+ * messages.c - compiles `send` and `receive`. programs_part.h has the conventions.
  *
- * A kind or a field exists if any line of the file sends it, in whichever case. So a case can leave out one side of an
- * exchange.
+ * In `send n2 "vote" term 3`, "vote" is the message's *kind* and `term` is a *field*. Neither is declared, so
+ * find_message_fields() first scans all `send` lines and numbers the fields. `receive "vote" as m` then fills one
+ * variable each for m.kind, m.from and the fields.
+ *
+ * A kind that is sent but never received, or the reverse, is an error. The lines of all cases count for this, so a case
+ * can leave out one side of an exchange.
  */
 #include "scenarios/src/language/programs/programs_part.h"
 
-#define KINDS_NAMED 32 /* of which the nearest is looked for */
+#define KINDS_NAMED 32 /* the most kinds that a "did you mean" compares */
 
 const struct token *next_step(const struct compile *c, const struct token *t, const char *word)
 {
@@ -60,7 +64,7 @@ static bool ends_value(const struct token *t)
            t->kind == T_CLOSE || t->kind == T_COMMA || (t->kind == T_WORD && !is_operator_word(t));
 }
 
-/* A word that follows a whole value names a field. */
+/* Fields need no separator, so a word that follows a complete value is the name of the next field. */
 const struct token *next_message_field(const struct compile *c, const struct token *t)
 {
     bool counts = false;
@@ -152,7 +156,7 @@ static void take_field(struct compile *c, const struct token *kind, struct send_
         warn_of_unread_field(c, kind, name);
 }
 
-/* A service has no mailbox. */
+/* Rejects a store, queue, lock or table as the recipient: only nodes have a mailbox. */
 static void refuse_service(struct compile *c)
 {
     static const struct {

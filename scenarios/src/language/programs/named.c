@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * named.c - values that are names: `ping [row.owner]`, `write db/[me] 1`.
+ * named.c - compiles names that are computed at run time: `ping [row.owner]`, `write db/[me] 1`.
  *
- * A run makes no registers, so a store that is used in this way gets one for each name that a value can be.
+ * Each key of a store is a *register* in the plan, and a run cannot add any. So a store with computed keys gets a
+ * register for each possible name: every node that has a program, and, unless all these keys are `[me]`, also every
+ * job, row key and constant text of the case.
  */
 #include "scenarios/src/language/programs/programs_part.h"
 

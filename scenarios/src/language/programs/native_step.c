@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * native_step.c - `native`: what a node in C has declared becomes part of the plan.
+ * native_step.c - compiles `native`, the step that runs a node which the user has written in C (model/native/).
+ *
+ * If such code is linked in, native_linked() returns its kinds of message, variables and timeouts. They are entered
+ * into the plan like a program's `send` steps, `my.` variables and `random` ranges. A case has at most one `native`
+ * step, which all its C nodes share. finish_native() lists those nodes, and rejects the steps and faults that do not
+ * fit.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/language/programs/programs_part.h"
@@ -25,7 +30,8 @@ static void declare_messages(struct compile *c, struct native_plan *p)
     }
 }
 
-/* Searches find the times of a program in its expressions. So the timeouts become a sum, which nothing evaluates. */
+/* Searches find the durations of a program by scanning its expressions. So this emits the sum of all timeouts, which is
+ * never evaluated, and returns its index. A fixed timeout gets the range NONE16. */
 static uint32_t declare_timeouts(struct compile *c, struct native_plan *p)
 {
     const uint32_t first = c->exprs.n;

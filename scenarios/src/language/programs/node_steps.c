@@ -1,11 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * node_steps.c - `lead`, `resign`, `save`, and `power-off` of a node.
+ * node_steps.c - compiles `lead`, `resign`, `save`, and `power-off` of a node. programs_part.h has the conventions.
+ *
+ * `lead` and `resign` say that a node begins or ceases to regard itself as the leader. They act on an implicit lock
+ * called `leadership`, which no service grants, and whose fencing token is the term. The plan's `leadership` is 1 + the
+ * number of that lock, or 0 if the case has none.
+ *
+ * `save my.term` makes variables survive a restart. Its `expr` is a list of operands, and is not an expression.
  */
 #include "model/program/broadcast.h"
 #include "scenarios/src/language/programs/programs_part.h"
 
-#define SAVED_MAX 16 /* variables of one step */
+#define SAVED_MAX 16 /* the most variables in one `save` */
 
 static void note_lead(struct compile *c, const struct token *step, void *first)
 {
@@ -189,6 +195,7 @@ void step_switch_off(struct compile *c)
     emit_instr(c, i);
 }
 
+/* Marks each `send` in a `for ... in others` that amounts to a broadcast. */
 static void mark_broadcast_loops(struct compile *c)
 {
     const struct instr *code = c->code.row;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * node_values.c - what an expectation can say of a node's state: `NODE.my.NAME`, `NODE is up` and `never decreases`.
+ *
+ * A variable that an expectation reads is called *visible*. It gets an entry in c->events.visible, to which the operand
+ * EX_VISIBLE refers. `X never decreases` becomes the postfix code of X and then EX_MONOTONIC, whose `imm` is the length
+ * of that code.
  */
 #include "scenarios/src/language/programs/programs.h"
 #include "scenarios/src/language/programs/programs_part.h"
@@ -22,7 +26,7 @@ bool line_reads_nodes(const struct token *t)
     return t->kind != T_END;
 }
 
-/* Returns its symbol. In `count GROUP where`, `value` is the member that is being counted. */
+/* Takes a node's name, and returns its symbol or NONE32. In `count GROUP where`, `value` is the current member. */
 static uint32_t take_node_or_member(struct compile *c)
 {
     const struct token *t = c->t++;

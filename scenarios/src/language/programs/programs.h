@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
  * programs.h - what other folders may use of programs, their steps and their expressions.
+ *
+ * programs_part.h explains how programs are compiled.
  */
 #ifndef FENCEPOST_LANGUAGE_PROGRAMS_H
 #define FENCEPOST_LANGUAGE_PROGRAMS_H
@@ -8,11 +10,11 @@
 #include "scenarios/src/language/declarations/declarations.h"
 
 /* sections.c */
-void declare_leadership(struct compile *c); /* the lock that `lead` takes, if a step of the case does */
+void declare_leadership(struct compile *c); /* declares the lock that `lead` takes, if the case needs it */
 ns patience_of_run(const struct compile *c);
 
 /* session.c */
-void note_sessions(struct compile *c); /* some program opens one */
+void note_sessions(struct compile *c); /* call it if some program opens a session */
 void finish_sessions(struct compile *c);
 
 /* expr.c */
@@ -46,9 +48,10 @@ void compile_programs(struct compile *c);
 void plan_transactions(struct compile *c);
 
 /* variant.c */
-/* Runs the handler of a line, or of a step that is no block. In a variant what does not read is inert, or fails. */
+/* Runs the parser of a line, or of a step that is not a block. In a variant (a case with safeguards switched from
+ * outside), a line that does not compile becomes inert, or a step that fails. */
 void take_line(struct compile *c, word_handler take);
-/* Says in each problem which gates of case i were turned. */
+/* Adds to each error which safeguards of case i were switched. */
 void explain_variant(const struct scenario *s, uint32_t i, struct gates_off off, struct diags *diags);
 void finish_native(struct compile *c); /* when the plan has its code and its clients */
 /* served_by.c */

@@ -1,6 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
  * programs_part.h - what the files that compile programs share.
+ *
+ * A recursive-descent parser emits code as it reads. A *step* is one line of a program, and becomes instructions in
+ * c->code (model/plan/instr.h). An expression becomes postfix code in c->exprs that ends with EX_END, and is known by
+ * its first index. compiler/compile.h has the state.
+ *
+ *     step_WORD()    compiles the step that begins with WORD; syntax/words.h has the table
+ *     take_...()     consumes tokens at c->t, whereas ..._is_next() only looks
+ *     complain()     reports an error and sets c->bad. It returns, and the parser goes on
+ *     statement      here a request to a table, like one in SQL; c->sql has the statement that is being read
+ *     capture        a value that the client computes, and sends with a statement
+ *     register       one key of a store
+ *     runner         a thread of a node, with the program that it runs
+ *     origin         not 0 in a token or instruction that an expansion has made (expansion/expand.h)
+ *     finding        a file that a search has written. Shrinking may have removed lines, so some checks are relaxed
  */
 #ifndef FENCEPOST_LANGUAGE_PROGRAMS_PART_H
 #define FENCEPOST_LANGUAGE_PROGRAMS_PART_H
@@ -8,7 +22,7 @@
 #include "scenarios/src/language/programs/programs.h"
 
 /* sections.c */
-void compile_custom_locks(struct compile *c); /* those that c->body.program uses */
+void compile_custom_locks(struct compile *c); /* the sections of the locks that c->body.program uses */
 void step_hold(struct compile *c);
 void step_keep_itself(struct compile *c); /* behind a `keep` that names nothing */
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
@@ -28,7 +42,7 @@ void step_erase(struct compile *c);
 void step_open(struct compile *c);
 void step_close(struct compile *c);
 bool session_is_next(const struct compile *c);
-uint16_t take_session(struct compile *c); /* its first `open`; else NONE16 and a problem */
+uint16_t take_session(struct compile *c); /* returns the session's first `open`, or complains: NONE16 */
 void emit_session_step(struct compile *c, enum op op);
 void take_session_clause(struct compile *c, struct instr *i); /* into token_expr */
 
@@ -57,15 +71,15 @@ struct instr instr_none(enum op op);
 struct instr *emit(struct compile *c, enum op op);
 void emit_instr(struct compile *c, struct instr i); /* with the line of the statement */
 uint16_t hidden_variable(struct compile *c);
-void variables_set(struct compile *c, uint32_t from, uint32_t to); /* those that these kept lines set have a value */
+void variables_set(struct compile *c, uint32_t from, uint32_t to); /* marks what these lines set as having a value */
 bool ok_follows(struct compile *c, struct block b);                /* an `on ok` is among the next lines */
-uint32_t emit_jump(struct compile *c, enum op op, uint32_t to);    /* returns where it stands */
+uint32_t emit_jump(struct compile *c, enum op op, uint32_t to);    /* returns the jump's index */
 void jump_here(struct compile *c, uint32_t from);
 bool block_is_next(const struct compile *c); /* a step that has steps of its own */
 bool code_can_fail(const struct compile *c, uint32_t start);
 #define EVERY_ERROR ((1u << ERRORS) - 1)
 uint32_t take_errors(struct compile *c); /* ERROR, ERROR ...: a bit each */
-/* These errors of the code lead to the handler, unless they have one already. */
+/* Routes these errors of the instructions in `code` to the handler, except where an error has a handler already. */
 void handle_errors(struct compile *c, uint32_t errors, struct ids code, uint32_t handler);
 
 /* indexed.c */
@@ -90,18 +104,18 @@ uint16_t next_capture(struct compile *c);                /* the statement's capt
 struct expr take_row_key(struct compile *c, bool inner); /* [EXPR] */
 /* A value that only tables have. False: none is next. */
 bool take_table_value(struct compile *c, struct expr *out);
-void emit_hidden_queries(struct compile *c);                   /* those of the expression that has just ended */
-void finish_hidden_queries(struct compile *c, uint32_t start); /* those of the step whose code began there */
+void emit_hidden_queries(struct compile *c);                   /* the table queries in the expression just read */
+void finish_hidden_queries(struct compile *c, uint32_t start); /* for the step whose code begins at `start` */
 
 /* steps.c */
 void compile_step(struct compile *c); /* the step at c->t, to the end of its line */
 void take_time(struct compile *c, struct instr *i);
-uint16_t take_variable(struct compile *c); /* the one that the line sets */
-/* The variable at c->t, which has to hold one of these types (bits) and have a value; NONE16: there is none of its
- * name, and nothing is taken. what: "a job" ... */
+uint16_t take_variable(struct compile *c); /* takes the variable that the line sets */
+/* Takes the variable at c->t, which must be set and have one of the types in this bit set. Returns NONE16, and takes
+ * nothing, if there is no such variable. `what` names the type in errors, as in "a job". */
 uint16_t take_held(struct compile *c, uint32_t types, const char *what);
-void complain_no_variable(struct compile *c);                            /* at c->t should stand one that holds a job */
-bool take_lock_of_write(struct compile *c, struct instr *i);             /* `for ...`; false: that is not next */
+void complain_no_variable(struct compile *c);                /* a variable with a job was expected at c->t */
+bool take_lock_of_write(struct compile *c, struct instr *i); /* `for ...`; false: that is not next */
 void no_option(struct compile *c, const char *const *words, uint32_t n); /* one of these words, or the end */
 /* `try`, `within D`, `as NAME`; false: none of them is next. */
 bool take_waiting(struct compile *c, struct instr *i);
@@ -120,7 +134,7 @@ void step_attach(struct compile *c);
 void step_configure(struct compile *c);
 void step_power_off(struct compile *c);
 void step_connect(struct compile *c);
-bool pings_replica(struct compile *c); /* c->t is behind `ping`, also for the next */
+bool pings_replica(struct compile *c); /* c->t is behind `ping`, here and in step_ping_replica() */
 void step_ping_replica(struct compile *c);
 
 /* times.c */
@@ -145,7 +159,7 @@ void step_receive(struct compile *c);
 struct instr begin_node_step(struct compile *c, enum op op);
 /* The first step with this word behind `t`, in whichever case; NULL: there is none. */
 const struct token *next_step(const struct compile *c, const struct token *t, const char *word);
-/* For a step that has no counterpart: whether the file is a finding, which may have lost it. */
+/* Whether a step may lack its counterpart, as a `send` its `receive`, because the file is a finding. */
 bool excuse_unpaired(struct compile *c, const struct token *at);
 bool has_program(const struct compile *c, uint16_t process);
 void take_node(struct compile *c, struct instr *i); /* NODE or [EXPR] */
@@ -155,7 +169,7 @@ uint32_t take_message_field(struct compile *c, const struct token *variable);
 const struct token *message_kind(const struct token *step); /* of a `send` or `receive`; NULL: it names none */
 /* The name of the next field of a `send`, from its kind or from a field's value on. NULL: there is no more. */
 const struct token *next_message_field(const struct compile *c, const struct token *t);
-/* Whether the step is in a program of this node. True also for one of another case, whose nodes are not known here. */
+/* Whether the step is in a program of this node. Also true in a program of another case, whose nodes are unknown. */
 bool node_may_run(const struct compile *c, uint32_t node, const struct token *step);
 
 /* requirement_steps.c */

@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * query.c - what expressions ask of tables.
+ * query.c - compiles subqueries and other expressions on tables. programs_part.h defines the words.
  *
  *     some TABLE [where EXPR]      no TABLE [where EXPR]      count TABLE [where EXPR]
  *     TABLE/[EXPR].COLUMN          next                       wait for EXPR          alive EXPR
  *
- * An expectation sees the table, and so does a statement on the same server. Any other step has to ask first.
+ * `count` becomes a *scan*: EX_SCAN, the condition, EX_SCAN_END. Both ends have their distance in `imm`. `some` and
+ * `no` compare that count with 0.
+ *
+ * An expectation reads the table directly, and so does a statement on the same server. Any other step runs at the
+ * client, and needs a *hidden query*: `if some jobs:` first sends an OP_GET, whose answer goes into a nameless
+ * variable, and then tests that variable.
  */
 #include "scenarios/src/language/programs/programs_part.h"
 
@@ -93,7 +98,7 @@ static struct expr take_query(struct compile *c)
 
 static struct expr take_table_cell(struct compile *c);
 
-/* The query at c->t, or in a script also a cell, as the value of a statement, which stays open. */
+/* Opens a statement whose value is the query at c->t, or in a script also a cell. The caller closes the statement. */
 static struct expr take_sent_query(struct compile *c)
 {
     bool in_require = c->expr.in_require;
@@ -107,7 +112,8 @@ static struct expr take_sent_query(struct compile *c)
     return e;
 }
 
-/* Its code cannot stand inside the client's expression. So it is only checked here, and compiled after that ends. */
+/* The query's code cannot stand inside the client's expression. So it is parsed here only to be checked, and its code
+ * is dropped. emit_hidden_queries() parses it again when the expression has ended. */
 static struct expr take_hidden_query(struct compile *c)
 {
     struct hidden_query query = {c->t, hidden_variable(c)};
@@ -150,7 +156,7 @@ void finish_hidden_queries(struct compile *c, uint32_t start)
 
 /* --- values ----------------------------------------------------------------------------------------------- */
 
-/* The nearest table that has the column counts. */
+/* Takes a column of a table that is being scanned. The innermost scan whose table has that column wins. */
 static bool take_scanned_column(struct compile *c, struct expr *out)
 {
     for (uint16_t depth = c->expr.scans;
@@ -255,7 +261,7 @@ static uint32_t take_watched(struct compile *c, const char *word)
     return e.first;
 }
 
-/* The condition, which began at `first`, must say which rows are in the way. */
+/* Takes an optional `blocking`. The condition at `first` must be a single `no TABLE ...`, to name the blocking rows. */
 static void take_blocking(struct compile *c, const struct token *first)
 {
     if (c->bad || c->arena->failed || !take_word(c, "blocking"))

@@ -43,7 +43,8 @@ static void complain_not_replica(struct compile *c, const struct token *at, cons
         symbol_unknown(c, at, text, SYM_REPLICA, "replica");
 }
 
-/* 1 + the replica; or 0, and *expr names it. A `for` writes its name in brackets as a text. */
+/* Returns 1 + the replica's index. For `[EXPR]`, sets *expr and returns 0. A text is accepted too, because `for`
+ * expands its `[NAME]` into a text. */
 static uint8_t take_replica(struct compile *c, uint32_t *expr)
 {
     char text[NAME_BYTES_MAX * 4] = "";

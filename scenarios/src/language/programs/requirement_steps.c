@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * requirement_steps.c - `decide` and `expect`: the steps that state a requirement.
+ * requirement_steps.c - compiles two steps that built-in rules check. programs_part.h has the conventions.
+ *
+ *     decide VALUE [at INDEX]   reports a decision of a consensus protocol, for the rule `agreement`
+ *     expect CONDITION          an assertion, for the rule `assertion`
+ *
+ * Both reuse the instruction's `token_expr`: `decide` for its index, and `expect` for a list of the condition's
+ * variables, whose values are shown if the assertion fails.
  */
 #include <stdio.h>
 
@@ -18,7 +24,8 @@ static const struct instr *first_step(const struct compile *c, enum op op)
     return NULL;
 }
 
-/* Older files may have a rule of this name, so the name alone gets no warning. */
+/* Warns at the first such step if a rule of the file hides the built-in rule that checks it. A file without such steps
+ * may use the rule's name freely. */
 static void warn_of_replaced_rule(struct compile *c, enum op op, enum invariant rule)
 {
     if (c->checks != NULL && c->s->hidden_rules & RULE_BIT(rule) && first_step(c, op) == NULL)
@@ -100,7 +107,7 @@ static bool is_listed(const struct compile *c, uint32_t list, name_id name)
     return false;
 }
 
-/* Lists the first variables of a condition, each once, as OP_EXPECT has them in token_expr. */
+/* Emits the first distinct variables of a condition, each with its name in `tag`. Returns the index of that list. */
 static uint32_t list_variables(struct compile *c, uint32_t condition)
 {
     const uint32_t list = c->exprs.n;

@@ -18,7 +18,7 @@
  */
 #include "scenarios/src/language/programs/programs_part.h"
 
-#define NESTED_RETRIES_MAX 4 /* each limit doubles the code */
+#define NESTED_RETRIES_MAX 4 /* each nested retry with a limit doubles the code */
 
 struct retry {
     const struct line *line;
@@ -93,7 +93,7 @@ static void check_attempt(struct compile *c, const struct retry *r, uint32_t sta
                  "an error undoes the whole transaction; put the 'retry' around it, or retry only 'on refused'");
 }
 
-/* Without a limit the wait is that of a poll, so that a run can end when only vain attempts are left. */
+/* An unlimited retry waits as a polling loop does, so that a run can end when only futile attempts are left. */
 static void emit_wait(struct compile *c, const struct retry *r, uint32_t again)
 {
     struct instr wait = instr_none(OP_WAIT);
@@ -136,12 +136,12 @@ void step_retry(struct compile *c)
     uint32_t wait = c->code.n;
     emit_wait(c, &r, again);
     handle_errors(c, r.errors, (struct ids){start, done - start}, wait);
-    handle_errors(c, r.errors, (struct ids){c->code.n - 1, 1}, wait); /* a keeper may interrupt the wait */
+    handle_errors(c, r.errors, (struct ids){c->code.n - 1, 1}, wait); /* the keeper of a lease may interrupt the wait */
     if (r.limit != NONE32) {
         emit_jump(c, OP_JUMP, again);
         jump_here(c, again);
         c->body.condition = condition;
-        c->body.vars.n = vars; /* later steps may depend on a hidden variable, whichever copy has set it */
+        c->body.vars.n = vars; /* both copies use the same hidden variables, which later steps may read */
         compile_attempt(c, &r);
     }
     jump_here(c, done);

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * script.c - `script SERVER [within D]:`, a block that is one request.
+ * script.c - compiles `script SERVER [within D]:`, a block that the server runs atomically as one request, like a Lua
+ * script in Redis. programs_part.h defines the words.
  *
- * Its steps are compiled as anywhere else, so that whatever analyses a program sees them. Before them stands one
- * statement, which jumps behind them and captures the variables that they read: see model/clients/step_script.c.
+ * The block's steps are compiled as usual, with the flag STEP_IN_SCRIPT, so that analyses of the program see them. One
+ * statement before them stands for the request. Its `jump` leads behind the block, and it captures the client's
+ * variables that the block reads. model/clients/step_script.c runs it.
  */
 #include "model/plan/within.h"
 #include "scenarios/src/language/programs/programs_part.h"
@@ -42,6 +44,7 @@ static bool is_loop(const struct compile *c, const struct instr *i)
            (i->op == OP_JUMP && i->jump <= c->code.n);
 }
 
+/* Marks an instruction that is being emitted inside a script, and rejects it if a server could not run it. */
 void join_script(struct compile *c, struct instr *i)
 {
     const struct token *at = line_start(c->s, c->line);
@@ -103,11 +106,12 @@ static void capture_step(struct compile *c, const struct instr *k, const bool *s
         capture_variable(c, EX_VAR, k->job_var);
 }
 
-/* A value of an earlier round that the script never reads would only tell equal states of a search apart. */
+/* Captures the variables that the script may read before it sets them. Capturing more would put dead values into the
+ * request, and a search would then take equal states for different ones. */
 static void capture_inputs(struct compile *c, uint32_t first)
 {
     bool set[SCRIPT_VARIABLES_MAX] = {false};
-    uint32_t joined = 0; /* from here on, no jump leads past a step */
+    uint32_t joined = 0; /* the furthest jump target so far: a step before it may be skipped */
     for (uint32_t pc = first + 1; pc < c->code.n; pc++) {
         const struct instr *k = &c->code.row[pc];
         bool is_query = step_is(k, ON_ROW) && c->statements.row[k->statement].value != NONE32;
@@ -176,7 +180,7 @@ void step_script(struct compile *c)
         return;
     script.table = c->services.row[c->servers.row[server].service].table;
     statement_start(c, script.table, false);
-    script.statement = statement_add(c); /* it stays if the block has a problem */
+    script.statement = statement_add(c); /* a placeholder, which finish_script() replaces unless there is an error */
     emit_instr(c, script);
     if (c->arena->failed)
         return;

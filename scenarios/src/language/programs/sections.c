@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * sections.c - the three sections of a custom lock, and `hold`.
+ * sections.c - compiles the *sections* of a custom lock: its blocks `to acquire:`, `to renew:` and `to release:`. The
+ * first two succeed by a `hold` step, such as `hold for 30s token t`. programs_part.h has the conventions.
  *
- * The sections are compiled behind each program that uses the lock. Their variables follow the program's own, and
- * neither side can name those of the other.
+ * A section is a subroutine. Each program that uses the lock gets its own copy of all three, behind its own code:
+ *
+ *  1. Every section ends with an OP_RETURN whose `jump` is the section's start. An omitted section has only that.
+ *  2. All these instructions have the flag STEP_IN_SECTION.
+ *  3. The three sections share their variables, which follow the program's. Neither side can name the other's.
  */
 #include "scenarios/src/language/programs/programs_part.h"
 
@@ -22,7 +26,8 @@ static void take_hold_token(struct compile *c, struct instr *i)
     }
 }
 
-/* [counted [by server]] [permits N]: facts about the lock. Permits have no order, so they cannot fence each other. */
+/* Takes `[counted [by server]] [permits N]`, which make the lock re-entrant or a semaphore. Permits have no order, so
+ * they cannot have fencing tokens. */
 static void take_kind(struct compile *c, const struct instr *i)
 {
     struct lock_plan *lock = &c->locks.row[i->lock];
@@ -86,7 +91,7 @@ void step_hold(struct compile *c)
     emit_instr(c, i);
 }
 
-/* It is a fact about the lock, so it makes no instruction. */
+/* A bare `keep` in `to acquire:` makes the lock renew itself. It sets properties of the lock, and emits nothing. */
 void step_keep_itself(struct compile *c)
 {
     struct lock_plan *lock = &c->locks.row[c->body.section_lock];
@@ -151,7 +156,7 @@ struct hold_sources {
     LIST(uint16_t) vars;
 };
 
-/* Returns whether the expression reads `monotonic`. */
+/* Adds the variables that the expression reads to s. Returns whether it reads the clock `monotonic`. */
 static bool add_sources(struct compile *c, struct hold_sources *s, uint32_t expr)
 {
     bool reads = false;
@@ -165,6 +170,7 @@ static bool add_sources(struct compile *c, struct hold_sources *s, uint32_t expr
     return reads;
 }
 
+/* Sets STEP_TIMES_HOLD on each `let` whose reading of `monotonic` flows into the length of a `hold for`. */
 static void mark_hold_times(struct compile *c, uint32_t code)
 {
     struct hold_sources s = {.known = arena_alloc(c->arena, c->body.vars.n + 1)};
@@ -179,7 +185,7 @@ static void mark_hold_times(struct compile *c, uint32_t code)
                 k->flags |= STEP_TIMES_HOLD;
 }
 
-/* The first variable of the sections. Each `acquire` sets it: see model/clients/custom_lock.c. */
+/* Declares `shared`, the first variable of the sections. Each `acquire` sets it: see model/clients/custom_lock.c. */
 static void add_shared_variable(struct compile *c)
 {
     uint32_t word = interner_find(&c->s->src.words, "shared", strlen("shared"));
@@ -235,7 +241,8 @@ void compile_custom_locks(struct compile *c)
             compile_sections(c, lock);
 }
 
-/* Whoever waits for a built-in lock or a job must be able to wait out its lease too. */
+/* Returns the `patience` of struct sim_plan, or 0 without custom locks. It must also be long enough to wait out the
+ * lease of a built-in lock or a job. */
 ns patience_of_run(const struct compile *c)
 {
     ns patience = c->patience;

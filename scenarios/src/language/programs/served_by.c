@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * served_by.c - the plan of `served by`: its servers and its messages, and what such a service cannot have.
+ * served_by.c - compiles `store db served by NODES` and the same for a lock: a service that the user's own nodes
+ * implement.
+ *
+ * Clients use the usual steps, such as `write` and `acquire`. Their requests reach the serving nodes as messages, with
+ * the kinds and fields in the tables below. The kinds before SERVED_ANSWER are requests, and the rest are replies.
+ * find_message_fields() numbers these fields first, so their numbers are their indices in served_field_word.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/language/programs/programs_part.h"
@@ -79,6 +84,8 @@ static bool marks_a_line(const struct compile *c, const char *gate)
     return false;
 }
 
+/* Rejects safeguards on the `case` line that would do nothing: the case has no built-in server that implements them,
+ * and no line has them as a filter. */
 static void refuse_safeguards(struct compile *c, const struct served_plan *p)
 {
     bool has_store = c->tables.n > 0, has_lock = c->tables.n + c->queues.n > 0;

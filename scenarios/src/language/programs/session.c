@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * session.c - the words for sessions.
+ * session.c - compiles the steps for sessions. programs_part.h has the conventions.
  *
  *     open SERVER [ttl D [renew D] [trust D] [from answer] [while connected] | for statements] as NAME
  *     keep NAME,  close NAME,  insert ... of NAME
+ *
+ * A session with `ttl` lives by heartbeats, as in ZooKeeper or etcd. A session without it lasts as long as its
+ * connection. A row that is inserted `of` a session ends with that session.
+ *
+ * Each `open` step gets an entry in c->opens. Several may set the same variable. The index of the first is their common
+ * *handle*, which the variable keeps in its field `table`.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/language/programs/programs_part.h"
@@ -39,7 +45,8 @@ static void open_option(struct compile *c, struct open_plan *open, struct instr 
         no_option(c, words, 7);
 }
 
-static void settle_times(struct compile *c, const struct token *at, struct open_plan *open)
+/* Checks the options, and fills in the defaults: renew after a third of the ttl, and trust 99% of it. */
+static void finish_session_options(struct compile *c, const struct token *at, struct open_plan *open)
 {
     if (open->ttl == 0) {
         if (open->renew != 0 || open->trust != 0)
@@ -86,7 +93,7 @@ void step_open(struct compile *c)
         open_option(c, &open, &i, &seen);
     if (i.var == NONE16)
         complain_expected(c, "'as' and a name for the session");
-    settle_times(c, at, &open);
+    finish_session_options(c, at, &open);
     if (c->opens.n == OPENS_MAX || c->servers.n * c->runners.n * SESSIONS_PER_THREAD > SESSIONS_MAX)
         complain(c, at, "too many sessions: a case can have %u 'open' steps, and %u pairs of a thread and a server",
                  OPENS_MAX, SESSIONS_MAX / SESSIONS_PER_THREAD);
@@ -162,7 +169,8 @@ static void warn_unless_kept(struct compile *c, uint32_t open)
               "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");
 }
 
-/* Follows the program from each `keep` up to a `close`. It skips handlers: there a new session is normal. */
+/* Warns if an `open` can follow a `keep` of the same variable without a `close` between them. Handlers are not
+ * followed, because a new session is normal there. */
 static void warn_if_reopened(struct compile *c, uint32_t handle)
 {
     struct worklist steps = worklist_new(c->arena, c->code.n);

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * shared.c - `my.NAME`: a variable that all threads of a process share.
+ * shared.c - resolves `my.NAME`, a variable that all threads of a process share. programs_part.h defines the words.
  *
- * It exists if any line of the file sets it, in whichever case: it is none until then.
+ * These variables are not declared. At the first use, find_shared() collects each `let my.NAME` of the file, in
+ * whichever case, into c->shared. The index there is the variable's number in every process, and an indexed variable
+ * takes one number for each entry. A variable is `none` until it is set.
  */
 #include "scenarios/src/language/programs/programs.h"
 #include "scenarios/src/language/programs/programs_part.h"

@@ -18,7 +18,7 @@ enum time_kind {
     TIME_WALL = 2,
     TIME_MONOTONIC = 4,
     TIME_BOOTTIME = 8,
-    TIME_FOREIGN = 16, /* one of the last two, which has left its node */
+    TIME_FOREIGN = 16, /* a reading of `monotonic` or `boottime` that has left its node */
     TIME_UNKNOWN = 32,
     TIMES_OF_NODE = TIME_MONOTONIC | TIME_BOOTTIME,
     TIME_READINGS = TIME_WALL | TIMES_OF_NODE | TIME_FOREIGN
@@ -30,7 +30,7 @@ struct inference {
     uint8_t *vars, *shared, *registers, *columns;
     uint8_t (*fields)[MESSAGE_FIELDS_MAX]; /* by send */
     bool grew, warns;
-    /* Of the step under way. */
+    /* The step that is being analysed. */
     uint32_t client;
     uint32_t process; /* for an expectation: the node whose clocks count as its own */
     const struct instr *k;
@@ -79,7 +79,8 @@ static void add(struct inference *x, uint8_t *place, uint8_t kinds)
     *place |= kinds;
 }
 
-/* A reading that is passed on a second time may be back at its own node, as in the answer to a request for a lease. */
+/* Returns the kinds of a value after it has gone to another node. A reading that is passed on twice becomes unknown: it
+ * may be back at its own node, as in the answer to a request for a lease. */
 static uint8_t passed_on(uint8_t kinds)
 {
     uint8_t after = kinds & (uint8_t) ~(TIMES_OF_NODE | TIME_FOREIGN);
@@ -213,7 +214,7 @@ static void infer_receive(struct inference *x)
     }
 }
 
-/* With one node, whatever it reads from a server is its own. */
+/* Returns the kinds of a value that is stored at a server. With only one node, a stored reading stays its own. */
 static uint8_t stored(const struct inference *x, uint8_t kinds)
 {
     const bool is_alone = process_of_client(x->p, 0) == process_of_client(x->p, x->p->n_clients - 1);

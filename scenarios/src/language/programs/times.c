@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * times.c - the times of protocols: `random D..D`, and the `until DUE` of `receive` and `lead`.
+ * times.c - compiles random durations (`random D..D`), and the deadlines of `receive until DUE` and `lead until DUE`.
+ *
+ * The ends of `random` must be constants, because they become a range of the plan (compiler/range.c). DUE is a point in
+ * time on the node's `boottime` clock. Durations and points in time have the same type, so the checks here look at the
+ * text to catch `let due = 2s` where `let due = boottime + 2s` was meant.
  */
 #include "scenarios/src/language/programs/programs_part.h"
 
-/* An end takes the arithmetic behind it, as in random t..2 * t. So a sum with a variable needs parentheses. */
-static void refuse_open_end(struct compile *c)
+/* Rejects a variable in an end of the range. An end includes the arithmetic behind it, as in `random t..2 * t`, so
+ * adding a variable to the draw needs parentheses. */
+static void refuse_variable_end(struct compile *c)
 {
     const struct token *first = c->t;
     for (bool more = true; more && !c->bad; c->t++) {
@@ -38,7 +43,7 @@ struct expr take_random(struct compile *c)
         dots++;
     if (dots->kind == T_END)
         complain(c, word, "'random' needs a range of durations, as in random 150ms..300ms");
-    refuse_open_end(c);
+    refuse_variable_end(c);
     const ns least = c->bad ? 0 : take_duration(c, 0);
     need_symbol(c, T_DOTS);
     const ns most = c->bad ? 0 : take_range_most(c, at, least);
@@ -84,7 +89,8 @@ static bool is_plain_duration(struct compile *c, const struct token *value)
     return has_duration && !has_name;
 }
 
-/* With the `boottime +` forgotten, the time has passed at once, and a lease or a timer silently does nothing. */
+/* Rejects a deadline whose variable is set to a plain duration. That time would have passed at once, and a lease or
+ * timer would silently do nothing. */
 static void refuse_duration_as_due(struct compile *c, const struct token *due)
 {
     const bool is_shared = token_is(due, "my") && due[1].kind == T_DOT;

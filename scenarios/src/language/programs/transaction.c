@@ -3,6 +3,10 @@
  * transaction.c - `transaction`, `rollback`, and what a statement says about locked rows.
  *
  * A block is OP_BEGIN, its steps and OP_COMMIT. All of them have the flag STEP_IN_TRANSACTION.
+ *
+ * The transaction *covers* the statements on tables of its own server. Inside the block, these can handle only
+ * `refused`: any other error undoes the transaction, and goes to the handlers of the whole block. `rollback` is a jump
+ * past OP_COMMIT. programs_part.h defines the other words.
  */
 #include "scenarios/src/language/programs/programs_part.h"
 
@@ -12,7 +16,8 @@ static bool is_covered(const struct compile *c, const struct instr *i)
     return step_is(i, ON_ROW) && !c->statements.row[i->statement].outside;
 }
 
-/* A protocol stands for another service, with a connection of its own. But it may not span two servers itself. */
+/* Whether a protocol's step stands in a transaction of the user. It then has its own connection, and may use another
+ * server. A protocol's own transaction may not. */
 static bool is_of_other_service(const struct compile *c, const struct instr *i)
 {
     const struct instr *begin = &c->code.row[c->code.n - 1];
@@ -95,7 +100,8 @@ static struct ids only_refused(const struct compile *c, struct ids handlers)
     return (struct ids){0, 0};
 }
 
-/* Begin and commit go to the first table that the block uses. A rollback is no success, so it skips `on ok`. */
+/* Patches the finished block. OP_BEGIN and OP_COMMIT are sent to the first table that it uses. A rollback is not a
+ * success, so its jump also skips `on ok`. */
 static void finish_block(struct compile *c, uint32_t begin, uint16_t server)
 {
     uint16_t table = c->services.row[c->servers.row[server].service].table;
@@ -202,7 +208,7 @@ static bool reads_other_rows(const struct compile *c, uint32_t expr)
     return false;
 }
 
-/* Whether it searches a whole table for one row. */
+/* Whether the statement searches a whole table for one row, as `update first` does. */
 static bool takes_first(const struct compile *c, const struct instr *i)
 {
     const struct statement_plan *s = step_is(i, ON_ROW) ? &c->statements.row[i->statement] : NULL;
@@ -210,6 +216,7 @@ static bool takes_first(const struct compile *c, const struct instr *i)
            !s->upsert && !s->script;
 }
 
+/* Works out whether a run needs row locks and snapshots, and how many transactions it must have room for. */
 void plan_transactions(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
@@ -223,7 +230,7 @@ void plan_transactions(struct compile *c)
     }
     m->snapshots |= all;
     if (m->row_locks || all)
-        m->n_transactions = 2 * c->clients.n + 4; /* those of dead clients stay until the keepalive */
+        m->n_transactions = 2 * c->clients.n + 4; /* a dead client's transaction stays until the keepalive ends it */
     if (!m->row_locks)
         return;
     for (struct instr *i = c->code.row; i < LIST_END(&c->code); i++)
