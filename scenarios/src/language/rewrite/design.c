@@ -31,7 +31,7 @@ static bool comes_before(const struct text_edit *a, const struct text_edit *b)
     return a->line != b->line ? a->line < b->line : a->column < b->column;
 }
 
-/* They come almost in order. */
+/* An insertion sort: it is stable, and the edits come almost in order. */
 static void sort_edits(struct text_edit *row, uint32_t n)
 {
     for (uint32_t i = 1; i < n; i++) {
@@ -141,6 +141,7 @@ bool line_describes_run(const struct scenario *s, const struct line *line)
     return token_is(t, "ask") || (line_expects(t) && !token_is(t, "always") && !requires);
 }
 
+/* Whether the line injects faults, or sets their seed. */
 static bool strikes(const struct scenario *s, const struct line *line)
 {
     const struct token *t = is_statement(s, line) ? behind_for(line_start(s, line)) : NULL;
@@ -158,7 +159,7 @@ static bool sets_the_end(const char *const *lines, uint32_t n)
     return false;
 }
 
-/* The other cases keep the line, because they may need an end. */
+/* Takes an `until` line away from this case. The other cases keep it, because they may need an end. */
 static void replace_the_end(struct rewrite *w, const struct line *line, const char *case_name)
 {
     const struct token *first = line_token(w->s, line, 0);
@@ -235,7 +236,7 @@ struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_in
     return all;
 }
 
-/* --- what there is to harm --------------------------------------------------------------------------------- */
+/* --- what a design contains ---------------------------------------------------------------------------------- */
 
 bool design_has_replicas(const struct scenario *s) { return source_has_replicas(&s->src); }
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * design.h - a file as a design: without its faults, with other faults, with another value, or with a fix.
+ * design.h - source-to-source edits of a scenario file.
  *
- * Each function returns a new text of the whole file, malloc'd. NULL: no memory.
+ * A *design* is the system that a file describes, apart from its faults. To try a design with other faults, another
+ * value or a fix, a caller rewrites the text and parses it again.
+ *
+ * The functions design_with_...() return the new text of the whole file, malloc'd. NULL: no memory.
  */
 #ifndef FENCEPOST_LANGUAGE_DESIGN_H
 #define FENCEPOST_LANGUAGE_DESIGN_H
@@ -19,14 +22,14 @@ char *design_with_faults(const struct scenario *s, const char *case_name, const 
 /* A line with a fault, as `--only` takes it. */
 struct fault_line {
     uint32_t line, column;
-    uint32_t test; /* which `test` it is part of, from 1; 0: it strikes in the case's own run */
+    uint32_t test; /* the number of its `test`, from 1; 0: it belongs to the case's own run */
     const char *text;
 };
 struct fault_lines {
     struct arena arena; /* to be freed */
     LIST(struct fault_line) list;
 };
-/* Those that this case has, in the order of the file. */
+/* Returns the fault lines of this case, in the order of the file. */
 struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index);
 
 /* design_roles.c. Gives each process of a case of this file a hash of all that the file says about it by its name. Two
@@ -59,21 +62,21 @@ enum edit {
     EDIT_SYNC_ALL,
     EDIT_NO_FALLBACK,
     EDIT_TERMS,
-    EDIT_SAVE, /* of the first `my.` variable that the file sets. Each later edit saves the next one */
+    EDIT_SAVE, /* EDIT_SAVE + n saves the nth `my.` variable that the file sets, from 0 */
     EDITS = EDIT_SAVE + 16
 };
 _Static_assert(EDITS <= 32, "struct fix has a bit for each edit");
 
 struct fix {
     uint32_t edits; /* a bit for each enum edit */
-    uint32_t gates; /* that it switches on */
+    uint32_t gates; /* a bit for each safeguard that the fix switches on */
 };
 
 #define CHANGES_MAX 12
 struct fix_told {
     char case_name[32]; /* the new case */
-    uint32_t applied;   /* the edits that found a place */
-    uint32_t gates;     /* all that the new case switches on */
+    uint32_t applied;   /* a bit for each edit that changed some line */
+    uint32_t gates;     /* all safeguards that the new case switches on */
     uint32_t n;
     struct fix_change {
         uint32_t line; /* of the old file */
@@ -81,16 +84,16 @@ struct fix_told {
     } change[CHANGES_MAX];
 };
 
-/* The file with one more case: case i with the fix. c is case i. The new case predicts that it holds, also for the
- * warnings that case i names behind `holds`. */
+/* Returns the file with one more case: case i with the fix. c is case i, compiled. The new case predicts `holds`, with
+ * the warnings that case i names behind that word. *told gets a description of the changes. */
 char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
                       struct fix_told *told, size_t *length);
 
-/* What a user's copy of that file needs besides. It always gets the values of --set. */
+/* Options for the fixed file that the user gets. That file always has the values of --set. */
 struct fix_copy {
     const char *claim;       /* what the new case predicts instead; NULL: the same */
     const char *comment;     /* behind the new case */
-    bool includes_protocols; /* those of its `use` lines, so that it works from any folder */
+    bool includes_protocols; /* inline the protocols of `use` lines, so that the file works in any folder */
 };
 /* The copy as edits of the file, which the caller frees in any case. False: no memory. */
 bool design_fix_edits(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,

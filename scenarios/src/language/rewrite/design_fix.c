@@ -1,8 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * design_fix.c - writes a fix into a file, as a new case with lines of its own. The edits are the rows of edit_table.
+ * design_fix.c - writes a candidate fix into a file, as a new case. fix_part.h has the state and the helpers.
  *
- * An edit only guesses where it belongs. Whether the result reads, and whether it helps, is for the caller to find out.
+ * A fix is a set of edits and of safeguards to switch on. New lines get the new case as their filter, so the old cases
+ * keep their meaning. For EDIT_UNCHANGED:
+ *
+ *     case today                  case today
+ *                                 case fixed holds
+ *       read db/n as x     -->      read db/n as x
+ *       write db/n x + 1            write db/n x + 1
+ *                                     [fixed] if unchanged
+ *
+ * Each row of edit_table is a function that is called for every line, and acts where its pattern fits. To add an edit,
+ * extend `enum edit` before EDIT_SAVE, and add a row. An edit is only a guess: the caller must find out whether the
+ * result compiles, and whether it helps.
  */
 #include "model/program/summary.h"
 #include "scenarios/src/language/rewrite/fix_part.h"
@@ -14,7 +25,8 @@
 #define REPLICA_EDITS (BIT(EDIT_SYNC_ONE) | BIT(EDIT_SYNC_ALL) | BIT(EDIT_NO_FALLBACK))
 #define SHORT_KEEPALIVE "30s"
 
-void fix_tell(struct fixing *f, uint32_t i, const char *first, const char *second, const char *third)
+/* Notes that the current edit has changed line i. The three texts together describe the change for the user. */
+void fix_note_change(struct fixing *f, uint32_t i, const char *first, const char *second, const char *third)
 {
     f->told->applied |= BIT(f->edit);
     if (f->told->n == CHANGES_MAX)
@@ -69,7 +81,7 @@ static void add_step_after(struct fixing *f, uint32_t i, const char *first, cons
         add_behind(f, behind_handlers(f, i), line_at(f, i)->indent, first, second);
 }
 
-/* A line that continues line i. */
+/* Adds an option to the step or declaration in line i, as a continuation line. */
 static void add_below(struct fixing *f, uint32_t i, const char *first, const char *second)
 {
     if (f->is_replaced[i])
@@ -78,10 +90,10 @@ static void add_below(struct fixing *f, uint32_t i, const char *first, const cha
         add_behind(f, i, indent_below(f, i), first, second);
     char more[128];
     (void)snprintf(more, sizeof more, "%.20s %.100s", first, second);
-    fix_tell(f, i, whole_line(f, i), more, "");
+    fix_note_change(f, i, whole_line(f, i), more, "");
 }
 
-/* --- the edits. Each is shown every line ------------------------------------------------------------------------ */
+/* --- the edits; each is called for every line ---------------------------------------------------------------- */
 
 static bool lacks_conditional_write(const struct fixing *f, const struct token *store)
 {
@@ -167,7 +179,7 @@ static const char *linked_lock(const struct model_plan *p, uint32_t line)
     return NULL;
 }
 
-/* Of the locks without a token, only Redis can be given one. */
+/* Makes writes carry a fencing token. Of the locks without a token, only redis-nx can be given one. */
 static void edit_token(struct fixing *f, uint32_t i)
 {
     const char *lock = linked_lock(&f->c->model, line_at(f, i)->number);
@@ -178,6 +190,7 @@ static void edit_token(struct fixing *f, uint32_t i)
         add_below(f, i, "fencing", "counter");
 }
 
+/* Adds `fence STORE` before the first read after an `acquire`. */
 static void edit_fence(struct fixing *f, uint32_t i)
 {
     edit_token(f, i);
@@ -190,11 +203,11 @@ static void edit_fence(struct fixing *f, uint32_t i)
         return;
     const char *store = step_at(f, i)[1].text;
     add_step_before(f, i, "fence", store);
-    fix_tell(f, i, "fence", store, ", before the read: show the store your token");
+    fix_note_change(f, i, "fence", store, ", before the read: show the store your token");
 }
 
-/* What all attempts at step i have in common: their job, the row that they took, the worker that retries, or else the
- * one request that all workers serve. */
+/* Chooses an idempotency key that all attempts at step i share: their job, the row that they took, the worker that
+ * retries, or else a constant for the one request that all workers serve. NULL: there is none. */
 static const char *stable_key(const struct fixing *f, uint32_t i)
 {
     uint32_t claim = step_before(f, i, "claim");
@@ -203,8 +216,8 @@ static const char *stable_key(const struct fixing *f, uint32_t i)
     for (uint32_t read = step_before(f, i, "read"); read != NONE32; read = step_before(f, read, "read"))
         if (token_is(step_at(f, read) + 1, "first"))
             return named_by(f, read);
-    /* A loop that asks first may be polling for one request. If it serves several, this key drops a side effect of the
-     * run without faults, and the fix is refused for that. */
+    /* A loop with an `if` may be polling for one request. If it serves several, this key drops a side effect of the run
+     * without faults, and the fix is refused for that. */
     const bool loops = block_around(f, i, "repeat") != NONE32 || block_around(f, i, "for") != NONE32;
     if (loops && block_around(f, i, "if") == NONE32)
         return NULL;
@@ -218,7 +231,7 @@ static void edit_key(struct fixing *f, uint32_t i)
         add_below(f, i, "key", key);
 }
 
-/* Only such a queue of SQS refuses the result of an old attempt. */
+/* In SQS, only a FIFO queue refuses the result of an old attempt. */
 static void edit_fifo(struct fixing *f, uint32_t i)
 {
     if (is_kept(f, i) && line_at(f, i)->depth == 0 && token_is(start_at(f, i), "queue") &&
@@ -234,7 +247,7 @@ static void edit_keep(struct fixing *f, uint32_t i)
     if (what == NULL || find_word(f, f->top, "keep") != NULL)
         return;
     add_step_after(f, i, "keep", what);
-    fix_tell(f, i, "keep", what, ", right after this step");
+    fix_note_change(f, i, "keep", what, ", right after this step");
 }
 
 static void edit_keepalive(struct fixing *f, uint32_t i)
@@ -249,7 +262,7 @@ static void edit_keepalive(struct fixing *f, uint32_t i)
         char line[160];
         (void)snprintf(line, sizeof line, "%s keepalive " SHORT_KEEPALIVE, p->sim->names->text[p->servers[0].name]);
         add_behind(f, i, 0, "server", line);
-        fix_tell(f, i, "server", line, "");
+        fix_note_change(f, i, "server", line, "");
     }
 }
 
@@ -314,7 +327,7 @@ static const char *variable_to_save(const struct fixing *f)
     return NULL;
 }
 
-/* Whether the program saves the variable after line i, before it tells anybody. */
+/* Whether the program saves the variable after line i, before its next `send` or `lead`. */
 static bool is_saved_in_time(const struct fixing *f, uint32_t i, const char *name)
 {
     for (uint32_t k = i + 1; k < line_at(f, f->top)->end && !is_step(f, k, "send") && !is_step(f, k, "lead"); k++)
@@ -323,14 +336,15 @@ static bool is_saved_in_time(const struct fixing *f, uint32_t i, const char *nam
     return false;
 }
 
-/* `if my.term = none: let my.term = 0` runs again after a restart. */
+/* Recognises `if my.term = none: let my.term = 0`. That needs no `save`, because it runs again after a restart. */
 static bool sets_default(const struct fixing *f, uint32_t i)
 {
     const struct token *let = step_at(f, i);
     return is_inline(f, i) && token_is(let - 2, "none") && let[4].kind != T_END && strcmp(let[5].text, "0") == 0;
 }
 
-/* Only among peers: in other files, a variable that survives a crash would only hide a retry from the search. */
+/* Adds `save` after `let my.NAME`, but only if nodes send or lead. In other files, a variable that survives a crash
+ * would only hide a retry from the search. */
 static void edit_save(struct fixing *f, uint32_t i)
 {
     const char *name = is_step(f, i, "let") && plan_sends_or_leads(&f->c->model) ? variable_set_by(f, i) : NULL;
@@ -339,7 +353,7 @@ static void edit_save(struct fixing *f, uint32_t i)
         return;
     const char *variable = text_of(f, step_at(f, i) + 1, step_at(f, i) + 4);
     add_step_after(f, i, "save", variable);
-    fix_tell(f, i, "save", variable, ", right after this step: a restart forgets it");
+    fix_note_change(f, i, "save", variable, ", right after this step: a restart forgets it");
 }
 
 /* --- replicas ---------------------------------------------------------------------------------------------------- */
@@ -385,8 +399,8 @@ static bool take_out(struct fixing *f, uint32_t i, const char *word, uint32_t wo
     return true;
 }
 
-/* The last replica of a pair has no standby to wait for. */
-static void go_on_alone(struct fixing *f, uint32_t i)
+/* Adds `configure ... async` after a `promote`, because the survivor of two replicas has no standby to wait for. */
+static void add_async_after_promote(struct fixing *f, uint32_t i)
 {
     const struct token *name = step_at(f, i) + 1;
     const struct model_plan *p = &f->c->model;
@@ -396,7 +410,7 @@ static void go_on_alone(struct fixing *f, uint32_t i)
     char rest[96];
     (void)snprintf(rest, sizeof rest, "%.80s async", text_of(f, name, name + 3));
     add_step_after(f, i, "configure", rest);
-    fix_tell(f, i, "configure", rest, ", right after this step: no standby is left");
+    fix_note_change(f, i, "configure", rest, ", right after this step: no standby is left");
 }
 
 static void edit_sync(struct fixing *f, uint32_t i)
@@ -404,26 +418,27 @@ static void edit_sync(struct fixing *f, uint32_t i)
     const struct replica_set *set = server_at(f, i);
     bool all = f->edit == EDIT_SYNC_ALL;
     if (f->told->applied & BIT(f->edit))
-        go_on_alone(f, i);
+        add_async_after_promote(f, i);
     if (set == NULL || (all ? set->n < 3 || set->sync == SYNC_ALL : set->n < 2 || set->sync != 0))
         return;
     (void)(take_out(f, i, "async", 1) || take_out(f, i, "quorum", 1) || take_out(f, i, "sync", 2));
     if (i != f->top)
         return;
     add_behind(f, i, indent_below(f, i), "sync", all ? "all" : "1");
-    fix_tell(f, i, "sync", all ? "all" : "1",
-             all ? ": answer a write only when all standbys have it" : ": answer a write only when a standby has it");
+    fix_note_change(f, i, "sync", all ? "all" : "1",
+                    all ? ": answer a write only when all standbys have it"
+                        : ": answer a write only when a standby has it");
 }
 
 static void edit_no_fallback(struct fixing *f, uint32_t i)
 {
     if (server_at(f, i) != NULL && take_out(f, i, "fallback", 2))
-        fix_tell(f, i, "no", "fallback", ": a write waits until a standby has it");
+        fix_note_change(f, i, "no", "fallback", ": a write waits until a standby has it");
 }
 
 static const struct {
     void (*apply)(struct fixing *f, uint32_t i);
-    uint32_t gates; /* that it needs */
+    uint32_t gates; /* the safeguards that the edit needs */
 } edit_table[EDITS] = {
     [EDIT_RELEASE_LAST] = {edit_release_last, 0},
     [EDIT_FOR_UPDATE] = {edit_for_update, 0},
@@ -444,7 +459,8 @@ static const struct {
 
 /* --- the new case ------------------------------------------------------------------------------------------------ */
 
-/* It gets the lines of the old case, but not what is expected of that one's run. */
+/* Adjusts the filter of line i. The new case gets the lines of the base case, except replaced lines and expectations
+ * about that case's run. In a filter, the `value` of a case's token is 1 + its index. */
 static void share_line(struct fixing *f, uint32_t i)
 {
     const struct line *line = line_at(f, i);

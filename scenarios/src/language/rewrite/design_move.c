@@ -11,6 +11,9 @@
  *       [fixed] insert inbox/m1 seen 1
  *       [fixed] update ledger/revenue set total total + 70
  *     [fixed] on refused: go on
+ *
+ * design_fix.c calls these edits, and fix_part.h has the helpers. For a transaction, find_span() chooses the lines, and
+ * destination_of() puts each inside the block, among its handlers, or after its commit.
  */
 #include "scenarios/src/language/rewrite/fix_part.h"
 
@@ -105,11 +108,11 @@ static void copy_lines(struct fixing *f, uint32_t first, uint32_t end, uint32_t 
 /* The steps of one block, from a write to the last write that can share its transaction. */
 struct span {
     uint32_t first, last;
-    uint32_t last_write; /* it may be below `last` */
+    uint32_t last_write; /* may be nested in the block of `last` */
 };
 
-/* A transaction cannot undo these steps, or should not keep rows locked while they wait. A lock in a table must be
- * visible to others at once. */
+/* Whether step i must stay out of the transaction: it cannot be undone, would wait with rows locked, or uses another
+ * server. A lock in a table stays out too, because others must see it at once. */
 static bool ends_span(const struct fixing *f, uint32_t i, uint16_t server)
 {
     static const char *const words[] = {"effect", "acquire", "release", "claim",  "complete",    "fail",   "enqueue",
@@ -259,7 +262,7 @@ void edit_transaction(struct fixing *f, uint32_t i)
                    p->sim->names->text[p->servers[table->server].name]);
     (void)snprintf(where, sizeof where, "around this write and those up to line %u",
                    (unsigned)line_at(f, span.last_write)->number);
-    fix_tell(f, i, begin, where, "");
+    fix_note_change(f, i, begin, where, "");
     replace_lines(f, i, last);
     f->copy_after = last_number(f, last);
     add_line(f, indent, begin);
@@ -299,7 +302,7 @@ void edit_release_last(struct fixing *f, uint32_t i)
     (void)snprintf(where, sizeof where, "only after the %s of line %u",
                    begins_with(f, step, "transaction") ? "commit of the transaction" : "step",
                    (unsigned)line_at(f, step)->number);
-    fix_tell(f, i, release, where, "");
+    fix_note_change(f, i, release, where, "");
     replace_lines(f, i, handler);
     f->copy_after = last_number(f, last_branch(f, step));
     copy_lines(f, i, end_of(f, handler), line_at(f, step)->indent);

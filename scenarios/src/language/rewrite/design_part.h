@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * design_part.h - what design.c and design_fix.c share: insertions into the text of a file.
+ * design_part.h - collects edits of a file's text, and applies them together.
+ *
+ * rewrite_at() replaces `length` bytes at a line and column, both from 1. Positions always refer to the original text,
+ * so one edit does not move another. The column END_OF_LINE appends to a line, and the line NONE32 to the file.
  */
 #ifndef FENCEPOST_LANGUAGE_DESIGN_PART_H
 #define FENCEPOST_LANGUAGE_DESIGN_PART_H
@@ -11,7 +14,7 @@
 struct rewrite {
     const struct scenario *s; /* not expanded */
     struct arena arena;
-    LIST(struct text_edit) edits; /* in any order; at one place they stay in theirs */
+    LIST(struct text_edit) edits; /* in any order; edits at one position keep their order */
 };
 
 void rewrite_at(struct rewrite *w, uint32_t line, uint32_t column, uint32_t length, const char *format, ...)
@@ -20,16 +23,17 @@ void rewrite_at(struct rewrite *w, uint32_t line, uint32_t column, uint32_t leng
 void rewrite_setting(struct rewrite *w, const struct line *line);
 /* If it is a `use` line, it becomes a comment above a copy of its protocols. */
 void rewrite_use(struct rewrite *w, const struct line *line);
-/* The new text. It frees the rest. */
+/* Applies the edits, frees w's memory, and returns the new text, malloc'd. NULL: no memory. */
 char *rewrite_end(struct rewrite *w, size_t *length);
-/* The same as edits, which the caller frees in any case. False: no memory. */
+/* In place of rewrite_end(): hands over the sorted edits, which the caller always frees. False: no memory. */
 bool rewrite_edits(struct rewrite *w, struct text_edits *out);
 
-/* The index behind the line, or behind the protocol that it begins. */
+/* Returns i + 1, or the index behind the whole definition if line i begins a protocol. */
 uint32_t next_user_line(const struct scenario *s, uint32_t i);
 /* The first word of the line's step. In a block of one line, that is behind the colon. */
 const struct token *line_step(const struct scenario *s, const struct line *line);
-/* Whether it is a question, or an expectation that is no requirement. s may be expanded. */
+/* Whether the line is about one particular run: an `ask`, or an expectation that need not hold in every run. s may be
+ * expanded. */
 bool line_describes_run(const struct scenario *s, const struct line *line);
 
 #endif

@@ -7,6 +7,8 @@
  * Any other mention sets a node apart: `if me = "b"`, `may crash a`, `db/a` or `send a "go"`.
  *
  * This reads the text, and not the plan, because the plan has a group only as one step or term for each member.
+ *
+ * Each mention of a node adds a hash of its context to that node's sum, so symmetric nodes get equal sums.
  */
 #include <string.h>
 
@@ -37,7 +39,7 @@ static const struct token *behind_node(const struct sim_plan *plan, const struct
     return t;
 }
 
-/* A text, and a part of a path, are no members of a list. */
+/* Returns the token behind the list of nodes at t. A quoted name, or a name within a path, is a list of one. */
 static const struct token *behind_list(const struct sim_plan *plan, const struct token *t, bool is_in_path)
 {
     const struct token *end = behind_node(plan, t);

@@ -11,7 +11,7 @@
 
 struct guess {
     const struct scenario *s, *written;
-    uint64_t rest; /* the guess's number, less the choices made so far */
+    uint64_t rest; /* the guess's number in mixed radix; choose() takes off one digit */
     struct text out;
 };
 
@@ -22,7 +22,7 @@ static uint32_t choose(struct guess *g, uint32_t n)
     return choice;
 }
 
-/* The words behind `without` have kept their order. The dropped gates stood somewhere among them. */
+/* Writes the `without` clause. Its words have kept their order, and each dropped gate gets a guessed position. */
 static void add_without(struct guess *g, const struct token *from, const struct token *to, uint32_t dropped)
 {
     const char *names[GATES_MAX];
@@ -45,7 +45,7 @@ static void add_without(struct guess *g, const struct token *from, const struct 
     }
 }
 
-/* What `with` says beside gates: a clock, a mode, a rule's bound. */
+/* Writes the `with` clause without its gates. A clock, a mode or a rule's bound remains. */
 static void add_with(struct guess *g, const struct token *from, const struct token *to)
 {
     const char *before = " with ";
@@ -60,7 +60,7 @@ static void add_with(struct guess *g, const struct token *from, const struct tok
     }
 }
 
-/* Returns the first token that it has left to do. */
+/* Writes the beginning of a `case` line. Returns the first token that the caller must still copy. */
 static const struct token *add_case(struct guess *g, uint32_t i, const struct token *first)
 {
     const struct case_row *row = &g->s->cases.row[i];

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * fix_part.h - a fix that is being written, and how its edits find their way in the lines of a file.
+ * fix_part.h - the state of a fix that is being written (see design_fix.c), and helpers that search the file's lines.
+ *
+ * `i` is always an index into the unexpanded lines, and not a line number. A line is *kept* if the case that is being
+ * fixed has it. A step is *inline* if it follows a colon on the same line, as in `on ok: release leader`.
  */
 #ifndef FENCEPOST_LANGUAGE_FIX_PART_H
 #define FENCEPOST_LANGUAGE_FIX_PART_H
@@ -11,13 +14,13 @@ struct fixing {
     struct rewrite w;
     const struct scenario *expanded;
     const struct compiled *c;
-    uint32_t base; /* the case */
+    uint32_t base; /* the index of the case that is being fixed */
     struct gates_off off;
     struct fix_told *told;
-    enum edit edit;    /* under way */
-    uint32_t top;      /* the line at the margin, above the one under way */
-    bool old_only;     /* the new case is not to have the line under way */
-    uint32_t edits;    /* all of the fix */
+    enum edit edit;    /* the edit that is being applied */
+    uint32_t top;      /* the unindented line whose block has the current line */
+    bool old_only;     /* the new case must not get the current line */
+    uint32_t edits;    /* all edits of the fix, one bit each */
     bool *is_replaced; /* by line: the new case has a copy of it, or nothing, in its place */
     /* While lines are copied: the line of the file that the copies follow, and the indentation of the last copy. */
     uint32_t copy_after, copy_indent;
@@ -56,7 +59,7 @@ static inline bool is_step(const struct fixing *f, uint32_t i, const char *word)
            line_is_program(f->w.s, line_at(f, f->top));
 }
 
-/* In line i or below it. NULL: it is not there. */
+/* Finds the word in line i or the kept lines of its block. NULL: it is not there. */
 static inline const struct token *find_word(const struct fixing *f, uint32_t i, const char *word)
 {
     for (uint32_t k = i; k == i || k < line_at(f, i)->end; k++)
@@ -112,7 +115,7 @@ static inline uint32_t end_of(const struct fixing *f, uint32_t i)
     return line_at(f, i)->end > i ? line_at(f, i)->end : i + 1;
 }
 
-/* The number of the last of these lines that is no comment. */
+/* Returns the line number on which line i and its block end, without trailing comments. */
 static inline uint32_t last_number(const struct fixing *f, uint32_t i)
 {
     uint32_t last = end_of(f, i) - 1;
@@ -131,7 +134,7 @@ static inline uint32_t block_around(const struct fixing *f, uint32_t i, const ch
 }
 
 /* design_fix.c */
-void fix_tell(struct fixing *f, uint32_t i, const char *first, const char *second, const char *third);
+void fix_note_change(struct fixing *f, uint32_t i, const char *first, const char *second, const char *third);
 /* Applies the edits that add an option to a step to the copy of line i, which has just been written. */
 void fix_edit_copy(struct fixing *f, uint32_t i);
 

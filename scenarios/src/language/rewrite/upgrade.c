@@ -5,6 +5,8 @@
  *     fencepost 1                        fencepost 2
  *     case a without store-token holds   case a with lease-check holds
  *     at end: expect ...                 [a] at end: expect ...
+ *
+ * The edits keep the file's meaning under the new defaults, which syntax/defaults.c lists. A *gate* is a safeguard.
  */
 #include "scenarios/src/language/syntax/print.h"
 
@@ -25,9 +27,9 @@ static void add_edit(struct upgrade *u, const struct token *at, uint32_t column,
 
 /* A case line has three columns: its name, its clause, and its prediction. */
 struct case_line {
-    const struct token *name, *result; /* the second may be the end of the line */
+    const struct token *name, *result; /* `result` begins the prediction, or is the T_END */
     uint32_t name_end, end;            /* the columns behind the name, and behind the old clause */
-    const char *clause;                /* the new one */
+    const char *clause;                /* the new `without ... with ...` */
 };
 
 static void add_word(struct text *o, const char **before, const char *word)
@@ -37,7 +39,7 @@ static void add_word(struct text *o, const char **before, const char *word)
     *before = " ";
 }
 
-/* The old words behind `without`, or behind `with`, but for these gates. */
+/* Copies the words of the old clause ("with" or "without"), except for the gates in `dropped`. */
 static void add_old_words(struct text *o, const char **before, const struct upgrade *u, const struct case_line *l,
                           const char *clause, uint32_t dropped)
 {
@@ -51,7 +53,8 @@ static void add_old_words(struct text *o, const char **before, const struct upgr
     }
 }
 
-/* A gate that guards nothing is left as the line has it, unless a student's line may be what it guards. */
+/* Builds the clause for language 2. A gate without effect in this case stays as written, except in a lesson (to_mend),
+ * where the student may add a line that needs it. */
 static const char *new_clause(struct upgrade *u, const struct case_row *row, const struct case_line *l)
 {
     const uint32_t idle = row->to_mend ? 0 : row->idle, of_user = gates_of_user(u->s);
@@ -79,7 +82,7 @@ static struct case_line case_line_of(struct upgrade *u, uint32_t i)
     return l;
 }
 
-/* Where the predictions stood below each other, they do so again. */
+/* The columns of the new `case` lines. Predictions that were aligned stay aligned. */
 struct columns {
     bool aligned;
     uint32_t clause, result;
