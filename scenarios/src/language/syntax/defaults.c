@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * defaults.c - what a file gets without saying so. This is where languages 1 and 2 differ:
+ * defaults.c - the defaults of a file: which safeguards ("gates") are on, what `at end:` means, and `case today` if it
+ * has no case. The versions of the language, `fencepost 1` and `fencepost 2`, differ here:
  *
  *                                    language 1          language 2
  *     gates that the user supplies   on                  off
@@ -21,7 +22,8 @@ uint32_t gates_of_user(const struct scenario *s)
 
 /* --- what services lack ------------------------------------------------------------------------------ */
 
-/* The gates that the service of this line could have; 0: it declares no lock and no queue. */
+/* Returns the gates that can apply to the lock or queue of this line, or 0 for another line. Sets *lacks to the gates
+ * that this kind of service lacks. */
 static uint32_t service_of(const struct scenario *s, const struct line *line, uint32_t *lacks)
 {
     const struct token *t = line_start(s, line);
@@ -59,7 +61,8 @@ static uint32_t lacked_by_servers(const struct scenario *s, uint32_t case_index,
     return lacks;
 }
 
-/* The file's own [gate] has no answer where one service has the gate and another lacks it. */
+/* Rejects a filter [GATE] that is ambiguous, because one service has the gate and another lacks it. In a filter, the
+ * `value` of a gate's token is -1 - its number. */
 static void check_brackets(const struct scenario *s, const struct case_row *row, uint32_t unclear, struct diags *d)
 {
     for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++)
@@ -135,7 +138,7 @@ void imply_case(struct source *src, struct arena *a)
     }
     if (version == NONE32 || !token_is(&src->tokens.row[src->lines.row[version].first], "fencepost"))
         return;
-    /* Behind the title, where a finding writes it out. */
+    /* The line goes behind the title, which is where a file that a search writes has it. */
     uint32_t at = src->lines.row[version].end, number = src->lines.row[version].number;
     while (at < src->lines.n && src->lines.row[at].n == 0)
         at++;

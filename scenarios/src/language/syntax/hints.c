@@ -125,7 +125,7 @@ const struct other_term *other_term_find(const char *word)
     return NULL;
 }
 
-/* Elsewhere the word is a name, and any term may be one. */
+/* Whether a keyword was expected. Where a name was expected, a term from another system gets no hint. */
 static bool expects_keyword(const char *what)
 {
     char first[16];

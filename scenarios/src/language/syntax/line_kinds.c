@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * line_kinds.c - what kind of line this is, as far as its words alone tell.
+ * line_kinds.c - classifies lines and words from their tokens alone, before there is a symbol table.
+ *
+ * Few words are reserved (word_reserved()), so most keywords depend on their context. `sometimes:` begins an
+ * expectation, unless the file has a node called `sometimes`: then it begins that node's program. A name that the file
+ * declares wins, so that a new keyword breaks no existing file. A token is `glued` if no space follows it.
  */
 #include "scenarios/src/language/syntax/hints.h"
 #include "scenarios/src/language/syntax/tree.h"
@@ -50,7 +54,7 @@ static bool is_new_word_as_name(const struct scenario *s, const struct token *wo
            is_node_or_group(s, word);
 }
 
-/* Two declared names keep their meaning. Of the two words, only `of` needs a look. */
+/* Whether t begins the keywords `one of`. They could be two names only if the file declares the name `of`. */
 bool says_one_of(const struct scenario *s, const struct token *t)
 {
     if (!token_is(t, "one") || !token_is(t + 1, "of"))
@@ -97,6 +101,7 @@ bool is_operator(const struct token *t)
            !t->glued;
 }
 
+/* Whether the `[` at t begins an index, as in `votes[i]`, and not a computed name, as in `send[peer]`. */
 bool opens_index(const struct token *t)
 {
     static const char *const before_value[] = {"send",      "ping",    "promote", "demote", "attach", "configure",

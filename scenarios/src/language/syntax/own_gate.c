@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * own_gate.c - reads the lines `safeguard NAME "TEXT"`, before the cases, which name them.
+ * own_gate.c - reads `safeguard NAME "TEXT"`, which declares a safeguard ("gate") of the file's own.
+ *
+ * Such a safeguard is a switch for the lines that begin with `[NAME]` (see ../gate_names.h). The declarations are read
+ * before the `case` lines, which refer to them by `with` and `without`.
  */
 #include "scenarios/src/language/syntax/bounds.h"
 #include "scenarios/src/language/syntax/server_words.h"
@@ -68,7 +71,7 @@ void tree_read_gates(struct scenario *s, struct diags *d)
     }
 }
 
-/* No error: a found file may have lost every line that its gate marked. */
+/* This is only a warning, because shrinking may have removed every line that a gate marked. */
 void tree_warn_of_idle_gates(struct scenario *s)
 {
     for (uint32_t i = 0; i < s->own_gates.n; i++)

@@ -26,7 +26,7 @@ static void add_rule(struct scenario *s, const struct line *line, const struct t
     bool empty = true;
     if (built_in != NONE32)
         s->hidden_rules |= RULE_BIT(built_in);
-    /* These two judge only their own steps, which give the warning. */
+    /* For `agreement` and `assertion`, programs/requirement_steps.c warns, and only if their steps occur. */
     if (built_in != NONE32 && built_in != INV_AGREEMENT && built_in != INV_ASSERTION)
         diag_warn(&s->warnings, DIAG_WARNING, token_place(name),
                   "this rule replaces the built-in rule '%s'; rename it to have both judged", name->text);

@@ -9,7 +9,7 @@
 
 #define SITUATION_NAME 64
 
-/* Made at the first asking, and never changed. */
+/* Each name is built on first use, and never changes afterwards. */
 const char *situation_name(uint32_t cell)
 {
     static char name[SITUATION_CELLS][SITUATION_NAME];

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * usage.c - see usage.h. It reads the line's text and not its tokens, because the lexer may have refused the line.
+ * usage.c - guesses which statement a faulty line was meant to be. See usage.h.
+ *
+ * It splits the line's text into words itself, because the lexer may have refused the line. Colons divide the words
+ * into *clauses*. The first word of the clause with the error is looked up in the tables of words.h: an error at the
+ * end of `at 5s: crash` gets the usage of `crash`. A *term* is a word from other systems, with an example of how to say
+ * it here (hints.h).
  */
 #include "scenarios/src/language/syntax/usage.h"
 
@@ -80,7 +85,8 @@ static void split(const char *line, size_t n, struct line_words *out)
 
 /* --- what the line is about -------------------------------------------------------------------------------------- */
 
-/* For a clause that begins with no word of ours, such as `w1 pauses for 3s` or `inject latency`. */
+/* Looks for a fault or a term anywhere from word `from` on, also without the endings -s and -ed. This is for a clause
+ * that begins with no keyword, such as `w1 pauses for 3s` or `inject latency`. */
 static struct usage find_anywhere(const struct line_words *l, uint32_t from)
 {
     struct usage found = {0};

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * usage.h - gives an error the syntax and the example of the word that its line is about.
+ * usage.h - adds a usage hint to error messages: the syntax of the statement, and an example from words.h.
  */
 #ifndef FENCEPOST_LANGUAGE_USAGE_H
 #define FENCEPOST_LANGUAGE_USAGE_H
