@@ -76,14 +76,16 @@ static bool tests_for_none(const struct expr_op *first, uint16_t table, struct c
     return false;
 }
 
-/* Of the ops that a statement can have. */
+/* Whether the op pushes a value. Only the ops that can occur in a statement are listed. */
 static bool pushes(const struct expr_op *op)
 {
     return op->code == EX_CONST || op->code == EX_COLUMN || op->code == EX_CAPTURE || op->code == EX_NOW ||
            op->code == EX_SCAN || op->code == EX_SCAN_COLUMN;
 }
 
-/* The stack holds, for each value, a column that would make it NULL. in_where: else only its scans have a `where`. */
+/* Returns a column that can be `none` and reaches a `!=` or `not`, unless the expression also tests it for `none`. For
+ * each value, the stack holds a column that would make it NULL in SQL. If expr is not itself a `where` (in_where), only
+ * the conditions of its subqueries count. */
 static struct column_ref negated_column(const struct compile *c, uint32_t expr, uint16_t table, bool in_where)
 {
     struct column_ref stack[EXPR_STACK + 1] = {{0}};

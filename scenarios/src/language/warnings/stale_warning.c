@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * stale_warning.c - finds a `read` whose timeout is ignored, so that later steps take an earlier reading for its own.
+ * stale_warning.c - warns of a `read` whose timeout is ignored, so that later steps use an old value.
+ *
+ *     repeat:
+ *       read db/n as x
+ *       on timeout: go on      x keeps the value of the previous round,
+ *       write db/m x           and this step uses it
+ *
+ * Two searches of the control-flow graph decide, as for reaching definitions: an earlier read of the variable must
+ * reach this read, and the handler must reach a use, each without another assignment on the way.
  */
 #include <string.h>
 
@@ -10,27 +18,29 @@
 /* A search through the steps that can follow, for as long as a variable keeps its value. */
 struct trail {
     const struct compile *c;
-    uint32_t var, n_vars; /* a row has its columns behind it */
+    uint32_t var, n_vars; /* the variable, and the variables for its columns if it holds a row */
     struct worklist steps;
 };
 
 static bool is_read(const struct instr *k) { return step_is(k, READS_DATA) && k->var != NONE16; }
 
-/* `if done = 1: stop` does nothing with an old reading, or the loop would have ended when that was new. */
-static bool may_only_leave(const struct trail *t, const struct instr *k)
+/* Whether k is a test such as `if done = 1: stop`. An old value is harmless there: it would have ended the loop when it
+ * was new. */
+static bool is_loop_exit_test(const struct trail *t, const struct instr *k)
 {
     const struct instr *last = k->op == OP_UNLESS ? &t->c->code.row[k->jump - 1] : NULL;
     return last != NULL && (last->op == OP_STOP || step_is_jump(last, JUMP_BREAK));
 }
 
-/* Goes on from the steps that were added. It follows no failure, and so takes a later read to work. */
+/* Marks all steps that the worklist reaches until the variable is set. It enters no handlers, so it assumes that later
+ * reads succeed. */
 static void trail_follow(struct trail *t)
 {
     for (uint32_t pc; worklist_take(&t->steps, &pc);) {
         const struct instr *k = &t->c->code.row[pc];
         if (k->var == t->var)
             continue;
-        if (may_only_leave(t, k))
+        if (is_loop_exit_test(t, k))
             worklist_add(&t->steps, k->jump);
         else
             worklist_add_successors(&t->steps, t->c->code.row, pc);
@@ -51,7 +61,7 @@ static bool step_uses(const struct trail *t, const struct instr *k)
     bool uses = expr_uses(t, k->expr);
     for (uint32_t i = captures.first; i < captures.first + captures.n; i++)
         uses = uses || expr_uses(t, t->c->captures.row[i]);
-    return uses && !may_only_leave(t, k);
+    return uses && !is_loop_exit_test(t, k);
 }
 
 /* Where `on timeout: go on` leads, or the same for any failure; NONE32: the step has no such line. */
@@ -75,7 +85,7 @@ static bool has_earlier_reading(struct trail *t, uint32_t read)
     return t->steps.reached[read];
 }
 
-/* NULL: there is none. */
+/* Returns a step behind the handler that uses the variable's old value, or NULL. */
 static const struct instr *use_after(struct trail *t, uint32_t handler)
 {
     memset(t->steps.reached, 0, t->c->code.n);

@@ -11,7 +11,7 @@ static struct place place_of_line(const struct compile *c, uint32_t number)
     return token_place(line_start(c->s, source_line(&c->s->src, number)));
 }
 
-static bool has_marks(const struct compile *c, const struct line *line)
+static bool line_has_filter(const struct compile *c, const struct line *line)
 {
     return line_token(c->s, line, 0)->kind == T_OPEN;
 }
@@ -25,11 +25,12 @@ static bool has_word(const struct compile *c, const struct line *head, const cha
     return false;
 }
 
-/* With a mark such as `[today]`, the steps below are there for the other cases. */
+/* Whether control never passes this line in any case. A line with a filter such as `[today]` does not count: the steps
+ * after it are there for the other cases. */
 static bool never_goes_on(const struct compile *c, const struct line *line)
 {
     const struct token *t = line_start(c->s, line);
-    if (t->origin != 0 || has_marks(c, line))
+    if (t->origin != 0 || line_has_filter(c, line))
         return false;
     if (token_is(t, "repeat"))
         return (t[1].kind == T_COLON || token_is(&t[1], "every")) && !has_word(c, line, "break");

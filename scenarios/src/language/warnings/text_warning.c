@@ -52,7 +52,7 @@ void collect_names(struct compile *c)
             add_text(checks, &checks->node_names, name_text(c, s->name));
     if (c->out->model.served == NULL)
         return;
-    for (uint32_t i = 0; i < SERVED_ANSWER; i++) /* what requests bring */
+    for (uint32_t i = 0; i < SERVED_ANSWER; i++) /* the kinds of request of `served by` */
         add_text(checks, &checks->possible_texts, name_text(c, c->out->model.served->kind_name[i]));
     for (uint32_t i = 0; i < c->registers.n; i++)
         add_text(checks, &checks->possible_texts, name_text(c, c->registers.row[i].name));
@@ -85,7 +85,7 @@ static void warn_of_text(const struct scenario *s, struct checks *checks, const 
         return;
     const struct line *line = source_line(&s->src, x->place.line);
     for (uint32_t i = 0; line != NULL && line_reads_nodes(line_start(s, line)) && i < s->cases.n; i++)
-        if (line_kept(s, line, i, s->cases.row[i].off)) /* such an invariant may hold for no good reason */
+        if (line_kept(s, line, i, s->cases.row[i].off)) /* the typo may make this invariant hold vacuously */
             diag_note_misread(checks->warnings, i, x->place.line);
     const char *problem = x->with_node ? "no node is named" : "no line sets anything to";
     const char *near = nearest_word(x->text, strlen(x->text), possible->text.row, possible->text.n);

@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * warnings.c - finds lines of a compiled case that are valid, but test less than their author thinks.
+ * warnings.c - the linter: finds lines of a compiled case that are valid, but test less than their author thinks.
+ *
+ * find_warnings(), at the end, runs for each case that has no errors. It calls the independent checks of this file and
+ * of the others in this folder. To avoid false alarms, many checks skip:
+ *
+ *  - generated lines (`origin != 0`), which the user did not write;
+ *  - a line that another case may need;
+ *  - a case whose safeguards ("gates") were switched from outside the file, which gates_same() tells.
+ *
+ * *Idle* means "without effect" here.
  */
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +21,8 @@
 
 /* --- a table of jobs or locks without `as` ---------------------------------------------------------- */
 
-/* What the programs do with a table. Names are NULL where no statement shows them. */
+/* Evidence that a table is used as a lock or queue. The built-in rules check it only if it says `as lock` or `as
+ * queue`, so a note suggests that line, with guessed columns. A name is NULL if no statement shows it. */
 struct usage {
     bool changed, claimed;
     const char *owner, *until, *state; /* columns that are set to `me`, to `now + ...`, and to a text */
@@ -24,7 +34,7 @@ struct usage {
 #define UNTIL_WORDS "until expires expiry expiration deadline"
 #define CLAIM_COLUMNS "locked_by locked-by claimed_by claimed-by leased_by leased-by"
 
-/* arg NONE32: any. */
+/* Whether the expression has an op with this code and arg. An arg of NONE32 matches any. */
 static bool expr_has(const struct compile *c, uint32_t expr, enum expr_code code, uint32_t arg)
 {
     for (; expr != NONE32 && c->exprs.row[expr].code != EX_END; expr++)
@@ -164,7 +174,7 @@ static const struct token *word_within(const struct scenario *s, const struct li
     return NULL;
 }
 
-/* Whoever writes 0s means "already over". */
+/* Whether a time lies before the wall clock's start. 0s does not count, because it means "already over" on purpose. */
 static bool is_before_start(struct value time) { return time.tag == TAG_NS && time.v > 0 && time.v < WALL_START; }
 
 static bool sets_time_before_start(const struct model_plan *p, const struct instr *k, uint32_t column)
@@ -242,7 +252,8 @@ static bool are_nodes(const struct compile *c, struct ids processes)
     return processes.n > 0;
 }
 
-/* A search would call such a fault harmless. Only a ping or a `send` goes from node to node. */
+/* Warns of a network fault between nodes that never talk, which a search would call harmless. Only a ping or a `send`
+ * goes from node to node. */
 static void warn_of_silent_link(struct compile *c, const struct fault_plan *f)
 {
     uint16_t hits = fault_table[f->kind].hits;
@@ -258,7 +269,7 @@ static void warn_of_silent_link(struct compile *c, const struct fault_plan *f)
               "not the node on which that service runs");
 }
 
-/* Cases share their faults, and one of several may well lack the handler. */
+/* Only a file with one case gets this warning: cases share their faults, and some may lack the handler on purpose. */
 static void warn_of_unhandled_timeout(struct compile *c, const struct fault_plan *f)
 {
     if (!fault_hits(f, HITS_EFFECT) || c->s->cases.n > 1 || !gates_same(c->off, c->s->cases.row[0].off))
@@ -310,7 +321,7 @@ static void warn_of_idle_fault(struct compile *c, const struct fault_plan *f)
 
 /* --- a node on a protocol's server ------------------------------------------------------------------------ */
 
-/* Released versions let a program run on that server in this way, so the two stay one machine. */
+/* Warns of a node with the default name of a protocol's server. They are one machine, which existing files rely on. */
 static void warn_of_shared_server(struct compile *c, const struct runner *runner)
 {
     const char *name = name_text(c, symbol_at(c, runner->symbol)->name);
@@ -429,7 +440,7 @@ static const struct line *step_above(const struct scenario *s, const struct line
     return NULL;
 }
 
-/* Such steps can share a handler, as [fixed] and [-fixed] do. */
+/* Whether no case has both steps, as with [fixed] and [-fixed]. Such steps can share a handler. */
 static bool are_alternatives(const struct scenario *s, const struct line *a, const struct line *b)
 {
     for (uint32_t i = 0; i < s->cases.n; i++)
@@ -463,7 +474,7 @@ static bool starts_as_zero(const struct model_plan *p, const struct table_plan *
     return false;
 }
 
-/* No step evaluates `alive`, so no step can fail with its error. */
+/* Warns of a division by zero in a table's `alive`. No step evaluates that condition, so no run reports the error. */
 static void warn_of_zero_divisor(struct compile *c, const struct table_plan *t)
 {
     const struct model_plan *p = &c->out->model;
