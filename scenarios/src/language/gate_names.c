@@ -12,7 +12,7 @@ const char *gate_name(const struct own_gates *own, uint32_t gate)
     return gate < GATES ? gate_table[gate].name : own->name[gate - GATES];
 }
 
-/* The file's own come first, so that a gate which a later version adds changes no old file. */
+/* The file's own gates are searched first, so that a new built-in gate changes no existing file. */
 int32_t gate_find(const struct own_gates *own, const char *name)
 {
     for (uint32_t gate = GATES + own->n; gate-- > 0;)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * gate_names.h - the names and numbers of gates: the built-in ones, then those that a file declares.
+ * gate_names.h - the names and numbers of *gates*. A gate is a safeguard, such as `store-token`, that a case switches
+ * on by `with` and off by `without`. The built-in gates come first, and then those that a file declares.
  *
  * A file's own gates are numbered from GATES on, in the order of their lines. They only choose which lines a case
  * keeps, so the model knows nothing of them.
@@ -16,7 +17,7 @@
 enum { GATES_MAX = GATES + OWN_GATES_MAX };
 _Static_assert(GATES_MAX < 32, "a set of gates is a uint32_t");
 
-/* Which gates are off, a bit each. The two differ where a lock or queue lacks a gate that the case does not name. */
+/* Which gates are off, one bit each. `any` and `all` differ if a service lacks a gate that the case does not name. */
 struct gates_off {
     uint32_t any;       /* for at least one service */
     uint32_t all;       /* for every service */
@@ -34,7 +35,7 @@ static inline struct gates_off gate_flipped(struct gates_off off, uint32_t gate)
 }
 static inline bool gates_same(struct gates_off a, struct gates_off b) { return a.any == b.any && a.all == b.all; }
 
-/* It holds no pointers, so a copy may outlive the file. */
+/* The gates that a file declares. The struct has no pointers, so a copy may outlive the file. */
 struct own_gates {
     uint32_t n;
     uint32_t built_in; /* GATES_OF_REPLICAS in a file with replicas, else 0 */
@@ -42,11 +43,11 @@ struct own_gates {
 };
 
 const char *gate_name(const struct own_gates *own, uint32_t gate);
-/* -1: there is none. It also finds a built-in gate that the file cannot use. */
+/* Returns the gate's number, or -1. It also finds a built-in gate that the file cannot use: see gate_exists(). */
 int32_t gate_find(const struct own_gates *own, const char *name);
 /* The number of the new gate. -1: there is no room, or the name is too long. */
 int32_t gate_add(struct own_gates *own, const char *name);
-/* What `without all` takes away, a bit each. */
+/* All gates that the file can use, one bit each. `without all` switches these off. */
 uint32_t gates_all(const struct own_gates *own);
 /* Puts the names of these gates into `names`, and returns their number. */
 uint32_t gates_list(const struct own_gates *own, uint32_t gates, const char **names);

@@ -1,4 +1,7 @@
-/* SPDX-License-Identifier: MIT */
+/* SPDX-License-Identifier: MIT
+ *
+ * expand_test.c - the expansion of `for` and of protocols: its results, its errors, and failed allocations.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
