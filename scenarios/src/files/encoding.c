@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * encoding.c - see encoding.h.
+ * encoding.c - decodes text files, and edits them in their own encoding. See encoding.h.
+ *
+ * An edit gives a line and column of the decoded text, where a column is a byte of UTF-8. file_edited() walks the
+ * original code units, and counts the position that each has after decoding. It copies the units outside the edits
+ * unchanged, and encodes only the new text. So pass_unit() must count lines as normalize() produces them.
  */
 #include "scenarios/src/files/encoding.h"
 
@@ -52,7 +56,7 @@ static size_t put_utf8(unsigned char *out, uint32_t code)
     return length;
 }
 
-/* NULL: no memory. */
+/* Converts UTF-16 or UTF-32. Two bytes of input give at most three of output. NULL: no memory. */
 static char *to_utf8(const char *in, size_t *n, const struct encoding *e)
 {
     unsigned char *out = calloc(*n / 2 * 3 + 2, 1);
@@ -153,6 +157,7 @@ static void find_line_end(struct editing *x)
     x->line_end = x->cr ? "\r" : crs > 0 ? "\r\n" : "\n";
 }
 
+/* Advances by one code unit, and outputs it if `copy`. Each half of a surrogate pair counts as two bytes of UTF-8. */
 static void pass_unit(struct editing *x, bool copy)
 {
     unsigned char utf8[4];

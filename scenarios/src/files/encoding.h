@@ -11,7 +11,7 @@
 /* Like file_read(), but drops a byte order mark, converts UTF-16 and UTF-32, and turns CRLF and CR into LF.
  * A damaged character stays invalid, so that the lexer can name its line and column. */
 enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int *error);
-/* The same of bytes that were read already. malloc'd; NULL: no memory. */
+/* Decodes bytes that were read already, in the same way, and updates *n. The result is malloc'd; NULL: no memory. */
 char *file_decoded(const char *bytes, size_t *n);
 /* The bytes of a file with these edits, in its encoding and with its line ends. malloc'd; NULL: no memory. */
 char *file_edited(const char *bytes, size_t *n, const struct text_edits *edits);

@@ -17,7 +17,7 @@ static int sync_file(int fd)
 {
     while (fsync(fd) != 0)
         if (errno != EINTR)
-            return errno == EINVAL ? 0 : errno; /* some file systems cannot */
+            return errno == EINVAL ? 0 : errno; /* EINVAL: this file system has no fsync */
     return 0;
 }
 
@@ -33,7 +33,8 @@ static int put_all(int fd, const char *bytes, size_t n)
     return 0;
 }
 
-/* O_EXCL, so that neither a user's file nor the target of a link is ever written over. */
+/* Creates the temporary file, and puts its path into `part`. O_EXCL protects a user's file, and the target of a
+ * link. */
 static int open_part(const char *folder, mode_t mode, char part[PLACE_BYTES])
 {
     int fd = -1;
@@ -46,14 +47,14 @@ static int open_part(const char *folder, mode_t mode, char part[PLACE_BYTES])
     return fd;
 }
 
-/* Only root can give a file away. Anybody else keeps at least its group, if they belong to that. */
+/* Only root can set the owner, so other users try to keep the group. If that fails too, the group loses its access. */
 static int keep_owner_and_mode(int fd, const struct stat *old)
 {
     bool has_group = fchown(fd, old->st_uid, old->st_gid) == 0 || fchown(fd, (uid_t)-1, old->st_gid) == 0;
     return fchmod(fd, old->st_mode & (has_group ? 07777 : 0707)) == 0 || errno == EPERM ? 0 : errno;
 }
 
-/* So that the new name, too, is there after a power cut. Not every system can; what was written is whole anyway. */
+/* Makes the rename survive a power cut. Errors are ignored: not every system can do this, and the file is complete. */
 static void sync_folder(const char *folder)
 {
     int fd = open(folder[0] == '\0' ? "." : folder, O_RDONLY | O_CLOEXEC);
@@ -63,7 +64,8 @@ static void sync_folder(const char *folder)
     (void)close(fd);
 }
 
-/* An empty file reserves a new name first. link() would do both at once, but not every file system has it. */
+/* Renames `part` to `path`. With is_new, an empty file reserves the name first, so that no other file is replaced.
+ * link() would do both at once, but not every file system has it. */
 static int give_name(const char *part, const char *path, bool is_new)
 {
     int fd = is_new ? open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600) : -1;
@@ -113,7 +115,7 @@ int file_write(const char *path, const char *bytes, size_t n, enum file_writing 
         return ENAMETOOLONG;
     (void)snprintf(folder, slash == NULL ? 1 : (size_t)(slash - path) + 2, "%s", path);
     (void)sigfillset(&all);
-    (void)sigprocmask(SIG_BLOCK, &all, &before); /* Ctrl-C waits for this one file, or it would leave half of it */
+    (void)sigprocmask(SIG_BLOCK, &all, &before); /* Ctrl-C must not leave the temporary file behind */
     int error = write_and_rename(folder, path, bytes, n, how);
     (void)sigprocmask(SIG_SETMASK, &before, NULL);
     return error;
