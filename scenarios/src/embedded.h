@@ -36,6 +36,6 @@ EMBED_FOLDER(lessons, "../lessons"); /* grading needs the originals, and a stude
 EMBED_FOLDER(starters, "../start");  /* for `fencepost new` */
 EMBED_FOLDER_OF(cluster_files, "real/clusters", "sh");
 EMBED_FOLDER(protocol_files, "../protocols");
-EMBED_FOLDER(released_protocols, "../protocols/released"); /* the old text of those that were corrected */
+EMBED_FOLDER(released_protocols, "../protocols/released"); /* earlier texts of corrected protocols */
 
 #endif

@@ -23,7 +23,7 @@ void text_bytes(struct text *t, const void *bytes, size_t n);
 void text_add(struct text *t, const char *string);
 void text_char(struct text *t, char c);
 void text_repeat(struct text *t, char c, size_t n);
-void text_digits(struct text *t, uint64_t v, unsigned least); /* decimal, padded with zeros to at most 20 digits */
+void text_digits(struct text *t, uint64_t v, unsigned least); /* decimal, zero-padded to `least` <= 20 digits */
 void text_u64(struct text *t, uint64_t v);
 void text_hex64(struct text *t, uint64_t v); /* always 16 digits */
 
