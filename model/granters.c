@@ -9,7 +9,7 @@
 #include "model/queries/query.h"
 #include "model/tables/statement.h"
 
-/* The first key of a lock per key speaks for all of them, as a table does for its rows. */
+/* A lock with keys is compiled into consecutive locks named NAME/KEY. The first of them is the granter of all. */
 static uint32_t first_key_of(const struct model_plan *p, uint32_t lock)
 {
     const char *const *names = p->sim->names->text, *name = names[p->locks[lock].name];

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * node_state.c - the abstract state of nodes that send messages: what each knows, in relation to the others.
+ * node_state.c - a coarse hash of the state of nodes that send messages. This *abstract state* guides the fuzzer, as
+ * coverage does.
  *
  * Their steps say little, because each node nearly always waits in a `receive`. What tells a dangerous state from a
  * harmless one is in the `my.` variables: one node is a term behind, or has accepted a value that the others lack.
