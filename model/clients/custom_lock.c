@@ -28,6 +28,7 @@
 
 /* --- into a section, and out of it ------------------------------------------------------------------ */
 
+/* Finds the OP_RETURN of a section, whose `jump` is the section's first step. m->returns caches the result. */
 static const struct instr *return_of(const struct m *m, uint16_t client, uint16_t lock, enum lock_section section)
 {
     uint32_t *known = &m->returns[(client * m->p->n_locks + lock) * (SECTION_RELEASE + 1) + section];
@@ -53,7 +54,7 @@ bool section_only_tries(const struct m *m, uint16_t client)
            section_caller(m, client)->acquire_mode == ACQUIRE_TRY;
 }
 
-static void break_step_off(struct m *m, uint16_t client)
+static void abort_current_step(struct m *m, uint16_t client)
 {
     uint8_t flags = m->clients[client].stage == STAGE_ENDED ? 0 : client_instr(m, client)->flags;
     if (flags & STEP_IN_SECTION && flags & STEP_IN_TRANSACTION)
@@ -69,17 +70,17 @@ static void enter(struct m *m, uint16_t client, uint16_t lock, enum lock_section
         run->caller = m->clients[client].pc - m->p->clients[client].code;
     run->lock = lock;
     run->section = (uint8_t)section;
-    break_step_off(m, client);
+    abort_current_step(m, client);
     bool resigns = section == SECTION_RENEW && hold_of(m, principal(m, client), lock)->resigns;
     client_go_to(m, client, return_of(m, client, lock, resigns ? SECTION_RELEASE : section)->jump);
 }
 
-/* A program is at the calling step again, and a keeper is idle. */
+/* Leaves the section. A program returns to its `acquire` or `release`, and a keeper becomes idle. */
 static void leave(struct m *m, uint16_t client)
 {
     struct client_state *c = &m->clients[client];
     ASSERT(in_section(m, client));
-    break_step_off(m, client);
+    abort_current_step(m, client);
     c->pc = m->p->clients[client].code + m->sections[client].caller;
     c->stage = m->sections[client].section == SECTION_RENEW ? STAGE_ENDED : STAGE_ACT;
     m->sections[client] = (struct section_run){0};
@@ -87,7 +88,8 @@ static void leave(struct m *m, uint16_t client)
 
 /* --- acquire and release ---------------------------------------------------------------------------- */
 
-/* The inner steps need the thread's own timer for their `within`. No renewal of a custom lock uses this one. */
+/* The timer for the `within` of the whole `acquire` or `release`. The section's steps need the thread's own timer, so
+ * this borrows `retry_timer`, which a custom lock does not use otherwise. */
 static uint32_t *limit_timer(const struct m *m, uint16_t client, uint16_t lock)
 {
     return &holding_of(m, client, lock)->retry_timer;
@@ -112,7 +114,7 @@ void custom_left(struct m *m, uint16_t client)
         timer_stop(m, limit_timer(m, client, k->lock));
 }
 
-/* Whether the `acquire` under way asks a server that counts for a lock that the thread holds. */
+/* Whether this `acquire` re-enters a lock that the thread holds, and whose server counts the entries. */
 static bool is_nested(const struct m *m, uint16_t client, const struct instr *k)
 {
     return m->p->locks[k->lock].counted == COUNTED_BY_SERVER && holding_covers(m, client, k);
@@ -241,22 +243,22 @@ void custom_stop_renewal(struct m *m, uint16_t keeper, uint16_t lock)
 
 /* --- clients that come to `hold` late --------------------------------------------------------------- */
 
-static ns slept_ever(const struct m *m, uint16_t client)
+static ns time_suspended(const struct m *m, uint16_t client)
 {
     return client_clock(m, client, CLOCK_BOOTTIME) - client_clock(m, client, CLOCK_MONOTONIC);
 }
 
-static ns slept_in_lease(const struct m *m, uint16_t client)
+static ns suspended_in_lease(const struct m *m, uint16_t client)
 {
     const struct section_run *run = &m->sections[client];
-    return run->begun ? slept_ever(m, client) - run->slept_before : 0;
+    return run->begun ? time_suspended(m, client) - run->slept_before : 0;
 }
 
 void section_sends(struct m *m, uint16_t client)
 {
     struct section_run *run = &m->sections[client];
     if (run->read) {
-        run->slept_before = slept_ever(m, client);
+        run->slept_before = time_suspended(m, client);
         run->read = 0;
         run->begun = 1;
     }
@@ -275,9 +277,10 @@ static bool is_answered(const struct m *m, uint16_t client)
     return m->sections[client].asked && (call == NONE16 || m->calls[call].answer != ANS_NONE);
 }
 
-/* Another client may have got the lock before this one, and be slow to say so. Its token is then the older one.
- * If it comes too late for a grant, its writes are older than those of every grant from now on.
- * All such clients get one number, because nothing tells their order. */
+/* Called when `client` reaches `hold`. Another client may have won the lock earlier, and be slow to reach its own
+ * `hold`: it is *overtaken*, and has the older token. If it comes too late for a grant, its writes must count as older
+ * than those of all later grants, so it gets its grant number now. All such clients get the same number, because
+ * nothing tells their order. */
 static void overtake_others(struct m *m, uint16_t client, uint16_t lock)
 {
     const uint32_t grants = m->grants[lock];
@@ -290,7 +293,7 @@ static void overtake_others(struct m *m, uint16_t client, uint16_t lock)
         if (overtaken && !plan->tokenless)
             run->overtaken = 1;
         if (holding_of(m, i, lock)->given != 0 ||
-            !((overtaken && plan->holds_late) || time_before(m->s, 0, slept_in_lease(m, i))))
+            !((overtaken && plan->holds_late) || time_before(m->s, 0, suspended_in_lease(m, i))))
             continue;
         m->grants[lock] = grants;
         holding_given(m, i, lock);
@@ -299,7 +302,7 @@ static void overtake_others(struct m *m, uint16_t client, uint16_t lock)
 
 /* --- how a section ends ----------------------------------------------------------------------------- */
 
-/* The program hears of the network's errors as they are. Any other means that the protocol said no. */
+/* Maps a section's error to the program's. Errors of the network pass through, and any other becomes `no`. */
 static enum error outer_error(enum error e, enum error no)
 {
     return e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_READ_ONLY ? e : no;
@@ -336,7 +339,8 @@ void act_return(struct m *m, uint16_t client, const struct instr *k)
         section_failed(m, client, ERR_REFUSED);
 }
 
-/* False: an error of the scenario was noted. A lock without tokens still numbers its grants. */
+/* Computes the token of a `hold`, or fails the run and returns false. A lock without tokens still numbers its
+ * grants. */
 static bool token_to_hold(struct m *m, uint16_t client, const struct instr *k, int64_t *token)
 {
     bool renews = m->sections[client].section == SECTION_RENEW;
@@ -424,7 +428,7 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
         return;
     }
     bool is_over = !time_before(m->s, 0, length.v);
-    ns covered = is_over ? 0 : length.v - slept_in_lease(m, client);
+    ns covered = is_over ? 0 : length.v - suspended_in_lease(m, client);
     if (k->duration > 0)
         section_holds(m, client, k, time_earlier(m->s, covered, k->duration), k->duration);
     else if (is_over && !k->holds_anyway)
@@ -450,7 +454,7 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
     ASSERT(m->p->has_custom);
     hash_word(h, (uint64_t)run->caller << 32 | (uint64_t)run->lock << 16 | (uint64_t)run->section << 8 | run->error);
     hash_word(h, in_section(m, client) ? m->clients[client].lost : 0);
-    hash_word(h, time_word(m->s, slept_in_lease(m, client)) << 2 | (uint64_t)run->read << 1 | run->begun);
+    hash_word(h, time_word(m->s, suspended_in_lease(m, client)) << 2 | (uint64_t)run->read << 1 | run->begun);
     hash_word(h, (uint64_t)run->asked << 1 | run->overtaken);
     for (uint16_t lock = 0; lock < m->p->n_locks; lock++) {
         if (!is_custom(m->p, lock))

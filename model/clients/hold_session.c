@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * hold_session.c - `hold while SESSION`: the grant ends when the server ends the session, and the holder believes in it
- * for as long as it trusts the session.
+ * hold_session.c - a custom lock (custom_lock.h) that is tied to a session by `hold while SESSION`, as in etcd or
+ * ZooKeeper.
  *
- * The session may be over before a slow client comes to `hold`. That client believes, but the rules see no grant.
- * Of a `counted` lock, only the first `acquire` and the last `release` run a section and show in the trace.
+ * The grant ends when the server ends the session. The holder believes that it has the lock for as long as it trusts
+ * the session (model/tables/session.h). The session may be over before a slow client reaches `hold`. That client then
+ * believes that it has the lock, but the rules see no grant.
+ *
+ * A `counted` lock is re-entrant: only the first `acquire` and the last `release` run the protocol, and show in the
+ * trace.
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * idle_polls.c - see idle_polls.h.
+ * idle_polls.c - skips the idle rounds of polling loops. idle_polls.h has the idea. Each thread is in one of four
+ * phases:
+ *
+ *     POLL_IDLE     the round has changed nothing so far. If it ends so, polls_skip() lengthens the sleep
+ *     POLL_BUSY     something has changed, so the next sleep has its written length
+ *     POLL_SKIPS    the thread is in a lengthened sleep
+ *     POLL_ROUSED   a timer has ended that sleep, so the next round counts as busy
+ *
+ * Changes of data are detected by hashing it before and after each event.
  */
 #include "model/clients/idle_polls.h"
 
@@ -42,7 +50,7 @@ static void wake(struct m *m, uint16_t client, enum poll_phase next)
     }
 }
 
-/* process NONE16: all of them. */
+/* Wakes the threads of a process, or with NONE16 those of all processes. */
 static void wake_threads(struct m *m, uint16_t process, enum poll_phase next)
 {
     for (uint16_t i = 0; i < (uint16_t)m->p->n_clients; i++)
@@ -102,8 +110,8 @@ static void note_approximation(const struct m *m, uint16_t client, ns period)
     }
 }
 
-/* After a long gap, `repeat every` counts its rounds from now on. Its old multiples would split the lengths of a fault
- * at each round again. */
+/* After a long gap, `repeat every` counts its rounds from now on. If it kept its old phase, a search would again have
+ * to distinguish the lengths of a fault by the round in which they end. */
 static void restart_rounds(struct m *m, uint16_t client, const struct instr *k)
 {
     struct var_state *last = client_variable(m, client, k->var);

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * named.c - values that are names: `ping [row.owner]`, `write db/[me] 1`.
+ * named.c - resolves a name that is computed at run time: the process of `ping [row.owner]`, or the key of `write
+ * db/[me] 1`.
+ *
+ * Both functions return NONE16 after they have failed the step or the run, so the caller only has to return.
  */
 #include "model/clients/client_part.h"
 #include "model/queries/expr.h"

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * node_actions.h - what the steps of this folder share with nodes in C (model/native/).
+ * node_actions.h - the interpreter's primitives that nodes in C (model/native/) use too, so that both produce the same
+ * events.
+ *
+ * A step that others can see first calls client_before(), where a fault may strike, and stops if that returns false. It
+ * then acts, and records its event with client_record().
  */
 #ifndef FENCEPOST_MODEL_NODE_ACTIONS_H
 #define FENCEPOST_MODEL_NODE_ACTIONS_H

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * served.c - see served.h.
+ * served.c - translates between a client's calls and the messages of the nodes that serve them. See served.h.
+ *
+ *     served_send() -> served_taken() -> served_reply() -> served_hear()
+ *     client           server            server            client
+ *
+ * The requests in the journal have two indexes: skip links by id (served_find()), and a tree of the writes by key and
+ * value (served_writes_of()).
  */
 #include "model/clients/served.h"
 
@@ -25,7 +31,8 @@ struct served_request *served_find(const struct m *m, int64_t id)
     return q;
 }
 
-/* A digital search tree. Equal words can have different numbers, so only the key spreads those. */
+/* A digital search tree, in which the bits of a hash choose the path. Equal texts and names can have different ids, so
+ * for those only the key is hashed. */
 uint32_t *served_writes_of(const struct m *m, uint16_t reg, struct value v)
 {
     uint32_t *link = &m->served->writes;
@@ -260,7 +267,7 @@ const struct served_request *served_unanswered(const struct m *m)
 
 /* --- the client hears -------------------------------------------------------------------------------- */
 
-/* Beside another holder, a grant breaks single-grant. Which of the two the server made first is then not known. */
+/* A grant while another client holds the lock breaks single-grant. This notes that the order of the two is unknown. */
 static void note_rival(struct m *m, uint16_t owner, uint16_t lock)
 {
     const uint16_t holder = m->locks[lock].lease.holder;
@@ -268,7 +275,7 @@ static void note_rival(struct m *m, uint16_t owner, uint16_t lock)
         hold_overtaken(m, owner, lock);
 }
 
-/* False: the lease is over already. */
+/* Records the grant or renewal for the rules. Returns false if the lease is over already. */
 static bool hold(struct m *m, const struct call *c, int64_t token)
 {
     const uint16_t owner = principal(m, c->client);
@@ -318,7 +325,7 @@ void served_hear(struct m *m, const struct message *reply)
     const bool has_lease = kind != SERVED_REFUSAL && (c->kind == REQ_ASK || c->kind == REQ_RENEW) &&
                            hold(m, c, value.v);
     if (c->kind == REQ_ASK && !has_lease && !(c->flags & CALL_TRY && kind == SERVED_REFUSAL)) {
-        c->reply[REPLY_ID] = 0; /* at its timer it asks anew */
+        c->reply[REPLY_ID] = 0; /* the retry timer will send a new request */
         return;
     }
     struct message msg = {.kind = MSG_ANSWER, .call = q->slot, .what = reply->what, .tags = ANS_OK};

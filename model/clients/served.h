@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * served.h - the clients of a lock or store that the user's nodes serve, and what they see.
+ * served.h - `served by`: the user's own nodes implement a lock or store, and ordinary clients test it as a black box.
+ *
+ * A client's call becomes a message to one of those nodes, and the reply becomes the call's answer. Requests are kept
+ * in the *journal*, an append-only buffer in which a *place* is a byte offset, and 0 means none.
  *
  *  1. Without an answer, a client sends the same request, with the same id, to the next server.
  *  2. A lease counts from the first sending, on the client's clock. A grant that comes later than that is thrown away.
@@ -16,11 +19,11 @@
 
 struct served_request {
     uint32_t id, previous; /* ids count from 1; the place of the request before it */
-    uint16_t kind, slot;   /* enum served_kind; of its call */
+    uint16_t kind, slot;   /* enum served_kind; the index of its call */
     bool is_heard, is_redirected;
     uint16_t server; /* the thread that has confirmed it */
-    /* Moments, which only give an order: it was first sent; a server first took it; one first said yes, or for a
-     * read, last did before its client heard it. 0: not yet. */
+    /* Logical timestamps, or 0 for "not yet". sent: the first sending. taken: a server first took it from its mailbox.
+     * done: the first positive reply, or for a read the last one before its client heard it. */
     uint32_t sent, taken, done;
     /* 1 + the index of an event: its first message; its `serves`; the answer that its client took. */
     uint32_t sent_record, done_record, heard_record;
@@ -30,9 +33,10 @@ struct served_request {
     bool is_excused; /* it would break a rule, but for what it may have replaced */
     union {
         struct call call; /* as it was sent. Where a built-in store has the version of a read, this has its id */
-        struct {          /* in the room of its unused `reply`, so that the journal holds more requests */
+        struct {          /* overlays the call's unused `reply`, so that the journal holds more requests */
             unsigned char sent_part[offsetof(struct call, reply)];
-            uint32_t skip;                  /* the place of the request whose id lacks the lowest bit of this id */
+            /* the place of the request with the id `id & (id - 1)`, for served_find() */
+            uint32_t skip;
             uint32_t child[2], same_value;  /* of a write: see served_writes_of() */
             uint32_t next_series, subsumes; /* of a confirmed write or fence: see served_rules.c */
             uint32_t newer_grant, rival;    /* when a server first took the write: see write_rules.h */

@@ -1,18 +1,23 @@
 /* SPDX-License-Identifier: MIT
  *
- * served_rules.c - what clients know of the order of a served store's writes. write_rules.h says what breaks a rule.
+ * served_rules.c - checks the writes of a `served by` store from the outside, as a history checker does. See served.h.
  *
- * Nobody sees when such a store commits, and its answers may leave in any order. So two writes are compared only if one
- * of these shows which came first:
+ * Nobody sees when such a store commits, and its answers may leave in any order. A write is *taken* when a server first
+ * receives it, and *confirmed* when a server answers yes or a read shows its value. Two writes are compared only if one
+ * of these facts shows which came first:
  *
- *  1. One was confirmed before any server had taken the other.
+ *  1. One was confirmed before the other was taken.
  *  2. They have the same key, and the server has given them versions.
  *  3. A read began after one was confirmed, and got a value that only the other has written.
  *
- * Only the second trusts the server, and it never overrules the others. So wrong versions hide nothing that they show.
+ * Only the second fact trusts the server, and it never overrules the others, so wrong versions cannot hide a violation
+ * that those show. judge_pair() passes each ordered pair to the rules (model/judge/write_rules.h). Where the order is
+ * unknown, the server gets the benefit of the doubt: the write is *excused*, and judged again when more is known.
  *
- * Confirmed writes form series, in which each subsumes the one before: what conflicts with that by coming later also
- * conflicts with this. So a write is compared with those that overlap it, and with one more of each series.
+ * To avoid comparing all pairs, the confirmed writes are chained into *series*, newest first. In a series, each write
+ * *subsumes* its predecessor: it has the same thread and key, and no older token, grant or version. So a later write
+ * that conflicts with the predecessor conflicts with it too. A new write is therefore compared only with the writes
+ * that overlap it in time, and with one more of each series.
  */
 #include "model/clients/served.h"
 
@@ -46,7 +51,7 @@ static bool have_one_thread(const struct served_request *a, const struct served_
     return a->call.client == b->call.client && a->call.start == b->call.start;
 }
 
-/* Of two writes of one key. */
+/* Whether a is known to have taken effect before b. Both must write the same key. */
 static bool is_before(const struct served_request *a, const struct served_request *b)
 {
     return precedes(a, b) || (a->version > 0 && a->version < b->version && !precedes(b, a));
@@ -80,7 +85,7 @@ static void add_to_series(struct m *m, struct served_request *q)
 
 /* --- what a write has seen and replaced. Where the order is open, the one that excuses it counts ------ */
 
-/* It is conditional, or its value or a condition around it came from a read of its key. */
+/* Whether the write has a *basis*: a read of its key, on which its value or a condition depends. */
 static bool has_basis(const struct served_request *write)
 {
     return write->kind == SERVED_WRITE && (write->call.arg[ARG_BASED] >= 0 || write->call.looked != 0);
@@ -100,7 +105,8 @@ static bool cannot_have_seen(const struct served_request *read, const struct ser
     return precedes(read, write) || ((read->version > 0 || read->source == 0) && read->version < write->version);
 }
 
-/* An unanswered try of the same thread is no excuse: if that took effect, it has done the same harm. */
+/* Whether `old` may be the write that `write` has directly overwritten. An unanswered attempt of the same thread does
+ * not count: if it took effect, it has done the same harm. */
 static bool may_replace(const struct m *m, const struct served_request *write, const struct served_request *old)
 {
     if (old == write || !have_one_key(old, write) || old->taken == 0 || is_before(write, old) ||
@@ -183,7 +189,7 @@ static void blame(struct m *m, enum invariant rule, const struct served_request 
              client_node(m, later->call.client), service_name(m, later->call.service));
 }
 
-/* Makes it the latest write that the judge knows, and returns what write_record_grants() would record last. */
+/* Makes this write the judge's latest, and returns the last record that write_record_grants() would emit for it. */
 static struct record overwrite_of(const struct m *m, const struct served_request *write, bool is_blind)
 {
     struct judge *j = judge_of(m);
@@ -266,7 +272,8 @@ void served_note_grants(struct m *m, struct served_request *write)
     write->rival = rival_of_writing_leader(judge_of(m), node);
 }
 
-/* It has taken effect between its taking and now, so only what was true all that time counts. */
+/* Applies the rules that need no second write. The write took effect at some time since it was taken, so only what was
+ * true during all that time counts. */
 static void judge_alone(struct m *m, const struct served_request *write)
 {
     struct judge *j = judge_of(m);
@@ -304,7 +311,7 @@ static void judge_again(struct m *m, struct served_request *q)
             judge_pair(m, other, q);
 }
 
-/* The outcome of a write can take the excuse from one that overlaps it. */
+/* Now that the outcome of q is known, an overlapping write may lose its excuse. */
 static void review_excuses(struct m *m, const struct served_request *q)
 {
     FOR_EACH_RIVAL (other, m, q, have_one_key(head, q))
@@ -327,7 +334,7 @@ static void confirm(struct m *m, uint16_t server, struct served_request *q)
         judge_alone(m, q);
 }
 
-/* Some write of the value that it got has to have its version, or one that is not known. */
+/* Checks the version that a read returns: some write of that value must have this version, or an unknown one. */
 static void judge_version(struct m *m, struct served_request *read, struct served_reply yes)
 {
     const struct served_request *other = NULL;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * start_notes.c - see start_notes.h.
+ * start_notes.c - updates the notes of start_notes.h as steps succeed and fail, and answers queries about a thread's
+ * position.
+ *
+ * model/plan/step_role.h defines *change*, *round* and the roles of steps. Each thread has a struct start_notes. At a
+ * crash, the flags of all threads of the process are merged into one element of its first thread's `earlier`.
  */
 #include "model/clients/start_notes.h"
 
@@ -49,7 +53,7 @@ static uint8_t role_now(const struct m *m, uint16_t client)
     return pc == NONE32 ? 0 : m->p->roles[pc];
 }
 
-/* As the notes name a step. Alike programs then have the same notes, though each may have code of its own. */
+/* Encodes a step as 1 + its offset in the program. So equal programs have equal notes, wherever their code is. */
 static uint32_t noted(const struct m *m, uint16_t client, uint32_t pc) { return 1 + pc - m->p->clients[client].code; }
 
 void notes_round_ends(struct m *m, uint16_t client)
@@ -116,8 +120,8 @@ static bool handler_stops(const struct model_plan *p, const struct handler *hand
     return op_of(k)->flow == FLOW_END;
 }
 
-/* By a refusal, or by a lock that somebody else has held for as long as it would wait. A conflict counts only if the
- * program handles it: otherwise its caller gets the error, as that of an old token. */
+/* Whether the failure is an ordinary "no": a refusal, or a timeout on a lock that somebody else holds. A conflict
+ * counts only if the program handles it. Otherwise its caller gets the error, as for a stale token. */
 static bool is_turned_away(const struct m *m, uint16_t client, enum error e, bool is_handled)
 {
     const struct instr *k = client_instr(m, client);

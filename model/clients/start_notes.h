@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * start_notes.h - how far each start of a program came, for the judge of results. No step reads these notes.
+ * start_notes.h - notes how much of its work each *start* (incarnation) of a process has done. scenarios/src/oracle/
+ * needs this to decide which results of a run are acceptable. No step reads these notes.
  *
  * Example: a program writes `from`, and its write of `to` times out. If it then ends, that start has written, failed
  * and stopped. If it tries again and succeeds, or goes on with another change, it has not stopped.
@@ -12,7 +13,8 @@
 
 #include "model/world/state.h"
 
-/* The step under way has ended a round, has succeeded, or has failed. own: the step's own handler, or NULL. */
+/* The current step has ended a round of a loop, has succeeded, or has failed. `own` is the step's own error handler,
+ * and `wide` that of the whole program. Either may be NULL. */
 void notes_round_ends(struct m *m, uint16_t client);
 void notes_step_done(struct m *m, uint16_t client);
 void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own,

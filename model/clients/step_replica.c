@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * step_replica.c - what a program does with replicas: ping, promote, demote, attach, configure, power-off, connect.
+ *
+ * This is the client's side. Each step but `connect` becomes a request, which model/replicas/role.c or fence.c serves.
+ * `connect` only changes where the process sends its later requests (model/replicas/route.c).
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
@@ -47,7 +50,8 @@ bool ping_is_for_replica(struct m *m, uint16_t client, const struct instr *k)
 
 /* --- requests ----------------------------------------------------------------------------------------- */
 
-/* The source of `attach`, what `configure` sets, or the time of `power-off`. False: as for replica_meant(). */
+/* Sets *value to the source of `attach`, the setting of `configure`, or the time of `power-off`. Returns false if the
+ * step or the run has failed. */
 static bool value_of_step(struct m *m, uint16_t client, const struct instr *k, uint16_t replica, int64_t *value)
 {
     bool names_another = k->op == OP_ATTACH || k->replica_mode == REPLICA_WITH || k->replica_mode == REPLICA_WITHOUT;
@@ -64,7 +68,7 @@ static bool value_of_step(struct m *m, uint16_t client, const struct instr *k, u
     return false;
 }
 
-/* -1: the step has none. False: the run is over. */
+/* Sets *token, to -1 if the step has no token. Returns false if the run has failed. */
 static bool token_of_step(struct m *m, uint16_t client, const struct instr *k, int64_t *token)
 {
     struct value v = value_none();

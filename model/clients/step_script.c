@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * step_script.c - `script`: one request, whose steps the server runs in one event.
+ * step_script.c - `script`: a block of steps that the server runs atomically, as one request and in one event.
  *
- *  1. The steps are ordinary code behind the script's own instruction, up to its `jump`. They only jump forward.
- *  2. The request carries the variables that they read. So a script that comes late has the values of its sending.
- *  3. The server works on the client's variables. If the client still waits, it keeps what the script has set: it
- *     cannot look before the answer comes, and any failure empties them. Otherwise all is put back.
- *  4. Nothing is rolled back. An error that no handler in the script takes is its answer.
+ *  1. The steps are ordinary code after the script's own instruction, up to its `jump`. They only jump forward.
+ *  2. The request carries the variables that they read (the *captures*). So a *late* script, whose client has stopped
+ *     waiting, still has the values of the time when it was sent.
+ *  3. The server borrows the client's variables to run the steps. A waiting client keeps what the script has set: it
+ *     cannot look before the answer comes, and any failure clears them. After a late script, all are restored.
+ *  4. Nothing is rolled back. An error that no handler in the script catches is its answer.
+ *
+ * model/tables/table_script.c runs the statements. A *reading* is 1 + the version of the key or cell from which a
+ * variable was read, which no-lost-update needs.
  *
  * Sources: Redis, "Scripting with Lua"; etcd, "Transaction".
  */
@@ -29,7 +33,7 @@
 
 enum { ARG_CHANGED = ARG_FOUND, REPLY_ENDED = REPLY_ROWS };
 
-/* The `version` of a capture is 1 + the register or cell that it was read from, and below that the reading. */
+/* The `version` of a capture is (1 + its register or cell) << READING_BITS | reading. */
 #define READING_BITS 18
 #define READING_MAX ((UINT32_C(1) << READING_BITS) - 1)
 
@@ -68,7 +72,8 @@ static uint32_t reading_of(struct m *m, uint16_t client, uint16_t var)
     return 0;
 }
 
-/* A late script must not speak for a later grant of the row that the thread was given last. */
+/* Notes the thread's grants in the call at sending. So a late script cannot act under a newer grant of the row that the
+ * thread got last. */
 static void sign(struct m *m, uint16_t client, struct call *c)
 {
     uint32_t order = 0;
@@ -85,7 +90,8 @@ static void sign(struct m *m, uint16_t client, struct call *c)
     }
 }
 
-/* A script that looks at a lock's table judges the grant itself, so it is no act under that grant. */
+/* A script that looks at a lock's table checks the grant itself. So the rules do not count it as work under that
+ * grant. */
 static void begin_act(struct m *m, uint16_t client, const struct instr *script)
 {
     uint64_t held = client_rows_held(m, client);
@@ -108,7 +114,7 @@ static bool only_gives_up(const struct model_plan *p, const struct instr *script
     return true;
 }
 
-/* NONE16: only the server will know. */
+/* Returns the statement's row, or NONE16 if only the server can determine it. */
 static uint16_t row_at_sending(struct m *m, uint16_t client, const struct instr *script, const struct instr *k)
 {
     uint32_t key = m->p->statements[k->statement].key;
@@ -123,7 +129,7 @@ static uint16_t row_at_sending(struct m *m, uint16_t client, const struct instr 
     return op != NULL && op->code == EX_ME ? row_with_key(m, k->table, client_identity(m, client)) : k->row;
 }
 
-/* As after a single statement that gives a row back: whatever the answer is, it works under that grant no more. */
+/* The thread stops working under a row as soon as it sends a script that releases it, as with a single statement. */
 static void give_up_rows(struct m *m, uint16_t client, const struct instr *script)
 {
     for (const struct instr *k = script + 1; k < end_of(m->p, script); k++) {
@@ -229,7 +235,8 @@ static void note_late_based(const struct script *x, const struct instr *k, uint1
     }
 }
 
-/* A variable names its row by the key: the spare row that it had at the sending may stand for another by now. */
+/* Sets *row, and returns an error or NO_ERROR. A variable's row is looked up by key, because its spare row may have
+ * been reused since the sending. */
 static uint32_t find_row(const struct script *x, const struct instr *k, uint16_t *row)
 {
     uint32_t expr = x->m->p->statements[k->statement].key;
@@ -274,7 +281,7 @@ static void sign_write(const struct script *x, struct call *c)
     write_add_grants_of(x->m, c, &x->m->calls[x->call]);
 }
 
-/* NONE16: the run is over. */
+/* Makes a temporary call for one statement of the script. Returns NONE16 if the run has failed. */
 static uint16_t inner_call(const struct script *x, const struct instr *k, uint16_t row)
 {
     struct m *m = x->m;
@@ -332,7 +339,7 @@ static uint32_t run_statement(struct script *x, const struct instr *k)
     return error;
 }
 
-/* The trace shows no other sign of why such a script has ended. */
+/* Records a failed `require`. Without this, the trace would not show why the script ended. */
 static uint32_t refuse(const struct script *x, const struct instr *k, uint32_t error)
 {
     struct m *m = x->m;
@@ -343,7 +350,7 @@ static uint32_t refuse(const struct script *x, const struct instr *k, uint32_t e
     return error;
 }
 
-/* *next is the step behind k, and becomes the one that follows. */
+/* Runs one step, and returns an error or NO_ERROR. *next is k + 1 on entry, and a jump changes it. */
 static uint32_t run_step(struct script *x, const struct instr *k, const struct instr **next)
 {
     bool yes = true;
@@ -454,7 +461,7 @@ void script_answered(struct m *m, uint16_t client, const struct message *msg)
     if (!fails || msg->arg[REPLY_ERROR] == ERR_REFUSED)
         take_grants(m, client, msg);
     if (m->p->roles != NULL && (!fails || m->calls[msg->call].arg[ARG_CHANGED] != 0))
-        notes_step_done(m, client); /* also what it has changed before an error stays */
+        notes_step_done(m, client); /* the changes before an error are not rolled back */
     if (fails) {
         client_fail(m, client, (enum error)msg->arg[REPLY_ERROR]);
         return;

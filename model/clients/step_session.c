@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * step_session.c - what a program does with a session: open, keep, close. See session.h.
+ * step_session.c - the client's side of sessions: `open`, `keep` and `close`. See model/tables/session.h. A *handle* is
+ * what a thread knows of its session, and a *beat* is a heartbeat.
  *
  * The keeper thread sends the beats. It waits for no answer: if a beat is lost, the next one is the retry.
  *
@@ -40,7 +41,7 @@ void handles_end(struct m *m, uint16_t client)
     for (uint32_t i = 0; i < m->p->n_opens; i++) {
         struct session_handle *h = handle_of(m, client, (uint16_t)i);
         if (!sim_process_up(m->s, client_process(m, client)))
-            h->beat_timer = h->watchdog_timer = NONE32; /* the crash took them */
+            h->beat_timer = h->watchdog_timer = NONE32; /* the crash has cancelled them */
         forget(m, h);
     }
 }
@@ -171,7 +172,7 @@ void act_keep_session(struct m *m, uint16_t client, const struct instr *k)
     client_next(m, client);
 }
 
-/* No answer to the last beat is as good as a timeout. */
+/* An unanswered previous beat counts as a timeout, so the client looks up the primary again. */
 static void route_beat(struct m *m, uint16_t call, const struct session_handle *h)
 {
     const struct open_plan *plan = &m->p->opens[h->plan];
@@ -224,7 +225,8 @@ void handle_timer(struct m *m, uint32_t slot, const struct timer *t)
     }
 }
 
-/* Any other client reconnects and goes on beating. So does one that still waits for its lock. */
+/* Whether a lost connection ends the client's trust in the session. Otherwise the client reconnects and goes on sending
+ * beats, as it also does while it still waits for its lock. */
 static bool minds_disconnection(const struct m *m, uint16_t client, const struct session_handle *h)
 {
     const struct open_plan *plan = &m->p->opens[h->plan];

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * step_transaction.c - how a program enters and leaves a `transaction` block.
+ * step_transaction.c - the client's side of a `transaction` block. model/tables/transaction.h has the server's side.
+ *
+ * Entering the block sends REQ_BEGIN, and reaching its end sends REQ_COMMIT. Leaving it in any other way is a rollback.
+ * That sends no message: the client sets the transaction's `left`, and the server notices when the link is open.
  */
 #include "model/clients/client_part.h"
 #include "model/program/graph.h"
@@ -55,7 +58,8 @@ void act_transaction(struct m *m, uint16_t client, const struct instr *k)
     client_send(m, client, verb, server_name(m->p, k), NULL, 0, REQUEST_TIMEOUT_NS);
 }
 
-/* A claim in an owner column counts from the commit on. But the effects before that are already for this job. */
+/* A claim through an owner column becomes a grant only at the commit. But the side effects before the commit already
+ * belong to this job. */
 static void take_job(struct m *m, uint16_t client, const struct instr *k, const struct message *msg)
 {
     uint16_t resource = row_resource(m->p, (uint32_t)msg->arg[REPLY_ROW]);
@@ -65,6 +69,7 @@ static void take_job(struct m *m, uint16_t client, const struct instr *k, const 
         grant_arrived(m, client, resource, -1, m->calls[msg->call].first_sent, 0);
 }
 
+/* Returns true if the answer has been dealt with completely. */
 bool transaction_answered(struct m *m, uint16_t client, const struct message *msg)
 {
     const struct instr *k = client_instr(m, client);
@@ -93,6 +98,8 @@ bool transaction_answered(struct m *m, uint16_t client, const struct message *ms
     return true;
 }
 
+/* The program is about to go on at instruction `to`. If that is outside the block, the client leaves the
+ * transaction. */
 void transaction_goes_to(struct m *m, uint16_t client, uint32_t to)
 {
     const struct instr *k = client_instr(m, client);

@@ -1,17 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
- * unfinished_work.c - what a thread that dies had still to do for its job.
+ * unfinished_work.c - when a thread dies, records the work that it still had to do for its job (the event `owes`).
  *
- * A *deed* is a side effect, or a write to a store or a plain table. It is owed if every way through the program leads
- * to it, before the thread stops, loops or takes another job. It is not owed if a program that takes no such jobs
- * does the same: that one may make up for it, as the relay of an outbox does.
+ * For example, a worker completes its job, and crashes before it sends the email. model/judge/inv_deed.c remembers
+ * this.
+ *
+ * A *deed* is a side effect, or a write to a store or a plain table. It is owed if every path through the program leads
+ * to it, before the thread stops, loops or takes another job. It is not owed if a program that takes no such jobs has
+ * the same deed, because that program may make up for it, as the relay of an outbox does.
  */
 #include "model/clients/client_part.h"
 #include "model/program/access.h"
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
 
-static bool may_turn_away(const struct model_plan *p, uint32_t pc)
+static bool ends_lookahead(const struct model_plan *p, uint32_t pc)
 {
     const struct instr *k = &p->code[pc];
     if (step_closes_loop(p->code, pc) || step_ends_thread(k) || op_of(k)->flow == FLOW_RETURN)
@@ -24,9 +27,9 @@ static bool may_turn_away(const struct model_plan *p, uint32_t pc)
 static const struct instr *next_deed(const struct model_plan *p, uint32_t pc)
 {
     const struct instr *write = NULL;
-    for (uint32_t joined = 0; !may_turn_away(p, pc); pc++) {
+    for (uint32_t joined = 0; !ends_lookahead(p, pc); pc++) {
         const struct instr *k = &p->code[pc];
-        bool sure = pc >= joined; /* no branch leads past it */
+        bool sure = pc >= joined; /* no earlier branch can skip this step */
         if (sure && k->op == OP_EFFECT)
             return k;
         if (sure && write == NULL && step_changes_user_data(p, k) && !k->for_none)
