@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * inv_deed.c - the rules' shared memory of what was done for a job, and of what its worker died before.
+ * inv_deed.c - tracks whether the work of a job was really done. It is part of the rules' shared memory (rule.h).
+ *
+ * A *deed* is a side effect or a write that is made for a job. A worker may complete its job first, and die before the
+ * deed. The model then records `owes` (model/clients/unfinished_work.c). This file keeps three members of inv_job:
+ *
+ *     deeds         the kinds of deed that have happened for the job
+ *     owed          the kind of deed that its dead holder still had to do
+ *     done_record   the event by which the holder itself ended the job, or 0
  */
 #include "model/judge/rule.h"
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * inv_replica.c - the rules' shared memory of replicas: the history of each, who is a primary, and who is down.
+ * inv_replica.c - tracks each replica's log position, its role, and whether it is down. It is part of the rules' shared
+ * memory (rule.h). model/plan/branch.h explains log positions.
  *
- * It follows from the model's state, so a digest needs nothing of it.
+ * The memory begins as zeros, so it stores differences from the start: `moved` says that `head` is valid, and `flipped`
+ * that the role is not the initial one, in which only the first replica is a primary. All of this follows from the
+ * model's state, so a state digest leaves it out.
  */
 #include "model/judge/rule.h"
 
@@ -60,7 +63,7 @@ static void remember_standing(struct judge *j, const struct record *r, uint32_t 
                                                                    !judge_is_primary(j, current);
 }
 
-/* A job whose `enqueue` is lost is no-lost-ack's affair. */
+/* Forgets an enqueued job that the current primary lacks. no-lost-ack reports that loss. */
 static void remember_lacking(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t job = judge_lock(j, r->object);

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * judge_memory.c - where the judge's memory lies. It is one flat block, sized from the roster, that begins as zeros and
- * holds no pointer. So a search can copy it with the rest of a state.
+ * judge_memory.c - lays out the memory of the rules, and corrects it when a row is reused or its lease is cut short.
+ *
+ * The memory is one flat block, sized from the roster, that begins as zeros and holds no pointer. So a search can copy
+ * it with the rest of a state. With base == NULL, judge_lay_out() only measures the block.
  */
 #include "model/judge/room.h"
 #include "model/judge/rule.h"
@@ -34,7 +36,7 @@ uint32_t judge_lay_out(const struct roster *p, void *base, struct invariant_memo
     return (uint32_t)room.used;
 }
 
-/* No clock ended the lease, so a new grant is not too early. */
+/* An `alive` condition has ended the lease, and not a clock. So a new grant must not count as too early. */
 static void cut_short(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t resource = judge_lock(j, r->object);
@@ -43,7 +45,7 @@ static void cut_short(struct judge *j, const struct record *r, uint32_t number)
     j->m.locks[resource].ends_at = r->at;
 }
 
-/* Under a new key it is another row, so the rules must not compare it with the old one. */
+/* A spare row has got a new key, so the rules must not compare it with its earlier contents. */
 static void forget_row(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct roster *p = j->p;

@@ -47,7 +47,7 @@ static struct tenure granted(const struct ledger_event *e, struct tenure old)
     return t;
 }
 
-/* Without a check of the token, an extension even makes a job run that nobody had. */
+/* If the service does not check tokens, an extension can even start a tenure of a job that nobody held. */
 static struct tenure extended(const struct ledger_event *e, struct tenure t)
 {
     if (!runs(t) && (!is_lock(e->p, e->resource) || is_held_at_client(e->p, e->resource)))
@@ -70,7 +70,7 @@ static struct tenure lapsed(const struct ledger_event *e, struct tenure t)
     return t;
 }
 
-/* The trace does not say what a crash takes: all that the service had not saved. */
+/* A crash loses whatever the service had not saved. The trace has no event for that loss, so it is inferred here. */
 static struct tenure crashed(const struct ledger_event *e, struct tenure t, uint16_t lock)
 {
     if (record_has(e->r, CRASHES_LOSING) && e->r->field[CRASHES_LOSING] == e->p->sim->losing_name[LOSING_EVERYTHING])
@@ -166,7 +166,8 @@ struct tenure ledger_thread_after(const struct ledger_event *e, struct tenure t,
     }
 }
 
-/* An empty token field still numbers the grant. Where it is negative, only the holder tells leases apart. */
+/* A token field with TAG_NONE still holds the grant's number. If that is negative, only the holder tells leases
+ * apart. */
 bool ledger_ends_lease(const struct ledger_event *e, const struct record *grant)
 {
     uint16_t verb = e->r->verb;

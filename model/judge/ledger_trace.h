@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * ledger_trace.h - the ledger for readers of a trace: who holds what in the eyes of the service, and since when.
+ * ledger_trace.h - reconstructs from a trace who held each lock, job or row, for pictures and explanations.
  *
- * The rules go by what a service promised (ledger.c). A picture or an explanation goes by what the service knows: it
- * may notice the end of a lease late, or forget a grant. A search needs none of that, so it is no part of a state.
- * The reader keeps each tenure, for as many replicas as it likes, and the ledger says what an event makes of it.
+ * The rules go by what a service promised (ledger.c). This file goes by what the service knows: it may notice the end
+ * of a lease late, or forget a grant. A search needs none of that, so it is no part of a state.
+ *
+ * A *tenure* is a period in which a resource has one state and holder. The *reader* (the caller) stores the current
+ * tenures, for as many replicas as it likes, and folds the events over them: `t = ledger_after(&event, t)`. The
+ * functions of the second half search a finished trace instead.
  */
 #ifndef FENCEPOST_MODEL_LEDGER_TRACE_H
 #define FENCEPOST_MODEL_LEDGER_TRACE_H
@@ -15,7 +18,8 @@
 
 enum tenure_kind { TENURE_NONE, TENURE_HELD, TENURE_WAITING, TENURE_DONE, TENURE_DEAD };
 
-/* The state of a lock, job, row or vote. A custom lock or a quorum has one for each process, so two can hold it. */
+/* The state of a lock, job, row or vote. A custom lock or a quorum has a tenure for each process, because two processes
+ * may hold it at once. */
 struct tenure {
     struct value token;
     int64_t first_token; /* before the holder's renewals raised it */
@@ -24,7 +28,7 @@ struct tenure {
     enum tenure_kind kind;
     uint16_t who; /* the reader's number for the holder; NONE16: nobody */
     bool begins;  /* this event ends the tenure before, and begins this one */
-    bool lapsed;  /* an attempt after the end of its lease. A late heartbeat may revive it */
+    bool lapsed;  /* the lease of a job or row is over. A late heartbeat may revive it */
     bool overdue; /* the time of a lock or vote has run out, whether or not the service has noticed */
 };
 
@@ -54,8 +58,8 @@ bool ledger_is_transfer(uint16_t verb);
 bool ledger_transfers(const struct roster *p, uint32_t resource, const struct record *r);
 
 struct ledger_past {
-    uint32_t transfer; /* the service's previous one of the same lock, vote, job or row */
-    uint32_t renewal;  /* the last one since then */
+    uint32_t transfer; /* the service's previous transfer of the same lock, vote, job or row */
+    uint32_t renewal;  /* the last renewal since then */
 };
 struct ledger_past ledger_before(const struct record *records, uint32_t number);
 /* Whether the lease ran out or was taken over after this renewal, with no other in between. */

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule.c - the table of rules, and who hears which verb under a plan.
+ * rule.c - dispatches each event to the rules that subscribe to its verb. rule.h defines the terms.
+ *
+ * invariants_prepare() builds one linked list of listeners for each verb, and leaves out the rules that the plan does
+ * not need. A list runs in this order:
+ *
+ *  1. the `before_each` hooks;
+ *  2. the rules, beginning with those of heard_first[];
+ *  3. the shared memory, so that the rules see it as it was before the event;
+ *  4. the host's listener, which judges the scenario file's own rules.
  */
 #include "model/judge/rule.h"
 
@@ -15,7 +23,7 @@ static const uint8_t heard_first[] = {INV_OWNER_COMPLETES, INV_FINAL_STAYS_FINAL
                                       INV_SINGLE_GRANT,    INV_SINGLE_CLAIM,        INV_NO_EARLY_REGRANT,
                                       INV_ONE_VOTE,        INV_ONE_LEADER_PER_TERM, INV_PROGRESS};
 
-/* Deeds come before jobs, and jobs before grants, because each looks at what the next is about to change. */
+/* The order matters: deeds read the old state of jobs, and jobs the old state of grants. */
 static const struct rule *const memories[] = {
     &memory_of_deeds,  &memory_of_jobs,   &memory_of_grants, &memory_of_votes,  &memory_of_stores,
     &memory_of_tables, &memory_of_askers, &memory_of_lines,  &memory_of_faults, &memory_of_replicas};
@@ -54,7 +62,7 @@ static uint32_t rows_in_order(const struct roster *p, const struct rule **rows)
         rows[n++] = &rules_of_leaders;
     memcpy(rows + n, memories, sizeof memories);
     n += MEMORIES;
-    /* Other plans must not even name the verbs of these two, because a `before_each` comes with each named verb. */
+    /* These two are listed only if needed, because every verb of a listed row also triggers the `before_each` hooks. */
     if (ledger_n_lists(p) > 0)
         rows[n++] = &memory_of_holders;
     if (has_semaphore(p) && !(p->unjudged >> INV_SINGLE_GRANT & 1))
@@ -77,7 +85,7 @@ static void listen_first(struct judge *j, uint32_t slot, uint32_t verb, hear_fn 
     j->first[verb] = &j->listeners[slot];
 }
 
-/* Each list is built from its end. */
+/* listen_first() prepends, so the listeners are added in reverse order. */
 static void list_listeners(struct judge *j, uint32_t parts)
 {
     const struct rule *rows[INVARIANTS + MEMORIES + 3];
@@ -86,7 +94,7 @@ static void list_listeners(struct judge *j, uint32_t parts)
     for (uint32_t verb = 0; verb < VERBS && j->host.hears != NULL; verb++)
         if (j->host.hears(j->host.context, verb))
             listen_first(j, used++, verb, j->host.hear);
-    /* These only correct the memory, so no `before_each` comes with them. */
+    /* These listeners only correct the memory, so their verbs trigger no `before_each`. */
     for (const struct hearing *h = memory_of_rows.hears; h->hear != NULL && applies(&memory_of_rows, parts); h++)
         listen_first(j, used++, h->verb, h->hear);
     for (uint32_t i = n; i-- > 0;) {

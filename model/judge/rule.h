@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule.h - a rule is one file, rule_NAME.c, with one row. Its line in INVARIANT_TABLE (words.h) names that row.
+ * rule.h - the interface of a built-in rule: a monitor that checks one invariant on the events of a run.
+ *
+ * A rule is one file, model/rules/rule_NAME.c, which defines one struct rule (its *row*). INVARIANT_TABLE in
+ * model/plan/words.h lists the rows. An event is a struct record, and its *verb* is its type. A rule *hears*
+ * (subscribes to) some verbs, and calls violated() when it breaks. Facts that several rules need are in the *shared
+ * memory*:
  *
  *     event --> the rules that hear its verb --> the shared memory (ledger.c, inv_*.c): grants, jobs, writes ...
  *
- * So a rule sees the shared memory as it was before the event. It calls violated() when it breaks.
+ * So a rule sees the shared memory as it was before the event. rule_owner_releases.c is a small example.
  */
 #ifndef FENCEPOST_MODEL_RULE_H
 #define FENCEPOST_MODEL_RULE_H
@@ -39,13 +44,13 @@ enum { ANY_VERB = VERBS };
 #define SAYS(...) ((const struct sentence[]){__VA_ARGS__, {0, 0, NULL}})
 #define SAY_AFTER "[, after {b.did} at {b.at}]"
 
-struct rule {         /* NULL: nothing to do */
+struct rule {         /* a hook may be NULL */
     uint32_t needs;   /* HAS_x: a plan with none of these never calls the rule; 0: every plan does */
     bool takes_time;  /* a case may say `with NAME DURATION`: see roster.stated */
     bool needs_trace; /* it is judged after the run */
     const struct hearing *hears;
     hear_fn before_each; /* comes first at every event that any row names, and at the end with the time NS_NEVER */
-    size_t (*bytes)(const struct roster *p); /* of its own memory, j->own[its number], which begins as zeros */
+    size_t (*bytes)(const struct roster *p); /* the size of its private memory j->own[rule], which begins as zeros */
     /* Feeds all of that memory that a later verdict can depend on. A search merges states with equal digests. */
     digest_fn digest;
     void (*at_end)(struct judge *j, ns now, bool idle);                /* idle: nothing more would ever happen */
@@ -77,7 +82,7 @@ static inline struct inv_lock *judge_grant(const struct judge *j, const struct r
     return &j->m.locks[resource];
 }
 
-/* By its own name, also where a voter speaks. */
+/* The name of the lock, also if the event comes from one of its voters. */
 static inline name_id judge_lock_name(const struct judge *j, const struct record *r)
 {
     return resource_name(j->p, judge_resource(j, r));
@@ -95,7 +100,7 @@ static inline uint16_t judge_issuer(const struct judge *j, const struct record *
     return record_has(r, field) ? judge_lock(j, (name_id)r->field[field]) : NONE16;
 }
 
-/* The thread that wrote: the object of a commit. A cell's change says `.by` whom it is. */
+/* The thread that wrote: the object of `commits`, or the field `by` of `sets`. */
 static inline struct who record_writer(const struct record *r)
 {
     bool cell = r->verb == V_SETS;
@@ -121,7 +126,7 @@ static inline bool judge_overlaps(const struct judge *j, const struct record *r)
 
 /* --- for digests -------------------------------------------------------------------------------- */
 
-/* Tags of the rules' memory, behind those of digest.c: what, and which of them. */
+/* Tags that keep the parts of a digest apart: the `what` of feed(). They follow the tags of model/digest.c. */
 enum {
     FEED_SERVICE = 32,
     FEED_MARK,
@@ -145,7 +150,7 @@ static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 |
 
 static inline name_id as_name(const struct renaming *as, name_id name) { return as == NULL ? name : as->name[name]; }
 
-/* Nobody has start 0. */
+/* Packs a name and a start into one word. Starts count from 1, so start 0 stands for nobody. */
 static inline uint32_t as_who(const struct renaming *as, struct who w)
 {
     return w.start == 0 ? 0 : (uint32_t)as_name(as, w.name) << 16 | w.start;

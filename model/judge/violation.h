@@ -17,7 +17,7 @@ struct violation {
 };
 _Static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
 
-/* What query_end() could not decide, and why not: fails nothing, and is said. */
+/* A rule that query_end() could not decide, with the reason. It is reported, but fails nothing. */
 struct undecided {
     uint32_t invariant; /* enum invariant */
     name_id resource;   /* the job, row ... that it is about, as the trace names it */

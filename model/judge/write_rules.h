@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: MIT
  *
- * write_rules.h - what the rules say about a write, once its place among the others is known.
+ * write_rules.h - the decisions of the rules about writes, as functions that two callers share.
  *
- * A built-in store shows that place with `commits`. For a served one, model/clients/served_rules.c works it out.
+ * They need to know the order of the writes. A built-in store shows that order with its `commits` events. For a store
+ * that the user's nodes serve, model/clients/served_rules.c infers it.
  */
 #ifndef FENCEPOST_MODEL_WRITE_RULES_H
 #define FENCEPOST_MODEL_WRITE_RULES_H
 
 #include "model/judge/rule.h"
 
-/* no-stale-write, after a larger token of this issuer (NONE16: nobody's). builds_on: it is a compare-and-set that is
- * computed from the value that it replaces. is_shared: another thread has written its key. */
+/* no-stale-write: whether a write is stale that follows a larger token of this issuer (NONE16: of no lock or job).
+ * builds_on: the write is a compare-and-set, computed from the value that it replaces. is_shared: another thread has
+ * written its key. */
 bool lower_token_is_stale(const struct judge *j, uint16_t issuer, bool builds_on, bool is_shared);
-/* no-stale-write, for an `overwrites`. True: it comes after a later holder's, so it breaks the rule if it is blind. */
+/* no-stale-write: judges an `overwrites` event. Returns whether the write follows that of a later holder. It then
+ * breaks the rule if it is blind, that is, if it does not build on the value that it replaces. */
 bool grant_order_judge(struct judge *j, const struct record *r);
 void grant_order_forget_latest(struct judge *j, name_id key); /* so that another pair of its writes can be judged */
 
