@@ -58,7 +58,7 @@ void death_describe(struct death *d, int cause, const char *detail, char *printe
     }
     if (*detail == '\0' && (cause == BY_REPORT || cause == BY_EXIT || cause == BY_QUICK_EXIT || cause == SIGABRT))
         detail = telling_line(printed);
-    if (strstr(detail, "Assertion `") != NULL) /* this line is its place. A compiler may join two asserts in one call */
+    if (strstr(detail, "Assertion `") != NULL) /* go by the text: a compiler may merge two asserts into one call */
         d->identity = hash_text(detail);
     (void)snprintf(d->text, sizeof d->text, "%s%s%.300s", cause_text(cause), *detail == '\0' ? "" : ": ", detail);
     if (d->text[strlen(d->text) - 1] == '.') /* it becomes part of a sentence */

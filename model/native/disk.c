@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * disk.c - what a node in C finds on its disk. A disk is a list of writes in the journal, the latest first.
+ * disk.c - the simulated disk of a node in C, with torn writes after a crash.
+ *
+ * There is no disk image. The WRITES entries of the journal (native_part.h) form a linked list, the latest first, and
+ * disk_read() applies them from the oldest on. After a crash, each sector with an unsynced write is a failure point: a
+ * fault can set it back to its synced contents.
  */
 #include "model/native/native_part.h"
 

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * program.c - the program that has the node inside: a hash of it, and a replay in a new process of it.
+ * program.c - identifies and re-executes the running executable, into which the user's node is linked.
+ *
+ * native_program() hashes the executable, to tell whether the node's code has changed. native_differs_afresh() runs a
+ * scenario in a new process, whose global variables are fresh, and returns whether that exits with a failure.
  */
 #include "model/native/native_part.h"
 

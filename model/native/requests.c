@@ -12,7 +12,8 @@
 _Static_assert(sizeof(struct fencepost_request) == 160, "users store requests, so their size never changes");
 _Static_assert(FENCEPOST_RELEASE == SERVED_RELEASE + 1, "both have the same order");
 
-/* Names, texts and durations become numbers near FENCEPOST_NONE. */
+/* The C interface has only int64_t values. So a name, text or duration is encoded as INT64_MIN + (tag << 56 | value).
+ * unpacked() decodes such a number only if a client has written that value. */
 static int64_t packed(struct value v)
 {
     if (v.tag == TAG_NONE)

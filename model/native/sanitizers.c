@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * sanitizers.c - turns the reports of ASan, UBSan and LeakSanitizer into deaths, whatever their flags and options are.
+ *
+ * guard.h defines *death*. The sanitizers call the hooks below by name. Their own functions are weak symbols, which are
+ * NULL in a build without them.
  */
 #include "model/native/guard.h"
 
@@ -31,7 +34,7 @@ int __lsan_is_turned_off(void);
 void __asan_on_error(void);
 void __ubsan_on_report(void);
 
-int __lsan_is_turned_off(void) { return leak.repeats; } /* it has been reported as a finding */
+int __lsan_is_turned_off(void) { return leak.repeats; } /* a known leak has been reported as a finding */
 
 void __asan_on_error(void)
 {
@@ -91,8 +94,9 @@ void sanitizer_give_up_state(const void *state)
         __lsan_ignore_object(state);
 }
 
-/* A check takes as long as a thousand runs, and would report the first leak for ever. So one that finds a leak stands
- * for all later ones. If a global keeps growing, checks become rarer. */
+/* A leak check takes as long as a thousand runs, and would report the first leak for ever. So the first leak found is
+ * returned for all later requests. Until then only requests 1, 2, 4, 8 ... are checked, because a growing global
+ * variable would trigger a check in every run. */
 const struct death *sanitizer_confirm_leak(void)
 {
     static uint64_t asked;

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * texts.c - the logged lines, deaths and failure points of nodes in C, by their hashes. Each text is kept once.
+ * texts.c - interns the log lines, death messages and names of failure points of nodes in C.
+ *
+ * An event has no room for a text, so it holds the text's hash as a key. The table uses linear probing, and never
+ * shrinks.
  */
 #include "model/native/native_part.h"
 
@@ -48,7 +51,7 @@ static const char *keep(int64_t key, const char *text)
     }
     if (slot->text == NULL)
         guard_give_up("fencepost_log: out of memory");
-    sanitizer_blocks = blocks; /* they are not the node's */
+    sanitizer_blocks = blocks; /* these allocations must not count as the node's leaks */
     return slot->text;
 }
 

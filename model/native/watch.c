@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * watch.c - see watch.h.
+ * watch.c - the processes behind the checkpoints of watch.h, and the watchdog for callbacks that hang.
+ *
+ *     original --fork--> watcher --fork--> player
+ *
+ * They share `watched`. The watcher polls it once per *tick* (10ms), and kills a player whose callback takes too long.
+ * If the player ends outside a callback, the command is over, and the watcher sends the status to the original by a
+ * pipe.
  */
 /* NOLINTBEGIN(bugprone-reserved-identifier): for MAP_ANON */
 #define _DEFAULT_SOURCE
@@ -30,7 +36,8 @@
 #endif
 
 enum { TICK_US = 1000000 / TICKS_A_SECOND, TICKS_FOR_REPORT = 30 * TICKS_A_SECOND, TICKS_AFTER_SIGNAL = 30 };
-/* After a death, all since the checkpoint is played again. So checkpoints come often while deaths do. */
+/* After a death, everything since the checkpoint runs again. So a death shortens the interval between checkpoints to
+ * one tick, from which it grows back to this limit. */
 enum { CHECKPOINT_TICKS_MOST = 32 };
 enum { SHORTER_AFTER_HANG = 32, TIMES_SLOWEST = 4 };
 
@@ -93,7 +100,7 @@ bool watch_forked(void)
     if (watched != &unshared)
         (void)close(to_original);
     watched = &unshared;
-    watch_hung_kinds = 0; /* it does not know how slow they can be */
+    watch_hung_kinds = 0; /* a new worker has no measurements of its callbacks */
     watcher = 0;
     return true;
 }
@@ -155,7 +162,8 @@ static uint32_t ticks_allowed(uint32_t kind)
     return watch_hung_kinds >> kind & 1 && fewer < watch_ticks_allowed ? fewer : watch_ticks_allowed;
 }
 
-/* Returns BY_LOOP, BY_BLOCKING or 0. */
+/* Returns BY_LOOP or BY_BLOCKING if the callback has exceeded its limit, and otherwise 0. Its time is the largest of
+ * its CPU time, half of the time since it last used the CPU, and a twentieth of its real time. */
 static int tick(struct stopwatch *w)
 {
     const uint64_t call = watched->call;
@@ -188,7 +196,8 @@ static void enforce_cpu_limit(void)
         watched->signal = seconds >= limit.rlim_max ? SIGKILL : SIGXCPU;
 }
 
-/* False: it has ended instead. A SIGCONT, as `timeout` sends to the whole group, cancels a stop. So this repeats it. */
+/* Stops the player, and returns false if it has ended instead. A SIGCONT, which `timeout` sends to the whole group,
+ * cancels a stop, so the signal is repeated. */
 static bool stop(pid_t player, int *status)
 {
     do {
