@@ -13,7 +13,7 @@
 
 #include "sim/base/base.h"
 
-/* An entry of the log, or the history that ends with it. A branch is its parent up to `position`, then its own. */
+/* Names an entry of the log, or the history that ends with that entry. */
 struct log_point {
     uint32_t branch, position;
 };
@@ -25,7 +25,8 @@ static inline bool same_point(struct log_point a, struct log_point b)
     return a.branch == b.branch && a.position == b.position;
 }
 
-/* forks[branch] is where a branch leaves its parent, whose number is smaller. */
+/* Whether `history` contains `entry`. forks[b] is the last entry that branch b shares with its parent. A parent always
+ * has a smaller number. */
 static inline bool history_has(const struct log_point *forks, struct log_point history, struct log_point entry)
 {
     while (history.branch > entry.branch) {

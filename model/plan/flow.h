@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * flow.h - what a search knows about the values of a plan, before any run. scenarios/src/runner/flow.c works it out.
+ * flow.h - the results of a static data-flow analysis of a plan, which scenarios/src/runner/flow.c computes for
+ * searches.
  *
- * With it, a search's digest leaves out what no future can depend on. So one round of a poll looks like the next.
+ * A search merges states with equal digests. With these facts, a digest can leave out what cannot affect the future,
+ * such as dead variables and the absolute time. So one round of a polling loop looks like the next. A *reading* is a
+ * value that was read from a clock.
  */
 #ifndef FENCEPOST_MODEL_FLOW_H
 #define FENCEPOST_MODEL_FLOW_H
@@ -15,7 +18,7 @@ enum sort {
     SORT_READING = 2, /* of a clock, perhaps with a duration added */
     SORT_UNIQUE = 4,
     SORT_CLOCKED = 8, /* it was worked out from a reading */
-    SORT_READ = 16,   /* something looks at it */
+    SORT_READ = 16,   /* the value is used somewhere */
     SORT_DATE = 32    /* a row has it from the start, and it may be meant as a reading of a wall clock */
 };
 
@@ -25,11 +28,12 @@ struct flow {
     const uint8_t *vars, *columns, *captures; /* enum sort; by variable of the world, and as in the plan */
     const uint8_t *curves;                    /* by op: it multiplies or divides by something clocked */
     const uint8_t *counts;                    /* by instruction: it may be a step of counting */
-    const uint8_t *is_service;                /* by process: somebody restarts it. Any other worker is a request */
-    bool absolute;                            /* it may matter what time it is, and not just how long ago things were */
-    bool opaque;                              /* all that is asked of a `unique` is whether it equals another */
-    bool scales;                              /* something may grow faster or slower than the clocks */
-    bool apart;                               /* threads that change no data cannot affect each other */
+    /* by process: it is restarted after a crash. Any other worker is a one-off request */
+    const uint8_t *is_service;
+    bool absolute; /* it may matter what time it is, and not just how long ago things were */
+    bool opaque;   /* all that is asked of a `unique` is whether it equals another */
+    bool scales;   /* something may grow faster or slower than the clocks */
+    bool apart;    /* threads that change no data cannot affect each other */
     /* Programs read only their monotonic clocks, and no reading leaves its process. So only the age of a reading on its
      * own clock matters, and not how far a suspension has put that clock behind. */
     bool local;
@@ -43,6 +47,7 @@ struct flow {
     ns far_keepalive, near_longest, near_recovery;
 };
 
+/* No value of `unique` is smaller. */
 #define UNIQUE_LEAST INT64_C(1000000000)
 
 #endif

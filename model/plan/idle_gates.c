@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * idle_gates.c - which gates can change a run of a plan. Where it is not sure, it says that they can.
+ * idle_gates.c - finds the safeguards (*gates*) that can have no effect on a plan, such as strict-majority without a
+ * quorum.
+ *
+ * gate_idle_because() returns the reason as a text for the user, or NULL if the gate may matter. It looks only at what
+ * the plan contains, and must be conservative: in doubt it returns NULL.
  */
 #include "model/plan/plan.h"
 

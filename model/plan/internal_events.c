@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * internal_events.c - see internal_events.h. All steps of a custom lock are inner, because `hold` writes the events
- * that matter. A queue's protocol has no such step, so what its table says about a job stays in the story.
- * A server's protocol polls, and asks again for what is already so. Only what a replica then does stays.
+ * internal_events.c - picks out the *inner* events: details of a protocol, which explanations and pages hide.
+ *
+ *  - All steps of a custom lock are inner, because `hold` records the events that matter.
+ *  - A queue's protocol has no such step. So its statements are inner, but its table's events about a job are not.
+ *  - A server's failover protocol polls, and repeats requests that change nothing. Only what a replica then does is
+ *    shown (the verbs from V_LOGS on), and `power-off`.
  */
 #include "model/plan/internal_events.h"
 

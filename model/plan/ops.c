@@ -13,7 +13,8 @@
 enum { OP_TABLE(X) ROWS };
 #undef X
 
-/* A number that leaves a gap is beyond this array, and one that is used twice repeats a `case` in client.c. */
+/* The compiler checks the opcodes' numbers: a gap puts an index beyond this array, and a duplicate repeats a `case` in
+ * client.c. */
 const struct op_row op_table[ROWS] = {
 #define X(op, number, action, text, ...) [op] = {.word = (text), .properties = __VA_ARGS__},
     OP_TABLE(X)

@@ -13,8 +13,8 @@ static inline bool is_poll_period(const struct flow *flow, ns period)
     return period > 0 && period <= longest_poll_period(flow);
 }
 
-/* The rounds in such a time that make an exact search long. Timers of hours, such as a TCP keepalive, add few: a search
- * merges their rounds, or leaves those lengths of a fault out. */
+/* How many rounds of a poll in this time add to the cost of an exact search. Only the first two minutes count: under a
+ * timer of hours, such as a TCP keepalive, a search merges the rounds, or leaves out those lengths of a fault. */
 static inline int64_t costly_rounds(ns time, ns period)
 {
     return (time < 120 * NS_PER_S ? time : 120 * NS_PER_S) / period;

@@ -58,7 +58,7 @@ struct replica_plan {
     name_id name;
     uint16_t set;
     uint16_t service;  /* its own */
-    uint16_t server;   /* see 3 */
+    uint16_t server;   /* its row of plan->servers */
     uint16_t programs; /* a process; NONE16: it has none */
     uint16_t power;    /* a service; NONE16: there is no switch */
 };
@@ -77,8 +77,8 @@ enum replica_mode {
     REPLICA_PLAIN,
     REPLICA_BY_NAME,          /* ping, connect: it names the server; `replica` is its first */
     REPLICA_LOSING_UNAPPLIED, /* promote */
-    REPLICA_SET_SYNC,         /* configure: `count` is as replica_set.sync */
-    REPLICA_WITHOUT,          /* configure: `count` is 1 + the other replica, or 0 and `expr` names it */
+    REPLICA_SET_SYNC,         /* configure: the step's `sync` is the new replica_set.sync */
+    REPLICA_WITHOUT,          /* configure: `other_replica` or `expr` names the standby */
     REPLICA_WITH,
     REPLICA_FOR_CLIENTS /* connect */
 };

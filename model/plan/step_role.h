@@ -4,6 +4,8 @@
  *
  * A *change* is a write of the user's data, a side effect, or taking or ending a job. A *round* is one pass through a
  * loop of the user's. With these roles a run notes how far each start of a program came: see start_notes.h.
+ *
+ * A *start* is one incarnation of a process.
  */
 #ifndef FENCEPOST_MODEL_STEP_ROLE_H
 #define FENCEPOST_MODEL_STEP_ROLE_H
@@ -19,7 +21,7 @@ enum step_role {
     STEP_COMPENSATES = 128     /* a write or side effect that only a failure leads to */
 };
 
-/* What a start of a worker has come to. */
+/* What has happened in one start of a worker. */
 enum start_flag {
     START_WROTE = 1,        /* it has made a change, or has sent one and got no answer */
     START_FAILED = 2,       /* a step failed before a change could follow */
