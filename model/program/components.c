@@ -6,7 +6,7 @@
 
 #include "model/program/access.h"
 
-/* The processes come first, then the names, and last what stands for any message. */
+/* The elements are the processes, then the names (from index `names` on), and last one that stands for any message. */
 struct forest {
     const struct model_plan *p;
     uint32_t *parent;

@@ -52,14 +52,14 @@ static inline bool step_closes_loop(const struct instr *code, uint32_t pc)
 {
     return op_of(&code[pc])->flow == FLOW_JUMP && code[pc].jump <= pc;
 }
-/* It waits for the next round of `repeat every`, or of a `retry` without a limit. */
+/* Whether the step waits for the next round of `repeat every`, or of a `retry` without a limit. */
 static inline bool step_awaits_round(const struct instr *k) { return k->op == OP_EVERY_NEXT; }
 /* The same, where the loop has no `break`: its rounds are the thread's regular work. */
 static inline bool step_is_periodic(const struct instr *k)
 {
     return step_awaits_round(k) && k->every_mode == EVERY_PLAIN;
 }
-/* It closes a loop that has no count. */
+/* Whether the step closes a loop that has no count. */
 static inline bool step_repeats_uncounted(const struct instr *k)
 {
     return step_awaits_round(k) || step_is_jump(k, JUMP_AGAIN);

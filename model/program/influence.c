@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * influence.c - see influence.h. The keys of a store count one by one, and a table or a queue as a whole.
+ * influence.c - computes a cone of influence (see influence.h) as a fixed point.
+ *
+ * It starts with the data that the line reads. A process that may change such data joins the cone. Then all data that
+ * this process uses matters too, and the servers that it needs join. The keys of a store are tracked one by one, but a
+ * table or a queue as a whole.
  */
 #include "model/program/influence.h"
 
@@ -77,7 +81,8 @@ static bool uses(struct cone *c, const struct instr *k, bool add)
     return any;
 }
 
-/* Who promotes a replica, or whom a node hears, may be known only in a run. So the whole component counts then. */
+/* The processes that the step depends on. Who promotes a replica, or who sends to a node, may be known only in a run.
+ * Such a step depends on its whole component. */
 static uint64_t needed_by(const struct model_plan *p, uint32_t client, const struct instr *k)
 {
     const uint16_t service = step_service(p, k);

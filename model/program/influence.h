@@ -10,7 +10,7 @@
 #include "model/plan/plan.h"
 #include "sim/base/arena.h"
 
-/* A set of processes. The plan has its components already. */
+/* Returns a process_bit() for each process in the cone. The plan's components (components.h) must be known already. */
 uint64_t find_cone(const struct model_plan *p, const struct own_line *l, struct arena *arena);
 
 #endif
