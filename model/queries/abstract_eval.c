@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * abstract_eval.c - see abstract_eval.h.
+ * abstract_eval.c - two abstract interpreters for postfix expressions: see abstract_eval.h.
+ *
+ * guess_of() computes with values. tag_of() computes with types (*tags*), to prove that an expression raises no error.
  */
 #include "model/queries/abstract_eval.h"
 
@@ -30,7 +32,7 @@ static struct guess guess_of_operand(const struct m *m, const struct expr_op *op
     if (op->code == EX_COLUMN)
         return (struct guess){VALUE, query_cell(m->s, cell_at(m->p, row, op->arg))};
     uint32_t known = op->code == EX_VAR ? nones.own : op->code == EX_SHARED ? nones.shared : 0;
-    if (op->imm > 0) /* it is indexed */
+    if (op->imm > 0) /* an indexed variable is not tracked */
         known = 0;
     return (struct guess){known & bit_of(op->arg) ? VALUE : UNKNOWN, value_none()};
 }
@@ -61,7 +63,7 @@ struct guess guess_of(const struct m *m, uint32_t expr, uint32_t row, struct non
 
 /* --- errors ---------------------------------------------------------------------------------------------- */
 
-/* Beside the tags of values. */
+/* Further abstract types: any type but no error; possibly an error; a boolean or an error. */
 enum { ANY_TAG = TAGS, MAY_FAIL, TRUTH_OR_FAIL };
 
 static bool may_fail(uint32_t tag) { return tag >= MAY_FAIL; }

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * abstract_eval.h - what can be said of an expression without running it, while no row changes. It serves quiescence.c.
+ * abstract_eval.h - abstract interpretation of expressions, with the present rows as constants. quiescence.c uses it.
+ *
+ * A *guess* is what is certain about a result: it is false (NO), true (YES), a known VALUE, or UNKNOWN. Of a variable,
+ * the analysis knows at most that it is `none`. UNKNOWN is always a safe answer.
  */
 #ifndef FENCEPOST_MODEL_ABSTRACT_EVAL_H
 #define FENCEPOST_MODEL_ABSTRACT_EVAL_H

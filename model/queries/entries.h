@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * entries.h - indexed variables, such as `votes[m.from]` and `my.log[i]`.
+ * entries.h - indexed variables, such as `votes[m.from]` and `my.log[i]`: small maps, stored as sorted arrays.
  *
- * One takes as many consecutive variables as the plan's `entries` says. Each of them holds an entry: its value, and its
- * index. The entries come first, sorted by index, and the rest is zeros. So equal contents are equal bytes, in
- * whichever order they were set, and crashes, `save` and digests treat them like any other variable.
+ * An indexed variable occupies as many consecutive variables as the plan's `entries` says. Each holds one *entry*: a
+ * value and its index. The entries come first, sorted by index, and the rest is zeros. So equal contents are equal
+ * bytes, in whichever order they were set, and crashes, `save` and digests need no special case.
  */
 #ifndef FENCEPOST_MODEL_ENTRIES_H
 #define FENCEPOST_MODEL_ENTRIES_H

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * expr.h - expressions, and the reads that their values were made from: see expr.c.
+ * expr.h - evaluates expressions, and tracks which reads their values came from. expr.c has the details.
+ *
+ * An expression is postfix code in the plan's `exprs`, from its first op up to EX_END. The tracking is a taint analysis
+ * for no-lost-update. A *source* is a key of a store (a register), or n_registers + the index of a table's cell.
  */
 #ifndef FENCEPOST_MODEL_EXPR_H
 #define FENCEPOST_MODEL_EXPR_H
@@ -11,7 +14,7 @@ void keep_bad_values(struct m *m, struct bad_values bad); /* call it before sim_
 /* Evaluates for a client; sim_fail()s and returns false on an error. */
 bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);
 bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure);
-/* It is called before each op. counted: the entry that a `count ... where` is at. */
+/* A hook that is called before each op. `counted` is the current entry of a `count ... where`. */
 struct expr_tracer {
     void (*before)(struct expr_tracer *self, const struct expr_op *op, struct value *stack, uint32_t n,
                    uint32_t counted);
@@ -38,16 +41,15 @@ bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_
 /* As expr_run() without a scope, and as expr_on_server() with one. */
 bool expr_run_traced(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
                      struct expr_tracer *tracer, struct value *out, enum model_failure *failure);
-/* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:
- * of none. */
+/* Returns 1 + the oldest version of `source` from which a variable of the expression was computed, or 0. */
 uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
 /* In var_based: the value was not made from that reading, but an `if` that looked at the reading chose it. */
 #define BASED_BY_CHOICE (UINT32_C(1) << 31)
-/* The latest reading that an expression depends on in either way, + 1; 0: none. */
+/* Returns 1 + the latest version of `source` that the expression depends on, by value or by choice, or 0. */
 uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
 /* The same for a step: its value and the conditions that lead to it. */
 uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
-/* The sources for which these three can be other than 0 in this step: a bit for each, modulo 64. */
+/* A quick filter for the three functions above: they return 0 unless bit `source % 64` is set here. */
 uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k);
 uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr); /* the same for one expression */
 uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr);   /* enum origin */

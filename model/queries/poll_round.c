@@ -33,7 +33,7 @@ static int32_t sum_of(int32_t a, int32_t b)
 
 static bool is_plausible(ns time) { return time > -4 * NS_MAX && time < 4 * NS_MAX; }
 
-/* `gain` is the slope of a - b. */
+/* Lowers `same_for` to the time after which comparing a with b gives another result. `gain` is the slope of a - b. */
 static void note_comparison(const struct slopes *x, uint16_t code, ns a, ns b, int32_t gain)
 {
     struct poll_round *round = &x->m->polls[x->client];

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * poll_round.h - for how long the later rounds of a poll would go as the round under way does, if no data changes.
- * model/clients/idle_polls.h skips those rounds.
+ * poll_round.h - computes for how long the later rounds of a polling loop would repeat the current round, if no data
+ * changes. model/clients/idle_polls.h skips those rounds.
  *
  * Only the clocks differ between such rounds. So each time in an expression gets a *slope*: by how much it would
  * grow if the whole round came one nanosecond later.
@@ -25,7 +25,8 @@ enum poll_phase {
     POLL_ROUSED, /* it was woken by something that takes a moment, so it also asks one period later */
 };
 
-/* Of one thread. No digest has it: two states that differ only here stand for the same state of the written design. */
+/* The state of one thread's polling. It is in no digest: states that differ only here are the same state of the
+ * design. */
 struct poll_round {
     ns began;            /* on the thread's monotonic clock */
     ns same_for;         /* a round that begins less than this much later goes the same way; NS_NEVER: any does */

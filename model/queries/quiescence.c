@@ -1,11 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * quiescence.c - whether all jobs are done and the programs only poll, so that no fault can change any data any more.
+ * quiescence.c - proves that no data can change any more, whatever faults follow, so that a search can end a run early.
  *
- * It follows each program from its present step and from its start, and assumes more than can happen: every request may
- * fail, and a condition goes both ways unless it asks for a variable that stays `none`. Only a statement whose `where`
- * is false of all its rows cannot succeed, and an insert of a row that is there. A transaction of such statements locks
- * nothing, and commits nothing.
+ * Typically all jobs are done, and the workers poll an empty queue for ever. A program or a call that can change
+ * nothing any more is called *spent*.
+ *
+ * The proof is a reachability analysis of each program, from its present step and from its start (for a restart). It
+ * fails if it reaches a step that may change data, or may be an error. It must over-approximate:
+ *
+ *  1. Every request may fail.
+ *  2. A condition goes both ways, unless abstract_eval.h decides it, as for a variable that stays `none`.
+ *  3. A statement may succeed, unless its `where` is false for all its rows, or it inserts a row that exists. A
+ *     transaction of such statements locks nothing, and commits nothing.
+ *  4. An opcode that ways_of_step() does not list counts as a change.
+ *
  * A protocol's heartbeats may go on: what they write is no part of any result, and no rule judges it.
  */
 #include "model/judge/rule.h"
@@ -16,7 +24,7 @@
 #include "model/world/call.h"
 #include "sim/interpolate.h"
 
-/* NONE16: it may be any. */
+/* The statement's row, or NONE16 if it may be any row. */
 static uint16_t named_row(const struct model_plan *p, const struct instr *k)
 {
     return k->job_var == NONE16 && p->statements[k->statement].key == NONE32 ? k->row : NONE16;
@@ -44,6 +52,7 @@ bool is_for_notes(const struct model_plan *p, uint16_t table)
     return written;
 }
 
+/* What a step may do, apart from failing: go on to the next step, jump, or change data. */
 enum way { WAY_NEXT = 1, WAY_JUMP = 2, WAY_CHANGES = 4 };
 
 static uint32_t ways_of_read(const struct m *m, const struct instr *k)
@@ -54,8 +63,8 @@ static uint32_t ways_of_read(const struct m *m, const struct instr *k)
     return reads_for_update(k) ? WAY_CHANGES : WAY_NEXT;
 }
 
-/* Even a refused insert uses up its `next`. */
-static bool meets_its_row(const struct m *m, const struct instr *k)
+/* Whether the insert is certain to be refused without any effect. Even a refused insert uses up its `next`. */
+static bool insert_is_duplicate(const struct m *m, const struct instr *k)
 {
     const struct statement_plan *s = &m->p->statements[k->statement];
     const uint16_t row = named_row(m->p, k);
@@ -71,7 +80,7 @@ static uint32_t ways_of_step(const struct m *m, const struct instr *k, struct no
         return 0;
     switch (k->op) {
     case OP_CLAIM: return k->batch > 0 ? WAY_NEXT : 0;
-    case OP_INSERT: return meets_its_row(m, k) ? 0 : WAY_CHANGES;
+    case OP_INSERT: return insert_is_duplicate(m, k) ? 0 : WAY_CHANGES;
     case OP_UPDATE:
     case OP_ERASE:
         if (may_match(m, k))
@@ -102,7 +111,8 @@ static uint32_t ways_of_step(const struct m *m, const struct instr *k, struct no
     }
 }
 
-/* Its steps only jump forward. One that comes late has its own values, so nothing is known of any variable. */
+/* A script only jumps forward, so one pass is enough. A delayed script carries old values, so nothing is known of any
+ * variable. */
 static uint32_t ways_of_script(const struct m *m, const struct instr *script)
 {
     const struct model_plan *p = m->p;
@@ -127,7 +137,7 @@ static uint32_t ways_of_script(const struct m *m, const struct instr *script)
     return reached[end] ? WAY_JUMP : 0;
 }
 
-/* Beside its handlers. */
+/* Returns the step's bits of enum way. The caller follows the error handlers. */
 static uint32_t ways_of(const struct m *m, const struct instr *k, struct nones nones)
 {
     return step_is_script(m->p, k) ? ways_of_script(m, k) : ways_of_step(m, k, nones);
@@ -199,7 +209,7 @@ static struct nones nones_after(const struct m *m, const struct instr *k, struct
     return nones;
 }
 
-/* *shared: the `my.` variables that are taken to stay `none`. It takes out those that this program may set. */
+/* *shared has the `my.` variables that are assumed to stay `none`. Those that this program may set are removed. */
 static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *shared)
 {
     const struct model_plan *p = m->p;
@@ -235,7 +245,8 @@ static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *share
     return true;
 }
 
-/* Only a crash could start it again. A step that restarts a process is a change, so no other thread gets to one. */
+/* Whether only a crash could start the program again. A step that restarts a process counts as a change, so the proof
+ * fails if another thread can reach such a step. */
 static bool has_ended(const struct m *m, uint16_t client)
 {
     return m->clients[client].stage == STAGE_ENDED && sim_process_up(m->s, client_process(m, client)) &&

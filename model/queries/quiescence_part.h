@@ -8,9 +8,11 @@
 
 #include "model/world/state.h"
 
+/* The analyses give up on a plan with more instructions. */
 #define SPENT_CODE_MAX 4096
 
-/* The steps of one program that can still be reached. */
+/* The steps of one program that can still be reached. reach() merges one more path into a step, and marks the step
+ * TO_FOLLOW if anything changes. An analysis iterates until `grew` stays false. */
 struct reach {
     enum { NOT_REACHED, TO_FOLLOW, FOLLOWED } state[SPENT_CODE_MAX];
     uint32_t known[SPENT_CODE_MAX]; /* a bit for each of its variables whose value is known on every way to the step */

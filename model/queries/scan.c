@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * scan.c - see scan.h. A scan is a loop in the postfix code, with its count on the stack.
+ * scan.c - evaluates the ops that look through a table: see scan.h. A scan is a loop in the postfix code:
+ *
+ *     EX_SCAN        pushes a count of 0, and goes to the first row. Without rows, it skips the loop
+ *     ...            the condition, in which EX_SCAN_COLUMN reads the current row
+ *     EX_SCAN_END    adds the condition's result to the count, and jumps back if there is another row
+ *
+ * In both ends of the loop, `arg` is the table and `imm` the distance to the other end.
  */
 #include "model/queries/scan.h"
 

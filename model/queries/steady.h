@@ -19,7 +19,8 @@
 
 #include "model/queries/query.h"
 
-/* The other two need such a plan. It has an endless loop, its data is in stores, and its locks are the library's. */
+/* Whether the two functions below may be used: the plan has an endless loop, its data is in stores, and its locks come
+ * from the library. */
 bool steady_is_possible(const struct model_plan *p);
 /* No fault lasts, the clocks agree, and at the next event each lock has a holder with a tenth of a lease to spare. */
 bool steady_locks_are_held(struct sim *s);

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * visible.c - see visible.h.
+ * visible.c - publishes a node's `my.` variables to the rules, so that they never see half of an update. See visible.h.
+ *
+ * A *line* is one condition of a rule or expectation. m->visible->value[] holds the last value of each `never
+ * decreases`, and then the published copies. A copy reuses two members of struct var_state:
+ *
+ *     version    COPY_MISSING, COPY_CURRENT or COPY_BEFORE_CRASH
+ *     resource   1 + the thread that has assigned to the variable since it was last published, or 0
+ *
+ * Until a node has published, comparisons with its variables are unknown. visible_may_hold() tries all their outcomes.
  */
 #include "model/queries/visible.h"
 
@@ -56,7 +64,7 @@ bool visible_is_up(const struct m *m, uint16_t process)
 
 #define UNKNOWNS_MAX 10
 
-/* Gives each comparison that depends on such a node the result that the next bit of `results` says. */
+/* A tracer that forces the n-th comparison with an unpublished variable to bit n of `results`. */
 struct unknowns {
     struct expr_tracer tracer;
     const struct m *m;
@@ -98,7 +106,7 @@ bool visible_may_hold(struct m *m, uint32_t expr)
 
 /* --- never decreases ---------------------------------------------------------------------------- */
 
-/* While the line holds, its last value is the present one. So no digest needs it, but for a checkpoint. */
+/* While the line holds, its last value equals the present value. So a digest only needs the checkpoints (see below). */
 bool visible_never_decreases(struct m *m, const struct expr_op *op, struct value *v)
 {
     struct var_state *last = &m->visible->value[op->arg];
@@ -140,8 +148,9 @@ static bool is_monotonic_in(const struct model_plan *p, const struct expr_op *op
     return false;
 }
 
-/* A crash may take back a value that is not yet saved. So before a line sees one, it keeps a checkpoint: `index` and
- * `origin` are its last value and tag, and `resource` is 1 + the process. False: a line has one for another process. */
+/* A crash may take back a value that is not yet saved. So before `never decreases` sees such a value, it keeps a
+ * checkpoint to return to: `index` and `origin` hold its last value and tag, and `resource` is 1 + the process. Returns
+ * false if a line already has a checkpoint for another process. */
 static bool keep_checkpoints(struct m *m, uint16_t process)
 {
     for (const struct expr_op *op = m->p->exprs; op < m->p->exprs + m->p->n_exprs; op++) {
@@ -256,7 +265,7 @@ static bool some_thread_is_updating(const struct m *m, uint16_t process)
 
 /* --- two threads that set one variable ------------------------------------------------------------ */
 
-#define LOOKAHEAD_STEPS 256 /* a loop uses them up, and then counts as an update that goes on */
+#define LOOKAHEAD_STEPS 256 /* a loop exceeds this, and then counts as an unfinished update */
 
 struct update {
     uint64_t variables; /* of one node, which lines read together: a variable_bit() each */

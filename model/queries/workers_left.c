@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * workers_left.c - see workers_left.h.
+ * workers_left.c - decides whether faults have left any worker that could meet a deadline. See workers_left.h.
  *
  * A worker is a program that changes data, has side effects, or takes locks or jobs. It must reach all servers that it
  * uses: of replicas one, and of the servers of a lock a majority. If a `may` line names the target of the fault, any
@@ -38,8 +38,8 @@ static bool takes_jobs(const struct model_plan *p, uint16_t client)
     return false;
 }
 
-/* A crash with `for` puts deadlines off anyway. So only `exit for` is left to bring a process back. A crash just
- * before that step sets no timer. */
+/* Whether a process that is down will restart through `exit for`. A crash with `for` need not be considered, because it
+ * suspends deadlines anyway. A crash just before the `exit` sets no timer. */
 static bool starts_again(const struct m *m, uint16_t process)
 {
     for (uint16_t i = 0; i < m->p->n_clients && !sim_process_up(m->s, process); i++)
@@ -133,7 +133,8 @@ static ns shortest_timeout(const struct model_plan *p, uint16_t client, uint16_t
     return shortest;
 }
 
-/* A slow server is lost if it answers some step too late. But a timeout has to allow for twice the usual time. */
+/* A slow server counts as unreachable if it would answer some step after its timeout. But less than twice the usual
+ * time is no excuse: a timeout has to allow for that. */
 static bool reaches(const struct m *m, uint16_t client, const struct instr *k, uint16_t service)
 {
     const uint16_t from = client_thread(m, client), to = m->p->services[service].thread;
@@ -147,7 +148,7 @@ static bool reaches(const struct m *m, uint16_t client, const struct instr *k, u
            time_before(m->s, slowness + usual, shortest_timeout(m->p, client, step_service(m->p, k)));
 }
 
-/* Any replica can take over, and a quorum needs a majority. So do nodes that serve, as far as anybody can know. */
+/* One replica is enough, since any can take over. A quorum needs a majority, and the same is assumed of `served by`. */
 static bool can_be_answered(const struct m *m, uint16_t client, const struct instr *k, uint16_t service)
 {
     uint16_t set = set_of_service(m->p, service), lock = lock_of_service(m->p, service);
@@ -230,7 +231,7 @@ bool workers_are_stranded(const struct m *m, bool any_server, uint64_t cone)
 
 /* --- who comes back ------------------------------------------------------------------------------- */
 
-/* Of the places that a program changes, in their order, but not of the values. */
+/* Hashes which places a program changes, and in which order, but not the values. */
 static uint64_t hash_of_changes(const struct model_plan *p, uint16_t client)
 {
     uint64_t h = 0;

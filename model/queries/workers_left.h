@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * workers_left.h - whether a missed deadline only shows that the scenario has run out of workers.
- * Only a job or a lost worker in `cone` counts: see model/program/influence.h.
+ * workers_left.h - excuses a missed deadline if faults have left no worker to meet it, since no design could do better.
+ *
+ * `cone` has a bit for each process that can affect the rule (model/program/influence.h). Only a job or a lost worker
+ * among those processes counts.
  */
 #ifndef FENCEPOST_MODEL_WORKERS_LEFT_H
 #define FENCEPOST_MODEL_WORKERS_LEFT_H
