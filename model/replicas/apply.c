@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * apply.c - lets the code of a store or table run on a replica, and logs what it has changed.
+ * apply.c - runs the ordinary code of a store or table on a replica, and turns its changes into log entries.
  *
- *  1. That code changes what the clients see, as on any server. Afterwards the changed rows and keys go into a new
- *     entry, and are set back until that is confirmed. With `reads early` they stay.
- *  2. A request that wants such a row or key is parked until then.
- *  3. Fence marks, numbers and sessions are never set back: a later write must not slip in below them.
+ * turn_begin() saves a copy of the replica's data. The store or table then changes the data in place, as on any server,
+ * while its records and its answer are buffered. turn_end() compares the data with the copy, and on a primary logs the
+ * difference. replica_part.h defines the terms.
+ *
+ *  1. Clients must not see an unconfirmed write. So the changed rows and keys get their old values back until the entry
+ *     is confirmed. With `reads early` they keep the new values.
+ *  2. A request that would change or lock such a row or key is *parked*: it waits until the entry is shown.
+ *  3. Fence marks, the counters of `next` and sessions are never set back: a later write must not slip in below them.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"
@@ -58,7 +62,9 @@ static bool changes_data(struct replica *r, uint16_t call)
     return r->m->calls[call].kind != REQ_GET && r->m->calls[call].kind != REQ_BEAT && needs_primary(r, call);
 }
 
-/* `needs` is asked once, so that a commit that has begun is not refused. */
+/* A standby refuses what needs a primary, and checked reads unless the client chose that replica. A primary refuses a
+ * change if fewer standbys than `needs` are in contact. It tests this only on arrival, so that a commit that has begun
+ * is not refused. */
 bool request_is_refused(struct replica *r, uint16_t call, bool arrives)
 {
     struct call *k = &r->m->calls[call];
@@ -84,7 +90,8 @@ static const struct item *locker_of(const struct replica *r, uint64_t rows, uint
     return NULL;
 }
 
-/* False: nothing that it wants is locked. */
+/* Parks a call that needs a row or key with a pending write, or refuses it under `nowait`. Returns false if the call
+ * can be served now. */
 static bool park(struct replica *r, uint16_t call)
 {
     struct m *m = r->m;
@@ -126,9 +133,10 @@ bool turn_admits(struct m *view, uint16_t call)
            sim_before(view->s, view->p->services[k->service].thread, r->name, V_LOGS, client_name(view, k->client));
 }
 
-/* --- after it ----------------------------------------------------------------------------------------- */
+/* --- after a request is served --------------------------------------------------------------------- */
 
-/* no-lost-ack is about a scenario's own writes, and about the insert of a job. */
+/* Whether no-lost-ack covers this write. It covers a job's insert, and what the scenario's own steps (not those of a
+ * protocol) write to stores and plain tables. */
 static bool is_judged(const struct replica *r, const struct m *before, uint64_t rows, uint16_t reg)
 {
     const struct model_plan *p = r->m->p;
@@ -155,7 +163,8 @@ static void hold_answer(struct replica *r, struct item *x)
     item_waits(r, x);
 }
 
-/* No row lock is in the log. */
+/* Moves the turn's changes and buffered records into the entry. Row locks are not replicated, so the entry shows the
+ * jobs of `as queue locked` as not held. */
 static void fill_entry(struct replica *r, struct item *entry, uint64_t rows, uint16_t reg)
 {
     struct m *m = r->m, *data = entry_view(m, entry);
@@ -206,7 +215,8 @@ static bool marks_changed(const struct m *a, const struct m *b)
     return memcmp(a->marks, b->marks, (size_t)(end - (const uint8_t *)a->marks)) != 0;
 }
 
-/* A step that only concerns the connection, or rows that are not logged, says nothing of the primary. */
+/* Whether the answer has to wait for a check, under `reads checked`. A step that only concerns the connection or
+ * unlogged rows does not rely on the replica being the primary. */
 static bool has_to_be_checked(struct replica *r)
 {
     const struct call *k = &r->m->calls[r->turn.call];
@@ -241,7 +251,7 @@ void turn_end(struct replica *r)
     uint64_t rows = rows_changed(r->view, before, logged);
     uint16_t reg = register_changed(r->view, before);
     if (!r->state->primary && r->turn.local != rows_unlogged(r->view))
-        entry_show(r, r->state->shown); /* a row of its own may have covered one of the log */
+        entry_show(r, r->state->shown); /* an unlogged local row may have hidden a replicated row */
     else if (r->state->primary && (rows != 0 || reg != NONE16 || marks_changed(r->view, before) ||
                                    sessions_differ(r, item_in(m, r->state->head))))
         log_changes(r, before, rows, reg);

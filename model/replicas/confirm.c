@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * confirm.c - how long a primary waits for its standbys, and what it does then.
+ * confirm.c - synchronous and asynchronous commit: decides when a primary answers a write that it has logged.
+ *
+ * An entry waits until as many standbys have acknowledged it as `sync` asks for. The primary then confirms it: it shows
+ * the change, tells the rules and answers the client. If a wait exceeds the `fallback` time, the primary stops waiting
+ * until enough standbys have caught up. `needs` is the number of standbys that must be in contact before a write is
+ * accepted at all. replica_part.h defines the other terms.
  *
  * Writes and checked reads are confirmed in the order in which they came, one in each event.
  * With `async` and `reads late`, a write is confirmed at once, and shown in a second event when all standbys have it.
@@ -27,7 +32,7 @@ static uint32_t all_standbys(const struct replica *r)
     return all > r->set->needs ? all : r->set->needs;
 }
 
-/* Without regard to a fallback. */
+/* How many acknowledgements `sync` asks for, ignoring a fallback. The primary itself completes a quorum. */
 static uint32_t standbys_wanted(const struct replica *r)
 {
     if (r->state->sync == SYNC_ALL)
@@ -39,7 +44,7 @@ static bool shows_late(const struct replica *r) { return r->set->reads == READS_
 
 uint32_t standbys_needed(const struct replica *r) { return r->state->fell_back ? 0 : standbys_wanted(r); }
 
-static uint32_t standbys_with(const struct replica *r, const struct item *x)
+static uint32_t count_acknowledgements(const struct replica *r, const struct item *x)
 {
     uint32_t n = 0;
     FOR_SET(r->set, i)
@@ -51,7 +56,8 @@ static uint32_t standbys_with(const struct replica *r, const struct item *x)
     return n;
 }
 
-/* A standby that has crashed or left has closed its connection. A silent one may still be there. */
+/* Updates which standbys count for `needs`. A standby that has crashed or left has closed its connection, and stops
+ * counting at once. A silent standby may still be there, so it counts for another `needs_within`. */
 void contact_look(struct replica *r)
 {
     struct sim *s = r->m->s;
@@ -102,7 +108,7 @@ void item_waits(struct replica *r, struct item *x)
         x->timer = replica_timer_set(r, T_FALLBACK, x->slot, r->set->fallback, TIMER_KEEPS);
 }
 
-/* A late copy of the request finds its connection closed. */
+/* The error is stored but not sent, so that a late copy of the request finds its connection closed. */
 void item_stops_waiting(struct replica *r, struct item *x)
 {
     x->rows = 0;
@@ -126,7 +132,7 @@ void fall_back(struct replica *r, uint32_t slot)
     r->state->fell_back = 1;
 }
 
-/* NULL: nothing waits, or the oldest has to wait on. */
+/* Returns the oldest item that can be confirmed or shown now, or NULL. No item overtakes an unconfirmed one. */
 static struct item *next_to_confirm(const struct replica *r)
 {
     FOR_ITEMS(r->m, x)
@@ -134,8 +140,8 @@ static struct item *next_to_confirm(const struct replica *r)
         if (x->owner != r->index || !x->waits || (x->kind != ITEM_ENTRY && x->kind != ITEM_CHECK))
             continue;
         if (!x->hidden)
-            return standbys_with(r, x) >= standbys_needed(r) ? x : NULL;
-        if (standbys_with(r, x) >= all_standbys(r))
+            return count_acknowledgements(r, x) >= standbys_needed(r) ? x : NULL;
+        if (count_acknowledgements(r, x) >= all_standbys(r))
             return x;
     }
     return NULL;
@@ -145,7 +151,7 @@ void confirm_look(struct replica *r)
 {
     if (!r->state->primary)
         return;
-    if (r->state->fell_back && standbys_with(r, item_in(r->m, r->state->head)) >= standbys_wanted(r)) {
+    if (r->state->fell_back && count_acknowledgements(r, item_in(r->m, r->state->head)) >= standbys_wanted(r)) {
         r->state->fell_back = 0;
         replica_tell(r, V_WAITS_AGAIN, NONE16, NULL, 0);
     }
@@ -179,13 +185,13 @@ static void show_changes(struct replica *r, struct item *entry)
     entry->hidden = 0;
 }
 
-/* A protocol must see its own writes, so only those that no-lost-ack is about are hidden. */
+/* A protocol must see its own writes, so `reads late` hides only the writes that no-lost-ack covers. */
 static void confirm_entry(struct replica *r, struct item *entry)
 {
     struct value f[V_CONFIRMS_FIELDS] = {[CONFIRMS_POSITION] = value_int(entry->at.position),
                                          [CONFIRMS_BRANCH] = value_int(entry->at.branch),
                                          [CONFIRMS_OF] = value_name(entry->of)};
-    entry->hidden = shows_late(r) && entry->judged && standbys_with(r, entry) < all_standbys(r);
+    entry->hidden = shows_late(r) && entry->judged && count_acknowledgements(r, entry) < all_standbys(r);
     if (!entry->hidden)
         show_changes(r, entry);
     replica_tell(r, V_CONFIRMS, entry->client == NONE16 ? NONE16 : client_name(r->m, entry->client), f, entry->line);
@@ -203,7 +209,7 @@ void confirm_next(struct replica *r)
         !replica_before(r, V_CONFIRMS, x->client == NONE16 ? NONE16 : client_name(r->m, x->client)))
         return;
     r->state->confirms = 0;
-    x = next_to_confirm(r); /* a fault may have moved it */
+    x = next_to_confirm(r); /* a fault in replica_before() may have moved the items */
     if (x == NULL)
         return;
     if (x->hidden) {

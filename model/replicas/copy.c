@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * copy.c - the log on its way from a source to its standbys, as ordinary messages.
+ * copy.c - log shipping from a source to its standbys, over the simulated network. replica_part.h defines the terms.
  *
- *  1. A shipment names one entry, and so stands for all before it. A late or repeated one does no harm.
- *  2. None travels while all is copied. After a loss the source ships again, a second after both ends run and the link
- *     is open.
- *  3. Only so much is on its way to one standby, as with TCP. So one that stands still does not fill the log.
+ *     source    logs an entry --lag--> MSG_SHIP                    notes the standby's position
+ *     standby                          disk sync --> MSG_COPIED    applies the entry in a later event
+ *
+ *  1. A shipment names one entry, which includes all earlier ones. So a late or repeated shipment does no harm.
+ *  2. No message is sent while every standby is up to date. After a loss the source ships again, RESUME_NS after both
+ *     ends run and the link is open.
+ *  3. At most WINDOW items are in transit to one standby, as with TCP. So a stalled standby does not fill the log.
+ *  4. A standby accepts shipments only from its source, and only with a token at least as large as its own.
  */
 #include "model/replicas/replica_part.h"
 
@@ -22,7 +26,7 @@ static bool follows(const struct replica *r, uint32_t standby)
 
 /* --- the source --------------------------------------------------------------------------------------- */
 
-static uint32_t on_the_way(const struct replica *r, uint32_t standby)
+static uint32_t items_in_transit(const struct replica *r, uint32_t standby)
 {
     uint32_t n = 0;
     FOR_ITEMS(r->m, x)
@@ -33,7 +37,7 @@ static uint32_t on_the_way(const struct replica *r, uint32_t standby)
 
 static void send(struct replica *r, uint32_t standby, const struct item *x)
 {
-    if (on_the_way(r, standby) >= WINDOW) {
+    if (items_in_transit(r, standby) >= WINDOW) {
         follower_of(r->m, r->index, standby)->skipped = 1;
         return;
     }
@@ -74,7 +78,7 @@ void ship_after_lag(struct replica *r, uint32_t slot)
     entry->ship_timer = NONE32;
     if (!history_has(r->forks, head_of(r->m, r->index), entry->at) ||
         history_has(r->forks, item_in(r->m, r->state->shipped)->at, entry->at))
-        return; /* it was discarded, or a later one has left */
+        return; /* the entry was discarded, or a later entry has been shipped */
     r->state->shipped = entry->slot;
     send_to_all(r, entry);
 }
@@ -84,7 +88,8 @@ static bool awaits_check(const struct replica *r, const struct item *x, uint32_t
     return x->kind == ITEM_CHECK && x->owner == r->index && x->waits && !(x->heard & bit_in_set(r->m, standby));
 }
 
-/* Whether a shipment would change anything. */
+/* Whether the standby needs a shipment: it is behind, or this primary must overwrite its diverged log or still awaits
+ * its acknowledgement. */
 static bool lacks(const struct replica *r, uint32_t standby)
 {
     struct log_point has = head_of(r->m, standby), shipped = item_in(r->m, r->state->shipped)->at;
@@ -94,7 +99,7 @@ static bool lacks(const struct replica *r, uint32_t standby)
            (r->state->primary && !history_has(r->forks, follower_of(r->m, r->index, standby)->has, shipped));
 }
 
-static bool is_owed(const struct replica *r, uint32_t standby)
+static bool needs_message(const struct replica *r, uint32_t standby)
 {
     if (!follows(r, standby) || time_before(r->m->s, r->state->token, r->m->replicas.each[standby].token))
         return false;
@@ -114,7 +119,7 @@ static void ship_soon(struct replica *r, uint32_t standby, ns after)
 void ship_again(struct replica *r, uint32_t standby)
 {
     struct follower *f = follower_of(r->m, r->index, standby);
-    bool ships = is_owed(r, standby) && lacks(r, standby);
+    bool ships = needs_message(r, standby) && lacks(r, standby);
     f->timer = NONE32;
     if (ships && !replica_before(r, V_SHIPS, r->m->p->replicas[standby].name))
         return;
@@ -134,9 +139,9 @@ void copy_look(struct replica *r)
     FOR_SET(r->set, i)
     {
         struct follower *f = follower_of(r->m, r->index, i);
-        if (!is_owed(r, i) || !sim_reaches(s, r->thread, replica_thread(r->m->p, i)))
+        if (!needs_message(r, i) || !sim_reaches(s, r->thread, replica_thread(r->m->p, i)))
             timer_stop(r->m, &f->timer);
-        else if (f->timer == NONE32 && on_the_way(r, i) == 0 && !sim_flies(s, flight_of_answers(r->m, i)))
+        else if (f->timer == NONE32 && items_in_transit(r, i) == 0 && !sim_flies(s, flight_of_answers(r->m, i)))
             ship_soon(r, i, RESUME_NS);
     }
 }
@@ -149,7 +154,7 @@ void followers_forget(struct replica *r)
 
 /* --- the standby -------------------------------------------------------------------------------------- */
 
-static void say_what_it_has(struct replica *r, bool greets)
+static void report_position(struct replica *r, bool greets)
 {
     struct log_point has = head_of(r->m, r->index);
     replica_send(
@@ -160,7 +165,7 @@ static void say_what_it_has(struct replica *r, bool greets)
             .arg = {[COPIED_BRANCH] = has.branch, [COPIED_POSITION] = has.position, [COPIED_GREETS] = greets}});
 }
 
-void copy_greet(struct replica *r) { say_what_it_has(r, true); }
+void copy_greet(struct replica *r) { report_position(r, true); }
 
 static bool accepts(struct replica *r, uint32_t from, const struct message *msg)
 {
@@ -178,7 +183,7 @@ void copy_message(struct replica *r, uint32_t from, const struct message *msg)
             f->has = (struct log_point){(uint32_t)msg->arg[COPIED_BRANCH], (uint32_t)msg->arg[COPIED_POSITION]};
         else
             item_in(r->m, slot_of_flight(r->m, msg->call))->heard |= bit_in_set(r->m, from);
-        if ((f->skipped || msg->arg[COPIED_GREETS]) && is_owed(r, from))
+        if ((f->skipped || msg->arg[COPIED_GREETS]) && needs_message(r, from))
             ship_soon(r, from, 0);
     } else if (!accepts(r, from, msg)) {
         return;
@@ -196,7 +201,7 @@ static void take(struct replica *r, const struct item *entry)
 {
     r->state->head = r->state->shipped = entry->slot;
     FOR_SET(r->set, i)
-    if (is_owed(r, i))
+    if (needs_message(r, i))
         ship_soon(r, i, 0);
 }
 
@@ -215,7 +220,8 @@ static void discard(struct replica *r, const struct item *entry)
 
 enum use { USE_NONE, USE_COPY, USE_INSTEAD };
 
-/* An old shipment lacks what the standby has got since. That is no fork. */
+/* Decides whether the standby ignores the entry, appends it (USE_COPY), or replaces its diverged log with it
+ * (USE_INSTEAD). A late shipment lacks the standby's newer entries, which must not be mistaken for a divergence. */
 static enum use use_of(const struct replica *r, const struct item *entry, uint32_t from, bool by_primary)
 {
     struct log_point has = head_of(r->m, r->index);
@@ -226,6 +232,8 @@ static enum use use_of(const struct replica *r, const struct item *entry, uint32
     return by_primary && !history_has(r->forks, head_of(r->m, from), has) ? USE_INSTEAD : USE_NONE;
 }
 
+/* Handles T_COPY. Bits 0-15 of the subject are the entry's slot, bits 16-31 the sender, and bit 32 is set if the sender
+ * was a primary. */
 void copy_to_disk(struct replica *r, int64_t subject)
 {
     uint16_t slot = (uint16_t)subject, from = (uint16_t)(subject >> 16);
@@ -243,7 +251,7 @@ void copy_to_disk(struct replica *r, int64_t subject)
     if (use != USE_NONE)
         replica_tell(r, V_COPIES, r->m->p->replicas[from].name, f, 0);
     if (r->state->source == from)
-        say_what_it_has(r, false);
+        report_position(r, false);
     if (use != USE_NONE && !r->state->applies) {
         r->state->applies = 1;
         sim_soon(r->m->s, (uint16_t)(r->thread + 1), T_APPLY, 0, TIMER_KEEPS);

@@ -8,6 +8,8 @@
  * `losing everything` leaves position 0 and token 1, and keeps the role and the source. After that, or after a
  * `restore`, a primary starts a branch under its old term, and its standbys follow it. A replica has one log, so if
  * one of its tables is kept in memory, a crash counts as the loss of all its entries.
+ *
+ * replica_part.h defines the terms.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"
@@ -19,7 +21,8 @@ static void data_services_forget(struct replica *r, bool everything)
         call_forget_served(r->m, (uint16_t)(r->service + i), everything);
 }
 
-/* The timers of its stores and tables are gone. */
+/* Ends all client connections, at a crash or a demotion. The timers of the replica's stores and tables must have been
+ * cancelled already. */
 void drop_clients(struct replica *r)
 {
     struct m *m = r->m;
@@ -65,8 +68,8 @@ static void forget_timers(struct replica *r)
     r->state->applies = r->state->confirms = r->state->fell_back = 0;
 }
 
-/* Its log ends at this point now, with the data that it shows. A primary starts a branch there, so that its standbys
- * can tell its next writes from those that it has lost. */
+/* Makes the replica's log end at `to`, with the data that the replica shows now. A primary starts a branch there, so
+ * that its standbys can tell its next writes from those that it has lost. */
 static void rewind_to(struct replica *r, struct log_point to, int64_t term, uint32_t line)
 {
     struct log_point from = head_of(r->m, r->index);
@@ -100,7 +103,7 @@ static void show_start(struct replica *r)
     data_services_forget(r, true);
 }
 
-/* The stores and tables know what of theirs was not on disk. The rules hear of that as one event. */
+/* Lets each store and table drop what was not on disk. Their records are discarded: the rules see one `rewinds`. */
 static void lose_data(struct replica *r, enum losing losing)
 {
     struct m *m = r->m;
@@ -125,7 +128,7 @@ static void lose_data(struct replica *r, enum losing losing)
     }
 }
 
-/* NONE16: it is no replica's database. */
+/* Returns the replica whose database this process is, or NONE16. */
 static uint16_t replica_in(const struct m *m, uint16_t process)
 {
     const struct actor *a = &m->p->actor_of[m->p->sim->processes[process].first_thread];

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * data.c - copies a server's data between a replica, an entry and the mirror, and tells two copies apart.
+ * data.c - copies and compares the data of a replicated server.
+ *
+ * The data (rows, keys, fence marks and the counters of `next`) has the same layout in a replica, in a log entry and in
+ * the mirror. Each is accessed through a `struct m` that points to it. That layout has room for all servers, so a copy
+ * is limited to the tables and stores of one set. Changes are detected by version, not by value.
+ *
+ * An entry also stores the sessions that have a ttl. Other sessions, and their rows, are *unlogged*: they exist on one
+ * replica only, and applying an entry must preserve them. replica_part.h defines the other terms.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/transaction.h"
@@ -18,7 +25,7 @@ uint64_t rows_of_set(const struct m *m, uint16_t set)
     return rows;
 }
 
-/* What notify_rules.c keeps in a row stays. */
+/* Preserves the fields of the target in which notify_rules.c tracks a lease. */
 void rows_copy(struct m *to, const struct m *from, uint64_t rows)
 {
     for (; rows != 0; rows &= rows - 1) {
@@ -113,7 +120,8 @@ bool sessions_differ(struct replica *r, struct item *entry)
     return n != entry->n_sessions;
 }
 
-/* No timer runs for them: the replica is a standby, or is down. Its own sessions may leave no room for some. */
+/* Replaces the replica's logged sessions with the entry's. None has a timer, because the replica is a standby or is
+ * down. If unlogged sessions take too many slots, the rest of the entry's sessions is left out. */
 static void sessions_show(struct replica *r, struct item *entry)
 {
     for (uint32_t i = 0, shown = 0; i < r->m->p->sessions_per_server; i++) {
@@ -153,7 +161,7 @@ struct item *entry_add(struct replica *r, uint32_t records, uint32_t line)
     return entry;
 }
 
-/* The numbers of `next` stay above those of the rows that are not logged. */
+/* A counter of `next` must not go back while its table has an unlogged row, which may carry a number from it. */
 void entry_show(struct replica *r, uint16_t slot)
 {
     struct item *entry = item_in(r->m, slot);

@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * digest.c - the replicas' part of the state digest, and of the abstract state.
+ * digest.c - hashes the state of the replicas, so that a search recognizes a state that it has seen.
  *
- * An item is called by its place in the log, not by its slot: which slot was free says nothing.
+ * replicas_digest() must cover all that can affect the rest of the run. It identifies an item by its position in the
+ * log and not by its slot, because equal states can differ in which slot happened to be free.
+ *
+ * replicas_outline() is the much coarser *abstract state* that guides the fuzzer: chiefly each replica's role, and
+ * whether it is level with the current primary (0), behind (1) or neither (2). replica_part.h defines the terms.
  */
 #include "model/replicas/replica_part.h"
 #include "model/world/call.h"
@@ -31,7 +35,8 @@ uint64_t replica_subject_name(const struct m *m, int64_t subject)
 
 static uint64_t point_word(struct log_point at) { return (uint64_t)at.branch << 32 | at.position; }
 
-/* The value of a cell is in the entry's data. Of a lease the rules will hear what is left. */
+/* Hashes a pending record. The value of `sets` is skipped, because the entry's data has it. A lease counts with its
+ * remaining time, which is what the rules will be told. */
 static void digest_record(const struct m *m, const struct record *r, ns logged, struct hasher *h)
 {
     hash_word(h, (uint64_t)r->line << 48 | (uint64_t)r->actor << 32 | (uint64_t)r->verb << 16 | r->object);

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * fence.c - two ways to stop an old primary: fence-first asks it, and `power-off` does not.
+ * fence.c - two ways to stop an old primary at a failover. replica_part.h defines the terms.
  *
- * The machine of a crashed database still answers fence-first, and one that was switched off counts as demoted. Both
- * come back as standbys.
+ * With the safeguard fence-first, a replica that is to be promoted sends MSG_FENCE to every other primary. The
+ * `promote` waits in an ITEM_FENCE, and is served again when all have stepped down. After FENCE_NS it is refused. The
+ * machine of a crashed database still answers, and a machine that is switched off counts as demoted. Both replicas come
+ * back as standbys.
+ *
+ * `power-off` (STONITH) needs no answer from the replica: a separate power switch stops its processes.
  */
 #include "model/replicas/replica_part.h"
 #include "model/world/call.h"
@@ -50,7 +54,7 @@ bool fence_others(struct replica *r, uint16_t call)
     return true;
 }
 
-/* Returns its call. */
+/* Ends the wait, and returns the call of the `promote`. */
 static uint16_t fence_end(struct replica *r, struct item *fence)
 {
     uint16_t call = fence->call;
@@ -60,7 +64,7 @@ static uint16_t fence_end(struct replica *r, struct item *fence)
     return call;
 }
 
-/* The machine of a crashed database still answers. */
+/* A bounced MSG_FENCE means that the other database has crashed. It is demoted, or asked again if it has restarted. */
 void fence_message(struct replica *r, uint32_t from, const struct message *msg)
 {
     struct item *fence = item_in(r->m, slot_of_flight(r->m, msg->call));

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * log.c - the items of all servers: entries, and the calls that wait at a replica.
+ * log.c - allocates and garbage-collects the items of all servers: log entries, and calls that wait at a replica.
  *
- * They lie one behind the other, oldest first, and move up when one goes. So a snapshot copies only what is in use, and
- * in a calm run that is one entry for each server.
+ * Items vary in size, and are packed into one buffer, oldest first. Removing an item moves the later ones down. So a
+ * snapshot copies only what is in use, which in a fault-free run is one entry for each server. Because items move,
+ * timers and messages refer to them by slot, a stable id. replica_part.h defines the other terms.
  */
 #include "model/replicas/replica_part.h"
 
 #include <string.h>
 
-#define RECORDS_USUAL 16U /* of one entry */
+#define RECORDS_USUAL 16U /* the buffer has room for this many records per entry, on average */
 
 uint32_t log_room(const struct model_plan *p, uint32_t data_bytes)
 {
@@ -36,8 +37,8 @@ static void log_remove(struct m *m, struct item *x)
     log_use(m);
 }
 
-/* Some replica has it, or may come to have it. */
-static bool is_within_reach(const struct m *m, const struct item *x)
+/* Whether a replica, a pending disk sync, a message in transit or a backup refers to the item. */
+static bool item_is_referenced(const struct m *m, const struct item *x)
 {
     FOR_SET(set_of_replica(m->p, x->owner), i)
     {
@@ -52,19 +53,19 @@ static bool is_within_reach(const struct m *m, const struct item *x)
     return false;
 }
 
-/* A later primary may confirm it, and then the rules need its records. */
-static bool may_be_heard(const struct m *m, const struct item *x)
+/* Whether a later primary may still confirm the entry as part of its history. The rules then need its records. */
+static bool records_are_needed(const struct m *m, const struct item *x)
 {
     for (const struct item *later = x; x->n_records > 0 && later != NULL; later = item_after(m, later))
         if (later->kind == ITEM_ENTRY && set_of_replica(m->p, later->owner) == set_of_replica(m->p, x->owner) &&
-            history_has(forks_of(m, x->owner), later->at, x->at) && is_within_reach(m, later))
+            history_has(forks_of(m, x->owner), later->at, x->at) && item_is_referenced(m, later))
             return true;
     return false;
 }
 
 static bool is_needed(const struct m *m, const struct item *x)
 {
-    return x->waits || is_within_reach(m, x) || may_be_heard(m, x);
+    return x->waits || item_is_referenced(m, x) || records_are_needed(m, x);
 }
 
 void log_tidy(struct m *m)
@@ -78,8 +79,8 @@ void log_tidy(struct m *m)
     }
 }
 
-/* An entry that only waits for its lag can leave with the next one. The newest goes, so that the oldest still leaves in
- * time. False: there is none. */
+/* Frees an entry that only waits to be shipped, since the next entry includes its data. It takes the newest such entry,
+ * so that the oldest is still shipped on time. Returns false if there is none. */
 static bool make_room(struct m *m, uint16_t owner)
 {
     struct item *newest = NULL;

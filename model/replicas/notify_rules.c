@@ -1,19 +1,22 @@
 /* SPDX-License-Identifier: MIT
  *
- * notify_rules.c - tells the rules of a change on a replica, when a primary first confirms it.
+ * notify_rules.c - reports a replicated change to the rules once, when a primary first confirms it.
  *
- * A row's lease begins when it is logged, which may be long before. No replica watches its end for the rules, because
- * each has its own idea of it. There is one watch for each row, for the lease that the rules heard of last. It is kept
- * in the mirror's row: `lapse_timer`, and the holder's name and token in the fields `lost_`.
+ * Until then the change's records wait in its log entry. A new primary confirms what it has inherited, and a failover
+ * takes nothing out of the rules' memory. So a grant that was only logged may be given out again, and a confirmed grant
+ * may not. Writes on two branches are judged by no-lost-ack, not by no-lost-update. Rules with a time limit count it
+ * from the last promotion at the earliest.
  *
- * A new primary confirms what it has inherited, and a failover takes nothing out of the rules' memory. So a grant that
- * was only logged may be given out again, and one that was confirmed may not. Writes on two branches are a matter of
- * no-lost-ack, not of no-lost-update. The rules with a time count it from the last promotion at the earliest.
+ * A row's lease begins when it is logged, so the rules are told only the time that remains. They also need a `lapses`
+ * event at its end, on which the replicas may disagree. So each row has a single timer, for the lease that was reported
+ * last. The mirror's row stores it in `lapse_timer`, with the holder's name and token in the `lost_` fields.
+ *
+ * replica_part.h defines the terms.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"
 
-/* NONE16: the record is not about a row that can be granted. */
+/* Returns the row of a lock or queue table that the record is about, or NONE16. */
 static uint16_t row_of(const struct m *m, const struct record *record)
 {
     uint32_t of = judge_of_field[record->verb];
@@ -23,6 +26,7 @@ static uint16_t row_of(const struct m *m, const struct record *record)
     return NONE16;
 }
 
+/* Restarts the row's timer for the lease in this record. `ttl` is the index of the field with the lease's length. */
 static void promise(struct replica *r, uint16_t row, const struct record *record, int ttl)
 {
     struct row_state *watch = &r->m->rows[row];
@@ -95,7 +99,8 @@ void hear_history(struct replica *r, struct log_point at)
     }
 }
 
-/* A job of `as queue locked` is its worker's only while the row is locked, and that ends now. */
+/* A worker holds a job of `as queue locked` only while the row is locked. That lock ends now without a confirmed
+ * commit, so the rules are told that the job was given back. */
 void hear_unconfirmed(struct replica *r, struct item *entry)
 {
     const struct model_plan *p = r->m->p;

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * replica.c - who gets which event of a replica, and what follows every one.
+ * replica.c - sets up the replicas, and dispatches their messages and timers. replica_part.h defines the terms.
+ *
+ * At the start, the first replica of each set is the primary, and all share one entry with the initial data.
+ *
+ *  1. An event for a store or table runs on the replica's view, between turn_begin() and turn_end() (apply.c).
+ *  2. Every event but the arrival of a ping ends with replicas_look(). So a handler need not work out which
+ *     confirmations or repeated shipments its change makes due.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"
@@ -165,7 +171,7 @@ void replica_deliver(struct m *m, const struct actor *a, const struct message *m
         fence_message(r, m->p->services[m->p->actor_of[msg->from].service].replica - 1U, msg);
     else
         copy_message(r, m->p->services[m->p->actor_of[msg->from].service].replica - 1U, msg);
-    if (msg->kind != MSG_REQUEST || m->calls[msg->call].kind != REQ_STATUS) /* most are pings, which change nothing */
+    if (msg->kind != MSG_REQUEST || m->calls[msg->call].kind != REQ_STATUS) /* pings are frequent, and change nothing */
         replicas_look(m);
 }
 
@@ -219,7 +225,8 @@ void replica_finish(struct m *m, uint16_t call)
     replicas_look(m);
 }
 
-/* With `until`, the protocol's own threads keep the run going: see client_timer_flags(). */
+/* Keeps the run going for SETTLE_NS, so that a failover protocol has time to react. `anew` restarts a running timer.
+ * With `until`, the protocol's own threads keep the run going: see client_timer_flags(). */
 static void settle(struct m *m, bool anew)
 {
     for (uint32_t i = 0; i < m->p->n_replica_sets && m->p->sim->horizon == NS_NEVER; i++) {

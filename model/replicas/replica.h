@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * replica.h - servers with replicas, as the rest of the model sees them.
+ * replica.h - primary-standby replication, as the rest of the model sees it. replica_part.h defines the terms.
  *
  *     write -> sync -> logs -- lag --> ships --> sync -> copies --> confirms -> answer
  *                       |                        (standby)             ^

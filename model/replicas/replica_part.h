@@ -1,6 +1,24 @@
 /* SPDX-License-Identifier: MIT
  *
- * replica_part.h - between the files of this folder.
+ * replica_part.h - the private interface of primary-standby replication. Read replica.h first, for the path of a write.
+ *
+ * The files of this folder use these words:
+ *
+ *     set          the replicas of one server
+ *     source       the replica from which a standby copies: a primary, or another standby
+ *     entry        a log entry. It holds all of the server's data after one write
+ *     item         an entry, or a call that waits at a replica. Its *slot* is its id (log.c)
+ *     head         the newest entry on a replica's disk
+ *     branch       a line of history that a promotion starts, like a timeline of PostgreSQL (model/plan/branch.h)
+ *     to confirm   to commit an entry and answer its client, once enough standbys have it (confirm.c)
+ *     to show      to apply an entry to the data that clients can read
+ *     check        the round trip to the standbys by which a primary verifies its role, under `reads checked`
+ *     flight       the id under which the network counts the messages in transit: see sim_flies()
+ *     record       an event of the trace. The rules *hear* a record when it is emitted (notify_rules.c)
+ *     register     one key of a store
+ *
+ * model/world/replica_state.h defines *view*, *turn* and *mirror*. A `uint64_t rows` has one bit for each row of the
+ * plan. A function named *_look() examines the state after a change, and starts whatever has become due.
  */
 #ifndef FENCEPOST_MODEL_REPLICA_PART_H
 #define FENCEPOST_MODEL_REPLICA_PART_H
@@ -8,7 +26,7 @@
 #include "model/replicas/replica.h"
 #include "model/tables/session.h"
 
-/* One replica, beside the world. */
+/* Pointers to the parts of one replica. The struct lives in scratch memory, so no snapshot contains it. */
 struct replica {
     struct m *m;    /* the model itself */
     struct m *view; /* with the replica's data and turn */
@@ -55,7 +73,8 @@ static inline struct record *entry_records(const struct m *m, struct item *x)
     return (struct record *)(void *)(entry_sessions(m, x) + x->n_sessions);
 }
 
-/* The slots that messages name: see replica_flights(). */
+/* The flight id of the messages about item x to or from the replica `other`. These ids follow those of the calls, with
+ * REPLICAS_MAX for each slot. Then comes one for each standby's MSG_COPIED. See replica_flights(). */
 static inline uint16_t flight_of(const struct m *m, const struct item *x, uint32_t other)
 {
     return (uint16_t)(m->p->calls + 1 + x->slot * REPLICAS_MAX + other - set_of_replica(m->p, other)->first);
@@ -71,15 +90,17 @@ static inline uint32_t slot_of_flight(const struct m *m, uint16_t flight)
 
 /* --- replica.c --- */
 
+/* replica_tell() records an event of the replica. replica_before() lets a fault strike just before such an event. If it
+ * returns false, the replica was interrupted, and the caller must return. */
 void replica_tell(struct replica *r, uint16_t verb, name_id object, const struct value *f, uint32_t line);
 bool replica_before(struct replica *r, uint16_t verb, name_id object);
-/* On the replica's own thread, after so long on its boottime. */
+/* Sets a timer on the replica's own thread. `after` is measured on its boottime clock. */
 uint32_t replica_timer_set(struct replica *r, enum timer_kind kind, int64_t subject, ns after, unsigned flags);
-void replica_send(struct replica *r, uint32_t to, struct message msg); /* it fills in the way, and the message's name */
+void replica_send(struct replica *r, uint32_t to, struct message msg); /* fills in from, to, conn and what */
 
 /* --- log.c. A pointer to an item is good until the next log_add() or log_tidy() --- */
 
-/* A new item at the end, with so many bytes behind it. NULL: the run is over. */
+/* Appends an item with `bytes` of payload. If the log is full, fails the run and returns NULL. */
 struct item *log_add(struct replica *r, enum item_kind kind, size_t bytes, uint32_t line);
 void log_tidy(struct m *m);
 
@@ -87,42 +108,43 @@ void log_tidy(struct m *m);
 
 void rows_copy(struct m *to, const struct m *from, uint64_t rows);
 uint64_t rows_of_set(const struct m *m, uint16_t set);
-/* All of the server's data, but of its rows only these. `reg`: only this register; ALL_REGISTERS; or NONE16. */
+/* data_copy() copies a server's fence marks, its counters of `next` and the given rows. `reg` selects the registers:
+ * one index, ALL_REGISTERS, or NONE16 for none. */
 enum { ALL_REGISTERS = NONE16 - 1 };
 void data_copy(struct m *to, const struct m *from, uint16_t set, uint64_t rows, uint16_t reg);
 uint64_t rows_changed(const struct m *a, const struct m *b, uint64_t rows);
-uint16_t register_changed(const struct m *a, const struct m *b); /* one of them; NONE16: none */
+uint16_t register_changed(const struct m *a, const struct m *b); /* the first that differs, or NONE16 */
 bool sessions_differ(struct replica *r, struct item *entry);
-/* The next entry, at the head: a copy of the head with the replica's sessions, and room for records. NULL: the run
- * is over. */
+/* Appends an entry and makes it the head. It gets the old head's data, the replica's sessions with a ttl, and room for
+ * `records` records. If the log is full, fails the run and returns NULL. */
 struct item *entry_add(struct replica *r, uint32_t records, uint32_t line);
 void entry_show(struct replica *r, uint16_t slot); /* the replica's data become those of this entry */
 void mirror_primary(struct m *m, uint16_t set);
 
 /* --- apply.c --- */
 
-void turn_open(struct replica *r); /* for records alone: no data will be logged */
+void turn_open(struct replica *r); /* begins a turn that only buffers records, and logs no data */
 void turn_begin(struct replica *r);
 void turn_end(struct replica *r);                                        /* logs what has changed */
-void turn_flush(struct replica *r);                                      /* the rules hear what was held back */
-void turn_drop(struct replica *r);                                       /* they never do */
-bool request_is_refused(struct replica *r, uint16_t call, bool arrives); /* with `read-only` */
+void turn_flush(struct replica *r);                                      /* emits the buffered records */
+void turn_drop(struct replica *r);                                       /* discards the buffered records */
+bool request_is_refused(struct replica *r, uint16_t call, bool arrives); /* true: it has answered `read-only` */
 bool turn_admits(struct m *view, uint16_t call);
-void rows_look(struct replica *r); /* rows have changed outside a turn: for sessions, `alive` and watches */
+void rows_look(struct replica *r); /* updates sessions, `alive` and watches after rows changed outside a turn */
 
 /* --- notify_rules.c --- */
 
 void hear_record(struct replica *r, const struct record *record, ns logged);
-void hear_history(struct replica *r, struct log_point at);    /* all of it that the rules have not heard */
-void hear_unconfirmed(struct replica *r, struct item *entry); /* its wait ends without an answer */
+void hear_history(struct replica *r, struct log_point at);    /* emits the pending records up to `at` */
+void hear_unconfirmed(struct replica *r, struct item *entry); /* the entry's client will get no answer */
 void promise_lapses(struct replica *r, uint32_t row);
 
 /* --- confirm.c --- */
 
 uint32_t standbys_needed(const struct replica *r);
 bool enough_in_contact(const struct replica *r);
-void item_waits(struct replica *r, struct item *x);         /* it begins to */
-void item_stops_waiting(struct replica *r, struct item *x); /* its call gets no answer */
+void item_waits(struct replica *r, struct item *x);         /* x begins to wait for the standbys */
+void item_stops_waiting(struct replica *r, struct item *x); /* detaches the call of x without answering it */
 void confirm_look(struct replica *r);
 void confirm_next(struct replica *r); /* T_CONFIRM */
 void fall_back(struct replica *r, uint32_t slot);
@@ -137,7 +159,7 @@ void check_send(struct replica *r, const struct item *check);
 void copy_message(struct replica *r, uint32_t from, const struct message *msg);
 void copy_to_disk(struct replica *r, int64_t subject);
 void copy_apply(struct replica *r);
-void copy_greet(struct replica *r); /* it has a new source */
+void copy_greet(struct replica *r); /* tells a new source how far the standby's log goes */
 void copy_look(struct replica *r);
 void followers_forget(struct replica *r);
 
@@ -164,7 +186,7 @@ void power_on(struct replica *r, uint32_t line);
 void drop_clients(struct replica *r);
 void replica_restarted(struct m *m, uint16_t service);
 
-/* After every event: replica.c */
+/* Called after an event: starts the confirmations and shipments that are due, updates the mirror, and frees items. */
 void replicas_look(struct m *m);
 
 #endif

@@ -8,6 +8,8 @@
  * A promotion's term is its token, or else the highest term so far plus 1. It starts a branch of the log with an empty
  * entry, and first applies what the replica has received, unless it says `losing unapplied`. A change takes one disk
  * sync and survives a restart. Asking for what is already so changes nothing.
+ *
+ * replica_part.h defines the terms.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"
@@ -23,6 +25,7 @@ enum {
     STATUS_ROLE = REPLY_TAG
 };
 
+/* Unpacks the reply that answer() builds. The low byte of STATUS_ROLE stays 0, because it is read as a value's tag. */
 struct value status_field(const struct m *m, const int64_t *reply, enum replica_field field)
 {
     uint16_t source = (uint16_t)(reply[STATUS_ROLE] >> 16);
@@ -96,6 +99,7 @@ bool branch_begin(struct replica *r, struct log_point fork, uint32_t line)
         sim_fail(r->m->s, FAIL_TERMS, line);
         return false;
     }
+    ASSERT(fork.branch < r->all->branches); /* history_has() relies on this order */
     r->forks[r->all->branches] = fork;
     item_in(r->m, r->state->head)->at.branch = r->all->branches++;
     followers_forget(r);
@@ -113,7 +117,7 @@ static void drop_unapplied(struct replica *r, uint32_t line)
         replica_tell(r, V_REWINDS, NONE16, f, line);
 }
 
-/* The leases of `alive` are worked out anew, but the rules keep those that they were told. */
+/* Recomputes the leases of `alive`, but discards the records: the rules keep the leases that they know. */
 void begin_to_serve(struct replica *r)
 {
     uint16_t home = r->m->p->servers[r->m->p->replicas[r->index].server].service;
@@ -162,7 +166,7 @@ static bool has_rival(const struct replica *r)
     return false;
 }
 
-/* False: the call is not to be answered now. */
+/* Returns false if the call must not be answered now: it waits for fence-first, or a fault has interrupted it. */
 static bool promote(struct replica *r, uint16_t call)
 {
     const struct call *k = &r->m->calls[call];

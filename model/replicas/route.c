@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * route.c - which replica a process talks to.
+ * route.c - service discovery: chooses the replica to which a process sends its requests.
  *
- * It looks the server's name up at its first request, and stays there, also on an old primary. After `timeout`,
- * `unreachable` or `read-only`, its next request looks again. A transaction or a session without a ttl keeps its thread
- * on its replica.
+ * A process looks up the server's name at its first request, and caches the result, even if that replica is no longer
+ * the primary. `timeout`, `unreachable` and (unless the server is sticky) `read-only` clear the cache. A transaction,
+ * or a session without a ttl, pins its thread to its replica.
  *
- * A lookup takes no time and sends nothing, also if it asks the processes that said `connect ... for clients`.
- *
- * It asks those that it can reach, in the order of the file, and takes the first replica that it can reach and that is
- * a primary. If there is none, it gets the current primary of `dns` ago.
+ * A lookup takes no time and sends no message. It asks the reachable processes that said `connect ... for clients`, in
+ * the order of the file, and takes the first answer that is a reachable primary. Otherwise it gets the replica that was
+ * the current primary `dns` ago. enum route_bits in model/world/replica_state.h describes a cache entry.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/transaction.h"
@@ -54,7 +53,7 @@ void route_tell(struct m *m, uint16_t client, uint16_t set, uint16_t replica)
     *route(m, client, set) = (uint8_t)((1 + replica) | ROUTE_TOLD);
 }
 
-/* A service of the replica to which the thread is tied; NONE16: it is to none of this server. */
+/* Returns a service of the replica to which a transaction or session pins the thread, or NONE16. */
 static uint16_t tied_to(const struct m *m, uint16_t client, uint16_t set)
 {
     const struct transaction *x = transaction_of_client(m, client);
