@@ -1,31 +1,34 @@
 /* SPDX-License-Identifier: MIT
  *
- * grant_order.c - no-stale-write for one key, or one column of data in a row, by the order of the grants.
+ * grant_order.c - detects stale writes without fencing tokens, from the order in which the writers got their grants.
  *
- * A write is stale if another holder has written there, and this writer has the earlier grant of every lock or job
- * that both held. So one sound lock is enough to put two writes in order. A grant that both writes share says nothing.
- * model/world/write_grants.h says which grants a write belongs to.
+ * This is one half of no-stale-write. A *place* is a key, or a data column of a row. For each place and each lock or
+ * job, writers_of() remembers the latest grant that has written there. model/world/write_grants.h says which grants a
+ * write belongs to.
  *
- * A write is not stale if it builds on the newer value, if it changes nothing, if the server computes it from `now`,
- * or if holders write that place only after their release.
+ * A write is stale if another holder has written to the place, and this writer has the earlier grant of every lock or
+ * job that both held. So one sound lock is enough to put two writes in order. A grant that both writes share says
+ * nothing. A write is not stale if it builds on the newer value, if it changes nothing, if the server computes it from
+ * `now`, or if holders write that place only after their release.
  *
- * A thread that takes no lock acts for those of its node that it is linked to, except on keys that it also writes
- * before their first grant. Such a write may still come, after a restart or a delay, so a violation that depends on
- * that thread is reported at the end of the run.
+ * A thread that takes no lock acts *for its node*: under those locks of the node that it is linked to (`linked` in
+ * struct program_usage). The exception is a place that it also writes before their first grant. Such a write may still
+ * come, after a restart or a delay, so a violation that depends on that thread is reported only at the end of the run.
  *
- * The link may be missing only in the model. So a second copy of each place is judged as if such threads acted for all
- * that their node holds. What is stale only there breaks no rule, and is reported as left out.
+ * The real system may have a link that the scenario does not show. So a second copy of each place is judged as if such
+ * threads acted under all that their node holds. A write that is stale only there breaks no rule, and is reported as
+ * left out.
  */
 #include "model/judge/write_rules.h"
 
-/* The sets have a bit for each resource. */
+/* The write that is being judged. Each mask has one bit for each lock, job or row. */
 struct write {
-    uint32_t data; /* from n_data on: the second copy */
+    uint32_t data; /* the index of the place; from n_data on, of its second copy */
     uint16_t client;
     bool for_node;
-    uint64_t under;          /* what it belongs to */
-    uint64_t held;           /* the same, without a grant that was released */
-    uint64_t assumed;        /* what the file does not say that it belongs to */
+    uint64_t under;          /* the grants that the write belongs to */
+    uint64_t held;           /* those of them that are not released */
+    uint64_t assumed;        /* the write's link to these is inferred, and not stated in the file */
     uint64_t with_token;     /* whose token it carries */
     uint64_t earlier, later; /* how its grant compares with the latest that has written there */
 };
@@ -79,7 +82,8 @@ static void forget_thread(struct judge *j, uint32_t data, uint16_t client)
             threads[i].rival = 0;
 }
 
-/* Once the holder itself has written under a grant, that no longer depends on any other thread. */
+/* Notes whether the remembered write came from a thread that acts for its node. Once the holder itself has written
+ * under a grant, the entry no longer depends on such a thread. */
 static void note_thread(struct judge *j, const struct write *x, uint32_t resource, bool is_new_grant)
 {
     if (x->for_node && !is_new_grant)
@@ -142,8 +146,8 @@ COLD static void note_stale(struct judge *j, const struct record *r, const struc
     j->end_matters = true;
 }
 
-/* A slow node may learn of its term, or of its grant from a protocol, after the next holder has. So where both writes
- * carry tokens that grow, those know the order better, and the check of tokens has judged it. */
+/* A slow node may learn of its term, or of its grant from a protocol, after the next holder has. So if both writes
+ * carry increasing tokens, the tokens give the order, and rule_no_stale_write.c has judged it. */
 static bool tokens_give_order(const struct judge *j, const struct write *x, uint32_t resource)
 {
     return x->with_token >> resource & 1 && writers_of(j, x->data)[resource].with_token &&
@@ -199,12 +203,14 @@ static bool judge_write(struct judge *j, const struct record *r, struct write x,
     return is_late;
 }
 
+/* A write under several grants comes as several records. All but the last have WRITE_UNDER_SEVERAL, and are only
+ * collected. */
 bool grant_order_judge(struct judge *j, const struct record *r)
 {
     const int64_t traits = r->field[OVERWRITES_TRAITS];
     struct write x = {
         .data = j->names[r->object].data, .client = j->names[r->actor].client, .for_node = traits & WRITE_FOR_NODE};
-    if (x.data == NONE16) /* a note on the grant, which the statement sets beside its data */
+    if (x.data == NONE16) /* the column is bookkeeping of the grant, and not data */
         return false;
     if (!record_has(r, OVERWRITES_UNDER)) {
         for (; x.for_node && x.data < j->m.n_places; x.data += j->m.n_data)

@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * leaders.c - the rules for nodes that `lead`. The ledger knows who leads now.
+ * leaders.c - two rules for nodes that `lead`. model/judge/ledger.h knows who leads now.
  *
  * one-leader-per-term: two nodes never lead in one term, not even one after the other.
- * single-primary: while two lead at once, at most one of them acts. Without terms, each write and side effect is an
- * act, and so is leading itself if no leader has either. With terms, no-stale-write judges the writes and effect-once
- * the side effects that have a key. So only the other side effects are acts.
+ *
+ * single-primary: while two nodes lead at once, at most one of them acts. What counts as an act depends on the design:
+ *
+ *  - Without terms, each write and side effect does. If no leader has either, leading itself does.
+ *  - With terms, only side effects without a stable key do. no-stale-write judges the writes, and effect-once the other
+ *    side effects.
  */
 #include "model/judge/write_rules.h"
 
@@ -102,7 +105,7 @@ static void has_effect(struct judge *j, const struct record *r, uint32_t number)
         leader_acts(j, r, number, judge_process(j, r->actor));
 }
 
-/* The acts of the one that stays are forgotten too, unless it still has a rival. */
+/* Forgets the acts of the node that stops. If only one leader remains, its acts are forgotten too. */
 static void stops_leading(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct sim_plan *plan = j->p->sim;

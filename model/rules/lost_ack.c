@@ -11,6 +11,8 @@
  * In case 1, the write on the older branch is named. Case 3 is undecided if that replica is down or demoted, or if a
  * search cut the run short. A write without an answer is not judged, even if others have read it. Nor are `fence` and
  * sessions.
+ *
+ * model/plan/branch.h defines *branch* and *history*.
  */
 #include "model/judge/rule.h"
 
@@ -34,7 +36,7 @@ static const struct log_point *forks_of(const struct judge *j, uint32_t set)
     return &j->m.forks[(size_t)set * j->p->terms];
 }
 
-/* `changing` is about to have the history `to`. */
+/* Whether some replica's history has the entry. The replica `changing` counts with the history `to`. */
 static bool is_anywhere(const struct judge *j, uint32_t set, struct log_point entry, uint32_t changing,
                         struct log_point to)
 {
@@ -63,7 +65,7 @@ void lost_ack_heard(struct judge *j, const struct record *r, uint32_t number)
         acks[at.branch] = ack;
 }
 
-/* A new branch begins with no entry of its own. */
+/* A replica's log has gone back. If that starts a branch, the branch has no entry yet, so its parent is used. */
 void lost_ack_dropped(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t replica = replica_named(j->p, r->actor), set = j->p->replicas[replica].set;

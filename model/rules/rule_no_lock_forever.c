@@ -33,7 +33,7 @@ struct watch { /* one lock or row */
     uint8_t state;
     uint8_t refused;
     uint32_t undecided;
-    uint32_t refuses_for_data; /* in the next record: see SPEAKS_TOO_LATE */
+    uint32_t refuses_for_data; /* 1: the next refusal only means that the work is done (SPEAKS_TOO_LATE) */
 };
 _Static_assert(sizeof(struct watch) == 24, "struct watch has no padding");
 
@@ -101,7 +101,7 @@ static bool is_blocked(const struct judge *j, uint32_t lock)
     return 2 * votes >= plan->voters;
 }
 
-/* number: the event that shows it; 0: there is none. */
+/* Reports the violation. `number` is the event that shows it, or 0. */
 static void stuck(struct judge *j, uint32_t lock, ns at, uint32_t number)
 {
     ASSERT(watch_of(j, lock)->state == ORPHANED);

@@ -15,7 +15,7 @@
 
 struct inv_save { /* the latest save of a count into a register or cell */
     struct saved_count count;
-    uint32_t version;  /* that it makes; 0: there was none */
+    uint32_t version;  /* the version that the save creates; 0: there was no save */
     uint32_t contains; /* 1: it replaces an earlier save of the same count */
 };
 _Static_assert(sizeof(struct inv_save) == 16, "struct inv_save has no padding");
@@ -49,7 +49,7 @@ static void forget_save(struct judge *j, const struct record *r, uint32_t number
         saves(j)[judge_register(j, r->object)] = (struct inv_save){0};
 }
 
-/* Of the write that is being recorded. */
+/* Whether the current write saves a counter that includes the write before it: see model/world/shared_count.h. */
 static bool contains_last_write(const struct judge *j, const struct inv_register *reg)
 {
     if (n_saves(j->p) == 0)

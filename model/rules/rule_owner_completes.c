@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule_owner_completes.c - while a worker has a job, only that attempt ends it. If nobody has it, its worker has died
- * or its lease is over, anybody may, except a worker whose own attempt was failed, put back or given to another.
+ * rule_owner_completes.c - while a worker has a job, only that worker's current attempt may end the job.
+ *
+ * Anybody may end a job that nobody has, whose worker has died, or whose lease is over. The exception is a worker whose
+ * own attempt was failed, put back or given to another worker.
  *
  * This breaks it: the lease of w1 runs out, w2 claims the job, and w1 completes it.
  * This does not: w1 completes the job after its lease ran out, but before anybody else claims it.
  */
 #include "model/judge/rule.h"
 
-/* A claim that finds the attempts used up gives the job up: it speaks for no attempt. */
+/* Whether a claim has dead-lettered the job, because no attempts were left. Such an event belongs to no attempt. */
 static bool at_a_claim(const struct record *r)
 {
     return r->verb == V_DEAD_LETTERS && !record_has(r, RETURNS_BY) && !record_has(r, RETURNS_BY_TOKEN);
 }
 
-/* Whether a worker speaks of an attempt of its own. A reaper's verdict carries the token of another's. */
+/* Whether the sender acts for its own attempt. A reaper does not: it carries the token of another worker's attempt. */
 static bool by_a_worker(const struct judge *j, uint16_t job, const struct record *r)
 {
     if (is_row(j->p, job))

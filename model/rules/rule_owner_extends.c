@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule_owner_extends.c - only the current owner's renewal or heartbeat extends a lease: nobody's, once the job was
- * given up or put back. What extends a finished job is final-stays-final's.
+ * rule_owner_extends.c - only the current owner's renewal or heartbeat may extend a lease. Nobody may extend a job that
+ * was given up or put back. final-stays-final judges the extension of a finished job.
  *
  * This breaks it: w2 has taken the job over, and a late heartbeat of w1 extends the lease of w2.
  * This does not: the heartbeat of w1 comes after its lease ran out, but before anybody else claims the job.

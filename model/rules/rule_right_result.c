@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule_right_result.c - the rows of right-result and whole-work. They hear nothing: scenarios/src/oracle/ judges them
- * after the run. That judge needs to know where a stale write or a lost update happened, which is kept here.
+ * rule_right_result.c - declares the rules right-result and whole-work. They listen to no event, because
+ * scenarios/src/oracle/ judges them after the run. This file only keeps a bitmap for that oracle: the keys and cells in
+ * which a stale write or a lost update has happened.
  *
  * This breaks it: w1 adds 10 for a job and crashes before it completes the job. w2 adds 10 again.
  * This does not: w1 crashes before it adds anything, and w2 does the job.

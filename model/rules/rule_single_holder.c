@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule_single_holder.c - at no true time would two nodes' own checks both say "I hold it". Of locks only: a job may be
- * believed in twice. Readers may believe it together, and so may as many nodes as a semaphore has permits.
+ * rule_single_holder.c - two nodes never believe at the same instant that they hold one lock, each by its own clock.
+ * Holders of shared grants may do so. Jobs are not judged, and semaphores are left to single-grant.
  *
  * This breaks it: w1 times its lease on `monotonic` and is suspended. By that clock, its lease still runs when w2 gets
  * the lock.
@@ -40,7 +40,7 @@ static struct inv_believer *find_believer(const struct judge *j, uint16_t lock, 
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t lock = judge_lock(j, r->object);
-    if (!is_lock(j->p, lock) || is_semaphore(j->p, lock)) /* single-grant counts who works under that */
+    if (!is_lock(j->p, lock) || is_semaphore(j->p, lock)) /* single-grant counts the workers of a semaphore */
         return;
     struct who who = {r->actor, r->start};
     struct inv_believer *mine = find_believer(j, lock, who);

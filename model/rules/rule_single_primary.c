@@ -10,9 +10,9 @@
  */
 #include "model/judge/rule.h"
 
-struct inv_rivalry { /* of one replica with another, since both are primaries */
-    uint32_t from;   /* its position when that began */
-    uint32_t record; /* it has confirmed a later write; 0: not so */
+struct inv_rivalry { /* one replica, during the time in which it and another are both primaries */
+    uint32_t from;   /* its log position when that time began */
+    uint32_t record; /* the event in which it confirmed a later write, or 0 */
 };
 
 static size_t bytes(const struct roster *p)
@@ -43,7 +43,7 @@ static void begin(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
-/* Its positions are used again. */
+/* The replica's log has gone back, so it will use its positions again. */
 static void go_back(struct judge *j, const struct record *r, uint32_t number)
 {
     uint32_t replica = replica_named(j->p, r->actor);

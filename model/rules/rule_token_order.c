@@ -34,7 +34,7 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
         violated(j, INV_TOKEN_ORDER, r, number, l->max_record, r->object, judge_resource_name(j, r));
 }
 
-/* The note and its grant come in one event, so no state has anything to add. */
+/* V_OVERTAKEN and its grant are recorded in the same event, so the flag is clear in every state. */
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     (void)now, (void)as, (void)h;
