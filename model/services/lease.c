@@ -166,6 +166,7 @@ bool lock_lease_is_callers(const struct grantor *g, const struct call *k)
            (same_identity(g->m, g->lease->holder, k->client) && !gate_acts(g->m, GATE_FRESH_IDENTITY));
 }
 
+/* Whether the caller may renew or release the lease. Without the safeguard release-token, anybody may. */
 static bool may_touch(const struct grantor *g, const struct call *k)
 {
     if (g->lease->holder == NONE16)
@@ -240,7 +241,7 @@ enum lease_result lock_lease_serve(const struct grantor *g, uint16_t call)
 
 /* --- locks and votes: crashes --------------------------------------------------------------- */
 
-#define FROM_THE_RESTART (-1) /* in delay_until */
+#define FROM_THE_RESTART (-1) /* in delay_until: the wait begins when the service restarts */
 
 void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promised)
 {
