@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * connection.c - see connection.h.
+ * connection.c - a state machine (enum phase) for TCP's close and keepalive, as the server sees them. See connection.h.
+ *
+ * Probes and closes are not simulated as messages. After a fault or the end of a program, look() examines the client
+ * and the link, and sets a timer for the moment at which the server would notice. `way` is the delay of a packet from
+ * the client, or NS_NEVER.
  *
  * By default the probes begin after two thirds of `keepalive`, or 11m15s before its end if that is later.
  *
@@ -20,7 +24,7 @@ enum phase {
     PHASE_ALIVE,
     PHASE_SILENT,   /* the keepalive runs, but the client may come back */
     PHASE_LEAVING,  /* the keepalive runs, the program has ended, and its machine repeats the close */
-    PHASE_ORPHANED, /* the keepalive runs, and the client ended unheard */
+    PHASE_ORPHANED, /* the keepalive runs, and the server has not heard of the client's end */
     PHASE_CLOSING,  /* the news of the client's end is on its way */
     PHASE_DRAINING, /* the server finishes the request that came before that news */
     PHASE_UNNOTICED /* it is dead, but a statement of its client still waits for a row, or keeps its session busy */
@@ -84,8 +88,8 @@ static bool client_has_crashed(const struct m *m, const struct connection *c)
     return !sim_process_up(m->s, process) || sim_start_count(m->s, process) != c->start;
 }
 
-/* A rollback or a `close`. A living client repeats it for ever. */
-static bool said_goodbye(const struct m *m, const struct connection *c)
+/* Whether the client has sent a rollback or a `close`. A living client repeats these for ever. */
+static bool client_has_closed(const struct m *m, const struct connection *c)
 {
     return c->use == CONNECTION_TRANSACTION ? m->transactions[c->id].left != 0 : m->sessions[c->id].fading != 0;
 }
@@ -114,7 +118,7 @@ static void look(struct m *m, struct connection *c)
     else if (!silent && c->phase == PHASE_SILENT)
         come_back(m, c);
     bool gone = m->clients[c->client].stage == STAGE_ENDED || client_has_crashed(m, c);
-    if (way != NS_NEVER && (gone || said_goodbye(m, c))) {
+    if (way != NS_NEVER && (gone || client_has_closed(m, c))) {
         hear_close(m, c, way);
     } else if (gone) {
         c->phase = client_has_crashed(m, c) ? PHASE_ORPHANED : PHASE_LEAVING;
@@ -191,7 +195,7 @@ void connection_timer(struct m *m, const struct timer *t)
     ASSERT(c->phase != PHASE_ALIVE && c->phase != PHASE_UNNOTICED);
     c->timer = NONE32;
     ns left = c->phase == PHASE_CLOSING ? work_left(m, c) : 0;
-    bool cancels = c->why != END_KEEPALIVE && said_goodbye(m, c);
+    bool cancels = c->why != END_KEEPALIVE && client_has_closed(m, c);
     if (left > 0)
         enter(m, c, PHASE_DRAINING, server_now(m, c) + left);
     else if ((!cancels && waits_for_row(m, c)) ||
@@ -287,7 +291,8 @@ void connections_digest(const struct m *m, struct hasher *h)
         uint64_t client = as == NULL ? c->client : as[c->client];
         hash_word(h, (uint64_t)c->why << 48 | (uint64_t)i << 16 | (uint64_t)c->use << 8 | c->phase);
         hash_word(h, client << 48 | (uint64_t)c->start << 32 | (uint64_t)c->server << 16 | c->id);
-        /* Only a later fault asks for the last packet. A plain run must see that its retries repeat themselves. */
+        /* The age of the last packet matters only to a later fault, so only a search hashes it. A plain run must be
+         * able to see that its retries repeat a state. */
         if (c->phase == PHASE_LEAVING)
             hash_word(h, time_word_within(m->s, server_now(m, c) - c->since, 0, CLOSE_REPEATED_NS));
         else if (c->phase == PHASE_ALIVE && sim_head(m->s)->gauging.searching)

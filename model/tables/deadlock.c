@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * deadlock.c - whether a waiting call waits for itself.
+ * deadlock.c - deadlock detection: looks for a cycle through one call in the wait-for graph.
+ *
+ * It grows the set of rows that the call waits for, directly or through other waiters, to a fixed point. There is a
+ * deadlock if the call's own client holds one of them. The edges are:
  *
  *  1. A blocked statement waits for the transaction that has locked its row.
  *  2. A `wait for no ... blocking` waits for the sessions of all rows that match.
@@ -42,6 +45,7 @@ static void add_awaited(const struct m *m, uint16_t call, struct rows *rows)
         add_matching(m, call, rows->owned);
 }
 
+/* Whether this call waits, while its client holds one of the rows. */
 static bool holds_up(const struct m *m, uint16_t call, const struct rows *rows)
 {
     if (!(m->calls[call].flags & CALL_BLOCKED) && !watch_blocks(m, call))

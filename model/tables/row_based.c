@@ -1,11 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * row_based.c - which reads the values of a statement were made from, for no-lost-update.
+ * row_based.c - tracks which earlier reads a statement depends on, for the rule no-lost-update.
+ *
+ * For each column of the statement's row, the call gets two versions of that cell:
+ *
+ *     based    data dependence: the new value was computed from this version, as in `n row.n + 1`. In carried_row()
+ *     looked   control dependence: a condition that led to the write saw this version. In carried_looks()
+ *
+ * Both are stored as 1 + the version, and 0 means no dependence. table_change.c passes them on to the rule. A *source*
+ * is the index of a store's key or of a cell, with the keys first. table_part.h defines *capture*.
  */
 #include "model/queries/expr.h"
 #include "model/tables/table_part.h"
 
-/* The oldest read that what is captured for a set column was made from, as far as that column is concerned. */
+/* Returns 1 + the oldest version of `source` from which a capture in `expr` was computed, or 0. */
 static uint32_t set_based(const struct m *m, uint16_t client, const struct statement_plan *statement, uint32_t expr,
                           uint32_t source)
 {
@@ -38,7 +46,8 @@ static uint32_t cell_looked(const struct m *m, uint16_t client, const struct ins
     return looked;
 }
 
-/* False: the statement depends on no reading of this row. */
+/* Fills in carried_looks(), and marks the captures that were read from this row. Returns false if the statement depends
+ * on no read of the row. `sources` is only a quick filter, with one bit for each source modulo 64. */
 static bool note_looks(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row)
 {
     struct ids captures = m->p->statements[k->statement].captures;

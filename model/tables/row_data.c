@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * row_data.c - see row_data.h.
+ * row_data.c - tells the user's data from the bookkeeping of a lock or job, where both are in one row. See row_data.h.
+ *
+ * A table declares only some columns, such as the owner and the token. For the others, a heuristic looks at all
+ * statements of the plan, and classifies the values that they assign (enum value_kind). A *claim* is a statement that
+ * takes the row (statement.h). For example, these columns are bookkeeping:
+ *
+ *     started    set to `now` by the claim
+ *     attempts   increased by 1 by the claim
+ *     status     set to "busy" by the claim, and to "free" by the release
+ *
+ * A column is data if some update of the user's fits no such pattern (only_notes_grant()), or if the claim leaves a
+ * permanent mark in it (is_lasting_mark_of_claim()). Nothing here depends on a run.
  */
 #include "model/tables/row_data.h"
 
@@ -8,17 +19,19 @@
 
 enum value_kind { VALUE_OTHER, VALUE_TIME, VALUE_COUNT, VALUE_WORKER, VALUE_NONE, VALUE_TEXT, VALUE_CONSTANT };
 
-/* An expression that the client works out stands in the statement as one capture. */
-static uint32_t behind_capture(const struct model_plan *p, const struct instr *k, uint32_t expr)
+/* If `expr` is a single capture (a value that the client computes), returns the client's expression. Otherwise
+ * `expr`. */
+static uint32_t resolve_capture(const struct model_plan *p, const struct instr *k, uint32_t expr)
 {
     if (p->exprs[expr].code != EX_CAPTURE || p->exprs[expr + 1].code != EX_END)
         return expr;
     return p->captures[p->statements[k->statement].captures.first + p->exprs[expr].arg];
 }
 
+/* VALUE_TIME is anything with `now`, VALUE_COUNT is `x + 1`, and VALUE_WORKER is `me`. Expressions are postfix code. */
 static enum value_kind kind_of_value(const struct model_plan *p, const struct instr *k, uint32_t expr)
 {
-    const struct expr_op *first = &p->exprs[behind_capture(p, k, expr)], *end = first;
+    const struct expr_op *first = &p->exprs[resolve_capture(p, k, expr)], *end = first;
     for (; end->code != EX_END; end++)
         if (end->code == EX_NOW)
             return VALUE_TIME;
@@ -45,15 +58,16 @@ static uint32_t kinds_in_claims(const struct model_plan *p, uint32_t table, uint
     return kinds;
 }
 
-static bool is_first_value(const struct model_plan *p, const struct instr *k, uint32_t column)
+/* Whether the statement sets the column to the constant that it has in the table's first row at the start. */
+static bool sets_initial_value(const struct model_plan *p, const struct instr *k, uint32_t column)
 {
     const struct table_plan *t = &p->tables[k->table];
-    const struct expr_op *value = &p->exprs[behind_capture(p, k, statement_sets(p, k, column))];
+    const struct expr_op *value = &p->exprs[resolve_capture(p, k, statement_sets(p, k, column))];
     const struct cell_plan *cell = &p->cells[t->first_cell + column];
     return t->rows > 0 && cell->tag == value->tag && cell->v == value->imm;
 }
 
-/* For a statement that is no claim. */
+/* Whether the statement returns an unfinished job to its queue. The statement must not be a claim. */
 static bool gives_job_back(const struct model_plan *p, const struct instr *k)
 {
     const struct table_plan *t = &p->tables[k->table];
@@ -79,7 +93,7 @@ static bool only_notes_grant(const struct model_plan *p, const struct instr *k, 
     case VALUE_COUNT: return as_in_claim;
     case VALUE_NONE: return in_claims != 0 || statement_gives_up(p, k);
     case VALUE_TEXT: return as_in_claim && statement_gives_up(p, k);
-    case VALUE_CONSTANT: return in_claims != 0 && is_first_value(p, k, column);
+    case VALUE_CONSTANT: return in_claims != 0 && sets_initial_value(p, k, column);
     default: return false;
     }
 }
@@ -175,7 +189,7 @@ static bool set_alike(const struct model_plan *p, const struct instr *a, const s
     if (kind != kind_of_value(p, b, y))
         return false;
     if (kind == VALUE_TEXT || kind == VALUE_CONSTANT)
-        return p->exprs[behind_capture(p, a, x)].imm == p->exprs[behind_capture(p, b, y)].imm;
+        return p->exprs[resolve_capture(p, a, x)].imm == p->exprs[resolve_capture(p, b, y)].imm;
     return kind != VALUE_OTHER || a->line == b->line;
 }
 
@@ -246,7 +260,7 @@ static bool tests_grant(const struct model_plan *p, const struct instr *k)
     return false;
 }
 
-/* row NONE16: a claim whose row is not known before the run. */
+/* Whether some claim is for this row. With NONE16: for a row that is not known before the run. */
 static bool some_claim_names(const struct model_plan *p, uint32_t table, uint16_t row)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)

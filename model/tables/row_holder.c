@@ -1,17 +1,24 @@
 /* SPDX-License-Identifier: MIT
  *
- * row_holder.c - who is given a row, and whose grant a statement speaks for.
+ * row_holder.c - works out who holds a row of a lock or queue table, and on whose authority a statement changes it.
  *
- *  1. Whoever fills the owner column gets the row, unless the text is the `me` of just one other node: then that node.
- *  2. Two living processes under one name are two holders. A restarted process goes on with what still bears its name.
- *  3. A statement speaks for the grant that its WHERE names, by token or by owner. These name no grant: a value that
- *     was read from that row, a name that others use too, and a number that two grants had.
+ * The table only has a text in an owner column, but the rules need to know the process and its grant.
+ *
+ *  1. Whoever fills the owner column gets the row. But if the text is the `me` of exactly one other node, that node
+ *     does.
+ *  2. Two living processes with one name are two holders. A restarted process inherits a row that still has its name.
+ *  3. A statement *speaks for* (acts with the authority of) the grant that its WHERE names, by token or by owner. A
+ *     value names no grant if it was read from that row, if it is a name that others use too, or a token that two
+ *     grants had.
+ *
+ * statement.h declares the functions.
  */
 #include "model/queries/expr.h"
 #include "model/tables/statement.h"
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
 
+/* row_is_due_later() evaluates a WHERE this far in the future, when every delay is over. */
 #define FAR_AHEAD (100 * NS_MAX)
 
 static const struct instr *step_of(const struct m *m, uint16_t call)
@@ -59,7 +66,7 @@ uint16_t row_grantee(const struct m *m, uint16_t call, struct value owner)
 }
 
 /* Whether the sender's process writes this name into the owner column when it takes a row. */
-static bool signs_with(const struct m *m, uint16_t call, struct value name)
+static bool uses_owner_name(const struct m *m, uint16_t call, struct value name)
 {
     const struct model_plan *p = m->p;
     const struct call *c = &m->calls[call];
@@ -89,7 +96,7 @@ bool row_taken_by_namesake(const struct m *m, uint16_t call, uint32_t row)
     uint16_t column = table_of(m, row)->owner;
     uint32_t expr = statement_sets(m->p, step_of(m, call), column);
     if (expr == NONE32 || expr_reads_column(m->p, expr, column) || carried_row(m, call)[column].version != 0)
-        return false; /* it only writes back the name that it found */
+        return false; /* the statement only keeps the name that it found */
     return !r->held || client_process(m, row_grantee(m, call, cell(m, row, column))) != client_process(m, r->holder);
 }
 
@@ -100,7 +107,7 @@ bool row_inherited(const struct m *m, uint16_t call, uint32_t row)
     if (!r->held || client_process(m, r->holder) != client_process(m, c->client) || c->start <= r->holder_start)
         return false;
     struct value owner = cell(m, row, table_of(m, row)->owner);
-    return same(m, client_identity(m, c->client), owner) || signs_with(m, call, owner);
+    return same(m, client_identity(m, c->client), owner) || uses_owner_name(m, call, owner);
 }
 
 /* Whether the WHERE has `COLUMN = X`, where X is what the column holds and was not read from this row. */
@@ -134,7 +141,7 @@ bool row_grant_named(const struct m *m, uint16_t call, uint32_t row)
     if (!names(m, call, row, t->owner) || nodes_named(m, owner, &named) > 1)
         return false;
     /* The sender's own name is also the name of its earlier grants. */
-    return !same(m, client_identity(m, c->client), owner) && !signs_with(m, call, owner);
+    return !same(m, client_identity(m, c->client), owner) && !uses_owner_name(m, call, owner);
 }
 
 /* Whether a condition that leads to the step compares something with this value. */
@@ -173,7 +180,7 @@ bool row_state_named(const struct m *m, uint16_t call, uint32_t row)
            is_locked_for(m, step_of(m, call), column, state);
 }
 
-/* A time that the client sent along moves on like the server's. False: the statement has none. */
+/* Adds `by` to each time that the client sent with the statement. Returns false if there is no such time. */
 static bool shift_captures(const struct m *m, uint16_t call, ns by)
 {
     bool any = false;

@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * row_lock.c - who has a row locked, and who waits for it: first come, first served.
+ * row_lock.c - the exclusive row locks of transactions, and the FIFO queue (the *line*) of statements that wait for a
+ * row.
+ *
+ * A lock is a bit in its transaction's `locks`. A line has no list: each waiting call has CALL_BLOCKED, and stores the
+ * row and its own position in line_place(). A waiter looks for a deadlock once, after DEADLOCK_CHECK_NS, and fails
+ * after the server's `lock-wait`. transaction.h declares the functions.
+ *
+ *  1. On each server or replica, at most one transaction has a row locked.
+ *  2. The positions in a line are 0, 1, 2 ... without a gap.
+ *  3. Only an insert overtakes, if its row exists and the locker has not changed it: see insert_passes_lock().
  */
 #include "model/tables/snapshot.h"
 #include "model/world/call.h"
@@ -41,7 +50,7 @@ bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row)
 {
     return row_is_passed(m, call, row) ||
            (call_step(m, call)->locked_mode == LOCKED_SKIP && row_is_busy(m, call, row) &&
-            !is_repeatable(m, transaction_of_call(m, call))); /* that one first asks whether the row has changed */
+            !is_repeatable(m, transaction_of_call(m, call))); /* `repeatable` first tests if the row has changed */
 }
 
 bool row_is_settled(const struct m *m, uint32_t row)
@@ -93,8 +102,8 @@ static uint16_t first_to_pass(const struct m *m, uint32_t row)
     return first;
 }
 
-/* The first in line keeps its place until it has been served, so that nobody overtakes it. */
-static void call_first(struct m *m, uint32_t row)
+/* Wakes the next waiter. It keeps its place until it has been served, so that nobody overtakes it. */
+static void wake_next_waiter(struct m *m, uint32_t row)
 {
     uint16_t call = locker_of(m, row) == NULL ? first_in_line(m, row) : first_to_pass(m, row);
     if (call == NONE16 || m->calls[call].serving)
@@ -115,7 +124,7 @@ void rows_unlock(struct m *m, struct transaction *x)
         if (x->jobs & row_bit(row) && m->rows[row].held)
             table_change_holder(&t, &m->calls[x->begin], row, CHANGE_END);
         x->locks &= ~row_bit(row);
-        call_first(m, row);
+        wake_next_waiter(m, row);
         if (t.plan->expiry != 0)
             expiry_update(&t);
     }
@@ -145,7 +154,7 @@ void row_line_join(struct table *t, uint16_t call, uint32_t row)
     call_answer(m, call, ANS_QUEUED);
 }
 
-/* The client's 5 s count again from here, or a lost answer would leave it waiting for ever. */
+/* Restarts the client's request timeout. Otherwise a lost answer would leave the client waiting for ever. */
 static void stop_waiting(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
@@ -171,7 +180,7 @@ void row_line_leave(struct m *m, uint16_t call)
     for (uint32_t i = 0; i < m->state->calls_used; i++)
         if (waits_for(m, i, (uint32_t)place.v) && line_place(m, i)->version > place.version)
             line_place(m, i)->version--;
-    call_first(m, (uint32_t)place.v);
+    wake_next_waiter(m, (uint32_t)place.v);
 }
 
 void row_lines_crashed(struct m *m, uint16_t service)

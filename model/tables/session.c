@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * session.c - the server's side of sessions: see session.h.
+ * session.c - the server's side of sessions: it opens, renews and ends them, and deletes their ephemeral rows.
+ *
+ * session.h has the guarantees. Each server has a fixed array of slots, and its first table (the *home*) runs their
+ * timers. A *beat* is a heartbeat, sent by the client's keeper thread. If a custom lock says `hold while SESSION`, each
+ * beat extends its grant, and the end of the session ends it.
+ *
+ * The expiry timer of a healthy session must not keep the run going, or the run would never end. So the timer gets
+ * TIMER_KEEPS only when the session is *fading*: its beats have stopped, or cannot arrive.
  */
 #include "model/tables/session.h"
 
@@ -29,7 +36,7 @@ bool attempt_is_connected(const struct m *m, const struct call *k)
     return false;
 }
 
-static void hold_prolonged(struct m *m, const struct session *s)
+static void extend_session_lock(struct m *m, const struct session *s)
 {
     uint16_t lock = session_lock(m, s->client, s->plan, s->number);
     if (lock != NONE16 && hold_of(m, s->client, lock)->running)
@@ -47,7 +54,7 @@ static bool is_renewed_elsewhere(const struct m *m, const struct session *s)
     return false;
 }
 
-static void hold_dismissed(struct m *m, const struct session *s)
+static void end_session_lock(struct m *m, const struct session *s)
 {
     uint16_t lock = m->p->opens[s->plan].lock;
     if (lock == NONE16 || is_renewed_elsewhere(m, s))
@@ -56,7 +63,7 @@ static void hold_dismissed(struct m *m, const struct session *s)
     if (h->session == s->number && h->running)
         hold_expire(m, s->client, lock);
     else if (handle_of(m, s->client, s->plan)->number == s->number)
-        holding_given(m, s->client, lock); /* if it still comes to `hold`, its writes are older than later grants */
+        holding_given(m, s->client, lock); /* if the client still reaches `hold`, its writes precede later grants */
 }
 
 static const struct open_plan *plan_of(const struct m *m, const struct session *s) { return &m->p->opens[s->plan]; }
@@ -80,7 +87,8 @@ static uint32_t slots_of(const struct m *m, uint16_t service)
     return first ? m->p->sessions_per_server : 0;
 }
 
-/* A replica finds only its own. Anybody else finds the copy that ends last. */
+/* Finds a session by its number, or returns NULL. A replica finds only its own copy. Other callers get the copy that
+ * ends last. */
 static struct session *find(const struct m *m, int64_t number)
 {
     struct session *found = NULL;
@@ -153,10 +161,10 @@ static void set_timer(struct m *m, struct session *s)
                                                .deadline = s->until});
 }
 
-static void count_anew(struct m *m, struct session *s)
+static void restart_ttl(struct m *m, struct session *s)
 {
     s->until = thread_clock(m->s, thread_of(m, s), CLOCK_BOOTTIME) + plan_of(m, s)->ttl;
-    hold_prolonged(m, s);
+    extend_session_lock(m, s);
     set_timer(m, s);
 }
 
@@ -178,7 +186,7 @@ ns session_time_left(const struct m *m, uint32_t number)
 
 /* --- rows -------------------------------------------------------------------------------------------- */
 
-/* The number after `of`; 0: there is none. */
+/* Returns the number of the session in `insert ... of SESSION`, or 0 without `of`. */
 static uint32_t named_session(const struct table *t, uint16_t call)
 {
     uint32_t expr = instr_of(t, &t->m->calls[call])->token_expr;
@@ -221,7 +229,7 @@ bool sessions_own_any(const struct m *m, const struct call *k, const uint64_t *r
     return false;
 }
 
-/* The life of a row that is a lock or a job was its lease. */
+/* Deleting a held row of a lock or queue counts as the expiry of its lease. */
 static void end_grant(const struct table *t, uint32_t row, bool has_lapsed)
 {
     struct m *m = t->m;
@@ -326,7 +334,7 @@ static void end(struct m *m, struct session *s, enum session_word why)
     name_id who = client_name(m, s->client);
     ASSERT(s->number != 0);
     tell(m, s, V_DISMISSES, m->p->session_words[why]);
-    hold_dismissed(m, s);
+    end_session_lock(m, s);
     lose_late_statements(m, s);
     timer_stop(m, &s->timer);
     connection_close(m, CONNECTION_SESSION, (uint16_t)(s - m->sessions));
@@ -382,7 +390,7 @@ void session_disconnected(struct m *m, uint16_t slot, enum connection_end why)
 
 /* --- requests ---------------------------------------------------------------------------------------- */
 
-/* The client has given this connection up: it lost an answer, or it opens another into the same variable. */
+/* Whether the client has given up this connection: it lost an answer, or it opens another into the same variable. */
 static bool is_abandoned(const struct m *m, const struct session *s, const struct call *k)
 {
     return plan_of(m, s)->ttl == 0 && s->start == k->start &&
@@ -390,7 +398,7 @@ static bool is_abandoned(const struct m *m, const struct session *s, const struc
            handle_of(m, s->client, s->plan)->number != s->number;
 }
 
-/* NULL: the client has too many sessions. */
+/* Opens a session, after ending those that the client has abandoned. Returns NULL if the client has too many. */
 static struct session *admit(struct m *m, const struct call *k)
 {
     struct session *all = sessions_of(m, k->service), *s = NULL;
@@ -458,7 +466,7 @@ void session_serve(struct m *m, uint16_t call)
         if (k->kind == REQ_BEAT)
             tell(m, s, V_PROLONGS, NONE16);
         if (plan_of(m, s)->ttl > 0)
-            count_anew(m, s);
+            restart_ttl(m, s);
         k->reply[REPLY_TOKEN] = s->number;
     }
     call_answer(m, call, ANS_OK);
@@ -466,7 +474,7 @@ void session_serve(struct m *m, uint16_t call)
 
 /* --- crashes and backups ----------------------------------------------------------------------------- */
 
-/* The news travels as a beat that comes back. */
+/* The client learns of the crash through a beat that is made up here, and bounced. */
 void sessions_break(struct m *m, uint16_t service)
 {
     for (uint32_t i = 0; i < slots_of(m, service); i++) {
@@ -498,7 +506,7 @@ void sessions_restarted(struct m *m, uint16_t service)
 {
     for (uint32_t i = 0; i < slots_of(m, service); i++)
         if (sessions_of(m, service)[i].number != 0 && plan_of(m, &sessions_of(m, service)[i])->ttl > 0)
-            count_anew(m, &sessions_of(m, service)[i]);
+            restart_ttl(m, &sessions_of(m, service)[i]);
     sessions_drop_rows(m, service);
 }
 

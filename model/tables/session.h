@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * session.h - sessions, and the rows that go with them. session.c is the server, step_session.c the client.
+ * session.h - sessions and their ephemeral rows, which are deleted when the session ends. A client keeps a session
+ * alive with heartbeats (*beats*). session.c is the server, and model/clients/step_session.c the client.
  *
  *  1. A session with a ttl is on disk. It ends one ttl after the last beat, by the server's boottime. A server that
  *     restarts counts the ttl anew.
@@ -48,7 +49,7 @@ static inline struct session_handle *handle_of(const struct m *m, uint16_t clien
 
 /* session.c */
 ns session_time_left(const struct m *m, uint32_t number); /* 0: it has ended; NS_NEVER: it has no ttl */
-void sessions_look(struct m *m);                          /* beats may have stopped */
+void sessions_look(struct m *m);                          /* call it when beats may have stopped */
 void session_hang_up(struct m *m, uint32_t number);       /* the client closes the connection, if it has one */
 uint16_t beat_new(struct m *m, uint16_t keeper, const struct session_handle *h, uint16_t service); /* as call_new() */
 bool session_arrives(struct m *m, uint16_t call); /* false: the connection does not come about */
@@ -69,7 +70,7 @@ void sessions_digest(const struct m *m, struct hasher *h);
 /* For sessions `for statements`. Their connection serves one call at a time, and ends only between two. */
 const struct session *session_carrying(const struct m *m, const struct call *k); /* NULL: none does */
 bool session_is_busy(const struct m *m, const struct session *s, const struct call *except);
-bool session_rejects(const struct m *m, const struct call *k); /* it is busy, or has ended */
+bool session_rejects(const struct m *m, const struct call *k); /* the call's session is busy, or has ended */
 
 /* For replicas. Only sessions with a ttl, and their rows, are in the log. */
 bool session_is_logged(const struct m *m, int64_t number);

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * snapshot.c - see snapshot.h. A call carries a head, then a mark for each row, then the cells.
+ * snapshot.c - the snapshots behind the isolation levels: see snapshot.h.
+ *
+ * A snapshot is a full copy, stored in the array of cell_value that each call has (captured()):
+ *
+ *     ... | line_place() | head | one mark for each row | all cells, if the plan's `snapshots` is set
+ *
+ * A *mark* is enough to tell whether its row has changed since. view_open() builds temporary tables from the snapshot
+ * and from the committed data, and replays the transaction's log on both.
  */
 #include "model/tables/snapshot.h"
 
@@ -13,7 +20,7 @@ enum { ROW_THERE = 1, ROW_REPLACED = 2, ROW_PASSED = 4, ROW_MET = 8 };
 /* .v is the server's wall clock; .version is 1 + the length of the transaction's log, or 0 without a snapshot. */
 static struct cell_value *head_of(const struct m *m, uint16_t call) { return line_place(m, call) + 1; }
 
-/* .v is the sum of the versions of the row's cells; .version has the bits above. */
+/* .v is the sum of the versions of the row's cells; .version holds the ROW_ flags. */
 static struct cell_value *mark_of(const struct m *m, uint16_t call, uint32_t row)
 {
     ASSERT(row < m->p->n_rows);
@@ -138,7 +145,7 @@ void view_show_change(struct m *view, uint16_t entry)
     }
 }
 
-/* The old view takes the second half of the room. */
+/* Loads the snapshot into the second half of view_rows and view_cells. The present view uses the first half. */
 static void show_snapshot(struct m *view, const struct m *m, uint16_t snapshot)
 {
     const struct model_plan *p = m->p;

@@ -12,7 +12,8 @@
 #include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
 
-/* Both have the changes of the statement's transaction on top. They last until the next view_open(). */
+/* The tables as in the snapshot (`old`), and as committed now (`present`). Both include the changes of the statement's
+ * own transaction, and are valid until the next view_open(). */
 struct view {
     struct table old, present;
     struct m old_m, present_m;
@@ -25,13 +26,14 @@ uint32_t snapshot_changes(const struct m *m, uint16_t call); /* how long the tra
 
 bool snapshot_has_row(const struct m *m, uint16_t call, uint32_t row);
 bool row_has_changed(const struct m *m, uint16_t call, uint32_t row); /* by a commit since the snapshot */
-void row_change_seen(struct m *m, uint16_t call, uint32_t row);       /* an update so far no longer counts */
+void row_change_seen(struct m *m, uint16_t call, uint32_t row);       /* row_has_changed() ignores updates so far */
 bool row_is_replaced(const struct m *m, uint16_t call, uint32_t row); /* its key has been inserted since */
 void snapshots_note_insert(struct m *m, uint32_t row);
 
-void row_pass(struct m *m, uint16_t call, uint32_t row); /* the statement is done with it */
+void row_pass(struct m *m, uint16_t call, uint32_t row); /* marks the row as done for this statement */
 bool row_is_passed(const struct m *m, uint16_t call, uint32_t row);
-void row_meet(struct m *m, uint16_t call, uint32_t row); /* an upsert has found it there, and only waits for its lock */
+/* marks that an upsert has found the row, and only waits for its lock */
+void row_meet(struct m *m, uint16_t call, uint32_t row);
 bool row_was_met(const struct m *m, uint16_t call, uint32_t row);
 /* The call's transaction is `repeatable`, and its snapshot has an old version of the row. */
 bool row_is_outdated(const struct m *m, uint16_t call, uint32_t row);

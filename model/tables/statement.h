@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * statement.h - what a statement on a table means: what it sets, what its WHERE asks for, whose grant it speaks for.
+ * statement.h - classifies the statements on a table: whether they claim a row, finish a job, or give a row up.
+ *
+ * A table has no lock operations, so their meaning is inferred from the columns that a statement sets and from its
+ * WHERE. For example, setting the owner to `me` is a *claim*, but not under `where owner = me`, which only the holder
+ * passes. A *resource* is a lock, job or row, in one numbering. A *start* is one incarnation of a process.
  */
 #ifndef FENCEPOST_MODEL_STATEMENT_H
 #define FENCEPOST_MODEL_STATEMENT_H
@@ -17,17 +21,18 @@ uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint3
  * *cursor is 0 at first. */
 const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
                                          uint32_t *cursor);
-/* It asks for a row of a lock or queue table: it fills the owner, and its WHERE does not insist on a grant. */
+/* Whether the statement tries to take a row: it sets the owner, does not give the row up, and does not require `owner =
+ * me`. */
 bool statement_claims(const struct model_plan *p, const struct instr *k);
 bool statement_finishes(const struct model_plan *p, const struct instr *k); /* it sets a job's state to done */
 /* Whether the step is an update of the user's that finishes a job. If so, *done is the state that it sets. */
 bool statement_ends_job_as(const struct model_plan *p, const struct instr *k, int64_t *done);
 bool table_has_several_job_ends(const struct model_plan *p, uint32_t table); /* such as "done" and "failed" */
-/* It gives such a row up: it deletes it, clears its owner or finishes it. */
+/* Whether the statement deletes the row, clears its owner or finishes its job. */
 bool statement_gives_up(const struct model_plan *p, const struct instr *k);
-/* The rows of a lock or queue table that it may be about: a bit a resource. */
+/* The rows of a lock or queue table that the statement may touch, with one bit for each resource. */
 uint64_t statement_rows(const struct model_plan *p, const struct instr *k);
-/* Whether the step waits for a lock, and for which: a bit a resource. */
+/* The locks and lock rows that the step tries to take, with one bit for each resource. */
 uint64_t step_asks_for(const struct model_plan *p, const struct instr *k);
 bool step_claims_job(const struct model_plan *p, const struct instr *k);
 

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * table.h - what the rest of the model may use of tables. session.h, transaction.h and connection.h add their parts.
+ * table.h - the simulated SQL server, as the rest of the model uses it.
+ *
+ * A client sends each statement as a *call* (struct call in model/world/state.h). Every row that can ever exist has a
+ * fixed index in the plan, and a *cell* is one column of one row. In a table with `as lock` or `as queue`, a row is
+ * also a lock or a job, and filling its owner column is a *grant*. A *watch* is a pending `wait for`.
+ *
+ * session.h, transaction.h and connection.h declare the rest. table_part.h is for the files of this folder.
  */
 #ifndef FENCEPOST_MODEL_TABLE_H
 #define FENCEPOST_MODEL_TABLE_H
@@ -15,7 +21,8 @@ struct value row_grant(const struct m *m, uint32_t row); /* token of its last gr
 /* What a statement did to the grant of its row (scenarios/manual/reference.md, "Tables"). */
 enum change { CHANGE_NONE, CHANGE_REWRITE, CHANGE_FINISH, CHANGE_GRANT, CHANGE_END, CHANGE_EXTEND };
 
-/* row_based.c: what the values of a statement were made from, of this row; NONE16: not known yet, none */
+/* row_based.c: notes in the call which earlier reads of `row` the statement depends on. NONE16: the row is unknown
+ * yet. */
 void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row);
 
 /* table_key.c */
@@ -24,28 +31,26 @@ uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t lin
 
 /* table_script.c: the statements of a script. Each is a call with CALL_LOGGED, whose answer is not sent. */
 struct script_rows {
-    uint64_t granted, ended; /* a bit a row: the sender has got its grant; it works under that no more */
+    uint64_t granted, ended; /* a bit for each row whose grant the sender has got, or has ended */
     bool changed;
 };
 bool script_may_run(struct m *m, uint16_t call); /* false: it is refused, or a fault has interrupted the server */
 void script_statement(struct m *m, uint16_t call, struct script_rows *rows);
-void script_serve(struct m *m, uint16_t call); /* stands in model/clients/step_script.c, which knows steps */
+void script_serve(struct m *m, uint16_t call); /* defined in model/clients/step_script.c */
 
 /* table_expiry.c */
 void expiry_begin(struct m *m, uint16_t service); /* the table starts, with rows that may expire */
 
 /* table_replica.c: in the turn of a replica */
-bool table_needs_primary(struct m *m, uint16_t call); /* it would change what is logged */
-uint64_t table_rows_wanted(struct m *m, uint16_t call,
-                           uint64_t locked); /* those of these rows that it has to wait for */
+bool table_needs_primary(struct m *m, uint16_t call); /* whether the call needs a primary to serve it */
+uint64_t table_rows_wanted(struct m *m, uint16_t call, uint64_t locked); /* the `locked` rows that block the call */
 /* Ends all connections, transactions, row locks and watches. The timers of the tables must be gone. */
 void tables_drop_clients(struct m *m);
 
 /* table_watch.c */
 #define REPEAT_MAX_NS (120 * NS_PER_S) /* Linux's TCP_RTO_MAX */
 
-/* How long a thread waits before it sends its request again. Only a canvass has another use for `voter`, so here it
- * counts how often that time has doubled. */
+/* How long a thread waits before it sends its request again: exponential backoff, as in TCP. */
 static inline ns repeat_after(const struct m *m, uint16_t client)
 {
     ns after = REQUEST_TIMEOUT_NS << m->clients[client].backoffs;

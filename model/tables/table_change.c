@@ -1,6 +1,26 @@
 /* SPDX-License-Identifier: MIT
  *
- * table_change.c - changes a row, and tells what that does to its grant.
+ * table_change.c - applies an insert, update or delete to one row, and reports it to the rules as an event of a lock or
+ * job.
+ *
+ * A table with `as lock` or `as queue` has no lock operations. change_of() infers them by comparing the row's owner,
+ * token, deadline and state before and after the statement. The first line that fits counts:
+ *
+ *     the job was done already                           CHANGE_REWRITE
+ *     the job is done now                                CHANGE_FINISH
+ *     there is an owner, and the owner or token is new   CHANGE_GRANT
+ *     the owner is cleared, or the job stops running     CHANGE_END
+ *     only the deadline differs                          CHANGE_EXTEND
+ *
+ * The rules also need to know which grant a statement *speaks for*, that is, on whose authority it acts. An *heir* is a
+ * restarted process whose name is still in the owner column. row_holder.c decides both. A grant is *handed* to a client
+ * that did not ask for it.
+ *
+ * table_change() must keep this order:
+ *
+ *  1. Classify the change, and let a fault strike (may_change()), while the row is untouched.
+ *  2. Record who acts, and what happens to the grant. These records read the old row.
+ *  3. Store the cells, and then the new state of the grant.
  */
 #include "model/queries/scan.h"
 #include "model/tables/session.h"
@@ -13,7 +33,7 @@
 
 /* --- what a row says --------------------------------------------------------------------------- */
 
-/* The columns that mean something; none where the table has no such column, or the row is not there. */
+/* The columns that `as lock` or `as queue` names. A value is none if the column or the row does not exist. */
 struct meaning {
     struct value owner, token, until, state;
 };
@@ -49,7 +69,7 @@ static bool is_one_of(const struct table *t, struct value v, struct ids words)
     return false;
 }
 
-/* The five rules, in their order: the first that fits counts. */
+/* The order of the tests matters: see the top of this file. */
 static enum change change_of(const struct table *t, const struct meaning *was, const struct meaning *is)
 {
     bool queue = t->plan->kind == TABLE_QUEUE;
@@ -72,11 +92,12 @@ static enum change change_of(const struct table *t, const struct meaning *was, c
 
 /* --- records ------------------------------------------------------------------------------------------ */
 
-/* The grant that a statement touches, and who touches it. */
+/* The row's current grant and the statement's sender (`by`), as fields for the records. */
 struct touch {
-    name_id node;                                      /* of the holder, or of the toucher where there is none */
-    bool own, past;                                    /* by the holder itself; after the promised end */
-    struct value token, by, start, by_start, by_token; /* by: none where it is its own */
+    name_id node; /* the holder's node, or the sender's if the row is free */
+    /* own: the sender acts under this grant; past: the lease has run out */
+    bool own, past;
+    struct value token, by, start, by_start, by_token; /* `by` is none if `own` is set */
     uint16_t grantee, grantee_start;                   /* the client that a grant goes to */
 };
 
@@ -101,10 +122,9 @@ static struct touch touch_of(const struct table *t, uint32_t row, const struct c
     return x;
 }
 
-/* Which row `update first` is about is known here first: what its thread speaks for and had read of that row is looked
- * up at its landing. The thread waits for the answer, so that this is what it had when it sent, unless it has given
- * up waiting. */
-static void row_is_found(const struct table *t, uint32_t row, struct call *k)
+/* The client of `update first` does not know the row. So its grant on that row, and its reads of it, are looked up only
+ * now. They are still as at sending, unless the thread has given up waiting for the answer. */
+static void bind_call_to_row(const struct table *t, uint32_t row, struct call *k)
 {
     uint16_t resource = row_resource(t->m->p, row), process = client_process(t->m, k->client);
     if (k->reg != NONE16 || k->start != sim_start_count(t->m->s, process))
@@ -194,11 +214,12 @@ void table_set_lease(struct table *t, uint32_t row, struct value until)
     r->promised = until.tag == TAG_NS ? until.v : NS_NEVER;
     timer_stop(t->m, &r->lapse_timer);
     if (t->m->turn == NULL && r->held && until.tag == TAG_NS &&
-        until.v <= NS_MAX) /* else see model/replicas/notify_rules.c */
+        until.v <= NS_MAX) /* for replicas: model/replicas/notify_rules.c */
         set_lapse(t->m, t->service, &r->lapse_timer, row, CLOCK_WALL, until.v < -NS_MAX ? -NS_MAX : until.v);
 }
 
-/* From now on the thread speaks for this grant on that row, unless it is a later start that would. */
+/* Makes the client the row's holder. Its later statements speak for this grant, unless its process has restarted
+ * since. */
 static void set_holder(struct table *t, uint32_t row, uint16_t client, uint16_t start, bool handed)
 {
     uint16_t resource = row_resource(t->m->p, row);
@@ -248,14 +269,14 @@ static struct value set_to(const struct table *t, uint16_t call, uint32_t row, u
     return expr != NONE32 && table_evaluate(t, call, row, expr, &v, &failure) ? v : value_none();
 }
 
-/* The lease of a grant that did not come about: 1 where it would have had none. */
+/* The length of the lease that a refused claim asked for, or the integer 1 if it asked for no lease. */
 static struct value lease_of_grant(const struct table *t, struct value until)
 {
     struct value lease = lease_left(t, until);
     return lease.tag == TAG_NS ? lease : value_int(1);
 }
 
-/* Whether a statement that found no row would have been a grant of one: its worker has asked, and got none. */
+/* If the refused statement was a claim, returns lease_of_grant() for it. Otherwise returns none. */
 static struct value would_grant(const struct table *t, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];
@@ -264,7 +285,7 @@ static struct value would_grant(const struct table *t, uint16_t call)
     for (uint32_t row = from; row < to && k->kind == REQ_UPDATE; row++) {
         struct meaning was = meaning_before(t, row);
         enum model_failure failure;
-        if (!t->m->rows[row].exists) { /* gone, or never there: it cannot be worked out but for whom it is meant */
+        if (!t->m->rows[row].exists) { /* without a row, evaluate only the owner and the deadline */
             if (set_to(t, call, row, t->plan->owner).tag != TAG_NONE)
                 return lease_of_grant(t, set_to(t, call, row, t->plan->until));
             continue;
@@ -278,7 +299,7 @@ static struct value would_grant(const struct table *t, uint16_t call)
     return value_none();
 }
 
-/* A restarted worker asks in vain also where the row still bears its name, so that no column would have changed. */
+/* Records the refused claims of an heir. The row still has its name, so would_grant() may see no change of owner. */
 static void record_heirs(const struct table *t, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];
@@ -308,7 +329,8 @@ void table_refuse(struct table *t, uint16_t call)
     call_answer(t->m, call, ANS_REFUSED);
 }
 
-/* 1 + the version of a cell that a statement went by; 0: none. What an atomic WHERE reads, it reads as it is now. */
+/* Returns 1 + the version of the cell on which the statement's conditions relied, or 0 (see row_based.c). An atomic
+ * WHERE reads the current cell, so it cancels the dependence on an older read. */
 static uint32_t looked_at(const struct table *t, uint16_t call, uint32_t column)
 {
     const struct call *k = &t->m->calls[call];
@@ -331,7 +353,7 @@ void table_clear_cells(struct table *t, uint32_t row)
     }
 }
 
-/* The columns that the statement sets; a row that is new, or gone, has no others. */
+/* Stores and records the columns that the statement sets. An insert or a delete first clears all columns. */
 static void set_cells(struct table *t, uint32_t row, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];
@@ -381,7 +403,7 @@ void table_carry_back(struct table *t, uint32_t row, uint16_t call)
     t->m->calls[call].reply[REPLY_ROW] = (int64_t)row;
 }
 
-/* A row appears or goes: said before what that does to its grant. */
+/* Records an insert or a delete. This record must precede the one about the row's grant. */
 static void record_presence(struct table *t, uint32_t row, const struct call *k)
 {
     if (k->kind == REQ_INSERT) {
@@ -423,12 +445,13 @@ static enum change change_by(const struct table *t, uint16_t call, uint32_t row,
     if (change == CHANGE_REWRITE)
         return change_of_finished(t, call, row, is);
     if (change == CHANGE_FINISH && t->m->calls[call].kind == REQ_INSERT)
-        return CHANGE_NONE; /* it was nobody's to complete */
+        return CHANGE_NONE; /* a job that is inserted as done was not completed by any worker */
     bool same_name = (change == CHANGE_NONE || change == CHANGE_EXTEND) && is->owner.tag != TAG_NONE;
     return same_name && row_taken_by_namesake(t->m, call, row) ? CHANGE_GRANT : change;
 }
 
-/* To name a grant is enough to end or extend it. Only its holder can hand it on. */
+/* Decides on whose authority the statement acts. Anybody whose WHERE names a grant may end or extend it, but only the
+ * holder may pass it on. */
 static enum speaks speaker_of(const struct table *t, uint16_t call, uint32_t row, enum change change,
                               const struct touch *x)
 {
@@ -444,8 +467,8 @@ static enum speaks speaker_of(const struct table *t, uint16_t call, uint32_t row
     return k->arg[ARG_SPEAKS] >= 0 ? SPEAKS_FOR_OWN : SPEAKS_FOR_NOBODY;
 }
 
-/* A protocol's thread, or its search through the table. If that gives a job up, it does not speak for an attempt that
- * its process once had. */
+/* Whether the statement comes from a protocol's own thread, or from its scan of the table. If such a statement gives up
+ * on a job, it does not speak for an attempt that its process once had. */
 static bool is_sweep(const struct table *t, const struct call *k)
 {
     const struct instr *step = instr_of(t, k);
@@ -466,7 +489,7 @@ bool table_prepare(struct table *t, uint16_t call, uint32_t row)
     enum model_failure failure;
     if (!table_work_out(t, call, row, &failure))
         return table_broken(t, call, failure);
-    row_is_found(t, row, &t->m->calls[call]);
+    bind_call_to_row(t, row, &t->m->calls[call]);
     return true;
 }
 

@@ -45,7 +45,8 @@ static bool is_as_listed(const struct table *t)
     return true;
 }
 
-/* Without durable-grant the disk has only the rows of the start. To the rules that is a backup of 0s. */
+/* Without durable-grant, the disk has only the initial rows. The rules see this as the restore of a backup from time
+ * 0. */
 static void lose_memory(const struct table *t, enum losing losing)
 {
     struct m *m = t->m;
@@ -87,7 +88,8 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
     table_close_connections(m, service);
     for (uint32_t i = 0; i < t.plan->rows && losing == LOSING_EVERYTHING; i++) {
         uint32_t row = t.plan->first_row + i;
-        m->rows[row].exists = m->rows[row].held = m->rows[row].granted = 0; /* what was promised lapses all the same */
+        /* a promised lease still gets its `lapses` */
+        m->rows[row].exists = m->rows[row].held = m->rows[row].granted = 0;
         table_clear_cells(&t, row);
     }
 }

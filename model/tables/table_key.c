@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * table_key.c - rows that a value names, and the numbers of `next`.
+ * table_key.c - maps keys that are computed at run time to rows, and implements the sequence `next`.
  *
  * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that.
  *
@@ -58,7 +58,7 @@ static bool is_in_use(const struct m *m, uint32_t row)
     return used || is_in_a_call(m, row) || row_in_transaction(m, row);
 }
 
-/* Under a new key it is another row, so the rules must not compare it with the old one. */
+/* Prepares a spare row for a new key, so that the rules do not compare it with its earlier contents. */
 static void forget_row(struct m *m, uint32_t row)
 {
     uint16_t resource = row_resource(m->p, row);
@@ -79,7 +79,7 @@ static void forget_row(struct m *m, uint32_t row)
     }
 }
 
-/* One that was never used is best, because the trace is easier to read. */
+/* Prefers a row that was never used, because that makes the trace easier to read. */
 static uint16_t free_row_among(const struct m *m, uint32_t first, uint32_t end)
 {
     for (uint32_t row = first; row < end; row++)
@@ -154,7 +154,7 @@ bool table_take_number(const struct table *t, uint16_t call)
     return !is_key || k->reg != NONE16;
 }
 
-/* An update that finds no row works out no value. A refused insert leaves a gap. */
+/* An update that finds no row evaluates nothing, so it gives its number back. A refused insert leaves a gap. */
 void table_return_number(const struct table *t, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];

@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * table_part.h - the server side of a table, for the files that serve statements.
+ * table_part.h - the server side of a table, for the files that serve statements. table.h has the basic terms.
+ *
+ *     table_check() finds the row -> table_prepare() computes its new values -> table_change() stores them
+ *
+ * The server evaluates a statement's expressions. The parts that only the client knows, such as its variables, are
+ * evaluated at sending, and travel with the call as *captures* (EX_CAPTURE, captured()). The new row travels back in
+ * carried_row().
+ *
+ * "The run is over" below means that the scenario has an error, such as a division by zero. The function has then
+ * failed the run, and the caller only has to return.
  */
 #ifndef FENCEPOST_MODEL_TABLE_PART_H
 #define FENCEPOST_MODEL_TABLE_PART_H
@@ -62,9 +71,10 @@ bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t
                     enum model_failure *failure);
 /* The statement is an error of the scenario: this ends the run, and returns false. */
 bool table_broken(const struct table *t, uint16_t call, enum model_failure failure);
-/* Whether the row is there (for an insert: is not) and the WHERE takes it. False: it cannot be worked out, and why. */
+/* Sets *yes if the row exists (for an insert: does not) and matches the WHERE. Returns false and sets *failure if the
+ * WHERE cannot be evaluated. */
 bool table_would_take(const struct table *t, uint16_t call, uint32_t row, bool *yes, enum model_failure *failure);
-/* The same. False, and the run is over, if it cannot be worked out. */
+/* As table_would_take(), but an error also ends the run. */
 bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes);
 /* Whether the WHERE of an insert holds, be the row there or not. False: the run is over. */
 bool table_admits(const struct table *t, uint16_t call, bool *yes);
@@ -72,7 +82,7 @@ bool table_admits(const struct table *t, uint16_t call, bool *yes);
 bool table_find(const struct table *t, uint16_t call, uint32_t *found);
 /* The order in which `first` takes rows. */
 bool table_comes_before(const struct table *t, uint16_t call, uint32_t row, uint32_t other);
-/* What a read asks for in place of a row. False: the run is over. */
+/* Evaluates the expression of a read that asks for a value and not for a row. False: the run is over. */
 bool table_value(const struct table *t, uint16_t call, struct value *out);
 /* Puts the row as the statement leaves it into carried_row(). The versions that it is based on stay there. */
 bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum model_failure *failure);
@@ -83,7 +93,8 @@ uint32_t table_early_row(const struct table *t, uint16_t call);
 
 /* Updates, inserts or deletes the row, and answers the call. */
 void table_apply(struct table *t, uint16_t call, uint32_t row);
-/* Its two halves, without the answer. A transaction does the second at its commit. False: it was not done. */
+/* The two halves of table_apply(), without the answer. A transaction defers the second to its commit. Both return false
+ * if they did not complete. */
 bool table_prepare(struct table *t, uint16_t call, uint32_t row);
 bool table_change(struct table *t, uint16_t call, uint32_t row);
 /* Whether the row that the call was going to change has gone, or the session of the row that it inserts. */
@@ -101,11 +112,11 @@ void table_clear_cells(struct table *t, uint32_t row);
 /* Fills in `next`, and the row of `insert TABLE/[next]`. False: the run is over. */
 bool table_take_number(const struct table *t, uint16_t call);
 void table_return_number(const struct table *t, uint16_t call); /* the statement is refused */
-void table_forget_number(const struct table *t, uint16_t call); /* it is used up, and the statement needs another */
+void table_forget_number(const struct table *t, uint16_t call); /* the statement needs a new number */
 
 /* --- transaction_statement.c --- */
 
-void table_forget_row(const struct table *t, uint16_t call); /* what it has learnt of one does not hold for the next */
+void table_forget_row(const struct table *t, uint16_t call); /* before the statement goes on to another row */
 
 /* --- time_until.c --- */
 
@@ -127,7 +138,8 @@ void expiry_timer(struct m *m, const struct timer *timer);
 
 /* --- session.c --- */
 
-/* No statement deletes this row. `who` is the name that the trace gives; has_lapsed: its lease is over already. */
+/* Deletes a row that has expired or lost its session. The trace names `who` as the cause. has_lapsed: the lease is over
+ * already, so no `lapses` is recorded. */
 void table_drop_row(struct table *t, uint32_t row, name_id who, bool has_lapsed);
 
 /* --- table_alive.c --- */
@@ -138,9 +150,10 @@ void alive_update(struct table *t);
 
 /* --- table.c --- */
 
-/* Makes an `insert ... or update` the one or the other, unless that was settled when it arrived. */
+/* Turns an `insert ... or update` into an insert or an update, unless that was decided on arrival. */
 void upsert_choose(const struct table *t, uint16_t call, enum request kind);
-/* A new row must not be there yet; any other must, and match. *row: which; false: refused, or the run is over. */
+/* Finds the statement's row. The row of an insert must not exist; any other must exist and match. Returns false if the
+ * call was refused, or the run is over. */
 bool table_check(struct table *t, uint16_t call, uint32_t *row);
 void table_run(struct table *t, uint16_t call); /* a statement that no row lock concerns; answers it */
 void table_read(struct table *t, uint16_t call);

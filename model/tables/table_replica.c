@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * table_replica.c - what a replica has to know of its tables.
+ * table_replica.c - the part of replication (model/replicas/) that depends on the meaning of statements.
+ *
+ * It says which requests a standby must refuse, and which must wait for a row whose last write is not confirmed yet. It
+ * also disconnects the clients when a replica crashes or steps down. In all functions, `m` is the replica's view
+ * (model/world/replica_state.h).
  */
 #include "model/tables/session.h"
 #include "model/tables/table_part.h"
@@ -31,7 +35,7 @@ uint64_t table_rows_wanted(struct m *m, uint16_t call, uint64_t locked)
     const struct table t = table_of(m, k->service);
     if (k->kind == REQ_GET && !reads_for_update(instr_of(&t, k)))
         return 0;
-    if (statement_of(&t, k)->script) /* it cannot wait halfway, and nobody knows its rows before it runs */
+    if (statement_of(&t, k)->script) /* a script cannot wait halfway, and its rows are not known in advance */
         return locked;
     if (k->flags & CALL_CHECKED)
         return locked & row_bit((uint32_t)k->arg[ARG_FOUND]);
@@ -49,7 +53,8 @@ uint64_t table_rows_wanted(struct m *m, uint16_t call, uint64_t locked)
     return locked & wanted;
 }
 
-/* Each table of a plain server crashes by itself, and the others still have their timers. Here all are gone at once. */
+/* Clears the ids of the timers that are cancelled already. The ordinary crash code expects one table to crash at a
+ * time, but all tables of a replica lose their timers at once. */
 static void forget_timers(struct m *m, uint16_t server)
 {
     for (uint32_t i = 0; i < m->p->n_transactions; i++)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * table_watch.c - `wait for`: a read that the table answers once its condition is true.
+ * table_watch.c - `wait for`: a long poll. The table holds the read (a *watch*) back until its condition is true.
  *
  *  1. While the table holds the request, no message travels. So a watch that waits in vain lets the run end.
  *  2. If the request or the answer is lost, or the table crashes, the client asks again every 5 s.
@@ -13,8 +13,8 @@
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
 
-/* Where a program reads a clock no state comes twice, so the kernel cannot tell that retries are in vain. After so
- * many since the last fault they go on, but no longer keep the run going. */
+/* If a program reads a clock, no state repeats, so the kernel cannot tell that retries are futile. After TRIES_MAX
+ * retries since the last fault they continue, but no longer keep the run going. */
 enum { ARG_TRIES = ARG_TOKEN, TRIES_MAX = 12 };
 
 static ns time_to_answer(const struct table *t, uint16_t call)
@@ -84,7 +84,7 @@ static void hold_back(struct m *m, uint16_t call)
         k->timer = transaction_timer(m, k->service, T_WATCH_LOCK_WAIT, k->client, lock_wait(m, k));
 }
 
-/* The answer that follows may get lost. */
+/* Restarts the client's retry timer, because the answer that follows may get lost. */
 static void stop_holding(struct m *m, uint16_t call)
 {
     timer_stop(m, &m->clients[m->calls[call].client].timer);

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * transaction.c - how a transaction begins, commits and is undone on its server: see transaction.h.
+ *
+ *     FREE --begin--> OPEN --the commit arrives--> COMMITTING --disk sync, apply the log--> FREE
+ *
+ * A rollback, a conflict, a lost connection or the idle timeout undoes an open transaction. Only a crash undoes a
+ * committing one. To undo is to drop the log and the row locks, because the tables have not changed yet. Each call that
+ * a transaction refers to is *pinned* (CALL_PINNED), so that its slot is not reused.
  */
 #include "model/tables/transaction.h"
 
@@ -174,14 +180,14 @@ void transactions_crashed(struct m *m, uint16_t service)
         if (x->phase == TRANSACTION_FREE || server_of(m->p, x->service) != server_of(m->p, service))
             continue;
         if (x->service == service)
-            x->idle_timer = NONE32; /* the crash took it */
+            x->idle_timer = NONE32; /* the crash has cancelled the timer */
         undo(m, x, UNDO_CRASH);
     }
 }
 
 /* --- begin and commit ---------------------------------------------------------------------------------- */
 
-/* NULL: the run is over. */
+/* If no slot is free, fails the run and returns NULL. */
 static struct transaction *open_transaction(struct table *t, uint16_t call)
 {
     struct m *m = t->m;
@@ -210,7 +216,7 @@ static void begin(struct table *t, uint16_t call)
     struct m *m = t->m;
     const struct call *k = &m->calls[call];
     if (!k->waiting)
-        return; /* its rollback is right behind it */
+        return; /* the client has given up, so a rollback would follow at once */
     ASSERT(transaction_of_client(m, k->client) == NULL);
     struct transaction *x = open_transaction(t, call);
     if (x == NULL)
@@ -220,7 +226,8 @@ static void begin(struct table *t, uint16_t call)
     call_answer(m, call, ANS_OK);
 }
 
-/* `granted` has the rows that this transaction has claimed so far. Its later changes speak for those claims. */
+/* Applies one logged change. `granted` has the rows that the transaction has claimed so far: its later changes to those
+ * rows are made under the new grants. */
 static void apply(struct m *m, struct transaction *x, uint16_t entry, uint64_t *granted)
 {
     struct call *k = &m->calls[entry];
@@ -232,7 +239,7 @@ static void apply(struct m *m, struct transaction *x, uint16_t entry, uint64_t *
         k->arg[ARG_TOKEN] = m->rows[row].token;
     }
     if (table_row_is_gone(&t, entry, row))
-        return; /* it went with its session */
+        return; /* the row was deleted when its session ended */
     table_change(&t, entry, row);
     if (k->reply[REPLY_CHANGE] == CHANGE_GRANT)
         *granted |= row_bit(row);
@@ -305,7 +312,7 @@ bool transaction_arrived(struct m *m, uint16_t call)
     }
     if (x != NULL)
         timer_stop(m, &x->idle_timer);
-    if (commits) { /* it no longer needs its client */
+    if (commits) { /* from here on, losing the client does not undo the transaction */
         x->phase = TRANSACTION_COMMITTING;
         connection_close(m, CONNECTION_TRANSACTION, id_of(m, x));
     }
@@ -331,7 +338,7 @@ bool transaction_serve(struct table *t, uint16_t call)
     return true;
 }
 
-/* The call that began a transaction tells whose it is. */
+/* The client is not hashed, because the call `begin` identifies it. */
 void transactions_digest(const struct m *m, struct hasher *h)
 {
     for (const struct transaction *x = m->transactions; x < m->transactions + m->p->n_transactions; x++) {

@@ -27,7 +27,7 @@ struct transaction {
     uint64_t jobs;  /* the locked rows that are its jobs, by `as queue locked` */
     uint32_t idle_timer;
     uint16_t client, start;
-    uint16_t service; /* the table that speaks for the server */
+    uint16_t service; /* the table whose thread runs the idle timer and records the events */
     uint16_t begin;   /* the call that began it; it carries the snapshot */
     uint16_t call;    /* the latest statement, or the commit; NONE16 */
     uint16_t phase;   /* enum transaction_phase */
@@ -55,7 +55,7 @@ static inline ns lock_wait(const struct m *m, const struct call *k)
     return m->p->servers[server_of(m->p, k->service)].lock_wait;
 }
 
-/* What a call carries last: its place in a line, then a snapshot. */
+/* How many values a call needs at the end of captured(): for its place in a row's wait queue, and for a snapshot. */
 static inline uint32_t transaction_carry(const struct model_plan *p)
 {
     return p->n_transactions == 0 ? 0 : 2 + p->n_rows + (p->snapshots ? p->n_cells : 0);
@@ -80,7 +80,7 @@ void transaction_refuse(struct m *m, uint16_t call, enum error e);
 void transaction_conflict(struct m *m, uint16_t call, enum undo why); /* also undoes the call's transaction */
 void transaction_lost(struct m *m, uint16_t id, enum connection_end why);
 void transaction_blocks(struct m *m, uint16_t call);   /* a `blocking` watch waits, so its client is not idle */
-void transaction_unblocks(struct m *m, uint16_t call); /* the sender of this call waits so no longer */
+void transaction_unblocks(struct m *m, uint16_t call); /* the sender's `blocking` wait is over */
 void transaction_idle(struct m *m, const struct timer *t);
 void transactions_crashed(struct m *m, uint16_t service);
 void transactions_digest(const struct m *m, struct hasher *h);
@@ -88,7 +88,7 @@ uint32_t transaction_timer(struct m *m, uint16_t service, enum timer_kind kind, 
 
 /* --- snapshot.c and transaction_statement.c --- */
 
-bool row_in_transaction(const struct m *m, uint32_t row); /* one has it locked, or in its snapshot */
+bool row_in_transaction(const struct m *m, uint32_t row); /* a transaction has it locked, or a snapshot has it */
 bool statement_serve(struct table *t, uint16_t call);     /* false: no lock or transaction concerns it */
 
 /* --- deadlock.c --- */
@@ -97,7 +97,8 @@ bool waits_for_itself(const struct m *m, uint16_t call); /* the call is blocked,
 
 /* --- row_lock.c --- */
 
-bool row_is_busy(const struct m *m, uint16_t call, uint32_t row); /* another has it locked, or waits for it longer */
+/* another transaction holds the row's lock, or another call has waited longer for it */
+bool row_is_busy(const struct m *m, uint16_t call, uint32_t row);
 bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row);
 bool row_is_settled(const struct m *m, uint32_t row); /* it is there, and no transaction is changing it */
 bool insert_passes_lock(const struct m *m, uint16_t call, uint32_t row);    /* that is all that the call asks */

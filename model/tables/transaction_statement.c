@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * transaction_statement.c - runs a statement that stands in a transaction, meets a locked row, or changes many rows.
+ * transaction_statement.c - runs a statement under row locks, with PostgreSQL's rules for read committed and repeatable
+ * read.
  *
- *  1. It goes through the rows that match in its snapshot, in the order that they had there, and waits for each.
- *  2. If such a row has changed, the WHERE looks again at that row alone. The row stays locked whatever it says.
- *  3. An insert goes by the present row, not by the snapshot. It waits only for a change, not for a bare lock.
- *     Its WHERE goes by the snapshot and locks nothing, so two transactions can both take the last place.
+ * This is needed if the statement is in a transaction, meets a locked row, or changes many rows.
  *
- * `t` is the table as it is committed. Source: the PostgreSQL manual, "Transaction Isolation". PostgreSQL calls the
- * second look EvalPlanQual.
+ *  1. The statement visits the rows that match in its snapshot (snapshot.h), in their order there, and waits for the
+ *     lock of each. After a wait, statement_serve() is called again, and skips the rows that are done.
+ *  2. If such a row has changed, the WHERE is evaluated again on that row alone (PostgreSQL's EvalPlanQual). The row
+ *     stays locked even if it no longer matches. A `repeatable` transaction fails with a conflict instead.
+ *  3. An insert looks for a duplicate in the present table, not in the snapshot. It waits only for a change, not for a
+ *     bare lock. Its WHERE reads the snapshot and locks nothing, so write skew is possible.
+ *
+ * `t` is the committed table, and `seen` a view with the transaction's own changes. Source: the PostgreSQL manual,
+ * "Transaction Isolation".
  */
 #include "model/tables/session.h"
 #include "model/tables/snapshot.h"
@@ -103,7 +108,7 @@ static enum outcome meet_lock(struct table *t, uint16_t call, uint32_t row)
     return WAITS;
 }
 
-/* The refusal tells the rules what the statement would have set, so it needs a number. It gives that back. */
+/* The refusal tells the rules what the statement would have set, so `next` needs a value. See table_return_number(). */
 static enum outcome refuse(struct table *t, struct table *seen, uint16_t call)
 {
     if (table_take_number(t, call))
@@ -173,7 +178,8 @@ static bool next_row(struct view *v, uint16_t call, uint32_t *found)
     return table_find(&v->old, call, found);
 }
 
-/* An update draws its number before it waits, and again if the row has changed. `first` locks its row before that. */
+/* An update evaluates `next` before it waits, and again if the row has changed. A statement that skips locked rows
+ * evaluates it only once it has its row. */
 static enum outcome try_row(struct table *t, struct view *v, uint16_t call, uint32_t row)
 {
     struct m *m = t->m;
