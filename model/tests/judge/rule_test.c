@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * C is silent about a field that a row leaves out, so these tests ask for each.
+ * rule_test.c - checks that each struct rule is complete. C would silently set a forgotten member to zero.
  */
 #include "model/judge/rule.h"
 
