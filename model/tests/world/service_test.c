@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * C is silent about a field that a row leaves out, so these tests ask for each.
+ * service_test.c - checks that each struct service is complete. C would silently set a forgotten member to zero.
  */
 #include "model/world/service.h"
 
