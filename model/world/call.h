@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * call.h - requests and their answers: see call.c. state.h has the structure of a call.
+ * call.h - remote procedure calls from clients to services. call.c has the details, and state.h has struct call.
+ *
+ *     call_new -> call_send -> (network) -> call_deliver -> call_serve_later -> call_serve -> call_answer
+ *
+ * A *call* is one slot of m->calls, which holds both the request and its answer. Messages refer to it by index. Nothing
+ * frees a slot: it can be reused as soon as call_is_free() is true.
  */
 #ifndef FENCEPOST_MODEL_CALL_H
 #define FENCEPOST_MODEL_CALL_H
@@ -9,19 +14,19 @@
 
 static inline bool call_is_kept(const struct call *c) { return c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED); }
 static inline bool call_is_at_service(const struct call *c) { return c->serving || call_is_kept(c); }
-/* Nobody waits for it, or works on it; but it may travel. */
+/* Whether neither the client nor the service uses the call. A message for it may still be in transit. */
 static inline bool call_is_idle(const struct call *c) { return !c->waiting && !call_is_at_service(c); }
 static inline bool call_is_free(const struct m *m, uint32_t call)
 {
     return call_is_idle(&m->calls[call]) && !sim_flies(m->s, call);
 }
 uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line);
-void call_send(struct m *m, uint16_t call);   /* sends (again); the first time reads first_sent */
+void call_send(struct m *m, uint16_t call);   /* sends the request, or repeats it */
 void call_bounce(struct m *m, uint16_t call); /* its service has crashed, and the machine closes the connection */
 void call_answer(struct m *m, uint16_t call, enum answer a); /* remembers and sends calls[call].reply */
 void call_answer_again(struct m *m, uint16_t call);
 void call_abandon(struct m *m, uint16_t call); /* the client no longer waits; cancels its timer */
-void call_abandon_all(struct m *m, uint16_t client, uint16_t resource); /* its calls about this one (NONE16: any) */
+void call_abandon_all(struct m *m, uint16_t client, uint16_t resource); /* NONE16: about any resource */
 void call_serve_later(struct m *m, uint16_t call, bool sync); /* T_SERVE after sync and slowness, or at once */
 void call_serve(struct m *m, uint16_t call);                  /* T_SERVE: the service does it now */
 void call_deliver(struct m *m, const struct message *msg);    /* a request has arrived at its service */

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * custom_grant.h - the grant of a custom lock, and the section of it that a thread is in. custom_lock.h runs the
- * sections.
+ * custom_grant.h - the state of a custom lock, whose protocol is written in the scenario. model/clients/custom_lock.h
+ * has the terms.
+ *
+ * struct section_run says which section a thread is in. struct hold is the grant as the rules see it. `lead` and
+ * `served by` use such grants too, because they also have no built-in server that records them.
  */
 #ifndef FENCEPOST_MODEL_HOLD_H
 #define FENCEPOST_MODEL_HOLD_H
 
 #include "model/world/state.h"
 
-struct section_run {   /* one a client; all zero outside a section */
+struct section_run {   /* one for each client; all zero outside a section */
     ns slept_before;   /* how long its machine had been suspended when the lease began */
     uint8_t read;      /* 1: it has read `monotonic` for a `hold for`, so the lease begins with its next request */
     uint8_t begun;     /* 1: there was such a request */
@@ -22,8 +25,8 @@ struct section_run {   /* one a client; all zero outside a section */
 };
 _Static_assert(sizeof(struct section_run) == 24, "struct section_run has no padding");
 
-struct hold {  /* one a client and lock */
-    ns rhythm; /* of its renewals */
+struct hold {  /* one for each client and lock */
+    ns rhythm; /* the period of the renewals */
     uint32_t timer;
     uint16_t running; /* 1: the rules count it as a grant */
     uint8_t heeded;   /* 1: the lock renews itself, and the program has said `keep` too */

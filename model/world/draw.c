@@ -11,7 +11,8 @@
  */
 #include "model/world/draw.h"
 
-enum { DRAWS = 4, BANDS_LEAST = 3 }; /* DRAWS is a power of two, for 3. A state repeats only after a whole cycle */
+/* Point 3 needs DRAWS to be a power of two. A state can repeat only after a whole cycle of draws. */
+enum { DRAWS = 4, BANDS_LEAST = 3 };
 
 static ns usual_draw(const struct range_plan *r, uint32_t thread, uint32_t threads, uint32_t position)
 {

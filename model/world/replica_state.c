@@ -4,6 +4,8 @@
  */
 #include "model/world/replica_state.h"
 
+/* Returns the address in the copy `data` that corresponds to `part` of the model's own data, which begins at
+ * m->rows. */
 static void *moved(const struct m *m, uint8_t *data, const void *part)
 {
     size_t offset = (size_t)((const uint8_t *)part - (const uint8_t *)m->rows);
@@ -33,7 +35,7 @@ struct m *entry_view(const struct m *m, struct item *entry)
 
 /* --- records ----------------------------------------------------------------------------------------- */
 
-/* A transaction's 64 changes, and then the end of every row's lease. */
+/* The most records that a turn can buffer: those of a transaction's 64 changes, and of the end of every row's lease. */
 uint32_t records_held_most(const struct model_plan *p)
 {
     return p->n_replicas == 0 ? 0 : 64 * (8 + (3 + n_grantable(p)) * p->columns_max) + 8 * p->n_rows;

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * replica_state.h - what replicas keep in the world, and how the code of stores and tables runs on one of them.
+ * replica_state.h - the state of replicated servers, and how the code of stores and tables runs on one replica.
  *
- *  1. Each replica has a copy of the data: what its clients can see. A *view* is the model with that copy in place.
- *  2. The model's own copy of a replicated store or table only mirrors the current primary. Expectations and rules of
- *     the file read it, and no service does.
- *  3. A replica acts in *turns*. In a turn, the records of changes and the answer are held back. At its end they go
- *     out, or into the log: model/replicas/apply.c.
+ *  1. Each replica has a copy of the data: what its clients can see. A *view* is a `struct m` that points to that copy.
+ *  2. The model's own copy of a replicated store or table is the *mirror* of the current primary. Expectations and the
+ *     file's rules read it, and no service does.
+ *  3. A *turn* is the handling of one event on a view. It buffers the records of changes, and the answer. At its end
+ *     they go out, or into the log: model/replicas/apply.c.
  *  4. Sessions, connections and transactions are not in the data. They belong to the replica's row of plan->servers.
+ *
+ * model/replicas/replica_part.h defines the other terms.
  */
 #ifndef FENCEPOST_MODEL_REPLICA_STATE_H
 #define FENCEPOST_MODEL_REPLICA_STATE_H
@@ -25,18 +27,18 @@ struct replica_state {
     uint8_t primary;
     uint8_t sync; /* as in struct replica_set */
     uint8_t fell_back;
-    uint8_t applies, confirms; /* 1: its T_APPLY, its T_CONFIRM is under way */
+    uint8_t applies, confirms; /* 1: a T_APPLY or a T_CONFIRM timer is pending */
     uint8_t spare[5];
 };
 _Static_assert(sizeof(struct replica_state) == 32, "struct replica_state has no padding");
 
-/* What a replica knows of one that may copy from it. */
+/* What a source knows about one standby. */
 struct follower {
-    struct log_point has; /* by its last answer */
+    struct log_point has; /* the position that the standby acknowledged last */
     ns apart_until;       /* CONTACT_FADES: it counts for `needs` until then, on the source's boottime */
     uint32_t timer;       /* T_RESHIP */
     uint16_t contact;     /* enum in_contact */
-    uint16_t skipped;     /* 1: too much was on its way there to send more */
+    uint16_t skipped;     /* 1: a message was not sent, because the window was full */
 };
 _Static_assert(sizeof(struct follower) == 24, "struct follower has no padding");
 enum in_contact { CONTACT_NONE, CONTACT_FADES, CONTACT_NOW };
@@ -46,7 +48,7 @@ struct set_state {
     uint32_t settle_timer;
     uint32_t branches;
     uint16_t current; /* the current primary */
-    uint16_t named;   /* whom the server's name means */
+    uint16_t named;   /* the replica to which the server's name resolves */
     uint32_t spare;
 };
 _Static_assert(sizeof(struct set_state) == 24, "struct set_state has no padding");
@@ -74,7 +76,7 @@ static inline struct m *replica_view(const struct m *m, uint32_t replica)
     return &m->replicas.views[replica];
 }
 void view_show(struct m *view, uint8_t *data);
-struct m *entry_view(const struct m *m, struct item *entry); /* it lasts until the next call */
+struct m *entry_view(const struct m *m, struct item *entry); /* valid until the next entry_view() */
 uint32_t records_held_most(const struct model_plan *p);
 /* Emits a record that is filled in already. */
 void record_on(struct m *m, uint32_t replica, const struct record *r);
@@ -123,16 +125,16 @@ enum item_kind {
 struct item {
     struct log_point at;
     int64_t term;
-    uint64_t rows; /* those that it keeps locked, or waits for */
+    uint64_t rows; /* a bit for each row that the item keeps locked, or waits for */
     ns logged;     /* true time, for the records */
     uint32_t bytes;
     uint32_t timer; /* T_FALLBACK or T_FENCE */
     uint32_t ship_timer;
-    uint16_t slot; /* its number while it lasts: timers and messages have that */
+    uint16_t slot; /* a stable id, by which timers and messages refer to the item */
     uint16_t owner;
-    uint16_t call;   /* that waits for it; NONE16 */
+    uint16_t call;   /* the call that waits for the item, or NONE16 */
     uint16_t client; /* who wrote it; NONE16: nobody */
-    uint16_t reg;    /* as `rows` */
+    uint16_t reg;    /* the register that the item keeps locked or waits for, or NONE16 */
     name_id of;      /* a row or key that it changes, for the trace */
     uint16_t line;
     uint16_t n_sessions, n_records;
@@ -140,9 +142,9 @@ struct item {
     uint8_t kind;                      /* enum item_kind */
     uint8_t waits;                     /* 1: its owner has not confirmed it, or is not done with it */
     uint8_t answer;                    /* enum answer */
-    uint8_t judged;                    /* 1: no-lost-ack is about it */
+    uint8_t judged;                    /* 1: no-lost-ack covers this write */
     uint8_t hidden;                    /* 1: it is confirmed, and waits only to be seen, by `reads late` */
-    uint8_t copying[REPLICAS_MAX + 2]; /* T_COPY timers, by replica of the server */
+    uint8_t copying[REPLICAS_MAX + 2]; /* the number of pending T_COPY timers, by replica of the server */
 };
 _Static_assert(sizeof(struct item) == 80, "struct item has no padding");
 
@@ -166,7 +168,8 @@ struct item *item_in(const struct m *m, uint32_t slot);
 bool row_is_on_a_replica(const struct m *m, uint32_t row); /* or in an entry */
 struct value replica_field(const struct m *m, uint32_t replica, enum replica_field field);
 
-/* What the answer to a write says of its entry, so that its client can tell the rules. Its low byte is a tag. */
+/* Packs a write's log position into its answer, so that the client can tell the rules. The low byte is left for a
+ * tag. */
 static inline int64_t reply_of_entry(struct log_point at)
 {
     return (int64_t)((uint64_t)at.position << 32 | (uint64_t)at.branch << 8);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * service.h - what a kind of service does with requests, timers and crashes.
+ * service.h - the interface that each kind of service implements: its handlers for requests, timers and crashes.
  *
- * Each service's file ends with its row. model.c and call.c reach a service only through that row.
+ * Each service's file ends with its struct service. model.c and call.c reach a service only through that struct.
  */
 #ifndef FENCEPOST_MODEL_SERVICE_H
 #define FENCEPOST_MODEL_SERVICE_H
@@ -46,7 +46,7 @@ static inline const struct service *service_on(const struct m *m, uint16_t threa
     return row;
 }
 
-/* Observes the end of a promised lease in the stead of what *slot observed. */
+/* Sets the timer that tells the rules when a promised lease is over. It replaces the timer in *slot. */
 void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, int clock, ns deadline);
 
 #endif

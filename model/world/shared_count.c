@@ -5,6 +5,7 @@
 #include "model/world/shared_count.h"
 #include "model/world/replica_state.h"
 
+/* The .version of a variable that has stopped being a counter. */
 #define NO_COUNT UINT16_MAX
 
 static bool counts_in_place(const struct model_plan *p, const struct instr *k)
@@ -39,7 +40,8 @@ uint32_t shared_count_after(const struct m *m, uint16_t client, const struct ins
     return counts_in_place(m->p, k) ? count + 1 : NO_COUNT;
 }
 
-/* The `my.` variable that is all of this value, if threads count in it; else NONE16. */
+/* If the expression is just a `my.` variable that some step updates in place, returns that variable. Otherwise
+ * NONE16. */
 static uint16_t count_in(const struct model_plan *p, const struct instr *k, uint32_t expr)
 {
     const struct expr_op *op = &p->exprs[expr];
@@ -48,7 +50,8 @@ static uint16_t count_in(const struct model_plan *p, const struct instr *k, uint
     return op->code == EX_SHARED && op[1].code == EX_END && is_counted_in(p, op->arg) ? op->arg : NONE16;
 }
 
-/* Statements may save different counts. So that their tallies compare, each is over all counts of the process. */
+/* Statements may save different counters. To keep their tallies comparable, a tally sums all counters of the
+ * process. */
 void shared_count_sign(const struct m *m, struct call *c, const struct instr *k)
 {
     const struct model_plan *p = m->p;
@@ -63,7 +66,7 @@ void shared_count_sign(const struct m *m, struct call *c, const struct instr *k)
             tally = 1;
     }
     for (uint32_t i = 0; tally != 0 && i < p->n_shared; i++)
-        tally += shared[i].version; /* one that is no count any more makes it too large */
+        tally += shared[i].version; /* any NO_COUNT makes the sum too large, which gives 0 below */
     c->tally = tally < NO_COUNT ? (uint16_t)tally : 0;
 }
 

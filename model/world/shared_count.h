@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * shared_count.h - threads that count in one `my.` variable and save it, as no-lost-update has to know them.
+ * shared_count.h - keeps no-lost-update from a false alarm when the threads of a node share a counter.
  *
- * After `let my.n = my.n + 1` the variable contains all that it held before, whichever thread put that there. So a
- * later save of it loses nothing of an earlier one. The variable's .version is the number of such steps. A write's
- * *tally* is 1 + that number at sending; 0: it saves no count. Once a `let` has replaced the count by something else,
- * such as an old copy, the variable is no count any more.
+ * Say two threads each run `let my.n = my.n + 1`, and then write my.n to a store. The second write overwrites a value
+ * that its thread never read. Yet nothing is lost, because the variable contains both increments.
+ *
+ * So the variable's .version counts such in-place updates. A write that saves the counter carries a *tally*: 1 + the
+ * sum of these counts in its process, at sending. The rule compares tallies to see whether the saves land in order. A
+ * tally of 0 means that the write saves no counter. Once a `let` assigns something else, such as an old copy, the
+ * variable no longer counts as a counter.
  */
 #ifndef FENCEPOST_MODEL_SHARED_COUNT_H
 #define FENCEPOST_MODEL_SHARED_COUNT_H
@@ -14,7 +17,7 @@
 
 /* The .version that a `let my.NAME` gives its variable. Ask before the step changes anything. */
 uint32_t shared_count_after(const struct m *m, uint16_t client, const struct instr *k);
-void shared_count_sign(const struct m *m, struct call *c, const struct instr *k); /* a write or statement is sent */
+void shared_count_sign(const struct m *m, struct call *c, const struct instr *k); /* sets c->tally, at sending */
 uint16_t shared_count_variable(const struct model_plan *p, const struct call *c, uint32_t column); /* or NONE16 */
 /* Tells the rules, before a write to this register or cell is recorded. */
 void shared_count_saved(struct m *m, const struct call *c, name_id place, uint32_t column);

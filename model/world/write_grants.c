@@ -10,6 +10,7 @@
 
 static bool is_released(const struct holding *g) { return !g->held && !g->handed; }
 
+/* Sets the call's first grant: that of `resource`, or with NONE16 the thread's latest. */
 static void write_under(struct m *m, struct call *k, uint16_t resource)
 {
     uint16_t owner = resource == NONE16 ? k->client : holding_owner(m, k->client, resource);
@@ -55,7 +56,8 @@ static void add_held_by(struct m *m, struct call *k, uint16_t client)
     }
 }
 
-/* A linked thread keeps a released grant for as long as the thread that took it does. */
+/* A thread that acts for its node (`linked` in struct program_usage) keeps a released grant for as long as the thread
+ * that took it does. */
 static void add_released_by_node(struct m *m, struct call *k)
 {
     const struct holding *latest = NULL;

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * write_grants.h - the grants that a write belongs to. They travel with its call, and only the rules read them.
+ * write_grants.h - labels each write with the grants under which it was made, so that the rules can find stale writes
+ * even without fencing tokens. The labels travel with the call, and no service reads them.
  *
- * They are the exclusive locks and jobs that its thread has taken and not released, expired or not. One that it has
- * released still counts until the thread takes the next. A thread that takes none carries those of its node, and
- * model/rules/grant_order.c decides which of them count.
+ * A write belongs to each exclusive lock and job that its thread has taken and not released, expired or not. A released
+ * grant still counts until the thread takes the next one. The writes of a thread that takes no grants carry those of
+ * its node, and model/rules/grant_order.c decides which of them count.
+ *
+ * The first grant is stored in the call's `under` (the resource) and `grant` (its serial number, from 1). Further
+ * grants go into carried_grants(), and set WRITE_UNDER_SEVERAL.
  */
 #ifndef FENCEPOST_MODEL_WRITE_GRANTS_H
 #define FENCEPOST_MODEL_WRITE_GRANTS_H
@@ -24,7 +28,8 @@ void write_note_token(struct m *m, struct call *k, uint16_t resource);
 void write_add_grants_of(struct m *m, struct call *k, const struct call *from);
 /* Whether a write under a grant puts there the value that is there already. */
 bool write_changes_nothing(const struct m *m, const struct call *k, struct value was, struct value is);
-/* Tells the rules what the write that was just recorded rested on. source: the register or cell. */
+/* Tells the rules the grants of the write that was just recorded. `source` is the key or cell. `looked` is 1 + the
+ * version that the write's conditions saw, or 0. A `blind` write replaces the value without building on it. */
 void write_record_grants(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind);
 
 #endif
