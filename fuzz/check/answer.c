@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * answer.c - see answer.h.
+ * answer.c - ranks the requirements of an answer (answer.h), so that the report leads with the most important failure.
+ * The order is by enum priority, and then by how ordinary the fault is.
  */
 #include "fuzz/check/answer.h"
 
@@ -33,7 +34,7 @@ static uint32_t rarity(enum row row, const struct check_cell *example)
 }
 
 enum priority {
-    PRIORITY_BUG, /* that the design should fix */
+    PRIORITY_BUG, /* a bug that the design should fix */
     PRIORITY_STATED,
     PRIORITY_SEEN, /* users see a mail that comes twice, and not the stale write that led to it */
     PRIORITY_OTHER,

@@ -3,6 +3,9 @@
  * answer.h - the answer of `fencepost check` as data: a state for each requirement. The rows are in cell.h.
  *
  * A requirement starts as undecided. A run that breaks it makes it broken, and only a complete search makes it hold.
+ *
+ * For example, `always: expect db/version never decreases` states a requirement, and a lock around a write implies
+ * no-stale-write. requirements.c lists them, and decide.c sets their states. check.h defines the other words.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ANSWER_H
 #define FENCEPOST_FUZZ_CHECK_ANSWER_H
@@ -18,9 +21,9 @@ enum requirement_source {
 
 enum requirement_state {
     REQUIREMENT_UNDECIDED,
-    REQUIREMENT_NOT_TESTED, /* no run came to the situation that it is about */
+    REQUIREMENT_NOT_TESTED, /* no run reached the situation that the requirement is about */
     REQUIREMENT_HOLDS,
-    REQUIREMENT_NOT_BROKEN, /* by any run of a sample, which is all that real programs get */
+    REQUIREMENT_NOT_BROKEN, /* no sampled run broke it. Real programs are only sampled */
     REQUIREMENT_BROKEN,
     REQUIREMENT_IGNORED
 };
@@ -40,11 +43,11 @@ struct requirement {
     enum requirement_source source;
     enum requirement_topic topic;
     enum requirement_state state;
-    uint64_t wanted;      /* its bit, as in player.h */
-    const char *rule;     /* its name */
+    uint64_t wanted;      /* the bit of its rule, as in player.h */
+    const char *rule;     /* the name of its rule */
     const char *name;     /* of the lock, queue, server, store, table or side effect; NULL: none, or several */
     const char *sentence; /* of real programs; else NULL */
-    uint32_t line;        /* that states it; else 0 */
+    uint32_t line;        /* the line that states it; 0: none */
     enum row row;         /* if it is broken: the most ordinary faults that are known to break it */
     const struct check_cell *example;
 };
@@ -57,10 +60,10 @@ struct answer {
     struct caveats caveats;
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
-    rule_set bugs;             /* of an unsafe design: see bugs_to_fix() */
+    rule_set bugs;             /* the rules that this unsafe design should keep: see bugs_to_fix() */
     rule_set bugs_seen;        /* those that some run has violated, with or without harm */
-    rule_set bugs_searched;    /* in a search for them alone, */
-    uint64_t bug_runs;         /* which had so many runs */
+    rule_set bugs_searched;    /* those that got a search of their own */
+    uint64_t bug_runs;         /* the number of runs of that search */
 };
 
 /* CELL_SAFE, CELL_HALF_DONE, CELL_UNDECIDED or CELL_HARM, from the states alone. */
@@ -73,7 +76,7 @@ rule_set answer_bugs_left(const struct answer *a); /* those that are known to be
 /* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
  * any `decide` that ran, but each `expect` has to run. */
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);
-/* Notes that these faults break it. Returns whether it was not known to be broken. */
+/* Marks r as broken, and keeps the more ordinary example. Returns true if r was not broken before. */
 bool requirement_break(struct requirement *r, enum row row, const struct check_cell *example);
 bool requirements_are_same(const struct requirement *a, const struct requirement *b);
 void answer_free(struct answer *a);

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * cell.h - what the search of one row has found in one design.
+ * cell.h - one cell of the table of `fencepost check`: what one kind of fault does to one design. check.h has the
+ * words.
+ *
+ * Begin with struct check_cell at the end; the other types are its parts. A cell has a verdict (`kind`), the reason if
+ * it is undecided (`why`), and an example run. The example is kept as lines of the scenario language, such as "at 1s:
+ * pause w1 for 20s", so that design_replay() and the option --only can replay it.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_CELL_H
 #define FENCEPOST_FUZZ_CHECK_CELL_H
@@ -8,14 +13,14 @@
 #include "fuzz/check/row_faults.h"
 #include "fuzz/schedules/found.h"
 
-/* From the best to the worst. */
+/* The order is from best to worst, and code compares these values. */
 enum finding_kind {
-    CELL_ABSENT,    /* it cannot happen in this design */
+    CELL_ABSENT,    /* the row's faults cannot happen in this design */
     CELL_SKIPPED,   /* fewer faults do harm already */
-    CELL_NOT_TRIED, /* no `may` line asks for it */
-    CELL_TAKEOVER,  /* see `takeover` */
+    CELL_NOT_TRIED, /* no `may` line allows the row's faults */
+    CELL_TAKEOVER,  /* a measurement, and no verdict: see `takeover` and `writes` */
     CELL_SAFE,
-    CELL_TWO_HOLDERS, /* or a service broke its promise; no data suffered */
+    CELL_TWO_HOLDERS, /* two holders, or a service that broke its promise; no data suffered */
     CELL_HALF_DONE,   /* a worker stops part way, and nobody finishes its work */
     CELL_UNDECIDED,
     CELL_HARM
@@ -24,15 +29,19 @@ enum finding_kind {
 /* No harm, but `--strict` fails it. */
 static inline bool cell_is_lesser(enum finding_kind kind) { return kind == CELL_TWO_HOLDERS || kind == CELL_HALF_DONE; }
 
+/* Why a cell is undecided. */
 enum open_because {
     OPEN_BY_STOP,
     OPEN_BY_WORK,
     OPEN_BY_LIMIT,
+    /* A sweep could not cover all lengths: see STRETCH_UNDECIDED. */
     OPEN_BY_CURVE,
+    /* These three stand for SPACE_TOO_MUCH, SPACE_ENDLESS and SPACE_NOTHING. */
     OPEN_BY_SIZE,
     OPEN_BY_ENDLESS,
     OPEN_BY_NOTHING,
     OPEN_BY_NO_DATA,
+    /* These five say why the final data could not be compared: see why_not_compared(). */
     OPEN_BY_WORKERS,
     OPEN_BY_UNSETTLED,
     OPEN_BY_ORDERS,
@@ -43,8 +52,9 @@ enum open_because {
     OPEN_BY_COUNTER, /* see counters.c */
     OPEN_BY_TIE,     /* see TIES_UNSHOWN */
     OPEN_BY_POLL,    /* a finding with skipped polls does not replay: see polls.c */
-    OPEN_BY_STATES,  /* they do not fit into the memory that a search may use */
-    OPEN_BY_MEMORY,  /* the machine has no more */
+    OPEN_BY_STATES,  /* the visited states exceed the memory that a search may use */
+    OPEN_BY_MEMORY,  /* an allocation failed */
+    /* The process of the search died. */
     OPEN_BY_DEATH
 };
 
@@ -83,7 +93,7 @@ static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
         s->bits[line / 64] = in ? s->bits[line / 64] | bit : s->bits[line / 64] & ~bit;
 }
 
-/* What some run of a search has come to. It is no part of any state. */
+/* The coverage of a search: what at least one of its runs has reached. It is no part of the simulated state. */
 struct search_reach {
     struct line_set branches; /* handlers and branches, by the line of their first step */
     struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
@@ -97,7 +107,7 @@ struct search_reach {
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */
     uint64_t unordered;           /* a process_bit() for each node whose ties were not searched in every order */
     bool counts;                  /* a number that is compared has had three values or more */
-    bool skips_phases;            /* for want of work */
+    bool skips_phases;            /* the work ran out before all phases were searched */
     bool needs_common_start;      /* a phase does harm without any fault */
     uint8_t mishaps;              /* bits of enum mishap */
 };
@@ -122,10 +132,10 @@ struct old_value {
 
 /* How far the search of a cell has come. */
 struct cell_progress {
-    enum task next;      /* that it waits for. Until then the cell says what is known so far */
-    uint64_t work;       /* that it has used */
+    enum task next;      /* the task that the search waits for. Until then the cell is provisional */
+    uint64_t work;       /* the work used so far */
     uint64_t needs;      /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
-    uint32_t asked;      /* the gates that it depended on */
+    uint32_t asked;      /* a bit for each gate that some run consulted */
     bool has_open_links; /* the search with a slow replica did not finish */
     struct search_reach reached;
 };
@@ -158,7 +168,7 @@ struct cell_design {
     char gap_name[72];       /* what the gap is about */
     uint32_t dropped;        /* GAP_FULL_MAILBOX: how many messages */
     uint32_t long_deadline;  /* a line that needs the file's own end, and has its deadline beyond that; 0: none */
-    bool breaks_after_until; /* a rule of the file does, without any fault */
+    bool breaks_after_until; /* a rule of the file breaks after `until`, without any fault */
     bool replaces_leader;    /* another node leads after a fault that never ends, which no `may` line has to allow */
     bool compared;           /* it has a result to compare */
     bool has_permits;        /* it has a semaphore */
@@ -168,13 +178,13 @@ struct cell_design {
 struct cell_sample {
     uint64_t played;  /* runs; of a model, only those that gave a verdict; for ROW_SEVERAL, with several faults */
     bool is_real;     /* it is about real programs, so CELL_SAFE proves nothing */
-    uint32_t planned; /* their runs, of which some were played */
+    uint32_t planned; /* the runs of real programs that were planned */
 };
 
 /* For the rows that measure a takeover or an outage. */
 struct cell_takeover {
     ns took;      /* NS_NEVER: never. 0: no other worker was asking by then */
-    bool is_open; /* it takes longer: the run ended first */
+    bool is_open; /* `took` is only a lower bound, because the run ended first */
 };
 
 /* For ROW_WRITES_LOST: the writes of the run that loses most. */
@@ -182,19 +192,19 @@ struct cell_writes {
     uint32_t lost, acknowledged;
 };
 
-/* It has no pointers, so that a process can tell it to another. */
+/* A cell must contain no pointers, because job.c sends it through a pipe. */
 struct check_cell {
     enum finding_kind kind;
     enum open_because why;
-    rule_set rule_bit;      /* of the one rule that it reports; 0: none */
-    uint32_t faults;        /* that it took */
+    rule_set rule_bit;      /* the one rule that the cell reports; 0: none */
+    uint32_t faults;        /* the number of faults in the example */
     uint64_t harmless_runs; /* each stands for an interval of lengths or of starts */
     bool said;              /* `may` lines choose the faults */
     uint32_t only_kinds;    /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
 
-    /* The run that shows it: see design_replay(). */
-    bool own_faults;   /* it is a run of the file as it is written, */
-    uint32_t own_case; /* with the faults of this case */
+    /* The example run: see design_replay(). */
+    bool own_faults;   /* the example has the file's own faults */
+    uint32_t own_case; /* the case that those faults come from */
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
@@ -215,7 +225,7 @@ struct check_cell {
     struct old_value old_value; /* ROW_WORKER_PAUSES */
 };
 
-/* It does no harm, but a correct lock or election never gets there. */
+/* Whether the finding does no harm, but could never happen with a correct lock or election. */
 static inline bool cell_is_split_brain(const struct check_cell *cell)
 {
     return cell->kind == CELL_TWO_HOLDERS && cell->rule_bit & STRONG_RULES;

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * counters.c - a count times a period is a timer.
+ * counters.c - finds how long a fault must last to exhaust a retry counter.
  *
  * A relay that tries every 5s and gives up after 25 tries has a timer of two minutes, but no line of the file says so.
- * The counter can be anywhere: in a variable, a column, a message, a number of rows, or the attempts of a job. So runs
- * show it, and not the text. Each comparison of two numbers notes how near it came to the other outcome. A fault that
- * brings one nearer than a run without faults does is played again at twice the length, for as long as that goes on.
+ * The counter can be anywhere: in a variable, a column, a message, a number of rows, or the attempts of a job. So we
+ * measure it in runs. Each comparison of two numbers records its branch distance: how near it came to the other
+ * outcome. A fault that gives a smaller distance than the run without faults is a *mover*. We double its length for as
+ * long as some distance shrinks. The length at which the last distance reaches 0 is the *patience*.
  */
 #include <stdlib.h>
 
@@ -15,8 +16,8 @@
 #define FOLLOW_WORK (UINT64_C(16) * GLANCE_WORK)
 #define FAULTS_FOLLOWED 4
 #define POINTS_TRIED 64
-#define STILL_DOUBLINGS 2                        /* without a move. A backoff can outlast one of them */
-#define FAULT_LONGEST (NS_PER_S * 3600 * 24 * 4) /* that is still doubled */
+#define STILL_DOUBLINGS 2                        /* stop after this many without progress; a backoff can outlast one */
+#define FAULT_LONGEST (NS_PER_S * 3600 * 24 * 4) /* no longer fault is played */
 #define FAR INT64_MAX
 
 struct probing {
@@ -24,7 +25,8 @@ struct probing {
     struct player *player;
     struct until end; /* the file's */
     uint32_t n;       /* comparisons */
-    /* By comparison: by how much it missed the other outcome. 0: it had both. FAR: it was never made. */
+    /* Distances by comparison: in the last run, without faults, and the least so far. 0: both outcomes occurred.
+     * FAR: the comparison was never made. */
     int64_t *last, *calm, *nearest;
     struct step *mover; /* the fault that came nearest */
 };
@@ -89,7 +91,7 @@ static void try_faults_at(struct probing *x, enum row row, const struct choice_p
     }
 }
 
-/* At the start, and at the first decision point of each kind. */
+/* Tries the longest faults at 0s, and at the first decision point of each kind. */
 static void find_movers(struct probing *x, enum row row)
 {
     struct choice_point points[POINTS_TRIED];

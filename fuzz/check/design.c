@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * design.c - a design, what counts as harm in it, and one run of it with a cell's faults.
+ * design.c - opens and replays designs. A design is a case without the file's own faults (check.h).
+ *
+ * All goes through scenario text. design_with_lines() prints the file with a cell's lines in place of its faults, and
+ * parses that again. With no lines this gives the design itself, and with a cell's example it gives the run that the
+ * user can replay. Designs are also compared as text, by a hash of the printed case.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -114,7 +118,7 @@ void design_leave_out(struct design *d, enum row first)
     }
 }
 
-/* Of the words of a `case` line. */
+/* Adds the words of a `case` line to h, except `with`, `without` and the names of gates. */
 static uint64_t hash_but_gates(const struct design *d, uint64_t h, const char *line, size_t length)
 {
     for (size_t at = 0, n; at < length; at += n + 1) {
@@ -127,7 +131,7 @@ static uint64_t hash_but_gates(const struct design *d, uint64_t h, const char *l
     return h;
 }
 
-/* The case alone, without its name and its comments. */
+/* Hashes the printed case, without its name and its comments. */
 static uint64_t hash_case(const struct design *d, bool with_gates)
 {
     size_t n;
@@ -144,7 +148,7 @@ static uint64_t hash_case(const struct design *d, bool with_gates)
             : is_case && !with_gates      ? hash_but_gates(d, h, line, length)
                                           : hash_step(h, hash_bytes(line, length));
     }
-    h = text == NULL ? d->case_index + UINT64_C(1) : h; /* no file says it: it gets a column of its own */
+    h = text == NULL ? d->case_index + UINT64_C(1) : h; /* an unprintable case gets its own column */
     free(text);
     return h;
 }

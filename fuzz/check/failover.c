@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * failover.c - what a failover costs: how many acknowledged writes it loses, and how long writes fail.
+ * failover.c - measures what a failover costs: how many acknowledged writes it loses, and how long writes fail.
  *
- * The primary is struck for good: right after writes of the calm run are confirmed, and at moments spread over the
- * period of those who watch it. Writes work again when another replica is the current primary and could confirm one,
- * whether or not a client tries, and its `dns` has passed after that.
+ * Each run crashes, pauses or cuts off the primary for ever, and the cell (check.h) keeps the worst run. The fault
+ * begins right after a write of the fault-free run is confirmed, or at one of a few times spread over the period of the
+ * health checks. Writes work again when another replica is the current primary and could confirm a write, whether or
+ * not a client tries, and the `dns` delay has passed after that.
  */
 #include <stdlib.h>
 
@@ -15,13 +16,14 @@
 #include "model/queries/query.h"
 #include "scenarios/src/history/history_run.h"
 
-#define WRITES_MAX 16 /* moments after a write */
-#define SPREAD 8      /* and others */
+#define WRITES_MAX 16 /* fault times right after a write */
+#define SPREAD 8      /* fault times spread over watch_period() */
 
 struct trial {
     struct space *sp;
     struct run *r;
     struct step step;
+    /* sp->ids_used at the start. Each new fault resets it to this, to reuse the room. */
     uint32_t ids;
     uint32_t n;
     ns moment[WRITES_MAX + SPREAD];
@@ -41,7 +43,7 @@ static ns watch_period(const struct model_plan *p)
     return period;
 }
 
-/* Of many writes, the first and the last are tried. */
+/* Chooses the fault times. Of many writes, the first and the last WRITES_MAX / 2 are kept. */
 static void find_moments(struct trial *t)
 {
     uint32_t n, writes = 0;
@@ -58,7 +60,7 @@ static void find_moments(struct trial *t)
         t->moment[t->n++] = NS_PER_S + 10 * NS_PER_MS + watch_period(&t->sp->c.model) * i / SPREAD;
 }
 
-/* False: the fault has no room. */
+/* Starts a run with the fault. Returns false if the space has no room for the fault, or `at` is past the end. */
 static bool begin(struct trial *t, enum fault_kind kind, const struct replica_set *set, ns at, bool spares_workers)
 {
     t->sp->ids_used = t->ids;
@@ -118,7 +120,7 @@ static void time_outage(struct trial *t, enum fault_kind kind, uint32_t set, ns 
 
 /* --- how many writes are lost --------------------------------------------------------------------------- */
 
-/* True: this run loses more than the cell's. */
+/* If this run loses more writes than the cell says, it replaces the cell and returns true. */
 static bool loses_more(const struct run *r, struct check_cell *cell)
 {
     struct arena arena = {0};

@@ -40,7 +40,7 @@ static bool report_and_wait(struct cell_search *c, const struct check_cell *so_f
     return true;
 }
 
-/* Past the meter's limit it ends without a report. */
+/* The main function of the child. Past the meter's limit, it exits without a report. */
 static void serve(const struct job *j)
 {
     struct serving s = {j, meter.events};
@@ -108,7 +108,7 @@ void job_end(struct pool *all, struct job *j)
     j->has_process = false;
 }
 
-/* Harm that it has reported stays true. */
+/* Makes the cell of a dead process undecided, unless the process has already reported harm. */
 static void note_death(struct job *j)
 {
     if (!j->has_cell || j->cell.kind != CELL_HARM)

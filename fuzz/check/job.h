@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * job.h - the search of one cell, as a coroutine.
+ * job.h - runs the search of one cell (cell_search.h) as a coroutine.
  *
- * It runs in a process of its own, so it can be ended at any moment. Where its allowance ends, it reports its cell and
- * waits for a greater one. Without processes, as in a browser, it begins again each time and comes to the same cells.
+ * The search runs in a child process, so it can be ended at any moment. When it has used its allowance of work, it
+ * reports its cell and waits for a greater allowance. Where there is no fork(), as in a browser, the search starts over
+ * for each allowance, and gives the same cells.
  */
 #ifndef FENCEPOST_FUZZ_JOB_H
 #define FENCEPOST_FUZZ_JOB_H
@@ -16,16 +17,16 @@ struct job {
     enum row row;
     bool runs, has_cell;
     struct check_cell cell; /* its last report */
-    /* The rest is its own. */
+    /* The remaining fields are private to job.c. */
     struct allowance allowed;
     bool has_process;
     struct worker worker;
     int orders[2]; /* the pipe for its allowances */
 };
 
-/* Lets it go on until its next report. What it was allowed before, it still is. */
+/* Starts or resumes the job, until its next report. An allowance never shrinks. */
 void job_run(struct pool *all, struct job *j, struct allowance allowed);
 void jobs_hear(struct pool *all);              /* waits for reports, for at most a tenth of a second */
-void job_end(struct pool *all, struct job *j); /* ends its process. It keeps its cell */
+void job_end(struct pool *all, struct job *j); /* ends the process; j->cell stays valid */
 
 #endif

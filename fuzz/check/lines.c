@@ -3,6 +3,10 @@
  * lines.c - what a cell knows of the file's lines: which ones ran, and at which ones its fault does harm.
  *
  * A cell's finding names one line, but the lines beside it may be as bad. So each line gets a search of its own.
+ *
+ * A line starts as `open` in struct cell_by_line if it ran. A search with faults only at that line then makes it
+ * harmful or clears it, unless the work runs out. A safe cell gets an example of a harmless fault instead.
+ * cell_search.h defines the words.
  */
 #include <string.h>
 
@@ -35,7 +39,7 @@ static void note_ran(const struct model_plan *p, struct line_set *ran)
             line_set_put(ran, p->code[i].line, line_set_has(&steps, p->code[i].line));
 }
 
-/* A fault right before the harmful step tells the plainest story. w->x has the finding. */
+/* Keeps the finding of w->x in by_line.latest. A fault right before the harmful step is the easiest to understand. */
 static void keep_latest(struct sweeping *w)
 {
     struct check_cell *cell = w->cell, late = *cell;
@@ -101,7 +105,7 @@ static bool somebody_holds(const struct sweeping *w, const struct choice_point *
     return false;
 }
 
-/* The longest fault of the row, as soon as a holder does something. It strikes that holder if it can. */
+/* Chooses the longest fault of the row as soon as a holder does something, and prefers a fault of that holder. */
 static struct strike draw_example(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
 {
     struct example *x = context;

@@ -13,8 +13,8 @@
 #include "scenarios/src/runner/flow.h"
 
 #define EVENTS_IN_ROUND 10
-#define MANY_POLLS 50 /* in the longest timer */
-#define SHIFTS 256    /* into which a period is divided, to replay a finding */
+#define MANY_POLLS 50 /* a loop with this many rounds within the longest timer polls often */
+#define SHIFTS 256    /* the finest division of a period, when a finding is replayed */
 
 /* --- which designs poll ------------------------------------------------------------------------------------------- */
 
@@ -73,7 +73,7 @@ uint64_t work_with_all_polls(const struct check_cell *skipping)
     const struct skipped_polls *polls = &skipping->search.reached.polls;
     const uint64_t work = skipping->search.work + 1, rounds = between(polls->rounds / (polls->sleeps + 1), 0, 10000);
     const uint64_t by_rounds = rounds * between(rounds, 16, 40) / 32;
-    const uint64_t tenths = between(10 + polls->rounds * EVENTS_IN_ROUND * 10 / work, 10, 1000); /* of N */
+    const uint64_t tenths = between(10 + polls->rounds * EVENTS_IN_ROUND * 10 / work, 10, 1000); /* N, in tenths */
     const uint64_t by_events = tenths * tenths * tenths / 1000;
     return work * between(by_rounds, 1, by_events);
 }

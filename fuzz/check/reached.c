@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * reached.c - which handlers and branches the runs of a search came to, and which requirements they put to the test.
+ * reached.c - the coverage of a search: which handlers and branches ran, and which requirements were put to the test.
+ *
+ * All runs of a search set flags in model_plan.ran. reached_note() turns those flags into sets of lines (struct
+ * search_reach in cell.h). decide.c uses them to detect vacuous truth: a requirement whose `after` event never happened
+ * is "not tested", and does not count as holding.
  */
 #include <string.h>
 
@@ -8,7 +12,7 @@
 #include "model/program/graph.h"
 #include "model/program/summary.h"
 
-/* ran NULL: every branch counts. */
+/* Adds the line of instruction pc if it ran. With ran NULL, every branch counts. */
 static void add_branch(const struct model_plan *p, const uint8_t *ran, uint32_t pc, struct line_set *out)
 {
     if (step_has_line(&p->code[pc]) && (ran == NULL || ran[pc]))

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * requirements.c - the requirements of a design, and which of them a run breaks.
+ * requirements.c - lists the requirements of a design (answer.h), and maps the violations of a run to them.
  *
- * A built-in rule with nothing to watch is not listed. It is judged all the same, and joins the list if it breaks.
+ * The list has the file's own rules, and the built-in rules that apply. For example, no-lost-job is listed only if some
+ * program claims jobs. An unlisted rule is judged all the same, and joins the list if it breaks.
  */
 #include <string.h>
 
@@ -67,6 +68,7 @@ static struct requirement of_rule(uint32_t rule, enum requirement_topic topic, c
 
 /* --- what there is to watch -------------------------------------------------------------------------------------- */
 
+/* Whether the design has anything that a rule applies to, such as a lock or a queue, and its name. */
 struct watched {
     bool any;
     const char *name; /* NULL: there are several */

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
  * row_faults.h - the rows of the table of `fencepost check`.
+ *
+ * Most rows are a class of single faults, and ROW_NONE is the run without faults. Code compares rows, so their order
+ * matters:
+ *
+ *  1. The rows before ROW_OWN_FAULTS have at most one fault, from the most ordinary to the rarest.
+ *  2. The rows from ROW_AFTER_CRASH on are measurements (takeover.c, failover.c), and give no verdict.
+ *  3. A set of rows is a uint32_t, and 1 << ROWS must fit into it.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
 #define FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
@@ -9,11 +16,12 @@
 
 enum row {
     ROW_NONE,
-    ROW_PRIMARY_DIES, /* these three: the primary of the start, or its programs */
+    ROW_PRIMARY_DIES, /* these three hit the initial primary, or its programs */
     ROW_PRIMARY_HANGS,
     ROW_PRIMARY_CUT,
     ROW_WORKER_PAUSES,
     ROW_WORKER_CRASHES,
+    /* These three hit one message. */
     ROW_LATE,
     ROW_LOST,
     ROW_TWICE,
@@ -40,6 +48,7 @@ enum row {
     ROW_OUTAGE_HANG,
     ROWS
 };
+_Static_assert(ROWS < 32, "a set of rows is a uint32_t");
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */
 static inline bool row_is_of_clocks(enum row row) { return row == ROW_WORKER_CLOCK || row == ROW_SERVER_CLOCK; }
 static inline bool row_is_real_only(enum row row) { return row >= ROW_DEPLOY && row <= ROW_REBOOT; }

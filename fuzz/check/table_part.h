@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * table_part.h - a table while it is worked out. It is private to table.c and table_polls.c.
+ * table_part.h - the scheduler's state while the table of check.h is computed. It is private to table.c, which explains
+ * the rounds, and table_polls.c. A column is one design, and each of its cells is searched by a job (job.h).
  */
 #ifndef FENCEPOST_FUZZ_TABLE_PART_H
 #define FENCEPOST_FUZZ_TABLE_PART_H
@@ -8,6 +9,7 @@
 #include "fuzz/check/job.h"
 
 #define BIT(row) (UINT32_C(1) << (row))
+/* The rows with at most one fault. */
 #define SINGLE_ROWS (BIT(ROW_OWN_FAULTS) - 1)
 
 struct column {
@@ -15,11 +17,11 @@ struct column {
     struct allowance allowed;
     uint32_t due;                             /* the rows that are to go on in this round, a bit each */
     bool is_hopeless;                         /* a cell was given up early, so the design cannot be proved safe */
-    struct job own[ROWS];                     /* they may also serve later columns */
+    struct job own[ROWS];                     /* this column's jobs, which may also serve later columns */
     struct job *asks[ROWS];                   /* the job that works for this cell now; NULL: none */
     uint32_t skipped;                         /* the rows that were searched with idle polls skipped */
     struct check_cell second[ROW_OWN_FAULTS]; /* what those searches found */
-    bool takes_skipped;                       /* their exact searches cannot finish, so those cells count */
+    bool takes_skipped;                       /* the exact searches cannot finish, so `second` counts */
 };
 
 struct table {
@@ -35,6 +37,6 @@ void row_cut_short(struct design *d, enum row row, enum open_because why);
 
 /* table_polls.c. Both are called between two rounds. */
 void search_with_skipped_polls(struct table *t);
-void take_skipped_cells(const struct table *t, struct column *c); /* in place of those that the exact search lacks */
+void take_skipped_cells(const struct table *t, struct column *c); /* uses `second` where no exact cell will come */
 
 #endif

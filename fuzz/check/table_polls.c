@@ -31,7 +31,7 @@ static uint32_t rows_to_search(const struct column *c)
     return rows & ~c->skipped;
 }
 
-/* It borrows all that the design owns, and has a whole budget of its own. */
+/* Copies a design for the second search. The copy borrows all that the design owns, and has a whole budget. */
 static void make_copy(const struct column *c, struct design *copy)
 {
     *copy = *c->d;
@@ -66,7 +66,7 @@ void search_with_skipped_polls(struct table *t)
 static void take_cell(struct column *c, enum row row)
 {
     struct check_cell *exact = &c->d->cell[row], cell = c->second[row];
-    if (cell.kind == CELL_HARM) { /* it rests on no assumption */
+    if (cell.kind == CELL_HARM) { /* harm was replayed with all polls, so it rests on no assumption */
         cell.search.reached.polls = (struct skipped_polls){0};
         cell.lengths.harmless_up_to = 0;
     } else if (cell_is_lesser(exact->kind) && cell_is_worse(exact, &cell)) {

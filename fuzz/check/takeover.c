@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * takeover.c - how long it takes until another worker has a lock or a job whose holder is gone for good.
+ * takeover.c - measures how long it takes until another worker has a lock or job whose holder is gone for ever.
  *
- * The holder is struck right after each event of the calm run, up to MOMENTS_MAX of them for each thing that it holds.
- * A run in which nobody wants the thing afterwards says nothing.
+ * find_moments() lists the times of the fault-free run at which a worker holds a resource: right after each event, up
+ * to MOMENTS_MAX for each holder and resource. For each time, one run crashes, pauses or cuts off that holder. The cell
+ * (check.h) gets the longest wait. A run in which nobody wants the resource afterwards does not count.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,14 +33,14 @@ struct timing {
     uint16_t worker[]; /* processes */
 };
 
-/* A single vote is no lock. */
+/* A worker has a quorum lock only if it also believes so, because a single vote is not enough. */
 bool worker_has(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t process)
 {
     bool voted = is_lock(p, resource) && p->locks[resource].kind == LOCK_QUORUM;
     return query_holds(s, resource, process) && (!voted || query_believes(s, resource, process));
 }
 
-/* Another permit, or another shared grant, replaces nobody. */
+/* Whether other workers fill all places of the resource. One further permit, or a shared grant, replaces nobody. */
 bool is_replaced(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t holder)
 {
     uint32_t others = 0,
@@ -131,7 +132,8 @@ static bool another_waits(const struct timing *t, const struct moment *m)
     return false;
 }
 
-/* 0: this run says nothing. *open: it ended before the takeover. */
+/* Returns the time to the takeover, NS_NEVER if none comes, or 0 if the run does not count. Sets *open if the run
+ * ended first, so that the result is a lower bound. */
 static ns play(struct timing *t, const struct moment *m, bool *open)
 {
     struct run *r = t->r;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * verdict.c - the verdict on a design, from its cells and its requirements. Words, JSON and the exit status read it.
+ * verdict.c - combines the cells and requirements of a design (check.h) into one verdict, for text, JSON and exit
+ * status.
+ *
+ * The worst result wins, in the order of enum finding_kind. A gap makes a design undecided at best, and a doubt turns
+ * SAFE into "SAFE, if". With --strict, lesser findings can fail too.
  */
 #include "fuzz/check/check.h"
 
@@ -45,7 +49,7 @@ bool cell_fails(enum strictness strict, const struct check_cell *cell)
            (cell->kind == CELL_TWO_HOLDERS && strict == STRICT_ALL);
 }
 
-/* What fails the command counts for more than what is undecided. */
+/* Like design_worst_row(), but a row that fails the command goes before an undecided row. */
 static enum row worst_failing_row(const struct design *d, enum strictness strict)
 {
     enum row worst = design_worst_row(d);

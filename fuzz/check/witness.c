@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * witness.c - whether the runs of a design contain the danger at all. Else "no harm" would be true for no good reason.
+ * witness.c - the vacuity check: "no harm" means little if no run contains the danger. Such a design gets a gap
+ * (check.h).
  *
- * For each lock and queue that two workers use, a holder is struck for good right after its grant, and another worker
- * has to get that grant. A grant that another still asks for in vain after its lease never expires, and needs no more.
- * The `may` lines do not limit these faults. A leader gets the same trial, in case they never make it lose its lead.
+ * For each *granter* (a lock or queue) that two workers use, we need a *witness*: a run in which a holder is stopped or
+ * cut off for ever right after its grant, and another worker takes over. It also counts if another worker is still
+ * asking after the lease, because that grant never expires. The `may` lines do not limit these faults. A leader gets
+ * the same test, in case the `may` lines never make it lose its lead.
  *
- * A design is also undecided if it can promote a standby but never does so after an acknowledged write; if a number or
- * a side effect without a key grows for ever and the file has no rule of its own; if it has no lock, job, rule or data
- * with a final value; or if a run ends before one of its rules is decided.
+ * A design is also undecided if:
+ *
+ *  - it can promote a standby, but never does so after an acknowledged write;
+ *  - a number, or a side effect without a key, grows for ever, and the file has no rule of its own;
+ *  - it has no lock, job, rule or data with a final value;
+ *  - a run ends before one of its rules is decided.
  */
 #include <stdio.h>
 
@@ -25,6 +30,7 @@ struct grant {
     uint16_t resource, holder;
 };
 
+/* Lists the first grant of each resource in the fault-free run, and only a few for each granter. */
 static uint32_t find_grants(struct run *r, ns last_start, struct grant grants[GRANTS_TRIED], uint64_t wanted)
 {
     const struct model_plan *p = &r->model;
@@ -61,7 +67,7 @@ static bool is_taken_over(struct run *r, const struct grant *g, struct step step
     return false;
 }
 
-/* A bit for each granter. */
+/* Returns the granter_bit() of each wanted granter that has a witness. */
 static uint64_t takeovers(struct space *sp, uint64_t wanted)
 {
     static const enum fault_kind kinds[] = {FAULT_PAUSE, FAULT_CRASH, FAULT_CUT};
@@ -91,7 +97,7 @@ static void set_gap(struct check_cell *cell, enum gap gap, const char *name)
 
 static bool has_rule_of_its_own(const struct compiled *c) { return c->model.n_own_rules > 0 || c->n_expectations > 0; }
 
-/* What the programs alone show. Returns the granters that need a witness. */
+/* Sets the gaps that need no run with faults. Returns the granters that need a witness. */
 static uint64_t find_plain_gap(const struct compiled *c, struct check_cell *cell)
 {
     const struct model_plan *p = &c->model;
@@ -135,7 +141,7 @@ static void find_full_mailbox(const struct compiled *c, struct check_cell *cell)
     run_free(r);
 }
 
-/* Among these rules. A deadline or an `at end` line is written for the file's own end. */
+/* Whether one of these rules must hold at all times. Soft deadlines and `at end` lines depend on the file's own end. */
 static bool has_always_line(const struct model_plan *p, uint64_t rules)
 {
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
@@ -146,7 +152,8 @@ static bool has_always_line(const struct model_plan *p, uint64_t rules)
     return (rules & ALWAYS_WANTED) != 0;
 }
 
-/* Among these rules, which are judged only up to the file's own end. So no run can miss that deadline. */
+/* Returns a line of these rules whose deadline no run can miss, because it is judged only up to the file's end; or
+ * 0. */
 static uint32_t line_with_long_deadline(const struct model_plan *p, uint64_t rules)
 {
     for (uint32_t i = 0; i < p->n_own_lines; i++)
