@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * line_coverage.c - see line_coverage.h.
+ * line_coverage.c - searches for faults that reach each probe of line_coverage.h.
  *
- * Each row gets a short search. Long searches follow only while something has been reached by no row at all.
+ *  1. Replay the runs that are known: the file's own, and the examples of the table.
+ *  2. Search without faults, with each arrival (other start times, fuzz/check/arrival.c).
+ *  3. Give each row a short search. Long searches follow only while some probe has been reached by no row at all.
+ *
+ * Runs mark their instructions in model_plan.ran. When a run marks a probe that is still `wanted`, after_run()
+ * simplifies its schedule, turns it into fault lines, and replays those.
  */
 #include "fuzz/coverage/line_coverage.h"
 
@@ -25,11 +30,11 @@ struct coverage_search {
     struct line_coverage *out;
     struct space *written;
     struct line_set steps;
-    struct probes seen; /* in any run of a search, even if no replay has shown it */
-    uint32_t complete;  /* rows, a bit each */
-    uint64_t work;      /* that is left for long searches */
+    struct probes seen; /* reached by any run of a search, even if no replay confirmed it */
+    uint32_t complete;  /* a bit for each row that was searched completely */
+    uint64_t work;      /* the work that is left for long searches */
     bool no_memory;
-    /* Of the search under way. */
+    /* The remaining fields belong to the current search. */
     enum row row;
     struct timed timed;
     struct player *player;
@@ -128,7 +133,7 @@ static void try_faults(struct coverage_search *s, enum row row, const struct che
     probes_remove(&s->wanted, &reached);
 }
 
-/* Whether the runs since the last call have reached something that is wanted. */
+/* Reads and clears the marks. Returns whether the runs since the last call have reached a wanted probe. */
 static bool take_marks(struct coverage_search *s)
 {
     const struct model_plan *p = &s->timed.sp->c.model;
@@ -204,7 +209,7 @@ static bool after_run(void *context, const struct schedule *schedule)
     struct coverage_search *s = context;
     if (!take_marks(s))
         return true;
-    const struct schedule played = *schedule; /* it may be the player's own */
+    const struct schedule played = *schedule; /* a copy, because the next run may overwrite *schedule */
     for (uint32_t known = NONE32; known != s->out->n_runs && reaches_wanted(s, &played);) {
         known = s->out->n_runs;
         try_schedule(s, played);

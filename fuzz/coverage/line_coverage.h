@@ -4,6 +4,9 @@
  *
  * The searches of the table cannot say that: they stop at the first harm, and end a run once its result is certain.
  * So this is a search of its own. A line counts as reached only if a replay of its fault lines has run it.
+ *
+ * A *probe* is one coverage target: a line, or the true or false branch of an `if`. fuzz/check/check.h defines design,
+ * table and row.
  */
 #ifndef FENCEPOST_FUZZ_LINE_COVERAGE_H
 #define FENCEPOST_FUZZ_LINE_COVERAGE_H
@@ -26,7 +29,7 @@ struct reaching_run {
 struct line_coverage {
     struct probes all;
     struct probes by_row[ROW_SEVERAL + 1];
-    struct probes never; /* a complete search of single faults did not reach them, and no other run did */
+    struct probes never; /* probes that neither a complete search of single faults nor any other run reached */
     uint32_t rows;       /* a bit for each row of which a run was played */
     struct reaching_run *run;
     uint32_t n_runs, runs_max;
@@ -34,7 +37,7 @@ struct line_coverage {
 
 enum reach { REACH_WITHOUT_FAULTS, REACH_BY_FAULT, REACH_NEVER, REACH_UNKNOWN, REACHES };
 
-/* The design has its table. False: no memory. `run` is to be freed in any case. */
+/* Call it after check_table(). Returns false if memory ran out. Free out->run in either case. */
 bool line_coverage_work_out(const struct design *d, struct line_coverage *out);
 enum reach line_coverage_reach(const struct line_coverage *c, enum probe probe, uint32_t line);
 /* NULL: no run of this row is known to reach it. */

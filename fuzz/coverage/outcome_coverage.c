@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * outcome_coverage.c - see outcome_coverage.h.
+ * outcome_coverage.c - collects the outcomes that a design can have, and then those of its tests (outcome_coverage.h).
  *
- * Outcomes are read from a trace, which the runs of a sweep do not keep. So this is a small search of its own. It plays
- * the runs that the table and the coverage of lines have found, and then single faults with round lengths.
+ * Outcomes are read from a trace, which the exhaustive search does not keep. So this file plays runs of its own:
+ *
+ *  1. the run without faults (the *calm* run);
+ *  2. single faults with round lengths;
+ *  3. the harmful examples of the table, and the runs that line_coverage.c has found;
+ *  4. the file's tests.
+ *
+ * take_run() lists each new outcome with the faults that reach it. A harmful run *blames* one of its outcomes.
  */
 #include "fuzz/coverage/outcome_coverage.h"
 
@@ -15,7 +21,7 @@
 #include "model/queries/sometimes.h"
 
 #define ROW_EVENTS (GLANCE_WORK / 16)
-#define OCCURRENCES 2 /* of each decision point */
+#define OCCURRENCES 2 /* faults are tried at this many occurrences of each decision point */
 
 /* A pause at just the right moment reaches these too, but a cut link is the hint that a student can follow. */
 #define BEST_BY_CUT (1U << OUTCOME_RETRIES | 1U << OUTCOME_NO_MAJORITY | 1U << OUTCOME_RENEWAL_UNANSWERED)
@@ -27,9 +33,9 @@
 struct outcome_search {
     const struct design *d;
     struct outcome_coverage *out;
-    struct outcomes calm, seen; /* in any run, even if no replay has shown it */
-    uint64_t sometimes;         /* the lines that some test has made true */
-    ns calm_end;                /* of the last step without faults */
+    struct outcomes calm, seen; /* of the calm run; and of any run, even if no replay confirmed them */
+    uint64_t sometimes;         /* a bit for each `sometimes` line that some test has made true */
+    ns calm_end;                /* when the last step of the calm run ends */
     bool no_memory;
 };
 
@@ -41,7 +47,7 @@ struct replayed {
     struct line_set breaks;     /* every line at which a rule breaks, also if another is blamed */
     struct line_outcome blamed; /* line 0: it does no harm, or at no line */
     bool breaks_others;         /* a rule breaks at another step too */
-    ns end;                     /* of its last step; NS_NEVER: a step never ends */
+    ns end;                     /* when the last step ends; NS_NEVER: a step never ends */
 };
 
 /* Whether the search of the design has found one of these rules violated. line 0: in any line. */
@@ -370,7 +376,7 @@ static void try_tests(struct outcome_search *s)
 struct prober {
     struct space *sp;
     struct player *player; /* it has played the run without faults, and kept its points */
-    struct player *writer; /* of fault lines */
+    struct player *writer; /* turns schedules into fault lines */
     struct run *run;
     struct step fault;
 };
@@ -383,7 +389,7 @@ static uint32_t choose(void *context, const struct choice_point *point, struct s
 }
 
 /* Whether the run with x->fault has an outcome that no other had. */
-static bool has_news(struct outcome_search *s, struct prober *x)
+static bool has_new_outcome(struct outcome_search *s, struct prober *x)
 {
     const struct run_options options = {.choose = choose, .context = x};
     struct arena arena = {0};
@@ -400,7 +406,8 @@ static bool has_news(struct outcome_search *s, struct prober *x)
     return any;
 }
 
-/* A fault matters most to those who act at its point. Of its lengths, the short and the long ones differ most. */
+/* Tries only faults that hit a party of this point, and of each family only the mildest and the three harshest
+ * sizes. */
 static bool is_worth_trying(const struct space *sp, const struct choice_point *point, uint32_t k)
 {
     const struct offer *o = &sp->offers[k];
@@ -434,7 +441,7 @@ static void search_row(struct outcome_search *s, struct prober *x, enum row row)
         x->fault = (struct step){point->address, x->sp->own + k, 0, 0};
         if (!skew_clamp(x->sp, &(struct schedule){0}, &x->fault, 0))
             continue;
-        const bool is_new = has_news(s, x);
+        const bool is_new = has_new_outcome(s, x);
         events += x->run->events + 1;
         if (!is_new)
             continue;
@@ -501,7 +508,7 @@ static bool uses_ignored_store(const struct compiled *c, uint32_t line)
     return false;
 }
 
-/* The rules still watch such a store, so what does harm there stays. */
+/* Removes the outcomes of requests to ignored stores. The rules still watch such a store, so harmful outcomes stay. */
 static void leave_out_ignored_stores(const struct compiled *c, struct outcome_coverage *out)
 {
     uint32_t n = 0;
@@ -511,7 +518,7 @@ static void leave_out_ignored_stores(const struct compiled *c, struct outcome_co
     out->list.n = n;
 }
 
-/* Such a line is listed also if no run has reached it. Below `for`, the tests must reach it for each name. */
+/* Lists each `sometimes` line that no test made true, even if no run did. Below `for`, each name must be reached. */
 static void list_untested_sometimes(struct outcome_search *s)
 {
     const struct model_plan *p = &s->d->c->model;

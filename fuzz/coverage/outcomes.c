@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * outcomes.c - reads the outcomes of a run from its trace and its executed steps.
+ * outcomes.c - classifies how each line ended in one run (outcomes.h).
+ *
+ * outcomes_of_run() makes one pass over the trace or the executed steps (scenarios/src/analysis/steps.h) for each
+ * family of outcomes: answers, attempts to get a lock, renewals, branches, leases, crashes and `my.` variables. For
+ * example, a write with both a `commits` record and a timeout is OUTCOME_HAPPENS_UNANSWERED. The passes are
+ * independent, and only set bits. The last section chooses the outcome that is blamed for a violation.
  */
 #include "fuzz/coverage/outcomes_part.h"
 
@@ -56,7 +61,7 @@ static enum outcome outcome_of_error(const struct model_plan *p, name_id error, 
     return error == p->error_name[ERR_LEASE_LOST] ? OUTCOME_INTERRUPTED : OUTCOME_REFUSED;
 }
 
-/* A queue's protocol makes several instructions of one line, and handles some failures itself. */
+/* Whether the step is the last of its line. A queue's protocol has several for one line, and handles some failures. */
 static bool ends_its_line(const struct model_plan *p, const struct executed *step)
 {
     return step->k->step_end == 0 || step->next == NULL || step->next >= &p->code[step->k->step_end] ||
@@ -218,7 +223,7 @@ static bool is_repeat(const struct steps *s, const struct record *effect)
 static void read_leases(struct reader *x)
 {
     const struct steps *s = x->s;
-    uint8_t *is_over = arena_alloc(&x->arena, x->p->sim->names->n); /* by the name of a node: its last lease is */
+    uint8_t *is_over = arena_alloc(&x->arena, x->p->sim->names->n); /* by node name: its last lease has ended */
     for (const struct record *r = s->record; is_over != NULL && r < s->record + s->n_records; r++) {
         const struct executed *step = users_step(s, asking_step(s, r));
         const bool acts = step != NULL && step_is(step->k, CHANGES_DATA | ENDS_GRANT) && !step_is(step->k, GETS_GRANT);
@@ -274,6 +279,7 @@ static void read_crashes(struct reader *x)
 struct my_variable {
     const struct executed *unsaved; /* the step that set its value, if no `save` has kept that */
     const struct executed *lost;    /* such a step before the last restart, after which the node had sent a message */
+    /* is_told: the node has sent a message since `unsaved`. is_restored: the saved value is unread since a restart. */
     bool is_told, is_saved, is_restored;
 };
 
@@ -354,7 +360,8 @@ bool outcomes_of_run(const struct steps *s, struct outcomes *out)
 
 /* --- where it went wrong ----------------------------------------------------------------------------------------- */
 
-/* Of all lines, or of one. calm may be NULL; what it has does not count. */
+/* Returns the highest outcome from `least` on, in line `only` or, if that is 0, in any line. Outcomes that `calm`
+ * also has do not count; it may be NULL. */
 static struct line_outcome gravest(const struct outcomes *got, const struct outcomes *calm, uint32_t only,
                                    enum outcome least)
 {
@@ -401,7 +408,8 @@ uint32_t line_of_last_change(const struct steps *s, name_id subject)
     return 0;
 }
 
-/* A `ping` only notices trouble. A side effect that only a fault leads to, such as a log line, reacts to it. */
+/* Removes the outcomes that only react to trouble, and so must not be blamed: those of a `ping`, and of a side
+ * effect that only a fault leads to, such as a log line. */
 static struct outcomes without_reactions(const struct model_plan *p, const struct outcomes *got,
                                          const struct outcomes *calm, name_id wrong)
 {

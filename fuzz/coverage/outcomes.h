@@ -11,7 +11,7 @@
 #include "fuzz/check/cell.h"
 #include "scenarios/src/analysis/steps.h"
 
-/* Where several could be the cause of some harm, a later one is taken to be. */
+/* The order matters: if several outcomes could have caused some harm, the later one is blamed. */
 enum outcome {
     OUTCOME_TRUE, /* this and the next are the branches of an `if`. This is also that of a `sometimes` line */
     OUTCOME_FALSE,
@@ -27,9 +27,9 @@ enum outcome {
     OUTCOME_REFUSED,
     OUTCOME_INTERRUPTED, /* by `lease-lost` */
     OUTCOME_TAKES_OVER,  /* from a holder or leader that has not let go */
-    OUTCOME_NO_ANSWER,   /* and it has not happened */
+    OUTCOME_NO_ANSWER,   /* no answer came, and the request took no effect */
     OUTCOME_HAPPENS_UNANSWERED,
-    OUTCOME_CRASH_FOLLOWS, /* before the next write or side effect of its thread */
+    OUTCOME_CRASH_FOLLOWS, /* the node crashes before the thread's next write or side effect */
     OUTCOME_AFTER_LEASE,
     OUTCOME_REPEATS,
     OUTCOME_FORGOTTEN, /* a crash loses the `my.` variable that it has set, after the node has told others */
@@ -53,7 +53,7 @@ struct line_outcome {
 };
 
 bool line_does(const struct model_plan *p, uint32_t line, uint32_t properties);
-/* All but OUTCOME_BREAKS. False: no memory. */
+/* Finds all outcomes except OUTCOME_BREAKS. Returns false if memory ran out. */
 bool outcomes_of_run(const struct steps *s, struct outcomes *out);
 uint32_t line_of_violation(const struct steps *s, const struct violation *v); /* 0: none */
 uint32_t line_of_last_change(const struct steps *s, name_id subject); /* a side effect, store or table. 0: none */

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * outcomes_part.h - what the readers of a run's outcomes share.
+ * outcomes_part.h - helpers of outcomes.c and renewals.c, which read a run's outcomes (outcomes.h) from its trace.
+ *
+ * Outcomes belong only to lines that the user wrote. So users_step() maps a step inside a custom lock to the `acquire`
+ * or `release` that called it, and other internal steps to NULL, which note() ignores.
  */
 #ifndef FENCEPOST_FUZZ_OUTCOMES_PART_H
 #define FENCEPOST_FUZZ_OUTCOMES_PART_H

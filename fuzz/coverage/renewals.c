@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * renewals.c - the outcomes of a `keep`. The step ends at once, and another thread sends its renewals.
- * Where a protocol renews without that line, as etcd does, they are outcomes of the `acquire`.
+ * renewals.c - finds the outcomes (outcomes.h) of lease renewals: renewed, refused, or unanswered until the lease ran
+ * out.
+ *
+ * A `keep` step ends at once, and another thread, the *keeper*, sends its renewals. So follow_lease() scans the trace
+ * from each `keep` until the holder stops keeping the lease, and matches answers to requests by their causes. Where a
+ * protocol renews without a `keep` line, as etcd does, the outcomes go to the `acquire`.
  */
 #include "fuzz/coverage/outcomes_part.h"
 
 #include "model/program/graph.h"
 
 struct kept_lease {
-    const struct executed *keep;  /* or the `acquire`, if no `keep` follows it */
+    const struct executed *keep;  /* the `keep`, or the `acquire` if no `keep` follows it */
     name_id name;                 /* of the lock, the job or the session's server. NONE16: a protocol keeps a job */
     const struct record *session; /* the start of the session on which the lock depends, or NULL */
     uint32_t reentries;
@@ -102,7 +106,7 @@ static bool is_refusal(const struct model_plan *p, const struct instr *keep, con
     return r->verb == V_FAILED && !is_no_answer(p, r->object) && !gives_up;
 }
 
-/* At the server, at too many voters, or by the holder's own clock. */
+/* Whether the lease runs out at this record: at the server, at too many voters, or by the holder's own clock. */
 static bool runs_out(const struct steps *s, struct kept_lease *l, const struct record *r)
 {
     const struct model_plan *p = s->p;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * requirement_grid.h - the state of each requirement of a design under each kind of fault.
+ * requirement_grid.h - a matrix of requirements by kinds of fault, in which each entry holds, is broken or is
+ * undecided.
+ *
+ * The table of `check` has only the worst result of each row. This matrix can also say that pauses break one
+ * requirement but keep another. fuzz/check/check.h defines design, requirement and row.
  */
 #ifndef FENCEPOST_FUZZ_REQUIREMENT_GRID_H
 #define FENCEPOST_FUZZ_REQUIREMENT_GRID_H
@@ -14,13 +18,14 @@ struct graded_requirement {
 };
 
 struct requirement_grid {
-    uint32_t rows; /* that were tried. Those with several faults are there only if they break something more */
-    uint32_t n;    /* those that the file ignores are left out */
+    /* a bit for each row that was tried. Rows of several faults count only if they break something more */
+    uint32_t rows;
+    uint32_t n; /* the number of requirements, without those that the file ignores */
     struct graded_requirement *requirement;
 };
 
-/* The design has its answer. Only one that is shown gets further searches.
- * False: no memory. `requirement` is to be freed in any case. */
+/* Call it after check_requirements(). Only with is_shown does it search further. Returns false if memory ran out.
+ * Free out->requirement in either case. */
 bool requirement_grid_work_out(const struct design *d, bool is_shown, struct requirement_grid *out);
 
 #endif
