@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * idle_rounds.c - see idle_rounds.h. When a table is full, every event gets faults.
+ * idle_rounds.c - finds the turns that idle_rounds.h describes.
+ *
+ * Each comparison predicts a deadline: now plus its margin. A hash table keeps these predictions. A deadline that is
+ * predicted again, at another time and after a fault with another start, is a turn. When any table is full, every event
+ * gets faults, which is slow but misses nothing.
  */
 #include "fuzz/exhaust/idle_rounds.h"
 
@@ -8,24 +12,24 @@
 
 enum { KINDS_MAX = 256, MOMENTS_MAX = 1 << 14, TURNS_MAX = 64 };
 
-/* One comparison after faults at one kind of event, and the time at which it would come out otherwise. */
+/* A predicted deadline. The key hashes the deadline, the comparison, and the kind of event that got the fault. */
 struct moment {
     uint64_t key;   /* 0: free */
-    ns start, at;   /* when it was first seen: the event with the fault, and the comparison */
-    ns least, most; /* of the times at which a fault must begin to meet it */
+    ns start, at;   /* the times of the fault and of the comparison, at the first prediction */
+    ns least, most; /* the range of fault starts for which the comparison meets the deadline */
 };
 
 struct later {
     struct idle_loops loops;
     ns horizon;
-    uint64_t what; /* the kind of event whose faults are under way, */
-    ns start;      /* and its time */
-    ns until;      /* nothing is new after this */
+    uint64_t what; /* the kind of event at which faults are being tried */
+    ns start;      /* the time of that event */
+    ns until;      /* no event after this time needs faults */
     bool full;
     uint32_t n_kinds, n_moments, n_turns;
     struct {
         uint64_t what, struck;
-    } kind[KINDS_MAX]; /* of events */
+    } kind[KINDS_MAX]; /* each kind of event, and how often it has come */
     const struct moment *turn[TURNS_MAX];
     struct moment moment[MOMENTS_MAX];
 };
@@ -95,7 +99,7 @@ static void note_moment(struct later *l, uint64_t key, ns now, ns left)
         note_turn(l, m);
 }
 
-/* Beside a program's comparisons, the model has its own. Those of the loops' timers point about a round ahead. */
+/* Small margins are ignored. The model's own comparisons (op 0) include the loops' timers, about a round ahead. */
 void later_watch(struct later *l, const struct gauge *g, ns now)
 {
     for (uint32_t i = 0; i < g->n && i < g->max && !l->full; i++) {

@@ -4,6 +4,10 @@
  *
  * A space with a long keepalive has an end that is hours away. But that timer runs only while a client is silent.
  * All other runs get the end that they would have in a design without it.
+ *
+ * The *early end* is that time, space.early_end. When a subrange (sweep.h) is about to pass it, there are two cases. If
+ * a keepalive is running, or a fault is outstanding or ended too recently to recover from, the subrange is marked
+ * `ends_late` and plays on. Otherwise both runs end at their first rest after the early end.
  */
 #include "fuzz/exhaust/sweep_part.h"
 #include "model/tables/transaction.h"

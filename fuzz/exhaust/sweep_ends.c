@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_ends.c - the two runs at the ends of a subrange.
+ * sweep_ends.c - plays, saves and restores the two runs of a subrange: those with its least and its greatest value.
+ * sweep.h and sweep_part.h define the words.
  *
- * A subrange gets its worlds from a frame, by blending, and plays the events since then again. A bent subrange has no
- * frame: it plays all events since the base.
+ * After a split, a part needs the state for a value that no run has played. ends_keep() saves a checkpoint (a frame):
+ * the state of one run, and the slope of each word that differs in the other. ends_load() interpolates the state for
+ * the new value from that frame, and replays the events since. For example, a timer at 3s for the length 1s and at 11s
+ * for the length 9s is at 7s for the length 5s.
+ *
+ * A subrange that is nonlinear, or has no frame yet, replays all events since the base instead.
  */
 #include "fuzz/exhaust/sweep_part.h"
 
@@ -76,6 +81,7 @@ static struct step step_at(const struct end *e, uint32_t i)
     return i == s->swept ? sweep_step(s, e->value) : s->schedule->row[i];
 }
 
+/* The kernel calls this at each decision point. It returns the faults that the schedule injects there. */
 static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
 {
     const struct end *e = context;
@@ -92,7 +98,8 @@ static uint32_t choose(void *context, const struct choice_point *p, struct strik
     return n;
 }
 
-/* Counting points takes time, and once all steps have struck only those of a resume are of use. */
+/* Switches choose() on or off. Decision points cost time, and after the last injection only those of a resume
+ * matter. */
 static void watch_points(struct sweep_room *room, bool on)
 {
     for (uint32_t k = 0; k < 2; k++) {
@@ -146,12 +153,13 @@ static bool make_room(struct sweeper *w, struct room *r, size_t size)
     return r->size >= size;
 }
 
+/* The simulator's state follows the jury, at the next multiple of 8 bytes. */
 static uint64_t *sample_of(const struct frame *f, const struct run *r)
 {
     return (uint64_t *)f->sample.bytes + (jury_size(r->c) + 7) / 8;
 }
 
-/* False: the two worlds cannot be blended. */
+/* Stores in f the slopes between the two runs. Returns false if they cannot be interpolated, or memory ran out. */
 static bool keep_moves(struct sweeper *w, const struct subrange *p, struct frame *f, size_t words)
 {
     struct sweep_room *room = w->room;
@@ -170,8 +178,8 @@ static bool keep_moves(struct sweeper *w, const struct subrange *p, struct frame
 void ends_keep(struct sweeper *w, struct subrange *p, struct frame *f)
 {
     size_t words = sim_sample_words(w->run->sim);
-    p->bent = p->bent || !make_room(w, &f->sample, 8 * (words + 1) + jury_size(w->run->c));
-    if (p->bent)
+    p->nonlinear = p->nonlinear || !make_room(w, &f->sample, 8 * (words + 1) + jury_size(w->run->c));
+    if (p->nonlinear)
         return;
     f->least = p->least;
     f->step = p->step;
@@ -179,7 +187,7 @@ void ends_keep(struct sweeper *w, struct subrange *p, struct frame *f)
     f->n_moves = 0;
     memcpy(f->sample.bytes, w->run->jury, jury_size(w->run->c));
     sim_sample(w->run->sim, sample_of(f, w->run));
-    p->bent = !p->single && !keep_moves(w, p, f, words);
+    p->nonlinear = !p->single && !keep_moves(w, p, f, words);
     p->from = f;
     count_chores(w, subrange_ends(p));
     for (uint32_t k = 0; k < 2; k++)
@@ -207,7 +215,7 @@ void ends_load(struct sweeper *w, struct subrange *p)
     struct sweep_room *room = w->room;
     bool more[2] = {true, true};
     p->single = p->single || p->least == p->most;
-    if (room->widening && (p->from == NULL || p->bent)) { /* no run from the base leads to extrapolated states */
+    if (room->widening && (p->from == NULL || p->nonlinear)) { /* no run from the base leads to extrapolated states */
         w->stop = w->stop == SWEEP_GOES_ON ? SWEEP_TOO_WIDE : w->stop;
         return;
     }
@@ -217,7 +225,7 @@ void ends_load(struct sweeper *w, struct subrange *p)
         bool is_there = e->at == p->from && e->value == value;
         e->value = value;
         e->at = NULL;
-        if (p->from == NULL || p->bent)
+        if (p->from == NULL || p->nonlinear)
             load_from_base(e);
         else if (!is_there)
             load_from_frame(e, p->from);

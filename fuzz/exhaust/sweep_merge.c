@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_merge.c - whether the states of a subrange are known.
+ * sweep_merge.c - state caching for a whole subrange: finds the values whose current states were visited before.
+ * sweep.h and sweep_part.h define the words.
  *
- * Both ends list their times. If all else is the same, and each time moves by equal steps from one end to the other,
- * the subrange lies on a line (visited_ranges.h). Its place there is that of the first time that moves. If none moves,
- * the swept number no longer matters, and one run stands for the subrange.
+ * Each end gives a digest of its state without the times, and a list of those times. If the digests are equal, and each
+ * time moves by equal steps from one end to the other, the states lie on a line (visited_ranges.h). The first time that
+ * moves, divided by its slope, gives the place on the line. For example, two timers that go from (3, 13) to (8, 18) in
+ * five steps are places 3 to 8 of the line (x, x + 10). If no time moves, the swept number no longer matters, and one
+ * run stands for the subrange.
  *
- * What is judged at the end of a run is judged by whoever was in a state first. A run that comes round to a state of
- * its own has nobody before it, so it goes on.
+ * Some rules are judged only at the end of a run, so the first run to visit a state must go on to its end. Hence a run
+ * that cycles back to a state of its own is not merged.
  */
 #include "fuzz/exhaust/sweep_part.h"
 
@@ -22,7 +25,8 @@ struct line {
 
 static int64_t floor_divided(int64_t a, int64_t b) { return a / b - (a % b != 0 && (a < 0) != (b < 0)); }
 
-/* *rest: the time at place 0. False: it does not move by equal steps. */
+/* Adds to the line a time that goes from `first` to `last`, and sets *rest to its value at place 0. Returns false if
+ * the time does not move by equal steps. */
 static bool follow_time(struct line *l, ns first, ns last, int64_t steps, ns *rest)
 {
     int64_t way = (int64_t)((uint64_t)last - (uint64_t)first), slope = way == 0 ? 0 : way / steps;
@@ -35,6 +39,7 @@ static bool follow_time(struct line *l, ns first, ns last, int64_t steps, ns *re
     return true;
 }
 
+/* Adds all times of the two ends to the line. Returns false if the states lie on no line. */
 static bool follow_words(struct line *l, const struct time_words *a, const struct time_words *b, int64_t steps)
 {
     struct hasher h = {0, 0};
@@ -62,33 +67,34 @@ static bool follow_words(struct line *l, const struct time_words *a, const struc
 
 static ns time_of(const struct sim *s) { return sim_next_at(s) == NS_NEVER ? sim_now(s) : sim_next_at(s); }
 
-/* Whether the subrange has come round to where it was, with nothing older on its way that would tell the two apart. */
-static bool is_circle(const struct sweeper *w, uint64_t key, ns at)
+/* Whether the subrange is back in a state of its own path, and no event from before that visit is still pending. */
+static bool is_cycle(const struct sweeper *w, uint64_t key, ns at)
 {
-    for (const struct trodden *t = w->room->path; t != NULL && t < w->room->path + w->room->path_n; t++)
+    for (const struct path_state *t = w->room->path; t != NULL && t < w->room->path + w->room->path_n; t++)
         if (t->key == key && t->at != at && !sim_waits_since(w->run->sim, t->sequence))
             return true;
     return false;
 }
 
-/* Returns what is really known. */
-static enum seen tread(struct sweeper *w, enum seen seen, bool any_known, uint64_t key, ns at)
+/* Pushes a new state on the path, unless a fault still lasts. Returns `seen`, except that a cycle gives SEEN_NO_ROOM
+ * without stopping the sweep, so that the caller does not merge. */
+static enum seen push_on_path(struct sweeper *w, enum seen seen, bool any_known, uint64_t key, ns at)
 {
     struct sweep_room *room = w->room;
     if (seen == SEEN_NO_ROOM)
         w->stop = SWEEP_NO_ROOM;
     if (seen == SEEN_NO_ROOM || sim_fault_lasts(w->run->sim))
         return seen;
-    if (any_known && is_circle(w, key, at))
+    if (any_known && is_cycle(w, key, at))
         return SEEN_NO_ROOM;
     if (seen == SEEN_NEW && LIST_ROOM(room->path, room->path_n, room->path_max))
-        room->path[room->path_n++] = (struct trodden){key, at, sim_sequence(w->run->sim)};
+        room->path[room->path_n++] = (struct path_state){key, at, sim_sequence(w->run->sim)};
     else if (seen == SEEN_NEW)
         w->stop = SWEEP_NO_MEMORY;
     return seen;
 }
 
-/* A state before the early end may have had little time left, so it stands for none behind it. */
+/* A run that may end early (sweep_early.c) has less time left, so its states must not stand for those of other runs. */
 static uint64_t key_with_end(const struct sweeper *w, const struct subrange *p, uint64_t key)
 {
     return w->sp->early_end > 0 && !p->ends_late ? hash_step(key, 1) : key;
@@ -102,7 +108,7 @@ static enum merged merge_single(struct sweeper *w, const struct subrange *p)
     uint64_t digest = w->twins != NULL ? alike_digest(w->twins, s, NULL) : sim_search_digest(s, NULL, NULL);
     digest = key_with_end(w, p, digest);
     enum seen seen = known_state(w->known, digest, 0, time_of(s));
-    return tread(w, seen, seen == SEEN_BEFORE, digest, time_of(s)) == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
+    return push_on_path(w, seen, seen == SEEN_BEFORE, digest, time_of(s)) == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
 }
 
 enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns *most)
@@ -138,13 +144,13 @@ enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns 
     sim_gauge(a->run->sim, gauges[0]);
     sim_gauge(b->run->sim, gauges[1]);
     uint64_t key = l.key;
-    if (!even || p->bent || !w->room->sweep->merges || !follow_time(&l, first, last, steps, &at))
+    if (!even || p->nonlinear || !w->room->sweep->merges || !follow_time(&l, first, last, steps, &at))
         return MERGED_NOT;
     key = key_with_end(w, p, time_left == LEFT_ENDLESS ? key : l.key);
     struct places all = {l.place, l.place + steps}, new = all;
     enum seen seen = known_line(w->known, key, at, &new);
     bool any_known = seen == SEEN_BEFORE || new.first != all.first || new.last != all.last;
-    seen = tread(w, seen, any_known, key, at);
+    seen = push_on_path(w, seen, any_known, key, at);
     p->recurs = seen == SEEN_NEW && known_additions(w->known, key, at) == RECURS_AT;
     if (seen != SEEN_NEW || !any_known)
         return seen == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;

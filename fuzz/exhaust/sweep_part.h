@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_part.h - what the parts of a sweep share: sweep.c follows subranges and splits them, sweep_ends.c plays their
- * two runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, sweep_backlog.c sees when retries
- * only pile up, sweep_steady.c when a leader has nothing left to do, and sweep_early.c when no keepalive runs.
+ * sweep_part.h - the data that the sweep*.c files share. Read sweep.h first: it has the algorithm, the words and the
+ * list of files. Three more words are used here:
+ *
+ *     frame   a checkpoint of a subrange, from which the state for any of its values can be interpolated
+ *     look    a lookup of a subrange's current states among the visited ones
+ *     line    a sequence of states that differ only in times, which move by equal steps (visited_ranges.h)
  */
 #ifndef FENCEPOST_FUZZ_SWEEP_PART_H
 #define FENCEPOST_FUZZ_SWEEP_PART_H
@@ -13,80 +16,86 @@
 
 enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
 
-/* The worlds of two values after the same events. */
+/* A checkpoint, taken `events` events after the base. `sample` is the state for the value `least`. `moves` lists the
+ * words of that state that depend on the value, and how much each changes per `step` (sim/interpolate.h). */
 struct frame {
     ns least, step;
     uint64_t events;
     struct room {
         void *bytes;
         size_t size;
-    } sample, moves; /* the sample has the jury before it */
+    } sample, moves; /* `sample` begins with a copy of the run's jury */
     size_t n_moves;
 };
 
-/* Some values that have taken the same decisions so far. */
+/* The values least, least + step, .. most, whose runs have taken the same decisions so far. */
 struct subrange {
     ns least, most, step;
-    const struct frame *from; /* where its runs can start again; NULL: at the base */
+    const struct frame *from; /* the checkpoint from which its runs restart; NULL: the base */
     uint64_t events;          /* since the base, skipped ones too */
-    bool single;              /* one run stands for all of it */
-    bool bent;                /* it is not exactly linear, so no world of it can be blended */
-    bool uneven;              /* it was looked up before this event, and lay on no line */
-    bool recurs;              /* at its last look it was on a line that several subranges have added to */
+    bool single;              /* one run stands for all values, so only end[0] is played */
+    bool nonlinear;           /* states cannot be interpolated, so runs restart from the base */
+    bool uneven;              /* a look just before this event found the states on no line */
+    bool recurs;              /* the last look found a line that several subranges have extended */
     bool ends_late;           /* its runs go on beyond the early end of the space */
-    uint32_t fresh;           /* so many more instants are looked up, whatever travels */
-    uint64_t progress;        /* of its runs when it was looked up */
-    uint32_t unseen;          /* events since it was looked up */
-    uint32_t splits;          /* at this very event */
+    uint32_t fresh;           /* this many more looks do not wait for progress: see looks_now() */
+    uint64_t progress;        /* query_progress() at the last look */
+    uint32_t unseen;          /* events since the last look */
+    uint32_t splits;          /* splits at the current event */
     struct idler idler;
     struct steady_watch {
         bool on;
         ns since;
-        uint64_t progress, sequence; /* when it began */
+        uint64_t progress, sequence; /* query_progress() and sim_sequence() when the watch began (sweep_steady.c) */
     } watch;
 };
 
-/* A state on the way to the subrange under way. What follows it is not done yet. */
-struct trodden {
+/* A state on the depth-first path to the current subrange. It counts as visited, but its future is not fully
+ * explored. */
+struct path_state {
     uint64_t key;
     ns at;
     uint64_t sequence;
 };
 
-/* What the parts of a sweep have shown so far: see sweep_backlog.c. */
+/* For sweep_backlog.c. `news` counts the new states at rests of split-off parts, and the stretches that broke, were
+ * cut or stayed undecided. `outcomes` sums the hashed outcomes of those parts. `moment` is a ring of earlier
+ * readings. */
 struct backlog {
     uint64_t news, outcomes;
     uint32_t n; /* goes on counting beyond the size of the ring */
     struct moment {
         uint64_t key, news, outcomes;
-        uint64_t last_round; /* what it added to `outcomes` */
+        uint64_t last_round; /* the growth of `outcomes` since the previous moment with this key */
         uint32_t quiet_rounds;
     } moment[BACKLOG_MOMENTS];
 };
 
+/* One of the two runs of a subrange: end[0] has the least value, and end[1] the greatest. */
 struct end {
     struct sweep_room *room;
     struct run *run;
     ns value;
-    const struct frame *at; /* the run is as that frame has it for the value; NULL: not known */
+    const struct frame *at; /* the run still equals this frame, and needs no restoring; NULL: not known */
     struct gauge gauge;
     struct time_words words;
 };
 
+/* The working memory of a sweeper. sweeper_begin() zeroes only the members before `margins`. */
 struct sweep_room {
     const struct sweep *sweep;
     struct end end[2];
     uint64_t base_events;
     bool watching, widening;
-    bool ahead; /* the swept step has not met its point yet, so the two ends still look alike */
-    struct choice_point resumes[RESUMES_MAX]; /* of the last event */
+    bool ahead; /* the swept step is not injected yet, so the ends look equal and must not be merged */
+    struct choice_point resumes[RESUMES_MAX]; /* where processes resumed in the last event */
     uint32_t n_resumes;
     uint64_t awaited[SCHEDULE_MAX];
     uint32_t n_awaited;
-    struct trodden *path;
+    struct path_state *path;
     uint32_t path_n, path_max;
     struct backlog backlog;
-    struct room other, moves; /* for a frame in the making */
+    struct room other, moves; /* scratch buffers of ends_keep() */
     struct frame frame[SWEEP_DEPTH];
     struct margin margins[2][SWEEP_MARGINS];
     struct time_word times[2][SWEEP_TIMES];
@@ -98,8 +107,8 @@ static inline int64_t subrange_steps(const struct subrange *p)
 }
 static inline uint32_t subrange_ends(const struct subrange *p) { return p->single ? 1 : 2; }
 
-/* Most of a large world is never looked at, unless it has replicas and those who watch them. A long queue
- * is sorted and hashed each time. */
+/* Charges the estimated cost of n copies or digests of the state. The size counts little, because most of a large
+ * state is never read, unless it has replicas and their watchers. A long event queue is sorted and hashed each time. */
 static inline void count_chores(struct sweeper *w, uint32_t n)
 {
     size_t size = sim_snapshot_size(w->run->sim), large = 16384;
@@ -118,18 +127,20 @@ enum merged {
 
 /* --- sweep.c --- */
 
-/* Plays a subrange to its end. Its frames are those of this depth. */
+/* Plays a subrange and all its parts to their ends. It may overwrite room->frame[depth] and deeper frames. */
 void subrange_follow(struct sweeper *w, struct subrange p, uint32_t depth);
-/* Takes off the values whose states are known. */
+/* Removes from *p the values whose states were visited. If that is all of them, it reports the stretch. */
 enum merged subrange_take_off_known(struct sweeper *w, struct subrange *p, uint32_t depth);
-/* The last step of the subrange at which a linear margin still has the sign of `first`. */
+/* A margin is `first` at the least value and `last` at the greatest. Returns the last k for which it keeps its sign
+ * at least + k * step. Returns the middle if the signs are equal, and at every other split once guesses keep
+ * failing. */
 int64_t subrange_last_alike(const struct subrange *p, int64_t first, int64_t last);
 
 /* --- sweep_ends.c --- */
 
-/* Brings the runs to where the subrange is. */
+/* Restores the runs for the ends of *p, and plays them up to p->events. */
 void ends_load(struct sweeper *w, struct subrange *p);
-/* Remembers where they are in this frame, so that they can start from there. */
+/* Saves the runs in f, which becomes p->from. Sets p->nonlinear if they cannot be interpolated. */
 void ends_keep(struct sweeper *w, struct subrange *p, struct frame *f);
 /* Plays an event at each end, and judges the end of a run that is over. more: by end, whether its run goes on. */
 void ends_advance(struct sweeper *w, const struct subrange *p, bool *more);
@@ -137,7 +148,7 @@ uint64_t ends_events(const struct sweeper *w); /* since the base */
 
 /* --- sweep_merge.c --- */
 
-/* MERGED_PART: *least and *most are the new values. It may find that the subrange is single. */
+/* Looks up the states of *p, and records them. With MERGED_PART, *least to *most are new. May set p->single. */
 enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns *most);
 
 /* --- sweep_widen.c --- */
@@ -147,19 +158,19 @@ void subrange_widen(struct sweeper *w, struct subrange *p, uint32_t depth);
 
 /* --- sweep_steady.c --- */
 
-/* After each event. Returns whether it gave the runs an end. */
+/* Called after an event. Each returns true if it has moved the time limit of the runs to now. */
 bool subrange_ends_if_steady(struct sweeper *w, struct subrange *p);
 bool subrange_ends_if_decided(struct sweeper *w, const struct subrange *p);
 
 /* --- sweep_early.c --- */
 
-bool subrange_ends_early(struct sweeper *w, struct subrange *p); /* the same */
+bool subrange_ends_early(struct sweeper *w, struct subrange *p); /* returns as the two above do */
 
 /* --- sweep_backlog.c --- */
 
-/* After each instant of a part that was split off. */
+/* Call this after each instant of a part that was split off. */
 void backlog_watch(struct sweeper *w);
-/* At each rest of the subrange that holds the greatest values: whether those can add nothing. */
+/* Call this at a rest of the outermost subrange. Returns true if longer faults can show nothing new. */
 bool backlog_is_full(struct sweeper *w);
 
 #endif

@@ -13,7 +13,7 @@
 #include "model/queries/own_rule.h"
 #include "model/queries/steady.h"
 
-/* These questions decide nothing within a run, so their comparisons are no path constraints. */
+/* Evaluates holds() with the gauge off. Its comparisons decide nothing within a run, so they must not cause splits. */
 static bool holds_at_both_ends(const struct sweeper *w, const struct subrange *p, bool (*holds)(struct sim *))
 {
     bool all = true;

@@ -1,23 +1,25 @@
 /* SPDX-License-Identifier: MIT
  *
- * sweep_widen.c - extrapolation: one subrange stands for many rounds of retries.
+ * sweep_widen.c - skips the fault lengths that differ only in how often a client has retried. sweep.h and sweep_part.h
+ * define the words.
  *
- * While a server hangs, its client asks again every 5s, and each retry splits the lengths. But once the server has
- * answered, the subranges of all rounds are on one line (visited_ranges.h), and each would play the same rest of the
- * run:
+ * A sweep splits the range of lengths wherever the order of events changes. If a server hangs and its client retries
+ * every 5s, that gives new subranges for every 5s. But after the server has answered, all those runs go on alike: their
+ * states lie on one line (visited_ranges.h).
  *
- *     lengths       0s..5s   5s..10s   10s..15s   15s ............................ 1h
- *     the line      known    known     this one   widened, up to the next timer that does not move
+ *     lengths       0s..5s    5s..10s   10s..15s   15s ............................ 1h
+ *     the line      visited   visited   current    widened, up to the next timer that does not move
  *
- * So when several subranges have come to one line, the sweep follows the rest of that line at once. Later subranges
- * find their states known. This is an over-approximation: it may play states that no length leads to. If anything
- * breaks or stays undecided there, the widening is taken back, and the subranges play on one by one. So it neither
- * hides nor invents a finding.
+ * So once several subranges have reached one line, we extrapolate the rest of the line and play it as one subrange.
+ * Later subranges find their states visited. This is widening, as in abstract interpretation: it may play states that
+ * no real length reaches. If a rule breaks or anything stays undecided there, we discard the attempt and play the
+ * subranges one by one. So widening neither hides nor invents a finding.
  */
 #include "fuzz/exhaust/sweep_part.h"
 #include "model/queries/own_rule.h"
 
-/* How many of `most` steps a number keeps its sign, and stays within the range of times. */
+/* Returns how often, up to `most`, `slope` can be added to `value` before it changes sign or leaves the range of
+ * times. */
 static int64_t steps_with_sign(int64_t value, int64_t slope, int64_t most)
 {
     if (slope == 0)
@@ -27,8 +29,8 @@ static int64_t steps_with_sign(int64_t value, int64_t slope, int64_t most)
     return steps < most ? steps : most;
 }
 
-/* How far beyond the subrange its worlds make sense: each length that moves keeps its sign, and each time stays on its
- * side of now and of the next event. The runs are at the ends of the subrange, and its frame has them. */
+/* Returns how many steps beyond p->most the state can be extrapolated: each moving duration must keep its sign, and
+ * each time its side of now and of the next event. The runs must be at the ends of *p, and saved in p->from. */
 static int64_t steps_ahead(const struct sweeper *w, const struct subrange *p)
 {
     const struct sim *a = w->run->sim, *b = w->room->end[1].run->sim;
@@ -47,7 +49,7 @@ static int64_t steps_ahead(const struct sweeper *w, const struct subrange *p)
     return most;
 }
 
-/* Loads the values from the greatest of p on, as far as the same event is next. */
+/* Loads and returns the subrange from p->most on, shortened until both ends have the same next event. */
 static struct subrange load_rest_of_line(struct sweeper *w, const struct subrange *p, int64_t most_steps)
 {
     struct subrange wide = *p;
@@ -63,6 +65,7 @@ static struct subrange load_rest_of_line(struct sweeper *w, const struct subrang
     return wide;
 }
 
+/* Plays the widened subrange. Its states stay in the visited set only if nothing stopped the attempt. */
 static void try_line(struct sweeper *w, struct subrange wide, uint32_t depth)
 {
     struct sweep_room *room = w->room;
@@ -80,12 +83,12 @@ static void try_line(struct sweeper *w, struct subrange wide, uint32_t depth)
 void subrange_widen(struct sweeper *w, struct subrange *p, uint32_t depth)
 {
     struct sweep_room *room = w->room;
-    ASSERT(!p->single && !p->bent && w->stop == SWEEP_GOES_ON);
+    ASSERT(!p->single && !p->nonlinear && w->stop == SWEEP_GOES_ON);
     /* The deadline of a file's rule has no timer, so nothing would keep the next event from passing it. */
     if (room->widening || w->later != NULL || depth >= SWEEP_DEPTH / 2 || own_rules_wait(w->run->sim))
         return;
     ends_keep(w, p, &room->frame[depth]);
-    const int64_t steps = p->bent ? 0 : steps_ahead(w, p);
+    const int64_t steps = p->nonlinear ? 0 : steps_ahead(w, p);
     if (steps == 0)
         return;
     struct subrange wide = load_rest_of_line(w, p, steps);

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * ties.c - see ties.h.
+ * ties.c - varies the order of simultaneous events. ties.h defines ties and lags, with an example.
+ *
+ *  1. During the first search, ties_note() records which program won a tie against which.
+ *  2. explore_orders() goes through the permutations of those programs. Each permutation that reverses a new set of
+ *     ties is searched in a copy of the space, in which later programs have greater lags.
+ *  3. show_without_lags() turns a finding of that copy into a schedule of the original space.
+ *
+ * In a permutation, place[i] is the position of ties.client[i].
  */
 #include "fuzz/exhaust/ties.h"
 
@@ -13,16 +20,16 @@
 #include "model/queries/query.h"
 #include "sim/interpolate.h"
 
-#define ORDERS_MAX 120 /* of TIED_MAX programs */
+#define ORDERS_MAX 120 /* the factorial of TIED_MAX */
 #define LATE_STEPS_MAX 4096
 #define TRIED_TOGETHER (SCHEDULE_MAX / 2)
 
-/* By place in an order. Each is more than a request and its answer gather with the one before. */
+/* The lag for each position. Each exceeds what a request and its answer accumulate with the previous lag. */
 static const ns lag_at[TIED_MAX] = {0, 1, 4, 13, 40};
 
 /* --- finding ties ------------------------------------------------------------------------------------------------- */
 
-/* Its place in the list, where it is added if need be. TIED_MAX: there is no room. */
+/* Returns the client's index in t->client, and adds it if needed. Returns TIED_MAX if the list is full. */
 static uint32_t place_of(struct ties *t, uint16_t client)
 {
     uint32_t i = 0;
@@ -33,7 +40,8 @@ static uint32_t place_of(struct ties *t, uint16_t client)
     return i;
 }
 
-/* Of nodes that are alike, the first stands for all in the order of its threads. */
+/* Records a tie, and returns whether it matters. Ties between symmetric nodes do not. Ties between the threads of a
+ * node count only for the first of its symmetric nodes. */
 static bool add_tie(struct ties *t, const struct space *sp, uint16_t winner, uint16_t loser)
 {
     const uint16_t a = process_of_client(&sp->c.model, winner), b = process_of_client(&sp->c.model, loser);
@@ -110,7 +118,8 @@ struct contender ties_next(const struct space *sp, struct sim *s)
     return c;
 }
 
-/* A search goes back to earlier events again and again. Then the later contenders are of another run. */
+/* A search backtracks. So a stored contender whose event count is not below next.steps is of another run, and is
+ * dropped. */
 void ties_note(struct ties *t, const struct space *sp, struct contender next)
 {
     const struct model_plan *p = &sp->c.model;
@@ -153,6 +162,7 @@ uint64_t ties_nodes(const struct ties *t, const struct space *sp)
 /* The permutation with this number. The last number reverses the list. */
 static void nth_order(uint32_t n, uint32_t number, uint8_t place[TIED_MAX])
 {
+    ASSERT(n <= TIED_MAX);
     for (uint32_t i = 0; i < n; number /= ++i) {
         place[i] = (uint8_t)(i - number % (i + 1));
         for (uint32_t k = 0; k < i; k++)
@@ -179,9 +189,10 @@ struct reordered {
     struct space sp;
     ns *lags, *begins;
     struct client_plan *clients;
-    bool starts_on_time; /* so only messages are late */
+    bool starts_on_time; /* only messages lag, and starts do not */
 };
 
+/* Hands out the fixed draws of `random` as if the tied programs had been declared in the new order. */
 static void give_draws(struct reordered *r, const struct space *sp, const struct ties *t, const uint8_t *place)
 {
     const struct client_plan *written = sp->c.model.clients;

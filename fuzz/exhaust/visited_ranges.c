@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * visited_ranges.c - see visited_ranges.h. States that need no time are in `visited`, which is smaller.
+ * visited_ranges.c - a chained hash table of spans, with an undo log. visited_ranges.h defines lines and spans.
+ *
+ * Single states go into the smaller table of visited.h, except with LEFT_ENOUGH: then they need a time, and are stored
+ * as spans of one place. Missing a visited state costs only time, but a new state must never count as visited.
  */
 #include "fuzz/exhaust/visited_ranges.h"
 
@@ -17,12 +20,12 @@ struct span {
     uint64_t key;
     struct places places;
     ns at;
-    uint32_t next; /* 1 + the next span with the same head */
+    uint32_t next; /* 1 + index of the next span in the bucket; 0: none */
     uint16_t left;
     uint16_t additions; /* see known_additions() */
 };
 
-/* A new state, or a span that grew. */
+/* An entry of the undo log: a new state, or a span that grew. New spans are undone by lowering n_spans. */
 struct known_change {
     uint64_t key;
     uint32_t span; /* NONE32: a state */
@@ -59,7 +62,7 @@ static void link_span(struct known *k, uint32_t i)
     *head = i + 1;
 }
 
-/* While the spans move, the old ones still take their room. */
+/* Doubles the table. The old and the new arrays must fit into the memory limit together. */
 static bool grow(struct known *k)
 {
     uint32_t max = k->max_spans == 0 ? SPANS_FIRST : 2 * k->max_spans;
@@ -109,7 +112,7 @@ static void take_back(struct known *k, uint32_t changes, uint32_t spans)
         else
             k->spans[change->span].places = change->was;
     }
-    while (k->n_spans > spans) { /* each chain begins with its latest */
+    while (k->n_spans > spans) { /* the newest span is the first of its bucket */
         const struct span *span = &k->spans[--k->n_spans];
         *head_of(k, span->key) = span->next;
     }
@@ -137,6 +140,8 @@ void known_end_trial(struct known *k, bool keep)
     k->trial.on = false;
 }
 
+/* Trims from both ends of *new what stored spans cover, and stores the remainder, by extending a neighbour if
+ * possible. A stored span counts only if it was visited no later, and with at least as many faults left. */
 static enum seen add_span(struct known *k, struct span *new)
 {
     struct places *p = &new->places;

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * visited_ranges.h - what an exhaustive search has been through: single states, and lines of states.
+ * visited_ranges.h - the visited set of an exhaustive search. It holds single states, and whole ranges of states.
  *
- * A *line* is a row of states whose times move by equal steps. Its key says all but the place on the line. Of each line
- * the table keeps the spans of places that are known.
+ * A sweep (sweep.h) visits many states at once, which differ only in times that move by equal steps. Such states form a
+ * *line*. A key identifies the line, and an integer *place* a state on it. For each line the table keeps the *spans*
+ * (intervals) of visited places. If places 0 to 10 are known, a lookup of 5 to 20 answers that 11 to 20 are new.
  *
- * A digest does not know the time. Without `until` that is right. With it, two visits are one only if the time that is
- * left cannot matter: see enum time_left.
+ * A state's digest leaves out the absolute time. That is right for runs without `until`. With `until`, one visit stands
+ * for another only if the time that is left cannot matter: see enum time_left.
  */
 #ifndef FENCEPOST_FUZZ_VISITED_RANGES_H
 #define FENCEPOST_FUZZ_VISITED_RANGES_H
@@ -21,39 +22,39 @@ enum time_left {
 
 struct known {
     enum time_left time_left;
-    ns end;        /* of the runs that are looked up now. Searches with different ends can share a table */
-    uint64_t most; /* bytes */
+    ns end;        /* the end of the current runs. Searches with different ends can share a table */
+    uint64_t most; /* the memory limit, in bytes */
     struct visited states;
     struct span *spans;
-    uint32_t *heads; /* by the low bits of a key: 1 + its first span */
+    uint32_t *heads; /* hash buckets: 1 + index of the first span; 0: empty */
     uint32_t n_spans, max_spans;
-    bool marked; /* what was added since the mark: */
+    bool marked; /* `changes` is a complete undo log since known_mark() */
     uint32_t marked_spans, n_changes, max_changes;
     struct known_change *changes;
     struct known_trial {
         bool on;
-        uint32_t spans, changes; /* when it began */
+        uint32_t spans, changes; /* n_spans and n_changes when the trial began */
     } trial;
 };
 
-/* False: no memory. To be ended in any case. */
+/* Returns false if memory ran out. Call known_end() in either case. */
 bool known_begin(struct known *k, enum time_left time_left, uint64_t most_bytes);
 void known_end(struct known *k);
 
-/* SEEN_BEFORE: it was there with at least so many faults left. Else it is known from now on. */
+/* Returns SEEN_BEFORE if the state was visited with at least `left` faults left. Otherwise it records the state. */
 enum seen known_state(struct known *k, uint64_t digest, uint32_t left, ns at);
 
 struct places {
     int64_t first, last;
 };
-/* The same for some places of a line, with no fault left. at: the time of place 0. SEEN_NEW: the places at both ends
- * that were known are taken off. */
+/* Like known_state(), for a span of a line with no fault left. `at` is the time of place 0. With SEEN_NEW, the
+ * visited places at both ends are removed from *places. */
 enum seen known_line(struct known *k, uint64_t key, ns at, struct places *places);
 /* How many times known_line() has added places to this line. */
 uint32_t known_additions(const struct known *k, uint64_t key, ns at);
 
-/* A state is known as soon as it is met, before all that follows it is. So a search that is broken off, and goes on
- * later, must forget what it has added since it last had no loose ends. */
+/* Sets the point to which known_forget() rolls back. A state is recorded before its successors are explored. So a
+ * search that is interrupted and goes on later must forget the states whose exploration was unfinished. */
 void known_mark(struct known *k);
 bool known_forget(struct known *k); /* back to the mark. False: there is none, or memory was too short for it */
 

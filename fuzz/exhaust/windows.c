@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * windows.c - see windows.h.
+ * windows.c - finds borders and windows (windows.h). Both run a sweep with a limit on work, collect its stretches
+ * (sweep.h) in a list, sort the list by value, and compare neighbours.
  */
 #include "fuzz/exhaust/windows.h"
 
@@ -12,6 +13,7 @@
 #define BORDER_WORK 200000
 #define TICK_STEPS 4096
 
+/* A stretch, in units of the grid. `what` is query_outcome() for borders; for windows it is 1 if the rule broke. */
 struct outcome {
     ns least, most, step;
     uint64_t what;
@@ -21,10 +23,11 @@ struct listing {
     struct sweeper *w;
     struct outcome *row;
     uint32_t n, max;
-    uint64_t until;        /* see sweeper_work() */
-    uint64_t judge_until;  /* the same for result_judge_events(), which that leaves out; 0: no limit */
-    struct culprit wanted; /* of a window */
+    uint64_t until;        /* the sweep stops when sweeper_work() reaches this */
+    uint64_t judge_until;  /* a limit on result_judge_events(), which are not in the work; 0: none */
+    struct culprit wanted; /* the violation whose window is sought; invariant NONE32 for borders */
     ns grid;               /* the unit of the rows */
+    /* The sweep finished, and no stretch was undecided. */
     bool whole;
 };
 
@@ -55,7 +58,7 @@ static int by_least(const void *a, const void *b)
     return (one > other) - (one < other);
 }
 
-/* The rows come in the order of their values, and the caller frees them. */
+/* Runs the sweep with these callbacks, and then restores the sweeper's own. The caller frees the sorted l->row. */
 static void list_all(struct listing *l, const struct sweep *s, void (*tell)(void *, const struct stretch *))
 {
     struct sweeper *w = l->w, before = *w;
@@ -114,7 +117,7 @@ static bool has_value(const struct outcome *o, ns value)
     return value >= o->least && value <= o->most && (value - o->least) % o->step == 0;
 }
 
-/* The stretch with this value, if it breaks. */
+/* Returns a stretch that contains the value and breaks the rule, or NULL. */
 static const struct outcome *breaking(const struct listing *l, ns value)
 {
     uint32_t low = 0, high = l->n;
@@ -131,7 +134,9 @@ static const struct outcome *breaking(const struct listing *l, ns value)
     return NULL;
 }
 
-/* How far from a value, in one direction, all values break it. Stretches with a step lie inside each other. */
+/* Returns the farthest value in a direction (1 or -1) up to which all values break the rule. Stretches with a step
+ * above 1 interleave, such as the even and the odd values. So `step` values in a row must break the rule before we
+ * can jump to the nearest end of their stretches. */
 static ns reach(const struct listing *l, ns from, int direction)
 {
     for (ns inside = 1; inside > 0;) {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * windows.h - what a sweep says about one step: where its outcome changes, and the window in which it breaks a rule.
+ * windows.h - uses a sweep (sweep.h) to describe how a run depends on the size or start of one fault.
+ *
+ * A *border* lies between two neighbouring values whose runs have different outcomes. A *window* is an interval of
+ * values that all break one rule, as in "a crash of 1ms to 498ms is enough".
  */
 #ifndef FENCEPOST_FUZZ_WINDOWS_H
 #define FENCEPOST_FUZZ_WINDOWS_H
@@ -16,7 +19,7 @@ uint32_t sweep_borders(struct sweeper *w, struct sweep s, ns *values);
 /* Values that all break the same rule. */
 struct size_window {
     ns least, most;
-    bool exact; /* the values beside it do not, or are out of bounds. Else the sweep ended before it could say */
+    bool exact; /* the window is maximal. False: the sweep ended before it could tell */
 };
 
 /* The window of step i's size, or of its start, around the value that it has. If that value does not break the rule,
