@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
  * explain_between.c - what happened to a node between two of its own events that conflict, such as two votes in a term.
+ *
+ * The reader wants to know what changed the node's mind. So this adds to the slice (scenarios/src/analysis/slice.h) the
+ * assignments between the two events, the messages that led to them, and the lines that the node logged. All are marked
+ * as evidence, so that they are always shown.
  */
 #include "fuzz/explain/explain_part.h"
 
 #define LOGGED_MAX 12 /* lines */
 
-static void insist_on(struct slice_member *m) { m->is_evidence = true; }
+static void mark_as_evidence(struct slice_member *m) { m->is_evidence = true; }
 
-/* Timers change in every round, so times are left out. */
+/* Whether the step gave a variable a new value. Times do not count, because timers change in every round. */
 static bool changes_variable(const struct steps *s, uint32_t number)
 {
     const struct executed *step = step_at(s, number);
@@ -19,7 +23,7 @@ static bool changes_variable(const struct steps *s, uint32_t number)
     return before == 0 || !step_value(s, step_at(s, before), 0, &was) || was.tag != now.tag || was.v != now.v;
 }
 
-/* Of the rounds of a loop, it adds the last one in which each line changed something. */
+/* Adds the node's assignments between two records. For an instruction in a loop, only its last change is added. */
 static void add_changes(struct chain *k, name_id node, uint32_t earlier, uint32_t later)
 {
     const struct steps *s = &k->x->steps;
@@ -30,8 +34,8 @@ static void add_changes(struct chain *k, name_id node, uint32_t earlier, uint32_
             !changes_variable(s, i))
             continue;
         added[step->k - s->p->code] = true;
-        insist_on(slice_add_step(&k->slice, i, 0, SLICE_FARTHEST));
-        insist_on(slice_add_record(&k->slice, message_before(s, i), LINK_STATE, SLICE_FARTHEST));
+        mark_as_evidence(slice_add_step(&k->slice, i, 0, SLICE_FARTHEST));
+        mark_as_evidence(slice_add_record(&k->slice, message_before(s, i), LINK_STATE, SLICE_FARTHEST));
     }
 }
 
@@ -42,7 +46,7 @@ static void add_logged(struct chain *k, name_id node, uint32_t earlier, uint32_t
         const struct record *r = &k->records[i - 1];
         if (r->verb != V_PRINTS || r->actor != node || (last != NULL && last->field[0] == r->field[0]))
             continue;
-        insist_on(slice_add_record(&k->slice, i, LINK_STATE, SLICE_FARTHEST));
+        mark_as_evidence(slice_add_record(&k->slice, i, LINK_STATE, SLICE_FARTHEST));
         last = r;
         n++;
     }

@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_cause.c - chooses the decisive step of a run whose nodes send messages (scenarios/src/analysis/decisive.h).
+ * explain_cause.c - chooses the step to blame in a run whose nodes send messages (scenarios/src/analysis/decisive.h).
  *
- * A safeguard of the file that cures the run knows best: the step is the last one at which it would still have helped
- * (explain_switch.c). One that cannot be turned on during a run, such as a longer timeout, marks the first step that it
- * changes, times aside. A safeguard that saves shifts all later steps, and may cure a run by luck, so it is named only
- * together with a value that a crash has lost.
+ * The best evidence is a *cure*: a safeguard of the file with which the same faults break nothing. There are three
+ * cases:
+ *
+ *  1. The cure can be switched on during a run. The step is the last at which that still helps (explain_switch.c).
+ *  2. It cannot, as with a longer timeout. The step is the first that the cure changes, apart from times.
+ *  3. The cure adds a `save`. That shifts all later steps and may help by luck, so it is named only together with a
+ *     value that a crash has lost.
+ *
+ * Without a cure, the patterns of decisive.h choose the step. Its evidence is then added to the slice.
  */
 #include "fuzz/explain/explain_part.h"
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_divergence.c - the first told event at which a run leaves the run without faults.
+ * explain_divergence.c - finds the first event of an explanation that the fault-free run does not have at the same
+ * time.
  *
- * Only told events count. The very first difference of two traces is mostly a bystander's poll.
+ * Only the events that the explanation shows (`told` in struct chain_link) are compared, because the very first
+ * difference of two traces is mostly an unrelated poll. The result also says when the fault-free run has that event, if
+ * ever. The two runs are compiled separately, so names are compared as text.
  */
 #include <string.h>
 

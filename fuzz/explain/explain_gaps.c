@@ -29,7 +29,7 @@ struct filling {
     struct explanation *x;
     const struct slice *slice;
     const struct steps *s;
-    uint32_t room; /* for further links */
+    uint32_t room; /* how many more links may be shown */
 };
 
 static const struct executed *step_behind(const struct steps *s, uint32_t record)
@@ -43,7 +43,7 @@ static uint32_t head_of(const struct steps *s, uint32_t record)
     return step_record(s, record)->verb == V_SETS ? slice_statement_of(s, record) : record;
 }
 
-/* One thread, one line of its program, and one table or store. */
+/* Whether two records come from the same thread and instruction, with the same verb at the same table or store. */
 static bool are_alike(const struct steps *s, uint32_t a, uint32_t b)
 {
     const struct executed *one = step_behind(s, a), *other = step_behind(s, b);
@@ -74,7 +74,7 @@ static bool repeats(const struct steps *s, uint32_t a, uint32_t b)
 struct shown {
     bool itself, repeated;
     uint32_t alike;
-    struct chain_link *first; /* of those that it repeats, or else of those that are alike */
+    struct chain_link *first; /* the first shown link that the record repeats, or else that is alike */
 };
 
 static struct shown shown_like(const struct filling *f, uint32_t record)
@@ -94,7 +94,7 @@ static struct shown shown_like(const struct filling *f, uint32_t record)
     return shown;
 }
 
-/* False: it was shown already, or there is no room. */
+/* Shows the record, and inserts a link for it if needed. Returns false if it was shown already, or there is no room. */
 static bool show(struct filling *f, uint32_t record)
 {
     if (record == 0 || f->room == 0 || shown_like(f, record).itself)

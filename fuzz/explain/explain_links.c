@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_links.c - which members of a slice a reader is shown: the nearest ones, with the rounds of a loop folded.
+ * explain_links.c - chooses the members of a slice (scenarios/src/analysis/slice.h) that an explanation shows.
+ *
+ * Each member becomes a *link* (struct chain_link), and a link that is shown is *told*.
+ *
+ *  1. rank_of() ranks each member. The violation, needed faults and evidence get ALWAYS, and redundant members
+ *     NEVER_TOLD. All others get their distance, plus a penalty for routine steps and for library code.
+ *  2. choose_told() takes links by rising rank, up to TOLD_MAX. A line that a loop repeats is taken only once or twice.
+ *  3. The links are sorted into the order of the trace. Until then, link i belongs to member i.
  */
 #include <stdlib.h>
 
@@ -62,14 +69,14 @@ static bool has_wrong_grant(const struct chain *k)
     return false;
 }
 
-/* The line of the `send` says it all. */
+/* Whether a message was taken without delay. Then the line of its `send` is enough. */
 static bool is_prompt_receipt(const struct steps *s, uint32_t record)
 {
     uint32_t sent = step_record(s, record)->verb == V_RECEIVED ? slice_sending_of(s, record) : 0;
     return sent != 0 && step_record(s, record)->at - step_record(s, sent)->at <= s->p->sim->link_default.delay_min;
 }
 
-/* It sets the variable of a `receive until`. */
+/* Whether the assignment sets the deadline variable of a `receive until`. */
 static bool sets_timer(const struct model_plan *p, const struct instr *assignment)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
@@ -79,7 +86,8 @@ static bool sets_timer(const struct model_plan *p, const struct instr *assignmen
     return false;
 }
 
-/* The loop of a node asks many questions of each message, and most do not apply. Its constants are in the file. */
+/* Whether a step tells the reader little: an `if` that did not apply, start-up code, a timer, or a constant that the
+ * file shows anyway. */
 static bool is_routine_of_node(const struct model_plan *p, const struct executed *step)
 {
     const struct instr *k = step->k;
@@ -141,7 +149,7 @@ static bool are_alike(const struct steps *s, const struct chain_link *a, const s
            (x->object == y->object || x->verb == V_REVERTS);
 }
 
-/* A poll, a renewal or a condition says the same in each round. */
+/* How many links like this one may be told. A poll, a renewal or a condition says the same in each round. */
 static uint32_t alike_max(const struct steps *s, const struct chain_link *link)
 {
     /* Each round has another message. But the line of an indexed variable shows all of its entries. */

@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_requests.c - a finding about a served lock or store, as its clients saw it: the few requests that cannot
- * all be true, each answer to them, and the steps by which the server came to it.
+ * explain_requests.c - explains a violation of a *served* lock or store, which nodes of the scenario implement.
+ *
+ * Such a failure is clearest from the clients' side, as when two of them were granted one lock. So this file marks as
+ * evidence in the slice (scenarios/src/analysis/slice.h) the few requests that contradict each other, the answers to
+ * them, and the server's last steps before each answer. For a stall (stall.h there), it marks the last grant and the
+ * steps behind the last refusal.
  */
 #include "fuzz/explain/explain_part.h"
 #include "model/clients/served.h"
 #include "scenarios/src/analysis/quorum.h"
 
-/* A client's own event comes just before the first message of its request, or just after the answer. */
+/* Returns the request that a record belongs to, or NULL. A client's own event comes just before the first message of
+ * its request, or just after the answer. */
 static const struct served_request *request_at(const struct chain *k, const struct m *m, uint32_t record)
 {
     const struct served_request *found = NULL;
@@ -41,7 +46,7 @@ static void note_read(void *context, struct var_span read)
     r->reads_more |= !span_has(r->message, (struct var_ref){read.first, read.shared});
 }
 
-/* What the server tested and set before it answered. An `if` that reads only the message tells requests apart. */
+/* Adds what the server tested and set before it answered, except an `if` that only dispatches on the message. */
 static void add_handler(struct chain *k, uint32_t send)
 {
     enum { STEPS_TOLD = 5 };

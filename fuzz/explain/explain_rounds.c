@@ -4,6 +4,9 @@
  *
  * A counter is a number that is computed from its own last value, so it carries an error through all later rounds.
  * The slice reaches only the last of those. Comparing each round with the run without faults finds the first.
+ *
+ * For example, if the fault-free run writes 1, 2, 3, 4 and this run writes 1, 2, 2, 3, the third write is added to the
+ * explanation. explain_links.c defines links, and what it means to tell one.
  */
 #include <string.h>
 

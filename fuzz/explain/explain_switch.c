@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_switch.c - finds the last moment at which a safeguard would still have prevented the failure.
+ * explain_switch.c - finds the last moment at which switching a safeguard on would still have prevented the failure.
  *
- * The case is compiled with the lines of both sides of the safeguard. A run leaves out the cured side until some
- * moment, and the failing side from then on. That moment goes back through the times at which a thread came to such a
- * line, until the run holds.
+ * Some lines of the file exist only with the safeguard (the *cured* side), and some only without it (the *failing*
+ * side). We compile the case with both. A run skips the cured side before some moment, and the failing side from then
+ * on. go_back() tries each time at which a thread reached such a line, from the latest to the earliest, until the run
+ * holds.
  */
 #include "fuzz/explain/explain_part.h"
 
@@ -17,14 +18,15 @@ enum side { ON_BOTH_SIDES, ONLY_FAILING, ONLY_CURED };
 /* A visit is a thread's passing the lines of the safeguard at one time, between two `receive` steps. Visits are
  * numbered from 1, and each takes only one side. */
 struct switching {
-    struct omission omission; /* first, so that the plan's pointer leads here */
+    struct omission omission; /* must be first: omits_other_side() casts its pointer to this struct */
     const struct model_plan *plan;
-    uint8_t *side; /* by instruction */
+    uint8_t *side; /* an enum side for each instruction */
     struct visitor {
         uint32_t receives, visit; /* visit 0: none since its last `receive` */
         ns visited_at;
     } * thread;
     ns broke_at;
+    /* The visits so far, and the first visit that takes the cured side. */
     uint32_t visits, on_from;
     struct switch_point turned_on;
 };
