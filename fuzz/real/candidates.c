@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * candidates.c - see candidates.h.
+ * candidates.c - generates the candidates of candidates.h.
+ *
+ * Each entry of row_faults[] is tried before and after the points that it fits(), and within long waits between points.
+ * add_fault() chooses the victim and the length, and drops what the `may` lines forbid. Pauses and cuts begin with
+ * their longest length; candidates_learn() adds shorter ones if that did no harm.
  */
 #include "fuzz/real/candidates.h"
 
@@ -11,8 +15,8 @@
 
 enum {
     LESS_LIKELY = 12,   /* added to the rank of a fault that is less likely to do harm than others at its point */
-    FEW_POINTS = 6,     /* for faults whose exact moment matters little */
-    FEW_WAITS = 3,      /* the same */
+    FEW_POINTS = 6,     /* points that get the faults whose exact moment matters little */
+    FEW_WAITS = 3,      /* waits that get them */
     SECOND_FAULTS = 60, /* in all, without their shorter lengths */
 };
 
@@ -20,7 +24,7 @@ static const struct row_fault {
     enum row row;
     enum real_action action;
     bool hits_server;
-    bool is_aimed; /* it is tried at every point */
+    bool is_aimed; /* tried at every point, and not only at FEW_POINTS */
     enum real_scope scope;
 } row_faults[] = {{ROW_WORKER_PAUSES, REAL_PAUSE, .is_aimed = true},
                   {ROW_WORKER_CRASHES, REAL_CRASH, .is_aimed = true},
@@ -120,8 +124,8 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
         add_with_length(all, c, RESTART, 0);
 }
 
-/* A printed line or a file does not touch the network, and a server learns of a request only later. So in those cases
- * a fault is the same before and after the event. */
+/* Whether to try this fault before, or after, this point. A printed line or a file does not touch the network, and a
+ * server learns of a request only later. In those cases both sides give the same run, so only one is tried. */
 static bool fits(const struct row_fault *k, const struct point *p, bool is_after)
 {
     const bool is_request = p->kind == REAL_SENDS;
@@ -172,7 +176,7 @@ static void add_wait(struct candidates *all, const struct point *p, uint32_t nth
     }
 }
 
-/* At the first few points that concern its node, and in the middle of its life. */
+/* Adds pauses and crashes of one process: at the first few points of its node, and in the middle of its life. */
 static void add_process(struct candidates *all, const struct real_process *process, const struct point *points,
                         uint32_t n)
 {
@@ -253,7 +257,7 @@ static void add_second_faults(struct candidates *all, const struct draft *first,
         add_with_length(all, c, length, 0);
 }
 
-/* The first fault may have done no more than to lead the search to this moment. */
+/* Tries the second fault of a harmful pair alone. The first may only have led the search to this moment. */
 static void add_second_alone(struct candidates *all, struct draft_fault second, const struct trial *t)
 {
     const enum row row = second.action == REAL_CRASH ? ROW_WORKER_CRASHES : ROW_WORKER_PAUSES;

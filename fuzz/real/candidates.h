@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * candidates.h - the faults that `check --real` tries, by row, each with a rank that says how soon.
+ * candidates.h - the work list of `check --real`: the faults to try on real programs.
+ *
+ * Real runs are slow, so only a sample of faults is tried. A *candidate* is a schedule (draft.h), with its row of the
+ * table and a rank. The first candidates come from the points of the fault-free run (points.h), as in "pause w1 for 90s
+ * before it sends SET". Each played candidate can add more. single_faults.h describes the whole search.
  */
 #ifndef FENCEPOST_FUZZ_REAL_CANDIDATES_H
 #define FENCEPOST_FUZZ_REAL_CANDIDATES_H
@@ -27,7 +31,7 @@ struct candidates {
     struct arena arena;
 };
 
-/* From the run without faults. */
+/* Fills the list from the fault-free run. *all must start as zeros. Check all->arena.failed afterwards. */
 void candidates_begin(struct candidates *all, const struct trial *fault_free);
 /* Adds shorter faults, and second faults in the recovery from a crash. Returns whether the run showed a new step. */
 bool candidates_learn(struct candidates *all, struct candidate played, const struct trial *t);

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * finding.h - faults that break one promise of real programs, and the search for their shortest and longest length.
+ * finding.h - a violation that was found in real programs, and the lengths of the fault that cause it.
+ *
+ * A *promise* is one requirement on the programs (struct real_promise), and a *finding* is a schedule (draft.h) that
+ * breaks one. finding_shorten() replays it with a few shorter lengths of its last fault, for a better example.
+ * finding_find_window() bisects, to 100ms, for the shortest and the longest length that break the promise.
  */
 #ifndef FENCEPOST_FUZZ_REAL_FINDING_H
 #define FENCEPOST_FUZZ_REAL_FINDING_H
@@ -17,6 +21,7 @@ struct real_finding {
     struct draft draft;
     const struct trial *trial;
     struct trial *owned; /* the run that showed it, unless another finding of that run owns it */
+    /* Owned: the run with a shortened fault, or NULL. If there is one, `trial` points to it. */
     struct trial *shorter;
     struct repetition repeated;
     struct check_cell cell;

@@ -24,7 +24,8 @@ struct kinds {
     uint32_t n;
 };
 
-/* How often this node has done this before. If another node did it first, or the table is full: often. */
+/* Counts an event, and returns how often the node had its kind before. Returns UINT32_MAX if another node had it
+ * first, or if the table is full. */
 static uint32_t count_kind(struct kinds *kinds, uint64_t hash, uint32_t node)
 {
     struct kind *k = kinds->row;
@@ -78,7 +79,7 @@ static uint64_t kind_of(const struct trial *t, const struct real_event *e)
     return kind;
 }
 
-/* Several locks belong to one transaction of SQLite. The first stands for it, and the others are inner ones. */
+/* SQLite takes several file locks for one transaction. The first stands for the transaction; the others are *inner*. */
 static bool is_inner_lock(const struct real_event *e) { return e->is_of_sqlite && e->number == 0; }
 
 /* Equal for statements that do the same. Transactions of SQLite differ by the pages that they change. */
@@ -113,7 +114,7 @@ static uint32_t distance_to_judged(const struct trial *t, const struct real_even
     return ahead < behind ? ahead : behind;
 }
 
-/* Bytes without words may be anything. */
+/* A request of an unknown protocol never counts as a handshake. */
 static bool is_handshake(const struct trial *t, const struct real_event *e)
 {
     return e->kind == REAL_SENDS && e->protocol != PROTOCOL_OTHER && request_is_handshake(t->run, e);

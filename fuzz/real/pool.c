@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * pool.c - a queue of runs over the slots of a workspace. The run that somebody waits for stands first.
+ * pool.c - the queue behind pool.h. A *slot* of the workspace plays one run at a time, and there is a slot for each
+ * core.
+ *
+ * pool_foresee() appends a job. pool_play() moves its job to the front, and fills free slots in queue order until that
+ * job is done. A run whose harm may only be unfinished work is played again with more time. The *baseline* comes from
+ * the fault-free run, with which other runs are compared.
  */
 #include "fuzz/real/pool.h"
 
@@ -14,8 +19,8 @@
 
 struct pool_job {
     struct pool_job *next;
-    struct trial *trial; /* it has a run when it is done */
-    uint32_t slot;       /* NONE32: it waits, or is done */
+    struct trial *trial; /* trial->run is NULL until the job is done */
+    uint32_t slot;       /* NONE32: the job is waiting, or done */
 };
 
 void trial_free(struct trial *trial)
@@ -116,7 +121,7 @@ static void start_jobs(struct pool *pool)
             job->slot = lowest_bit(~busy);
         else
             fail(pool, strerror(errno));
-        busy |= busy + 1;
+        busy |= busy + 1; /* sets the lowest clear bit */
     }
 }
 

@@ -13,6 +13,7 @@
 #include "scenarios/src/real/real.h"
 #include "sim/real/engine.h"
 
+/* One run of the programs with one schedule, and its verdict. It owns all that it points to. */
 struct trial {
     char *schedule;
     struct real_plan *plan;
@@ -30,7 +31,7 @@ struct pool {
 
     uint32_t played;             /* runs that were asked for */
     bool has_stopped;            /* by goes_on() or by the problem */
-    bool is_confirming;          /* then a time limit must not stop it */
+    bool is_confirming;          /* pool_confirm() is running, so goes_on() must ignore its time limit */
     struct real_problem problem; /* why nothing can be played */
     struct trial *setup;         /* if that is a failed set-up of a server: its run */
     struct real_lacks lacks;     /* of all runs that were asked for */
@@ -39,14 +40,15 @@ struct pool {
     struct pool_job *jobs;
 };
 
-/* False: see the problem. Close the pool in either case. */
+/* Returns false, and sets pool->problem, on failure. Call pool_close() in either case. */
 bool pool_open(struct pool *pool, const char *path, const char *user);
 void pool_close(struct pool *pool);
 
+/* Queues a run that will probably be asked for. */
 void pool_foresee(struct pool *pool, const char *schedule);
 void pool_cancel(struct pool *pool, const char *schedule); /* takes one pool_foresee() back */
 void pool_cancel_all(struct pool *pool);
-/* The caller frees it. NULL: the pool has stopped. */
+/* Waits for the run of this schedule. The caller frees it with trial_free(). NULL: the pool has stopped. */
 struct trial *pool_play(struct pool *pool, const char *schedule);
 /* Plays the fault-free run, unless that has been done. It is still unknown if the pool has stopped. */
 const struct real_baseline *pool_baseline(struct pool *pool);
@@ -71,7 +73,7 @@ static inline bool trial_is_judged(const struct trial *t)
 /* Plays a trial's schedule again. */
 struct repetition {
     uint32_t runs, harmful;
-    struct trial *different; /* the first that was not alike; the caller frees it */
+    struct trial *different; /* the first run with another digest, or NULL; the caller frees it */
 };
 struct repetition pool_repeat(struct pool *pool, const struct trial *trial, uint32_t times);
 /* The same for the main finding of a search, even if the time is up. */

@@ -33,7 +33,7 @@ struct search {
     uint32_t n_points;
     uint32_t first_primaries;
     struct parent corpus[CORPUS_MAX];
-    struct parent nearest; /* to harm: the fewest faults with which a term was used again. It may have no moments */
+    struct parent nearest; /* the fewest faults that reused a term, which is close to harm; n_moments 0: none */
     uint32_t n_corpus;
     uint64_t covered[COVERAGE_SLOTS];
     struct draft ahead[AHEAD_MAX], found;
@@ -111,7 +111,8 @@ static bool follow_leader(struct leader *l, const struct trial *t, const struct 
     return true;
 }
 
-/* Returns whether a primary changed after a fault. */
+/* Records a run's coverage, and adds it to the corpus if some is new. Returns whether a primary changed after a
+ * fault. */
 static bool learn(struct search *s, const struct trial *t, const struct draft *d)
 {
     uint64_t in_run[1024] = {0}, history = 0;
@@ -177,7 +178,7 @@ static void draw_scope(struct search *s, struct draft_fault *f, uint32_t victim)
         f->scope = SCOPE_MACHINE;
 }
 
-/* False: it is no fault, or the `may` lines forbid it. */
+/* Draws what the fault does, and to whom. Returns false if that would have no effect, or the `may` lines forbid it. */
 static bool draw_action(struct search *s, struct draft_fault *f, struct moment m)
 {
     static const enum real_action actions[] = {REAL_PAUSE, REAL_PAUSE, REAL_CRASH, REAL_CRASH,
@@ -283,6 +284,7 @@ static struct draft draw(struct search *s)
 
 /* --- shrinking ----------------------------------------------------------------------------------------------- */
 
+/* Plays d, and makes it the finding if it does all the wanted harm of the current finding. */
 static bool prefer(struct search *s, struct draft d)
 {
     struct real_fuzz *fuzz = s->fuzz;

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_answer.c - what a search of real programs has found, as the cells and requirements that a model's search fills.
+ * real_answer.c - converts the findings of `check --real` (single_faults.h) into the cells and requirements of
+ * fuzz/check/check.h, so that the same reports can print them.
+ *
+ * Each promise (finding.h) becomes a requirement. The search is a sample, so at best a requirement is "not broken", and
+ * only if every planned run was played and judged.
  */
 #include "fuzz/real/single_faults.h"
 
 #include <stdlib.h>
 
-/* The table has its words by the rules of models. */
+/* The reports choose their words by the rules of models, so each kind of harm maps to the nearest rule. */
 static const enum invariant nearest_rule[] = {
     [HARM_STALL] = INV_NO_LOCK_FOREVER,
     [HARM_TWO_PRIMARIES] = INV_SINGLE_PRIMARY,
@@ -55,7 +59,7 @@ static bool fill_cells(struct real_search *s)
     return is_whole && has_faults;
 }
 
-/* Its own finding, or else one whose lasting harm breaks it too. */
+/* Returns the promise's own finding, or else a finding whose run breaks it too; or NULL. */
 static const struct real_finding *finding_that_breaks(const struct real_search *s, uint32_t promise)
 {
     const struct real_finding *other = NULL;

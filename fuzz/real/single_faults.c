@@ -40,7 +40,8 @@ static void insert_finding(struct real_search *out, struct real_finding *f)
     *link = f;
 }
 
-/* What else breaks in a run with lasting harm follows from that, and is no outcome of its own. */
+/* Takes over the trial, and adds a finding for each outcome that is new in its row. In a run with lasting harm,
+ * other violations follow from that harm, and do not count. */
 static void take_harm(struct search *s, const struct candidate *c, struct trial *t)
 {
     const bool is_lasting = t->verdict.lasting != 0;
@@ -111,7 +112,8 @@ static bool has_every_outcome(const struct search *s, enum row row)
     return (broken | lasting) != 0 && (s->can_break & ~(broken | lasting)) == 0 && (s->can_last & ~lasting) == 0;
 }
 
-/* A run that gets stuck costs many seconds, and the next ones of its row and length would do the same. */
+/* Whether the candidate is still to be played. After a run got stuck, which costs many seconds, its row tries only
+ * faults of less than half that length. */
 static bool is_open(const struct search *s, const struct candidate *c)
 {
     const struct trial *t = s->out->undecided[c->row];
@@ -140,6 +142,7 @@ static uint32_t cost_of(enum row row, uint32_t cost)
     return row == ROW_WORKER_CRASHES || row == ROW_SERVER_RESTARTS || row == ROW_SEVERAL ? cost : 2 * cost;
 }
 
+/* Queues the likely next candidates in the pool. They are marked as played only while this function chooses them. */
 static void foresee(struct search *s)
 {
     struct pool *pool = s->out->pool;
@@ -180,7 +183,8 @@ static uint32_t runs_to_confirm(const struct real_search *out)
     return runs;
 }
 
-/* Lasting harm waits only for the few planned faults. Other harm waits until no candidate could come before it. */
+/* Whether the finding can be reported now. Lasting harm waits only for deployments and failovers. Other harm waits
+ * until no open candidate could give a finding that comes before it. */
 static bool is_worst(const struct search *s, const struct real_finding *f)
 {
     if (f->row == ROW_SEVERAL)
@@ -225,7 +229,7 @@ static void play_candidates(struct search *s)
         s->spent[c.row] += cost_of(c.row, candidates_learn(&s->candidates, c, t) ? COST_OF_NEW : COST_OF_KNOWN);
         take_result(s, &c, t);
         if (s->out->findings != NULL && s->out->findings->is_lasting && !s->out->has_told)
-            s->spent[ROW_DEPLOY] = s->spent[ROW_FAILOVER] = COST_OF_NEW; /* the first line waits for them */
+            s->spent[ROW_DEPLOY] = s->spent[ROW_FAILOVER] = COST_OF_NEW; /* is_worst() waits for these rows */
     }
 }
 
