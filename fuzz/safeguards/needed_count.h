@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * needed_count.h - in how many schedules of a sample each safeguard was needed, in the sense of needed.h.
+ * needed_count.h - counts, over random schedules, in how many runs each safeguard (gate) refused or stopped something.
+ * scenarios/src/analysis/needed.h decides that for one run.
  */
 #ifndef FENCEPOST_FUZZ_NEEDED_COUNT_H
 #define FENCEPOST_FUZZ_NEEDED_COUNT_H
@@ -8,7 +9,7 @@
 #include "fuzz/schedules/player.h"
 
 struct needed {
-    uint32_t schedules;     /* that were played */
+    uint32_t schedules;     /* the number of schedules played */
     uint32_t in[GATES_MAX]; /* in how many of them each gate was needed */
 };
 

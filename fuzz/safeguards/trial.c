@@ -43,7 +43,7 @@ static void note_found(struct trial_result *out, const struct schedule *schedule
     out->culprit = culprit;
 }
 
-/* In this process alone, or gates_asked would miss what the others ask. */
+/* The search must stay in one process, or sp->gates_asked would miss the gates that other processes consult. */
 static struct search_options sampling(const struct trial_case *c, const struct trial *t, const struct space *sp)
 {
     return (struct search_options){.seed = t->seed,
@@ -179,7 +179,8 @@ static bool replay_whole(const struct trial_case *c, const struct space *sp, str
     return true;
 }
 
-/* Only leases are measured on that clock, and only a suspension tells it from the other. */
+/* Whether GATE_SAFE_CLOCK can change a run. It chooses the clock of leases, which matters only if that is the wall
+ * clock, or if a machine can be suspended. */
 static bool clock_matters(const struct space *sp)
 {
     const struct model_plan *p = &sp->c.model;

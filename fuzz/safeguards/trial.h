@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * trial.h - one of the searches that a table of gates is made of, and which others its result answers too.
+ * trial.h - one of the many searches from which gates.h learns which safeguards (gates) a case needs.
  *
+ * A *trial* is a search, or a shrinking, with some gates switched off. The kinds that end in _WHOLE have every gate on.
  * A result depends on the trial alone, so trials can run in any order and in any process.
+ *
+ * Results are reused. Each records the gates that its runs consulted (`asked`). If a search without gate A never
+ * consulted gate B, then the search without A and B would go the same way, and the first result *answers* it.
  */
 #ifndef FENCEPOST_FUZZ_TRIAL_H
 #define FENCEPOST_FUZZ_TRIAL_H
@@ -23,9 +27,9 @@ struct trial {
     uint32_t without;                /* bits of gates */
     uint64_t gone;                   /* the rules that are not looked for: see standing.h */
     uint64_t seed;                   /* of samples */
-    uint16_t seeds, enough;          /* TRIAL_SEEDS: so many samples, from `seed` on, until so many have a finding */
+    uint16_t seeds, enough;          /* TRIAL_SEEDS: `seeds` searches run until `enough` have a finding */
     bool brief;                      /* an exhaustive search with a part of the events; only a finding counts */
-    const struct trial_result *from; /* what is shrunk */
+    const struct trial_result *from; /* TRIAL_SHRINK: the result whose finding is shrunk */
 };
 
 struct trial_result {
@@ -39,7 +43,7 @@ struct trial_result {
     struct schedule schedule;
     uint64_t after;                       /* schedules of a sample, events of an exhaustive search */
     uint64_t found_after[GATES_SEEDS];    /* TRIAL_SEEDS: schedules of each; 0: it found nothing */
-    uint32_t n_fallen, fallen[RULES + 1]; /* what it has shown to break with every gate in place */
+    uint32_t n_fallen, fallen[RULES + 1]; /* the rules that break even with every gate on */
     struct space_bounds bounds;           /* of its space; all 0: there was none */
     uint32_t faults, at_most;
     char *text; /* the shrunk file, malloc'd; NULL: none */
@@ -50,8 +54,8 @@ struct trial_result {
 bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_result *out);
 /* The gates that the runs in this space have depended on so far. */
 uint32_t trial_asked(const struct scenario *s, const struct space *sp);
-/* A search with every gate in place ends as a plain one that finds nothing. These two give that search, and its result.
- * False: there is no such result. */
+/* A _WHOLE trial also answers the ordinary trial for the rules that it left unbroken. trial_plain() converts the
+ * trial, and trial_also() its result. trial_also() returns false if there is no such result. */
 struct trial trial_plain(const struct trial_case *c, struct trial t);
 bool trial_also(const struct trial_case *c, const struct trial_result *r, struct trial_result *out);
 /* Whether t would come to this result, too. */

@@ -30,7 +30,7 @@ const struct trial_result *trials_result(const struct trials *all, const struct 
     return NULL;
 }
 
-/* Takes the text. It goes last, so that a trial always gets the same result. */
+/* Takes over r->text. New results go last, so that a lookup always finds the same result for a trial. */
 static void append(struct trials *all, const struct trial_result *r)
 {
     struct kept_result **last = &all->first;
@@ -130,7 +130,7 @@ static void finish(const struct pooled *ended)
     }
 }
 
-/* Those of this owner, and those whose result is known. */
+/* Kills the running trials of this owner, and any trial whose result is known by now. */
 static void cancel_trials(struct pool *pool, const struct trials *owner)
 {
     for (uint32_t i = pool->n; i-- > 0;) {
