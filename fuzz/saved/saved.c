@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * saved.c - see saved.h.
+ * saved.c - stable keys and names for saved searches (saved.h). A *culprit* is what broke, and at which node.
+ *
+ * Format 5 of saved searches stored numbers. The old_* lists freeze what those numbers meant, so that such files still
+ * load and their keys still match.
  */
 #include "fuzz/saved/saved.h"
 
@@ -145,7 +148,7 @@ struct culprit saved_read_culprit(struct reading *r, const struct space *sp)
 
 /* --- culprits of format 5 --- */
 
-/* It numbers its fixed names first, then the other names of the file in the order of their first use. */
+/* Format 5 numbers its fixed names first, then the other names of the file in the order of their first use. */
 static const char *old_name(const struct space *sp, uint32_t number)
 {
     uint32_t next = LENGTH(old_fixed_names);
