@@ -7,12 +7,12 @@
 
 #include "fuzz/schedules/player.h"
 
-/* Unlike a culprit, it means the same in a case that was compiled apart. */
+/* What broke. A struct culprit (player.h) has indexes into one compiled case; this can be compared across cases. */
 struct failure {
     uint32_t rule;    /* as a culprit's invariant, but RULE_ALWAYS for each `always` line */
     uint32_t line;    /* of that `always`, of an `expect` step, or of a rule of the file */
-    const char *node; /* it lasts as long as its case */
-    uint64_t death;   /* all deaths of nodes in C break one rule, but they are different bugs */
+    const char *node; /* the node's name, which lives as long as the compiled case; or NULL */
+    uint64_t death;   /* tells apart the deaths of nodes in C, which all break one rule; or 0 */
     enum severity severity;
 };
 

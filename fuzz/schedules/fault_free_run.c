@@ -6,8 +6,8 @@
 
 #include <stdlib.h>
 
-#define COPIES_BYTES ((size_t)1 << 20) /* no copy is begun beyond this */
-#define EVENTS_APART 8                 /* at least */
+#define COPIES_BYTES ((size_t)1 << 20) /* no further snapshot is taken once they fill this much */
+#define EVENTS_APART 8                 /* the least distance between two snapshots */
 
 static uint32_t note_point(void *context, const struct choice_point *point, struct strike *strikes)
 {

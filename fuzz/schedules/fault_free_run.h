@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * fault_free_run.h - until its first fault, every run is the calm run. So a schedule can start from a copy of that.
+ * fault_free_run.h - snapshots of the fault-free (*calm*) run, so that a search need not replay the same prefix.
+ *
+ * Until its first fault, every run equals the calm run. calm_new() takes snapshots at even distances, and lists the
+ * decision points in order. calm_start() then finds the last snapshot before the first point at which a schedule may
+ * inject a fault. A *sieve* is the filter that selects those points.
  */
 #ifndef FENCEPOST_FUZZ_FAULT_FREE_RUN_H
 #define FENCEPOST_FUZZ_FAULT_FREE_RUN_H
@@ -14,7 +18,7 @@ struct calm {
     uint32_t n_points, n_copies;
     struct calm_copy {
         void *run;               /* see run_keep() */
-        uint32_t events, passed; /* before it; passed counts points */
+        uint32_t events, passed; /* the events and the decision points before the snapshot */
     } copy[CALM_COPIES];
     uint64_t address[CALM_POINTS];
 };

@@ -12,7 +12,8 @@ enum { NEVER = 0, OFTEN = 4, SELDOM = 32 };
 #define DATED_FAULTS_MAX 4
 #define SHORT_SAMPLE_ONE_IN 8
 
-/* A bound of the file's own is likely to be what its design relies on. */
+/* Returns how rarely samples start with this clock fault. A design probably relies on a bound that its file states,
+ * so such faults are drawn often. */
 static uint32_t one_in(const struct compiled *c, enum fault_kind kind)
 {
     const bool reads_wall = c->model.native == NULL && c->sim.clocks_are_read >> CLOCK_WALL & 1;
@@ -48,7 +49,8 @@ static bool starts_with(const struct space *sp, const struct schedule *s, enum f
     return false;
 }
 
-/* It leaves room for other faults. A mutation keeps the clocks of its parent. */
+/* Adds faults at 0s that move the clocks in random directions, and leaves room for other faults. A mutated schedule
+ * that already has such faults keeps them. */
 static void add_clocks(const struct space *sp, enum fault_kind kind, uint64_t h, struct schedule *s)
 {
     const uint32_t n = sp->c.sim.n_machines, most = sp->at_most - (uint32_t)(h & 1);
@@ -97,7 +99,8 @@ static const struct family *draw_family(const struct space *sp, uint16_t machine
     return drawn;
 }
 
-/* Half of them have their greatest size. A quarter are no longer than the run, which may last only microseconds. */
+/* Draws a fault at a random time. Half have their greatest size. A quarter are no longer than the run, which may
+ * last only microseconds. */
 static bool draw_dated(const struct space *sp, uint64_t h, ns latest, struct step *out)
 {
     const struct family *family = draw_family(sp, NONE16, h);

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * initial_faults.h - samples with faults where a run has no decision point, such as clocks that are wrong from the
- * start.
+ * initial_faults.h - random faults for the edge cases that ordinary sampling misses; hence the prefix edges_.
  *
- * A margin for drift fails only if one clock is at its slowest while others are at their fastest. Faults that are drawn
- * one by one seldom meet like that. And a program may read its clock before the first decision point.
+ * Ordinary samples draw faults one by one at the decision points of a run (player.h). That misses two things:
+ *
+ *  1. Clocks that are wrong together from 0s. A margin for drift fails only if one clock is at its slowest while others
+ *     are at their fastest. And a program may read its clock before the first decision point.
+ *  2. Parts of a run without decision points. These get *dated* faults, which begin at a time.
  */
 #ifndef FENCEPOST_FUZZ_INITIAL_FAULTS_H
 #define FENCEPOST_FUZZ_INITIAL_FAULTS_H

@@ -38,7 +38,7 @@ static uint16_t choose_victim(struct leader_loss *f, const struct choice_point *
     return sp->process_of[p->actor];
 }
 
-/* For one to three times the timer of the mix. */
+/* Delays or duplicates this message, by one to three times the timer of the mix. */
 static struct strike hold(struct leader_loss *f, const struct choice_point *p)
 {
     const struct space *sp = f->player->sp;
@@ -51,7 +51,7 @@ static struct strike hold(struct leader_loss *f, const struct choice_point *p)
     return NO_STRIKE;
 }
 
-/* A crash or a pause of the victim, say. With a peer, a cut of their link in one direction or both. */
+/* Draws a permanent fault of the victim, such as a crash. With a peer, it draws a cut of their link instead. */
 static struct strike lasting_fault(struct leader_loss *f, uint16_t peer)
 {
     const struct space *sp = f->player->sp;

@@ -63,7 +63,7 @@ static bool is_within(const struct loss_limit *limit, uint64_t lost)
     return (lost & ~named) == 0;
 }
 
-/* A machine with a closed link is lost, or else all at the other ends are. */
+/* The usual branching for vertex cover: a machine with a closed link is lost, or else all its neighbours are. */
 /* NOLINTNEXTLINE(misc-no-recursion): each call loses a further machine */
 static bool can_cover(const struct losses *all, const struct loss_limit *limit, uint64_t lost)
 {

@@ -32,8 +32,8 @@ static inline bool fault_is_loss(const struct fault_plan *f)
 
 /* The plan has at most LOSS_MACHINES_MAX machines. A fault that is no loss adds nothing. */
 void losses_add(struct losses *all, const struct sim_plan *plan, const struct fault_plan *f);
-/* By its first so many faults. It leaves out a slowness, which may be slight. It also leaves out what does not fit the
- * limit, if there is one, or else a search could lose no node at all. */
+/* The losses from the plan's first n_faults faults. A slowness is left out, because it may be slight. So is a fault
+ * that does not fit `limit` (which may be NULL), or else a search could lose no node at all. */
 struct losses losses_of_file(const struct sim_plan *plan, uint32_t n_faults, const struct loss_limit *limit);
 bool losses_fit(const struct losses *all, const struct loss_limit *limit);
 struct loss_limit loss_limit_for_all(uint32_t most);

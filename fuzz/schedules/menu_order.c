@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * menu_order.c - the offers that change the order of the nodes: see order.h.
+ * menu_order.c - adds to the menu (space.h) the offers that vary the order of the nodes (order.h).
+ *
+ *  1. Interrupted broadcasts. If a node sends to a, b and c, a plain crash can only cut off the end of that list. So
+ *     each crash or pause of a sender gets copies whose `unsent` bits also leave out a, b, or both.
+ *  2. Late nodes: a later start for each worker, and then one offer for a late message, which must be the last.
  */
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/order.h"
@@ -14,7 +18,7 @@ static void add_as_is(struct build *b, struct fault_plan f, struct offer o)
 
 /* --- broadcasts --------------------------------------------------------------------------------------------------- */
 
-/* The other nodes that come before some receiver of this step. */
+/* Returns a bit for each other worker that comes before some receiver of this `send`. */
 static uint32_t not_last_in(const struct model_plan *p, const struct instr *k, uint16_t sender)
 {
     uint32_t others = 0, earlier = 0;
@@ -40,7 +44,7 @@ static bool stops_thread(const struct build *b, uint32_t offer, uint16_t thread)
     return fault_suspends(f) ? o->machine == b->c->sim.processes[process].machine : o->victim == process;
 }
 
-/* With many receivers there would be too many subsets. Then it leaves out one of them, or all up to some receiver. */
+/* With many receivers there are too many subsets. Then only single receivers and prefixes of the list are left out. */
 static bool is_tried(uint32_t unsent, uint32_t receivers)
 {
     const uint32_t rest = receivers & ~unsent;
@@ -50,6 +54,7 @@ static bool is_tried(uint32_t unsent, uint32_t receivers)
 
 static void add_subsets(struct build *b, uint32_t offer, uint32_t receivers)
 {
+    /* This visits each nonempty subset of `receivers`, in ascending order. */
     for (uint32_t unsent = receivers & (0 - receivers); unsent != 0; unsent = (unsent - receivers) & receivers) {
         if (!is_tried(unsent, receivers) || menu_failed(b))
             continue;

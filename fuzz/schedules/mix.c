@@ -139,7 +139,7 @@ static uint32_t draw_below(uint64_t *h, uint32_t n)
     return sample_below(*h, n);
 }
 
-/* One that the fault-free run has. */
+/* Draws a type of point that the fault-free run has. */
 static uint16_t draw_type(const struct mixer *x, uint64_t *h, enum point_class class)
 {
     uint32_t pick = draw_below(h, x->types[class]);
@@ -176,7 +176,7 @@ static struct mix_part draw_part(const struct mixer *x, uint64_t *h, uint32_t ki
     const enum point_class class = class_of_kind(kind);
     struct mix_part part = {.kind = (uint8_t)kind, .scale = draw_scale(x, h, kind)};
     part.count = (uint8_t)(1U << draw_below(h, 4));
-    if (class == POINT_OF_MESSAGE) /* each of them does less */
+    if (class == POINT_OF_MESSAGE) /* a fault of one message has less effect than other faults */
         part.count *= 2;
     part.hits_actor = draw_below(h, 2) == 0;
     if (x->types[class] > 0)

@@ -11,7 +11,7 @@
 #include "model/program/broadcast.h"
 #include "model/program/summary.h"
 
-#define VARIED_ONE_IN 16 /* of the samples are varied in each way that order_draw() has */
+#define VARIED_ONE_IN 16 /* each of the four variations of order_draw() gets one sample in this many */
 #define LAGS 3           /* different lags, and none, can put four nodes in any order */
 #define LATE_STEPS_MAX (SCHEDULE_MAX / 4)
 

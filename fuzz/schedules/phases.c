@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * phases.c - see phases.h.
+ * phases.c - estimates the periods of nodes from their programs, and chooses start times within them (phases.h).
+ *
+ * Samples draw phases at random. `check` needs a few good ones, and takes them from the file's durations. With a period
+ * of 1s and a lease of 2800ms, the order of events can change at the phases 800ms and 200ms: plus and minus the lease,
+ * modulo the period. Such *marks* divide the period into *gaps*, and a round time near the middle of each gap is tried.
  */
 #include "fuzz/schedules/phases.h"
 
@@ -62,8 +66,8 @@ static ns length_of(const struct model_plan *p, const struct instr *k)
 }
 
 struct rhythm {
-    ns period;   /* of a round in which each `receive` times out; 0: the node is not periodic */
-    ns answered; /* of one in which none does */
+    ns period;   /* the length of a round if each `receive` times out; 0: not periodic */
+    ns answered; /* the length of a round if none times out */
     ns first;    /* when its first round begins */
 };
 
@@ -86,7 +90,7 @@ static struct rhythm rhythm_of_loop(const struct model_plan *p, uint32_t program
     return acts || (receives && r.answered > 0) ? r : (struct rhythm){0};
 }
 
-/* That of its slowest loop. */
+/* Returns the rhythm of the node's slowest loop. */
 static struct rhythm rhythm_of(const struct model_plan *p, uint16_t process)
 {
     struct rhythm slowest = {0};
@@ -157,7 +161,7 @@ void phases_draw(const struct space *sp, uint64_t seed, struct schedule *s)
 /* The phases at which a round of one node meets the end of a duration that began with a round of another. */
 struct marks {
     struct rhythm own;
-    ns lag; /* of the other's first round behind its own */
+    ns lag; /* how much later the other node's first round begins */
     uint32_t n;
     ns at[MARKS_MAX]; /* ascending, from 0 to the period */
 };

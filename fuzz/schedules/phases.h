@@ -36,7 +36,7 @@ void phases_in_gaps(const struct space *sp, struct phase_gaps *out);
 /* The player has just found that phases break a rule without a fault, so the author may have meant a common start.
  * From now on, the runs of its space keep the written starts. */
 void phases_give_up(const struct player *p);
-/* Does that if the gaps or a few drawn phases break one of these rules. False: no memory. */
+/* Calls phases_give_up() if phases alone, from the gaps or drawn, break one of these rules. False: no memory. */
 bool phases_try_alone(struct space *sp, rule_set wanted);
 /* One caveat for each node with a phase. */
 void caveats_add_phases(struct arena *arena, struct caveats *all, const struct compiled *c, enum caveat_kind kind);

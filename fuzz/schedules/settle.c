@@ -7,6 +7,10 @@
  * later harm is missed. So a finding is played again with a later end, and counts only if it is still there.
  * A search for harm gives all of its runs a later end. Either way, faults begin only as long as the file's own run
  * lasts, and the menu stays the same, so stored schedules keep their meaning.
+ *
+ * A rule or line is *tied* to the file's end if a later end breaks it even without faults, as with an `at end` line
+ * that counts the rounds of a loop. Tied rules are still judged at the written end. A *found file* is the scenario file
+ * that is written for a finding.
  */
 #include <stdlib.h>
 
@@ -235,8 +239,8 @@ static ns shown_until(const struct player *p)
     return p->whole ? p->run->end_ns : p->found_at;
 }
 
-/* The file of a run that came to no end of its own ends right after what it broke: a run that is an error breaks
- * nothing. So does that of a run with idle rounds or an excused outage. 0: it needs no such end. */
+/* Returns an `until` right after the violation, or 0 if the found file needs none. A run that hit a limit needs one,
+ * because a replay that ends in an error breaks no rule. So does a run with idle rounds or an excused outage. */
 ns found_early_end(const struct player *p)
 {
     const struct sim *s = p->run->sim;

@@ -35,7 +35,7 @@ static ns room_from(const struct offer *clock, ns offset, bool goes_back)
     return goes_back ? clock[BEHIND].most + offset : clock[AHEAD].most - offset;
 }
 
-/* Two at one moment could strike in either order, so a clock has only one. */
+/* Counts a clock's steps at one address. Only one is allowed, because two could take effect in either order. */
 static uint32_t steps_at(const struct space *sp, const struct schedule *s, const struct offer *clock, uint64_t address)
 {
     uint32_t n = 0;
@@ -77,7 +77,7 @@ bool skew_is_kept(const struct space *sp, const struct schedule *s, ns after, ns
     return true;
 }
 
-/* A dated step is the first event of its instant. */
+/* A dated step is the first event of its instant: its `at` wraps to 0 here. */
 static bool comes_after(const struct player *p, struct step a, struct step b)
 {
     return step_time(p, a) != step_time(p, b) ? step_time(p, a) > step_time(p, b) : a.at + 1U > b.at + 1U;

@@ -4,6 +4,9 @@
  *
  * The offset with which such a clock starts is timing, and no fault: a step of FAULT_SKEW, dated 0s. Each later change
  * is an ordinary jump. The sum of a clock's steps is within the bound at every moment.
+ *
+ * For example, a clock with a bound of 100ms that starts 30ms ahead has *room* to jump 70ms ahead or 130ms back. A
+ * *step* here is an entry of a schedule (player.h).
  */
 #ifndef FENCEPOST_FUZZ_SKEW_H
 #define FENCEPOST_FUZZ_SKEW_H

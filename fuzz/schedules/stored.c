@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * stored.c - a step as saved searches and fuzz inputs hold it, so that those of released versions keep their meaning.
+ * stored.c - converts the steps of a schedule to and from the form in saved searches and fuzz inputs.
  *
- *  1. The parts of the menu are stored in the order in which versions added them, wherever they stand on the menu.
- *  2. A swept fault without a size has the greatest size of released versions. If today's differs, NS_MAX stands for
- *     it.
+ * A step names its fault by an index into the menu (space.h). The menu has grown in the middle, but files of released
+ * versions must keep their meaning. So:
+ *
+ *  1. Stored indexes count the parts of the menu in the order in which versions added them. A new part must go at the
+ *     end of parts[] below.
+ *  2. Size 0 of a swept fault means its greatest size. In a file, that is the greatest size of released versions. If
+ *     today's differs, it is stored as NS_MAX.
  */
 #include "fuzz/schedules/player.h"
 
@@ -30,7 +34,7 @@ static uint32_t moved(const struct space *sp, uint32_t place, bool to_stored)
     return place;
 }
 
-/* 0: it is the same today. */
+/* Returns the fault's greatest size in released versions, or 0 if it is the same today. */
 static ns released_size(const struct space *sp, uint32_t fault)
 {
     return offer_of(sp, fault)->swept ? offer_of(sp, fault)->first_most : 0;
