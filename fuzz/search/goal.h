@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * goal.h - what a search looks for, and the one function that opens its space, for the commands and for libFuzzer.
+ *
+ * A *goal* holds options such as --find and --strict. goal_open() turns it into a space (the candidate faults,
+ * fuzz/schedules/space.h) and `wanted`, the rules whose violation is a finding. A *target* is a case together with
+ * both.
  */
 #ifndef FENCEPOST_FUZZ_GOAL_H
 #define FENCEPOST_FUZZ_GOAL_H
@@ -13,15 +17,15 @@
 
 /* All zeros: what THRESHOLD_SEARCH counts. */
 struct goal {
-    rule_set rules;     /* that --find names. They count whatever their severity is */
+    rule_set rules;     /* the rules that --find names. They count whatever their severity is */
     rule_set signs;     /* warnings that count as if the case named them. One of OVERLAP_RULES counts every overlap */
     bool harm;          /* --find harm: the question of `check` */
     bool two_leaders;   /* --find two-leaders: STRONG_RULES are among `rules`, and are not named one by one */
     bool strict;        /* --strict: the harm of strict_rules() counts too */
     bool merges_states; /* the search keeps no history, so its harm leaves out `linearizable` */
     bool phases;        /* its samples vary the starts of periodic nodes */
-    bool situations;    /* it looks for those, and for no rule */
-    bool faults_given;  /* so a case with too many candidate faults is opened without any */
+    bool situations;    /* the search looks for situations, and for no rule */
+    bool faults_given;  /* the caller brings the faults, so a case with too many candidates is opened without any */
 };
 
 /* The goal with which the fuzz target opens a case. An input means the same run only to a reader that does so too. */
@@ -58,14 +62,14 @@ struct target {
     struct scenario *written;
     const struct scenario *scenario; /* the file's, or the stripped one */
     struct scenario *stripped;       /* owned; NULL: nothing was stripped */
-    uint32_t case_index;             /* in it */
+    uint32_t case_index;             /* the index in `scenario` */
     const char *name;                /* of the case */
     struct space *sp;
     struct goal goal;
     uint64_t wanted;
     const uint8_t *ran;         /* the plan's `ran`, after the runs of its search. NULL: they have not noted it */
     const uint64_t *sometimes;  /* NULL, or as in struct search_coverage */
-    uint64_t seeds, seed_stops; /* how many its search has played, and their run_stop() */
+    uint64_t seeds, seed_stops; /* the number of seeds played, and the union of their run_stop() */
     struct caveats not_judged;  /* of what the user asked for: see unjudged.h. The space's arena owns it */
     bool is_resumed; /* an earlier command played a part of the search, so the space has not seen those runs */
     uint32_t without, put_back; /* gates, as the command line turns them */

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * harm.h - harm that a search does not count, and has to name all the same.
+ * harm.h - warns of harm that a search was not looking for.
  *
- * A search notes the severity of each run that it plays. That is not always enough. Its runs may lack the result that
- * would excuse a rule, or the time to settle. And they do not watch for two holders, which would slow them down.
- * In these cases, a short search for harm follows.
+ * A search for one rule can end with "nothing found" although some of its runs lost data. The user should hear of that.
+ * So a search notes the severity of each run that it plays, and find_uncounted() reads those notes.
+ *
+ * The notes are not always enough. The runs may lack the final data that would excuse a rule, or the time to recover.
+ * And they do not watch for two holders, which would slow them down. In these cases a short search for harm follows.
  */
 #ifndef FENCEPOST_FUZZ_HARM_H
 #define FENCEPOST_FUZZ_HARM_H
@@ -18,10 +20,10 @@ struct harm_search {
     bool by_name; /* the rules count also if they do no harm */
     /* What to try, in this order. */
     rule_set rules;
-    const struct schedule *suspect; /* or NULL */
-    uint32_t faults;                /* all schedules with at most so many, */
-    uint64_t work;                  /* as far as this lasts */
-    uint64_t schedules, steps;      /* samples, and their events at most */
+    const struct schedule *suspect; /* a schedule to play first; NULL: the fault-free run */
+    uint32_t faults;                /* then all schedules with at most this many faults */
+    uint64_t work;                  /* the budget for that; 0: skip it */
+    uint64_t schedules, steps;      /* then this many samples, with at most `steps` events */
     /* What came of it. The caller closes the target in any case. */
     struct target target;
     bool found, is_complete;
@@ -33,7 +35,7 @@ bool search_for_harm(struct harm_search *h, const struct target *first); /* fals
 /* What a search without a finding has seen all the same. */
 struct uncounted {
     enum severity severity;
-    rule_set rules; /* that broke. With SEVERITY_NONE: those for which not all schedules were tried */
+    rule_set rules; /* the rules that broke. With SEVERITY_NONE: those not searched completely */
     bool no_memory;
 };
 /* steps: those of that search. faults: the bound of `exhaust`; NONE32: it took samples. */

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * other_faults.c - see other_faults.h.
+ * other_faults.c - finds the further failures that other_faults.h describes.
+ *
+ * sample_faults() plays single faults in a scattered order, and keeps the first for each pair of a cause and a broken
+ * rule. A *cause* is a coarse class of faults: see cause_of(). list_best() then takes the candidates that show most
+ * that is new, makes each as mild as it can, and hands it to the caller.
  */
 #include "fuzz/search/other_faults.h"
 
@@ -18,7 +22,7 @@ enum {
     CAUSES = 64,
     ROLES = (CAUSES - SYMPTOM_CLOCK - 1) / 3,
     EVENTS = 600000,
-    DEEP_SHARE = 32,      /* the search and the shrinker have looked for a single fault, and found none */
+    DEEP_SHARE = 32,      /* divides EVENTS if the finding needs several faults, so that single ones are unlikely */
     DEATH_EVENTS = 20000, /* the death of a node in C takes several new processes */
     FAR_ONE_IN = 32,      /* a fault seldom matters at a step of another node */
     MILDER_REPLAYS = 16
@@ -50,7 +54,8 @@ static uint32_t role_named(const struct space *sp, const char *name)
     return sp->role[own] != NONE16 ? sp->role[own] : own;
 }
 
-/* The network, a duplicate, a timeout, a clock; or for each role: it hangs, one of its threads hangs, it crashes. */
+/* Returns a number below CAUSES. The causes are the network, a duplicate, a timeout and a clock, and three for each
+ * role: the node hangs, one of its threads hangs, or it crashes. */
 static uint32_t cause_of(const struct survey *s, const struct space *sp, struct step step)
 {
     const struct fault_plan *f = &sp->faults[step.fault];
@@ -64,7 +69,7 @@ static uint32_t cause_of(const struct survey *s, const struct space *sp, struct 
     return SYMPTOM_CLOCK + 1 + role % ROLES * 3 + way;
 }
 
-/* Of the player's last run. */
+/* Marks the rules, the cause and the death of the player's last run as shown to the user. */
 static void note_shown(struct survey *s, const struct player *p)
 {
     for (uint32_t i = 0; i < p->run->judgement.n; i++)

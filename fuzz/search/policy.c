@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * policy.c - see policy.h.
+ * policy.c - the stages of policy.h, in their order.
+ *
+ * policy_search() plays rounds of random schedules (search.h). Now and then it adds a *sweep*: an exhaustive search of
+ * single faults, which finds the narrow windows that samples miss. After a finding, the prefer_*() functions look for
+ * one that loses fewer nodes, breaks a stronger rule, or has more ordinary faults. A constant named *_SHARE divides a
+ * budget.
  */
 #include "fuzz/search/policy.h"
 
@@ -18,12 +23,12 @@
 #define LATE_SEARCH (250 * NS_PER_MS) /* what a second search gets once --time has run out */
 #define BRIEF_SHARE 64
 #define STRONG_SCHEDULES 5000
-#define STRONG_WORK 4000000          /* the same for `exhaust`: about a second */
-#define SWEEP_FIRST 2048             /* schedules */
-#define SWEEP_WITHOUT_POINTS 1000000 /* events */
+#define STRONG_WORK 4000000          /* the search for a strong rule after `exhaust`: about a second */
+#define SWEEP_FIRST 2048             /* schedules before the first sweep */
+#define SWEEP_WITHOUT_POINTS 1000000 /* extra work for a run without decision points */
 #define SWEEP_GROWTH 16
-#define SWEEP_NEAR 4  /* if the budget ends within so many times the schedules, the last sweep does for this one */
-#define SWEEP_SHARE 4 /* an event of a sweep takes about twice as long as one of a sample */
+#define SWEEP_NEAR 4            /* a sweep is skipped if the final sweep comes within this factor */
+#define SWEEP_SHARE 4           /* an event of a sweep takes about twice as long as one of a sample */
 #define SWEEP_KINDS_SHARE 3     /* of a sweep's work, this part is kept for sweep_each_kind() */
 #define SWEEP_SHARE_OF_NODES 16 /* nodes that send messages seldom break by one fault that samples miss */
 
@@ -116,7 +121,7 @@ static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culp
     return is_news && !is_mere_overlap(t, *what) ? ROUND_FOUND : ROUND_MORE;
 }
 
-/* A search for another rule than `assertion` then has nothing to judge. */
+/* Whether all nodes in C die. A search for another rule than `assertion` then has nothing to judge. */
 static bool all_nodes_die(const struct run *r)
 {
     const struct native_plan *native = r->model.native;
@@ -251,7 +256,8 @@ static void sweep_singles(struct case_search *k, uint64_t played_before)
     s->finding = (struct discovery){x.schedule, x.culprit, x.at, s->played, ARM_SINGLE, 0};
 }
 
-/* The few phases that were tried before the search may have missed that phases alone break the rule. */
+/* Discards a finding that needs only other start times (phases.h) and no fault. The few phases that were tried
+ * before the search may have missed that. */
 static void pass_over_phases(struct case_search *k)
 {
     struct search *s = k->search;
@@ -380,7 +386,7 @@ static void prefer_ordinary(struct case_search *k)
         k->end = ROUND_NO_MEMORY;
 }
 
-/* No harm was proved, but some run may have done harm. The same search, which now counts that, comes to it again. */
+/* If nothing was found but some run's data could not be compared, repeats the search with such runs as findings. */
 static void find_not_compared(struct case_search *k)
 {
     struct space *sp = k->target.sp;
@@ -399,7 +405,7 @@ void policy_search(struct case_search *k)
     for (uint32_t i = 0; i < k->search->n_known && asks_for_split_brain(k->target.goal.rules) && !k->keeps_going; i++)
         if (culprit_bit(k->search->known[i]) & STRONG_RULES) /* a saved search has found it before */
             k->search->player->wanted &= ~OVERLAP_RULES;
-    if (k->target.seeds == 0) /* else they have had a part of --time */
+    if (k->target.seeds == 0) /* else the seeds have already used a part of --time */
         k->begun = machine_now();
     play_rounds(k);
     if (k->end == ROUND_FOUND) /* a search that was saved from here on, and then killed, would lose this finding */
@@ -493,7 +499,7 @@ bool policy_shrink_harm(struct player *p, const struct shrink_options *o, struct
     return ordinary_first(p, o, 2, d) && shrink(p, &d->schedule, d->culprit, o, z);
 }
 
-/* If the last proof came upon something smaller, the result would not say of its proof what a second shrinking says. */
+/* Shrinks again while the proof of minimality finds a smaller schedule, so that a second shrinking reports the same. */
 bool policy_shrink_given(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z)
 {
     bool good = ordinary_split_brain(p, o, 0, d) && shrink(p, &d->schedule, d->culprit, o, z);

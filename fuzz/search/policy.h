@@ -5,6 +5,10 @@
  *     play the file's own run -> search -> choose a finding -> shrink it
  *
  * A command fills in the budget, and prints what comes of each stage. Nothing here prints.
+ *
+ * The first violation found is not always the best to show, so "choose" may search on for a better one (ranking.h). In
+ * a search for split-brain, an *overlap* (OVERLAP_RULES) is two holders or leaders at once, which a correct lease can
+ * have too. A *strong* rule (STRONG_RULES) never breaks in a correct lock or election, and so is preferred.
  */
 #ifndef FENCEPOST_FUZZ_POLICY_H
 #define FENCEPOST_FUZZ_POLICY_H
@@ -23,20 +27,20 @@ struct case_search {
     struct search_options how;
     struct shrink_options shrinks;
     ns begun, time;   /* on machine_now(). time 0: there is no limit */
-    uint32_t seeds;   /* to play, if the file has random lines */
+    uint32_t seeds;   /* how many seeds to play, if the file has random lines */
     uint64_t samples; /* of all shards, which share the seeds too; 0: it is no shard */
     bool keeps_going; /* after a finding, which `save` has passed over */
-    void (*progress)(const struct case_search *k, const struct culprit *shrinking); /* NULL: nobody looks */
+    void (*progress)(const struct case_search *k, const struct culprit *shrinking); /* may be NULL */
     bool (*save)(struct case_search *k, bool round_is_over); /* around each round; false: stop. NULL: nobody saves */
-    /* What came of it. */
+    /* The results. */
     struct search *search; /* NULL: it takes no samples */
     enum round_end end;
     uint64_t failing_seed;
     uint64_t tried_strong; /* schedules that broke none of STRONG_RULES, after an overlap was found */
     struct uncounted uncounted;
     bool timed_out;
-    uint32_t sweeps; /* over single faults */
-    bool swept_all;  /* the last one came to its end */
+    uint32_t sweeps; /* how many exhaustive searches of single faults were started */
+    bool swept_all;  /* the last of them was complete */
 };
 
 void policy_start_clock(const struct case_search *k); /* sets time_limit */
@@ -65,7 +69,7 @@ bool policy_shrink_sampled(struct case_search *k, struct shrunk *z);            
 bool policy_shrink_exhausted(struct case_search *k, struct player *p, uint32_t faults, struct discovery *d,
                              struct shrunk *z);
 bool policy_shrink_harm(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z);
-/* One that the user has brought. Shrinking the result once more gives the same file. */
+/* For a schedule that the user gave. Shrinking the result once more gives the same file. */
 bool policy_shrink_given(struct player *p, const struct shrink_options *o, struct discovery *d, struct shrunk *z);
 static inline bool policy_shrink_list(struct fault_list *l) { return fault_list_reduce(l, must_stop); }
 

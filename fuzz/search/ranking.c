@@ -27,7 +27,7 @@ bool ordinary_calm(struct player *p, struct culprit *culprit)
 
 #define ANY_ODDNESS (3 * RANKS - 1) /* above all that oddness() gives */
 
-/* Lower is better. */
+/* Scores a finding; lower is better. The score is the highest rank of its faults, plus RANKS if it is no harm. */
 static uint32_t oddness(const struct space *sp, const struct schedule *s, struct culprit c)
 {
     enum rank rank = RANK_STOP;
@@ -44,7 +44,7 @@ static bool can_harm(const struct compiled *c)
            p->n_stores + p->n_tables + p->n_queues + p->n_own_rules + c->n_expectations > 0;
 }
 
-/* With the offers of these ranks alone. False: no memory. */
+/* A short exhaustive search for a finding whose oddness() is at most `odd`. Returns false if memory ran out. */
 static bool look_for(const struct player *p, const struct shrink_options *o, uint32_t odd, uint32_t faults,
                      struct explored *out)
 {
@@ -112,7 +112,7 @@ bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t f
         if (odd == RANKS && harms)
             good = sample_harm(p, faults > needs ? faults : needs, &rough, z, &better);
         if (better.found ||
-            (odd == own && bound-- <= 1)) /* else look for fewer of its kind: shrinking would take fewer of any kind */
+            (odd == own && bound-- <= 1)) /* at the finding's own oddness, only fewer faults are better */
             break;
         good = good && look_for(p, o, odd, bound, &better);
     }

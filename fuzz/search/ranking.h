@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * ranking.h - of several failures, the one that people should see first: harm before a rule that only a service
- * broke, and then by the rank of their faults (space.h).
+ * ranking.h - replaces the first finding of a search by one that is more convincing.
+ *
+ * A lost write after a pause says more than a double grant after a clock jump. So harm comes before a rule that only a
+ * service broke, and then the finding whose faults are more *ordinary*, by enum rank in fuzz/schedules/space.h. The
+ * functions here run short further searches, and leave the finding as it is if those find nothing better.
  */
 #ifndef FENCEPOST_FUZZ_RANKING_H
 #define FENCEPOST_FUZZ_RANKING_H

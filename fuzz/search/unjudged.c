@@ -67,7 +67,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         caveats_add(arena, all, (struct caveat){CAVEAT_NO_REFERENCE, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
 }
 
-/* Its runs do not note which lines they have excused, so these are all that a fault can excuse. */
+/* A search does not record which lines it has excused, so this lists every line that a fault can excuse. */
 struct caveats target_caveats(struct arena *arena, const struct target *target)
 {
     struct caveats all = {0};
