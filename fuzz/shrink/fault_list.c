@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * fault_list.c - see fault_list.h.
+ * fault_list.c - records the faults of a seeded run, and reduces them by delta debugging (fault_list.h).
+ *
+ * An observer turns each injected fault and each random draw into an explicit fault, so that the list replays the run
+ * without a seed. The reduction first tries to drop whole kinds of fault, and then parts of the list, counted from its
+ * end. A removal stays if the run still has the same failure (fuzz/schedules/failure.h), and the end of the run then
+ * moves closer to that failure. fuzz/schedules/settle.c defines *tied* lines.
  */
 #include "fuzz/shrink/fault_list.h"
 
@@ -109,7 +114,7 @@ static void make_plan(struct fault_list *l)
     plan->triggers = l->triggers;
 }
 
-/* Then a file without random lines can keep the tied ones. */
+/* Ends the run where the tied lines are judged, so that a file without random lines can keep those lines. */
 static void end_at_until(struct fault_list *l)
 {
     l->end = end_of_tied_lines(l->written);
@@ -217,7 +222,8 @@ static void try_earlier_end(struct fault_list *l)
 
 static bool is_spent(const struct fault_list *l) { return l->events >= REDUCE_EVENTS || l->stops(); }
 
-/* It counts from the end: without a late fault, all before it stays as it was. */
+/* Tries without n faults. `from` counts from the end, because removing a late fault leaves the run before it
+ * unchanged. */
 static bool try_without_late(void *list, uint32_t from, uint32_t n)
 {
     struct fault_list *l = list;

@@ -2,7 +2,9 @@
  *
  * shrink_widen.c - replaces a fault that needs an exact length or time, which readers dismiss as a coincidence.
  *
- * The other faults are drawn at random, because a sample hits a wide window far more often than a narrow one.
+ * A fault is *narrow* if the failure disappears when its size changes by 2%, or its start by 10ms, in both directions.
+ * We try random substitutes for it, because a random fault hits a wide window far more often than a narrow one. A
+ * substitute stays if, after shrinking again, the schedule has fewer narrow faults.
  */
 #include "fuzz/schedules/sample.h"
 #include "fuzz/shrink/shrink_part.h"
