@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * decisive.c - see decisive.h. The patterns that name one mistake come first, and the two quorums last.
+ * decisive.c - matches the patterns of decisive.h. Each matcher returns `nothing`, whose record is 0, if it does not
+ * fit.
+ *
+ * decisive_in_run() takes the first match in this order: a stale or repeated message in a quorum, a variable that went
+ * backwards, a decision after a timeout, two conflicting quorums, and any wrongly taken message in the slice. The two
+ * *sides* of a conflict are the two decisions, or the two events at which nodes began to lead.
  */
 #include "scenarios/src/analysis/decisive.h"
 
@@ -38,7 +43,7 @@ static uint32_t next_event(const struct steps *s, name_id node, uint16_t verb, u
     return 0;
 }
 
-/* The same for an outward event. like: it is of the same kind as this record, unless that is 0. */
+/* Like next_event(), for any outward event. Unless `like` is 0, the event must be of the same kind as that record. */
 static uint32_t next_outward(const struct steps *s, name_id node, uint32_t like, uint32_t from, uint32_t to)
 {
     for (uint32_t i = from + 1; i <= to; i++) {
@@ -59,6 +64,7 @@ uint32_t message_before(const struct steps *s, uint32_t step)
 
 /* --- lost state ------------------------------------------------------------------------------------------ */
 
+/* Whether steps a and b gave v the same value. b may be 0, which stands for an unset variable. */
 static bool assign_the_same(const struct steps *s, uint32_t a, uint32_t b, struct var_span v)
 {
     struct value x, y = {0};
@@ -101,7 +107,7 @@ static struct decisive loss_of(const struct slice *k, uint32_t assignment, uint3
     const struct var_span v = step_sets(s->p, step_at(s, assignment)->k);
     const name_id node = step_node(s, assignment);
     struct decisive d = {.kind = DECISIVE_LOST, .assignment = assignment, .crash = crash};
-    /* A restart sets a starting value again. */
+    /* An initial value is not lost, because a restart assigns it again. */
     const bool sets_up = receive_before(s, assignment) == 0 && !step_reads_variable(s, assignment, v) &&
                          step_at(s, assignment)->began == 0;
     d.earlier = next_outward(s, node, 0, step_at(s, assignment)->end, crash);
@@ -197,7 +203,8 @@ static struct decisive miscounted_at(const struct steps *s, uint32_t record)
     return miscounted(s, &q);
 }
 
-/* To ignore a message, or only to answer it, is no mistake. */
+/* Whether the thread changed any state before its next `receive`. Ignoring or only answering a message is no
+ * mistake. */
 static bool changes_something(const struct steps *s, uint32_t receive)
 {
     for (uint32_t i = receive + 1; i <= s->list.n; i++) {
@@ -225,7 +232,7 @@ static struct decisive wrongly_taken(const struct steps *s, uint32_t receipt)
 
 /* --- a variable that went backwards ---------------------------------------------------------------------- */
 
-/* Such numbers have no order. */
+/* Whether the value came from `unique`. Such numbers have no meaningful order. */
 static bool is_unique(const struct steps *s, struct value v)
 {
     struct value drawn;
@@ -257,7 +264,7 @@ static struct decisive lowered(const struct steps *s, uint32_t number)
     return d.message == 0 ? nothing : d;
 }
 
-/* The first one among the steps that followed the same message as this step, up to it. */
+/* Returns the first match of lowered() between the thread's last `receive` and this step. */
 static struct decisive lowered_up_to(const struct steps *s, uint32_t step)
 {
     struct decisive first = nothing;
@@ -272,7 +279,7 @@ static struct decisive lowered_up_to(const struct steps *s, uint32_t step)
 
 struct sides {
     uint32_t earlier, later; /* two decisions, or the beginnings of two leaders; 0: the rule has none */
-    bool exclusive;          /* they break the rule themselves */
+    bool exclusive;          /* the two events break the rule by themselves */
 };
 
 static struct sides sides_of(const struct slice *k, const struct violation *v)
@@ -329,7 +336,7 @@ static struct quorum quorum_behind(const struct steps *s, uint32_t record)
     return q;
 }
 
-/* The node that counts is on its own side. */
+/* Whether the node sent a message of the quorum, or is the node that counted them. */
 static bool is_on_side(const struct steps *s, const struct quorum *q, name_id node)
 {
     bool found = node_at(s, q->record) == node;

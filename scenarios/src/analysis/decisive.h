@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * decisive.h - the decisive step of a failure among nodes that send messages, and what was wrong with it.
+ * decisive.h - finds the step at which a message-passing protocol went wrong, such as a vote that was counted twice.
  *
- * Nothing here knows a protocol. Each kind is a pattern in the run itself, and its members are the evidence.
+ * Nothing here knows Paxos or Raft. Each decisive_kind is a pattern that is matched against the run and its slice
+ * (slice.h), and the fields of struct decisive are the evidence. For example, a node votes, crashes without saving the
+ * vote, and votes again: that is DECISIVE_LOST, with the first vote in `earlier` and the second in `record`. quorum.h
+ * defines quorums and outward events.
  */
 #ifndef FENCEPOST_SCENARIOS_DECISIVE_H
 #define FENCEPOST_SCENARIOS_DECISIVE_H
@@ -12,14 +15,14 @@
 
 enum decisive_kind {
     DECISIVE_NONE,
-    DECISIVE_LOST,     /* the node made `earlier` after `assignment`; then `crash` lost that value, and it read on */
-    DECISIVE_TWICE,    /* it took `message` although it had taken `earlier`, which is the same from the same sender */
+    DECISIVE_LOST,     /* the node acted (`earlier`) on `assignment`, lost it in `crash`, and read the variable */
+    DECISIVE_TWICE,    /* the node took `message` after `earlier`, an equal message from the same sender */
     DECISIVE_STALE,    /* `field` of `message` is lower than in `earlier`, which the node itself had sent */
     DECISIVE_LOWERED,  /* `assignment` made a `my.` variable lower than it `was`, because of `message` */
-    DECISIVE_TIMEOUT,  /* it decided or led after the `receive` in `timeout` failed, against `earlier` */
-    DECISIVE_BOTH,     /* it is in both quorums, with this answer and the same one `earlier`; perhaps with a `crash` */
+    DECISIVE_TIMEOUT,  /* the node decided or led after `timeout`, in conflict with `earlier` */
+    DECISIVE_BOTH,     /* a node gave both quorums one answer (`earlier`, `record`), perhaps across a `crash` */
     DECISIVE_QUORUMS,  /* `own` and `other` are the two sides; `shared` is in both, and answered `message` */
-    DECISIVE_DEPARTURE /* only the safeguard tells: it acted on `own`, on `message` or on `timeout` */
+    DECISIVE_DEPARTURE /* no pattern fits; a safeguard marks the event, which followed `own`, `message` or `timeout` */
 };
 
 /* Records and steps count from 1, and 0 is none. */
@@ -43,9 +46,9 @@ uint32_t message_before(const struct steps *s, uint32_t step);
 typedef bool (*fault_is_idle)(const void *context, uint32_t record);
 
 struct decisive decisive_lost_state(const struct slice *k, fault_is_idle is_idle, const void *context);
-/* What else the run shows. v may be NULL. */
+/* Tries the patterns other than DECISIVE_LOST. v may be NULL. */
 struct decisive decisive_in_run(const struct slice *k, const struct violation *v);
-/* The same for an event that is known to be decisive. */
+/* Describes an event that is already known to be decisive. */
 struct decisive decisive_at(const struct slice *k, const struct violation *v, uint32_t record);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * failover.c - see failover.h.
+ * failover.c - see failover.h. A replica's state at some event is found by scanning the trace backwards from there. Its
+ * *head* is the last entry of its log, and it has a write if that write is in the history of its head.
  */
 #include "scenarios/src/analysis/failover.h"
 
@@ -160,7 +161,8 @@ static name_id node_behind(const struct model_plan *p, const struct record *r)
     return node_of(p, by.tag == TAG_NAME ? (name_id)by.v : doer_named(p, r->actor) != NONE16 ? r->actor : r->object);
 }
 
-/* The last thing that a replica did for the node of this record, up to and with it. NULL: nothing. */
+/* Returns the last event, up to and including `at`, in which a replica served the node of `at`; or NULL. With
+ * `read`, only answers count. */
 static const struct record *last_served(const struct failover *f, const struct record *at, bool read)
 {
     name_id node = node_behind(f->p, at);

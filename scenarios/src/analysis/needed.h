@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * needed.h - which gates were needed in one run.
+ * needed.h - finds the safeguards (gates) that did something useful in one run.
  *
- * A gate is needed where it refuses or stops something. A line that the file marks with a gate counts as that gate.
- * A refused poll does not count.
+ * A gate is *needed* where it refuses or stops something, as when a store rejects a stale token. A line that the file
+ * marks with a gate counts as that gate. A refused *poll* does not count: a worker that keeps asking for a taken lock,
+ * or for a job in an empty queue, is refused in normal operation too.
  */
 #ifndef FENCEPOST_SCENARIOS_NEEDED_H
 #define FENCEPOST_SCENARIOS_NEEDED_H
@@ -15,7 +16,7 @@ uint32_t needed_at(const struct scenario *s, const struct model_plan *p, const s
 
 /* What the records so far say of a thread. All zero at the start of a run. */
 struct poller {
-    name_id table; /* that refused its latest request, if `refused` */
+    name_id table; /* the table that refused the thread's latest request, if `refused` */
     name_id locks; /* the table in which its transaction has locked a row, if `locking` */
     bool acquiring, locking, refused;
     bool of_row, met_a_lock; /* the refusal named a row; another thread had a row of that table locked */

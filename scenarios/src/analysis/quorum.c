@@ -58,6 +58,7 @@ uint32_t receipt_of(const struct steps *s, uint32_t receive)
 
 /* --- counting -------------------------------------------------------------------------------------------- */
 
+/* Whether the step counts the message just received: `let seen[m.from] = ...`, or `let n = n + 1` in postfix code. */
 static bool counts(const struct steps *s, uint32_t step)
 {
     const struct instr *k = step_at(s, step)->k;
@@ -111,7 +112,8 @@ static struct value entry_of_sender(const struct steps *s, uint32_t step, uint32
     return entry;
 }
 
-/* An indexed variable has one entry for each sender. One that is lower than the last is left from an earlier round. */
+/* Whether a receipt belongs to the quorum. An indexed variable has one entry for each sender, and an entry below the
+ * newest is left from an earlier round. */
 static bool still_counts(const struct steps *s, const struct quorum *q, uint32_t last, uint32_t receipt)
 {
     if (q->n == 0 || !step_sets_entries(step_at(s, last)->k))
@@ -123,7 +125,7 @@ static bool still_counts(const struct steps *s, const struct quorum *q, uint32_t
     return entry.tag == newest.tag && (entry.v == newest.v || (entry.tag == TAG_INT && entry.v > newest.v));
 }
 
-/* These two give only the receipts, newest first. A quorum that is too large to tell is none. */
+/* This and counted_by_loop() fill in only the receipts, newest first. A quorum that does not fit is returned empty. */
 static struct quorum counted_in_variable(const struct steps *s, uint32_t last)
 {
     struct quorum q = {0};

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * responsible.h - when something did not happen: which threads could have done it, and what ended a thread.
+ * responsible.h - assigns blame when a run fails because something did not happen.
+ *
+ * If a file expects a key to be written and it never is, no event shows the failure. An explanation then starts from
+ * the threads whose programs have a step that writes the key, and from the errors that ended them. Such a thread is a
+ * *doer*. It is identified by its index in model_plan.clients.
  */
 #ifndef FENCEPOST_SCENARIOS_RESPONSIBLE_H
 #define FENCEPOST_SCENARIOS_RESPONSIBLE_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * setter.h - where the value of a node's variable came from, which a false line has read.
+ * setter.h - finds the assignment behind a value. When a rule or expectation of the file fails on a node's variable,
+ * this gives the step (steps.h) that set the variable to the value that was read.
  */
 #ifndef FENCEPOST_SCENARIOS_SETTER_H
 #define FENCEPOST_SCENARIOS_SETTER_H
@@ -9,12 +10,12 @@
 
 /* Each is 0 if there is none. */
 struct setter {
-    uint32_t step;   /* that last changed the variable to this value */
-    uint32_t record; /* the same for a node in C */
+    uint32_t step;   /* the step that last changed the variable to this value */
+    uint32_t record; /* for a node in C, the `shows` record instead */
     uint32_t crash;  /* the record of the node's last crash since then */
 };
 
-/* The line was false at this time, after so many records. */
+/* `found` is what the failed line read, at the time `at`, when the trace had `records` records. */
 struct setter setter_of(const struct steps *s, const struct found *found, ns at, uint32_t records);
 
 #endif

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * slice.c - the members of a slice, and the order in which they are followed: Dijkstra's, nearest first.
- * A step and its events are at the same distance, so that each leads to the other.
+ * slice.c - the worklist of a backward slice. slice.h has the overview and the words.
+ *
+ * As in Dijkstra's algorithm, slice_follow() takes the nearest member that has not been followed, and adds what that
+ * member depends on. A member is followed again if its distance falls or its `until` grows. A step and its records lead
+ * to each other at no cost. A last pass moves irrelevant rounds of an acquire-release loop to the greatest distance.
  */
 #include "scenarios/src/analysis/slice_part.h"
 
 #include "model/plan/internal_events.h"
 #include "scenarios/src/analysis/quorum.h"
 
-#define FOLLOWED_MAX 400 /* each may read the whole trace */
-#define OUTCOMES_MAX 3   /* of one step */
+#define FOLLOWED_MAX 400 /* members that are followed; each may scan the whole trace */
+#define OUTCOMES_MAX 3   /* the last server events that are kept for one step */
 
 bool slice_begin(struct slice *k, const struct run *run, const struct steps *s, uint32_t end, struct arena *arena)
 {
@@ -19,8 +22,11 @@ bool slice_begin(struct slice *k, const struct run *run, const struct steps *s, 
     return !arena->failed;
 }
 
+/* Adds or updates a member. *index is its entry in of_record or of_step. If nothing is added, the result is the
+ * list's spare row, so callers can always write through it. */
 static struct slice_member *add(struct slice *k, uint32_t *index, struct slice_member member, uint32_t distance)
 {
+    ASSERT(member.record == 0 || member.step == 0);
     if (member.record + member.step == 0 || (*index == 0 && distance > SLICE_FARTHEST))
         return &k->members.spare;
     if (*index == 0) {
@@ -41,7 +47,8 @@ static struct slice_member *add(struct slice *k, uint32_t *index, struct slice_m
     return old;
 }
 
-/* A rule that broke on the way, such as single-grant before a stale write, needs its own explanation. */
+/* If a protocol rule broke at this record, sets *broke and returns the conflicting record. A rule that broke on the
+ * way, such as single-grant before a stale write, needs its own explanation. */
 static uint32_t conflict_of(const struct slice *k, uint32_t record, bool *broke)
 {
     for (const struct violation *v = k->run->violation; v < k->run->violation + k->run->n_violations; v++)
@@ -78,7 +85,7 @@ uint32_t slice_statement_of(const struct steps *s, uint32_t record)
 
 /* --- a step and its events ------------------------------------------------------------------------------- */
 
-/* These only carry a request, or repeat what another event of the same step says. */
+/* Events with these verbs only carry a request, or repeat what another event of the same step says. */
 static bool is_detail(uint16_t verb)
 {
     switch (verb) {
@@ -108,7 +115,8 @@ static bool names_sender(const struct steps *s, const struct record *r, const st
     return named != NONE16 && process_of_client(s->p, named) == process_of_client(s->p, step->client);
 }
 
-/* What came of a step at the servers says more than its request, unless it came much later or hides who asked. */
+/* Adds the records of a step. The server's events usually say enough. The request is added too if it got no result,
+ * failed without a refusal, took effect much later, or if the server's event does not name the sender. */
 static void add_events(struct slice *k, struct slice_member m)
 {
     const struct steps *s = k->s;
@@ -143,14 +151,14 @@ static void add_events(struct slice *k, struct slice_member m)
         slice_follow_waiting(k, m);
 }
 
-/* The message or timer behind an event, and the faults that it met on its way. */
+/* Follows record.cause to the message or timer behind an event, and adds the faults on the way. */
 static void follow_cause(struct slice *k, struct slice_member m)
 {
     const struct steps *s = k->s;
     const struct record *r = step_record(s, m.record);
     uint32_t own = s->step_of[m.record - 1];
     if (record_is_fault(r) && own == 0 && r->verb != V_RESUMES && r->verb != V_RESTARTS && r->verb != V_HEALS)
-        return; /* its trigger did not cause it */
+        return; /* the event that triggered a fault is not its cause */
     for (uint32_t i = r->cause; i != 0; i = step_record(s, i)->cause) {
         const struct record *q = step_record(s, i);
         if (record_is_fault(q))
@@ -171,7 +179,7 @@ static void follow_cause(struct slice *k, struct slice_member m)
     }
 }
 
-/* A node leads for as long as its last renewal says, but that renewal is the cause of no event. */
+/* Adds a leader's last renewal. It decides how long the node leads, but no record.cause points to it. */
 static void add_last_renewal(struct slice *k, struct slice_member m)
 {
     const struct record *of_lead = step_record(k->s, m.record);
@@ -244,8 +252,8 @@ static bool acquires_for(const struct executed *step, const struct executed *rel
     return step->k->op == OP_ACQUIRE && step->k->lock == release->k->lock && step->client == release->client;
 }
 
-/* A round that takes a lock and gives it back leaves the lock as it found it. If the slice has nothing else of that
- * round, its members move too far away to be told. */
+/* Step `number` may be a `release` in a loop. A round that takes a lock and gives it back leaves the lock unchanged.
+ * If the slice has nothing else of that round, its members get the greatest distance, so that they are not shown. */
 static void drop_round(struct slice *k, uint32_t number)
 {
     const struct steps *s = k->s;
@@ -257,6 +265,7 @@ static void drop_round(struct slice *k, uint32_t number)
         first--;
     while (end <= s->list.n && !acquires_for(step_at(s, end), release))
         end++;
+    /* The first pass returns if any member of the round matters. The second pass moves the members. */
     for (int is_harmless = 0; is_harmless <= 1; is_harmless++)
         for (struct slice_member *m = k->members.row; m < LIST_END(&k->members); m++) {
             const uint32_t i = outer_step(s, m);

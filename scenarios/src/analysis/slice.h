@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * slice.h - a backward dynamic slice of a run: the events and steps that a result depends on.
+ * slice.h - a backward dynamic slice of a run: the events and steps that a result depends on. `fencepost explain` uses
+ * it to pick the few lines of a long trace that matter. This comment is the overview of all slice*.c files.
  *
- * The caller names what a broken rule looks at. From there the slice follows five kinds of dependence:
+ * A *record* is an event of the trace, and a *step* is one execution of one instruction (steps.h). Both are numbered
+ * from 1, and 0 means none. A *member* is a record or step in the slice. The caller calls slice_begin(), adds what the
+ * broken rule looked at, and calls slice_follow(). That follows five kinds of dependence:
  *
  *     data      a step used a variable: the step that assigned it, and an `if` that skipped an assignment
  *     control   the nearest `if`, condition or failure that let a step run, and the grant that it ran under
@@ -10,8 +13,36 @@
  *     message   a node acted on a message: the step that sent it. Or on a timeout: the message that did not come
  *     time      a step came long after one that it depends on: the step in between that took the time
  *
- * For example, `write total n + 1` depends on `read total as n`, and that read on the write that it saw.
- * Nearly all of a run can be reached like this. So each member has a distance, and the nearest are followed first.
+ * Nearly all of a run can be reached like this. So each member has a *distance* from the failure, and the nearest are
+ * followed first. A usual dependence adds SLICE_HOP, and a close one adds 1 or nothing.
+ *
+ * Example: a lost update, sliced from its last line.
+ *
+ *                               distance   found as
+ *     w0: write total 5         4          state: the write that w1's read saw
+ *     w1: read total as n       2          data: it assigned n
+ *     w1: work 2s               2          time: the long step between the read and the write
+ *     w2: write total 6         3          state: the change that the read missed
+ *     w1: write total n + 1     0          added by the caller
+ *
+ * Files:
+ *
+ *     steps.c           replays the run, to record its steps and their values
+ *     slice.c           the worklist, and the links between a step and its records
+ *     slice_program.c   data, control and time
+ *     slice_state.c     state: grants, keys, rows and the roles of replicas
+ *     slice_nodes.c     messages, timeouts, leadership and saved variables
+ *     slice_native.c    estimates for nodes in C, whose steps cannot be seen
+ *     slice_part.h      the functions by which these files call each other
+ *     decisive.c        looks for well-known protocol mistakes in the finished slice, with quorum.c
+ *
+ * fuzz/explain/explain_links.c then chooses the members that the user sees.
+ *
+ * What must stay true:
+ *
+ *  1. A member is either a record or a step, and no record or step is a member twice.
+ *  2. No distance exceeds SLICE_FARTHEST. The slice is bounded, so it may lack a true dependence.
+ *  3. Adding a member can move the list. So the functions that follow a member take it by value.
  */
 #ifndef FENCEPOST_SCENARIOS_SLICE_H
 #define FENCEPOST_SCENARIOS_SLICE_H
@@ -29,15 +60,15 @@ enum link_why {
 #define SLICE_HOP 2u      /* the distance of one dependence */
 #define SLICE_FARTHEST 12 /* nothing farther away is a member */
 
-#define SLICE_SOURCES 3              /* statements, of those that one request depends on */
+#define SLICE_SOURCES 3              /* the most writes that one request is traced back to */
 #define SLICE_LONG (100 * NS_PER_MS) /* a delay from this length on is worth telling */
 
 struct slice_member {
     uint32_t record, step; /* one of the two is 0 */
-    uint32_t until;        /* how many records there were when its value was acted on */
-    uint32_t missed_by;    /* the step that read too early to see this change; 0 */
-    uint32_t crash;        /* the record of the crash that lost this assignment, or that this `save` outlasted; 0 */
-    uint16_t stops;        /* the client that still waits because of this change; NONE16 */
+    uint32_t until;        /* the trace length when its value was used; a read missed changes up to there */
+    uint32_t missed_by;    /* the step that read too early to see this change; 0: none */
+    uint32_t crash;        /* the crash record that lost this assignment, or that this `save` survived; or 0 */
+    uint16_t stops;        /* the client that still waits because of this change; NONE16: none */
     uint8_t why;           /* enum link_why */
     uint8_t distance;
     bool followed;
@@ -55,7 +86,7 @@ struct slice {
     LIST(struct slice_member) members;
 };
 
-/* False: no memory. Later, the arena says so. */
+/* Returns false if memory ran out. After the other functions, check arena->failed. */
 bool slice_begin(struct slice *k, const struct run *run, const struct steps *s, uint32_t end, struct arena *arena);
 /* These add a member, or bring one nearer. The result is valid until the next call. Number 0 adds nothing. */
 struct slice_member *slice_add_record(struct slice *k, uint32_t record, enum link_why why, uint32_t distance);
@@ -74,7 +105,7 @@ static inline bool slice_step_is_held_up(const struct steps *s, const struct exe
     const bool is_request = step_is(step->k, ON_DATA) || step->k->op == OP_BEGIN;
     return waits_for || !is_request || n == 0 || step_record(s, n)->at - step->began >= SLICE_LONG;
 }
-/* The record that stands for a statement: the one that its `sets` follow. */
+/* A statement is traced as one record, and then its `sets` records. Given any of them, this returns the first. */
 uint32_t slice_statement_of(const struct steps *s, uint32_t record);
 /* The `sends` of the message that a `received` takes. */
 uint32_t slice_sending_of(const struct steps *s, uint32_t received);

@@ -3,6 +3,9 @@
  * slice_nodes.c - the dependences of nodes on their messages, their disks and their leading.
  *
  * Messages are the outline of a protocol. So they are nearer than the conditions and assignments between them.
+ *
+ * slice.h has the overview. A message leaves three records: `sends`, `receives` when it arrives at the mailbox, and
+ * `received` when the program takes it. record.cause leads from the arrival through any faults back to `sends`.
  */
 #include "model/program/access.h"
 #include "scenarios/src/analysis/quorum.h"
@@ -12,7 +15,7 @@ static bool is_crash_of(const struct record *r, name_id node) { return r->verb =
 
 /* --- messages -------------------------------------------------------------------------------------------- */
 
-/* The `sends` behind an event that befell its message; 0: it is no such event. */
+/* Returns the `sends` record for an arrival or a fault of a message; else 0. The verbs below V_RECEIVES are faults. */
 static uint32_t sending_behind(const struct steps *s, uint32_t record)
 {
     uint32_t i = step_record(s, record)->cause;
@@ -21,7 +24,7 @@ static uint32_t sending_behind(const struct steps *s, uint32_t record)
     return i != 0 && step_record(s, i)->verb == V_SENDS ? i : 0;
 }
 
-/* kind NONE16: any */
+/* Whether the record is about a message of this kind to this node. The kind NONE16 matches any. */
 static bool is_for(const struct steps *s, uint32_t record, name_id node, name_id kind)
 {
     uint32_t sent = sending_behind(s, record);
@@ -29,7 +32,9 @@ static bool is_for(const struct steps *s, uint32_t record, name_id node, name_id
            (kind == NONE16 || step_record(s, sent)->field[SENDS_KIND] == kind);
 }
 
-/* A node takes the messages of one kind in the order of their arrival, and a crash empties its mailbox. */
+/* Returns the `receives` record for a `received`, or 0. A node takes the messages of one kind in the order of
+ * arrival, and a crash empties its mailbox. So the nth message taken since the crash is the nth that arrived and
+ * found room. */
 static uint32_t arrival_of(const struct steps *s, uint32_t received)
 {
     const struct record *r = step_record(s, received);
@@ -68,7 +73,8 @@ void slice_follow_message(struct slice *k, struct slice_member received)
     add_way(k, arrival_of(k->s, received.record), received.distance);
 }
 
-/* The first message that could have ended the wait. It may also have found the mailbox full before the wait began. */
+/* Adds the first lost or late message that could have ended the wait. It may have been dropped before the wait
+ * began. */
 static void follow_timeout(struct slice *k, const struct executed *step, uint32_t distance)
 {
     name_id node = node_of_client(k->s->p, step->client);

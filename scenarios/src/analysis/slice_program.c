@@ -4,6 +4,9 @@
  *
  * Programs have only structured jumps, so control dependence needs no post-dominators: a step depends on an `if` that
  * encloses it, or that could have left the block.
+ *
+ * A *section* is the code of a custom lock, which runs on behalf of an `acquire` or `release`, its *caller*. Note that
+ * `k` alone is the slice or an instruction, and `step->k` is always the step's instruction.
  */
 #include "model/program/access.h"
 #include "model/program/graph.h"
@@ -84,7 +87,8 @@ static bool leaves_block(const struct model_plan *p, const struct instr *k, stru
     return step_ends_thread(k) || op_of(k)->flow == FLOW_RETURN || step_raises(k);
 }
 
-/* An `if` that looks at no variable only tells the nodes of one program apart. */
+/* Whether the step is a finished `if` that reads a variable. Any other `if` only tells the nodes of one program
+ * apart. */
 static bool is_choice(const struct model_plan *p, const struct executed *step)
 {
     return step_is_if(step->k) && step->next != NULL && uses(p, step->k, NONE32);
@@ -99,7 +103,7 @@ static bool controls(const struct model_plan *p, const struct executed *choice, 
     return false;
 }
 
-/* It asks something, and the program goes on as planned only if the answer is yes. */
+/* Whether the instruction asks something, and the program goes on as planned only if the answer is yes. */
 static bool is_condition(const struct model_plan *p, const struct instr *k)
 {
     if (k->statement != NONE32)
@@ -111,16 +115,17 @@ static bool is_condition(const struct model_plan *p, const struct instr *k)
 /* A request that a custom lock can rest on. */
 static bool is_request(const struct instr *k) { return step_is(k, ON_DATA) || k->op == OP_OPEN; }
 
-/* It only looks at variables, or sets one. */
+/* Whether the instruction only reads or sets variables. */
 static bool is_local(const struct instr *k) { return step_is(k, COMPUTES | TESTS) || op_of(k)->var == VAR_NEXT_ITEM; }
 
 /* --- dependences ----------------------------------------------------------------------------------------- */
 
+/* The step whose dependences are being added. */
 struct following {
     struct slice *k;
     const struct executed *step;
-    uint32_t until, distance; /* for the steps that it depends on */
-    uint32_t earliest;        /* of those, in the same thread */
+    uint32_t until, distance; /* given to each member that is added */
+    uint32_t earliest;        /* the earliest step of the same thread that was added, for follow_time() */
 };
 
 static void depend(struct following *f, uint32_t step)
@@ -144,6 +149,7 @@ static uint32_t fault_on(const struct slice *k, const struct executed *step, uin
     return 0;
 }
 
+/* If the step reads a clock, adds the last fault of each kind that moved it. Only wall clocks jump. */
 static void follow_clock(struct following *f)
 {
     const struct expr_op *op = f->step->k->expr == NONE32 ? NULL : &f->k->s->p->exprs[f->step->k->expr];
@@ -153,6 +159,7 @@ static void follow_clock(struct following *f)
             (void)slice_add_record(f->k, fault_on(f->k, f->step, moves[i], 0, f->step->first), LINK_STATE, f->distance);
 }
 
+/* Data dependence: adds the last assignment since the node's last crash, and the last `if` that skipped a later one. */
 static void follow_variable(void *context, struct var_span read)
 {
     const struct var_ref v = {read.first, read.shared};
@@ -186,7 +193,7 @@ static void follow_variable(void *context, struct var_span read)
         slice_follow_disk(f->k, f->step, v.number, crash, f->distance);
 }
 
-/* Of the steps that a custom lock or a queue's protocol takes for it, a program sees only a failure of the whole. */
+/* Whether `earlier` is internal to a custom lock or a queue's protocol. A program sees only a failure of the whole. */
 static bool is_hidden_from(const struct executed *earlier, const struct executed *step)
 {
     const struct instr *k = earlier->k, *next = earlier->failed ? earlier->next : NULL;
@@ -195,7 +202,8 @@ static bool is_hidden_from(const struct executed *earlier, const struct executed
     return k->step_end != 0 && k->step_end != step->k->step_end && (next == NULL || next->step_end == k->step_end);
 }
 
-/* Returns false if the thread began before any such step. */
+/* Adds the nearest failure, condition or controlling `if`. Returns false if the thread has had none since it
+ * started. */
 static bool follow_control(struct following *f)
 {
     const struct steps *s = f->k->s;
@@ -216,7 +224,7 @@ static bool follow_control(struct following *f)
     return i != 0;
 }
 
-/* `hold` rests on every request of its attempt. */
+/* A custom lock's `hold` depends on every request of the current attempt. */
 static void follow_attempt(struct following *f)
 {
     const struct steps *s = f->k->s;
@@ -239,7 +247,7 @@ static bool gets_grant(const struct model_plan *p, const struct executed *step)
     return (step_is(k, GETS_GRANT) && !step_is(k, OF_NODE)) || (k->statement != NONE32 && statement_claims(p, k));
 }
 
-/* A step after a `release` depends on that too: it runs without the lock. */
+/* Adds the thread's last grant, and any `release` since: after a release, the step runs without the lock. */
 static void follow_grant(struct following *f)
 {
     const struct steps *s = f->k->s;
@@ -254,6 +262,7 @@ static void follow_grant(struct following *f)
     }
 }
 
+/* Adds the longest step since f->earliest, if it took at least SLICE_LONG and a quarter of the time in between. */
 static void follow_time(struct following *f)
 {
     const struct steps *s = f->k->s;
@@ -329,7 +338,7 @@ static bool skips_wanted(const struct model_plan *p, const struct executed *step
     return false;
 }
 
-/* These say nothing of why a thread got no further. */
+/* Whether the instruction says nothing about why a thread got no further. */
 static bool is_bookkeeping(const struct instr *k)
 {
     if (step_is(k, COMPUTES))

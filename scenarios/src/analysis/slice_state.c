@@ -4,6 +4,9 @@
  *
  * The trace has no cause for such a dependence, but it has the event that left the state behind: a grant rests on the
  * end of the grant before, an election on its votes, a read on the write that it saw.
+ *
+ * So each function here searches the trace for such events. slice.h has the overview. A *transfer* is an event that
+ * changes who holds a lock or job (ledger_is_transfer()), and a *look* is what one request read at a server.
  */
 #include <string.h>
 
@@ -26,6 +29,7 @@ static void add_state(struct slice *k, uint32_t record, uint32_t distance)
 
 /* --- grants ---------------------------------------------------------------------------------------------- */
 
+/* Returns the key, row or job that a record is about; TAG_NONE if it names none. */
 static struct value subject(const struct slice *k, const struct record *r)
 {
     if (r->verb != V_ADDS)
@@ -35,8 +39,8 @@ static struct value subject(const struct slice *k, const struct record *r)
 
 static bool same_subject(struct value a, struct value b) { return a.tag == TAG_NONE ? b.tag == TAG_NONE : a.v == b.v; }
 
-/* The service's previous change of the same holder, and any loss of memory in between. The end of a lease also
- * depends on its last renewal. A holder that gave its grant back has closed its part of the story. */
+/* Adds the previous transfer, and any loss of the service's memory since. The end of a lease also depends on its
+ * last renewal. A release by the holder itself is not followed further, unless the slice starts there. */
 static void follow_ledger(struct slice *k, struct slice_member m)
 {
     const struct record *r = step_record(k->s, m.record);
@@ -60,7 +64,7 @@ static void follow_ledger(struct slice *k, struct slice_member m)
         add_state(k, past.transfer, m.distance + (step_record(k->s, past.transfer)->verb == V_ADDS ? SLICE_HOP : 0));
 }
 
-/* Many other holders may have come between the end of a lease and the late act of its holder. */
+/* Adds the expiry of this grant directly, because many other holders may come between it and the holder's late act. */
 static void add_expiry(struct slice *k, struct slice_member m)
 {
     const struct record *grant = step_record(k->s, m.record);
@@ -94,7 +98,7 @@ static void follow_votes(struct slice *k, struct slice_member m)
     }
 }
 
-/* A deadline came when it did because of what happened to its clock, after the first `from` records. */
+/* Adds the faults that moved the clock of a process, and so its deadlines, after the first `from` records. */
 static void follow_clock(struct slice *k, struct slice_member m, const struct process_plan *process, uint32_t from)
 {
     for (uint32_t i = from + 1; i < m.record; i++)
@@ -112,7 +116,7 @@ static void follow_timer(struct slice *k, struct slice_member m)
             follow_clock(k, m, p, r->cause);
 }
 
-/* The same for a statement that compares with `now`. */
+/* Adds the faults of the server's clock if the statement's WHERE uses `now`. */
 static void follow_now(struct slice *k, struct slice_member m, const struct instr *instr)
 {
     const struct model_plan *p = k->s->p;
@@ -126,7 +130,7 @@ static void follow_now(struct slice *k, struct slice_member m, const struct inst
 
 /* --- data ------------------------------------------------------------------------------------------------ */
 
-/* One request's look at a server. */
+/* What one request read at a server. `answer` is NULL for a request without an answer. */
 struct look {
     const struct executed *step;
     uint32_t at;  /* how many records came before it */
@@ -220,7 +224,8 @@ static name_id changed_thing(const struct slice *k, const struct record *r)
     return r->verb == V_SETS || r->verb == V_ADDS ? r->object : r->actor;
 }
 
-/* A waiter compares the rows with its own, as in `where number < mine.number`. That one is not in its way. */
+/* Adds a write that the request saw. If the request still waits, the write is marked as its obstacle, unless it made
+ * the waiter's own row, as in `where number < mine.number`. */
 static void add_source(struct slice *k, const struct look *look, uint32_t record, uint32_t distance)
 {
     uint32_t step = k->s->step_of[record - 1];
@@ -278,7 +283,7 @@ static void follow_sources(struct slice *k, const struct look *look, uint32_t di
     add_missed(k, look, found.hidden, distance);
 }
 
-/* A thread that found nothing, and later finds something, goes by the later answer. */
+/* Whether the same server answered the thread again after the change. The thread then goes by that later answer. */
 static bool reads_again(const struct slice *k, const struct look *look, uint32_t change, uint32_t until)
 {
     for (uint32_t i = change; i <= until && i <= k->end; i++)
@@ -355,7 +360,7 @@ static void follow_data(struct slice *k, struct slice_member m, const struct exe
         follow_now(k, m, step->k);
 }
 
-/* A crash matters by what it loses: data, sessions, and the locks of open transactions. */
+/* Adds what a crash or restore lost: data, sessions, and the locks of open transactions. */
 static void add_losses(struct slice *k, struct slice_member m)
 {
     const struct record *fault = step_record(k->s, m.record);
@@ -439,7 +444,7 @@ void slice_follow_waiting(struct slice *k, struct slice_member m)
             add_state(k, last_role_change(k, step_record(s, i)->object, at), m.distance);
     if (!step_is(instr, ASKS_FOR_GRANT))
         return;
-    /* It asked in vain: another's grant stood in its way, or the job came too late. */
+    /* The step got no grant: another thread held it, or the job came too late. */
     const name_id service = step_server_name(s->p, instr);
     for (uint32_t i = instr->op == OP_CLAIM ? k->end : at; i > 0; i--)
         if (step_record(s, i)->actor == service && ledger_is_transfer(step_record(s, i)->verb) && !is_by(k, i, step)) {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * stall.h - the time in which a run with a served lock or store waited in vain for what a rule or an expectation asks.
+ * stall.h - finds the interval in which a run made no progress, for a failure of liveness.
+ *
+ * It applies only to a *served* lock or store, which nodes of the scenario implement by answering requests. A *stall*
+ * lasts from when a rule or expectation began to wait until it failed. A *miss* is a failed expectation.
  */
 #ifndef FENCEPOST_SCENARIOS_STALL_H
 #define FENCEPOST_SCENARIOS_STALL_H
@@ -13,7 +16,7 @@ struct stall {
 
 struct stall stall_of_violation(const struct run *r, const struct violation *v);
 struct stall stall_of_miss(const struct run *r, const struct miss *m);
-struct stall stall_of_run(const struct run *r); /* all of it, if some kind of request never got a yes */
+struct stall stall_of_run(const struct run *r); /* the whole run, if some kind of request never succeeded */
 
 /* SERVED_KINDS: the event is neither a request nor a reply. */
 static inline enum served_kind served_kind_sent(const struct run *r, const struct record *e)

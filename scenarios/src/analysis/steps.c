@@ -14,7 +14,7 @@
 
 struct thread_seen {
     struct program_place place;
-    uint32_t step; /* under way */
+    uint32_t step; /* the thread's current step; 0: none */
 };
 
 struct recorder {
@@ -22,7 +22,7 @@ struct recorder {
     struct sim *sim;
     struct arena *arena;
     struct thread_seen *thread;
-    uint32_t n_seen; /* records */
+    uint32_t n_seen; /* records that have been assigned to steps */
 };
 
 bool step_value(const struct steps *s, const struct executed *step, uint32_t i, struct value *out)
@@ -33,7 +33,7 @@ bool step_value(const struct steps *s, const struct executed *step, uint32_t i, 
     return true;
 }
 
-/* A replica's main program has the replica's name. */
+/* The verbs of replication are the server's, although a replica's main program has the same name as the replica. */
 uint16_t record_thread(const struct model_plan *p, const struct record *r)
 {
     return r->verb >= V_LOGS && r->verb < V_TAKES_OVER ? NONE16 : doer_named(p, r->actor);
@@ -48,7 +48,7 @@ uint16_t record_client(const struct model_plan *p, const struct record *r)
 
 /* --- records ------------------------------------------------------------------------------------------- */
 
-/* A timer of a server made it, such as the end of a lease or of a row. Its cause only set that timer. */
+/* Whether a server's timer made the record, as at the end of a lease or of a row. Its cause then only set the timer. */
 static bool is_by_timer(const struct steps *s, const struct record *r)
 {
     const struct record *cause = r->cause == 0 ? NULL : step_record(s, r->cause);
@@ -146,7 +146,8 @@ static void keep_values(struct recorder *w, struct executed *step)
     step->values = vars.n > 0 && !w->arena->failed ? first : NONE32;
 }
 
-/* None: it is not a constant, a plain variable or a clock. Reading anything else again could change the run. */
+/* Returns the value of a constant time, a plain variable or a clock; else TAG_NONE. Other reads could change the
+ * run. */
 static struct value operand_value(const struct recorder *w, uint16_t client, const struct expr_op *op)
 {
     if (op->code == EX_CONST && op->tag == TAG_NS)
@@ -158,6 +159,7 @@ static struct value operand_value(const struct recorder *w, uint16_t client, con
     return (struct value){0};
 }
 
+/* Evaluates the postfix condition of an `if` again, to store both sides of each comparison of times. */
 static void keep_compared_times(struct recorder *w, struct executed *step)
 {
     struct value stack[OPERANDS_MAX];
