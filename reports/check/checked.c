@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked.c - see checked.h.
+ * checked.c - the wording of rows, cells, the headline and the fix of `fencepost check`, and its exit status.
+ *
+ *     cell_text()          LOST from 28.1s
+ *     cell_words()         lost update from 28.1s
+ *     checked_headline()   NOT SAFE: one pause of a worker can lose an update.
+ *
+ * A new row needs an entry in row_words[], a new built-in rule in harm_words[], and a new OPEN_BY_ reason in
+ * cell_why(). Loops up to k->n * ROWS visit every cell: i / ROWS is the design, and i % ROWS the row.
+ *
+ * checked.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/check/checked.h"
 
@@ -83,7 +92,8 @@ const char *checked_row_title(const struct checked *k, enum row row)
                                                                                 : row_words[row].title;
 }
 
-/* The last row is for a rule of the file. */
+/* Three wordings for each rule: `word` for a cell of the text table, `harm` as a noun phrase, and `does` to follow
+ * "can". The last row ends the table and stands for all other rules, such as the file's own. */
 static const struct harm_words {
     uint32_t rule;
     const char *word, *harm, *does;
@@ -115,6 +125,7 @@ static const struct harm_words {
     {NONE32, "BROKEN", NULL, NULL},
 };
 
+/* These replace rows of harm_words[] in a design with leaders. */
 static const struct harm_words leaders_words[] = {
     {INV_SINGLE_PRIMARY, "TWO LEADERS", "two leaders", "make two leaders act at once"},
     {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old leader overwrite newer data"},
@@ -177,7 +188,7 @@ static bool is_about_writers(const struct design *d, const struct check_cell *ce
     return cell->rule_bit == RULE_BIT(INV_NO_LOST_UPDATE) || !(d->has_leaders || design_has_holders(d));
 }
 
-/* A stale write that harms no data is an old holder that still works. */
+/* A stale write that harms no data also counts as an overlap: it only shows that an old holder still works. */
 bool cell_is_overlap(const struct design *d, const struct check_cell *cell)
 {
     return !is_about_writers(d, cell) && cell->rule_bit & (OVERLAP_RULES | RULE_BIT(INV_NO_STALE_WRITE));
@@ -215,7 +226,7 @@ bool checked_row_is_redundant(const struct checked *k, enum row row)
     return true;
 }
 
-/* To about three digits: 2ms, 28.1s, 4m5s, 2h11m. */
+/* Rounds to about three digits: 2ms, 28.1s, 4m5s, 2h11m. */
 struct text length_text(ns length)
 {
     ns tenths = (length + 50 * NS_PER_MS) / (100 * NS_PER_MS);
@@ -231,7 +242,7 @@ struct text length_text(ns length)
 
 bool cell_is_partial(const struct check_cell *cell)
 {
-    if (cell->sample.is_real) /* the whole answer says so */
+    if (cell->sample.is_real) /* the answer for real programs already says that it is a sample */
         return false;
     if (cell->lengths.all.most == 0)
         return cell->kind == CELL_HARM && cell->lengths.for_good && !cell->lengths.least_proved;
@@ -252,7 +263,7 @@ bool cell_has_shortest_cut(const struct design *d, enum row row)
            !cell->sample.is_real && !cell_is_redundant(d, row);
 }
 
-/* Adds the lengths to t. */
+/* Appends the harmful fault lengths to t, as in " from 28.1s" or " 2s to 5s". A * marks bounds that are not proved. */
 static struct text harm_text(struct text t, const struct check_cell *cell, enum brevity brevity)
 {
     if (brevity == CELLS_WITHOUT_LENGTHS)
@@ -393,7 +404,7 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
     for (const struct design *d = k->design; d < k->design + k->n && cell->why == OPEN_BY_ENDLESS; d++)
         if (d->cell[ROW_NONE].rule_bit == ERRORS_WANTED)
             return "the run without faults ends with an error";
-    if (cell->why == OPEN_BY_WORK && k->o->work != 100) /* percent */
+    if (cell->why == OPEN_BY_WORK && k->o->work != 100) /* --work is stored in percent */
         return "there are too many runs to try with this --work; raise it, or bound the faults with `may ... up to`";
     return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
 }
@@ -442,7 +453,7 @@ static uint32_t count_worst(const struct checked *k, enum finding_kind kind)
     return n;
 }
 
-static bool leaves_out(const struct design *d) { return d->cell[ROW_NONE].said; }
+static bool is_limited_by_may_lines(const struct design *d) { return d->cell[ROW_NONE].said; }
 
 bool checked_lacks_takeover(const struct checked *k)
 {
@@ -478,24 +489,26 @@ struct text checked_harms(const struct checked *k)
         last = words_of(d, cell)->word;
         rules |= cell->rule_bit;
     }
-    return PHRASE("[?{}]", k->o->verbose || (rules & (rules - 1)) != 0, t); /* else the first line has said it */
+    /* The headline already explains a single kind of harm. */
+    return PHRASE("[?{}]", k->o->verbose || (rules & (rules - 1)) != 0, t);
 }
 
-/* The shortest length up to which all undecided rows were searched; 0: there is none. */
+/* The fault length up to which every undecided row is known to be harmless; 0: there is none to report. */
 static ns harmless_up_to(const struct design *d)
 {
     ns least = NS_NEVER;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].lengths.harmless_up_to < least)
             least = d->cell[row].lengths.harmless_up_to;
-    return least >= d->cell[design_worst_row(d)].lengths.bound ? 0 : least; /* then only other start times are left */
+    /* If all lengths were searched, only other start times are undecided, so no length is reported. */
+    return least >= d->cell[design_worst_row(d)].lengths.bound ? 0 : least;
 }
 
 static void add_safe_line(struct text *t, const struct checked *k, const struct check_cell *worst)
 {
     bool partly = false, compared = true;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
-        partly |= leaves_out(d);
+        partly |= is_limited_by_may_lines(d);
         compared &= d->cell[ROW_NONE].design.compared;
     }
     SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
@@ -509,7 +522,8 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
         result_scope(k->design[k->shown].judge)->has_peers);
 }
 
-/* The samples with several faults can find harm that needs only one. */
+/* The subject of "... can lose an update". The samples of ROW_SEVERAL can find harm that needs only one fault, or
+ * none. */
 static const char *cause_of(enum row row, const struct check_cell *cell)
 {
     if (cell->has_skew && cell->faults == 0)
@@ -593,7 +607,7 @@ struct text checked_choice(const struct checked *k)
     for (uint32_t i = 0; i < k->n; i++)
         if (design_worst_single(&k->design[i]) < CELL_HALF_DONE) {
             SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, checked_design_title(k, i));
-            partly |= leaves_out(&k->design[i]);
+            partly |= is_limited_by_may_lines(&k->design[i]);
             two |= design_worst_single(&k->design[i]) == CELL_TWO_HOLDERS;
             named++;
         }
@@ -619,8 +633,8 @@ struct text fix_outcome(const struct checked *k)
         SAY(&t, "It is the best of the known edits, but not enough: {} can still {}.", cause_of(ROW_SEVERAL, several),
             cell_harm_phrase(d, several));
     else
-        SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.", leaves_out(d),
-            open.n > 0 || design_gap(d) != GAP_NONE);
+        SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.",
+            is_limited_by_may_lines(d), open.n > 0 || design_gap(d) != GAP_NONE);
     SAY(&t, "[ These can still leave work half done: {}.]", rows_of(d, CELL_HALF_DONE));
     const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
     SAY(&t, "[? [?Undecided: {}|Some faults are undecided].][ But {}.]", open.n > 0, in_full, &open, checked_gap(d));

@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_cost.c - why a search used up its work: the loop that makes most events, and a line that would help.
+ * checked_cost.c - advice for a search that ran out of budget: which loop makes most events, and which edit would help.
  *
- * A fault can begin and end in each round of a loop. So the work grows with the square of the rounds, and a loop that
- * is ten times slower saves far more than nine tenths of it.
+ *     Most events come from line 12, which repeats every 100ms. `retry 1s` on its lock or queue would make the
+ *     search much shorter.
+ *
+ * A fault can begin and end in each round of a loop, so the cost grows with the square of the rounds. We replay the
+ * fault-free run, find the source line that repeats most, and suggest a period about SLOWER times as long. A `retry`
+ * option is suggested only after a replay has shown that it more than halves the rounds.
+ *
+ * checked.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <stdlib.h>
 
@@ -14,7 +20,7 @@
 
 #define SLOWER 10
 #define ROUNDS_LEAST 4
-#define ACTORS 256 /* that are told apart */
+#define ACTORS 256 /* slots of the hash table for each actor's latest event */
 
 struct loop {
     uint32_t line, rounds;
@@ -23,12 +29,14 @@ struct loop {
     uint32_t counted_line; /* of the file's `repeat N` around it; 0: it is in none */
 };
 
-/* Its rounds are the records that are like its first. A protocol may send several requests in a row in one round. */
+/* Measures how a line repeats. Its rounds are its events with the same verb as the first. Gaps of up to 2 *
+ * `exchange` do not count for the period, because a protocol may send several requests in a row. */
 static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line, ns exchange)
 {
     struct loop loop = {.line = line};
     const struct record *first = NULL, *last[ACTORS] = {0};
-    uint32_t lead = 0; /* the period is the gap that wins a majority vote, because a last round can be short */
+    /* The period is chosen among the gaps by Boyer-Moore majority vote, because a last round can be short. */
+    uint32_t lead = 0;
     for (const struct record *r = trace; r < trace + n; r++) {
         first = first == NULL && r->line == line ? r : first;
         if (first == NULL || r->line != line || r->verb != first->verb)
@@ -45,7 +53,7 @@ static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line
     return loop;
 }
 
-/* Such a line repeats as often as its messages come, so the user cannot slow it down. */
+/* A `receive` without a timeout repeats as often as its messages come, so the user cannot slow it down. */
 static bool line_receives(const struct model_plan *p, uint32_t line)
 {
     for (uint32_t pc = 0; pc < p->n_code; pc++)
@@ -73,7 +81,7 @@ static uint32_t counted_line_around(const struct model_plan *p, uint32_t pc)
     return 0;
 }
 
-/* Of the run without faults. Line 0: nothing repeats there. */
+/* The loop with most rounds in the fault-free run. Its line is 0 if nothing repeats. */
 static struct loop busiest_loop(const struct design *d)
 {
     struct loop best = {0}, best_own = {0};
@@ -104,7 +112,7 @@ static struct loop busiest_loop(const struct design *d)
     return best;
 }
 
-/* Whether some lock or queue of the file takes this option, and polls less with it. */
+/* Whether a lock or queue of the file accepts `retry VALUE`, and the rounds then fall below half. */
 static bool retry_helps(const struct design *d, struct loop loop, const char *value)
 {
     static struct diags diags;
@@ -140,7 +148,7 @@ static const char *fault_of(enum row row)
     }
 }
 
-/* The roundest length that is no longer. */
+/* Rounds down to a multiple of the largest unit that fits. */
 static ns round_down(ns length)
 {
     static const ns units[] = {3600 * NS_PER_S, 60 * NS_PER_S, 10 * NS_PER_S, NS_PER_S, 100 * NS_PER_MS, NS_PER_MS, 1};
@@ -150,7 +158,8 @@ static ns round_down(ns length)
     return length / *unit * *unit;
 }
 
-/* Then half of its longest fault may be shorter than its lease. */
+/* Whether a `may` line already limits a fault's length. Halving that limit could make faults shorter than the lease,
+ * so it is not suggested. */
 static bool bounds_its_faults(const struct design *d)
 {
     const struct compiled *c = d->c;

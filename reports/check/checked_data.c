@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * checked_data.c - the answer of `fencepost check` for programs: as JSON, or as JUnit XML.
+ *
+ * The JSON is one object: {"file", "answer", "status", "designs": [{"name", "cells": [...], ...}], "fix"}. Released
+ * fields and values must keep working. In JUnit, each cell that was searched is one test, called a "point".
+ *
+ * checked.h defines the terms, and reports/text/json.h the JSON_ macros.
  */
 #include "reports/check/checked.h"
 
@@ -202,7 +207,7 @@ void checked_json(struct text *t, const struct checked *k)
     text_add(t, "}\n");
 }
 
-/* A test for each cell. A design that breaks as its case predicts has none that fails. */
+/* Adds the test for one cell. If a design breaks as its case predicts, all its tests pass. */
 static void add_point(struct test_points *points, const struct checked *k, uint32_t i, enum row row)
 {
     const struct design *d = &k->design[i];
@@ -228,7 +233,7 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
     text_done(&points->body, &again);
 }
 
-/* A design can fail, or be undecided, although none of its cells does. */
+/* Adds a failing test for a design that fails or is undecided although none of its cells shows that. */
 static void add_requirements_point(struct test_points *points, const struct checked *k, uint32_t i)
 {
     const struct design *d = &k->design[i];

@@ -1,13 +1,26 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_doubts.c - what follows "SAFE, if", and the lines with which a file forbids or confirms it.
+ * checked_doubts.c - the conditions of the verdict "SAFE, if ...", and advice on how to settle each.
+ *
+ * A doubt is an assumption, or a behaviour of which only the user knows whether it is acceptable. The user can forbid
+ * the behaviour with a requirement, or confirm it with an `ignore rule` line:
+ *
+ *     doubt_text()      "charge" may happen again after a restart
+ *     how_to_forbid()   If all starts serve one request, add the line `always: expect effect "charge" at most once`.
+ *
+ * A new doubt needs a branch in doubt_text(). If it is below NAMED_DOUBTS, it also needs a branch in how_to_forbid()
+ * and an entry in is_right[]. The last `return` of both functions is for DOUBT_DEADLOCK.
+ *
+ * "Calm" means fault-free; checked.h defines the other terms. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 
-/* The place of this subject that a run without faults changes. NULL: it is not doubtful. */
+/* An entry of subject i in the fault-free result, if possible one that the run changed. NULL: the subject has no
+ * entry, or is not doubtful. */
 static const struct result_entry *repeated_place(const struct design *d, uint32_t i)
 {
     const struct result *calm = result_without_faults(d->judge);
@@ -27,7 +40,7 @@ static struct text repeats_text(const struct design *d)
 {
     struct text t = {0};
     struct subject subject;
-    for (uint32_t i = result_subjects(d->judge); i-- > 0;) { /* side effects come first */
+    for (uint32_t i = result_subjects(d->judge); i-- > 0;) { /* backwards, to name side effects first */
         result_subject(d->judge, i, &subject);
         if (!subject_is_doubtful(d, &subject))
             continue;
@@ -71,6 +84,7 @@ static struct text work_text(const struct design *d, uint32_t subject)
                   (const char *)s.text);
 }
 
+/* Each entry of all->skipped is 1 + the index of a subject, and 0 ends the list. */
 static struct text skipped_text(const struct design *d, const struct endings *all)
 {
     struct text others = {0};
@@ -81,6 +95,7 @@ static struct text skipped_text(const struct design *d, const struct endings *al
                   work_text(d, all->skipped[0] - 1), others);
 }
 
+/* `late` has bit i % 64 set for each subject i that happened late. */
 static struct text late_text(const struct design *d, uint64_t late)
 {
     struct text names = {0};
@@ -190,7 +205,7 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
 struct text doubts_text(const struct design *d)
 {
     struct text t = {0};
-    for (uint32_t i = DOUBTS; i-- > 0;) /* the rarer ones first */
+    for (uint32_t i = DOUBTS; i-- > 0;) /* backwards, to name the rarer doubts first */
         if (design_doubts(d) >> i & 1)
             SAY(&t, "[?, and if ]{}", t.n > 0, doubt_text(d, i));
     return t;
@@ -235,6 +250,8 @@ struct text repeat_without_faults(const struct design *d)
                   d->c->sim.names->text[effect.owner], times);
 }
 
+/* A scenario line that limits a repeated change to what one start of a worker does; empty if there is no such
+ * change. */
 static struct text line_against_repeats(const struct design *d)
 {
     const struct result_entry *e = NULL;

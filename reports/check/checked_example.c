@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_example.c - what the run of a cell shows beyond the name of its rule.
+ * checked_example.c - describes the counterexample of a cell, below the headline of `fencepost check`.
+ *
+ * A cell keeps the fault lines of its counterexample, but no trace. So the functions here replay those lines, and print
+ * the faults and the conflicting events (reports/verdict/key_events.h), followed by notes:
+ *
+ *      1.000s  fault: w1 pauses for 20s
+ *     12.008s  db accepts the write of w2 (token 2)
+ *     22.005s  violation of no-stale-write: db accepts the write of w1 (token 1), which is older
+ *
+ * In a struct cell_run, `harm` and `lesser` are indexes into the run's violations, or NONE32. checked.h defines the
+ * terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -15,7 +25,8 @@
 
 #define FAULTS_SHOWN 6
 
-/* For half-done work whose fault is a crash for good. */
+/* Says whether a restart repairs half-done work, by a replay in which a permanent crash lasts 1s. Empty if the fault
+ * is not a crash. */
 static struct text after_restart(const struct design *d, const struct check_cell *cell, const struct cell_run *shown)
 {
     struct check_cell restarted = *cell;
@@ -48,7 +59,8 @@ static uint32_t rule_shown(const struct check_cell *cell, const struct cell_run 
     return broken == NONE32 ? RULE_ALWAYS : x->r->violation[broken].invariant;
 }
 
-/* An event does not say in which order things come after its fault. */
+/* Whether the fault's event conveys the whole fault line. An event cannot show that the line also reorders messages
+ * or timers. */
 static bool event_shows(const struct cell_run *x, const struct check_cell *cell, uint32_t line)
 {
     const uint32_t fault = fault_of_line(x, cell, line);
@@ -70,7 +82,7 @@ static void add_events(struct text *t, const struct checked *k, const struct des
             SAY(t, "  {:shown} (this line is added to the file)\n", (const char *)cell->line[i]);
     if (n > faults && rule < RULES) {
         event[n - 1].words = PHRASE("violation of {}: {}", rule_of(&x->c->model, rule)->name, event[n - 1].words);
-    } else if (n > faults) { /* the story names the line */
+    } else if (n > faults) { /* an `always` line or an error: cell_story() gives the line number */
         text_done(t, &event[n - 1].words);
         event[n - 1].words = cell_story(k, d, cell);
     }

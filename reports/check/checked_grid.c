@@ -4,6 +4,8 @@
  *
  * Plain text has to fit on a screen. So without -v, the kinds of fault that are safe in every design share one row, and
  * the cells get shorter if the designs then fit side by side. Designs that still do not fit go into a further table.
+ *
+ * lay_out() makes these choices, and checked_grid() prints. checked.h shows a table and defines the terms.
  */
 #include <string.h>
 
@@ -14,16 +16,17 @@
 
 #define TITLE_WIDTH 29
 #define COLUMN_GAP 2
-#define HEADING ROWS /* in place of a row */
+#define HEADING ROWS /* the row number that stands for the heading */
 
 struct grid {
     const struct checked *k;
     bool is_markdown;
     enum brevity brevity;
-    uint32_t rows;   /* that are printed, a bit each */
-    uint32_t merged; /* the rows that the last of them stands for */
+    uint32_t rows;   /* bit set of the rows to print */
+    uint32_t merged; /* bit set of the safe rows that are printed as one */
 };
 
+/* The highest row in `merged` is printed for all of them. */
 static bool stands_for_merged(const struct grid *g, enum row row) { return row != HEADING && g->merged >> row == 1; }
 
 static struct text shown_cell(const struct design *d, enum row row, enum brevity brevity)
@@ -111,7 +114,7 @@ static void add_row(struct text *t, const struct grid *g, enum row row, uint32_t
     SAY(t, "[? \\|]\n", g->is_markdown);
 }
 
-/* The end of the designs that fit beside this one. */
+/* Returns the index after the last design that fits into a table starting at `first`. At least one always fits. */
 static uint32_t designs_that_fit(const struct grid *g, uint32_t first)
 {
     const size_t columns = front_columns(1) > 0 ? front_columns(1) : WRAP_PIPE;
@@ -165,7 +168,7 @@ void checked_grid(struct text *t, const struct checked *k, uint32_t rows)
         for (uint32_t i = 0; g.is_markdown && i <= k->n + 1; i++)
             text_add(t, i <= k->n ? "|---" : "|---|\n");
         for (uint32_t row = 0; row < ROWS; row++) {
-            if (row == ROW_OWN_FAULTS && g.merged != 0) /* below the kinds that have a row of their own */
+            if (row == ROW_OWN_FAULTS && g.merged != 0) /* the merged row comes last among the single faults */
                 add_row(t, &g, lowest_bit(g.merged & g.rows), first, end);
             if ((g.rows & ~g.merged) >> row & 1)
                 add_row(t, &g, row, first, end);

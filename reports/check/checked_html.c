@@ -2,7 +2,11 @@
  *
  * checked_html.c - the table of `fencepost check` as HTML, for its page, the lessons and the playground.
  *
- * A cell has a sign, words, and a strip that stands for the lengths of its fault, from none to the longest of the row.
+ * A cell has a symbol, words, and a "strip": a horizontal bar whose axis is the fault's length, from 0 to the longest
+ * in the row. Coloured parts are laid over the bar. Their classes in check.css are `harm`, `two` (an overlap, a
+ * harmless split-brain or half-done work), `open` (unknown) and `none` (not tried).
+ *
+ * checked.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/check/checked.h"
 
@@ -13,7 +17,7 @@
 #include "reports/text/template.h"
 
 #define STRIP_PARTS 1000
-#define STRIP_LEAST 20 /* a narrow window must still be seen */
+#define STRIP_LEAST 20 /* the minimum width of a part, in thousandths, so that it stays visible */
 
 const struct cell_look cell_looks[] = {[CELL_ABSENT] = {"none", "&ndash;"},    [CELL_SKIPPED] = {"none", "&ndash;"},
                                        [CELL_NOT_TRIED] = {"none", "&ndash;"}, [CELL_TAKEOVER] = {"takeover", ""},
@@ -21,7 +25,7 @@ const struct cell_look cell_looks[] = {[CELL_ABSENT] = {"none", "&ndash;"},    [
                                        [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},
                                        [CELL_HARM] = {"harm", "&#10007;"}};
 
-/* A design that breaks with no fault survives none. */
+/* A row that was skipped because the design breaks without faults is shown as harm. */
 enum finding_kind cell_shown_as(const struct design *d, enum row row)
 {
     return d->cell[row].kind == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->cell[row].kind;
@@ -37,6 +41,7 @@ static ns row_bound(const struct checked *k, enum row row)
     return most;
 }
 
+/* Colours the lengths from..to on a strip that spans 0..whole. Harm is drawn even if it has only one length. */
 static void add_part(struct text *t, const char *class, ns from, ns to, ns whole)
 {
     ns unit = whole / STRIP_PARTS + 1, left = from / unit, width = to / unit - left;
@@ -115,7 +120,7 @@ static bool takeovers_are_alike(const struct checked *k)
     return alike;
 }
 
-/* Its faults are the columns, so that it is low enough for a worksheet. */
+/* The table is transposed, with faults as columns, so that it fits on a worksheet. */
 void checked_blank_html(struct text *t, const struct checked *k)
 {
     text_add(t,

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
  * checked_notes.c - the notes below the table of `fencepost check`.
+ *
+ * A note explains a word in the table, or a limit of the search:
+ *
+ *     overlap: an old holder still works, as every lease allows, but does no harm.
+ *
+ * collect() fills one text for each value of enum table_note, and leaves it empty if the note does not apply. The notes
+ * are printed in the order of that enum. checked.h defines the terms. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include <string.h>
 
@@ -38,7 +46,8 @@ static struct text harmless_runs(const struct design *d)
                   sampled > 0, sampled);
 }
 
-/* whys: a bit for each reason that has been given already. */
+/* Writes the notes that explain the cells. `whys` has a bit for each enum open_because that the headline has given
+ * already. */
 static void explain_cells(const struct checked *k, uint32_t whys, enum brevity brevity, struct text note[NOTES])
 {
     bool unproved = false, said = false, has_skew = false, holders = false, leaders = false, writers = false,

@@ -1,7 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_requirements.c - each requirement as a sentence in the file's own names and values, so that a wrong guess is
- * plain to see.
+ * checked_requirements.c - words each requirement of a design as a sentence.
+ *
+ * `check` infers requirements that the file does not state. The sentences use the file's own names and values, so that
+ * the user notices a wrong inference. The wording depends on the requirement's topic:
+ *
+ *     TOPIC_RULE   no old holder of leader overwrites newer data (no-stale-write)
+ *     TOPIC_DATA   db/balance ends as 110 or 120, as without faults
+ *     TOPIC_LINE   "charge" happens at most once (line 14)
+ *
+ * In a struct times, `most` is NONE32 if there is no upper bound. checked.h defines the terms. The template syntax of
+ * SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -27,7 +36,7 @@ const char *requirement_state_word(enum requirement_state state)
     return state == REQUIREMENT_NOT_BROKEN ? "not violated" : requirement_state_name[state];
 }
 
-/* The other rules keep the sentence of `fencepost list rules`. */
+/* A rule without an entry uses its sentence from `fencepost list rules`. */
 static const char *const rule_sentence[INVARIANTS] = {
     [INV_NO_STALE_WRITE] = "no old holder[ of {name:shown}] overwrites newer data",
     [INV_NO_LOST_UPDATE] = "no update is lost between a read and its write",
@@ -60,7 +69,8 @@ static struct text bound_text(const struct compiled *c, name_id effect, struct t
                   times.most == NONE32, times.least < times.most, count == 1, count);
 }
 
-/* Of a line that only says how often one side effect happens. NONE16: it is another line. */
+/* If the line only bounds how often one side effect happens, returns that effect and sets *times. Else returns
+ * NONE16. */
 static name_id effect_of_line(const struct compiled *c, uint32_t line, struct times *times)
 {
     const struct model_plan *p = &c->model;
@@ -91,7 +101,7 @@ static struct text line_text(const struct design *d, uint32_t line)
     for (uint32_t i = 0, rounds = 0; i < c->n_expectations; i++) {
         if (c->expectations[i].line != line || ++rounds < 2)
             continue;
-        size_t length; /* no single round of a `for` stands for the line */
+        size_t length; /* a `for` made several expectations of this line, so quote its source */
         struct text written = {0};
         const char *source = scenario_line(d->written, line, &length);
         text_bytes(&written, source + strspn(source, " \t"), length - strspn(source, " \t"));
@@ -108,7 +118,7 @@ static struct text line_text(const struct design *d, uint32_t line)
                   expired == NONE16 ? NULL : c->sim.names->text[expired], l->text);
 }
 
-/* What the lines in this state say together of how often a side effect happens. */
+/* Intersects the bounds that the file's lines put on a side effect. Only requirements in `state` count. */
 static struct times stated_times(const struct design *d, const char *name, enum requirement_state state)
 {
     struct times all = {0, NONE32}, times;
@@ -133,7 +143,7 @@ static bool is_about_an_effect(const struct requirement *r)
     return r->sentence == NULL && r->name != NULL && (is_once_by_key(r) || r->topic == TOPIC_EFFECT);
 }
 
-/* Whether both effect-once and the comparison watch this side effect, and have come to the same. */
+/* Whether both effect-once and the comparison of results cover this side effect, and reached the same state. */
 static bool is_judged_twice(const struct design *d, const struct requirement *r)
 {
     for (const struct requirement *other = d->answer->requirements.row; other < LIST_END(&d->answer->requirements);
@@ -143,7 +153,9 @@ static bool is_judged_twice(const struct design *d, const struct requirement *r)
     return false;
 }
 
-/* Of the two, the comparison says more where they hold, and effect-once says how they break. */
+/* Three requirements can cover one side effect: a line of the file, the rule effect-once, and the comparison of
+ * results. The line is preferred. Of the other two, we keep effect-once if they are violated, and else the
+ * comparison, because each then says more. */
 bool requirement_is_redundant(const struct design *d, const struct requirement *r)
 {
     if (!is_about_an_effect(r))

@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
  * checked_scope.c - what the answer of `fencepost check` does not cover: data, side effects, faults and takeovers.
+ *
+ * The limits appear in three places:
+ *
+ *     checked_gap()             after "UNDECIDED: no harm was found, but"
+ *     checked_unjudged_data()   at the end of a SAFE headline, as in "The file ignores `db/log`."
+ *     checked_scope_notes()     below the table, as in "Not tried: a restore from a backup."
+ *
+ * The last two sort the names of uncompared data into the lists of a struct names_left. checked.h defines the terms.
+ * The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -49,10 +58,13 @@ struct text checked_gap(const struct design *d)
 
 enum { EXPIRING = LEFT_REASONS, JOB_ENDS, REASONS, AFTER_TAKEOVER = REASONS, IN_FIRST_LINE, LISTS };
 
+/* Comma-separated names of what the comparison of results leaves out. Below REASONS there is a list for each reason:
+ * the LEFT_ values and two more. AFTER_TAKEOVER has what a takeover changes, and IN_FIRST_LINE what the headline
+ * must name. */
 struct names_left {
     struct text list[LISTS];
     uint32_t n[LISTS];
-    bool has_state; /* a server that a restore or a lost disk could set back */
+    bool has_state; /* there is a server that a restore or a lost disk could set back */
     bool may_stall, switches_off, draws;
 };
 
@@ -76,7 +88,7 @@ static bool loops_without_deadline(const struct model_plan *p)
     return false;
 }
 
-/* Whether "SAFE, if" names it already. */
+/* Whether the condition after "SAFE, if" already names this subject. */
 static bool is_doubted(const struct design *d, uint32_t subject)
 {
     for (uint32_t i = 0; i < d->answer->unjudged.n; i++)
@@ -111,7 +123,8 @@ static void add_design(struct names_left *left, const struct design *d)
     left->may_stall |= loops_without_deadline(&d->c->model);
 }
 
-/* Whoever writes a `check` step may take it for the only one, and the model is then safer than the code. */
+/* Warns that lease-check guards every step. A user who writes a `check` step may think that it is the only check,
+ * and the model is then safer than the real code. */
 static struct text checks_at_every_step(const struct design *d)
 {
     const struct model_plan *p = &d->c->model;
@@ -171,7 +184,8 @@ struct text checked_locked_out(const struct design *d)
         (const char *)x.store, (const char *)x.writer);
 }
 
-/* See fuzz/check/keepalive.c. */
+/* The first range of fault lengths that a harmless cell skipped (fuzz/check/keepalive.c). `most` is 0 if there is
+ * none. */
 static struct lengths untried_lengths(const struct checked *k)
 {
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
@@ -205,7 +219,8 @@ static bool has_faster_drift(const struct checked *k)
     return is_faster;
 }
 
-/* A design with harm has no gap, because nobody looks for one. */
+/* Gaps are not computed for a design with harm. So this replays the design to find what GAP_FULL_MAILBOX would
+ * report. */
 static struct text dropped_without_faults(const struct design *d)
 {
     struct run *r = d->c->model.n_sends == 0 ? NULL : REPLAY(CASE_COMPILED(d->c));

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_takeover.c - the remarks "But ..." behind a first line that found no harm: a takeover that did not happen.
+ * checked_takeover.c - warns, at the end of the headline, that a design without harm does not fail over.
+ *
+ * A design can avoid harm merely because nobody replaces a failed lock holder or primary. The headline then gets a
+ * remark such as "But nobody takes over from a holder that is gone."
+ *
+ * The remarks come from the rows that measure takeovers and outages. There, `takeover.took` is 0 if no other worker
+ * asks, and NS_NEVER if the wait never ends. ROW_AFTER_CRASH, _CUT and _HANG must be consecutive. checked.h defines the
+ * terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
@@ -44,7 +51,7 @@ static uint16_t promoted_replica(const struct run *r)
     return promoted == NONE16 ? NONE16 : replica_named(&r->model, promoted);
 }
 
-/* False: nobody is promoted in the run of this cell. */
+/* Explains an endless outage in which a standby was promoted. Returns false, and adds nothing, if none was promoted. */
 static bool add_stuck_primary(struct text *t, const struct design *d, enum row row)
 {
     struct cell_run x = design_replay(d, &d->cell[row]);

@@ -1,7 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_unjudged.c - the writes and side effects that nothing judges, the line that judges each, and the line that
- * waives it.
+ * checked_unjudged.c - words and advice for the writes and side effects that no requirement covers (DOUBT_UNJUDGED).
+ *
+ * The verdict is then conditional. For the first ADVISED_MAX subjects, the advice offers a scenario line that checks
+ * the subject, and a line that waives it:
+ *
+ *     SAFE, if nothing relies on whether "mail" happens. ...
+ *     To judge ..., add the line `at end: expect effect "mail" at least once`.
+ *     If it does not matter, confirm that with the line `ignore ...`.
+ *
+ * A "condition" here is an expression in the scenario language, which the user pastes after `expect`. It is empty if
+ * none is known. checked.h defines the other terms. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include <string.h>
 
@@ -60,8 +70,8 @@ struct value value_in_result(const struct result *r, struct result_place place)
                                       : result_value(r, place);
 }
 
-/* "It has changed" would hold with one of two deposits. So it asks for the value that each order of the workers gives,
- * if there is one. */
+/* A condition that the value has changed would hold even if one of two deposits were skipped. So this asks for the
+ * full value if all orders of the workers agree on it. */
 struct text nothing_was_skipped(const struct design *d)
 {
     const struct model_plan *p = &d->c->model;
@@ -88,7 +98,7 @@ struct text nothing_was_skipped(const struct design *d)
                   result_value_text(p, place, x.a));
 }
 
-/* The condition that the usual work was done, by the first place that a run without faults changes. */
+/* A condition that the normal work was done. It tests the first place that the fault-free run changes. */
 static struct text work_was_done(const struct design *d)
 {
     struct text t = {0};
@@ -101,8 +111,8 @@ static struct text work_was_done(const struct design *d)
     return t;
 }
 
-/* What only a fault leads to should happen exactly if the usual work was not done. That is a guess, so it is offered as
- * an example. */
+/* Advice for a subject that only changes after a fault. We guess that it should change exactly if the normal work
+ * was not done, and offer that only as an example. */
 static struct text advice_for_fault(const struct design *d, const struct uncompared *u, const struct subject *s)
 {
     const struct model_plan *p = &d->c->model;
@@ -120,7 +130,7 @@ static struct text advice_for_fault(const struct design *d, const struct uncompa
         (const char *)s->text, happened, work_was_done(d));
 }
 
-/* What the run without faults makes true, and one missing change makes false. Empty: no such condition is known. */
+/* A condition that is true after the fault-free run, and false if one change is missing. */
 static struct text judging_condition(const struct model_plan *p, const struct uncompared *u, const struct subject *s,
                                      struct subject_change change)
 {
@@ -140,7 +150,8 @@ static struct text judging_condition(const struct model_plan *p, const struct un
     return has_changed(p, x);
 }
 
-/* No value of such a place is right or wrong, so the data has to move to where it is compared. */
+/* Advice for data that counts as part of a lock or job. No value is right or wrong there, so the user must move the
+ * data to a place that is compared. */
 static struct text advice_for_grant(const struct subject *s)
 {
     const char *name = s->text;
