@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
  * check_command.c - `fencepost check`: is the design safe, against which faults, and what is the smallest fix?
+ *
+ * This file validates the options and drives the output. One scenario goes to check_one(), which uses
+ * reports/check/checked.h; that header defines designs, rows and cells. Several files or a folder go to check_many(),
+ * which uses reports/survey/survey.h.
+ *
+ * During the search, a terminal gets a preview on standard error. It is erased with ANSI escapes before each update,
+ * and before the answer goes to standard output.
  */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -14,19 +21,20 @@
 #include "reports/text/wrap.h"
 #include "scenarios/src/files/encoding.h"
 
-/* What the terminal shows. */
+/* The state of the preview: how many cells were known, how many screen lines it takes, and whether it shows harm. */
 struct showing {
     uint32_t cells, lines;
     bool harm;
 };
 
+/* Moves the cursor up over the preview, and clears the rest of the screen. */
 static void erase_rows(struct showing *c, struct text *t)
 {
     SAY(t, "[?\033\\[{}A\033\\[J]", c->lines > 0, c->lines);
     c->lines = 0;
 }
 
-/* The terminal itself wraps a long command. */
+/* Counts the lines that t takes on the screen, including those that the terminal wraps, such as a long command. */
 static uint32_t screen_lines(const struct text *t, size_t columns)
 {
     uint32_t lines = 0;
@@ -40,7 +48,7 @@ static uint32_t screen_lines(const struct text *t, size_t columns)
     return lines;
 }
 
-/* A terminal shows the rows that are known, and an example as soon as there is harm. The answer takes their place. */
+/* The progress callback. The preview has the rows that are known, or a counterexample as soon as there is harm. */
 static void show_rows(struct checked *k)
 {
     struct showing *c = k->context;
@@ -85,7 +93,8 @@ static int write_pages(const struct checked *k)
     return status;
 }
 
-/* The user's file with the fix, in its own encoding. The new case says what it was checked for. */
+/* Writes the file of --fix: a copy of the user's file, in the same encoding, with a new case. A comment on that case
+ * says what the fix achieves. */
 static int write_fix(const struct checked *k)
 {
     static struct diags diags;
@@ -114,7 +123,7 @@ static void say_page(struct text *t, const struct options *o, int status)
         o->output);
 }
 
-/* Then its first line scrolls away. */
+/* If so, the headline scrolls away, and the verdicts are repeated at the end. */
 static bool is_longer_than_screen(const struct text *t)
 {
     enum { SCREEN_LINES = 24 };
@@ -158,7 +167,7 @@ static int answer(struct checked *k)
     return status != STATUS_GOOD ? status : checked_status(k);
 }
 
-/* An empty report is no XML. */
+/* Prints a JUnit report for a file with errors, because empty output is not valid XML. */
 static int report_wrong_file(const char *path)
 {
     struct test_points points = {.format = FORMAT_JUNIT};

@@ -2,6 +2,10 @@
  *
  * fuzz_reach.c - what a search that found nothing has reached: how many runs changed the leader or holder, how many
  * decided something, and which lines never ran. If no run had a failover, "nothing found" says little.
+ *
+ * The search has counted these in s->covered. A "handover" is a change of leader, primary or holder. The text goes to
+ * reports/search/answer.h, which shows an example. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include <stdlib.h>
 
@@ -34,7 +38,9 @@ static struct unrun lines_never_run(const struct search *s, unsigned parts)
         if (p->code[pc].line > last)
             last = p->code[pc].line;
     struct unrun unrun = {calloc(last + 1, sizeof *unrun.line), 0};
-    uint32_t *state = unrun.line; /* by line. The list never grows beyond the line that is being read */
+    /* One array serves first for the flags of each line, and then for the result. That is safe because the result is
+     * always written below the line being read. */
+    uint32_t *state = unrun.line;
     for (uint32_t pc = 0; pc < p->n_code && state != NULL; pc++) {
         const struct instr *k = &p->code[pc];
         if (!is_users_step(k))
@@ -59,7 +65,8 @@ static const char *handover_words(const struct model_plan *p)
     return p->n_locks > 0 ? "lock changed hands" : "holder changed";
 }
 
-/* Without `lead`, a first decision by another node is the sign that the proposer has changed. */
+/* In a protocol without `lead`, the sign of a failover is that the first node to decide is not `calm_decider`, the
+ * first in the fault-free run. */
 static bool counts_other_deciders(const struct search *s)
 {
     return s->sp->c.model.leadership == 0 && s->sp->calm_decider != NONE16;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * grade_command.h - what `run --grade` lends to `check` and `coverage`, so that their overview agrees with it.
+ * grade_command.h - lets `check` and `coverage` call the grader of `run --grade`, so that their overview of students'
+ * solutions gives the same grades.
  */
 #ifndef FENCEPOST_REPORTS_GRADE_COMMAND_H
 #define FENCEPOST_REPORTS_GRADE_COMMAND_H
@@ -14,8 +15,8 @@
 #define HAS_FOLDERS true
 #endif
 
-/* Says which lesson the file is, or NULL, and grades it as grade_lesson() does. With a NULL l, it goes by the file's
- * name, and gives no grade. Returns a status. */
+/* Sets *lesson to the name of the lesson that the file solves, or to NULL, and grades it as grade_lesson() does. If
+ * l is NULL, only the file's name is used, and there is no grade. Returns an exit status. */
 int grade_if_lesson(const char *path, const struct loaded *l, const char **lesson, struct graded *g);
 
 #endif

@@ -57,7 +57,7 @@ static int compare(const struct loaded *l, uint32_t i, struct ending was, struct
     return STATUS_FAILED;
 }
 
-/* l becomes the upgraded file. */
+/* Plays each case before and after the edits, and compares the runs. Afterwards l holds the upgraded text. */
 static int check_cases(struct loaded *l, const struct text_edits *edits)
 {
     uint32_t n = scenario_cases(l->scenario);
@@ -82,7 +82,7 @@ static int check_cases(struct loaded *l, const struct text_edits *edits)
     return status;
 }
 
-/* No edits: the file is of language 2. */
+/* Computes and verifies the edits. There are none if the file is already in language 2. */
 static int find_edits(const char *path, const struct options *o, struct text_edits *edits)
 {
     static struct diags diags;
@@ -108,7 +108,8 @@ static int find_edits(const char *path, const struct options *o, struct text_edi
     return status;
 }
 
-/* 0, or errno. A rename would replace a file that its owner has made read-only. */
+/* Returns 0 or an errno. It checks the permissions itself, because the final rename would replace even a read-only
+ * file. */
 static int rewrite(const char *path, const struct text_edits *edits)
 {
     struct stat st;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * word_classes.c - see word_classes.h.
+ * word_classes.c - extracts the words for word_classes.h from the language's table of words.
  *
- * A row of the table is read by its syntax, where the language has small letters and a placeholder has capitals. The
- * row's name counts only if it stands there: `request timeout` names a default, and no file says it.
+ * Each row of that table has a syntax, such as `at TIME:`. Its lower-case words are keywords, and its upper-case words
+ * are placeholders. The row's name is a keyword only if it occurs in the syntax: `request timeout` is the name of a
+ * default, and never appears in a file.
  */
 #include "reports/cli/editors/word_classes.h"
 
@@ -24,7 +25,7 @@ struct word_set {
     char word[CLASS_WORDS_MAX][WORD_BYTES];
 };
 
-/* English that stands in a syntax. The longer comes first. */
+/* English phrases in a syntax, which are not keywords. A phrase must come before its own prefix. */
 static const char *const prose[] = {"below it parameters and actions", "below it"};
 
 static void set_add(struct word_set *set, const char *word, size_t n)
@@ -64,8 +65,8 @@ static void add_syntax(struct word_set *set, const struct word *w)
     }
 }
 
-/* No syntax has the values `me`, `true`, `false` and `boottime`. Sentences and examples mention them, and the parser
- * tells them from English and from names. */
+/* No syntax contains the values `me`, `true`, `false` and `boottime`. So we scan a row's description and example for
+ * words that the parser reserves. */
 static void add_reserved(struct word_set *set, const char *text)
 {
     while (*text != '\0') {
@@ -78,7 +79,7 @@ static void add_reserved(struct word_set *set, const char *text)
     }
 }
 
-/* The most special class of a row's name. */
+/* The most specific class of a row's name. */
 static enum word_class class_of(const struct word *w)
 {
     switch (w->group) {
