@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * coverage.c - plays a set of scenarios and counts what each case reaches. See coverage.h.
+ *
+ * covered_play() loads each file and plays each case once. For a run it counts the "situations" that occurred
+ * (scenarios/src/history/situations.h), and which of the file's own safeguards were on. Unless `situations_only` is
+ * set, protocol_add() also counts what the built-in safeguards did. A run belongs to the file that was added last.
+ *
+ * The functions that return bool return false if memory runs out.
  */
 #include "reports/counts/coverage.h"
 
@@ -92,6 +98,8 @@ static int play_file(struct covered *c, const char *root, const char *path, cons
     return status;
 }
 
+/* A file with errors ends the loop, except for `situations` or with an overview table. Errors that the table has
+ * already reported are not printed again. */
 int covered_play(struct covered *c, const struct options *o)
 {
     int status = folder_take(&c->names, "index.html") ? STATUS_GOOD : front_no_memory();

@@ -7,7 +7,7 @@
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 
-enum { SHOWN = 3 }; /* scenarios of a safeguard; the rest are folded */
+enum { SHOWN = 3 }; /* scenarios listed for each safeguard; the rest are under "More" */
 
 static void put_link(struct text *t, const struct covered *c, const char *page, const char *words)
 {

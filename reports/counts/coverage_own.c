@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * coverage_own.c - coverage of the gates that files declare themselves.
+ * coverage_own.c - coverage of the safeguards ("gates") that scenario files declare themselves.
  *
- * Such a gate has no conditions to count. So this counts the cases that have it on and off, and how many of them fail.
+ * Unlike a built-in gate, such a gate has no conditions to count. So we count the cases that have it on and off:
+ *
+ *     saved-vote of election.fence: on in 1 case (0 failing), off in 2 cases (2 failing)
+ *
+ * In a bit set of gates, a file's own gate i has the bit GATES + i. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/counts/coverage.h"
 #include "reports/text/json.h"

@@ -13,7 +13,7 @@ struct covered;
 struct matrix_cell {
     uint32_t cases;
     uint32_t run; /* the example: the first of those cases, as an index into covered.run */
-    ns at;        /* when it got there */
+    ns at;        /* the time at which that run reached the cell */
 };
 
 void matrix_legend(struct text *t); /* what the colours mean */
