@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_fix.c - what a coverage page says about the fix: a better case of the file, or else the edits of `check`.
+ *
+ * fix_in_brief() is shown beside a harmful run, as in "The fix: with store-token", and fix_in_full() below the program.
+ * If r->cure is &r->fix, the changes are the edits of `check`. Otherwise they are found by comparing the two cases:
+ * their safeguards, and the lines that only one has. A "filter" is the `[today]` that limits a line to some cases.
+ *
+ * design_report.h defines the other terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -39,7 +45,8 @@ static bool line_reads(const struct scenario *s, uint32_t line, const char *word
     return same;
 }
 
-/* The nth line with some words in the copy is the nth in the file. A new line counts as the one above it. */
+/* Maps a line number of the fixed copy to the user's file. The nth line with a given text in the copy is the nth
+ * such line in the file. A line that the fix added maps to the line above it. */
 static uint32_t users_line(const struct checked *k, uint32_t line)
 {
     uint32_t found = 0;
@@ -133,7 +140,8 @@ static struct text changed_lines(const struct design_report *r, uint32_t most)
     return t;
 }
 
-/* Whether the better case differs by more than its safeguards, whose descriptions say it better than their lines. */
+/* Whether the two cases differ in filtered lines. If they differ only in safeguards, the descriptions of those are
+ * clearer than their lines. */
 static bool has_lines_of_its_own(const struct design_report *r)
 {
     bool any = false;

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_grid.c - the requirements of a design by kinds of fault, as HTML.
+ *
+ * A list words the requirements as R1, R2, and so on. The table below it has a column for each, and a row for each kind
+ * of fault. A cell shows a tick (holds), a cross (violated) or a question mark (undecided). The data comes from
+ * fuzz/coverage/requirement_grid.h.
+ *
+ * design_report.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "model/program/summary.h"
 #include "model/tables/statement.h"
@@ -49,7 +55,8 @@ static const char *state_of(const struct graded_requirement *one)
     return one->r.state == REQUIREMENT_HOLDS ? "holds" : "undecided";
 }
 
-/* A queue hands the job of a failed worker to another. Elsewhere, the result is judged without that worker. */
+/* Whether the requirement also accepts the result without a worker that failed. With a queue it does not, because
+ * another worker gets the job. */
 static bool excuses_failed_workers(const struct design *d, const struct requirement *r)
 {
     const struct model_plan *p = &d->c->model;

@@ -1,6 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_lcov.c - tracefiles for lcov: of what ran in a design, what its tests reach, and where a fault does harm.
+ *
+ * The scenario is the source file. The three kinds of tracefile use lcov's tests and branches differently:
+ *
+ *                                a test (TN) is    a branch is
+ *     design_tracefile()         a kind of fault   a side of an `if`
+ *     design_tests_tracefile()   all the tests     an outcome
+ *     design_harm_tracefile()    a design          a kind of fault; taken if the design survives it at that line
+ *
+ * In lcov's format, SF names the source, "DA:line,count" is a line, and "BRDA:line,block,branch,count" is a branch,
+ * with "-" if it was not evaluated. LF, LH, BRF and BRH count the lines and branches found and hit.
+ *
+ * design_report.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -34,7 +46,7 @@ static void add_source(struct text *t, const char *path)
 
 /* --- what ran ---------------------------------------------------------------------------------------------------- */
 
-/* row ROWS: of all rows. */
+/* Counts the runs of a row that reached the probe. If row is ROWS, it counts those of all rows. */
 static uint32_t runs_reaching(const struct line_coverage *c, enum row row, enum probe probe, uint32_t line)
 {
     uint32_t n = 0;
@@ -132,7 +144,7 @@ void design_tests_tracefile(struct text *t, const struct checked *k, const struc
 
 /* --- where a fault does harm ------------------------------------------------------------------------------------- */
 
-/* If the run without faults was not searched, no line is known to have been left out. */
+/* Whether the fault-free run was searched. If not, we cannot say that any line never ran. */
 static bool has_run(const struct design *d)
 {
     return d->known >> ROW_NONE & 1 && d->cell[ROW_NONE].kind != CELL_UNDECIDED;

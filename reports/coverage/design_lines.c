@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_lines.c - the programs of a design as HTML: what it takes to run each line, and the outcomes of each.
+ *
+ * Each source line becomes a <div class="step">, with a "choice" for each outcome, such as "succeeds" or "refused".
+ * Choice N is the radio button "cN", and it opens the panel "pN". The panel must be a later sibling of its line,
+ * because the CSS rule in design_page.c selects it in that way.
+ *
+ * design_page.h describes the page, and design_report.h defines the terms. The template syntax of SAY() and PHRASE() is
+ * in reports/text/template.h.
  */
 #include <string.h>
 
@@ -18,7 +25,7 @@ struct listing {
     const struct covered_design *c;
     const struct line_coverage *lines;
     struct design_page *page;
-    const struct covered_outcome *worst; /* it is chosen at first; may be NULL */
+    const struct covered_outcome *worst; /* selected when the page opens; may be NULL */
 };
 
 static size_t indent_of(struct text *code) { return strspn(text_c(code), " \t"); }
@@ -94,7 +101,7 @@ static void add_bar(struct text *t, const struct outcome_coverage *all)
     text_add(t, "</div>\n");
 }
 
-/* The steps, the lines that they are indented under, and the lines that continue them. */
+/* The steps, their enclosing lines (found by the backward pass), and their continuation lines (the forward pass). */
 static struct line_set lines_to_show(const struct listing *l)
 {
     const struct line_set *steps = &l->lines->all.at[PROBE_LINE];

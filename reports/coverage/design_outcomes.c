@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_outcomes.c - the outcomes of a design's lines in words, and the faults of the file that test nothing.
+ *
+ * design_outcomes_text() prints a checklist for the terminal, in which [x] means tested:
+ *
+ *     13  write db/report me
+ *           [x] succeeds
+ *           [ ] runs after the lease has ended        hint: a worker pauses
+ *               HARM: it can let an old holder overwrite newer data
+ *
+ * A new outcome needs a case in outcome_text(), and may have a shorter form in outcome_label(). An outcome's `row` is
+ * the kind of fault that reaches it, or ROWS if no run is known. design_report.h defines the terms. The template syntax
+ * of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -13,7 +24,7 @@
 
 #define HAS_CONSEQUENCE (CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE)
 
-/* For a message, a lock or a job. */
+/* Whether the line only waits for a message, a lock or a job. */
 static bool only_waits(const struct model_plan *p, uint32_t line)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
@@ -119,7 +130,7 @@ struct text outcome_harm(const struct covered_design *c, const struct covered_ou
 {
     if (!one->does_harm)
         return (struct text){0};
-    if (one->at.outcome == OUTCOME_REPEATS && one->faults.rule_bit != 0) /* the harm would only repeat the outcome */
+    if (one->at.outcome == OUTCOME_REPEATS && one->faults.rule_bit != 0) /* the usual phrase would say the same twice */
         return PHRASE("violate {:shown}", cell_rule_name(c->d, &one->faults));
     return cell_harm_phrase(c->d, &one->faults);
 }
@@ -141,7 +152,8 @@ struct text outcome_hint(const struct covered_design *c, const struct covered_ou
                   fault_kinds_text(c->d, one->row, &one->faults));
 }
 
-/* Harm comes before half-done work, then what the file's own faults show, and then what the verdict names. */
+/* Ranks harmful outcomes. Harm outranks half-done work. In a tie we prefer an outcome whose harm a test shows, and
+ * then one with the verdict's rule. */
 static uint32_t weight_of(const struct covered_outcome *one, rule_set of_verdict)
 {
     return 4U * one->faults.kind + 2U * (one->harmful_test.kind != CELL_ABSENT) + (one->faults.rule_bit == of_verdict);
@@ -219,7 +231,7 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     else
         SAY(t, "    \\[ \\] {:<37}  hint: {}\n", outcome_text(c, one), outcome_hint(c, one));
     text_style(t, STYLE_BAD);
-    if (one->does_harm) /* a hint has named the faults already */
+    if (one->does_harm) /* for an untested outcome, the hint has already named the faults */
         SAY(t, "        HARM: it can {}[?{}]\n", outcome_harm(c, one), one->tests > 0, outcome_cause(c, one));
     text_style(t, STYLE_PLAIN);
     SAY(t, "[?[{}\n]]", k->o->verbose, test_lines(&one->faults, "          " PASTED));

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_page.c - the page of one file: the coverage of its designs, the table of `check`, and their runs.
+ *
+ * write_page() writes the pages of the runs, the tracefiles, and then the page itself. For `check -o` (table_first),
+ * the table comes first. For `coverage`, the shown design's program comes first, and the table is in a collapsed
+ * section (FOLD). The body is built before the head, because the head needs a CSS selector for each radio button.
+ *
+ * A page's name must end in ".html". design_report.h lists the files and defines the terms. The template syntax of
+ * SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -13,7 +20,7 @@
 
 #define FOLD "<details class=\"fold\"><summary><h2>{}</h2></summary>\n"
 
-/* It frees `more`, which goes into the head. */
+/* `more` goes into the <head>, and is freed. */
 static void begin_page(struct text *t, const char *title, struct text more)
 {
     html_head(t, title);
@@ -50,7 +57,7 @@ static int write_for_lcov(const struct checked *k, uint32_t i, const char *page,
     return status;
 }
 
-/* It frees both texts. */
+/* Writes a tracefile and its .txt file, unless the tracefile is empty. Frees both texts. */
 static int write_with_words(const struct checked *k, uint32_t i, const char *page, const char *kind, struct text *info,
                             struct text words)
 {
@@ -127,7 +134,8 @@ static struct text verdict_html(const struct covered_design *c)
     return PHRASE("[?The design has an error|Undecided: it is not proved safe].", kind == DESIGN_ERROR);
 }
 
-/* The words of `check` have the conditions of a verdict. Only a harmful outcome can take their place. */
+/* The headline of `check` has the conditions of the verdict. It is left out only if the table above has it, or if a
+ * harmful outcome already shows that the design is unsafe. */
 static void put_shown_design(struct text *t, struct design_page *p)
 {
     const struct checked *k = p->k;
@@ -228,7 +236,7 @@ int design_report_write(const struct design_report *r, const char *name, const s
     return write_page((struct design_page){.k = r->k, .report = r, .footer = footer}, name, NULL);
 }
 
-/* Whoever comes from the table of many files has seen the answer of `check` already. */
+/* The coverage comes first here too, because the overview has already given the answer of `check`. */
 int design_report_write_row(const struct design_report *r, const char *name, const char *back)
 {
     return write_page((struct design_page){.k = r->k, .report = r}, name, back);

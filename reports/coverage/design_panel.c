@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_panel.c - what a coverage page shows of the chosen outcome: its hint, its run, its test line, and the fix.
+ *
+ * A panel reads like this:
+ *
+ *     Line 13 runs after the lease has ended
+ *     Hint: a worker pauses.   > Show the test line   > Show the run
+ *
+ * Finding the fault is the student's exercise, so the test line is in a collapsed <details> ("on request").
+ * design_page.h describes the page, and design_report.h defines the terms. The template syntax of SAY() and PHRASE() is
+ * in reports/text/template.h.
  */
 #include <string.h>
 
@@ -8,7 +17,7 @@
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 
-/* It frees the lines. */
+/* Escapes the lines for a <pre>, and frees them. */
 static struct text lines_html(struct text lines)
 {
     struct text t = {0};
@@ -26,7 +35,8 @@ static struct text link_to(const struct drawn_run *run)
     return run == NULL ? PHRASE("") : PHRASE("<a href=\"{:link}\">Step through it</a>", &run->link);
 }
 
-/* Its tick box swaps the picture for that of the same faults with the fix. */
+/* Adds the picture of a run, followed by the HTML `beside`. For the shown design it adds the fix, with a checkbox
+ * that switches to a picture of the same faults with the fix. */
 static void add_run_and_fix(struct text *t, struct design_page *p, const struct covered_design *c,
                             const struct check_cell *faults, struct text beside)
 {

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * design_runs.c - the runs of a coverage page: it chooses their faults, writes their pages, and draws them.
+ *
+ * design_write_cells() writes a step-by-step page for the cells of the table of `check`. design_draw() does so for the
+ * run of a panel, and caches its picture. A safe cell has no counterexample to show. So it "borrows" the fault that
+ * breaks another design in the same row, and the reader sees both designs under the same fault.
+ *
+ * design_report.h defines the terms.
  */
 #include <string.h>
 
@@ -22,7 +28,8 @@ static bool all_struck(const struct run *r)
     return all;
 }
 
-/* The cell with the fault that is best to show. */
+/* A copy of the cell for display. If it has a fault in `by_line.latest`, that replaces its faults; its timing lines
+ * stay. */
 static struct check_cell shown_fault(const struct check_cell *cell)
 {
     struct check_cell shown = *cell;
@@ -33,7 +40,8 @@ static struct check_cell shown_fault(const struct check_cell *cell)
     return shown;
 }
 
-/* What these faults do to a design that its table calls harmless. CELL_ABSENT: they do not fit it. */
+/* Replays the faults in a design that should survive them. Returns CELL_ABSENT if the run does harm or is undecided,
+ * or if some fault is never injected. */
 static enum finding_kind outcome_of(const struct design *d, const struct check_cell *faults)
 {
     struct cell_run x = design_replay(d, faults);
@@ -43,7 +51,7 @@ static enum finding_kind outcome_of(const struct design *d, const struct check_c
     return kind;
 }
 
-/* The headline can name another run than the table has for that kind of fault. */
+/* The faults to draw for a row. The headline's counterexample is preferred, and it can differ from that of the cell. */
 static struct check_cell pictured_fault(const struct checked *k, const struct design *d, enum row row)
 {
     const struct design_verdict example = checked_verdict(k);
@@ -51,7 +59,8 @@ static struct check_cell pictured_fault(const struct checked *k, const struct de
     return row == ROW_OWN_FAULTS ? *cell : shown_fault(cell);
 }
 
-/* A design that survives gets the very fault that breaks another, if it can. NULL: it cannot. */
+/* If d survives this row, finds a design that does not, copies its faults to *faults, and returns it; else NULL.
+ * With same_outcome, the replay in d must give the same result as d's cell. */
 static const struct design *borrow(const struct checked *k, const struct design *d, enum row row, bool same_outcome,
                                    struct check_cell *faults)
 {
@@ -68,7 +77,7 @@ static const struct design *borrow(const struct checked *k, const struct design 
     return NULL;
 }
 
-/* The fault that is drawn on the page: that of the headline, unless only another one breaks this design. */
+/* The row to draw: that of the headline, unless this design did not try it, or only other rows break it. */
 static enum row pictured_row(const struct checked *k, const struct design *d)
 {
     const enum row row = checked_verdict(k).row;
@@ -111,7 +120,7 @@ struct text design_example(const struct checked *k, const struct design *d, stru
     return heading;
 }
 
-/* The page has the styles of its pictures once. */
+/* Adds the SVG without its styles, which the page's head has once for all pictures. */
 static void add_picture(struct text *t, const struct run *r, int width)
 {
     struct text svg = {0};
@@ -136,7 +145,8 @@ static void add_sentence(struct text *t, const struct cell_run *x, const struct 
     }
 }
 
-/* It frees the name. drawn: gets the picture, or NULL. False: nothing was written. */
+/* Replays the faults and writes the run's page `name`, which it frees. If `drawn` is not NULL, it gets the link and
+ * the pictures. Returns whether the page was written. */
 static bool write_run(struct design_page *p, const struct design *d, const struct check_cell *faults, struct text name,
                       struct drawn_run *drawn)
 {
@@ -204,7 +214,7 @@ const struct drawn_run *design_draw_fixed(struct design_page *p, const struct ch
 {
     const struct covered_design *cure = p->report->cure;
     struct check_cell lines = *faults;
-    if (faults->own_faults) { /* as lines, another design can get them too */
+    if (faults->own_faults) { /* turn the case's faults into lines, which another design can replay */
         struct design_tests tests = design_tests(&p->k->design[p->k->shown], faults->own_case);
         lines = tests.n > 0 && tests.run[0].first->test == 0 ? tests.run[0].faults : (struct check_cell){0};
         arena_free(&tests.lines.arena);
