@@ -1,8 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_cause.c - the sentences about the decisive step, in the file's own words for messages and variables.
+ * explain_cause.c - words the "decisive step" of a failure: the event at which a protocol went wrong.
  *
- * They say "although" and "after", and claim only what the run, or the re-run with a safeguard, shows.
+ * scenarios/src/analysis/decisive.c finds that step and its kind. tell_cause() has a sentence for each kind, in the
+ * file's own names. For DECISIVE_LOST:
+ *
+ *     n3 sent "vote" (term=1) to n2 at 1.503s, although it had sent "vote" (term=1) to n1 at 1.002s. Its crash at
+ *     1.003s lost my.voted = n1, which line 20 had set and no `save` had kept.
+ *
+ * A "cure" is a safeguard with which a re-run holds, and its "departure" is an event that the safeguard changes. The
+ * sentences say "although" and "after", and claim only what the run or that re-run shows.
+ *
+ * Records (events) and steps are numbered from 1, and 0 means none. A struct telling is the text being built
+ * (explain.h). The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/explain/explain_part.h"
 #include "reports/page/knowledge.h"
@@ -17,20 +27,20 @@ static const struct record *record_at(const struct telling *k, uint32_t record)
     return step_record(&k->x->steps, record);
 }
 
-/* `"vote" (term 1)` */
+/* `"vote" (term=1)` */
 static struct text message_words(const struct telling *k, uint32_t sent)
 {
     const struct model_plan *p = k->x->steps.p;
     return PHRASE("{value}[ ({})]", p->sim, record_at(k, sent), message_fields(p, record_at(k, sent)));
 }
 
-/* `"vote" (term 1) from n2` */
+/* `"vote" (term=1) from n2` */
 static struct text arrival_words(const struct telling *k, uint32_t sent)
 {
     return PHRASE("{} from {actor}", &k->x->c->sim, record_at(k, sent), message_words(k, sent));
 }
 
-/* `sent "vote" (term 1) to n2 at 1.503s`, or with `had` before it. */
+/* `sent "vote" (term=1) to n2 at 1.503s`, optionally with `had` before it. */
 static struct text deed_words(const struct telling *k, uint32_t record, bool had)
 {
     const struct sim_plan *plan = &k->x->c->sim;
@@ -88,7 +98,7 @@ static void add_loss(struct telling *k, struct text *t, const struct decisive *d
     SAY(t, ", which line {} had set", step->k->line);
     if (slice_crash_takes_disk(s, record_at(k, d->crash)))
         text_add(t, ", together with its disk");
-    else if (!page_hides_fix(k->file->scenario)) /* in a lesson, the student is to find this step */
+    else if (!page_hides_fix(k->file->scenario)) /* in a lesson, this would give away the fix */
         text_add(t, " and no `save` had kept");
 }
 

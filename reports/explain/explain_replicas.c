@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
  * explain_replicas.c - which writes were lost, which replica lacked what, and why there were two primaries.
+ *
+ * This is the part of `fencepost explain` for replicated servers. It only words the facts in a struct failover
+ * (scenarios/src/analysis/failover.h):
+ *
+ *     lost     an acknowledged write is gone: "... was acknowledged by db.1 at 1.002s. db.2 never had it."
+ *     missed   a replica, the "lacker", served a request without an earlier write or grant
+ *     two      "db.1 and db.2 were both primaries from 5.000s on."
+ *
+ * The "turn" is the event that left the write behind, such as a promotion. A struct telling is the text being built
+ * (explain.h). The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/explain/explain_part.h"
 #include "reports/text/json.h"
@@ -61,7 +71,7 @@ void tell_failover_cause(struct text *t, const struct explanation *x)
         SAY(t, ": {:name} did not have {}", f->p->sim, failover_name(f, f->missed.lacker), missed_words(f));
 }
 
-/* --- the part ---------------------------------------------------------------------------------------------- */
+/* --- the section about replicas ---------------------------------------------------------------------------- */
 
 static void tell_lost_write(struct telling *k, const struct replica_write *w)
 {
@@ -82,6 +92,7 @@ static const struct record *configured(const struct failover *f, uint32_t replic
     return NULL;
 }
 
+/* Says which standbys had a copy when the write was confirmed, or why the primary waited for none. */
 static void tell_waiting(struct telling *k, const struct replica_write *w, const char *which)
 {
     const struct failover *f = &k->x->failover;

@@ -1,6 +1,21 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_slice.c - "What led to it": each told member of the slice as a line, with a remark on its part in the story.
+ * explain_slice.c - words the section "What led to it" of `fencepost explain`.
+ *
+ * The input is a backward slice of the run: the events and steps on which the failure depends
+ * (scenarios/src/analysis/slice.h). Each member is a "link" of the "chain" k->x->link[], and is `told` if it was chosen
+ * for display. A link has a record (an event), a step (an executed instruction), or both. These are numbered from 1,
+ * and 0 means none. tell_chain() skips redundant links, and makes a struct told (explain.h) of each other link:
+ *
+ *     event    what happened        leader ends the expired lease of w1 (token 1)
+ *     words    remarks on it        no renewal came after 3.002s
+ *     source   its line, if the event hides something that matters, such as a condition
+ *
+ * To add a remark, write a _words() function that returns an empty text where it does not apply, and call it in
+ * tell_event() or tell_step(). An instruction whose `origin` is not 0 was expanded from a protocol, and a link with why
+ * <= LINK_CONFLICT is the violation or the event that conflicts with it.
+ *
+ * The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -35,27 +50,28 @@ static const char *step_text(struct telling *k, const struct instr *instr)
     return compiled_step_text(k->x->c, instr, &k->arena);
 }
 
-static bool is_worked_out(const struct model_plan *p, uint32_t expr)
+static bool is_computed_expr(const struct model_plan *p, uint32_t expr)
 {
     return expr != NONE32 && (p->exprs[expr].code != EX_CONST || p->exprs[expr + 1].code != EX_END);
 }
 
-/* An event does not show a statement's condition, or how its values were worked out. */
+/* Whether the step's source should be shown. An event does not show a statement's condition, or how its values were
+ * computed. */
 static bool event_hides_text(const struct model_plan *p, const struct instr *k)
 {
     if (k->op == OP_WRITE)
         return k->flags & (WRITE_IF_UNCHANGED | WRITE_TOKEN_EXPR) ||
-               (is_worked_out(p, k->expr) && p->exprs[k->expr].code != EX_ME);
+               (is_computed_expr(p, k->expr) && p->exprs[k->expr].code != EX_ME);
     if (k->op == OP_DECIDE)
-        return is_worked_out(p, k->expr) || is_worked_out(p, k->token_expr);
+        return is_computed_expr(p, k->expr) || is_computed_expr(p, k->token_expr);
     if (step_is_keyed_effect(k))
-        return is_worked_out(p, k->expr) && k->for_var == NONE16 &&
+        return is_computed_expr(p, k->expr) && k->for_var == NONE16 &&
                (p->exprs[k->expr].code != EX_VAR || p->exprs[k->expr + 1].code != EX_END);
     if (!step_is(k, ON_ROW))
         return k->op == OP_HOLD || k->op == OP_SAVE;
     const struct statement_plan *statement = &p->statements[k->statement];
     for (uint32_t i = 0; i < statement->sets.n; i++)
-        if (is_worked_out(p, p->sets[statement->sets.first + i].expr))
+        if (is_computed_expr(p, p->sets[statement->sets.first + i].expr))
             return true;
     return statement->script || statement->where != NONE32 || statement->value != NONE32 || reads_for_update(k) ||
            k->op == OP_ERASE ||
@@ -63,8 +79,9 @@ static bool event_hides_text(const struct model_plan *p, const struct instr *k)
                                    (k->origin == 0 && k->row == NONE16)));
 }
 
-/* A row's lock and its uncommitted change add nothing to the change itself, if that is shown and follows at once. Nor
- * does the commit of a statement that is in no transaction of the user's. */
+/* Whether a brief explanation can skip this link. It skips the locking of a row and an uncommitted change, if the
+ * committed change is shown and follows at once. It also skips the commit of a statement outside the user's
+ * transactions. */
 static bool only_prepares_change(const struct telling *k, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record);
@@ -82,7 +99,7 @@ static bool only_prepares_change(const struct telling *k, const struct chain_lin
     return false;
 }
 
-/* Each text is shown once, at its first event. */
+/* "line 12: write db/x n + 1". Each source line is shown only at its first event. */
 static struct text source_words(struct telling *k, const struct chain_link *link)
 {
     const struct executed *step = step_of(k, link);
@@ -108,7 +125,7 @@ static struct text source_words(struct telling *k, const struct chain_link *link
 
 /* --- remarks ------------------------------------------------------------------------------------------ */
 
-/* Whether a thread of this node is meant: w1, or w1.keeper. */
+/* Whether the thread belongs to the node, as w1 and w1.keeper belong to w1. */
 static bool is_of_node(const struct telling *k, name_id thread, name_id node)
 {
     const char *a = line_name(&k->x->c->sim, thread), *b = line_name(&k->x->c->sim, node);
@@ -128,7 +145,8 @@ static bool jumped_past(const struct telling *k, const struct record *r, const s
     return false;
 }
 
-/* Why the session behind a lease ended. NULL: this event is not its end, or its ttl ran out. */
+/* If r ends the session behind the lease that `end` ends, returns the reason. NULL: it does not, or the session's
+ * ttl ran out. */
 static const char *session_end(struct telling *k, const struct record *r, const struct record *end)
 {
     static const char *const reasons[SESSION_WORDS] = {
@@ -143,8 +161,8 @@ static const char *session_end(struct telling *k, const struct record *r, const 
     return NULL;
 }
 
-/* A lease ends because nobody lengthened it: what was tried, as far as the trace knows. */
-static void add_waiting(struct telling *k, struct text *t, uint32_t record)
+/* Says why the lease expired at this record: its session ended, a clock jumped, or no renewal came. */
+static void add_expiry_reason(struct telling *k, struct text *t, uint32_t record)
 {
     const struct record *end = record_of(k, record);
     const struct record *extended = record_of(k, ledger_before(k->x->steps.record, record).renewal);
@@ -173,7 +191,7 @@ static struct text column_words(const struct telling *k, name_id cell, struct va
     return PHRASE("{}={}", strrchr(line_name(&k->x->c->sim, cell), '.') + 1, rounded_value(&k->x->c->sim, value));
 }
 
-/* The trace does not say what was in the row. */
+/* The columns that a read saw and the program used. They come from the recorded step, because the trace lacks them. */
 static struct text row_seen(const struct telling *k, const struct executed *read)
 {
     const struct model_plan *p = k->x->steps.p;
@@ -188,7 +206,8 @@ static struct text row_seen(const struct telling *k, const struct executed *read
     return t;
 }
 
-/* The text that this `sets` replaces, if another thread wrote it, and the statement has no condition on that column. */
+/* " (it was X)", if this `sets` replaces a string that another thread wrote, and the statement has no condition on
+ * that column. */
 static struct text overwritten_words(const struct telling *k, uint32_t record)
 {
     const struct steps *s = &k->x->steps;
@@ -249,7 +268,8 @@ static struct text answer_words(const struct telling *k, const struct chain_link
     return PHRASE("{object} [sees {}|sees {value}|sees token {mark}|finds the row]", plan, r, row_seen(k, step));
 }
 
-/* The trace begins with the server and the holder. If another thread asked, that is easy to overlook. */
+/* A server's event names the server and the holder. This remark says who sent the request if that was another node,
+ * or what a request found. */
 static struct text actor_words(const struct telling *k, const struct chain_link *link)
 {
     const struct model_plan *p = k->x->steps.p;
@@ -346,7 +366,7 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     return PHRASE("");
 }
 
-/* The polls between a request for a lock and its outcome are not told one by one. */
+/* Counts the polls of a request for a lock, which are not listed one by one. */
 static struct text polls_words(const struct telling *k, const struct chain_link *link)
 {
     uint32_t n = record_of(k, link->record)->verb == V_ASKS && link->step != 0 ? count_events(k, link->step, V_ASKS)
@@ -417,6 +437,7 @@ static struct text told_fault_line(const struct telling *k, uint32_t line)
     return PHRASE("[?the fault in ]{}", strstr(text_c(&where), "fault") == NULL, where);
 }
 
+/* The remark on the event's role, such as "the violation", and for a fault the line that caused it. */
 static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record);
@@ -437,7 +458,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
              !lease_shortened(k->x->run, r))
         text_add(t, "the last renewal");
     else if (r->verb == V_EXPIRES)
-        add_waiting(k, t, link->record);
+        add_expiry_reason(k, t, link->record);
     else if (r->verb == V_CHECKS && !gate_on(&k->x->c->model, GATE_LEASE_CHECK))
         text_add(t, "check skipped: lease-check is off");
     else if (r->verb == V_FAILED && link->step != 0 && step_of(k, link)->k->op == OP_CHECK)
@@ -462,7 +483,7 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     const struct record *r = record_of(k, link->record);
     struct text mark = {0};
     row->at = r->at;
-    if (r->verb == V_BREAKS) /* its actor may be a bystander */
+    if (r->verb == V_BREAKS) /* the event's actor may have nothing to do with the rule */
         SAY(&row->event, "the rule {object} breaks", &k->x->c->sim, r);
     else if (r->verb == V_REQUIRES && link->step != 0)
         SAY(&row->event, "{actor} finds `{:shown}` {value}", &k->x->c->sim, r, step_text(k, step_of(k, link)->k));
@@ -507,12 +528,13 @@ static struct text entries_words(const struct steps *s, const struct executed *s
 
 static struct text comparison_words(const struct sim_plan *plan, const struct value side[2])
 {
-    if (side[0].v != side[1].v && side[0].v / NS_PER_MS == side[1].v / NS_PER_MS) /* the last digits decide */
+    /* rounding would hide the difference */
+    if (side[0].v != side[1].v && side[0].v / NS_PER_MS == side[1].v / NS_PER_MS)
         return PHRASE("it compares {} with {}", plan, side[0], side[1]);
     return PHRASE("it compares {} with {}", rounded_value(plan, side[0]), rounded_value(plan, side[1]));
 }
 
-/* A step that makes no event. */
+/* Fills the row for a step that makes no event, such as a `let`, an `if` or a wait. */
 static void tell_step(struct telling *k, struct told *row, const struct chain_link *link)
 {
     const struct executed *step = step_of(k, link);
@@ -546,7 +568,8 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
     add_clause(&row->words, fate_words(k, link));
 }
 
-/* A fault such as `timers first` only changes an order, and makes no event. */
+/* Adds rows for the needed faults, from f on, that come before `next` and have no event. `timers first` is an
+ * example: it only changes an order. Returns the first fault that is left. */
 static const struct fault_fact *tell_unseen_faults(struct telling *k, const struct fault_fact *f,
                                                    const struct chain_link *next)
 {
@@ -583,8 +606,9 @@ static bool only_awaits_grant(const struct telling *k, const struct chain_link *
     return false;
 }
 
-/* The line of the crash or pause that interrupts a broadcast says whom that has reached. */
-static bool is_taken_back(const struct telling *k, const struct chain_link *link)
+/* Whether the link is about an unsent message of an interrupted broadcast. The row of the crash or pause already
+ * says whom the broadcast reached. */
+static bool is_unsent_broadcast(const struct telling *k, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record);
     const struct record *stop = r == NULL            ? NULL
@@ -596,7 +620,7 @@ static bool is_taken_back(const struct telling *k, const struct chain_link *link
     return false;
 }
 
-/* Each table of a server has its own event for a fault of that server. */
+/* Whether an earlier row shows the same fault. Each table of a server has its own event for a fault of that server. */
 static bool repeats_server(const struct telling *k, const struct chain_link *link)
 {
     for (const struct chain_link *earlier = k->x->link; link->record != 0 && earlier < link; earlier++)
@@ -616,8 +640,9 @@ static void tell_requests(struct telling *k, struct key_event requests)
     SAY(&row->event, "{}", requests.words);
 }
 
-/* The rounds of the file's own loops that have events, all of them in records[from..to), and change no data. A node
- * that only takes its next message has no rounds to a reader. */
+/* Counts the idle loop iterations between two rows: those of the file's own loops that have events, all in
+ * records[from..to), and change no data. Iterations with a `receive` do not count, because a reader does not see a
+ * message loop as rounds. */
 static uint32_t rounds_between(const struct explanation *x, uint32_t from, uint32_t to)
 {
     const struct steps *s = &x->steps;
@@ -649,7 +674,7 @@ void tell_chain(struct telling *k)
     const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
         if (!link->told || only_prepares_change(k, link) ||
-            (k->is_brief && (only_awaits_grant(k, link) || is_taken_back(k, link) || repeats_server(k, link))))
+            (k->is_brief && (only_awaits_grant(k, link) || is_unsent_broadcast(k, link) || repeats_server(k, link))))
             continue;
         while (requests < end &&
                (link->position >= k->x->steps.n_records || requests->at < k->x->steps.record[link->position].at))

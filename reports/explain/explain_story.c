@@ -1,8 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_story.c - the verdict, and two sentences that sum it up: what went wrong for whom, and what came of it.
+ * explain_story.c - the opening of `fencepost explain`: the verdict, and a summary in two sentences.
  *
- * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause.
+ * The first sentence names the faults (add_beginning()), and the second the violation (add_violation()):
+ *
+ *     At 5.000s w1 paused for 12s, and w1's lease on leader ran out at 10.002s. At 17.005s ...
+ *
+ * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause. The facts come
+ * from fuzz/explain/explain.h, where `calm` is the re-run without faults. Records are numbered from 1, and 0 means
+ * none. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "model/program/summary.h"
 #include "reports/explain/explain_part.h"
@@ -14,7 +20,7 @@
 
 #define FAULTS_NAMED 3 /* more are only counted */
 
-/* As the fault's line has it: to pause db.1.programs is not to pause db.1. */
+/* The full name, as in the fault's line: pausing db.1.programs is not the same as pausing db.1. */
 static struct text name_words(const struct explanation *x, name_id name)
 {
     return PHRASE("[{:shown}|a node]", name == NONE16 ? NULL : line_name(&x->c->sim, name));
@@ -28,7 +34,8 @@ static const struct record *record_at(const struct explanation *x, uint32_t reco
 
 /* --- what went wrong -------------------------------------------------------------------------------- */
 
-/* A stretch names a thread. If that has no other range, it has set a draw of `random`. */
+/* Whether the fault fixes a value of `random`. FAULT_STRETCH_STEP only names a thread, so we infer this if the
+ * thread has no other range to choose from. */
 static bool sets_draw(const struct explanation *x, const struct fault_plan *f)
 {
     const struct model_plan *p = &x->c->model;
@@ -36,7 +43,7 @@ static bool sets_draw(const struct explanation *x, const struct fault_plan *f)
            !client_has_plain_range(p, p->actor_of[f->thread].client);
 }
 
-/* The name that events have: p1, and not p1.main. */
+/* The thread that drew the random value, named as in events: p1, and not p1.main. */
 static name_id drawer(const struct explanation *x, const struct fault_plan *f)
 {
     return doer_name(&x->c->model, x->c->model.actor_of[f->thread].client);
@@ -83,7 +90,7 @@ static uint32_t count_faults(const struct explanation *x, bool (*counts)(const s
     return n;
 }
 
-/* The last lease that ran out on the way to the result; one of the node that broke the rule goes first. NULL: none. */
+/* The last expiry of a lease among the events shown, preferably of the node that broke the rule. NULL: none. */
 static const struct record *lost_lease(const struct explanation *x)
 {
     name_id culprit = x->what == EXPLAINED_RULE ? x->run->violation[x->index].node : NONE16;
@@ -178,7 +185,7 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
 
 /* --- what came of it -------------------------------------------------------------------------------- */
 
-/* NULL: the rule's own words fit. */
+/* The template for a violation that concerns leadership. NULL: use the rule's general words. */
 static const char *leaders_result(const struct model_plan *p, const struct violation *v)
 {
     if (p->leadership == 0 || v->resource != p->locks[p->leadership - 1].name)
