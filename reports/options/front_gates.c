@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * front_gates.c - the options --without and --with.
+ * front_gates.c - the options --without and --with, which switch safeguards ("gates") off and on.
  *
- * The command line is read before any file. So it numbers the names that are not built in by itself, and each file
- * translates these numbers into its own.
+ * A set of gates is a bit set. The built-in gates have the bits below GATES, and a file's own gates follow. But the
+ * command line is read before any file. So an unknown name gets a provisional number in o->own_gates, and translate()
+ * later maps it, by name, to the number that it has in a given file. `put_back` is the set of --with.
  */
 #include <string.h>
 
@@ -78,6 +79,7 @@ uint32_t front_without(const struct options *o, const struct scenario *s)
     return o->without_all ? gates_all(scenario_gates(s)) & ~front_put_back(o, s) : translate(o, o->without, s);
 }
 
+/* Switches further gates off and on in the options. Both sets, and afterwards the options too, use the numbers of s. */
 void front_turn_gates(struct options *o, const struct scenario *s, uint32_t without, uint32_t put_back)
 {
     o->without = (front_without(o, s) & ~put_back) | without;

@@ -76,7 +76,7 @@ void json_errors_add(struct text *t, const char *file)
         text_char(t, ']');
 }
 
-/* The file is NULL for the last complaint. */
+/* Adds the JSON line for a file's errors. With a NULL file, it holds the last message that had no place. */
 static void add_line(struct text *t, const char *file)
 {
     struct text line = {0};

@@ -13,7 +13,7 @@ void looking_progress(const char *format, ...) __attribute__((format(printf, 1, 
 void looking_progress_end(void);
 /* Leaves the line that is shown on the terminal. */
 void looking_progress_keep(void);
-/* 0: it is no terminal, or one that cannot erase a line. */
+/* The width of the terminal at fd; 0 if fd is not a terminal, or the terminal cannot erase a line. */
 size_t terminal_columns(int fd);
 
 #endif
