@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * conflict.c - see conflict.h.
+ *
+ * labels[] has a template for each verb, whose gaps read the fields of the event (reports/text/template.h). Other verbs
+ * are labelled with their name.
  */
 #include "reports/page/conflict.h"
 

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * knowledge.c - see knowledge.h. Plays the run again, and takes the slice and the decisive step from its explanation.
+ * knowledge.c - builds a struct knowledge; knowledge.h has a picture and defines the terms.
+ *
+ * The values of variables need a replay. For a failing run, from_explanation() uses the replay of `explain`, which also
+ * gives the slice and the decisive step. Otherwise from_steps() records the steps itself. A replay is used only if it
+ * has the same digest and length as the run that is drawn, because record numbers must match.
+ *
+ * The decisive step gets a caption such as `n3 sends "vote" to n2, after its crash lost my.voted`. The template syntax
+ * of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/page/knowledge.h"
 
@@ -104,7 +111,8 @@ static bool is_same_run(const struct timeline *t, const struct run *again)
     return again->digest == t->h.run->digest && n == t->h.n_records;
 }
 
-/* False: the explanation is not about a failure of nodes in this very run. */
+/* Returns whether it made the rows of variables. That needs a failure of this same run, in a file whose nodes send
+ * messages. */
 static bool from_explanation(struct knowledge *k, const struct timeline *t)
 {
     const struct compiled *c = t->h.run->c;
@@ -141,7 +149,7 @@ static void from_steps(struct knowledge *k, const struct timeline *t)
     run_free(again);
 }
 
-/* The variables of a protocol are its own business. */
+/* Only the file's own steps count. The variables inside an expanded protocol (origin != 0) are not shown. */
 static bool sets_my_variable(const struct model_plan *p)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)

@@ -12,6 +12,10 @@
  * A machine has a row for a clock only if that clock is wrong at some time.
  *
  * The trace has no variables, so the run is played again (steps.h). A run that cannot be repeated has only clocks.
+ *
+ * This is the data behind the rows of state in a timeline picture. A "lane" is a node's band in that picture. A
+ * "record" is an event of the trace, numbered from 1. The "decisive step" is the event at which `explain` says that the
+ * protocol went wrong, and the "slice" is all that the failure depends on (scenarios/src/analysis/slice.h).
  */
 #ifndef FENCEPOST_REPORTS_KNOWLEDGE_H
 #define FENCEPOST_REPORTS_KNOWLEDGE_H
@@ -22,21 +26,21 @@
 struct known_entry {
     int64_t index;
     struct value value;
-    const char *words; /* they name the index only if the box's place does not tell it */
-    uint32_t colour;   /* equal values have the same one */
+    const char *words; /* the label; it has the index only if that does not follow from the box before */
+    uint32_t colour;   /* equal values have the same colour */
     bool decided;      /* some node has decided this value at this index */
     bool replaces;     /* the index had another value just before */
     bool overwrites;   /* the index has had another value that was decided */
 };
 enum { ENTRY_COLOURS = 6 }; /* the classes h0 to h5 */
 
-/* What a variable holds, or how a clock is wrong, for a stretch of time. */
+/* The value of a variable, or the error of a clock, during one interval. */
 struct known {
     ns from, to;
     const char *words, *brief; /* "": no value, or the clock is right */
-    const char *lost;     /* a crash begins this stretch, and the failure depends on the loss of this value; or NULL */
-    const char *replaced; /* the entries whose indexes now have other values; "" or NULL: none */
-    bool decisive;        /* that loss led to the decisive step */
+    const char *lost;          /* the value that a crash lost at `from`, if the failure depends on that; or NULL */
+    const char *replaced;      /* the entries whose indexes now have other values; "" or NULL: none */
+    bool decisive;             /* that loss led to the decisive step */
     LIST(struct known_entry) entries; /* of a log, by index */
     const char *note;                 /* who overwrote which decided value; or NULL */
 };
@@ -52,17 +56,17 @@ struct knowledge {
     struct arena arena;
     LIST(struct known_row) rows;
     uint8_t *part;                   /* [record]: enum record_part; NULL: no failure is explained */
-    const struct violation *failure; /* the one that is explained, with the records that `explain` blames; or NULL */
+    const struct violation *failure; /* the violation that `explain` describes; or NULL */
     uint32_t decisive;               /* the record that `explain` names; 0: it names none */
-    const char *reason;              /* that step and its circumstances, which never name a fix */
+    const char *reason;              /* that step in words, which never give away a fix */
     const char *overwrite;           /* a sentence about the first decided entry that is overwritten; or NULL */
     bool made;
 };
 
-/* A record's part in a failure. */
+/* A record's role in a failure: none, in the slice, also shown by `explain`, or evidence for the decisive step. */
 enum record_part { PART_NONE, PART_IN_SLICE, PART_TOLD, PART_EVIDENCE };
 
-/* Ask k->arena whether memory ran out. knowledge_free() in any case. A failure costs some replays. */
+/* Sets k->arena.failed if memory runs out. Call knowledge_free() in any case. A failing run costs several replays. */
 void knowledge_make(struct knowledge *k, const struct timeline *t);
 static inline void knowledge_free(struct knowledge *k) { arena_free(&k->arena); }
 /* The variable that a `let` sets, as the file writes it: `my.voted`. "": the step is no `let` of the file. */
@@ -73,7 +77,7 @@ void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge 
 
 /* --- the parts of knowledge_make() ----------------------------------------------------------------------- */
 
-/* Ends the row's last stretch and begins this one, unless it says the same. */
+/* Ends the row's last interval and appends `value`, unless the value is unchanged. */
 void known_add(struct arena *arena, struct known_row *row, struct known value);
 void knowledge_native(struct knowledge *k, const struct timeline *t);
 void knowledge_clocks(struct knowledge *k, const struct timeline *t);

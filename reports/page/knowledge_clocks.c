@@ -4,6 +4,9 @@
  *
  * The wall clock's row shows jumps and drift. The monotonic clock has no right reading, so its row shows only the time
  * that it has slept through.
+ *
+ * The timeline stores each clock as a piecewise linear function (struct piece in timeline.h), whose drift is in parts
+ * per billion. Each piece gets a label such as "5s ahead, then runs fast by 200ppm". knowledge.h defines the rows.
  */
 #include "reports/page/knowledge.h"
 
@@ -17,7 +20,7 @@ static struct text offset_words(ns offset)
     return PHRASE("[?{:duration} [?ahead|behind]]", size > 0, size, offset > 0);
 }
 
-/* It frees both texts. */
+/* Frees both texts. */
 static void add(struct knowledge *k, struct known_row *row, struct interval s, struct text words, struct text brief)
 {
     struct known value = {.from = s.from, .to = s.to};
@@ -61,7 +64,7 @@ static void monotonic_row(struct knowledge *k, const struct timeline *t, struct 
     }
 }
 
-/* Of the lanes that are shown of one machine, the first has its clocks. */
+/* A machine's clocks are drawn in the first of its visible lanes. */
 static bool has_clocks(const struct timeline *t, uint32_t lane)
 {
     uint32_t first = 0;

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * knowledge_native.c - the rows of a node in C: the variables that it shows, and the line that it logged last.
+ *
+ * Unlike other variables, these are in the trace, as `shows` and `prints` events. A crash clears a row. knowledge.h
+ * defines the rows.
  */
 #include "reports/page/knowledge.h"
 
@@ -12,7 +15,8 @@
 
 enum { VARIABLES_SHOWN = 6 };
 
-/* variable NONE16: the logged lines. Returns whether there was anything to show. */
+/* Adds the row of a variable, or of the logged lines if `variable` is NONE16. Returns false, and adds nothing, if
+ * the row has no such event after time 0. */
 static bool add_row(struct knowledge *k, const struct history *h, uint16_t client, name_id variable)
 {
     const name_id node = node_of_client(h->plan, client), thread = doer_name(h->plan, client);

@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * knowledge_variables.c - the rows of variables: it follows the assignments, saves, decisions and crashes of each node.
+ * knowledge_variables.c - reconstructs the values of each node's variables over time, as the rows of knowledge.h.
+ *
+ *  1. find_told() collects the "told" variables: those with an assignment in the failure's slice.
+ *  2. follow() goes through the recorded steps and events in order, with a "track" for each variable of each node. A
+ *     track holds a value as the number of the step that assigned it. `save` copies `now` to `disk`, a crash copies it
+ *     back, and `decide` marks an entry of a log.
+ *  3. choose() picks the tracks that fit: told `my.` variables, then other `my.` variables, then told local variables.
+ *
+ * A `shared` variable is a `my.` variable, which belongs to the node rather than to one thread. The values of an
+ * indexed variable are its "entries", shown as in "[1]=a [2]=b". The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/page/knowledge.h"
 
@@ -11,18 +21,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MY_ROWS = 4, OTHER_ROWS = 3 }; /* a lane takes a further row of each kind only while it has fewer */
-enum { CHANGES_MAX = 200 };           /* nobody could read more in one row */
+enum { MY_ROWS = 4, OTHER_ROWS = 3 }; /* a `my.` or other variable is added only to a lane with fewer rows */
+enum { CHANGES_MAX = 200 };           /* a variable that changes more often gets no row */
 
 /* One variable of one node. Steps count from 1, and 0 is none. */
 struct track {
     struct known_row row;
     struct var_span variable;
-    uint16_t client;           /* that has set it first */
+    uint16_t client;           /* the thread that set it first */
     uint32_t start, now, disk; /* the assignments that gave it its value at time 0, in memory, and on disk */
     uint32_t earlier;          /* `now`, as it was before the instant of the latest assignment */
     LIST(int64_t) overwritten; /* the indexes at which it has replaced a decided entry */
-    const char *note;          /* about the last of these */
+    const char *note;          /* "n1 overwrote 5", for the latest of these */
     bool changes, told, shown;
 };
 
@@ -37,7 +47,7 @@ struct tracker {
     const struct timeline *t;
     const struct steps *s;
     const struct explanation *x;
-    const char **names; /* [instruction]; NULL: not yet asked */
+    const char **names; /* a cache of assigned_name(), by instruction; NULL: not yet computed */
     LIST(const char *) told;
     LIST(struct track) tracks;
     LIST(struct decided_entry) decided;
@@ -256,7 +266,8 @@ static uint32_t receipt_read_by(const struct steps *s, uint32_t assignment)
     return 0;
 }
 
-/* The writer is the sender of the new value, or else the node itself. */
+/* Records each decided entry that the latest assignment replaced. The writer is the sender of the new value, or else
+ * the node itself. */
 static void find_overwrites(struct tracker *w, struct track *one)
 {
     const struct steps *s = w->s;
@@ -348,7 +359,7 @@ static void save(struct tracker *w, uint32_t number)
             one->disk = one->now;
 }
 
-/* From now on, the entry is marked in every log that has it. */
+/* Finds the log entry that this `decides` event read, and marks it from now on in every node's log that has it. */
 static void decide(struct tracker *w, uint32_t record)
 {
     const struct record *r = step_record(w->s, record);
@@ -367,7 +378,8 @@ static void decide(struct tracker *w, uint32_t record)
             known_add(&w->k->arena, &one->row, value_now(w, one, r->at));
 }
 
-/* A failure that has no explanation may depend on any loss. */
+/* Whether the failure depends on the crash `record` having lost this assignment. Without an explanation, any loss in
+ * a failing run counts. */
 static bool depends_on_loss(const struct tracker *w, uint32_t assignment, uint32_t record)
 {
     if (w->x == NULL)

@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * timeline_protocol.c - a protocol in its own words. They stand in the header of its file:
+ * timeline_protocol.c - makes a timeline (timeline.h) show a library protocol in the terms of the real system.
+ *
+ * A protocol is scenario text that implements a lock or queue with tables. Its instructions have an `origin` other than
+ * zero. Its table operations would mean little to a reader, so two entries in the header of its file say what to draw:
  *
  *     # Requests: claim "receive", complete "delete".
  *     # Holder: whoever set `value`, until `expires`.
  *
- * The columns of a protocol's table are its own business, so a picture shows none of them. `Holder` puts one bar in
- * their place. The bar ends when the server's wall clock has passed the second column, though no record says so.
+ * `Requests` gives the labels of messages, which the timeline calls "flights": see timeline_word(). `Holder` names an
+ * owner column and an expiry column. timeline_holders() removes the bars of all columns of the protocol's tables, and
+ * draws a bar for the holder instead. That bar ends when the server's wall clock reaches the expiry, although no event
+ * marks that moment.
  */
 #include "reports/page/timeline.h"
 
@@ -70,12 +75,13 @@ bool timeline_is_protocols_thread(const struct model_plan *p, uint32_t client)
 
 static bool may_send(const struct model_plan *p, const struct instr *k, const struct record *r)
 {
-    if (r->verb == V_BEATS) /* it has no line */
+    if (r->verb == V_BEATS) /* a session's heartbeat has no source line */
         return k->op == OP_OPEN && p->servers[p->opens[k->open].server].name == r->object;
     return k->line == r->line && step_is(k, ON_ROW | ON_SESSION) && step_is(k, IS_REQUEST);
 }
 
-/* All steps of a protocol have the line of the user's word, so this is one of the same action or thread. */
+/* An instruction that may have sent the request r, or NULL. All steps of a protocol have the line of the user's
+ * statement, so the result is only known to belong to the same action or thread. */
 static const struct instr *step_behind(const struct history *h, const struct record *r)
 {
     const struct model_plan *p = h->plan;
@@ -89,7 +95,8 @@ static const struct instr *step_behind(const struct history *h, const struct rec
     return NULL;
 }
 
-/* The actions of a lock share one line, so the trace has to tell. An attempt that fails gives back what it got. */
+/* Whether a request belongs to "acquire", "renew" or "release". These share one line, so we look back in the trace.
+ * After a false `require`, an attempt is releasing what it got. */
 static const char *lock_action(const struct history *h, const struct record *sent)
 {
     bool failed = false;
@@ -110,7 +117,8 @@ static bool is_word(const char *at, size_t n, const char *word)
     return strlen(word) == n && memcmp(at, word, n) == 0;
 }
 
-/* Adds the text of the first item whose words each name the action or the request. */
+/* Looks up a label in `items`, such as `claim "receive", complete "delete"`. It adds the quoted text of the first
+ * item in which every bare word equals `action` or `request`. Returns false if there is none. */
 static bool add_request(struct text *t, const char *items, const char *action, const char *request)
 {
     bool fits = true;
@@ -154,11 +162,11 @@ struct text timeline_word(const struct timeline *t, const struct flight *f)
 
 /* --- holders ----------------------------------------------------------------------------------------------- */
 
-/* Of one row: the latest values of its two columns, and up to when its bars are made. */
+/* The state of one row: the latest values of its two columns, and the time up to which its bars are `done`. */
 struct key {
     const struct span *owner, *until;
     ns done;
-    uint32_t bar; /* 1 + its latest */
+    uint32_t bar; /* 1 + the index of its latest bar; 0: none */
 };
 
 struct holders {
@@ -196,7 +204,8 @@ static void add_held(struct holders *k, struct key *key, struct interval s)
     b->last = s.to == owner->to ? owner->last : 0;
 }
 
-/* When the wall clock reaches the deadline, within a stretch in which nothing befalls it. */
+/* Binary search for the time at which the wall clock reaches the deadline, or s.to if it does not. The clock must
+ * not jump or change its rate within s. */
 static ns expiry(const struct machine *m, struct interval s, ns deadline)
 {
     while (s.from < s.to) {
@@ -227,7 +236,8 @@ static void hold_until(struct holders *k, struct key *key, ns now)
     }
 }
 
-/* False: its protocol does not say who holds a row. */
+/* Adds the holders' bars for table `index`. Returns false if its protocol has no usable `Holder` entry, or without
+ * memory. */
 static bool add_holders(struct holders *k, uint32_t lane, uint16_t index)
 {
     struct history *h = &k->t->h;

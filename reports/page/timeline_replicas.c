@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * timeline_replicas.c - the story of a failover: which writes were lost, and what a server's protocol did to replicas.
+ * timeline_replicas.c - prepares the timeline (timeline.h) of a run with replicated servers.
  *
- * The threads of such a protocol poll for ever, and ask again for what is already so. All of that is folded. Only a
- * request stays that made a replica lead, step down, follow or go off.
+ *  1. timeline_losses() lists the lost writes. Writes that one replica confirmed and one event lost form one entry.
+ *  2. timeline_fold_protocols() "folds", that is hides, the events of the background threads that manage failover,
+ *     because they poll for ever. It keeps the requests that made a replica lead, step down, follow or power off, and
+ *     those behind a violation.
+ *  3. timeline_join_logs() merges neighbouring bars of a replica's log.
+ *
+ * Records (events) are numbered from 1, and 0 means none. A "flight" is a message from record `a` to record `b`.
  */
 #include "reports/page/timeline.h"
 
@@ -19,7 +24,8 @@ static struct loss loss_of(const struct history *h, const struct replica_write *
     return l;
 }
 
-/* A write that no client relied on is shown only if there is no worse loss. */
+/* Pass 0 takes the writes that were acknowledged to a client. Only if none of them was lost, pass 1 takes the
+ * others. */
 void timeline_losses(struct timeline *t)
 {
     struct history *h = &t->h;
@@ -49,6 +55,8 @@ static bool is_background(const struct history *h, uint16_t client)
     return client != NONE16 && h->plan->clients[client].background;
 }
 
+/* Whether a background thread caused the event. Events of replication (from V_LOGS on) never count, nor do faults
+ * (below V_RECEIVES), except for a lost or held message. */
 static bool is_poll(const struct timeline *t, const struct record *r)
 {
     const struct history *h = &t->h;
@@ -60,7 +68,7 @@ static bool is_poll(const struct timeline *t, const struct record *r)
     return is_background(h, client) || timeline_folds(t, r->cause);
 }
 
-/* The record, and what led to it back to the request. */
+/* Makes a record visible again, with its chain of causes back to the thread's request. */
 static void unfold(struct timeline *t, uint32_t number)
 {
     for (; timeline_folds(t, number); number = history_record(&t->h, number)->cause) {
@@ -106,6 +114,7 @@ bool timeline_is_watcher(const struct timeline *t, uint32_t lane)
 
 /* --- logs -------------------------------------------------------------------------------------------------- */
 
+/* A merged bar keeps its newest write in `token`; any other bar of a log has it in `key`. */
 static int64_t newest_write(const struct span *log) { return log->token.tag == TAG_INT ? log->token.v : log->key; }
 
 void timeline_join_logs(struct timeline *t, bool by_writes)

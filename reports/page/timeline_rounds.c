@@ -1,47 +1,54 @@
 /* SPDX-License-Identifier: MIT
  *
- * timeline_rounds.c - finds the polls and renewals that only repeat, and folds them.
+ * timeline_rounds.c - compresses a timeline (timeline.h) by hiding ("folding") polls and renewals that only repeat.
  *
- * A burst is what a thread does from one waking to the next, with all that its messages lead to. It is idle if it
- * begins and ends no bar, changes no data, meets no fault and breaks no rule. Idle bursts with the same events are
- * rounds of one another. A round may have several bursts, as when it waits for one server after the other.
+ * A "burst" is what a thread does from one waking to the next, with all that its messages lead to. Its "shape" is a
+ * hash of its events. It is idle if it begins and ends no bar, changes no data, meets no fault and breaks no rule. A
+ * "series" is a sequence of idle bursts of one thread. One round of a series can have several shapes, as when a thread
+ * asks one server after the other:
  *
- *  1. The first round stays, so each kind of event that happened is still shown.
- *  2. A series ends at each fault and each end of one, when its node acquires something, and at a burst that is not
- *     idle or is new. So its count is about one state of affairs.
+ *     A B A B A B C    becomes    A B (3 times) C
+ *
+ * find_bursts() assigns the events to bursts, measure() finds a series, and fold() hides it if some shape occurs at
+ * least `least` times. What must stay true:
+ *
+ *  1. The first burst of each shape stays, so each kind of event that happened is still shown.
+ *  2. A series ends when a fault begins or ends, when its node acquires something, at a burst that is not idle, and at
+ *     a new shape once a shape has repeated. So all its rounds ran under the same conditions.
  */
 #include "reports/page/timeline.h"
 
-enum { SHAPES = 16 }; /* of bursts in one round */
+enum { SHAPES = 16 }; /* the most distinct shapes in one series */
 
 struct burst {
     ns at;
     uint64_t shape;
     uint32_t era;  /* how many faults, and grants to its node, came before it */
-    uint32_t next; /* 1 + the next of its thread; 0: none */
+    uint32_t next; /* 1 + the index of its thread's next burst; 0: none */
     name_id thread;
     bool busy, asks_to_renew, renews, loses, sends, folded, polls;
 };
 
 struct thread {
-    uint32_t first, last; /* 1 + its bursts */
+    uint32_t first, last; /* 1 + the index of its first and last burst; 0: none */
     ns at;                /* of its latest record */
 };
 
 struct folding {
     struct timeline *t;
     uint32_t least;
-    uint8_t *matters;   /* [record + 1] */
-    uint32_t *burst_of; /* [record + 1]: 1 + its burst; 0: none */
-    uint32_t *grants;   /* [lane] so far */
+    uint8_t *matters;   /* by record number, from 1: its burst is not idle */
+    uint32_t *burst_of; /* by record number: 1 + the index of its burst; 0: none */
+    uint32_t *grants;   /* by lane: the `acquires` events so far */
     uint32_t faults;
     struct thread *threads; /* [client] */
     LIST(struct burst) bursts;
     LIST(struct folded_rounds) rounds;
 };
 
-/* A thread begins these anew in each round. An attempt that gets no majority gives its servers back at once. */
-static bool is_passing(const struct timeline *t, const struct span *b)
+/* Whether a bar is transient: a thread begins it anew in each round, so it does not prevent folding. That includes a
+ * short hold on a server, which an attempt without a majority gives back at once. */
+static bool is_transient_bar(const struct timeline *t, const struct span *b)
 {
     bool given_back = b->kind == SPAN_HOLDS && t->role[b->lane] == SHOWN_AS_SERVER && b->last != 0 &&
                       b->to - b->from < SHORT_NS;
@@ -65,7 +72,7 @@ static void find_what_matters(struct folding *k)
 {
     const struct timeline *t = k->t;
     for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
-        if (!is_passing(t, b) && b->kind != SPAN_LOG && (b->lane == NONE16 || t->role[b->lane] != SHOWN_NOT))
+        if (!is_transient_bar(t, b) && b->kind != SPAN_LOG && (b->lane == NONE16 || t->role[b->lane] != SHOWN_NOT))
             k->matters[b->first] = k->matters[b->last] = 1;
     for (uint32_t i = 0; i < t->n_losses; i++)
         k->matters[t->losses[i].told] = 1;
@@ -93,13 +100,15 @@ static uint32_t burst_for(struct folding *k, const struct record *r)
     if (client == NONE16) {
         uint32_t of_cause = k->burst_of[r->cause];
         const struct burst *b = of_cause == 0 ? NULL : &k->bursts.row[of_cause - 1];
-        bool sent_again = b != NULL && r->verb == V_LOSES && b->loses && !b->sends; /* by TCP */
+        bool sent_again = b != NULL && r->verb == V_LOSES && b->loses && !b->sends; /* a retransmission by TCP */
         return sent_again ? new_burst(k, b->thread, r->at) : of_cause;
     }
     uint32_t sender = k->burst_of[r->cause];
     if (sender != 0 && k->bursts.row != NULL && r->verb != V_SENDS && k->bursts.row[sender - 1].sends &&
         (r->verb == V_RECEIVES || history_record(&k->t->h, r->cause)->at == r->at))
-        return sender; /* an answer is a burst of its own, because two nodes can answer each other for ever */
+        /* Receiving a message belongs to the sender's burst. Sending an answer does not, because two nodes can
+         * answer each other for ever. */
+        return sender;
     struct thread *thread = &k->threads[client];
     bool wakes = thread->last == 0 || (r->at > thread->at && r->verb != V_RECEIVES);
     thread->at = r->at;
@@ -137,7 +146,7 @@ static void find_bursts(struct folding *k)
 /* --- series ------------------------------------------------------------------------------------------------ */
 
 struct series {
-    uint32_t n, most; /* shapes; bursts of one shape */
+    uint32_t n, most; /* the number of shapes, and the highest count */
     uint64_t shape[SHAPES];
     uint32_t count[SHAPES];
 };
@@ -150,7 +159,7 @@ static uint32_t shape_in(const struct series *s, const struct burst *b)
     return i;
 }
 
-/* Counts the series that begins at this burst. Returns the burst behind it. */
+/* Counts the series that begins at burst `first`. Returns the burst after it, or 0, and always advances. */
 static uint32_t measure(const struct folding *k, uint32_t first, struct series *s)
 {
     uint32_t at = first;
@@ -209,7 +218,7 @@ static void drop_what_is_folded(struct timeline *t)
 {
     uint32_t bars = 0, flights = 0;
     for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
-        if (!is_passing(t, b) || !timeline_folds(t, b->first) || !timeline_folds(t, b->last))
+        if (!is_transient_bar(t, b) || !timeline_folds(t, b->first) || !timeline_folds(t, b->last))
             t->bars[bars++] = *b;
     for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
         if (!timeline_folds(t, f->b))
