@@ -48,7 +48,8 @@ static void add_problems(struct text *t, const struct diags *diags)
     t->failed |= diags->no_memory;
 }
 
-/* `run` calls these errors. Here they are warnings, because the picture helps to fix them. */
+/* Reports the lines that had no effect in any case. `run` calls them errors. Here they are warnings, because the
+ * picture helps to fix them. */
 static void add_idle_lines(struct text *t, const struct tally *tally)
 {
     for (uint32_t i = 0; i < tally->n; i++) {

@@ -1,9 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * entry_check.c - `fencepost check` for the page.
+ * entry_check.c - `fencepost check` for the playground, with a cache of results that the web page holds.
  *
- * The page ends the work by ending its worker. So each cell is given out as soon as it is known, and the page hands it
- * back with the next request. A cell counts only for the text that it came from, but faults and comments may differ.
+ * The page cancels a search by terminating its Web Worker, which loses all state. So each cell of the table
+ * (reports/check/checked.h) is sent to the page as soon as it is known, and the page passes it back with the next
+ * request. Such a CELL is a string:
+ *
+ *     KEY DESIGN ROW: OFFSET BYTE OFFSET BYTE ...
+ *
+ * It lists the nonzero bytes of the struct check_cell. KEY is a hash of the scenario without its faults and comment
+ * lines, so the cache survives edits to those. What must stay true:
+ *
+ *  1. A struct check_cell is valid when copied byte by byte into another instance of the program.
+ *  2. ROW_OWN_FAULTS is never cached, because it depends on the faults.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +21,7 @@
 #include "reports/playground/entry.h"
 #include "reports/text/json.h"
 
-#define PAGE_WORK 25 /* percent of the usual: a page has one core, and no processes that could wait for more */
+#define PAGE_WORK 25 /* percent of the default budget: a page has one core, and cannot fork */
 
 /* --- the text with other faults ---------------------------------------------------------------------------- */
 
@@ -24,7 +33,8 @@ static bool is_wrong(const struct diags *diags, uint32_t line)
     return false;
 }
 
-/* A param that only the old faults used would be an error, so it becomes a comment too. */
+/* The scenario with these fault lines in place of its own. A param that only the old faults used would be an error,
+ * so it is commented out. */
 static struct text with_faults(const struct outcome_file *f, const char *case_name, char **lines, uint32_t n_lines)
 {
     struct diags diags = {0};
@@ -45,7 +55,7 @@ static struct text with_faults(const struct outcome_file *f, const char *case_na
     return t;
 }
 
-/* NULL: t says why. */
+/* On an error, adds {"problem": ...} to t and returns NULL. */
 static struct scenario *parse(struct text *t, const struct outcome_file *f)
 {
     struct diags diags = {0};
@@ -56,7 +66,7 @@ static struct scenario *parse(struct text *t, const struct outcome_file *f)
     return s;
 }
 
-/* It leaves out every name that nothing uses. Empty: no file can say it. */
+/* Prints one case as a file of its own, without the names that it does not use. Empty if that is not possible. */
 static struct text case_alone(const struct outcome_file *f, struct text *whole, const char *case_name)
 {
     struct diags diags = {0};
@@ -85,7 +95,7 @@ void answer_faults(struct text *t, struct outcome_file f, const char *case_name,
 /* --- cells that the page keeps ----------------------------------------------------------------------------- */
 
 struct keeping {
-    uint64_t key; /* of all that the cells depend on */
+    uint64_t key; /* the hash of everything that the cells depend on */
     char **kept;
     uint32_t n_kept;
     uint32_t given[DESIGNS_MAX]; /* a bit for each row that the page has */
@@ -110,7 +120,7 @@ static struct text cell_label(const struct checked *k, uint32_t i, enum row row)
     return PHRASE("{:digest} {} {}:", x->key, i, row_words[row].id);
 }
 
-/* Behind its label, a cell is the place and the value of each byte that is not 0. */
+/* Serializes a cell as described at the top. */
 static struct text packed_cell(const struct checked *k, uint32_t i, enum row row)
 {
     struct text t = cell_label(k, i, row);
@@ -153,7 +163,7 @@ static void recall_cell(struct checked *k, uint32_t i, enum row row)
     text_free(&label);
 }
 
-/* Gives out the new cells, and takes in those that the page has. */
+/* Sends the newly known cells to the page, and fills unknown cells from the page's cache. */
 static void trade_cells(struct text *t, struct checked *k)
 {
     struct keeping *x = k->context;
@@ -210,7 +220,8 @@ static void add_table(struct text *t, const struct checked *k)
     JSON_FIELDS(t, "html", html, "percent", 100 * known / (k->n * ROWS));
 }
 
-/* wasi.js passes on what a terminal would show as the line of progress. */
+/* The progress callback. It writes JSON to standard error, framed like a terminal's progress line, which wasi.js
+ * passes to the page. */
 static void between_cells(struct checked *k)
 {
     struct text t = PHRASE("\r\033\\[K");

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * memset.c - a faster memset for WebAssembly. Each run clears its world, and wasi-libc's loop took a fifth of a play.
+ * memset.c - a faster memset for WebAssembly. Each run clears its simulated world, and with wasi-libc's loop that takes
+ * a fifth of the time.
  *
- * With bulk memory the builtin is the one instruction memory.fill. Only this function uses it: it slows down short
- * copies, and clang 14 cannot compile errno with it.
+ * With the bulk-memory feature, the builtin is the single instruction memory.fill. Only this function enables the
+ * feature, because it slows down short copies, and clang 14 cannot compile errno with it.
  */
 #include <string.h>
 
