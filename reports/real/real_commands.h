@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_commands.h - the commands for files with `runs`. Only command_real() ever starts a program.
+ * real_commands.h - the commands for scenarios that run real programs (--real). Such a file has a line like `node w1
+ * runs "python3 worker.py"`. Only command_real() ever starts a program.
  */
 #ifndef FENCEPOST_REPORTS_REAL_COMMANDS_H
 #define FENCEPOST_REPORTS_REAL_COMMANDS_H

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_front.c - checks a command line with --real, and opens each of its files for the command.
+ *
+ * For each file, take_file() parses it, opens a pool, calls the command from commands[], and prints what the command
+ * has added to f->out. JUnit, TAP and index.html cover all files, so they are written last. real_part.h defines the
+ * terms.
  */
 #include "reports/options/json_errors.h"
 #include "reports/real/real_part.h"
@@ -11,7 +15,7 @@
 #include <string.h>
 
 #define BIT(format) (1U << (format))
-/* Without an engine no pool opens, and the linker can leave the commands out. */
+/* In a build without the engine for real programs, no pool opens, so the linker can leave the commands out. */
 #define WITH_ENGINE(command) (ENGINE_IS_BUILT ? (command) : NULL)
 
 static const struct real_command {
@@ -60,7 +64,8 @@ static bool check_command_line(const struct options *o, const struct real_comman
 
 /* --- one file ------------------------------------------------------------------------------------------------ */
 
-/* If a rule saw nothing, only the run without faults can tell whether the faults were the cause. */
+/* If a rule's text was never printed, the faults may be the cause, or the file may be wrong. A fault-free run
+ * decides; if it shows an error of the program, it is returned instead. */
 struct trial *real_play(struct real_file *f)
 {
     struct trial *t = pool_play(&f->pool, f->o->n_only > 0 ? text_c(&f->only) : NULL);
@@ -96,6 +101,7 @@ struct text real_again(const struct real_file *f, const char *verb, const struct
     return line;
 }
 
+/* The pool asks this before more runs. It shows progress, and estimates whether `runs` more fit into --time. */
 static bool goes_on(struct pool *pool, uint32_t runs)
 {
     const struct real_file *f = pool->context;
@@ -106,6 +112,7 @@ static bool goes_on(struct pool *pool, uint32_t runs)
     return !interrupted() && (f->o->look.time == 0 || pool->is_confirming || spent + needed < f->o->look.time);
 }
 
+/* Validates the lines of --only, and joins them in f->only. */
 static int read_only(struct real_file *f, struct diags *diags)
 {
     const char *lines[ONLY_MAX];
@@ -165,7 +172,8 @@ static int play_file(struct real_file *f, const struct real_command *c)
     return status;
 }
 
-/* Harm in one file is not hidden by an undecided other one. */
+/* Combines exit statuses. The higher wins, except that STATUS_UNDONE beats only STATUS_GOOD, so that an undecided
+ * file does not hide harm in another. */
 static int worse(int a, int b)
 {
     return a == STATUS_GOOD || (a == STATUS_UNDONE && b != STATUS_GOOD) || (b > a && b != STATUS_UNDONE) ? b : a;

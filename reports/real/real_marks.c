@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_marks.c - finds the request behind the harm of a run, and the error with which a program ended.
+ *
+ * Both are heuristics on the text of events. They only add remarks, and never change a verdict. A "mark" is an event of
+ * the story with such a remark:
+ *
+ *     w1 -> db: SET balance 110  <- another node has written this since it was read
+ *
+ * The harms from HARM_LOST_UPDATE on come from an `at end` check, which points to no request. For them we search for a
+ * read, another node's write, and then the reader's write. real_part.h defines the terms.
  */
 #include "reports/real/real_part.h"
 
@@ -22,7 +30,8 @@ static bool is_write(const struct trial *t, const struct real_event *e)
     return answer != NULL && !real_begins_with(real_text(t->run, answer), "nil|QUEUED|ERROR|UPDATE 0");
 }
 
-/* Whether this writes a key or table that `check` names, and another node has written it since this one read it. */
+/* Whether `write` is a lost update of a key or table that the text `check` names: the writer's previous access was a
+ * read, and another node has written since. The key is the request's second word, kept with its leading space. */
 static bool overwrites(const struct trial *t, const struct real_event *write, const char *check)
 {
     char key[REAL_LABEL_BYTES];
@@ -45,7 +54,8 @@ static bool overwrites(const struct trial *t, const struct real_event *write, co
     return false;
 }
 
-/* The latest request or operation on a file of the node that printed this line, or message of a peer to it. */
+/* The last thing before this printed line that its node did or was sent: a request, or an operation on a file. NULL:
+ * there is none since the node started. */
 static const struct real_event *step_before(const struct trial *t, const struct real_event *line)
 {
     for (const struct real_event *e = line; e > t->run->events; e--) {
@@ -81,7 +91,8 @@ struct story_mark story_find_mark(const struct trial *t)
     return (struct story_mark){0};
 }
 
-/* The last line is often a frame of the stack, or the version of the runtime. */
+/* Prefers a recent unindented line with a word such as "error". The very last line is only the fallback, because it
+ * is often a stack frame or the version of the runtime. */
 const char *real_error_of(const struct trial *t, const struct real_event *exit)
 {
     const char *last = "";

@@ -2,6 +2,10 @@
  *
  * real_page.c - `report --real`: a run as a page without scripts. Its timeline is a sequence diagram, because requests
  * need room for their words: time runs down, each node has a column, and the bars are the spans of the history.
+ *
+ * Each row of the diagram is a row of the story, so time is not to scale. A span is an interval in which a node holds,
+ * is paused, and so on (scenarios/src/history/history.h). The SVG is drawn once for each entry of layouts[].
+ * real_part.h defines the other terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/embedded.h"
 #include "reports/page/timeline_svg.h"
@@ -14,7 +18,8 @@
 
 enum { PAGE_ROWS = 200, LINE = 16 };
 
-/* page.css shows the first on a wide screen, and the second on a phone. */
+/* In pixels: the left margin, the width of a column, the height of a row, the top margin, and the width of the text.
+ * Texts are cut to about word_bytes. page.css shows the first layout on a wide screen, and the second on a phone. */
 static const struct layout {
     int left, column, row, top, words_width;
     size_t word_bytes;

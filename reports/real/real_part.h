@@ -1,6 +1,21 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_part.h - what the commands for real programs share: an open file, words for its runs, and their story.
+ *
+ * With --real, Fencepost runs unmodified programs, and judges their messages and the lines that they print. fuzz/real/
+ * plays and searches, and this folder prints. The terms:
+ *
+ *     trial        one run, with its plan (the parsed file), its events and its verdict
+ *     pool         plays the trials of one file (fuzz/real/pool.h)
+ *     schedule     the fault lines of a trial, as text; NULL: those of the file; "": none
+ *     promise      a rule of the file. A violation's `invariant` is the index of a promise
+ *     judged line  a printed line that the file gives a meaning, as in `line "paid" means effect`
+ *     trouble      why a run is undecided or an error
+ *     lack         something that a program used and the simulation does not provide
+ *     story        the events of a run that are chosen for a reader
+ *
+ * Events are numbered from 1. A violation's `record` and `other` are the numbers of the violating event and of an
+ * earlier event that it conflicts with, or 0. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #ifndef FENCEPOST_REPORTS_REAL_PART_H
 #define FENCEPOST_REPORTS_REAL_PART_H
@@ -11,7 +26,7 @@
 #include "reports/text/folder.h"
 #include "reports/text/json.h"
 
-/* One file of the command line, and what all of them add to. */
+/* The current file of the command line. The fields from `out` on collect the output of all files. */
 struct real_file {
     size_t columns; /* for text_wrap() */
     const struct options *o;
@@ -43,15 +58,16 @@ int real_status(const struct trial *t);
 struct text real_again(const struct real_file *f, const char *verb, const struct trial *t);
 
 /* real_words.c */
-/* Threads wake a nanosecond late, or microseconds early if their clock is ahead, and nobody needs to see that. */
+/* Rounds for display. Threads wake a nanosecond late, or microseconds early if their clock is ahead. */
 static inline ns in_milliseconds(ns at) { return (at + NS_PER_MS / 10) / NS_PER_MS * NS_PER_MS; }
 extern const char *const real_event_name[REAL_WRITES + 1];
 const char *real_harm_words(enum real_harm harm); /* "lose an update" */
 /* `w1 sends db: SET balance 10`, cut to about so many bytes. It is not escaped. */
 struct text real_event_words(const struct trial *t, const struct real_event *e, size_t most);
-bool real_shows(const char *line, const char *signs); /* one of "this|that", in any case of letters */
+/* Whether the line contains one of the alternatives in "this|that", ignoring case. Each must be under 40 bytes. */
+bool real_shows(const char *line, const char *signs);
 struct text real_cut(const char *text, size_t most);
-struct text real_violation_text(const struct trial *t, uint32_t promise); /* which it broke; not escaped */
+struct text real_violation_text(const struct trial *t, uint32_t promise); /* t must violate it; not escaped */
 /* `w1 sent "BZPOPMIN" every 5s ...`, for an activity that has stopped. `last` is its last event, or 0. */
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last);
 struct text real_unprinted_words(const struct trial *t, const char *text); /* why no line counted for this text */
@@ -79,16 +95,17 @@ struct story_mark {
 struct story_mark story_find_mark(const struct trial *t);
 const char *real_error_of(const struct trial *t, const struct real_event *exit); /* a line that it printed, or "" */
 
-/* real_story.c: a run for a reader. A request stands with its answer, and one that only repeats is folded. */
+/* real_story.c. A row is an event, or a request with its answer. It stands for `count` repetitions. `distance` ranks
+ * the rows when some must be left out. */
 struct story_row {
     const struct real_event *event, *answer;
     const char *remark; /* why it matters for the harm, or NULL */
     ns at, last;        /* when it happened, and when it was last repeated. A request happens when it is executed */
-    uint32_t place;     /* the number of the event at which it stands */
+    uint32_t place;     /* the sort key: an event's number */
     uint64_t shape;     /* see request_shape() */
     uint32_t count;
     bool has_variants; /* some of its repetitions have other literals or numbers */
-    bool is_pipelined; /* the answer is also that to earlier requests */
+    bool is_pipelined; /* the answer also covers earlier requests */
     bool is_needed;    /* it is kept, and shown whole, however long the story gets */
     uint32_t distance;
     bool follows_gap; /* rows before it were left out */

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_random.c - `fuzz --real`: its options, and its answer as text, as JSON and as a scenario.
+ *
+ * fuzz/real/random_faults.h does the search. The answer begins like this:
+ *
+ *     Found a violation: two faults can lose an update.
+ *
+ * The faults, the verdict and a command to explain them follow. Without -v, lines are joined to keep the answer within
+ * ANSWER_LINES. With -o, the finding is saved as a copy of the file. real_part.h defines the terms. The template syntax
+ * of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "fuzz/real/random_faults.h"
 #include "reports/real/real_part.h"
@@ -10,7 +18,8 @@
 
 enum { USUAL_SCHEDULES = 200 };
 
-/* The harms that --find names. 0: it names a rule that real programs do not have. */
+/* A bit for each enum real_harm that --find names; all bits without --find. 0: it names a rule that real programs do
+ * not have. */
 static uint32_t wanted_harms(const struct options *o)
 {
     static const uint32_t rules[] = {[HARM_TWO_HOLDERS] = INV_SINGLE_HOLDER,
@@ -44,7 +53,8 @@ static uint32_t possible_harms(const struct real_plan *plan)
     return possible;
 }
 
-/* Programs that do not repeat may do harm only in the second run without faults. */
+/* The trial to report, or NULL. The fault-free run is played twice, and a nondeterministic program may do harm only
+ * the second time. */
 static const struct trial *finding_of(const struct real_fuzz *z)
 {
     if (trial_harms(z->fault_free_repeated.different))
@@ -95,7 +105,7 @@ static struct text headline(const struct real_fuzz *z, const struct verdict_word
 
 #define ANSWER_LINES 8
 
-/* Frees `lines`. Those that exceed `room` continue the last line. Returns how many it added. */
+/* Adds at most `room` lines, by joining any further lines to the last. Frees `lines`, and returns how many it added. */
 static uint32_t answer_fold(struct text *t, struct text lines, uint32_t room)
 {
     uint32_t added = 0;
@@ -116,7 +126,8 @@ static uint32_t answer_fold(struct text *t, struct text lines, uint32_t room)
     return added;
 }
 
-/* Beside these come the headline, the command, whether the programs repeat, and one or two last lines. */
+/* Adds the faults and the verdict of t. It leaves 4 or 5 lines for the headline, the command, the note on
+ * determinism, and one or two closing lines. */
 static void add_run(struct real_file *f, const struct real_fuzz *z, const struct trial *t)
 {
     struct text faults = {0}, verdict = {0};
@@ -129,7 +140,7 @@ static void add_run(struct real_file *f, const struct real_fuzz *z, const struct
         real_add_failed_nodes(&verdict, z->fault_free);
         real_add_lacks(&verdict, f->plan, &f->pool.lacks);
     }
-    /* What a program printed before it failed is the user's to read, and no part of the answer. */
+    /* The output of a program that failed does not count against the limit. */
     const struct trial *shown = t != NULL ? t : z->fault_free;
     if (shown != NULL && shown->verdict.problem.trouble == TROUBLE_PROGRAM)
         room = UINT32_MAX;
@@ -177,7 +188,7 @@ static void add_json(struct real_file *f, const struct real_fuzz *z)
     text_add(&f->out, "}\n");
 }
 
-/* The file with the finding in place of its own faults. */
+/* Writes a copy of the file in which the faults of t replace its own. */
 static int write_scenario(const struct real_file *f, const struct trial *t)
 {
     struct text file = {0};

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_replay.c - `run`, `trace` and `explain` with --real: one run, as a verdict, as events, or as a story.
+ *
+ * Each command plays one trial with real_play(), and prints it. `run --repeat` plays it again to test determinism.
+ * `explain` replays a harmful run without each fault in turn, to label the fault "needed" or "not needed".
+ *
+ * real_part.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/real/real_part.h"
 
@@ -75,13 +80,14 @@ static void json_event(struct text *out, const struct trial *t, const struct rea
     SAY(out, "{}\\}\n", line);
 }
 
-/* The logs of servers, and their messages to each other, would bury the rest. */
+/* A text trace hides the logs of servers and their messages to each other by default, because there are so many. */
 static bool is_between_servers(const struct trial *t, const struct real_event *e)
 {
     return t->plan->servers >> e->node & 1 && !real_is_judged(t->plan, t->run, e) &&
            (e->kind == REAL_PRINTS || (e->kind == REAL_SENDS && t->plan->servers >> e->to & 1));
 }
 
+/* For `trace` and `explain`, showing a harmful run is a success. */
 static int status_of_showing(const struct trial *t)
 {
     return real_status(t) == STATUS_FAILED ? STATUS_GOOD : real_status(t);
@@ -140,7 +146,7 @@ static void find_needs(struct real_file *f, const struct trial *t, const char *n
     }
 }
 
-/* What recurs without faults, and has stopped in this run. */
+/* Lists the periodic activities of the fault-free run that have stopped in this run. */
 static void add_comparison(struct real_file *f, const struct trial *t)
 {
     if (t->run->injected == 0 || t->run->unfinished == 0)

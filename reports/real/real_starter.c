@@ -3,6 +3,17 @@
  * real_starter.c - `fencepost new real -- python3 worker.py`: a first file for a program.
  *
  * It starts nothing. It reads the script that the command names, and guesses the server and what harm is.
+ *
+ * The guesses are substring searches that work across languages. The first that applies gives the rule:
+ *
+ *     the programs look like peers of an election   line "won term" means leading in term
+ *     it prints "leading" and "not leading"         line "leading" means holding
+ *     it prints "wrote with token"                  line "wrote with token" means write
+ *     it adds a number to a key or column           at end: expect output ... >= 10 * (count prints "done")
+ *     otherwise                                     line "done" means effect
+ *
+ * A wrong guess is acceptable, because the file asks the user to check it. A list such as "a|b" holds alternatives for
+ * real_shows() (real_part.h). The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/real/real_part.h"
 #include "scenarios/src/files/encoding.h"
@@ -14,7 +25,8 @@
 
 enum { SCRIPT_BYTES = 1 << 20 };
 
-/* The script of a command, without lines that are comments. */
+/* Reads the last word of the command that names a text file, and sets *name to it. Lines that begin with # or / are
+ * dropped as comments. */
 static struct text read_script(const char *const *words, uint32_t n_words, const char **name)
 {
     struct text script = {0};
@@ -38,7 +50,8 @@ static struct text read_script(const char *const *words, uint32_t n_words, const
 
 static bool is_quote(char c) { return c == '"' || c == '\'' || c == '`'; }
 
-/* Finds a call whose first argument is a text. Returns what follows the fixed part of that text, or NULL. */
+/* Finds the next call whose first argument is a string literal, or a Python f-string. *literal gets its text up to
+ * the first placeholder or escape. Returns the position after that text, or NULL. */
 static const char *find_call(const char *script, const char *call, struct text *literal)
 {
     for (const char *at = script; (at = strstr(at, call)) != NULL;) {
@@ -46,7 +59,7 @@ static const char *find_call(const char *script, const char *call, struct text *
         at += *at == 'f';
         if (!is_quote(*at))
             continue;
-        /* A line may begin with the node's name, as in "{me} won". Then the space after it stands for the quote. */
+        /* Skip a leading placeholder, such as the node's name in "{me} won". */
         const char *space = at + 1 + strcspn(at + 1, " \"'`\n");
         if (*space == ' ' && strchr("{$%#", at[1]) != NULL)
             at = space;
@@ -60,7 +73,8 @@ static const char *find_call(const char *script, const char *call, struct text *
     return NULL;
 }
 
-/* The first printed text that has one of the clues and none of the exceptions. NULL stands for any text. */
+/* Finds the first printed literal that contains one of the clues and none of the exceptions. If `clues` is NULL, any
+ * literal will do. */
 static bool find_print(const char *script, const char *clues, const char *exceptions, struct text *found)
 {
     static const char *const calls[] = {"print(", "console.log(", "puts ",      "puts(", "rintln(",
@@ -80,7 +94,7 @@ static bool find_print(const char *script, const char *clues, const char *except
     return first != NULL;
 }
 
-/* The number that is added in the rest of this line. */
+/* Appends to `step` the digits after the first + in the rest of this line. */
 static void add_step(struct text *step, const char *rest)
 {
     const char *plus = rest + strcspn(rest, "+\n");
@@ -112,7 +126,7 @@ static bool ends_with_token(struct text *printed)
     return word != NULL && real_shows(word, "token|fence|epoch");
 }
 
-/* A line that reports finished work is the best guess, and one that reports trouble is none. */
+/* Guesses the printed text that reports finished work. A text that reports an error is never chosen. */
 static bool find_effect(const char *script, struct text *printed)
 {
     static const char troubles[] = "error|fail|exception|warn|cannot|could not|couldn|unable|retry|timeout|timed out|"
@@ -208,7 +222,8 @@ static void add_peers(struct text *t, struct text *command, const char *script)
 static const char postgres_clues[] = "postgres|psycopg|asyncpg|pg-boss|database_url|\"pg\"|'pg'";
 static const char worker_clues[] = "sidekiq|celery|bullmq|pg-boss|dramatiq|rq worker|worker(";
 
-/* Of a compiled program, only the name is known. */
+/* Whether the programs talk to each other rather than to a database. A compiled program has no script, so the
+ * command's words count too. */
 static bool are_peers(struct text *command, const char *script)
 {
     const bool listens = real_shows(script,

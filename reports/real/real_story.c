@@ -7,6 +7,10 @@
  *  3. Some rows are *needed*: the faults and the harm, each different SQL statement, and the steps of a *suspect* after
  *     the fault. The suspects are the workers that a fault hit, and the one that broke a rule.
  *  4. The rows nearest to the faults, the judged lines and the harm fill the remaining room.
+ *
+ * A "landmark" is an event around which context is wanted: a fault, a change of primary, a judged line, the final
+ * output or the violation. A request's "shape" is a hash that ignores its literals. story_make() runs the steps above,
+ * and real_part.h defines the other terms.
  */
 #include "reports/real/real_part.h"
 
@@ -27,6 +31,7 @@ bool story_breaks_rule(const struct trial *t, const struct real_event *e)
     return false;
 }
 
+/* Whether the previous message on this connection was also a request, which means that the client pipelines. */
 static bool follows_request(const struct trial *t, const struct real_event *request)
 {
     for (const struct real_event *e = request; e > t->run->events && request - e < FAR; e--)
@@ -52,7 +57,7 @@ static bool is_told(const struct trial *t, const struct real_event *e)
         return false;
     if (e->kind == REAL_SENDS)
         return !e->is_reply && !request_is_handshake(t->run, e);
-    if (e->kind == REAL_FILE) /* a transaction stands for its locks */
+    if (e->kind == REAL_FILE) /* SQLite's file operations are shown as transactions instead */
         return !e->is_of_sqlite;
     return e->kind > REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
 }
@@ -84,7 +89,7 @@ static struct story_row row_for(const struct trial *t, const struct real_event *
     return row;
 }
 
-/* A request that arrived late stands behind the event at its place. */
+/* Orders by `place`. A late request comes after the event that has the same place. */
 static int by_place(const void *a, const void *b)
 {
     const struct story_row *p = a, *q = b;
@@ -95,13 +100,15 @@ static int by_place(const void *a, const void *b)
     return (p->event > q->event) - (p->event < q->event);
 }
 
+/* A bit for each worker that this fault event affects; 0 for other events. */
 static uint32_t workers_hit(const struct trial *t, const struct real_event *e)
 {
     if (e->kind != REAL_FAULT_BEGINS && e->kind != REAL_FAULT_ENDS)
         return 0;
     const struct real_fault *f = &t->plan->fault[e->number];
     uint32_t nodes = f->nodes;
-    for (uint32_t i = 0; i < t->plan->n_nodes; i++) /* a worker that is only cut off from another one is a bystander */
+    /* If there are servers, a worker that is only cut off from another worker does not count. */
+    for (uint32_t i = 0; i < t->plan->n_nodes; i++)
         if (f->links[i] != 0 && (t->plan->servers == 0 || t->plan->servers >> i & 1))
             nodes |= f->links[i] | 1U << i;
         else if ((f->links[i] & t->plan->servers) != 0)
@@ -109,7 +116,7 @@ static uint32_t workers_hit(const struct trial *t, const struct real_event *e)
     return nodes & real_workers(t->plan);
 }
 
-/* A check that the fault makes outdated is among these steps. */
+/* Keeps the last steps of these nodes before a fault. They may include a check whose result the fault makes stale. */
 static void need_steps_before(struct story *s, uint32_t row, uint32_t nodes)
 {
     for (uint32_t left = STEPS_BEFORE_FAULT; left > 0 && nodes != 0 && row-- > 0;)
@@ -146,7 +153,8 @@ static void merge_rows(const struct trial *t, struct story_row *earlier, const s
                              !have_same_text(t, earlier->answer, row->answer);
 }
 
-/* Whether its node's next judged line, from this row on, is this line once more. The node is then in a routine. */
+/* Whether the node is in a loop that printed `line` before: its next landmark from `row` on is the same line or a
+ * fault, or there is none nearby. */
 static bool leads_to(const struct story *s, const struct trial *t, const struct story_row *row,
                      const struct real_event *line)
 {
@@ -159,8 +167,9 @@ static bool leads_to(const struct story *s, const struct trial *t, const struct 
 
 static bool changes_sqlite(const struct real_event *e) { return e->kind == REAL_WRITES && e->size != 0; }
 
-/* Without their text, two transactions on one table may be different statements, such as a claim and a renewal. They
- * count as a routine only if time has passed between them, and their node has printed nothing new. */
+/* Whether `earlier` keeps an SQLite row from being folded. Its SQL is not known, so two transactions on one table
+ * may be different statements, such as a claim and a renewal. They count as repetitions only if time has passed
+ * between them, and their node has printed nothing new. */
 static bool ends_routine(const struct trial *t, const struct story_row *earlier, const struct story_row *row)
 {
     if (!changes_sqlite(row->event))
@@ -169,7 +178,8 @@ static bool ends_routine(const struct trial *t, const struct story_row *earlier,
                                                : earlier->at == row->at && repeats(t, earlier, row);
 }
 
-/* Folds a row into an equal one of its node among the first `kept`, unless that node has since done something new. */
+/* Merges `row` into an equal row of its node among the first `kept` rows, unless that node has done something new
+ * since. Returns whether it did. */
 static bool fold(struct story *s, const struct trial *t, const struct story_row *row, uint32_t kept)
 {
     const bool is_judged = is_landmark(t, row->event);
@@ -200,8 +210,8 @@ static bool fold(struct story *s, const struct trial *t, const struct story_row 
 
 /* --- choosing ------------------------------------------------------------------------------------------------ */
 
-/* The latest needed row from `first` on that is this step of this node, but for its literals. */
-static struct story_row *needed_twin(struct story_row *first, struct story_row *row)
+/* The latest needed row in [first, row) with the same node and shape, and no remark; or NULL. */
+static struct story_row *needed_row_like(struct story_row *first, struct story_row *row)
 {
     for (struct story_row *other = row; other > first; other--)
         if (other[-1].is_needed && other[-1].shape == row->shape && other[-1].event->node == row->event->node &&
@@ -210,7 +220,8 @@ static struct story_row *needed_twin(struct story_row *first, struct story_row *
     return NULL;
 }
 
-/* From the first fault up to the violation. After a few steps, one that is like an earlier one is counted with that. */
+/* Marks the steps of suspects as needed, from the first fault up to the violation. Beyond STEPS_AFTER_FAULT steps, a
+ * row is merged into an earlier row of the same shape. */
 static void need_steps_of_suspects(struct story *s, const struct trial *t)
 {
     const uint32_t violation = t->verdict.violation[0].record;
@@ -227,7 +238,7 @@ static void need_steps_of_suspects(struct story *s, const struct trial *t)
         if (fault == NULL || row->is_needed || !(suspects >> row->event->node & 1) ||
             (violation != 0 && row->place > violation))
             continue;
-        if (++steps > STEPS_AFTER_FAULT && (twin = needed_twin(fault, row)) != NULL) {
+        if (++steps > STEPS_AFTER_FAULT && (twin = needed_row_like(fault, row)) != NULL) {
             merge_rows(t, twin, row);
             kept--;
         }
@@ -236,7 +247,9 @@ static void need_steps_of_suspects(struct story *s, const struct trial *t)
     s->rows.n = kept;
 }
 
-/* Of each statement, the first row that changed data is preferred. A schema that a library creates is left out. */
+/* Makes sure that each distinct SQL statement has a needed row. Pass 0 notes those that have one, pass 1 takes rows
+ * that changed data, and pass 2 takes any. CREATE and ALTER are left out, because libraries create their own
+ * schemas. */
 static void need_each_statement(struct story *s, const struct trial *t)
 {
     struct interner shown = {0};
@@ -255,7 +268,9 @@ static void need_each_statement(struct story *s, const struct trial *t)
         }
 }
 
-/* What leads up to a landmark matters more than what follows it. The faults and the harm outrank other lines. */
+/* Gives each row its distance from a landmark. A row after the landmark costs 2 and a row before it 1, because what
+ * leads up to it matters more. Faults and harm start at 0, and other judged lines at 3. Finally all move up by 1, so
+ * that only needed rows have 0. */
 static void measure_distances(struct story *s, const struct trial *t)
 {
     const struct violation *v = &t->verdict.violation[0];
@@ -275,6 +290,8 @@ static void measure_distances(struct story *s, const struct trial *t)
         row->distance = row->is_needed ? 0 : row->distance + 1;
 }
 
+/* Keeps all needed rows, and the nearest others up to a total of `most`. A histogram finds the distance `limit`;
+ * among the rows at that distance, the earliest are kept. */
 static void keep_nearest(struct story *s, uint32_t most)
 {
     uint32_t at_distance[FAR] = {0}, limit = 0, kept = 0;

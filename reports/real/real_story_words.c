@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_story_words.c - one row of a story in words: `w1 -> db: UPDATE jobs SET ...  => 1 row changed  (3 times, ...)`.
+ *
+ * real_part.h defines a story and its rows. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/real/real_part.h"
 
@@ -56,7 +58,8 @@ static struct text step_words(const struct trial *t, const struct real_event *e,
     return words;
 }
 
-/* They tell the tables apart. Each commit may change page 1, which has the header. */
+/* Lists the SQLite pages that a transaction changed, which lets a reader tell tables apart. `pages` has a bit for
+ * each. Page 1 is left out, because it has the header, which any commit may change. */
 static struct text changed_pages(uint32_t pages)
 {
     struct text list = {0};

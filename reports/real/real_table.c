@@ -3,6 +3,15 @@
  * real_table.c - `check --real`: its headline, findings and notes. It never says "safe".
  *
  * The requirements and the table are written by reports/check, as those of a model are.
+ *
+ * fuzz/real/single_faults.h does the search, and fills the only column of a struct checked (reports/check/checked.h).
+ * The headline is one of NOT SAFE, UNDECIDED, ERROR, or:
+ *
+ *     NO HARM FOUND in 120 runs with one fault each. That is a sample, and no proof.
+ *
+ * The search calls tell_finding(), so that harm is printed before the table is complete. The first two runs have no
+ * faults, so `played <= 2` means that no fault was tried. real_part.h defines the terms. The template syntax of SAY()
+ * and PHRASE() is in reports/text/template.h.
  */
 #include "fuzz/real/single_faults.h"
 #include "reports/check/checked.h"
@@ -12,7 +21,7 @@
 #include <string.h>
 
 struct checked_file {
-    struct real_search search; /* first, so that its callback finds the rest */
+    struct real_search search; /* must be first: callbacks cast its address to this struct */
     struct real_file *file;
     struct checked *k;
 };
@@ -200,7 +209,7 @@ static const struct trial *example_of(const struct real_search *s, enum row row)
     return finding_of_row(s, row) != NULL ? finding_of_row(s, row)->trial : s->undecided[row];
 }
 
-/* Programs read the rows in this order, and two of them by other names than those of a model. */
+/* The order of the rows in JSON and JUnit. Scripts depend on it, and on the two ids that row_id() changes. */
 static const enum row data_rows[] = {ROW_NONE,         ROW_WORKER_PAUSES, ROW_WORKER_CRASHES,  ROW_CUT,
                                      ROW_LOST,         ROW_SERVER_HANGS,  ROW_SERVER_RESTARTS, ROW_PRIMARY_CUT,
                                      ROW_OWN_FAULTS,   ROW_DEPLOY,        ROW_FAILOVER,        ROW_WORKER_CLOCK,
@@ -268,7 +277,7 @@ static void add_json(const struct checked_file *c)
     text_add(out, "}\n");
 }
 
-/* It frees `message`. */
+/* Frees `message`. */
 static void add_test_point(struct real_file *f, const char *name, int status, struct text message,
                            const struct trial *t)
 {

@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
  * real_words.c - the events and the verdict of a run of real programs, in words; and why a program may have failed.
+ *
+ * The file has four parts:
+ *
+ *  1. Sentences for events and violations: `w2 printed "paid 7" at 9.000s, after w1 had done so at 2.000s`.
+ *  2. The diagnosis of a program that failed: its last lines, and a "Likely cause" from causes[].
+ *  3. Notes on signs that the file does not match the program, such as a rule whose text is never printed.
+ *     real_add_verdict() puts parts 1 to 3 together.
+ *  4. The first difference between two runs that should have been equal.
+ *
+ * The "key" of a judged line is the text after the part that the rule matches. real_part.h defines the other terms. The
+ * template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/real/real_part.h"
 
@@ -21,6 +32,7 @@ static const char *const harms[] = {
 
 const char *real_harm_words(enum real_harm harm) { return harms[harm]; }
 
+/* Truncates to at most `most` bytes, at a UTF-8 boundary, and marks a cut with " ...". */
 struct text real_cut(const char *text, size_t most)
 {
     struct text t = {0};
@@ -76,7 +88,8 @@ static bool ended_without_release(const struct trial *t, const struct real_event
     return real_printer_has_ended(hold, real_number(t->run, now));
 }
 
-/* The template of a violation whose events are `e` and an earlier one. */
+/* The template for a violation. {node}, {to} and {text} come from the event e, {other} and {since} from the earlier
+ * event, and {line} is the rule's text. The default case is HARM_STALL. */
 static const char *violation_form(const struct real_promise *p, const struct violation *v, const struct real_event *e,
                                   bool lacks_release)
 {
@@ -207,14 +220,14 @@ void real_json_faults(struct text *out, const struct trial *t)
 
 /* --- a program that failed ----------------------------------------------------------------------------------- */
 
-/* The members of a cluster log this while they wait for each other, so from them it is no sign. */
+/* The members of a cluster log this while they wait for each other, so add_cause() ignores it for them. */
 static const char refused[] = "refused|ECONNREFUSED";
 
 /* The first row that matches a line of the program wins. */
 static const struct cause {
-    const char *signs; /* separated by bars */
+    const char *signs; /* substrings of an error message, separated by bars */
     const char *advice;
-    bool may_be_closed; /* a folder that the programs' user cannot enter looks the same */
+    bool may_be_closed; /* the cause may also be a folder that the programs' user cannot enter */
 } causes[] = {
     {"No module named|Cannot find module|Cannot find package|cannot load such file|ClassNotFound|Can't locate",
      "A library or a script is missing. Install it, or activate its virtualenv before you start Fencepost. A .venv or "
@@ -246,6 +259,7 @@ bool real_shows(const char *line, const char *signs)
     char sign[40];
     for (size_t n; *signs != '\0'; signs += n + (signs[n] == '|')) {
         n = strcspn(signs, "|");
+        ASSERT(n < sizeof sign);
         (void)append_text(sign, n + 1, 0, signs);
         if (request_contains(line, sign))
             return true;
@@ -293,7 +307,7 @@ void real_add_problem(struct text *out, const struct real_file *f, const struct 
         add_cause(out, f, t, p->node, is_cut);
 }
 
-/* " by w1" in a key hides that w1 and w2 have done the same. */
+/* Warns of a key that contains its node's name, as in "order 7 by w1". It hides that w1 and w2 have done the same. */
 static void add_named_key(struct text *out, const struct trial *t)
 {
     const uint32_t workers = real_workers(t->plan);
@@ -318,7 +332,8 @@ static void add_named_key(struct text *out, const struct trial *t)
     }
 }
 
-/* A program whose output goes to a pipe or a file may print both lines at its end. */
+/* Whether every hold began and ended in the same instant. That suggests buffered output, which is all printed when
+ * the program ends. */
 static bool has_only_empty_holds(const struct trial *t)
 {
     ns since[REAL_NODES_MAX + 1] = {0};
@@ -369,7 +384,8 @@ static void add_lock_keys(struct text *out, const struct trial *t)
     }
 }
 
-/* All these can be right, so they are no errors. But a misspelt key or text looks the same. */
+/* Notes the rules that may have checked nothing. Each situation can be legitimate, so it is no error, but a misspelt
+ * key or text looks the same. */
 static void add_silent_rules(struct text *out, const struct trial *t)
 {
     uint32_t meanings = 0, printed = 0;
@@ -392,7 +408,7 @@ static void add_silent_rules(struct text *out, const struct trial *t)
     add_lock_keys(out, t);
 }
 
-/* After a fault that did harm, a failure is no news. */
+/* Notes the nodes that exited with an error. In a run with harm, an exit after a fault is expected, and is left out. */
 void real_add_failed_nodes(struct text *out, const struct trial *t)
 {
     bool is_faulty = false;
@@ -460,7 +476,7 @@ static bool is_of_library(const struct real_plan *plan, uint32_t node)
     return node < plan->n_nodes && (plan->node[node].is_member || plan->node[node].is_built_in);
 }
 
-/* The servers of the library are known to work without what they lack. */
+/* The library's servers are left out, because they are known to work without the missing features. */
 struct text real_lacks_text(const struct real_plan *plan, const struct real_lacks *lacks)
 {
     struct text list = {0};
@@ -479,7 +495,8 @@ void real_add_lacks(struct text *out, const struct real_plan *plan, const struct
     SAY(out, "[Not simulated: {:shown}.\n]", real_lacks_text(plan, lacks));
 }
 
-/* With a `progress` line, the run has waited for it. */
+/* Whether the run ended too soon after its faults to show a stall. A run with a `progress` line has waited long
+ * enough. */
 static bool ended_too_soon(const struct trial *t)
 {
     for (uint32_t i = 0; i < t->plan->rules->n_lines; i++)
