@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * answer.c - see answer.h.
+ *
+ * The clauses collect in one static list. Equal clauses of the same part share an item, which lists their cases. As a
+ * rule, a clause names its cases only if it does not apply to all. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/search/answer.h"
 
@@ -16,6 +20,8 @@ struct item {
     uint32_t n_cases;
 };
 
+/* Each case reports its longest fault. longest_of_all is the minimum of these lengths, and longest_of_any the
+ * maximum. */
 static struct answer {
     struct item *item;
     uint32_t n, n_cases;

@@ -10,13 +10,16 @@
  *     Faults lasted up to 32s. -v lists what was not tried.
  *
  * Each case adds its clauses, and what several cases say is printed once. A command has one answer, so it is kept here.
+ *
+ * A "finding" is a counterexample, and a "schedule" is one set of faults that was played. Call answer_add() with
+ * exactly one ANSWER_VERDICT for each case: that is how the cases are counted.
  */
 #ifndef FENCEPOST_REPORTS_ANSWER_H
 #define FENCEPOST_REPORTS_ANSWER_H
 
 #include "reports/text/text.h"
 
-#define IN_CASES "\3" /* in a verdict: " in cases a, b", unless the table says that */
+#define IN_CASES "\3" /* a placeholder in a verdict: it becomes " in cases a, b", unless the table says that */
 
 enum answer_part {
     ANSWER_SEEN, /* harm or half-done work that the search does not count */
@@ -28,14 +31,15 @@ enum answer_part {
     ANSWER_NEXT       /* whole lines */
 };
 
-/* These free their texts, which may be empty. A clause that becomes a sentence must not begin with a name. */
+/* These free their texts, which may be empty. A clause that becomes a sentence gets a capital letter, so it must not
+ * begin with a name. */
 void answer_add(enum answer_part part, const char *case_name, struct text clause);
 void answer_add_row(const char *case_name, uint64_t schedules, const char *heading, struct text share);
 struct text as_sentence(struct text clause);
 void answer_faults_last(ns longest, bool some_have_bounds);
-/* A finding is printed too, so all but the verdicts need -v. */
+/* Declares that a finding is printed too. The table, the notes and the next steps then appear only with -v. */
 void answer_follows_finding(void);
-/* Adds the answer to t, and forgets it. */
+/* Appends the answer to t, and resets it. */
 void answer_take(struct text *t, bool verbose);
 
 #endif

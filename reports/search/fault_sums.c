@@ -25,8 +25,9 @@ static ns bound_of(const struct compiled *c, enum fault_kind kind, uint16_t thre
     return bound;
 }
 
-/* How far the clock was off at most, or how long the thread stood still in all. A fault beyond the bound is the file's
- * own. A found file may have fewer nodes, so names are compared as text. */
+/* For jumps, the largest net offset of the clock; otherwise, the total time for which the thread was frozen. A fault
+ * beyond the bound is skipped, because it comes from the file and not from the search. The run may have fewer nodes
+ * than the original file, so names are compared as text. */
 static ns sum_of(const struct run *r, enum fault_kind kind, const char *node, const char *thread, ns bound)
 {
     const bool jumps = kind == FAULT_WALL_JUMP, pauses = kind == FAULT_PAUSE;

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * fault_sums.h - `up to` bounds each jump or pause, but a reader may take it to bound their sum.
+ * fault_sums.h - a note for counterexamples in which several small faults add up to a large one.
+ *
+ * `may pause up to 5s` bounds each pause, but a reader may think that it bounds their sum. The note says:
+ *
+ *     The pauses of w1 add up to 9s: `up to 5s` bounds only each one. To bound the sum, add `at most 1 pause`.
+ *
+ * It covers pauses, suspensions and jumps of the wall clock.
  */
 #ifndef FENCEPOST_REPORTS_FAULT_SUMS_H
 #define FENCEPOST_REPORTS_FAULT_SUMS_H

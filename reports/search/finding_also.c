@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * finding_also.c - the list of other single faults after a finding, and the commands that replay them.
+ * finding_also.c - after a counterexample, lists other single faults that also violate a rule.
+ *
+ *     Other single faults violate a rule too. Some may have the same cause:
+ *       At 1s, n2 crashes. This violates agreement.
+ *     To replay the first of these:
+ *       fencepost run ... --only ...
+ *
+ * find_other_faults() searches, and calls list_fault() with the "player" that has just run such a fault. Its `culprit`
+ * is the rule that broke. We turn the fault into --only options and replay those, so that no command is printed that
+ * fails to reproduce the violation. finding.h declares the entry point. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include <stdlib.h>
 
@@ -111,7 +121,7 @@ void finding_add_also(struct text *t, const struct finding_told *f, const struct
     struct target searched = *f->target; /* --rediscover may have numbered the file's safeguards anew */
     searched.without = front_without(f->o, searched.scenario);
     searched.put_back = front_put_back(f->o, searched.scenario);
-    native_on_difference = NULL; /* it would overwrite the found file */
+    native_on_difference = NULL; /* this hook (unrepeatable.c) would overwrite the saved counterexample */
     if (json)
         json_open(t, "also", '[');
     if (!find_other_faults(&searched, shown->player, shown->z, f->o->look.seed, list_fault, &l))

@@ -9,6 +9,8 @@
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
+/* There is no second search if the user asked for particular rules or situations, or if the finding that is `shown`
+ * already is such a bug. Then out->rules is 0. */
 bool search_for_bugs(struct bug_search *out, struct harm_search *h, const struct target *t, const struct options *o,
                      struct culprit shown, const struct schedule *suspect)
 {

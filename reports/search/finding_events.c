@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * finding_events.c - the evidence of a finding: its faults with their windows, and the events that conflict.
+ * finding_events.c - prints a counterexample as a list of its faults and the events that conflict.
+ *
+ *     1.000s  fault: the link between n1 and n2 is cut for 5s (503ms is enough)
+ *     1.004s  n1 begins to lead in term 1
+ *     1.504s  n2 begins to lead in term 1
+ *
+ * The "found file" (m->text) is the scenario that reproduces the finding, and the "culprit" is the rule that it breaks.
+ * A "step" is one fault of the search's schedule. A "window" is a range of a fault's length, amount or start time in
+ * which the rule still breaks; the shrinker computes it. Each bound in brackets is verified before it is printed, by
+ * editing the found file and replaying it.
+ *
+ * The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <stdlib.h>
 
@@ -21,7 +32,8 @@ static struct run *replay_text(const char *text, struct replay_ending end)
 
 enum tried { TRIED_UNKNOWN, TRIED_HOLDS, TRIED_VIOLATES };
 
-/* What becomes of the finding's rule in a changed copy of the found file. */
+/* Replays an edited copy of the found file, and says whether the finding's rule breaks. Sets *horizon to its
+ * `until`. */
 static enum tried try_text(const struct finding_made *m, const char *text, struct replay_ending end, ns *horizon)
 {
     struct run *r = replay_text(text, end);
@@ -33,14 +45,15 @@ static enum tried try_text(const struct finding_made *m, const char *text, struc
     return tried;
 }
 
+/* The field of the fault that a window is about. */
 static ns *number_of(struct listed_fault *f, bool start)
 {
     const bool by_amount = fault_table[f->fault.kind].sizes & SIZE_AMOUNT && f->fault.sized != SIZE_LENGTH;
     return start ? &f->fault.at : by_amount ? &f->fault.amount : &f->fault.duration;
 }
 
-/* A window also ends at the limits of the search, and where the violation would come after `until`. So a value counts
- * as holding only if it also does in a longer run. */
+/* Replays the found file with `value` in the fault `line`. A window also ends at the limits of the search, and where
+ * the violation would come after `until`. So the result is TRIED_HOLDS only if a longer run holds too. */
 static enum tried try_value(const struct finding_made *m, const char *line, struct listed_fault f, bool start, ns value)
 {
     const char *old = strstr(m->text, line);
@@ -60,8 +73,8 @@ static enum tried try_value(const struct finding_made *m, const char *line, stru
     return tried;
 }
 
-/* The sweep knows only the values within the window: beyond it, the rule may break again. People get whole
- * milliseconds, if the fault's own value lies between such ends. */
+/* The words in brackets, or nothing. They say only "is enough", because the rule may break again beyond the window.
+ * The bounds are rounded inwards to milliseconds, or to a finer unit if that would exclude the fault's own value. */
 static struct text window_text(const struct finding_made *m, const char *line, struct listed_fault f,
                                const struct step_window *w)
 {
@@ -81,7 +94,7 @@ static struct text window_text(const struct finding_made *m, const char *line, s
                   least < own && try_value(m, line, f, w->start, least - unit) == TRIED_HOLDS, w->start, least, least);
 }
 
-/* Empty if the run of the found file shows no such fault at this time. */
+/* Describes a crash or pause in the middle of a broadcast; empty if the run has none at this time. */
 static struct text interrupted_broadcast(const struct run *r, ns at)
 {
     uint32_t n = 0;
@@ -94,7 +107,7 @@ static struct text interrupted_broadcast(const struct run *r, ns at)
     return (struct text){0};
 }
 
-/* A start or a message that is a few nanoseconds late. */
+/* Describes a start or a message that the search delayed to change the order of events, usually by nanoseconds. */
 static struct text lost_tie(const struct space *sp, struct step step, const struct listed_fault *f)
 {
     const struct sim_plan *plan = &sp->c.sim;
@@ -129,7 +142,7 @@ static struct key_event fault_event(const struct finding_made *m, const struct r
     return (struct key_event){.at = at, .words = words};
 }
 
-/* The faults of the run that are not the search's. */
+/* Collects the faults that the file itself has. They are told from those of the search by their time. */
 static uint32_t own_faults(const struct run *r, const struct player *p, const struct schedule *added,
                            struct key_event *out)
 {
@@ -146,7 +159,8 @@ static uint32_t own_faults(const struct run *r, const struct player *p, const st
     return kept;
 }
 
-/* A fault that is marked stays out while the next is tried, so the finding needs none of the marked ones. */
+/* Comments out each fault's line in turn, and marks the fault if the rule still breaks. A marked line stays out, so
+ * all marked faults can be removed together. */
 static void mark_needless(const struct finding_made *m, struct key_event *faults, uint32_t n)
 {
     char *text = text_copied(m->text, m->length);

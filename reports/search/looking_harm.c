@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * looking_harm.c - harm that a search does not count, and has to name all the same: see looking.h.
+ * looking_harm.c - reports harm that a search saw although it was looking for something else.
+ *
+ * Without this, "nothing found" would mislead. For example:
+ *
+ *     Some runs do harm: no-lost-update is violated. This search does not count that; `--find harm` does.
+ *
+ * "Looking" means searching; looking.h declares the functions. A "phase" is the start time of a node. The text goes to
+ * the collected answer (answer.h), or into JSON. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/search/finding.h"
 #include "reports/text/json.h"

@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * looking_limits.c - what a search says that it has left out: see looking.h.
+ * looking_limits.c - lists what `fuzz` or `exhaust` did not try or could not judge, as text and as JSON.
+ *
+ * The sources are the bounds of the fault space (struct space), and the caveats (scenarios/src/runner/caveat.h) of the
+ * "target", which is the case that is searched. The sets below decide where a caveat appears in the answer (answer.h):
+ *
+ *     UNJUDGED          after "Undecided:"
+ *     UNCHECKED_LINES   in a note: "line 9 was not tried, because it describes only the file's own run"
+ *     USUAL_LIMITS      in the list of details
+ *     all others        after "Not tried:"
+ *
+ * "Looking" means searching; looking.h declares the functions. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/search/looking.h"
 #include "reports/text/json.h"
@@ -67,6 +78,7 @@ static void answer_caveats(const struct target *target, const struct caveats *al
             PHRASE("harmless overlaps of an old leader with a newer term count only with `--find single-holder`"));
 }
 
+/* Replays a protocol without added faults, and notes if it drops messages, elects nobody or decides nothing. */
 static void answer_unused(const struct target *target)
 {
     const struct compiled *c = target->sp->whole;

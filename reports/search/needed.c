@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * needed.c - what a search that found nothing says of the gates: how often each was needed, and how to search without.
+ * needed.c - after a search that found nothing, says which safeguards ("gates") the result depends on.
+ *
+ * The user's real system may lack a safeguard of the model. needed_count() samples fault schedules, and counts those in
+ * which each gate refused something. With -v the output is:
+ *
+ *     store-token was needed in 120 of 1,000 sampled schedules: does your system have it? If not:
+ *       fencepost fuzz lock.fence --case fenced --without store-token
+ *
+ * The file also adds notes to the answer (answer.h) on skipped cases, and on the run without added faults. The template
+ * syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "fuzz/safeguards/needed_count.h"
 
@@ -13,7 +22,8 @@
 
 #define SCENARIO_CASES_MAX 64
 
-/* The same search without these gates too. faults NONE32: it is `fuzz`. */
+/* Adds the command for the same search with these gates off. `faults` is the --faults of `exhaust`, or NONE32 for
+ * `fuzz`. */
 static void add_command(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
                         uint32_t gates)
 {
@@ -50,7 +60,8 @@ static uint32_t most_needed(const struct needed *needed)
     return most;
 }
 
-/* A search says little of a run that ends too early, or never gets to its write. */
+/* Adds the notes on the run without added faults. A search proves little if that run ends too early or never writes.
+ * The trace may take half of `memory`. */
 static void add_notes(struct text *t, const struct target *target, uint64_t memory)
 {
     struct reason reason = {0};
@@ -72,7 +83,8 @@ static void add_notes(struct text *t, const struct target *target, uint64_t memo
     run_free(r);
 }
 
-/* Whoever has written down a failing system and its cure must not take this result for the system's. */
+/* Names the cases that were not searched. If a file has a failing system and its fix, the user must not mistake the
+ * result for that of the failing system. */
 static void add_skipped(struct text *t, const struct target *target, const struct options *o)
 {
     const struct scenario *s = target->l->scenario;

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
  * seeds.c - see seeds.h.
+ *
+ * seeds_put_list() replays the list to learn what the new case must predict. It then prints the file without the old
+ * fault lines and the lines in l->tied, and with the new ones. The summary reads:
+ *
+ *     Case today violates no-stale-write at 22.005s, with 2 lines of faults and timing from seed 7.
+ *
+ * The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/search/seeds.h"
 
@@ -64,7 +71,8 @@ int seeds_put_list(const struct target *t, const struct options *o, struct fault
                         .dropped = dropped,
                         .until = plan->horizon == NS_NEVER ? 0 : l->end.horizon,
                         .exactly = l->end.lasts_until > 0};
-    if (r->events > USUAL_EVENTS / 2) /* without its seed, the file has the usual limits */
+    /* A file without random lines gets the default limits, so a long run needs a higher `limit records`. */
+    if (r->events > USUAL_EVENTS / 2)
         f.records = r->events < RECORDS_LIMIT_MAX / 2 ? 2 * (uint32_t)r->events : RECORDS_LIMIT_MAX;
     run_free(r);
     for (uint32_t i = 0; i < plan->n_faults; i++)

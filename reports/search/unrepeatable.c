@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * unrepeatable.c - what a search can still give the user when a node in C does not repeat its run: see looking.h.
+ * unrepeatable.c - reports the current faults of a search when a node in C turns out to be nondeterministic.
+ *
+ * The search cannot go on if the same faults give a different run. looking_tell_unrepeatable() installs tell_schedule()
+ * as the hook for that error. The hook prints the faults that were being played, and with -o saves them as a scenario.
+ * It takes no argument, so its context is in the static `searched`.
  */
 #include "fuzz/schedules/found.h"
 #include "reports/search/looking.h"
