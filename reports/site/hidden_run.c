@@ -39,10 +39,11 @@ struct copy {
     struct text *out;
     const struct scenario *lesson;
     const char *answer;
-    const char *left_out; /* the first words of lines at the margin */
-    uint32_t next;        /* index of a line */
+    const char *left_out; /* unindented lines that begin with one of these words are dropped */
+    uint32_t next;        /* the index of the next line to copy */
 };
 
+/* Expectations are always dropped. `at most` is a limit and not a fault, so it always stays. */
 static bool is_left_out(const struct copy *c, const struct line *line)
 {
     const struct token *t = line_start(c->lesson, line);
@@ -50,7 +51,8 @@ static bool is_left_out(const struct copy *c, const struct line *line)
            (word_among(t->text, c->left_out) || line_expects(t));
 }
 
-/* Copies lines up to the one that is `wanted`, and skips that. False: there is none, and all are copied. */
+/* Copies lines up to the line `wanted`, which it skips. If there is no such line, it copies the rest and returns
+ * false. */
 static bool copy_until(struct copy *c, const char *wanted)
 {
     while (c->next < c->lesson->src.lines.n) {

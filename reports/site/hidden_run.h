@@ -27,8 +27,9 @@ struct hidden_run {
 /* The text of the .hidden file of a built-in lesson; "" if it has none. */
 const char *hidden_runs_of(const char *lesson);
 
-/* Makes the next run of *runs, with `answer` as the lesson's line to change, and moves *runs behind it. The answer ends
- * with a newline. False: no run is left. h is zero at first, and to be freed after the last call. */
+/* Builds the next variant from the text at *runs, and advances *runs. `answer` replaces the lesson's line to change,
+ * and ends with a newline. Returns false if no variant is left. Zero h before the first call, and free it after the
+ * last. */
 bool hidden_run_next(struct hidden_run *h, const char **runs, const struct scenario *lesson, const char *answer);
 void hidden_run_free(struct hidden_run *h);
 /* The lesson with that answer, for a search: it keeps its `may` lines. */

@@ -1,7 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
- * index_front.c - the top of the front page: one story as a picture, the ways in, and the incidents by system.
- * Each part appears only if the report has something for it.
+ * index_front.c - the top of index.html in the site that `fencepost report` writes.
+ *
+ * It has three parts: the "story", which is the timeline of one featured run; the "ways", which are links for getting
+ * started; and a searchable list of lessons and incidents. An incident is a scenario of a real failure, whose `source`
+ * line begins with "INC-". A part appears only if the report has content for it.
+ *
+ * index_story() and index_lesson() collect HTML in the struct index, and index_front() assembles it. The template
+ * syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/page/timeline_svg.h"
 #include "reports/site/index.h"
@@ -42,7 +48,7 @@ const char *index_incident_of(const struct scenario *s)
     return systems[SYSTEMS - 1].name;
 }
 
-/* The README's story is best, then any failure. */
+/* The first run with the highest rank is featured: a failure of redis-lock, else any failure, else any run. */
 static uint32_t story_rank(const struct run *r, const char *name)
 {
     const char *slash = strrchr(name, '/');
@@ -67,7 +73,7 @@ void index_story(struct index *x, const struct scenario *s, const struct run *r,
     x->failed = x->failed || t->failed;
 }
 
-/* index.js searches the template, which a browser does not show. */
+/* The lesson's topics go into a <template> element, which index.js searches and a browser does not show. */
 void index_lesson(struct index *x, const struct lesson_row *lesson)
 {
     SAY(&x->lesson_links, "<li data-run=\"{:link}\"><a href=\"{:link}\">{:html}</a><template>{}</template></li>\n",

@@ -11,7 +11,7 @@
 #include "reports/verdict/problem.h"
 #include "scenarios/src/files/encoding.h"
 
-#define BESIDE_BYTES_MAX (UINT32_C(1) << 20) /* of words, or of a key: they are a page, and a line */
+#define BESIDE_BYTES_MAX (UINT32_C(1) << 20) /* ample for a lesson's text or key */
 
 void lesson_beside(struct text *t, const char *path, const char *ending)
 {
@@ -89,7 +89,7 @@ bool lesson_with_line(struct mended *m, const struct loaded *l, const char *path
     return m->l.scenario != NULL;
 }
 
-/* Plays the mended case. A key that mends nothing is as wrong as an expectation that fails. */
+/* Plays the mended case. A key that does not fix it gives STATUS_FAILED, as a failed expectation does. */
 static int play_mended(struct mended *m, const struct loaded *l, const struct options *o, const char *path)
 {
     static struct diags diags;
@@ -97,7 +97,8 @@ static int play_mended(struct mended *m, const struct loaded *l, const struct op
     struct text name = {0};
     lesson_beside(&name, path, ".key");
     (void)lesson_with_line(m, l, text_c(&name), o, &diags);
-    if (m->l.scenario == NULL && !diags.no_memory) /* one line for one: the numbers are those of the scenario */
+    /* One line replaces one line, so the errors have the line numbers of the original file. */
+    if (m->l.scenario == NULL && !diags.no_memory)
         front_complain("%s: with this line in the place of line %u of %s:", text_c(&name),
                        (unsigned)scenario_change(l->scenario), path);
     if (m->l.scenario == NULL)
@@ -122,7 +123,7 @@ int lesson_mend(struct mended *m, const struct loaded *l, const struct options *
         return status;
     take_key(&m->line, key, n);
     free(key);
-    (void)text_c(&m->line); /* ends it */
+    (void)text_c(&m->line); /* adds the terminating NUL, which can fail */
     if (m->line.failed)
         return front_no_memory();
     return play_mended(m, l, o, path);

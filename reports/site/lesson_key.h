@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * lesson_key.h - the files beside a lesson, and the lesson with the fix from its key.
+ * lesson_key.h - applies the answer key of a lesson.
+ *
+ * A lesson x.fence has a failing case that the student must fix ("mend") by changing one marked line. The first line of
+ * x.key, in the same folder, is the teacher's answer. lesson_mend() puts it in place of the marked line, plays the
+ * case, and reports an error unless the case now holds.
  */
 #ifndef FENCEPOST_REPORTS_LESSON_KEY_H
 #define FENCEPOST_REPORTS_LESSON_KEY_H
@@ -12,7 +16,7 @@ void lesson_beside(struct text *t, const char *path, const char *ending);
 /* Reads a file beside the scenario. *bytes is NULL where there is none. */
 int lesson_read_beside(const char *path, const char *ending, char **bytes, size_t *n);
 
-/* The scenario with another line in the place of the one to change. */
+/* A lesson in which the marked line has been replaced. */
 struct mended {
     struct loaded l;
     struct text source;
@@ -20,7 +24,7 @@ struct mended {
     struct run *run;  /* NULL: there is no key */
 };
 
-/* l needs a case to mend. m is zero at first, and to be freed in any case. Returns a status. */
+/* l must have a case to mend. Zero m before, and call mended_free() even after an error. Returns an exit status. */
 int lesson_mend(struct mended *m, const struct loaded *l, const struct options *o, const char *path);
 void mended_free(struct mended *m);
 /* Reads the lesson into m->l, with m->line as its line to change. False: diags says why not. */

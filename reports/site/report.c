@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * report.c - see report.h.
+ * report.c - builds the HTML page of one scenario for `fencepost report`.
+ *
+ * The caller first plays each case and notes it with judged_add(). report_page() then explains the cases that failed,
+ * and draws all of them. If the page exceeds PAGE_BYTES, it is drawn again with fewer events, down to WINDOW_LEAST for
+ * each case. report.h declares the functions.
  */
 #include "reports/site/report.h"
 
@@ -43,7 +47,7 @@ void judged_add(struct judged *judged, const struct run *r, uint32_t case_index)
     (void)sim_trace(r->sim, &judged->records[judged->n++]);
 }
 
-/* Plays every case again, and puts it on the page. To play twice is cheaper than to keep. */
+/* Plays every case again, and adds it to the page. A replay is cheaper than keeping all runs. */
 static int draw(const struct loaded *l, const struct judged *judged, struct page *page)
 {
     int status = STATUS_GOOD;
@@ -56,7 +60,7 @@ static int draw(const struct loaded *l, const struct judged *judged, struct page
     return page->failed ? front_no_memory() : status;
 }
 
-/* Why a case broke. */
+/* Appends the explanation of case i to `why`. `number` is the case's position on the page. */
 static int explain(const struct loaded *l, const struct options *o, uint32_t i, uint32_t number, struct text *why)
 {
     static struct diags diags;
@@ -76,7 +80,7 @@ static int explain(const struct loaded *l, const struct options *o, uint32_t i, 
     return status;
 }
 
-/* Draws, with fewer events each time, until the page is small enough. */
+/* Each retry scales the number of events by the excess size, and by 31/32 as a margin. */
 int report_page(struct text *out, const struct loaded *l, const struct options *o, const struct judged *judged,
                 const struct decision *decision, const char *back, bool of_table)
 {

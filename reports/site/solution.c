@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * solution.c - see solution.h.
+ *
+ * The solution may have syntax errors, so this file compares it with the lesson as lines of tokens (struct source). An
+ * argument `i` is an index into those lines, and not a line number.
  */
 #include "reports/site/solution.h"
 
@@ -12,7 +15,7 @@
 
 /* --- lines of tokens ----------------------------------------------------------------------------- */
 
-/* The parser tells of mistakes later, if their lines remain. */
+/* Lexical errors are ignored here. The parser reports them later, if their lines remain. */
 static struct source tokens_of(struct arena *a, const char *text, size_t n)
 {
     static struct diags diags;
@@ -30,7 +33,7 @@ static const struct token *first_token(const struct source *s, uint32_t i)
     return s->lines.row[i].n > 0 ? &s->tokens.row[s->lines.row[i].first] : &none;
 }
 
-/* The first token behind the marks of a line at the margin; NULL: it is indented. */
+/* The first token after the marks of an unindented line; NULL if the line is indented. */
 static const struct token *statement(const struct source *s, uint32_t i)
 {
     return s->lines.row[i].depth == 0 ? skip_filters(first_token(s, i)) : NULL;
@@ -52,7 +55,7 @@ static const char *title_of(struct arena *a, const char *text, size_t n)
     return "";
 }
 
-/* Whether the file is called like the lesson, wherever it lies. */
+/* Whether the file's base name is the lesson's name, with or without ".fence". */
 static bool is_called(const char *path, const char *name)
 {
     const char *last = strrchr(path, '/');
@@ -121,6 +124,7 @@ static bool keeps_faults(const struct stripping *x)
     return true;
 }
 
+/* A second copy of one of the lesson's faults counts as added too. */
 static bool is_added_fault(const struct stripping *x, uint32_t i)
 {
     const struct token *t = first_token(&x->solution, i);
@@ -154,7 +158,8 @@ static bool names_added_case(const struct stripping *x, const struct token *t)
     return t->kind == T_WORD && interner_find(&x->added_cases, t->text, strlen(t->text)) != UINT32_MAX;
 }
 
-/* Takes the added cases out of the marks of a line. True: a mark named no others, so the line is theirs alone. */
+/* Blanks the names of added cases in the marks of a line. Returns true if a mark names only added cases, so that the
+ * whole line must go. */
 static bool strip_marks(const struct stripping *x, uint32_t i)
 {
     bool added = false, other = false;
@@ -187,7 +192,7 @@ static bool is_ungraded(const struct stripping *x, uint32_t i)
     return begins_with(s, i, "test") || begins_with(s, i, "ignore") || bounds_faults(s, i);
 }
 
-/* A line, and those that are indented below it. */
+/* Overwrites line i, and the lines indented below it, with spaces. */
 static void blank(const struct stripping *x, uint32_t i)
 {
     const struct source *s = &x->solution;
