@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * survey.c - checks many files, one after the other, and keeps what the overview needs of each.
+ *
+ * survey_work_out() sorts the files by path, and takes each student's name from the folder. It then loads, grades and
+ * checks each file, writes its page, and keeps a summary in its struct survey_file. A file with errors does not stop
+ * the survey. survey.h defines the terms.
  */
 #include "reports/survey/survey.h"
 
@@ -18,7 +22,7 @@
 #include "reports/text/template.h"
 #include "sim/base/arena.h"
 
-#define SURVEY_SHARE 4 /* one file of many gets this part of the usual work */
+#define SURVEY_SHARE 4 /* the default search budget is divided by this for each file */
 
 /* NULL: no memory. */
 static struct survey_file *add_file(struct survey *s, const char *root, const char *path)
@@ -31,7 +35,7 @@ static struct survey_file *add_file(struct survey *s, const char *root, const ch
     return &s->file[s->n++];
 }
 
-/* A student who handed in nothing has a row too. */
+/* A missing file or empty folder is added too, so that a student who handed in nothing has a row. */
 int survey_add(struct survey *s, const char *operand)
 {
     struct files files = {0};
@@ -110,7 +114,8 @@ static int by_path(const void *left, const void *right)
     return strcmp(a->path, b->path);
 }
 
-/* False: no memory. */
+/* Sets label, student and task from the path without its first `skip` bytes. "ann/lock.fence" gives "ann/lock",
+ * "ann" and "lock.fence". Returns false if memory runs out. */
 static bool name_file(struct survey_file *f, size_t skip)
 {
     const char *name = file_name(f->path), *rest = f->path + skip, *dot = strrchr(name, '.');
@@ -171,7 +176,7 @@ static struct text lesson_heading(const struct survey_file *f)
     return t;
 }
 
-/* A line without its indentation, and the cases that it is for. */
+/* A source line without its indentation and without its case filters, such as `[today]`. */
 static struct text step_words(const struct checked *k, uint32_t line)
 {
     struct text code = source_code(k, line), t = {0};
@@ -252,7 +257,8 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     return status;
 }
 
-/* Adds the design of a lesson with its fix. A student's folder may have a copy of the key, which is not their work. */
+/* Checks the lesson with its key applied, as the file's second design. A file whose name recurs is skipped: a
+ * student's folder may have a copy of the key, which is not the student's work. */
 static int check_key(struct survey *s, struct survey_file *f)
 {
     struct loaded l;
@@ -279,7 +285,7 @@ int survey_add_fixes(struct survey *s)
     return s->o->output == NULL ? STATUS_GOOD : survey_write_answers(s);
 }
 
-/* Without l, it only finds out which lesson the file is. */
+/* If l is NULL, this only finds out which lesson the file is. */
 static int grade_file(const struct survey *s, struct survey_file *f, const struct loaded *l)
 {
     const char *lesson = NULL;
@@ -306,7 +312,7 @@ static void note_error(struct survey *s, struct survey_file *f, struct text *jso
     }
 }
 
-/* An error counts most, and a design that is known to be unsafe more than one that is undecided. */
+/* Combines exit statuses: an error outranks "not safe", which outranks "undecided". */
 static int worse(int a, int b)
 {
     return a == STATUS_UNDONE && b != STATUS_GOOD ? b : b == STATUS_UNDONE && a != STATUS_GOOD ? a : front_worse(a, b);

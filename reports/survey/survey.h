@@ -1,13 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
- * survey.h - the table of `check` for teaching: the page of one file, and one overview of many files.
+ * survey.h - runs `check` or `coverage` on many files, such as the solutions of a class, and gives one overview.
  *
- *     DIR/index.html           the file's page, or the overview of all files
+ * Call survey_add() for each operand, then survey_work_out(), and then survey_text() or survey_html(). With --output,
+ * the folder gets:
+ *
+ *     DIR/index.html           the overview of all files, or the page of the only file
  *     DIR/lines.info           what is known of their lines, as an lcov tracefile
- *     DIR/designs/NAME.html    of many files: the page of each
+ *     DIR/designs/NAME.html    the page of each of many files
  *     DIR/answers/             for the teacher: the overview with the fixes of the lessons, and the page of each fix
  *     PAGE.runs/               beside each such page: the runs of its cells
  *     PAGE.lines/N-NAME.info   the part of lines.info for its Nth design, because lcov 2.5 would add up the designs
+ *
+ * A "standing" is a file's verdict in the overview. A "lesson" is an exercise with a case to fix ("mend"), and its
+ * "key" is the teacher's answer (reports/site/lesson_key.h). An "outcome" is one way in which a line can end
+ * (fuzz/coverage/outcomes.h). reports/check/checked.h defines designs, rows and cells.
  */
 #ifndef FENCEPOST_REPORTS_SURVEY_H
 #define FENCEPOST_REPORTS_SURVEY_H
@@ -40,7 +47,7 @@ struct survey_design {
     struct text words[ROWS]; /* of each cell; empty: it has no result */
     struct text footnotes;   /* to those words, a line each */
     enum finding_kind kind[ROWS];
-    bool bounded; /* by `may` lines */
+    bool bounded; /* `may` lines limit its faults */
 };
 
 struct outcome_counts {
@@ -50,11 +57,11 @@ struct outcome_counts {
 struct survey_file {
     char *path;
     const char *page; /* below designs/ */
-    char *student;    /* its folder, without the part that all files share; "": it lies in that part */
+    char *student;    /* its folder, relative to the common folder of all files; may be "" */
     const char *task; /* the name of its lesson, or else its file name; NULL: it is a folder without files */
     struct text label, title;
-    struct text why; /* it was not checked */
-    uint32_t n;      /* its worst design, and its best if that is better */
+    struct text why; /* why it was not checked */
+    uint32_t n;      /* designs kept: the worst, and the best if that is better; 0: not checked */
     struct survey_design design[2];
     struct text lines;                              /* the headline of its report; only with --output */
     struct outcome_counts outcomes;                 /* only for `coverage` */
@@ -71,8 +78,8 @@ struct survey_file {
 
 struct survey {
     const struct options *o;
-    bool ends_only; /* of each file it checks only the first case and the last, or a lesson and its key */
-    /* grade_if_lesson(), which belongs to a command */
+    bool ends_only; /* For `coverage`: check only the first and the last case of each file, or a lesson and its key. */
+    /* grade_if_lesson(). It is passed in because this folder must not include reports/cli/. */
     int (*grade)(const char *path, const struct loaded *l, const char **lesson, struct graded *g);
     struct test_points points; /* for JUnit */
     struct survey_file *file;
@@ -88,14 +95,15 @@ int survey_add(struct survey *s, const char *operand); /* a file, or a folder of
 /* Checks all files. With --output it writes their pages and the tracefile. JSON goes out file by file. */
 int survey_work_out(struct survey *s);
 int survey_add_fixes(struct survey *s); /* then checks each lesson with its fix, which takes longer */
-bool survey_has_refused(const struct survey *s, const char *path); /* it could not be read; s may be NULL */
+/* Whether the file was found to be missing or to have errors. s may be NULL. */
+bool survey_has_refused(const struct survey *s, const char *path);
 void survey_free(struct survey *s);
 
 /* survey_text.c */
 void survey_text(struct text *t, const struct survey *s); /* also as Markdown */
 
 /* survey_page.c */
-void survey_html(struct text *t, const struct survey *s); /* all of its page, but for survey_end_page() */
+void survey_html(struct text *t, const struct survey *s); /* the caller must add survey_end_page() */
 int survey_write_answers(const struct survey *s);         /* if some lesson has a key. Returns a status */
 
 #endif

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * survey_design.c - what the overview keeps of a file's designs, once `check` has worked them out.
+ * survey_design.c - summarises the result of `check` for one file, so that the full result can be freed.
+ *
+ * It keeps the worst design, and the best if that is better. Each becomes a struct survey_design, with a standing, the
+ * words of its cells, and a note such as "lost update when a worker pauses". survey.h defines the terms. The template
+ * syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/survey/survey_part.h"
 #include "reports/text/template.h"
 
-#define KINDS_NAMED 2 /* the details of a file have the rest */
+#define KINDS_NAMED 2 /* kinds of fault that are named after "tried:" */
 
 static const enum survey_standing standing_of[] = {
     [DESIGN_SAFE] = STANDING_SAFE,           [DESIGN_SAFE_IF] = STANDING_UNDECIDED,
@@ -53,6 +57,8 @@ static struct text tried_text(const struct design *d)
     return PHRASE("tried: [{}|no fault][?, and {} more]", first, n > KINDS_NAMED, n - KINDS_NAMED);
 }
 
+/* If the design as a whole is worse than any of its cells, the search proved too little, and its safe cells are
+ * shown as undecided. */
 static void keep_cells(struct survey_design *kept, const struct design *d)
 {
     const bool proves_too_little = design_worst(d) > d->cell[design_worst_row(d)].kind;
@@ -72,7 +78,7 @@ static void keep_cells(struct survey_design *kept, const struct design *d)
     kept->footnotes = PHRASE("[?* Other lengths may do harm too.\n][?{}\n]", partial, cut, (const char *)real_cut_note);
 }
 
-/* The words of `check` are about the design that it shows, so this one is shown meanwhile. */
+/* checked_verdict() and checked_headline() describe k->shown, so that is set to i temporarily. */
 static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
 {
     const struct design *d = &k->design[i];
@@ -89,7 +95,8 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     k->shown = shown;
 }
 
-/* What --strict fails is worse than the same without it, and "SAFE, if" is worse than SAFE with two holders. */
+/* Ranks a design: 0 is SAFE, even with two holders, and 1 is "SAFE, if". Two holders rank as harm if --strict fails
+ * them. */
 static uint32_t severity(const struct checked *k, const struct design *d)
 {
     const enum finding_kind worst = design_worst(d);
@@ -109,7 +116,7 @@ static uint32_t badness(const struct checked *k, const struct design *d)
     return n;
 }
 
-/* Of two alike, the first is the worst and the last is the best, as in a file that ends with its cure. */
+/* In a tie, the first design is the worst and the last is the best, because a file usually ends with its fix. */
 void survey_keep_designs(struct survey_file *f, struct checked *k)
 {
     uint32_t worst = 0, best = 0;

@@ -2,6 +2,14 @@
  *
  * survey_overview.c - arranges many files as students by lessons, or as files before and after their fix, and has the
  * words that the terminal and the page share.
+ *
+ * A "task" is a lesson, or else a file name, and a "student" is a folder. The files count as a school class if at least
+ * half of them share their task with another student. The summary then reads:
+ *
+ *     3 students, 2 tasks: 4 safe, 1 not safe, 1 not submitted.
+ *
+ * survey_part.h describes the tables, and survey.h defines the other terms. The template syntax of SAY() and PHRASE()
+ * is in reports/text/template.h.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -41,7 +49,7 @@ static struct overview_cell cell_of(const struct survey_file *f, uint32_t i)
     return cell;
 }
 
-/* The grader passes it, but `check` does not call it safe. The cell then says both. */
+/* Whether the grader passes a solution that `check` does not call safe. The cell then says both. */
 static bool is_only_fixed(const struct overview_cell *cell)
 {
     return has_grade(cell) && cell->file->graded.grade == GRADE_MENDED && cell->standing != STANDING_SAFE &&
@@ -126,7 +134,7 @@ static bool is_shared(const struct survey *s, const struct survey_file *f)
     return false;
 }
 
-/* n_columns: it has none. */
+/* The column of the file's task, or n_columns if there is none. */
 static uint32_t column_of(const struct overview_table *table, const struct survey_file *f)
 {
     uint32_t i = 0;
@@ -135,7 +143,7 @@ static uint32_t column_of(const struct overview_table *table, const struct surve
     return i;
 }
 
-/* It keeps them in the order of their names. */
+/* Inserts a column, keeping the tasks sorted by name. */
 static void add_column(struct overview_table *table, const struct survey_file *f)
 {
     uint32_t i = table->n_columns++;
@@ -144,7 +152,8 @@ static void add_column(struct overview_table *table, const struct survey_file *f
     table->task[i] = f;
 }
 
-/* False: the files are no class. In a library, too, a few names recur, so at least half of the files must. */
+/* Returns whether the files are a class whose tasks fit into a table. A few names recur in any library of scenarios,
+ * so at least half of the files must share a task. */
 static bool choose_columns(struct overview_table *table, const struct survey *s)
 {
     uint32_t files = 0, shared = 0;
@@ -190,7 +199,8 @@ static uint32_t rows_with(const struct survey_design *d, enum finding_kind kind)
     return rows;
 }
 
-/* Deleting a `may` line must not make a solution look safe. In a lesson, the grader sees to that. */
+/* Deleting a `may` line must not make a solution look safe. So a safe solution becomes undecided if it did not try a
+ * kind of fault that breaks a classmate's. For a lesson, the grader covers this. */
 static void doubt_easier_tests(struct overview_table *table, uint32_t column)
 {
     uint32_t harmful = 0;
@@ -264,7 +274,7 @@ void overview_free(struct overview *v)
 
 struct tally_of_cells {
     uint32_t count[STANDINGS];
-    bool bounded;    /* some safe one is, by `may` lines */
+    bool bounded;    /* `may` lines limit the faults of some safe design */
     bool only_fixed; /* see is_only_fixed() */
 };
 

@@ -3,6 +3,10 @@
  * survey_page.c - the overview of many files as a page. A cell opens the details of its file, without a script.
  *
  * The page for students shows what a lesson's fix achieves. Only that for the teacher shows the fix, and links to it.
+ *
+ * The tables come from overview_make() (survey_part.h). Each cell is a button for the HTML popover "file-N", which
+ * add_details() writes. For `coverage`, a file's row also has a bar of its tested and untested outcomes. survey.h
+ * defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include <string.h>
 
@@ -11,7 +15,8 @@
 #include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
-/* With less room than this, the cells of a row wrap: see survey.css. */
+/* The widths that columns need. add_table() passes their sum to survey.css as a font size, and with less room the
+ * cells of a row wrap. */
 #define NAME_PIXELS 100
 #define LESSON_PIXELS 72
 #define ANSWER_PIXELS 240
@@ -73,7 +78,7 @@ static void add_cell(const struct overview_page *p, const struct overview_table 
     text_add(p->t, "</button></td>");
 }
 
-/* Solutions to one task share a title, so their file names come first. */
+/* Whether the file has a unique title. Solutions to one task share a title, so they are listed by file name. */
 static bool is_known_by_title(const struct survey *s, const struct survey_file *f)
 {
     for (const struct survey_file *other = s->file; other < s->file + s->n; other++)
@@ -90,7 +95,7 @@ static void add_file_name(const struct overview_page *p, const struct survey_fil
         titled ? &f->title : &f->label, f->n > 0, titled ? &f->label : &f->title);
 }
 
-/* With `caption` empty, the words below the bar are its legend. It frees the caption. */
+/* Adds a stacked bar with the caption below it, or with a legend if the caption is empty. Frees the caption. */
 static void add_bar(struct text *t, struct outcome_counts n, struct text caption)
 {
     static const char *const class[] = {"tested", "untested", "harmful"};
@@ -166,7 +171,7 @@ static void add_table(const struct overview_page *p, const struct overview_table
 
 /* --- the details ------------------------------------------------------------------------------------------------ */
 
-/* The headline of a fix may quote its line, or name what it relies on. */
+/* The headline of a fix could give the answer away, so only the teacher's page has it. */
 static void add_design(const struct overview_page *p, const struct survey_file *f, const struct survey_design *d)
 {
     const bool is_open = p->for_teacher || !is_fix(f, d);

@@ -4,6 +4,8 @@
  *
  * The overview of a class has a row for each student and a column for each lesson. Other files get a row each, with a
  * column before their fix and one after it.
+ *
+ * "Class" means a class of students. survey.h defines the other terms.
  */
 #ifndef FENCEPOST_REPORTS_SURVEY_PART_H
 #define FENCEPOST_REPORTS_SURVEY_PART_H
@@ -23,7 +25,7 @@ struct overview_cell {
 
 struct overview_row {
     const struct survey_file *file; /* it names the row */
-    uint32_t n;                     /* of its cells. A file without a fix has only one */
+    uint32_t n;                     /* the number of cells; 1 for a file without a fix */
     struct overview_cell cell[OVERVIEW_COLUMNS_MAX];
 };
 
@@ -42,8 +44,8 @@ struct overview {
 };
 
 extern const struct standing_look {
-    const char *words, *counted; /* in a cell; behind a number, if that differs */
-    const char *meaning;         /* NULL: the words say it all */
+    const char *words, *counted; /* the words in a cell, and after a count (NULL: the same) */
+    const char *meaning;         /* for the legend; NULL: it needs no entry */
     enum finding_kind drawn_as;  /* for `cell_looks` */
 } standing_looks[STANDINGS];
 
@@ -59,8 +61,8 @@ struct text overview_head(const struct overview_table *table, uint32_t column);
 struct text overview_words(const struct overview_cell *cell);
 struct text overview_tested(const struct overview_row *row, bool is_class); /* of a file, or of all of a student's */
 struct text overview_note(const struct overview_cell *cell);
-struct text overview_coverage_note(const struct overview_cell *cell); /* in its place, for `coverage` */
-bool overview_shows_harm(const struct overview_cell *cell);           /* the outcome that its file has kept */
+struct text overview_coverage_note(const struct overview_cell *cell); /* replaces the note for `coverage` */
+bool overview_shows_harm(const struct overview_cell *cell);           /* whether it shows the file's harm_outcome */
 struct outcome_counts overview_totals(const struct survey *s);
 struct text overview_remarks(const struct overview_table *table); /* of a class: a line for each irregular file */
 struct text overview_legend(const struct overview *v, const struct survey *s); /* a line for each word that it uses */

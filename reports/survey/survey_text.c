@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: MIT
  *
  * survey_text.c - the overview of many files for a terminal, or as Markdown.
+ *
+ *     student  lesson 1  lesson 2
+ *     ann      safe      not safe
+ *     bob      safe      not submitted
+ *
+ * The tables come from overview_make() (survey_part.h). measure() finds the widths of the columns, and a table that is
+ * too wide is printed in several parts. --verbose adds the details of each file.
  */
 #include <string.h>
 
@@ -101,7 +108,7 @@ static void measure(struct printer *p)
         p->label_width = LABEL_WIDTH_MAX;
 }
 
-/* `check` counts no outcomes. The column follows the last of the tasks. */
+/* Only `coverage` has the column "outcomes tested". It goes into the last part of the table. */
 static bool shows_tested(const struct printer *p) { return p->table->counts_outcomes && p->to == p->table->n_columns; }
 
 static void add_heads(const struct printer *p)
