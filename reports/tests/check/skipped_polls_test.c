@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * skipped_polls_test.c - the search that skips idle polls, alone. In `check`, the exact search may find a bug first.
+ * skipped_polls_test.c - tests the approximate search of `check` that skips idle polls (fuzz/check/polls.c).
+ *
+ * The tests force that search with `skips_polls`, because in `check` the exact search may find a bug first. Each
+ * searches one kind of fault in a file of polls/, and replays the result with the file's real timing.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +16,7 @@ static bool always(void *context) { return context == NULL; }
 
 struct searched {
     struct check_cell cell;
-    enum finding_kind as_written; /* of a run with the cell's faults */
+    enum finding_kind as_written; /* the result of replaying the cell's faults with every poll */
 };
 
 static struct searched search(const char *name, enum row row)
@@ -43,6 +46,7 @@ static struct searched search(const char *name, enum row row)
     return out;
 }
 
+/* Expects that the systematic search finds the harm, without random samples. */
 static void sweep_finds(const char *name)
 {
     const struct searched x = search(name, ROW_WORKER_PAUSES);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * code_test.c - a line gets its colours, and stays text.
+ * code_test.c - tests the syntax highlighting and HTML escaping of scenario lines.
  */
 #include "reports/text/code.h"
 

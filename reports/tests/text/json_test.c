@@ -1,4 +1,7 @@
-/* SPDX-License-Identifier: MIT */
+/* SPDX-License-Identifier: MIT
+ *
+ * json_test.c - tests the JSON_ macros of reports/text/json.h.
+ */
 #include "reports/text/json.h"
 
 #include "sim/tests/test.h"

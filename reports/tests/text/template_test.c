@@ -1,4 +1,7 @@
-/* SPDX-License-Identifier: MIT */
+/* SPDX-License-Identifier: MIT
+ *
+ * template_test.c - tests SAY() and PHRASE(). reports/text/template.h describes their syntax.
+ */
 #include "reports/text/template.h"
 
 #include "model/plan/words.h"

@@ -1,4 +1,7 @@
-/* SPDX-License-Identifier: MIT */
+/* SPDX-License-Identifier: MIT
+ *
+ * wrap_test.c - tests line wrapping (reports/text/wrap.h), and the rounding of times in templates.
+ */
 #include "reports/text/wrap.h"
 
 #include <string.h>

@@ -1,4 +1,8 @@
-/* SPDX-License-Identifier: MIT */
+/* SPDX-License-Identifier: MIT
+ *
+ * event_words_test.c - checks that each kind of event has a sentence that mentions its fields. It gives each field a
+ * distinct number, and looks for that number in the sentence.
+ */
 #include "reports/verdict/event_words.h"
 
 #include "reports/text/node_words.h"

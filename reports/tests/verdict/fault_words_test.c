@@ -1,4 +1,7 @@
-/* SPDX-License-Identifier: MIT */
+/* SPDX-License-Identifier: MIT
+ *
+ * fault_words_test.c - compiles fault lines in a small scenario, and checks their English sentences.
+ */
 #include "reports/verdict/fault_words.h"
 
 #include "model/plan/words.h"
