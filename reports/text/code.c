@@ -13,7 +13,7 @@ static bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 static bool is_in_word(char c) { return strchr(" \t\"#:,()[]", c) == NULL; }
 
-/* `#2` is an ordinal. */
+/* A `#` begins a comment unless a digit follows: `#2` is an ordinal. */
 static bool is_comment(const char *s, size_t n) { return s[0] == '#' && (n == 1 || !is_digit(s[1])); }
 
 static size_t token_length(const char *s, size_t n, bool begins_statement)
@@ -56,7 +56,9 @@ void code_html(struct text *t, const char *line, size_t n)
         html_bytes(t, token, length);
         text_add(t, name != NULL ? "</span>" : "");
         at += length;
-        bool goes_on = strchr(" [,", *token) != NULL || (at < n && line[at] == ','); /* `[yours] write`, `a, b:` */
+        /* After a case marker (`[yours] write`) or within a list (`a, b:`), the next word still begins the
+         * statement. */
+        bool goes_on = strchr(" [,", *token) != NULL || (at < n && line[at] == ',');
         begins_statement = *token == ':' || (begins_statement && goes_on);
     }
 }

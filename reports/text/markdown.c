@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* Its delimiters are longer than any run of backticks in it. */
+/* Adds a code span whose delimiters are longer than any run of backticks in the code. */
 static void add_span(struct text *t, const char *code, size_t n)
 {
     size_t longest = 0;
@@ -44,7 +44,7 @@ static size_t word_length(const char *word)
     return n;
 }
 
-/* A colon can begin an address or an emoji. */
+/* Whether GitHub could read the word as markup. A colon counts because it can begin a URL or an emoji. */
 static bool is_special(const char *word, size_t n)
 {
     for (size_t i = 0; i < n; i++)

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * node_words.h - the events of nodes that lead and send messages, in English. Each begins with its actor.
+ *
+ * These are the events of user-written protocols, such as elections, and of "native" nodes, which are written in C. A
+ * `struct record` is one event of the trace. The caller frees each returned text.
  */
 #ifndef FENCEPOST_REPORTS_NODE_WORDS_H
 #define FENCEPOST_REPORTS_NODE_WORDS_H
@@ -8,9 +11,10 @@
 #include "model/plan/plan.h"
 #include "reports/text/text.h"
 
-/* `n1 sends "ask" (term 2) to n3`. False, and nothing is added: it is another kind of event. */
+/* Adds a sentence such as `n1 sends "ask" (term=2) to n3`. For other kinds of event it adds nothing and returns
+ * false. */
 bool node_words(struct text *t, const struct model_plan *p, const struct record *r);
-/* "term 2, index 7": what a `sends` carries. It is empty for other events. */
+/* The payload of a `sends` event, as in "term=2, index=7". For other events it is the same as native_words(). */
 struct text message_fields(const struct model_plan *p, const struct record *r);
 struct text exact_message_fields(const struct model_plan *p, const struct record *r); /* its times are not rounded */
 struct text wall_time(ns reading);                                      /* 12:00:05.003, for a reading >= 0 */

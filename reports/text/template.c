@@ -40,7 +40,7 @@ struct filling {
 };
 
 struct bracket {
-    size_t start;     /* of its text */
+    size_t start;     /* the length of the output when the bracket opened */
     bool conditional; /* [?...]: empty gaps do not matter */
     bool skipping;    /* the current choice is left out */
     bool decided;     /* all later choices are left out */
@@ -48,6 +48,7 @@ struct bracket {
 
 /* --- gaps that take an argument ---------------------------------------------------------------- */
 
+/* Consumes the next positional argument. After the last, it returns the FILL_END marker. */
 static const struct template_arg *take(struct filling *f)
 {
     while (f->next->name != NULL || f->next->type == FILL_PLAN || f->next->type == FILL_RECORD ||
@@ -73,7 +74,7 @@ static uint64_t number(const struct template_arg *arg)
     return arg->as.number;
 }
 
-/* This and the other add_ functions return false for none and NONE16, which print a word but count as empty. */
+/* The add_ functions that return bool return false for none and NONE16, which print a word but count as empty. */
 static bool add_name(const struct filling *f, name_id name)
 {
     ASSERT(f->plan != NULL);
@@ -94,7 +95,7 @@ static bool add_value(const struct filling *f, struct value v)
     return v.tag != TAG_NONE;
 }
 
-/* As an operand of a command, where a leading dash would make it an option. */
+/* Adds a path as the operand of a command, where a leading dash would make it an option. */
 static void add_path(struct text *t, const char *path)
 {
     text_add(t, path[0] == '-' && path[1] != '\0' ? "./" : "");
@@ -103,7 +104,7 @@ static void add_path(struct text *t, const char *path)
 
 static void add_moment(struct text *t, ns at) { text_time(t, at - at % NS_PER_MS); }
 
-/* To the largest unit that changes it by at most 2 %. */
+/* Adds a length, rounded to the largest unit that changes it by at most 2 %. */
 static void add_about(struct text *t, ns length)
 {
     static const ns units[] = {3600 * NS_PER_S, 60 * NS_PER_S, NS_PER_S, 100 * NS_PER_MS, NS_PER_MS, 1000, 1};
@@ -153,7 +154,7 @@ static void write_in_form(struct text *t, const char *gap, const struct template
     }
 }
 
-/* Of ":<18" or ":>9", as text_pad() takes it. */
+/* Parses ":<18" or ":>9" into a width for text_pad(), which is negative for right alignment. */
 static int column_width(const char *gap)
 {
     int width = 0;
@@ -262,6 +263,8 @@ static const char *fill_gap(struct filling *f, struct bracket *in, const char *s
     return s + n + 1;
 }
 
+/* stack[0] stands for the text outside all brackets. It is marked conditional so that an empty gap does not erase
+ * it. */
 static void fill(struct filling *f, const char *s)
 {
     struct bracket stack[NESTING_MAX + 1] = {{.conditional = true}}, *in = stack;

@@ -31,6 +31,15 @@
  * [this|that|...] is the first choice without an empty gap. Outside of these, none is "none" and NONE16 is "somebody".
  * Brackets nest. A backslash makes the next character plain. A template that does not fit its arguments is a bug, and
  * fails an assertion. So a template is always our own text: what a user wrote goes into an argument.
+ *
+ * Examples:
+ *
+ *     SAY(t, "[?, ]{}", i > 0, name)          "w1" if i is 0, and else ", w1": this builds a list
+ *     SAY(t, "[Not tried: {}.]", list)        nothing at all if the list is empty
+ *     PHRASE("[?once|{} times]", n == 1, n)   "once" or "3 times"
+ *
+ * A record is one event of a trace. The plan (struct sim_plan) is needed to print names and values. A struct text is a
+ * growing string whose `failed` flag records a failed allocation (scenarios/src/text_buffer.h).
  */
 #ifndef FENCEPOST_REPORTS_TEMPLATE_H
 #define FENCEPOST_REPORTS_TEMPLATE_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * wrap.c - see wrap.h.
+ * wrap.c - greedy word wrapping with a hanging indent. wrap.h has the rules.
  */
 #include "reports/text/wrap.h"
 
@@ -8,7 +8,7 @@
 
 static bool is_mark(char c) { return c == PASTED[0] || c == VERDICT[0]; }
 
-/* Colours and marks take no room. */
+/* Counts columns. ANSI colour sequences, marks and UTF-8 continuation bytes take none. */
 static size_t width_of(const char *at, const char *end)
 {
     size_t width = 0;
@@ -21,7 +21,7 @@ static size_t width_of(const char *at, const char *end)
     return width;
 }
 
-/* A short quotation of code counts as one word, and so does a remark on an event. */
+/* Short code in backticks counts as one word. So does a remark "<- ..." up to the end of the line, if it fits. */
 static const char *word_end(const char *word, size_t room)
 {
     if (strncmp(word, "<- ", 3) == 0 && strcspn(word, "\n") <= room)

@@ -20,7 +20,8 @@
 #define PASTED "\1"  /* the line is to be copied, so it never wraps */
 #define VERDICT "\2" /* in a pipe it stays on one line, for grep */
 
-/* Also takes the marks out. columns 0: it is for a pipe; SIZE_MAX: nothing wraps. */
+/* Wraps t in place and removes the marks. With columns 0 the output is a pipe, and the width is WRAP_PIPE. With
+ * SIZE_MAX nothing wraps. */
 void text_wrap(struct text *t, size_t columns);
 
 #endif
