@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * broadcast_words.c - see broadcast_words.h.
+ *
+ * We walk back from the first unsent message to the start of the broadcast, and then list the receivers of the messages
+ * that did go out. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/verdict/broadcast_words.h"
 

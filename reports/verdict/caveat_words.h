@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * caveat_words.h - the caveats of an answer, in words and as JSON.
+ *
+ * A caveat is something that a run or search has not judged. scenarios/src/runner/caveat.h defines the kinds, and
+ * caveat_table has a template (reports/text/template.h) for each. A mishap is an unusual incident that the model flags
+ * during a run, such as a division by zero in an `alive` condition.
  */
 #ifndef FENCEPOST_REPORTS_CAVEAT_WORDS_H
 #define FENCEPOST_REPORTS_CAVEAT_WORDS_H
@@ -12,9 +16,10 @@ struct text caveats_subjects(const struct caveats *all, caveat_set kinds); /* "l
 struct text caveats_text(const struct caveats *all, caveat_set kinds);     /* the same for each kind, with its reason */
 void caveats_json(struct text *t, const char *key, const struct caveats *all);
 
-/* Why these mishaps leave a run undecided; empty if they do not. */
+/* Why these bits of enum mishap leave a run undecided; empty if they do not. */
 struct text mishap_text(uint32_t mishaps);
-struct text overdue_text(uint32_t line, ns false_for); /* see RAN_OVERDUE. false_for 0: not known */
+/* Says that a line was false beyond its time limit, but excused by a fault (RAN_OVERDUE). false_for is 0 if unknown. */
+struct text overdue_text(uint32_t line, ns false_for);
 
 /* What the model guarantees, and real machines do not. The manual's page safe.md says more. */
 #define MODEL_ASSUMPTIONS                                                                                          \

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * description.c - see description.h.
+ *
+ * A "miss" is a failed `expect` line, and an "ask" is a multiple-choice question of a lesson. Released fields must keep
+ * working. The JSON_ macros are in reports/text/json.h.
  */
 #include "reports/verdict/description.h"
 
@@ -64,7 +67,7 @@ static void add_asks(struct text *t, const struct run *r)
     text_char(t, ']');
 }
 
-/* The run did not finish, or one of its questions has no single answer. */
+/* Requires that the run ended with an error, or that one of its questions has no single answer. */
 static struct text error_text(const struct outcome_file *f, const struct run *r)
 {
     struct text error = {0};

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * event_words.c - see event_words.h. The events of nodes that lead and send messages are in node_words.c.
+ *
+ * templates[] has the words that follow the actor, for each verb. A gap such as {token} reads that field of the event,
+ * and a part in brackets is left out if the field is missing (reports/text/template.h). A new verb needs an entry, or
+ * event_words() fails an assertion. The verbs of faults are those below V_RECEIVES.
  */
 #include "reports/verdict/event_words.h"
 
@@ -17,7 +21,7 @@
 #define REJECTS "rejects the request of {object}[ for {of}]" TOKEN "[ in epoch {epoch}]"
 
 static const char *const templates[VERBS] = {
-    /* faults: the event with which one begins has its sentence in fault_table */
+    /* faults; the events that begin a fault have their templates in fault_table */
     [V_RESUMES] = "resumes",
     [V_RESTARTS] = "restarts",
     [V_HEALS] = "heals[ {value}]",
@@ -156,7 +160,7 @@ static const char *template_of(const struct run *run, const struct record *r)
         return "shortens" LEASE;
     if (r->verb == V_REFUSES && r->field[REFUSES_VALUE] == run->c->model.error_name[ERR_REFUSED])
         return REJECTS;
-    if (r->verb == V_FREES && is_of_custom_lock(&run->c->model, r)) /* its server may never hear of that */
+    if (r->verb == V_FREES && is_of_custom_lock(&run->c->model, r)) /* the server may never learn of it */
         return "is given up by {object}" TOKEN;
     if (r->verb == V_ERASES && r->object == r->actor)
         return "deletes {of}, which has expired";
@@ -177,7 +181,7 @@ name_id server_of_process(const struct model_plan *p, uint32_t process)
     return NONE16;
 }
 
-/* NONE16, unless a fault of a table, a store or a lock at a server begins or ends with this event. */
+/* If the event begins or ends a fault of a server's table, store or lock, returns that server; else NONE16. */
 static name_id server_struck(const struct model_plan *p, const struct record *r)
 {
     for (uint32_t i = 0; r->verb < V_RECEIVES && i < p->sim->n_processes; i++)

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * key_events.c - see key_events.h.
+ *
+ * A violation points to the event that broke the rule (`record`), and often to an earlier event that conflicts with it
+ * (`other`). Both are 1 + an index into the trace, and 0 means none. If the rule has an entry in conflict[], we show
+ * both events. Otherwise we show the verdict's sentence as one event. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include "reports/verdict/key_events.h"
 
@@ -15,7 +20,7 @@
 #include "reports/verdict/verdict.h"
 #include "scenarios/src/analysis/failover.h"
 
-/* What the later of two events adds, to show the conflict. Two events cannot show the other rules. */
+/* The words appended to the later of the two events. NULL: two events cannot show a violation of this rule. */
 static const char *const conflict[RULES] = {
     [INV_NO_STALE_WRITE] = "[, which is {older}|, under an older grant]",
     [INV_NO_LOST_UPDATE] = ", based on a read that missed that change",
@@ -32,7 +37,7 @@ static const char *const conflict[RULES] = {
     [INV_AGREEMENT] = "[, after its {restart}]",
 };
 
-/* Any other length is a value, of which each digit may matter. */
+/* Only a time after "at", "to", "from" or "since" is rounded. Any other is a value, in which each digit may matter. */
 static bool follows_preposition(const char *all, const char *at)
 {
     while (at > all && at[-1] != ' ')
@@ -57,7 +62,7 @@ struct text with_rounded_times(struct text words)
     return t;
 }
 
-/* The time stands before the sentence, which therefore leaves it out. */
+/* Makes an event of a sentence, and removes " at TIME" from it, because the time is printed in its own column. */
 static struct key_event event_of_sentence(ns at, struct text sentence)
 {
     struct text words = with_rounded_times(sentence), when = PHRASE(" at {:moment}", at), t = {0};
@@ -103,7 +108,8 @@ static uint32_t events_of_violation(const struct run *r, const struct violation 
     return 2;
 }
 
-/* What the user's nodes did before the violation. It need not be the cause, so no sentence says that it is. */
+/* Adds context for nodes in C and nodes that serve a lock or store: lost disk writes, a repeated request, an earlier
+ * violation and a stall. These need not be the cause, so no sentence says that they are. */
 static uint32_t events_of_nodes(const struct run *r, const struct violation *v, struct key_event *out)
 {
     uint32_t records, n = 0;
@@ -205,6 +211,7 @@ void key_events_sort(struct key_event *all, uint32_t n)
         }
 }
 
+/* Times are cut to milliseconds, or to a finer unit if two different times would look equal. */
 void key_events_add(struct text *t, struct key_event *all, uint32_t n, int indent)
 {
     key_events_sort(all, n);

@@ -2,6 +2,9 @@
  *
  * outcome_error.c - errors that only running a file shows: a limit is reached, a step fails, a line has no effect,
  * or `decided-by` names the wrong safeguard.
+ *
+ * For example: "the limit of 1000 messages was reached at 3.000s; `limit messages 2000` raises it". outcome.h declares
+ * the functions. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/verdict/outcome.h"
 
@@ -10,7 +13,8 @@
 
 #include <string.h>
 
-/* The most that the language takes for a limit. ORDER scenarios/src/language/passes/top.c */
+/* The largest value of `limit WORD`; 0 for an unknown word. These must agree with the parser: ORDER
+ * scenarios/src/language/passes/top.c */
 static uint64_t most_of(const char *word)
 {
     static const struct {
@@ -30,6 +34,7 @@ uint64_t outcome_raised(const char *word, uint64_t limit, uint64_t times)
     return limit >= most ? 0 : limit > most / times ? most : limit * times;
 }
 
+/* Says that a limit was reached. `word` is its name in a `limit` line, or NULL if no line can raise it. */
 static void full(struct text *t, const struct run *r, const char *what, const char *word, uint64_t limit)
 {
     SAY(t, "the limit of {} {} was reached at {:time}", limit, what, r->end_ns);
@@ -39,9 +44,9 @@ static void full(struct text *t, const struct run *r, const char *what, const ch
     SAY(t, "[?; `limit {} {}` raises it|, and cannot be raised further]", raised > 0, word, raised);
 }
 
-/* The kernel's capacities by the words of `limit`: its events, those that wait, are `pending` there, where `events`
- * are those that have run. */
-static void full_kernel(struct text *t, const struct run *r)
+/* Translates the kernel's name of a capacity into the word for `limit`. The kernel's "events" are those in its
+ * queue, which `limit` calls `pending`. `limit events` counts the events that have run. */
+static void add_kernel_limit(struct text *t, const struct run *r)
 {
     const char *what = r->full_name;
     if (strcmp(what, "events") == 0)
@@ -96,7 +101,7 @@ void outcome_error(struct text *t, const struct outcome_file *f, const struct ru
         SAY(t, "[?; to end a program that loops or restarts for ever, add a line such as `until 1m`]",
             r->c->sim.horizon == NS_NEVER && r->end_ns > 0);
     } else if (r->end == END_FULL) {
-        full_kernel(t, r);
+        add_kernel_limit(t, r);
     } else if (r->end == END_FAILED) {
         failed(t, f, r);
     }

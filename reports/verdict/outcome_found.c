@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * outcome_found.c - what a run found where an expectation failed, or where a question has no single answer.
+ * outcome_found.c - the "actual value" part of a failure message, such as "db/x was 1 and w1 held leader at 13.000s".
+ *
+ * It words three kinds of failure:
+ *
+ *     outcome_found()        a "miss": an `expect` line that failed
+ *     outcome_breach()       a "breach": a violation of a rule that the file defines
+ *     outcome_unanswered()   an "ask", a multiple-choice question, that has no true choice or several
+ *
+ * A struct found is a value that the condition read, with the index of the expression op that read it. outcome_value()
+ * needs a case for each such op. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/verdict/outcome.h"
 
@@ -38,6 +47,7 @@ static void found_rows(struct text *t, const struct model_plan *p, const struct 
         SAY(t, "{:name}[? and {#other row|other rows}] matched", p->sim, p->rows[found->row].name, more > 0, more);
 }
 
+/* op->tag is 1 + the replica that was read, or 0 if none was named. */
 static void found_datum(struct text *t, const struct model_plan *p, name_id name, const struct expr_op *op,
                         struct value v)
 {
@@ -91,6 +101,8 @@ void outcome_value(struct text *t, const struct run *r, const struct found *foun
 
 static const char *separator(uint32_t i, uint32_t n) { return i == 0 ? "" : i + 1 < n ? ", " : " and "; }
 
+/* Lists the values. The last entry can be a marker instead: EX_MONOTONIC carries the previous value, and a
+ * comparison means that an operand was none (see add_none_advice()). */
 static struct text found_all(const struct run *r, const struct found *found, uint32_t n)
 {
     struct text t = {0};
@@ -214,7 +226,7 @@ static void found_effects(struct text *t, const struct run *r, const struct ask 
     }
 }
 
-/* What the choices look at, where none of them is true. */
+/* Adds the final values that the choices read, for a question without a true choice. */
 static void found_instead(struct text *t, const struct run *r, const struct ask *ask)
 {
     struct found found[FOUND_MAX];

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * reason.c - see reason.h: the gates that a verdict rests on, and its sentence.
+ * reason.c - finds the safeguards ("gates") that made a run hold, and words the sentence "holds, because ...".
  *
- * The sentence says "because" only of a gate without which the run breaks. If the run has faults, it must break after
- * the first one, and the gate must not have done all its refusing before that. Of several such gates, it names one that
- * keeps data from harm. Without one, it only tells what was refused.
+ * The method is counterfactual replay. reason.h has an example and defines the terms.
+ *
+ *  1. find_stops() replays the run with asides, and collects the "stops": the steps that each gate refused.
+ *  2. try_gates() replays it without each candidate gate. The gate is "decisive" if the run then breaks. If the run has
+ *     faults, it must break after the first fault, and the gate must not have made all its stops before that fault.
+ *  3. write_sentence() says "because" only of a decisive gate, and prefers a gate that protects data. Without a
+ *     decisive gate it says "after", and only reports what was refused.
  */
 #include "reports/verdict/reason.h"
 
@@ -22,7 +26,7 @@
 #include "scenarios/src/analysis/needed.h"
 
 #define NAMES_MAX 3             /* in one clause */
-#define REPLAYED_EVENTS 1000000 /* of all replays for one reason */
+#define REPLAYED_EVENTS 1000000 /* the budget for all replays of one run */
 #define RACE_GATES (UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)
 
 /* What a gate did. {who} stands for the nodes that it concerned. */
@@ -50,7 +54,7 @@ static const char *const gate_did[GATES] = {
 };
 
 struct stop {
-    const char *did; /* NULL: nothing */
+    const char *did; /* the template for what happened; NULL: nothing was stopped */
     uint32_t line;   /* of the step whose own condition failed; 0: a built-in gate stopped it */
     uint32_t n;
     struct record first;
@@ -110,8 +114,9 @@ static const struct record *refusal_of(const struct record *first, const struct 
     return NULL;
 }
 
-/* Whether a step that failed was a write that its own condition held back. A claim that finds nothing is not, and
- * neither is a sweep: only a condition that uses a value of the client guards against being late. */
+/* Whether the failed step r was a write that its own condition refused. A claim that finds nothing does not count,
+ * nor does a clean-up of expired rows: only a condition that uses a value of the client (EX_CAPTURE) guards against
+ * a late write. */
 static bool held_back(const struct model_plan *p, const struct record *first, const struct record *r)
 {
     for (uint32_t i = 0; i < p->n_code && r->object == p->error_name[ERR_REFUSED]; i++) {
@@ -129,7 +134,8 @@ static bool held_back(const struct model_plan *p, const struct record *first, co
 
 static const char by_condition[] = "a condition refused a step of {who}";
 
-/* Why a table answered `conflict`. Its rollback says so; a statement outside a transaction has none. */
+/* Why a table answered `conflict`. The rollback event has the reason; a statement outside a transaction has no
+ * rollback. */
 static const char *table_conflict(const struct model_plan *p, const struct record *first, const struct record *failed)
 {
     for (const struct record *r = failed; r > first && (r->verb != V_REFUSES || r->object != failed->actor); r--) {
@@ -184,7 +190,7 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
     }
 }
 
-/* Whether the replay breaks a rule at that time or later, or does harm that the run did not. */
+/* Whether the replay `again` breaks a rule at or after `from`, or does harm that the original run r did not. */
 static bool breaks_from(const struct run *again, const struct run *r, ns from)
 {
     for (uint32_t i = 0; i < again->n_violations; i++)
@@ -199,7 +205,7 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
                         uint32_t gate)
 {
     uint32_t bit = UINT32_C(1) << gate;
-    uint64_t most = 20 * r->events + 10000; /* without the gate it may never end */
+    uint64_t most = 20 * r->events + 10000; /* without the gate, the run may never end */
     if (most > stops->events_left)
         most = stops->events_left;
     struct run *again = REPLAY(CASE_NAMED(s, r->c->name, .without = r->c->without | bit, .put_back = r->c->put_back),
@@ -247,7 +253,7 @@ static void try_gates(struct reason *out, struct stops *stops, const struct scen
     for (uint32_t g = 0; g < GATES_MAX && stops->events_left > r->events; g++)
         if (stops->gate[g].did != NULL || (marked | stops->early) >> g & 1)
             try_without(out, stops, s, r, g);
-    /* Nearly every failover meets these two, and most hold without them. */
+    /* These two gates act in nearly every failover, but most runs hold without them. Keep them only if decisive. */
     if (r->model.n_replicas > 0)
         out->gates &= stops->decisive | ~(UINT32_C(1) << GATE_FENCE_FIRST | UINT32_C(1) << GATE_DURABLE_GRANT);
 }
@@ -263,7 +269,7 @@ static void add_clause(struct text *t, const struct sim_plan *plan, const struct
     SAY(t, "[? in line {}]", stop->line > 0, stop->line);
 }
 
-/* The gate that the sentence tells of. Every ordinary race needs the atomic ones, so they say least about this run. */
+/* Chooses the gate that the sentence names. Every ordinary race needs the RACE_GATES, so they come last. */
 static uint32_t leading_gate(uint32_t gates)
 {
     for (uint32_t g = 0; g < GATES_MAX; g++)
@@ -357,7 +363,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
         return;
     }
     try_gates(out, &stops, f->scenario, r);
-    /* Where a safeguard acted, it is no news that somebody was stopped, or still waits at `until`. */
+    /* If a safeguard acted, a program that was stopped or still waits at `until` is expected, and needs no note. */
     bool unexplained = out->gates == 0 && stops.own.did == NULL;
     if (unexplained || r->end == END_IDLE)
         reason_note_waiting(out, r);

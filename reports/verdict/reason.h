@@ -1,7 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * reason.h - what a verdict `holds` rests on, and what else a reader should know of a run that no rule says.
- * `run`, `explain` and the page all show these sentences.
+ * reason.h - why a run holds, and notes on anything suspicious that breaks no rule.
+ *
+ *     holds, because the store refused the late write of w1 (store-token)
+ *     note: the `pause` in line 9 did nothing, because the run had ended before 30.000s
+ *
+ * A run can pass because a safeguard ("gate") worked, or only because nothing was tested. These sentences let the user
+ * tell which. `run`, `explain` and the page all show them. reason_make() is the entry point. It calls the reason_note_
+ * functions, which append to `note` if they have something to say.
+ *
+ * In these files a "record" is an event of the trace, a "client" is a thread that runs a program, and a "resource" is a
+ * lock, job or row. "Asides" are extra events, such as the decisions of gates, which a trace has only with SIM_ASIDES.
+ * The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #ifndef FENCEPOST_REPORTS_REASON_H
 #define FENCEPOST_REPORTS_REASON_H
@@ -21,16 +31,16 @@ struct overlap {
 struct reason {
     struct text sentence; /* "holds, because ..."; empty for any other verdict */
     struct text proved;   /* the part of it that a replay has shown, or what is undecided; it may be empty */
-    uint32_t n_details;   /* the first notes, which are about overlaps */
-    uint32_t gates;       /* that it rests on, a bit each */
+    uint32_t n_details;   /* how many notes, at the start, are about overlaps */
+    uint32_t gates;       /* bit set of the gates that the verdict relies on */
     uint32_t n_overlaps, n_notes;
     struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
     struct text note[NOTES_MAX];
-    bool stopped_early; /* a note says so of all writers */
+    bool stopped_early; /* a note already says that all writers stopped early */
     bool failed;        /* no memory */
 };
 
-/* Plays the case again, to ask its gates. To be ended by reason_done(), which tells t if memory ran out. */
+/* Fills *out, which can take several replays. reason_done() frees it, and marks t as failed if memory ran out. */
 void reason_make(struct reason *out, const struct outcome_file *f, const struct run *r);
 void reason_done(struct text *t, struct reason *reason);
 /* The keys "severity", "reason", "rests_on", "at_once" and "notes" of a case. */
@@ -45,13 +55,14 @@ void reason_note_harm(struct reason *out, const struct run *r);
 
 /* A wrong result of a run that holds, or a right one of a run that broke a rule. */
 void reason_note_result(struct reason *out, const struct run *r);
-/* "it does harm: ...", if the run holds although it does, or leaves work half done. Else it is empty. */
+/* For a run that holds but does harm, leaves work half done, was not compared or has no worker left: a clause such
+ * as "it does harm: ...". Else empty. */
 struct text reason_uncounted(const struct run *r);
 
 /* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
-void reason_add_note(struct reason *out, struct text words); /* frees the words; without room it is left out */
+void reason_add_note(struct reason *out, struct text words); /* takes the words; drops them beyond NOTES_MAX */
 void reason_note_waiting(struct reason *out, const struct run *r);
-/* Programs that an error ended: all, or those that could have done what a rule or an expectation missed. */
+/* Notes the programs that ended with an unhandled error. Unless `all`, only those whose end may explain the failure. */
 void reason_note_dead(struct reason *out, const struct run *r, bool all);
 void reason_note_unjudged(struct reason *out, const struct run *r);
 bool reason_checks_are_off(const struct model_plan *p);              /* it has a `check`, but no lease-check */

@@ -2,6 +2,12 @@
  *
  * reason_doubts.c - notes on what a run left undone: programs that still wait or have died, rules that were never
  * judged, and a `check` that was switched off.
+ *
+ * Each means that `holds` proves less than it seems to. For example:
+ *
+ *     when the run ended at 60.000s, w2 was still waiting in line 8 for leader (held by w1)
+ *
+ * reason.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "model/program/summary.h"
 #include "model/queries/workers_left.h"
@@ -48,8 +54,8 @@ static void add_holders(struct reason *out, struct text *t, const struct run *r,
     history_free(&h);
 }
 
-/* A worker is meant to wait at an empty queue, and no-lost-job judges a job that it should have got.
- * A server's protocol never ends. */
+/* Two kinds of wait get no note. A `claim` is meant to wait at an empty queue, and no-lost-job covers a job that it
+ * missed. A background thread, such as a server's protocol, never ends. */
 void reason_note_waiting(struct reason *out, const struct run *r)
 {
     const struct model_plan *p = &r->model;
@@ -68,7 +74,8 @@ void reason_note_waiting(struct reason *out, const struct run *r)
                                     n > PROGRAMS_TOLD, n - PROGRAMS_TOLD));
 }
 
-/* Whether the end of this program can have led to the first thing that broke. Anybody can hold up a deadline. */
+/* Whether this program's fatal error can have caused the reported failure. For a missed deadline, any program can be
+ * the cause. */
 static bool came_before(const struct run *r, uint32_t client, const struct record *error)
 {
     uint32_t n, head = outcome_headline(r);
@@ -121,7 +128,7 @@ static bool happened(const struct run *r, const struct pattern *event)
     return false;
 }
 
-/* The rounds of a `for` have one line, which *noted keeps. */
+/* A `for` expands one line into several conditions. *noted is the last line with a note, so each line gets only one. */
 static void note_without_value(struct reason *out, const struct run *r, uint32_t line, uint32_t expr, uint32_t *noted)
 {
     const struct visible_plan *v = variable_without_value(&r->model, r->model.ran, expr);

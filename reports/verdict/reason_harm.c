@@ -3,6 +3,14 @@
  * reason_harm.c - notes on harm that breaks no rule: a job that was given up, a long wait for a job or a lock whose
  * holder was gone, and a side effect that only its key kept from happening twice. Only the first of each is told.
  * Also the words for a wrong result that the verdict does not count.
+ *
+ * Each note comes from a scan of the trace: one for each job (fate_of()), and one for each thread (note_wait()). For
+ * example:
+ *
+ *     jobs/7 waited for 2h after its worker w1 crashed at 3.000s; no built-in rule limits that time
+ *
+ * A job is a resource: an entry of a built-in queue (is_job()), or a row of a table that serves as a queue. reason.h
+ * defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "model/judge/ledger_trace.h"
 #include "reports/text/line.h"
@@ -12,8 +20,8 @@
 #include "scenarios/src/analysis/responsible.h"
 
 #define MINUTE (60 * NS_PER_S)
-#define LONG_WAIT (60 * MINUTE)     /* of a job */
-#define LONG_LOCK_WAIT (5 * MINUTE) /* of a thread */
+#define LONG_WAIT (60 * MINUTE)     /* a job that waits this long gets a note */
+#define LONG_LOCK_WAIT (5 * MINUTE) /* so does a thread that waits this long for a lock */
 
 struct trace {
     const struct model_plan *p;
@@ -22,12 +30,14 @@ struct trace {
 
 /* What became of one job. */
 struct fate {
-    struct tenure tenure;       /* its holder goes by name */
-    const struct record *crash; /* of the worker that has it */
+    struct tenure tenure;       /* who has the job now; tenure.who is a name_id here */
+    const struct record *crash; /* of the current holder; NULL: none */
     const struct record *given_up;
-    const struct record *stranded; /* a crash after which it waited long */
+    const struct record *stranded; /* the first crash after which the job waited LONG_WAIT or more */
     ns waited;
-    const struct record *sign, *silent; /* the latest grant or renewal; one that the next attempt followed much later */
+    /* `sign` is the worker's latest sign of life: a grant or renewal. `silent` is the first sign after which the
+     * next attempt took LONG_WAIT or more to begin, and `silence` is that time. */
+    const struct record *sign, *silent;
     ns silence;
     bool had_attempt, had_effect;
 };
@@ -39,7 +49,7 @@ static bool names_job(const struct model_plan *p, const struct record *r, uint32
     return r->tag[field] == TAG_NAME && r->field[field] == resource_name(p, job);
 }
 
-/* The state that a `finishes` of a row leaves. None: it is a job of a built-in queue. */
+/* The value that the state column gets after the event `finish`. It is none for a job of a built-in queue. */
 static struct value end_state(const struct trace *t, const struct record *finish, uint16_t job)
 {
     if (is_job(t->p, job))
@@ -52,7 +62,8 @@ static struct value end_state(const struct trace *t, const struct record *finish
     return r < t->end ? (struct value){r->field[SETS_VALUE], r->tag[SETS_VALUE]} : (struct value){0, TAG_NONE};
 }
 
-/* Somebody else than its worker has ended it, and not in the first of the `done` states, which stands for success. */
+/* Whether event r gives the job up: the job is dead-lettered, or somebody other than its worker ends it without
+ * success. The first of a table's `done` states stands for success. */
 static bool is_given_up(const struct trace *t, const struct record *r, uint16_t job, const struct fate *f)
 {
     if (r->verb != V_FINISHES || is_job(t->p, job) || r->tag[FINISHES_BY] == TAG_NONE || !f->had_attempt)
@@ -159,7 +170,7 @@ static bool ends_wait(const struct trace *t, const struct record *r, const struc
     return r->verb == V_ACQUIRES && r->actor == thread && r->object == lock;
 }
 
-/* A holder that releases the lock or commits was there until then, and whoever waited for it lost no time. */
+/* Whether the holder releases the lock or commits. The holder was then alive, so the wait so far does not count. */
 static bool hands_over(const struct record *r, const struct record *since, name_id lock)
 {
     if (since->verb == V_BLOCKS)
@@ -167,7 +178,7 @@ static bool hands_over(const struct record *r, const struct record *since, name_
     return r->verb == V_FREES && (r->tag[FREES_OF] == TAG_NAME ? r->field[FREES_OF] : r->actor) == lock;
 }
 
-/* False: the thread had no such wait. */
+/* Notes the thread's first long wait for a lock. Returns false if it had none. */
 static bool note_wait(struct reason *out, const struct trace *t, name_id thread)
 {
     const struct record *since = NULL;

@@ -3,6 +3,16 @@
  * reason_notes.c - what a trace shows that breaks no rule, and that people want to know: two nodes that worked at
  * the same time, workers that never got to write, a side effect that no rule judges, a run that ended before
  * its loops did.
+ *
+ * read_all() goes through the trace once. It tracks the interval in which each thread works under each resource (the
+ * events `acts` and `rests` begin and end a step), and how each thread ended. Intersecting intervals of two nodes are
+ * an overlap:
+ *
+ *     w1 and w2 were both in the critical section of leader from 10.000s to 12.000s
+ *
+ * Then each note_ function tests for one situation. new_note() needs a free slot, so these notes must be made before
+ * all others, and must fit into NOTES_MAX. reason.h defines the terms. The template syntax of SAY() and PHRASE() is in
+ * reports/text/template.h.
  */
 #include <stdlib.h>
 
@@ -36,7 +46,7 @@ struct reading {
     const struct model_plan *p;
     const struct record *records;
     uint32_t n;
-    struct judge_name *names;   /* by name */
+    struct judge_name *names;   /* indexed by name_id: what the name stands for */
     struct work *work;          /* [client][resource] */
     struct thread_seen *thread; /* by client */
     bool written;
@@ -56,6 +66,7 @@ static struct work *work_of(const struct reading *k, uint32_t client, uint32_t r
     return &k->work[client * n_resources(k->p) + resource];
 }
 
+/* Keeps only the first overlap of each resource, and extends it if it goes on. */
 static void keep_overlap(struct reason *out, struct overlap o)
 {
     struct overlap *known = out->overlap;
@@ -73,7 +84,7 @@ static void step_ends(const struct reading *k, uint32_t client, uint16_t resourc
     if (mine->to != NS_NEVER)
         return;
     mine->to = at;
-    if (has_several_holders(k->p, resource)) /* two at once are its purpose, and the rules judge the rest */
+    if (has_several_holders(k->p, resource)) /* several holders are allowed, and the rules check how many */
         return;
     for (uint32_t i = 0; i < k->p->n_clients; i++) {
         const struct work *other = work_of(k, i, resource);
@@ -103,7 +114,8 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 
 /* --- the trace -------------------------------------------------------------------------------------------- */
 
-/* A record that concerns every thread of a node. */
+/* Applies an event to every thread of a node. A grant begins a new interval of work, unless a step is under way. A
+ * crash or restart ends all intervals. */
 static void read_of_node(const struct reading *k, const struct record *r, name_id node)
 {
     for (uint32_t i = 0; i < k->p->n_clients; i++) {
@@ -122,7 +134,7 @@ static void read_of_node(const struct reading *k, const struct record *r, name_i
     }
 }
 
-/* Whether the first that the thread does after this pause or suspension is to fail, as it wakes. */
+/* Whether the thread's step fails at the instant at which it wakes from this pause or suspension. */
 static bool fails_on_waking(const struct reading *k, const struct record *freeze, name_id thread)
 {
     const struct record *wake = NULL;
@@ -135,7 +147,7 @@ static bool fails_on_waking(const struct reading *k, const struct record *freeze
     return false;
 }
 
-/* Such a thread has done its last work when it freezes. */
+/* If a thread fails on waking, its work ended when it was frozen, so the pause is no overlap. */
 static void read_freeze(const struct reading *k, const struct record *r)
 {
     const struct sim_plan *plan = k->p->sim;
@@ -185,7 +197,7 @@ static bool writes(const struct model_plan *p, const struct instr *k)
     return step_changes_user_data(p, k) || k->op == OP_COMPLETE;
 }
 
-/* The end of a `repeat every` that does more than wait and reap. */
+/* Whether k is the last instruction of a `repeat every` loop that does more than wait and reap. */
 static bool repeats_work(const struct model_plan *p, const struct instr *k)
 {
     for (uint32_t i = k->jump; step_awaits_round(k) && &p->code[i] < k; i++)
@@ -240,7 +252,8 @@ static void note_nothing_written(const struct reading *k)
             k->p->language < 2);
 }
 
-/* An effect that effect-once compares with no other node's: it has no job, and no key that names a thing. */
+/* Whether effect-once cannot match this side effect with another node's, because it has neither a job nor a stable
+ * key. */
 static bool is_unjudged(const struct record *r)
 {
     return r->verb == V_EFFECTS && r->tag[EFFECTS_JOB] == TAG_NONE &&
@@ -294,7 +307,8 @@ static void note_effects(const struct reading *k)
     }
 }
 
-/* `until` keeps only the loops of main programs going. */
+/* Notes that the run ended although a thread had a round due: `until` keeps only the loops of main programs going.
+ * Returns whether it added the note. */
 static bool note_round_due(const struct reading *k, uint16_t client)
 {
     const struct sim_plan *plan = k->p->sim;

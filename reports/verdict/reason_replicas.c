@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
  * reason_replicas.c - why a run with a failover holds, and what happened on its replicas that no rule counts.
+ *
+ * The input is a struct failover (scenarios/src/analysis/failover.h), which lists each replicated write. A write's
+ * `logged`, `confirmed`, `acknowledged` and `lacked` are 0 unless that happened. reason_failover() gives the first of
+ * four explanations that applies, such as:
+ *
+ *     app's write of orders/7, which db.2 lacks, was never acknowledged
+ *
+ * reason.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "model/plan/internal_events.h"
 #include "model/program/summary.h"
@@ -8,7 +16,7 @@
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 
-/* The first for NULL, and NULL after the last. */
+/* Iterates over the writes: returns the first if w is NULL, and NULL after the last. */
 static const struct replica_write *next_write(const struct failover *f, const struct replica_write *w)
 {
     size_t next = w == NULL ? 0 : (size_t)(w - f->logs.writes.row) + 1;
@@ -120,6 +128,7 @@ static struct text answer_withheld(const struct failover *f, const struct record
     return PHRASE("");
 }
 
+/* Says that the promoted replica had every acknowledged write, and whether replication waited for that. */
 static struct text had_all(const struct failover *f, const struct record *promotion)
 {
     uint16_t heir = replica_named(f->p, promotion->actor);

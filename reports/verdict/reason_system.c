@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * reason_system.c - where a result says more of the model than of the real system.
+ * reason_system.c - warns where the model may be safer than the real system that it stands for.
+ *
+ * There are two causes: a library protocol declares that it is simplified, or the run relies on a safeguard that the
+ * real system lacks. reason.h defines the terms.
  */
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -17,7 +20,8 @@ static bool has_real_system(const struct scenario *s, const struct compiled *c)
     return c->lacks != 0 || scenario_hash_protocols(s, 0) != 0;
 }
 
-/* Language 1 gives a file the safeguards that its system lacks. Plays the case without them. */
+/* Version 1 of the scenario language switches on safeguards that the real system lacks. This replays the case
+ * without those that it did not ask for, and adds a note if a rule then breaks. */
 void reason_note_lacking(struct reason *out, const struct scenario *s, const struct run *r)
 {
     const struct compiled *c = r->c;
@@ -25,7 +29,7 @@ void reason_note_lacking(struct reason *out, const struct scenario *s, const str
                      ~c->asked_for;
     if (c->model.language > 1 || given == 0 || !has_real_system(s, c) || out->n_notes == NOTES_MAX)
         return;
-    const uint64_t most = 20 * r->events + 10000; /* without them it may never end */
+    const uint64_t most = 20 * r->events + 10000; /* without the safeguards, the run may never end */
     struct run *again = REPLAY(CASE_NAMED(s, c->name, .without = c->without | given, .put_back = c->put_back),
                                .end = ENDS_BY_EVENT(most), .reads.what = FOR_DIGEST, .no_memory = &out->failed);
     uint32_t broken = 0;

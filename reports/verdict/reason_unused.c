@@ -2,6 +2,13 @@
  *
  * reason_unused.c - notes on what a file says and a run did not use: messages that a full mailbox dropped, a `lead`
  * or `decide` that nobody reached, and a fault that hit nothing.
+ *
+ * Such a run may pass vacuously. For example:
+ *
+ *     the `drop` in line 9 did nothing, because no such message was sent from 5.000s on
+ *
+ * A fault is matched with its events by its source line. The verbs of faults are those below V_RECEIVES. reason.h
+ * defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "model/clients/served.h"
 #include "reports/text/template.h"
@@ -52,7 +59,7 @@ bool reason_nobody_led(const struct run *r)
 {
     return r->model.leadership != 0 && !serves_in_c(r) && !has_verb(r, V_TAKES_LEAD);
 }
-/* C code that leads need not be meant to decide. */
+/* A node in C that elects a leader may not be meant to decide anything, so it gets no note. */
 bool reason_nobody_decided(const struct run *r)
 {
     return r->model.decisions > 0 && !serves_in_c(r) && !has_verb(r, V_DECIDES) &&
@@ -69,7 +76,9 @@ static bool ended_before(const struct run *r, name_id thread, const struct recor
     return n > 0 && records[n - 1].verb == V_ENDS && &records[n - 1] < event;
 }
 
-/* A pause of a node disturbs only its programs. Any other fault may reach all, and what they have left behind. */
+/* Whether all work that the fault could disturb was over at the event `begins`. A pause of one node disturbs only
+ * that node's programs (`all_victims`). Any other fault may reach every program (`all`), and a restore or a loss of
+ * data matters even after they have ended. */
 static bool came_too_late(const struct run *r, const struct fault_plan *f, const struct record *begins)
 {
     const struct model_plan *p = &r->model;
@@ -91,7 +100,7 @@ static bool came_too_late(const struct run *r, const struct fault_plan *f, const
     return all || (all_victims && victims > 0);
 }
 
-/* A template for the fault's time. NULL: it may have hit something. */
+/* Why the fault had no effect, as a template whose gap takes the fault's time. NULL: it may have had an effect. */
 static const char *why_unmet(const struct run *r, const struct fault_plan *f)
 {
     uint32_t n;
@@ -110,7 +119,8 @@ static const char *why_unmet(const struct run *r, const struct fault_plan *f)
         return f->at > r->end_ns ? "the run had ended before {:time}" : NULL;
     if (came_too_late(r, f, e))
         return "the work that it could disturb was over before {:time}";
-    if (!fault_hits(f, HITS_LINKS) || r->model.n_tables + r->model.n_replicas > 0) /* these notice an idle link too */
+    /* Tables and replicas notice a cut even if no message is sent. */
+    if (!fault_hits(f, HITS_LINKS) || r->model.n_tables + r->model.n_replicas > 0)
         return NULL;
     while (e < end && e->verb != V_LOSES && e->verb != V_HOLDS)
         e++;
@@ -126,7 +136,7 @@ static bool line_has_event(const struct run *r, uint32_t line)
     return n > 0 || !(r->options & SIM_KEEP_TRACE);
 }
 
-/* The warning then says why the line does nothing, and no seed is to blame. */
+/* If a line has a warning, that already explains why it does nothing, so no note blames the seed. */
 static bool has_warning(const struct compiled *c, uint32_t line)
 {
     const struct diags *warnings = scenario_warnings(c->scenario);

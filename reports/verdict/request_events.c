@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * request_events.c - see key_events.h: what the messages of a served lock or store show about its servers.
+ * request_events.c - key events (key_events.h) for a "served" lock or store, which the user's own nodes implement.
+ *
+ * We pair the requests and replies in the trace by their id, and report a retried request that took effect twice, or
+ * the requests during a stall:
+ *
+ *     w1 and w2 send `acquire leader` 40 times, until 20.000s: no reply from n1
+ *
+ * The fields of a `sends` event are positional. SENDS_1 is the request's id. SENDS_2 of a reply is the token of a
+ * grant, the error of a refusal, or the target of a redirect. SENDS_3 of an answer is the version. In enum served_kind,
+ * requests are below SERVED_ANSWER, and SERVED_KINDS means "no such message". The template syntax of SAY() and PHRASE()
+ * is in reports/text/template.h.
  */
 #include <stdlib.h>
 
@@ -14,7 +24,7 @@ struct exchange {
     const struct record *request, *reply;
 };
 
-/* The key or the lock. */
+/* The key or lock that a request is about. */
 static name_id subject_of(const struct run *r, const struct record *request)
 {
     return (name_id)request->field[served_kind_sent(r, request) > SERVED_ACQUIRE ? SENDS_3 : SENDS_2];
@@ -22,7 +32,8 @@ static name_id subject_of(const struct run *r, const struct record *request)
 
 static bool is_yes(enum served_kind reply) { return reply == SERVED_ANSWER || reply == SERVED_GRANT; }
 
-/* By id, with the first reply up to that time. A later one replaces only a redirect. The caller frees them. */
+/* Returns an array, indexed by id, of each request with its first reply up to `end`. A later reply replaces only a
+ * redirect. The caller frees the array. NULL: no memory. */
 static struct exchange *exchanges_until(const struct run *r, ns end)
 {
     uint32_t n;
@@ -83,7 +94,7 @@ struct few_names {
     uint32_t n;
 };
 
-/* The sendings of requests that ask the same, and get the same kind of reply. */
+/* Requests, including retries, that ask the same and get the same kind of reply. */
 struct group {
     struct exchange first;
     ns last;
@@ -132,13 +143,13 @@ static struct key_event event_of_group(const struct run *r, const struct group *
     return (struct key_event){.at = request->at, .words = t};
 }
 
-/* Adds to the n groups the requests that got a yes, or the others. Returns how many groups there are then. */
+/* Adds the successful requests (with_yes), or else the others, to the n groups. Returns the new number of groups. */
 static uint32_t add_groups(const struct run *r, struct stall stall, const struct exchange *all, bool with_yes,
                            struct group *groups, uint32_t n)
 {
     uint32_t records;
     const struct record *trace = sim_trace(r->sim, &records);
-    const ns late = stall.to - (stall.to - stall.from) / 10; /* a newer request may just be on its way */
+    const ns late = stall.to - (stall.to - stall.from) / 10; /* after this, a reply may still be on its way */
     for (const struct record *e = trace; e < trace + records && e->at <= stall.to; e++) {
         if (e->at < stall.from || served_kind_sent(r, e) >= SERVED_ANSWER)
             continue;

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * result_words.c - see result_words.h.
+ *
+ * In a struct result_pair, `a` is the value in this run, and `b` the value that it is compared with. The template
+ * syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/verdict/result_words.h"
 
@@ -13,7 +16,7 @@
 static struct value text_value(name_id name) { return (struct value){name, TAG_TEXT}; }
 static struct value key_of(struct result_place place) { return (struct value){place.key, place.tag}; }
 
-/* As it stands behind a slash: without quotes. */
+/* A row's key without quotes, as in orders/7. */
 static struct text bare_key(const struct model_plan *p, struct result_place place)
 {
     struct value key = {place.key, place.tag == TAG_TEXT ? TAG_NAME : place.tag};
@@ -71,7 +74,8 @@ static struct text difference(const struct model_plan *p, const struct result_pa
     return PHRASE("{} [?happened|ends with] {}, not {}", place, d->place.kind == PLACE_EFFECT, got, d->b.v);
 }
 
-/* A value that is possible by itself says nothing without one that it does not go with. */
+/* The words after "although". A value can be possible by itself and wrong only together with another, which this
+ * names. */
 static struct text other_value(const struct model_plan *p, const struct result_verdict *v)
 {
     const struct result_pair pair = v->beside;
@@ -140,7 +144,8 @@ struct text result_note(const struct run *r)
                   result_sentence(r));
 }
 
-/* Such a column of a lock's row changes with each takeover, which may be just what it is for. */
+/* Whether the place is a column of a lock table that only claims update. It changes with each takeover, which may be
+ * its purpose. */
 static bool only_claims_set(const struct model_plan *p, struct result_place place)
 {
     if (place.kind != PLACE_CELL || p->tables[place.index].kind != TABLE_LOCK)
@@ -152,6 +157,8 @@ static bool only_claims_set(const struct model_plan *p, struct result_place plac
     return true;
 }
 
+/* `ignore` is not offered if it would hide a real problem: another rule shows harm, the file has a requirement on
+ * the subject, no other data would be compared, or half-done work left a value missing. */
 struct text result_ignore_advice(const struct run *r)
 {
     const struct result_verdict *v = &r->result;

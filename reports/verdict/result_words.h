@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * result_words.h - the verdict on a run's result, in words. The caller frees each text.
+ *
+ * The result of a run is its final data and side effects. scenarios/src/runner/result.h compares it with the results of
+ * fault-free runs. A "place" is one item of a result, such as a key, a cell of a table, or the count of a side effect.
  */
 #ifndef FENCEPOST_REPORTS_RESULT_WORDS_H
 #define FENCEPOST_REPORTS_RESULT_WORDS_H

@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
- * split_brain_words.c - see split_brain_words.h. The rules say that there was one; the history says who, and how long.
+ * split_brain_words.c - builds the sentence of split_brain_words.h.
+ *
+ * A violation only says that there was a split-brain. Who took part, and for how long, comes from the run's history
+ * (scenarios/src/history/history.h). There a "lane" is a participant, and a "span" is an interval in which it held a
+ * lock, led, and so on.
+ *
+ *  1. gravest_split() picks the most serious violation of mutual exclusion.
+ *  2. rivals_of() finds the two spans, and add_rivals() words them: "a and b both led from 5.000s to 12.000s".
+ *  3. add_deeds() adds what both wrote meanwhile, and add_harm() what came of it.
+ *
+ * The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
 #include "reports/verdict/split_brain_words.h"
 
@@ -31,7 +41,7 @@ static const struct violation *gravest_split(const struct run *r)
     return NULL;
 }
 
-/* What came of the split-brain, which is not that split-brain itself. */
+/* The first violation that is a consequence, such as damaged data, rather than the split-brain itself; NULL: none. */
 static const struct violation *first_harm(const struct run *r)
 {
     for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
@@ -59,7 +69,8 @@ static bool is_lead(const struct history *h, const struct span *s)
     return is_leadership(h->roster, history_name(h, s->of)->resource);
 }
 
-/* The two leaders or primaries that overlapped last, up to the violation. Those with the node at fault come first. */
+/* The two leaders or primaries that overlapped last, up to the violation. A pair with the violating node is
+ * preferred. */
 static struct rivals latest_rivals(const struct history *h, enum span_kind kind, const struct violation *v)
 {
     struct rivals any = {0}, blamed = {0};
