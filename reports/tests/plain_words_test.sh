@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# plain_words_test.sh: no command and no page uses a word that only this code uses. CONTRIBUTING.md has the field's terms.
+# plain_words_test.sh: no command and no page uses a word that only this code uses. CONTRIBUTING.md has a glossary.
 # `stretch`, `margin` and `sweep-every` are in the language, `gates` is a command, and `gate` is language 1 for `safeguard`.
 . sim/tests/outside.sh
 

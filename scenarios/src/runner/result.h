@@ -4,7 +4,7 @@
  *
  * The *result* of a run is its final data, its open jobs, and how often each side effect happened. It is right if the
  * workers also give it without faults, one after another in some order. A start that crashed or failed may count or
- * not.
+ * not. scenarios/src/oracle/result_part.h has the overview, with a worked example.
  *
  * Example: a job adds 10 to a balance, and then completes. Worker a crashes between the two steps, and b repeats the
  * job. Every order of a and b gives 10, so 20 is wrong. A transfer that crashes between its two writes does nothing
