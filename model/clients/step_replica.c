@@ -42,6 +42,7 @@ static uint16_t replica_meant(struct m *m, uint16_t client, uint32_t known, uint
 bool ping_is_for_replica(struct m *m, uint16_t client, const struct instr *k)
 {
     struct value name;
+    /* Only a replica answers with a status, so `ping ... as NAME`, which has a variable, is always for a replica. */
     if (k->replica != 0 || k->var != NONE16)
         return true;
     return k->name_expr != NONE32 && expr_value(m, client, k->name_expr, k->line, &name) &&
@@ -75,6 +76,8 @@ static bool token_of_step(struct m *m, uint16_t client, const struct instr *k, i
     if (k->token_expr != NONE32 && !expr_value(m, client, k->token_expr, k->line, &v))
         return false;
     *token = k->token_expr == NONE32 ? -1 : v.v;
+    /* A token must be an integer with 0 <= token < NS_MAX. It is no time, but a program can count it up, so searches
+     * must see these comparisons (sim/gauge.h). */
     if (k->token_expr == NONE32 || (v.tag == TAG_INT && !time_before(m->s, v.v, 0) && time_before(m->s, v.v, NS_MAX)))
         return true;
     client_broken(m, client, FAIL_TOKEN);
@@ -101,6 +104,7 @@ void act_on_replica(struct m *m, uint16_t client, const struct instr *k)
     c->arg[ARG_TOKEN] = token;
     c->arg[ARG_VALUE] = value;
     c->arg[ARG_MODE] = k->replica_mode;
+    /* fence-first judges only a `promote` of the scenario itself (origin 0), and not that of a protocol. */
     c->arg[ARG_FENCES] = k->origin == 0;
     struct value f[V_ATTACHES_FIELDS] = {
         [ATTACHES_TOKEN] = value_token(token),
@@ -129,7 +133,8 @@ void record_named_request(struct m *m, uint16_t client, uint16_t verb, name_id o
 {
     const struct call *c = &m->calls[m->clients[client].call];
     struct record *draft = sim_head(m->s)->drafts[verb];
-    ASSERT(draft != NULL); /* only notes may be left out */
+    /* The draft is the buffer for the verb's next record. Only a VERB_NOTE can lack it, and a request is no note. */
+    ASSERT(draft != NULL);
     *draft = (struct record){.line = c->line,
                              .on = (uint16_t)(service_process(m, c->service) + 1),
                              .actor = client_name(m, client),
@@ -184,6 +189,8 @@ void replica_step_failed(struct m *m, uint16_t client, enum error e)
     uint16_t call = m->clients[client].call;
     for (uint32_t i = 0; gives_status(k) && i <= REPLICA_FIELDS; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
+    /* A failure can make the process look for its server anew. That does not apply if the step has `chosen` one
+     * replica, as `promote db.2` does, because such a request did not follow the process's route. */
     bool chosen = k->replica_mode != REPLICA_BY_NAME && call != NONE16 && call_is_about(&m->calls[call], ABOUT_REPLICA);
     if (call != NONE16 && !chosen)
         route_failed(m, &m->calls[call], e);

@@ -3,6 +3,9 @@
  * inv_replica.c - tracks each replica's log position, its role, and whether it is down. It is part of the rules' shared
  * memory (rule.h). model/plan/branch.h explains log positions.
  *
+ * V_LEADS says that a replica has become a primary, of which a server can have several at once. V_TAKES_OVER says that
+ * it has become the server's one *current* primary.
+ *
  * The memory begins as zeros, so it stores differences from the start: `moved` says that `head` is valid, and `flipped`
  * that the role is not the initial one, in which only the first replica is a primary. All of this follows from the
  * model's state, so a state digest leaves it out.
@@ -29,6 +32,7 @@ static void remember_head(struct judge *j, const struct record *r, uint32_t numb
     uint16_t replica = replica_named(j->p, r->actor);
     struct log_point at = record_entry(r);
     ASSERT(replica != NONE16);
+    /* Notes where a new branch leaves its parent. A promotion adds an entry, so its fork is one position earlier. */
     if ((r->verb == V_LEADS || r->verb == V_REWINDS) && record_has(r, LEADS_PARENT))
         j->m.forks[j->p->replicas[replica].set * j->p->terms + at.branch] = (struct log_point){
             (uint32_t)r->field[LEADS_PARENT], at.position - (r->verb == V_LEADS)};
@@ -36,6 +40,7 @@ static void remember_head(struct judge *j, const struct record *r, uint32_t numb
     j->m.replicas[replica].moved = 1;
     if (r->verb == V_DISCARDS || r->verb == V_REWINDS)
         j->m.replicas[replica].record = number;
+    /* `led` is the record at which the replica's own history began. no-lost-ack cites it. */
     if (r->verb == V_LEADS || r->verb == V_REWINDS)
         j->m.replicas[replica].led = number;
 }
@@ -55,6 +60,8 @@ static void remember_standing(struct judge *j, const struct record *r, uint32_t 
         j->m.replicas[set->first].current = (uint8_t)(replica - set->first);
     else
         j->m.replicas[replica].flipped = (r->verb == V_LEADS) != (replica == set->first);
+    /* A promotion counts like a fault for `quiet_from`, the time from which the rules of liveness measure a wait.
+     * time_later() is a maximum whose comparison a search can see through j->gauging (sim/gauge.h). */
     if (r->verb == V_LEADS)
         j->m.state->quiet_from = time_later(j->gauging, r->at, j->m.state->quiet_from);
     uint32_t current = judge_current(j, set);
@@ -63,7 +70,8 @@ static void remember_standing(struct judge *j, const struct record *r, uint32_t 
                                                                    !judge_is_primary(j, current);
 }
 
-/* Forgets an enqueued job that the current primary lacks. no-lost-ack reports that loss. */
+/* Forgets an enqueued job that the current primary lacks. no-lost-ack reports that loss. A `listed` row was there from
+ * the start, and not enqueued, so it is kept. */
 static void remember_lacking(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t job = judge_lock(j, r->object);

@@ -23,6 +23,8 @@ uint32_t judge_lay_out(const struct roster *p, void *base, struct invariant_memo
     m->askers = take(&room, p->n_clients, sizeof *m->askers);
     m->n_data = judge_data_count(p);
     m->n_grantable = n_grantable(p);
+    /* A place is a key, or a data column of a row. If a thread writes under locks that other threads of its node took,
+     * model/rules/grant_order.c judges each place in two ways, and needs two copies. */
     m->n_places = p->usage.acts_for_node == NULL ? m->n_data : 2 * m->n_data;
     m->writers = take(&room, m->n_places * m->n_grantable, sizeof *m->writers);
     m->writers_hash = take(&room, 1, sizeof *m->writers_hash);

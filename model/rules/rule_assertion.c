@@ -3,6 +3,8 @@
  * rule_assertion.c - the condition of an `expect` step is true whenever a program comes to it.
  *
  * Only the program can read its variables. So the step evaluates the condition, and makes an event if it is false.
+ *
+ * The rule also breaks when the code of a node in C dies (V_DIES), as by a failed assert.
  */
 #include "model/judge/rule.h"
 

@@ -69,7 +69,8 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
     }
 }
 
-/* A server protocol is judged by what becomes of the server's data, not by its own notes. */
+/* Whether overwriting an unseen write loses an update. It does not if the new count includes that write. The writes of
+ * a server protocol are exempt too: they are its bookkeeping, and only the data that it serves is judged. */
 bool missed_write_is_lost(const struct judge *j, uint32_t line, bool contains_last_write)
 {
     return !contains_last_write && !is_inner_line(j->p, line) && !line_has(j->p, line, LINE_SERVER_PROTOCOL);

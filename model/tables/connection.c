@@ -291,8 +291,9 @@ void connections_digest(const struct m *m, struct hasher *h)
         uint64_t client = as == NULL ? c->client : as[c->client];
         hash_word(h, (uint64_t)c->why << 48 | (uint64_t)i << 16 | (uint64_t)c->use << 8 | c->phase);
         hash_word(h, client << 48 | (uint64_t)c->start << 32 | (uint64_t)c->server << 16 | c->id);
-        /* The age of the last packet matters only to a later fault, so only a search hashes it. A plain run must be
-         * able to see that its retries repeat a state. */
+        /* In PHASE_LEAVING, `since` is when the program ended. Every run hashes that age, up to CLOSE_REPEATED_NS. In
+         * PHASE_ALIVE, it is the time of the last packet. That age matters only to a later fault, so only a search
+         * hashes it: a plain run must be able to see that its retries repeat a state. */
         if (c->phase == PHASE_LEAVING)
             hash_word(h, time_word_within(m->s, server_now(m, c) - c->since, 0, CLOSE_REPEATED_NS));
         else if (c->phase == PHASE_ALIVE && sim_head(m->s)->gauging.searching)

@@ -3,13 +3,19 @@
  * table_script.c - runs the statements of a `script`. model/clients/step_script.c runs what stands between them.
  *
  * No fault can come between two of them, because the server asks sim_before() once, before the first.
+ *
+ * In a lock or queue table, a row is *granted* to the client that becomes its owner. The client hears only the script's
+ * one answer, so `struct script_rows` collects the grants that it has got (`granted`) and those that it no longer has
+ * (`ended`).
  */
 #include "model/queries/query.h"
 #include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
 
-/* Each table of a plain server can crash or pause by itself, also in the middle of an `update all`. */
+/* On a server without replicas, each table can crash or pause by itself. An `update all` runs as a transaction
+ * (transaction.h), so such a fault can leave it half done. A script cannot wait for its row locks, so a table with an
+ * open transaction counts as unreachable too. */
 static bool is_out_of_reach(const struct m *m, uint16_t table)
 {
     uint16_t service = table_service_here(m, table);
@@ -34,7 +40,7 @@ bool script_may_run(struct m *m, uint16_t call)
     return true;
 }
 
-/* Rows beyond the resources are never granted. */
+/* The row's bit in `struct script_rows`. A plain table is neither a lock nor a queue, so its rows have no grants. */
 static uint64_t grant_bit(const struct table *t, uint32_t row)
 {
     return t->plan->kind == TABLE_PLAIN ? 0 : row_bit(row);
@@ -46,7 +52,8 @@ static void note_end(const struct table *t, uint32_t row, struct script_rows *ro
     rows->ended |= grant_bit(t, row);
 }
 
-/* What the client of a single statement would conclude from this answer: see step_row.c. */
+/* Notes what the client of a single statement would conclude from this answer: see step_row.c. `handed` means that the
+ * client was granted the row without asking, and learns of that when it next sees the row. */
 static void note_answer(const struct table *t, const struct call *k, uint32_t row, struct script_rows *rows)
 {
     int64_t change = k->kind == REQ_GET ? CHANGE_NONE : k->reply[REPLY_CHANGE];
@@ -57,6 +64,8 @@ static void note_answer(const struct table *t, const struct call *k, uint32_t ro
         rows->granted |= grant_bit(t, row);
 }
 
+/* A refused statement that names its row (k->reg) ends the grant in two cases: the client meant to give the row up, or
+ * it tried to take the row and is not its holder. */
 static void note_refusal(const struct table *t, const struct call *k, struct script_rows *rows)
 {
     const struct instr *step = instr_of(t, k);
@@ -111,6 +120,7 @@ void script_statement(struct m *m, uint16_t call, struct script_rows *rows)
         return;
     }
     table_run(&t, call);
+    /* A read with a `value` returns that value in place of a row, so it says nothing about a grant. */
     if (k->answer == ANS_REFUSED)
         note_refusal(&t, k, rows);
     else if (k->answer != ANS_NONE && statement_of(&t, k)->value == NONE32)
