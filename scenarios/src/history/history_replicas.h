@@ -63,7 +63,8 @@ struct replica_write *write_of_record(const struct replica_logs *l, const struct
 /* 1 + the newest write that a replica has now; 0: it has none. */
 uint32_t last_write_on(const struct replica_logs *l, uint32_t replica);
 /* Whether a write was confirmed, and will not be back: no replica has it, or the current primary runs without it, or
- * has confirmed other writes in its place. If the write is also `acknowledged`, that breaks no-lost-ack. */
+ * the newest `acknowledged` write on that primary does not build on it. If the lost write is itself `acknowledged`,
+ * that breaks no-lost-ack. */
 bool write_is_lost(const struct replica_logs *l, const struct replica_write *w);
 /* The replicas of its server that never had it. */
 uint32_t write_never_on(const struct replica_logs *l, const struct replica_write *w);

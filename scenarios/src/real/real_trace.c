@@ -6,6 +6,9 @@
  * real_trace_make() builds a minimal roster, translates each event into records that are tagged with their subject
  * (real_trace.h), and then groups the records by subject.
  *
+ * A *promise* is one requirement on which the run is judged (struct real_promise). It is passed as an index into
+ * plan->rules->promise.
+ *
  * A *hold* is one process's claim to a lock, from its `holding` line on. A node believes that it has the lock while any
  * of its holds *counts*. With `unless paused`, a hold is *excused*, and does not count, during a pause and for as long
  * again after it.
@@ -49,6 +52,7 @@ static void list_resources(struct roster *roster, struct tables *t, const struct
     static const struct job_plan job = {.name = NAME_JOB, .object = NAME_JOB};
     t->locks[0] = (struct lock_plan){.name = NAME_LOCK, .kind = LOCK_CUSTOM, .service = NONE16, .tokenless = 1};
     t->locks[1] = (struct lock_plan){.name = NAME_LEAD, .kind = LOCK_CUSTOM, .service = NONE16};
+    /* `leadership` is 1 + the index of the lock that leaders take, which is locks[1]. */
     roster->n_locks = roster->leadership = 2;
     roster->n_services = roster->n_queues = roster->n_jobs = roster->effects = 1;
     roster->locks = t->locks;
@@ -107,7 +111,8 @@ struct hold {
     uint32_t subject, node, event;
     int process; /* that printed the line */
     bool excuses_pauses, counts;
-    bool ends_with_process; /* another process of its node has released the lock, or has crashed */
+    /* Another process of the node has released the lock, crashed or exited. The hold ends when its own process does. */
+    bool ends_with_process;
 };
 
 struct translator {
@@ -144,6 +149,7 @@ static struct entry *add(struct translator *x, uint32_t subject, uint16_t verb, 
 {
     struct entry *entry = LIST_ADD(&x->trace->arena, &x->entries);
     *entry = (struct entry){{.at = x->now, .actor = (name_id)actor, .verb = verb, .object = object}, subject, x->event};
+    /* A node's record always counts as from its first start (1). The network and the queue have no starts (0). */
     entry->record.start = actor < REAL_NODES_MAX;
     if (!x->trace->arena.failed)
         x->trace->subjects.row[subject].n++;
@@ -188,6 +194,7 @@ static void count_holds(struct translator *x)
 static void begin_hold(struct translator *x, uint32_t subject, uint32_t node, bool excuses_pauses)
 {
     const int process = x->run->events[x->event - 1].process;
+    /* The line adds no hold if this process has one, or if the node still has one from a process that has ended. */
     for (const struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
         if (h->subject == subject && h->node == node && (h->process == process || has_lost_process(x, h)))
             return;
@@ -288,7 +295,9 @@ static const struct real_event *confirmed_write(const struct translator *x, cons
     if (reply->kind != REAL_SENDS || !reply->confirms || !real_is_worker(x->plan, reply->to) ||
         strcmp(real_text(x->run, reply), "nil") == 0)
         return NULL;
-    const bool skips_replies = reply->protocol >= PROTOCOL_POSTGRES; /* a notice comes before the result */
+    /* Finds the request on the same connection (`number`). PostgreSQL, which has the last two values of the enum, may
+     * send a notice before the result, so its earlier replies are skipped. */
+    const bool skips_replies = reply->protocol >= PROTOCOL_POSTGRES;
     while (--e > x->run->events &&
            (e->kind != REAL_SENDS || e->number != reply->number || (skips_replies && e->is_reply)))
         continue;
@@ -309,7 +318,10 @@ static void add_to_log(struct translator *x, uint32_t subject, uint16_t verb, ui
     entry->event = event;
 }
 
-/* The newest primary's promotion counts as a confirmed write, because from then on an older one's writes are lost. */
+/* A cluster with terms is judged only on having one leader per term. In other clusters, only changes of role and the
+ * events of primaries matter. x->roles has the nodes that are primaries now, and their *ranks*: each promotion of a
+ * standby gets a higher rank. The *newest* primary has the highest. Its promotion counts as a confirmed write, because
+ * from then on the writes that an older primary confirms are lost. */
 static void add_replica_event(struct translator *x, uint32_t promise, const struct real_event *e)
 {
     struct real_cluster primaries = *real_cluster_of(x->plan, e->node);
@@ -326,6 +338,7 @@ static void add_replica_event(struct translator *x, uint32_t promise, const stru
     if (changes_role)
         add_to_log(x, subject, e->kind == REAL_PROMOTED ? V_LEADS : V_STEPS_DOWN, e->node, x->event);
     roles_follow(&x->roles, e);
+    /* Narrows this copy of the cluster to its present primaries. */
     primaries.replicas &= x->roles.primaries;
     if (primaries.replicas == 0)
         return;
@@ -370,6 +383,7 @@ static void add_fault(struct translator *x, const struct real_event *e)
     if (f->action == REAL_CUT)
         record_set(&add(x, FAULT_SUBJECT, begins ? V_CUTS : V_HEALS, NAME_NET, NONE16)->record, CUTS_VALUE,
                    (struct value){NAME_FAULT + e->number, TAG_TEXT});
+    /* The actions up to REAL_CRASH are a pause and a crash. */
     for (uint32_t rest = f->nodes; rest != 0 && f->action <= REAL_CRASH; rest &= rest - 1) {
         const uint32_t node = lowest_bit(rest);
         if (!begins) {

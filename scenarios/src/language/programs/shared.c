@@ -33,7 +33,9 @@ static void find_shared(struct compile *c)
     uint32_t names = 0;
     for (uint32_t i = 0; i < c->s->src.tokens.n; i++) {
         const struct token *t = &c->s->src.tokens.row[i];
-        /* A protocol may set it in an action that this file never uses. */
+        /* Usually only `let my.NAME` creates a variable. Any mention does so in a finding that has lost its `let`
+         * (`unset`), and in text from a protocol (origin != 0), whose `let` may be in an action that this file never
+         * uses. The latter does not apply when the protocol itself is being checked. */
         bool in_protocol = t->kind != T_END && t->origin != 0 && !c->s->checks_protocol;
         if (!(token_is(t, "let") || in_protocol || (unset && t->kind != T_END)) || !token_is(&t[1], "my") ||
             t[2].kind != T_DOT || t[3].kind != T_WORD || shared_find(c, t[3].text) != NONE16)
@@ -88,6 +90,9 @@ static void complain_unknown_shared(struct compile *c, const struct token *name)
 /* The lines of all cases count, so that a case can leave out the `let`. */
 static void warn_if_never_set_here(struct compile *c, const struct token *name)
 {
+    /* There is no warning if checks are off, if the statement has an error already, or inside a protocol or a lock's
+     * section. Nor is there one if the `let` may be missing for a reason: a search wrote the file, or C code may set
+     * the variable. */
     if (c->checks == NULL || c->bad || name->origin != 0 || c->body.section != SECTION_NONE ||
         has_note(c->s, NOTE_OF_SHARED) || scenario_is_finding(c->s) || native_of_file(c) != NULL)
         return;
