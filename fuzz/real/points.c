@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * points.c - reads injection points and fault lengths off a run.
+ *
+ * The meaning of an event's `number` depends on its kind (struct real_event). For a fault, it is the index in the plan.
+ * For a REAL_FILE, it is 1 + the index of the event of the SQLite transaction that this file lock opens, or 0.
  */
 #include "fuzz/real/points.h"
 
@@ -173,6 +176,8 @@ struct point *points_of(const struct trial *t, uint32_t *n)
     struct roles roles = {0};
     uint32_t server[REAL_NODES_MAX];
     ns latest[REAL_NODES_MAX + 1] = {0};
+    /* Each point needs a low count in one of three tables of KINDS_MAX rows. A row admits at most PER_KIND points in
+     * `kinds`, one in `contexts`, and PER_KIND in `statements`. A kind that finds no row admits none. */
     struct point *points = calloc((size_t)KINDS_MAX * (2 * PER_KIND + 1), sizeof *points);
     memset(server, 0xff, sizeof server);
     *n = 0;
@@ -183,6 +188,8 @@ struct point *points_of(const struct trial *t, uint32_t *n)
             latest[e->node] = e->at;
         if (e->kind == REAL_STARTS)
             statements.started[e->node] = e->at;
+        /* The kinds after REAL_FILE are REAL_READS and REAL_WRITES: SQLite's transactions, and writes to shared
+         * files. */
         if (e->kind > REAL_FILE) {
             statements.previous[e->node] = statements.current[e->node];
             statements.current[e->node] = statement_of(t, e);
@@ -250,6 +257,8 @@ bool points_of_recovery(const struct trial *t, struct arena *arena, struct inter
         if (follows_restart)
             since_restart[e->node]--;
         has_new |= add_step(arena, known, "run", step);
+        /* A step gives a point if it follows a fault and is new. Steps just after a restart are a set of their own.
+         * `is_faulty` is tested last, so that the steps before the fault become known too. */
         if (out == NULL || out->n == RECOVERY_STEPS ||
             !add_step(arena, known, follows_restart ? "restart" : "recovery", step) || !is_faulty)
             continue;
@@ -273,8 +282,11 @@ uint32_t lengths_of(const struct trial *t, ns lengths[MOMENTS_MAX])
             (e->kind != REAL_SENDS && e->kind != REAL_PRINTS && e->kind != REAL_FILE) ||
             count_kind(&kinds, hash_step(request_kind(t->run, e), e->node), e->node) > 0)
             continue;
+        /* Skips events before the fault, those from BURST before its end on, and those of its own nodes at the instant
+         * when it begins. */
         if (begins > e->at || e->at - begins + BURST >= f->duration || (begins == e->at && f->nodes >> e->node & 1))
             continue;
+        /* An event within BURST of the previous one replaces that one's length. */
         n -= last != NS_NEVER && e->at - last <= BURST;
         if (n == MOMENTS_MAX)
             break;

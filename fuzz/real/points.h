@@ -43,8 +43,8 @@ struct recovery {
 };
 bool points_of_recovery(const struct trial *trial, struct arena *arena, struct interner *known, struct recovery *out);
 
-/* For a run whose last fault is long: shorter lengths, each of which ends just after another node has done
- * something new. A window of harm usually opens at such a moment. They ascend. */
+/* For a run whose last fault is long: shorter lengths, each of which ends just after a worker has done something new.
+ * That may be a node that the fault hit. A window of harm usually opens at such a moment. The lengths ascend. */
 uint32_t lengths_of(const struct trial *trial, ns lengths[MOMENTS_MAX]);
 
 /* "25.1s" */

@@ -3,8 +3,17 @@
  * grid_test.c - the check of the checker: sweeps and exhaustive searches against plain runs, over a fine grid of
  * lengths.
  *
- * A plain run has no gauge, no flow, no known states and no skipped rounds. .make/shortcuts.sh breaks those
- * shortcuts on purpose, and expects these tests to fail. FENCEPOST_GRID="FROM N" gives other seeds.
+ * A *plain* run uses none of a search's shortcuts: no *gauge* (recorded comparisons of times, sim/gauge.h), no *flow*
+ * (static analysis, model/plan/flow.h), no merging of known states, and no skipped rounds of loops. .make/shortcuts.sh
+ * breaks those shortcuts on purpose, and expects these tests to fail. FENCEPOST_GRID="FROM N" gives other seeds.
+ *
+ * A *sweep* tries every length or start of one fault, and reports *stretches*: ranges of values with one result
+ * (fuzz/exhaust/sweep.h). A *widening* plays many rounds of retries as one range. *Twins* are symmetric nodes, which a
+ * search treats as interchangeable.
+ *
+ * An *offer* is a fault that a search may inject (fuzz/schedules/space.h). The first `n_frozen` offers have a few fixed
+ * sizes, and those from `first_order` on only reorder timers and messages. `last` marks the offers that an exhaustive
+ * search tries as the last fault of a schedule.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,7 +50,8 @@ struct trial {
     uint32_t n_stretches;
     struct sweeper w;
     struct known *known; /* NULL: sweeps merge no states */
-    uint64_t *endings;   /* then: see ending_of() */
+    /* Only with `known`: the different values of ending_of() that the sweeps have reached. */
+    uint64_t *endings;
     uint32_t n_endings;
     struct tally *tally;
     bool failed;
@@ -213,6 +223,8 @@ static void check_search(struct trial *t, const uint64_t *offers, uint64_t bits,
     if (bits == 0)
         return;
     explore(t->sp, &o, &x);
+    /* The search is comparable only if it stayed within its budget, decided every schedule, and did not stop at a
+     * failure that needs no fault (bound 0). */
     bool whole = x.work < SEARCH_WORK && x.broken_off == 0 && x.undecided == 0 && (x.bound == 1 || !x.found);
     t->tally->searches += whole;
     if (whole && x.broke != bits)
@@ -305,6 +317,7 @@ static void check_merging(struct trial *t)
     t->endings = endings;
     (void)play_plainly(t, &calm);
     ns end = t->run->end_ns < 3600 * NS_PER_S ? t->run->end_ns : 3600 * NS_PER_S;
+    /* This needs an offer between n_frozen and first_order. `rates` is NS_PER_S if no clock of the file drifts. */
     for (uint32_t i = 0; i < 4 * OFFERS && t->sp->first_order > t->sp->n_frozen && t->sp->rates == NS_PER_S; i++) {
         uint64_t h = sample_hash(t->seed, i);
         uint32_t offer = t->sp->n_frozen + sample_below(h, t->sp->first_order - t->sp->n_frozen);
@@ -338,7 +351,9 @@ static void check_skipping(struct trial *t)
         t->tally->skipping += sim_skipped(quick->sim) > 0;
         if (broken_by(t, t->run, before) & ~broken_by(t, quick, before))
             fail(t, &s, "skipped rounds hide what breaks");
-        before = !both && quick->end_ns < before ? quick->end_ns : before; /* what is judged at the end needs one */
+        /* Some rules are judged only at the end. If either run had an error, what `quick` broke at its end is left
+         * out. */
+        before = !both && quick->end_ns < before ? quick->end_ns : before;
         if (broken_by(t, quick, before) & ~broken_by(t, t->run, before))
             fail(t, &s, "skipped rounds break a rule");
         if (both && sim_horizon(quick->sim) == t->plain.sim.horizon && quick->end == END_HORIZON &&
@@ -424,10 +439,12 @@ static void check_timings(struct trial *t)
 
 /* --- starts of cuts and of slowness --------------------------------------------------------------------------- */
 
-/* The shortcut is off if the shortest length is left out. So both searches must find the same rules. */
+/* A search skips the starts at which a cut or slowness meets no message. A least_size above 1ns turns that shortcut off
+ * (starts_can_wait()). The search with the shortcut must find every rule that the other finds. */
 static void check_cuts(struct trial *t)
 {
-    t->wanted &= ~(uint64_t)RULES_OF_WAITING; /* they would switch it off */
+    /* These rules would turn the shortcut off in both searches. */
+    t->wanted &= ~(uint64_t)RULES_OF_WAITING;
     for (uint32_t k = 0, tried = 0; k < t->sp->first_order && tried < 2 * OFFERS; k++) {
         uint64_t only[OFFERS_MAX / 64] = {0};
         struct explore_options o = {.faults = 1,
@@ -448,6 +465,8 @@ static void check_cuts(struct trial *t)
         o.least_size = 2;
         o.most_size = NS_MAX;
         explore(t->sp, &o, &plain);
+        /* The two are comparable if `quick` decided everything within its budget, and `plain` found a failure that
+         * needs the fault. */
         bool whole = quick.work < o.work && quick.broken_off + quick.undecided == 0 && plain.found && plain.bound == 1;
         t->tally->searches += whole;
         if (whole && plain.broke & ~quick.broke)
