@@ -63,6 +63,8 @@ static const struct real_event *step_before(const struct trial *t, const struct 
             continue;
         if (e->kind == REAL_STARTS)
             break;
+        /* The kinds after REAL_FILE are SQLite's transactions and writes to shared files. SQLite's file locks are
+         * skipped. */
         if (e->kind > REAL_FILE || (e->kind == REAL_FILE && !e->is_of_sqlite) ||
             (is_request(t, e) && !request_is_handshake(t->run, e)))
             return e;
