@@ -102,7 +102,7 @@ const engine = {
     return JSON.parse(await engine.threads.aside.run(["verdicts", caseName, param, ...values], text, { signal }));
   },
 
-  /** @param {string} text @param {string} caseName @param {"wide" | "narrow"} size @returns {Promise<string>} as SVG */
+  /** @param {string} text @param {string} caseName @param {string} size @returns {Promise<string>} as SVG */
   async overview(text, caseName, size) {
     return JSON.parse(await engine.threads.play.run(["overview", caseName, size], text)).svg;
   },

@@ -6,7 +6,7 @@
  *
  *     play [NAME VALUE]...            all cases, with these values for params
  *     verdicts CASE NAME VALUE...     one case, for each value of one param
- *     overview CASE wide|narrow       the overview picture of one case
+ *     overview CASE SIZE              the overview picture of one case: wide, medium or narrow
  *     table CELL...                   the table of `check`; entry_check.c says what a CELL is
  *     harm CASE CELL...               whether `check` finds harm in one case
  *     faults CASE LINE...             the text with other faults
@@ -187,6 +187,12 @@ static void draw_overview(struct text *t, struct outcome_file f, const char *cas
     scenario_free(s);
 }
 
+static int overview_width(const char *size)
+{
+    enum { SVG_MEDIUM = 580 };
+    return strcmp(size, "narrow") == 0 ? SVG_NARROW : strcmp(size, "medium") == 0 ? SVG_MEDIUM : SVG_WIDE;
+}
+
 static void list_words(struct text *t)
 {
     uint32_t n;
@@ -221,7 +227,7 @@ int playground_answer(char *request, size_t size, uint32_t argc)
             try_value(&t, file, argv[2], (struct setting){argv[3], argv[i]});
         text_char(&t, ']');
     } else if (strcmp(argv[1], "overview") == 0 && argc == 4) {
-        draw_overview(&t, file, argv[2], strcmp(argv[3], "narrow") == 0 ? SVG_NARROW : SVG_WIDE);
+        draw_overview(&t, file, argv[2], overview_width(argv[3]));
     } else if (strcmp(argv[1], "table") == 0) {
         answer_check(&t, file, NULL, argv + 2, argc - 2);
     } else if (strcmp(argv[1], "harm") == 0 && argc > 2) {

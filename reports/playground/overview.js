@@ -7,13 +7,13 @@
  */
 
 const OVERVIEW_DELAY_MS = 150; /* fast typing and dragging draw nothing */
-const WIDE_OVERVIEW_PX = 960;
+const WIDE_OVERVIEW_PX = 960, MEDIUM_OVERVIEW_PX = 580;
 
 const overview = {
   timer: 0,
   /** @type {Origin | null} The text for which the view was chosen. */
   origin: null,
-  /** @type {"wide" | "narrow"} */
+  /** @type {"wide" | "medium" | "narrow"} */
   size: "narrow",
 
   /** @returns {Promise<void>} */
@@ -59,9 +59,9 @@ const overview = {
   /** @returns {void} */
   start() {
     byId("show-steps").onclick = overview.toggle;
-    new ResizeObserver(([{ contentRect }]) => {
+    new ResizeObserver(([{ contentRect: { width } }]) => {
       const before = overview.size;
-      overview.size = contentRect.width < WIDE_OVERVIEW_PX ? "narrow" : "wide";
+      overview.size = width < MEDIUM_OVERVIEW_PX ? "narrow" : width < WIDE_OVERVIEW_PX ? "medium" : "wide";
       if (overview.size !== before) overview.update();
     }).observe(byId("results"));
   },
