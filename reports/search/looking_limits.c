@@ -75,7 +75,7 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     if (sp->ahead != NULL)
         answer_add(
             ANSWER_NOTE, name,
-            PHRASE("harmless overlaps of an old leader with a newer term count only with `--find single-holder`"));
+            PHRASE("harmless overlaps of an old leader and its successor count only with `--find single-holder`"));
 }
 
 /* Replays a protocol without added faults, and notes if it drops messages, elects nobody or decides nothing. */
