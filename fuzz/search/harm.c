@@ -115,7 +115,7 @@ struct uncounted find_uncounted(const struct target *target, const struct search
     if (harms == 0 && (h.rules != 0 || target->is_resumed) && sp->calm_steps > 0 && !interrupted()) {
         const bool good = search_for_harm(&h, target);
         harms = h.found ? culprit_bit(h.finding.culprit) : 0;
-        others |= good ? h.target.sp->seen : 0;
+        others |= good && h.target.sp != NULL ? h.target.sp->seen : 0;
         target->sp->seen |= others & SEEN_NO_REFERENCE; /* a saved search does not keep it */
         target_close(&h.target);
         if (!good)

@@ -282,7 +282,7 @@ void picture_put_axis(struct picture *p)
     const char *named[INSTANTS];
     uint32_t n = 0;
     for (uint32_t i = 0; i < 2 * p->n_instants; i++) {
-        const struct instant *one = &p->instant[i % p->n_instants];
+        const struct instant *one = &p->instant[i < p->n_instants ? i : i - p->n_instants];
         const char *when = picture_shortened(p, picture_time_words(p, one->at));
         const int width = picture_width(when, ""), x = least(one->x - width / 2, p->right + MARGIN / 2 - width);
         bool is_new = i < p->n_instants ? one->key || i == 0 : one > p->instant && follows_long_gap(one);

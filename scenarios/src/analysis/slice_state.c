@@ -336,7 +336,7 @@ uint32_t slice_writes_seen(const struct slice *k, uint32_t record, uint32_t out[
     const struct statement_plan *statement = step->k->statement == NONE32 ? NULL
                                                                           : &s->p->statements[step->k->statement];
     const bool has_condition = step->k->flags & WRITE_IF_UNCHANGED ||
-                               (statement != NULL && (statement->where != NONE32 || statement->script));
+                               (step->k->statement != NONE32 && (statement->where != NONE32 || statement->script));
     if (!answers_on_data(r, step) || !(has_condition || step_is(step->k, READS_DATA) || r->verb == V_REFUSES))
         return 0;
     const struct look look = look_of(k, record, step);
