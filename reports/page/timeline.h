@@ -60,8 +60,7 @@ struct folded_rounds {
     uint32_t count;     /* the first included */
     name_id thread;
     uint16_t lane;
-    uint8_t kind;     /* enum rounds_kind */
-    bool of_protocol; /* the thread is a protocol's own */
+    uint8_t kind; /* enum rounds_kind */
 };
 
 enum lane_role {

@@ -199,7 +199,6 @@ static void fold(struct folding *k, uint32_t first, uint32_t end, const struct s
     made.kind = renews ? ROUNDS_RENEW : in_vain ? ROUNDS_LOST : ROUNDS_POLL;
     if (sends)
         made.kind = ROUNDS_SEND;
-    made.of_protocol = timeline_is_protocols_thread(k->t->h.plan, who->client);
     *LIST_ADD(&k->t->h.arena, &k->rounds) = made;
 }
 
