@@ -131,8 +131,26 @@ static const struct harm_words leaders_words[] = {
     {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old leader overwrite newer data"},
 };
 
+/* The words of cells that harm_words[] does not have, each with its meaning. */
+static const char *const other_cell_words[][2] = {
+    {"safe", "this kind of fault does no harm"},
+    {"overlap", "an old holder still works after another has taken over, but does no harm"},
+    {"no harm", "no run that was tried did harm; the cell also says how far the search got, or what else it saw"},
+    {"half done", "a worker stops between two changes, and nobody finishes its work"},
+    {"undecided", "the search could not tell; a line below the table says why"},
+    {"not tried", "the search left this kind of fault out, usually because of the `may` lines"},
+    {"partly tried", "the `may` lines allow only some faults of this kind, and those are safe"},
+    {"nobody asks", "there was no takeover, because no other worker still wanted the lock or job"},
+    {"NEVER WORKS AGAIN", "real programs make no more progress after the fault"},
+};
+
 bool describe_cell_word(struct text *t, const char *word)
 {
+    for (size_t i = 0; i < sizeof other_cell_words / sizeof *other_cell_words; i++)
+        if (strcmp(other_cell_words[i][0], word) == 0) {
+            SAY(t, "In the table of `check`, \"{}\" means that {}.\n", word, other_cell_words[i][1]);
+            return true;
+        }
     bool found = false;
     for (const struct harm_words *w = harm_words; w->does != NULL; w++)
         if (strcmp(w->word, word) == 0) {

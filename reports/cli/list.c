@@ -506,8 +506,9 @@ int command_list(const struct options *o)
             i++;
             continue;
         }
-        if (list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near) ||
-            describe_cell_word(&t, o->operand[i]))
+        /* A cell comes first, because list_words() also finds a word such as LOST in the titles of starters. */
+        if (describe_cell_word(&t, o->operand[i]) ||
+            list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near))
             continue;
         if (near != NULL)
             front_complain("unknown word '%s'; did you mean '%s'?", o->operand[i], near);

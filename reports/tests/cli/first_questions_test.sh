@@ -10,6 +10,10 @@ for file in "$tree"/scenarios/start/*.fence; do
 done
 check "list explains a cell of check" 0 list STALE
 says 'overwrite newer data (the rule no-stale-write)'
+for cell in LOST TWICE WRONG DISAGREE ERROR safe overlap undecided 'not tried' 'NEVER WORKS AGAIN'; do
+    check "list takes $cell for a cell, whatever else mentions it" 0 list "$cell"
+    says 'In the table of `check`'
+done
 check "also one of two words" 0 list TWO HOLDERS
 says 'single-actor'
 check "explain suggests fuzz for a failure that needs two faults" 0 explain --case today "$tree"/scenarios/start/election.fence
