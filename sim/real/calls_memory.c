@@ -76,6 +76,7 @@ enum next call_shmget(struct thread *t)
         return answer(t, -errno);
     void *attached = shmat(id, NULL, SHM_RDONLY);
     engine_need(shmctl(id, IPC_RMID, NULL) == 0 && LIST_ROOM(segments, n_segments, segments_room), "share memory");
+    engine_need((intptr_t)attached != -1, "share memory");
     segments[n_segments++] = (struct segment){t->node, key, id, attached};
     return answer(t, n_segments);
 }
