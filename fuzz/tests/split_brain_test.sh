@@ -118,7 +118,7 @@ election=$tree/scenarios/start/election.fence
 for search in 'fuzz -j 2 -n 2000' 'fuzz -n 500 --state raft --keep-going' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086
     check "$search: a correct Raft has no split-brain" 0 $search "$election" --case raft --find split-brain
-    says 'Harmless overlaps of an old leader and its successor'
+    says 'A harmless overlap of an old and a new leader'
 done
 check "nor has a shard of it" 0 fuzz --shard 1/2 -n 1000 "$election" --case raft --find split-brain -o raft.shard
 check "single-holder still finds the overlap" 1 fuzz "$election" --case raft --find single-holder -o overlap.fence

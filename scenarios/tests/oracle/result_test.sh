@@ -145,6 +145,18 @@ says 'SAFE, if each start of a worker may change t.n again'
 printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
 check "the first line says that a handler's side effect was not compared" 0 check refund.fence
 begins 'SAFE, if nothing relies on whether and how often "refund" happens'
+for search in 'fuzz -n 50' 'exhaust --faults 1'; do
+    # shellcheck disable=SC2086 # a command with its options
+    "$fencepost" $search refund.fence >searched 2>&1
+    name="$search names that side effect too"
+    holds searched 'Only a failure leads to `effect "refund"`'
+done
+for line in 'ignore effect "refund"' 'at end: expect effect "refund" at most once'; do
+    with refund.fence "$line"
+    check "a search does not name it after: $line" 0 fuzz -n 50 more.fence
+    cat out err >searched
+    holds_not searched 'Only a failure leads'
+done
 with refund.fence 'ignore refund'
 check "ignore with the bare name of a side effect" 2 check more.fence
 complains "did you mean 'ignore effect \"refund\"'"
