@@ -61,8 +61,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, enum brevity b
         }
         if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_redundant(d, i % ROWS))
             SAY(&note[NOTE_LENGTH],
-                "[?[?-v adds the lengths at which a fault does harm.|\"{}\" is the fault's length[?, and + means \"or "
-                "longer\"].]]",
+                "[?[?-v adds the lengths at which a fault does harm.|\"{}\" in a cell is how long the fault lasts"
+                "[?, and + means \"or longer\"].]]",
                 cell->lengths.all.least > NS_PER_MS, brevity == CELLS_WITHOUT_LENGTHS,
                 length_text(cell->lengths.all.least), brevity == CELLS_SHORT);
         unproved |= cell_is_partial(cell) && brevity != CELLS_WITHOUT_LENGTHS;

@@ -260,7 +260,8 @@ void checked_scope_notes(const struct checked *k, struct text note[NOTES])
     for (uint32_t i = 0; i < REASONS; i++)
         if (left.n[i] > 0)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
-    SAY(&note[NOTE_ONE_TIMING], "[?Worker start times were not varied: \"safe\" rows may hide harm.]", one_timing);
+    SAY(&note[NOTE_ONE_TIMING], "[?The \"safe\" rows were not searched in full, because harm was already found.]",
+        one_timing);
     SAY(&note[NOTE_NOT_COMPARED], "[Not compared with a run without faults: {}.]", places);
     SAY(&note[NOTE_NOT_JUDGED],
         "[[? ]Not judged: after a takeover, {} can end as in no run without faults. To forbid it, write an `at end` "

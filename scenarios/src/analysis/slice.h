@@ -22,8 +22,8 @@
  *     w0: write total 5         4          state: the write that w1's read saw
  *     w1: read total as n       2          data: it assigned n
  *     w1: work 2s               2          time: the long step between the read and the write
- *     w2: write total 6         3          state: the change that the read missed
- *     w1: write total n + 1     0          added by the caller
+ *     w2: write total 6         0          added by the caller: the update that is lost
+ *     w1: write total n + 1     0          added by the caller: the write that breaks the rule
  *
  * Files:
  *

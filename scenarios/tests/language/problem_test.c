@@ -12,18 +12,17 @@
 TEST("a file without its version, or for a newer one, is refused with that reason")
 {
     static const struct slip slips[] = {
-        {"", "1:1: a scenario must begin with 'fencepost 2'; `fencepost new` writes a file to start from"},
+        {"", "1:1: a scenario must begin with 'fencepost 2'; `fencepost new` lists files to start from"},
         {"# hello\nnode a\nfencepost 1\n",
-         "2:1: a scenario must begin with 'fencepost 2'; `fencepost new` writes a file to start from"},
-        {"case a holds\n",
-         "1:1: a scenario must begin with 'fencepost 2'; `fencepost new` writes a file to start from"},
+         "2:1: a scenario must begin with 'fencepost 2'; `fencepost new` lists files to start from"},
+        {"case a holds\n", "1:1: a scenario must begin with 'fencepost 2'; `fencepost new` lists files to start from"},
         {"fencepost\n", "1:10: expected the version, as in 'fencepost 2'"},
         {"fencepost one\n", "1:11: expected the version, as in 'fencepost 2'"},
         {"fencepost 0\n", "1:11: expected the version, as in 'fencepost 2'"},
         {"fencepost 3\nqueue q\n",
          "1:11: this file is for version 3 of the language; this program knows versions up to 2"},
         {"fencepost 1 2\n", "1:13: expected the end of the line"},
-        {"fencepost 1\n", "1:1: this scenario has no program to run; `fencepost new` writes a file to start from"},
+        {"fencepost 1\n", "1:1: this scenario has no program to run; `fencepost new` lists files to start from"},
         {"fencepost 1\ncase a holds\nfencepost 1\n", "3:1: 'fencepost' is allowed only as the first statement"},
     };
     CHECK_SLIPS(slips, problem);

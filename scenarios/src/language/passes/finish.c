@@ -418,7 +418,7 @@ static void check_not_empty(struct compile *c)
     const struct line *line = &c->s->src.lines.row[c->s->cases.row[c->case_index].line];
     if (line->implied && c->runners.n == 0 && c->diags->total == 0)
         diag_add(c->diags, (struct place){.line = line->number, .column = 1},
-                 "this scenario has no program to run; `fencepost new` writes a file to start from");
+                 "this scenario has no program to run; `fencepost new` lists files to start from");
 }
 
 void finish_plan(struct compile *c)

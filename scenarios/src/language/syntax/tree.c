@@ -490,7 +490,7 @@ static void read_version(struct scenario *s, struct diags *d)
     if (d->n > 0 && d->row[0].line <= top.line)
         return; /* the version may be on the line that the lexer refused */
     if (line == NULL || !token_is(line_token(s, line, 0), "fencepost")) {
-        diag_add(d, top, "a scenario must begin with 'fencepost %d'; `fencepost new` writes a file to start from",
+        diag_add(d, top, "a scenario must begin with 'fencepost %d'; `fencepost new` lists files to start from",
                  LANGUAGE_VERSION);
         return;
     }
