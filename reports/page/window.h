@@ -7,7 +7,7 @@
 
 #include "scenarios/src/runner/run.h"
 
-#define WINDOW_LEAST 56 /* a window may always show so many */
+#define WINDOW_LEAST 48 /* a window may always show so many */
 
 struct window {
     uint32_t n;           /* shown */
