@@ -64,8 +64,11 @@ OVERVIEW = """(() => {
   const [svg] = visible(), frame = rect(svg), words = [...svg.querySelectorAll("text")];
   if (Number(svg.parentNode.dataset.case) !== look.case) wrong.push("the overview is of another case");
   if (frame.bottom > innerHeight || frame.right > innerWidth) wrong.push("the overview is cut off");
-  const faulted = current().marks.length || current().bars.some(b => b.lane < 0 || STATES.has(b.kind)) ||
-    current().events.some(e => ["loses", "delays", "duplicates", "reorders", "restores"].includes(e[2]));
+  // The overview ends with the failure, so it need not name a later fault.
+  const {said, verdict, marks, bars, events} = current();
+  const end = (verdict === "violates" ? said.find(v => v.rank === 0)?.at : undefined) ?? Infinity;
+  const faulted = marks.some(m => m.at <= end) || bars.some(b => b.from <= end && (b.lane < 0 || STATES.has(b.kind))) ||
+    events.some(e => e[0] <= end && ["loses", "delays", "duplicates", "reorders", "restores"].includes(e[2]));
   if (faulted && !svg.querySelector("text.fault")) wrong.push("the overview names no fault");
   if (current().verdict === "violates" && !svg.querySelector("text.alarm")) wrong.push("the overview names no failure");
   words.forEach((text, i) => {
