@@ -60,6 +60,7 @@ static bool play(struct probing *x, const struct step *fault, ns length, int64_t
     differences_clear(p);
     space_end_at(x->sp, end_after_long_fault(x->end, length));
     const bool played = player_play(x->player, &schedule);
+    /* The comparisons after those of the expressions are the queues', which test attempts >= limit. */
     for (uint32_t i = 0; i < x->n; i++)
         distances[i] = distance_of(i < p->n_exprs ? p->exprs[i].code : EX_GE, p->differences[i]);
     return played && (x->player->whole || x->player->fails);
@@ -83,7 +84,7 @@ static void try_faults_at(struct probing *x, enum row row, const struct choice_p
         (void)play(x, &fault, sp->longest, x->last);
         for (uint32_t i = 0; i < x->n; i++) {
             const struct difference d = sp->c.model.differences[i];
-            if (x->last[i] < x->nearest[i] && d.least < d.most) {
+            if (x->last[i] < x->nearest[i] && d.least < d.most) { /* a counter takes several values in one run */
                 x->nearest[i] = x->last[i];
                 x->mover[i] = fault;
             }

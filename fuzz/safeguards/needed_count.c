@@ -44,7 +44,7 @@ static void recorded(struct sim *s, const struct record *r, uint32_t index)
 
 static void count_run(const struct run *r, uint32_t gates, struct needed *out)
 {
-    if (!gives_tokens(&r->c->model))
+    if (!gives_tokens(&r->c->model)) /* then monotonic-token protects nothing */
         gates &= ~(UINT32_C(1) << GATE_MONOTONIC_TOKEN);
     for (uint32_t g = 0; g < GATES_MAX; g++)
         out->in[g] += gates >> g & 1;

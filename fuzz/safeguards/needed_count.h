@@ -13,8 +13,9 @@ struct needed {
     uint32_t in[GATES_MAX]; /* in how many of them each gate was needed */
 };
 
-/* Plays independent samples of at most so many faults: `most` of them, or fewer where runs are long. A search does not
- * count by itself, because the gates' notes would slow every schedule down. False: no memory. */
+/* Plays independent samples of at most so many faults: `most` of them, but no more than SAMPLES_MAX, and fewer where
+ * runs are long. A search does not count by itself, because the gates' notes would slow every schedule down.
+ * False: no memory. */
 bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uint32_t faults, uint64_t most,
                   struct needed *out);
 

@@ -43,7 +43,7 @@ static struct strike hold(struct leader_loss *f, const struct choice_point *p)
 {
     const struct space *sp = f->player->sp;
     const uint32_t kind = next_below(f, 2) == 0 ? FAULT_DELAY : FAULT_DUPLICATE;
-    const struct ids span = sp->of_kind[kind][1];
+    const struct ids span = sp->of_kind[kind][1]; /* not the frozen part, whose sizes are fixed */
     const ns length = (f->timer + f->timer / 100 * next_below(f, 200)) / sp->resolution * sp->resolution;
     for (const struct family *family = &sp->families[span.first]; family < &sp->families[span.first + span.n]; family++)
         if (sample_fits(sp, family, p, 1U << kind))

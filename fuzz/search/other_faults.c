@@ -33,7 +33,7 @@ struct candidate {
     struct step step;
     struct culprit culprit;
     uint32_t cause;
-    uint64_t death;
+    uint64_t death; /* as in struct failure */
 };
 
 struct survey {
@@ -165,6 +165,7 @@ static bool play_mildest(const struct survey *s, const struct candidate *c)
     p->wanted = culprit_bit(c->culprit);
     if (c->death != 0)
         return player_play(p, &one);
+    /* Takes the first offer of the same family that fails too. */
     uint32_t *fault = &one.row[0].fault;
     *fault = p->sp->own + p->sp->families[offer_of(p->sp, *fault)->family].first;
     while (player_play(p, &one) && !p->found && *fault < c->step.fault && !must_stop())
@@ -196,8 +197,8 @@ bool find_other_faults(const struct target *t, const struct player *finder, cons
 {
     struct survey s = {.wanted = t->wanted & ~EXCUSED_WANTED};
     if (asks_for_split_brain(t->goal.rules) && culprit_bit(z->culprit) & STRONG_RULES)
-        s.wanted &= ~OVERLAP_RULES; /* every lease has those */
-    if (z->faults > 1 && z->proved != NONE32 && z->proved > 0)
+        s.wanted &= ~OVERLAP_RULES;                            /* every lease has those */
+    if (z->faults > 1 && z->proved != NONE32 && z->proved > 0) /* no single fault breaks this rule */
         s.wanted &= ~culprit_bit(z->culprit);
     if (z->faults == 0 || s.wanted == 0 || t->goal.situations || must_stop() || restore_time_limit(&t->sp->c))
         return true;

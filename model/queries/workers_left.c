@@ -6,6 +6,17 @@
  * uses: of replicas one, and of the servers of a lock a majority. If a `may` line names the target of the fault, any
  * one server is enough. A program that has ended counts only as a spare: it shares a step with a worker that is cut
  * off, such as the same side effect or an update of the same table.
+ *
+ * An excuse hides a violation, so it must hold only where no design could have met the deadline. The excuses differ in
+ * which programs count, and in who can replace a lost one:
+ *
+ *     excuse                     counts                  is replaced by
+ *     no_worker_is_left()        takes_jobs()            any other such program
+ *     workers_are_stranded()     is_working_program()    any in its component that reaches its servers
+ *     work_has_died()            loops_for_ever()        such a loop that shares its work, or, if the lost loop only
+ *                                                        watches, any such loop in its component
+ *     request_was_never_made()   is_working_program()    a worker for which are_of_one_kind() is true
+ *     query_services_gone()      the same, or a sender   the same, or another sender of one of its messages
  */
 #include "model/queries/workers_left.h"
 
@@ -94,6 +105,7 @@ static bool is_working_program(const struct m *m, uint16_t client)
            share_work(m->p, client, client) && !process_serves(m->p, client_process(m, client));
 }
 
+/* Whether the scenario's own lines have a periodic or endless loop that no `break` leaves. */
 static bool loops_for_ever(const struct model_plan *p, uint16_t client)
 {
     uint32_t furthest_break = 0;

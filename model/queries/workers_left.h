@@ -10,15 +10,15 @@
 
 #include "model/world/state.h"
 
-/* A job is free for the next worker, and nobody has asked for it in vain. But every program that asks for jobs or
- * locks, or has side effects, has ended or crashed for good. */
+/* A job is free for the next worker, and nobody has asked for it in vain. But every program that could take it
+ * over has ended or crashed for good. is_work() lists the steps that make a program count. */
 bool no_worker_is_left(const struct m *m, const struct judge *j, uint64_t cone);
 
 /* A fault has taken a worker away, or its servers, and no other worker that reaches its servers can stand in. So no
  * design gets anything done now. any_server: a worker needs only one of the servers that it uses. */
 bool workers_are_stranded(const struct m *m, bool any_server, uint64_t cone);
 
-/* A worker has died before its first change, and no worker that is left shares its work. */
+/* A worker has died before its first change, and no worker is left that can replace it (are_of_one_kind()). */
 bool request_was_never_made(const struct m *m, uint64_t cone);
 
 /* An unhandled error has ended this thread, which was to loop for ever, and no other one goes on with its work. */

@@ -11,7 +11,7 @@
  * With `async` and `reads late`, a write is confirmed at once, and shown in a second event when all standbys have it.
  *
  * Only direct standbys count for `sync`. For `needs`, a standby is in contact while it runs, has this source, and the
- * link is open both ways. With `reads checked`, refusals and the beats of a session wait as reads do.
+ * link is open both ways. With `reads checked`, refusals and the heartbeats of a session wait as reads do.
  */
 #include "model/queries/query.h"
 #include "model/replicas/replica_part.h"
@@ -24,6 +24,7 @@ static bool counts(const struct replica *r, uint32_t other)
     return other != r->index && !(r->state->without & bit_in_set(r->m, other));
 }
 
+/* At least `needs`, so that `configure without` cannot lower the wait below that. */
 static uint32_t all_standbys(const struct replica *r)
 {
     uint32_t all = 0;

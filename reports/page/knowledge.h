@@ -8,6 +8,7 @@
  *
  * A node has a row for each `my.` variable that changes. In a run that fails it also has one for each other variable
  * that it keeps from one message to the next, if `explain` tells an assignment to it. Names play no part in the choice.
+ * knowledge_variables.c limits the rows of a node, and leaves out a variable that changes very often.
  * A variable whose indexes are all numbers is a log, and has a box for each entry.
  * A machine has a row for a clock only if that clock is wrong at some time.
  *

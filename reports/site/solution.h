@@ -21,7 +21,7 @@ uint32_t solution_lesson(const char *text, size_t n, const char *path);
  *
  *   - `test` lines, and the cases that the lesson lacks, with the lines and marks that name them;
  *   - the faults that the lesson lacks, unless one of its own is missing: then a fault was changed, not added;
- *   - `source`, `may`, `at most` and `ignore` lines.
+ *   - `source`, `lesson`, `decided-by`, `reach`, `may`, `at most` and `ignore` lines.
  *
  * *added_fault is the line of the first such fault, or 0. False: no memory. */
 bool solution_strip(char *text, size_t n, uint32_t lesson, uint32_t *added_fault);

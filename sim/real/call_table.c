@@ -2,8 +2,9 @@
  *
  * call_table.c - what becomes of each system call. The seccomp filter, the handlers and the messages all read this.
  *
- * To add a call, give it a row here, and a handler if it needs one. A call without a row fails with ENOSYS, and the
- * run then cannot count as harmless. The compiler refuses a misspelt name, and warns of a second row for one call.
+ * To add a call, give it a row here. If it needs a handler, declare that in call_table_part.h. A call without a row
+ * fails with ENOSYS, and the run then cannot count as harmless. The compiler refuses a misspelt name, and warns of a
+ * second row for one call.
  */
 #include "sim/real/engine_part.h"
 

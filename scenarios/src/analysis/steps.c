@@ -33,7 +33,8 @@ bool step_value(const struct steps *s, const struct executed *step, uint32_t i, 
     return true;
 }
 
-/* The verbs of replication are the server's, although a replica's main program has the same name as the replica. */
+/* The verbs of replication are the server's, although a replica's main program has the same name as the replica.
+ * They are the rows of MODEL_VERB_TABLE from V_LOGS to just before V_TAKES_OVER. A new one must be named here. */
 uint16_t record_thread(const struct model_plan *p, const struct record *r)
 {
     return r->verb >= V_LOGS && r->verb < V_TAKES_OVER ? NONE16 : doer_named(p, r->actor);
@@ -77,8 +78,20 @@ static bool has_line(const struct steps *s, uint32_t step, uint32_t line)
     return false;
 }
 
-/* A late request belongs to the step that sent it, although its thread has gone on. A server that answers when
- * something else happens, such as a release or a commit, answers the thread's latest step of that line. */
+/* The step to which a record belongs, or 0. The first rule that fits decides:
+ *
+ *  1. What happens to a message, and a loss of the lead that no line caused, belong to the step of their cause.
+ *  2. A fault, a server's timer and a violation belong to no step.
+ *  3. A client's own record belongs to its current step.
+ *
+ * All other records are a server's:
+ *
+ *  4. If the client or its keeper has just passed the `hold` of a custom lock, the record belongs to that step.
+ *  5. It belongs to the step of its cause, if that step has the record's line. So a late request stays with the step
+ *     that sent it. But if w1's release makes the server answer the waiting w2, that answer is not w1's.
+ *  6. It belongs to the client's current step, if that has the record's line. During a commit, we look for that line
+ *     among the earlier steps of the transaction.
+ *  7. It belongs to the step of its cause, unless that is another client's. */
 static uint32_t step_for(const struct recorder *w, const struct record *r)
 {
     const struct steps *s = w->s;
@@ -159,7 +172,8 @@ static struct value operand_value(const struct recorder *w, uint16_t client, con
     return (struct value){0};
 }
 
-/* Evaluates the postfix condition of an `if` again, to store both sides of each comparison of times. */
+/* Evaluates the postfix condition of an `if` again, to store both sides of each comparison of times. It ends at
+ * EX_END, or earlier at a `count` or `never decreases`: those are the last codes of enum expr_code. */
 static void keep_compared_times(struct recorder *w, struct executed *step)
 {
     struct value stack[OPERANDS_MAX];

@@ -5,7 +5,7 @@
  *
  * Even a correct election has two leaders for a while. But each may write to a disk of its own, and then no rule about
  * data ever breaks. So a run that ends with two leaders is played on: for one grace period, in which the old leader can
- * hear of the new one, and then for a second, in which at most one of them may work.
+ * hear of the new one, and then for another grace period, in which at most one of them may work.
  *
  * A worker that takes a lock and then loops for ever is a leader too. A semaphore may have one for each permit.
  */

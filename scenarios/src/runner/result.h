@@ -265,7 +265,8 @@ uint64_t rival_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
 /* Plays the next event of a copy of a run. False: none is due by that time. */
 typedef bool (*play_fn)(void *copy, ns until);
 /* Plays a copy with rival leaders on. True: the faults in their component end, and they still lead a grace period
- * later. A process that stays down is a fault that lasts, unless it is among `dispensable`. */
+ * later, or after AHEAD_EVENTS events if that comes first. A process that stays down is a fault that lasts, unless it
+ * is among `dispensable`. */
 bool two_leaders_persist(const struct run *r, uint16_t lock, uint64_t dispensable, play_fn play, void *copy);
 
 #endif

@@ -3,8 +3,8 @@
  * rounds.c - loop bound analysis: how many rounds a program takes before it gives up.
  *
  * `repeat 10:` has its count. Any other loop is bounded by its induction variables: `let misses = misses + 1` with
- * `if misses >= 10` makes ten rounds. The bounds of nested loops multiply. These are estimates from the constants of a
- * program, and they only decide how long the faults of a search are.
+ * `if misses >= 10` counts as 11 rounds, one more than the constant, which also covers `>`. The bounds of nested loops
+ * multiply. These are estimates from the constants of a program, and only decide how long the faults of a search are.
  */
 #include "model/program/access.h"
 #include "model/program/graph.h"

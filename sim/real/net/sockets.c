@@ -56,6 +56,7 @@ int64_t socket_call(struct thread *t, struct call call)
     const int copy = descriptor_copy(t, call.arg[0]);
     if (copy < 0)
         return run_call(t, call);
+    /* The engine maps the shared pages at another address than the program does. */
     for (int i = 1; i < 6; i++)
         if (call.arg[i] - SHARED_ADDRESS < sizeof(struct shared))
             call.arg[i] += (uintptr_t)t->node->shared - SHARED_ADDRESS;

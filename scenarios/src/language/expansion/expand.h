@@ -84,7 +84,9 @@ struct scope {
     const struct binding *bindings;
     struct tokens filters; /* emitted before each line of the block */
     uint32_t depth;
-    bool verbatim;                  /* leave `for` alone: it is unrolled later, with the protocol named above */
+    /* Leave `for` alone: it is unrolled later, with the protocol named above. lock_kinds.c also sets it for the lines
+     * of a `lock`, in which [key] is always the lock's key. */
+    bool verbatim;
     const char *lock_key;           /* of the lock or step that is being written out; NULL: none */
     const struct token *keyed_lock; /* where that step names its lock */
     const struct line *replaced;    /* the protocol's line that these lines of the user stand in for; NULL: none */

@@ -2,10 +2,10 @@
  *
  * replica_steps.c - the steps on a replica.
  *
- *     ping R [as NAME]                  promote R [losing unapplied] [token EXPR]
+ *     ping SERVER | R [as NAME]         promote R [losing unapplied] [token EXPR]
  *     demote R [token EXPR] [as NAME]   attach R to R [token EXPR]
  *     power-off R [for D]               configure R async | sync N | sync all | quorum | without R | with R
- *     connect SERVER | R
+ *     connect SERVER | R [for clients]
  *
  * R is `db.2` or `[EXPR]`. All but `connect` take `within D`.
  */
@@ -211,6 +211,8 @@ static bool says_as(const struct token *t)
     return t->kind != T_END;
 }
 
+/* Whether this `ping` is of a replica or its server, and not of a node. Only that form takes `as`. A misspelt replica
+ * counts too, so that the error message is about replicas. */
 bool pings_replica(struct compile *c)
 {
     char text[NAME_BYTES_MAX * 4];

@@ -14,6 +14,9 @@
  * Each row of edit_table is a function that is called for every line, and acts where its pattern fits. To add an edit,
  * extend `enum edit` before EDIT_SAVE, and add a row. An edit is only a guess: the caller must find out whether the
  * result compiles, and whether it helps.
+ *
+ * Two kinds of edit need more. One that calls take_out() belongs in REPLICA_EDITS, because it may set `old_only`, which
+ * share_line() reads. One that moves lines belongs in MOVING_EDITS, and needs a pass of its own in edit_lines().
  */
 #include "model/program/summary.h"
 #include "scenarios/src/language/rewrite/fix_part.h"
@@ -483,6 +486,8 @@ static const char *default_claim(struct fixing *f)
     return token_is(result, "holds") ? text_of(f, result, line_token(f->w.s, line, line->n)) : "holds";
 }
 
+/* Writes the line of the new case: the base case's safeguards except those of the fix, and then those of the fix.
+ * `clause` is a "with" or "without" that is written only if a name follows. `before` precedes the fix's next name. */
 static void add_case(struct fixing *f, struct fix_copy copy)
 {
     const struct scenario *s = f->w.s;
