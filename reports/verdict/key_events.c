@@ -23,7 +23,7 @@
 /* The words appended to the later of the two events. NULL: two events cannot show a violation of this rule. */
 static const char *const conflict[RULES] = {
     [INV_NO_STALE_WRITE] = "[, which is {older}|, under an older grant]",
-    [INV_NO_LOST_UPDATE] = ", based on a read that missed that change",
+    [INV_NO_LOST_UPDATE] = ", based on a read that missed the other write",
     [INV_OWNER_COMPLETES] = ", but {node} has no valid claim",
     [INV_FINAL_STAYS_FINAL] = "",
     [INV_EFFECT_ONCE] = " again",
