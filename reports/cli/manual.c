@@ -122,8 +122,9 @@ static void put_gates(struct text *t)
 {
     text_add(t, ".Sh SAFEGUARDS AND RULES\n"
                 ".Ss Safeguards\n");
-    roff_prose(t, "store-token, lease-check, stop-on-loss and effect-key are off until a case says `with`. The others "
-                  "are on, unless the lock or queue lacks them. A case, `--with` and `--without` can change each.");
+    roff_prose(t, "store-token, lease-check, stop-on-loss, effect-key and fence-first are off until a case says "
+                  "`with`. The others are on, unless the lock or queue lacks them. A case, `--with` and `--without` "
+                  "can change each.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < GATES; i++) {
         if (!gate_table[i].built)
