@@ -131,8 +131,14 @@ static const struct harm_words leaders_words[] = {
     {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old leader overwrite newer data"},
 };
 
-/* The words of cells that harm_words[] does not have, each with its meaning. */
-static const char *const other_cell_words[][2] = {
+/* The verdicts, and the words of the table that harm_words[] does not have, each with its meaning. */
+static const char *const other_answer_words[][2] = {
+    {"SAFE", "no single fault does harm, within the bounds of the search"},
+    {"NOT SAFE", "some run does harm; the lines below the verdict show one"},
+    {"HALF DONE", "a fault can leave work unfinished, but does nothing worse"},
+    {"UNDECIDED", "no harm was found, but the design was not proved safe either; the answer says why"},
+    {"takeover", "another worker gets the lock or job of a failed holder; the cell has the longest wait for that"},
+    {"no harm: split-brain", "the system chose two holders at once, but the data ends right"},
     {"safe", "this kind of fault does no harm"},
     {"overlap", "an old holder still works after another has taken over, but does no harm"},
     {"no harm", "no run that was tried did harm; the cell also says how far the search got, or what else it saw"},
@@ -146,15 +152,15 @@ static const char *const other_cell_words[][2] = {
 
 bool describe_cell_word(struct text *t, const char *word)
 {
-    for (size_t i = 0; i < sizeof other_cell_words / sizeof *other_cell_words; i++)
-        if (strcmp(other_cell_words[i][0], word) == 0) {
-            SAY(t, "In the table of `check`, \"{}\" means that {}.\n", word, other_cell_words[i][1]);
+    for (size_t i = 0; i < sizeof other_answer_words / sizeof *other_answer_words; i++)
+        if (strcmp(other_answer_words[i][0], word) == 0) {
+            SAY(t, "In the answer of `check`, \"{}\" means that {}.\n", word, other_answer_words[i][1]);
             return true;
         }
     bool found = false;
     for (const struct harm_words *w = harm_words; w->does != NULL; w++)
         if (strcmp(w->word, word) == 0) {
-            SAY(t, "[?In the table of `check`, {} means that a fault can\n]  [?or ]{}[ (the rule {})]\n", !found, word,
+            SAY(t, "[?In the answer of `check`, {} means that a fault can\n]  [?or ]{}[ (the rule {})]\n", !found, word,
                 found, w->does, w->rule < INVARIANTS ? invariant_table[w->rule].name : "");
             found = true;
         }
