@@ -205,6 +205,6 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
             all[n++] = fault_event(m, r, lines, i, &windows);
     all[n++] = last;
     key_events_add(t, all, n, 2);
-    SAY(t, "[?The durations in parentheses fail too, while the other faults stay the same.\n]", windows > 1);
+    SAY(t, "[?Each duration in parentheses was tested with the other faults unchanged.\n]", windows > 1);
     run_free(r);
 }
