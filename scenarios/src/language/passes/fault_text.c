@@ -102,8 +102,11 @@ static const char *process_text(const struct sim_plan *plan, uint32_t process)
 /* Whether the voter's name is `name`, a dot and a number. A protocol's tables have a dot and a word. */
 static bool is_voter_of(const char *voter, const char *name)
 {
-    size_t n = strlen(name);
-    return strncmp(voter, name, n) == 0 && voter[n] == '.' && voter[n + 1] >= '0' && voter[n + 1] <= '9';
+    /* A menu asks this of every process for each of its faults, so it avoids the cost of strlen() and strncmp(). */
+    size_t n = 0;
+    while (name[n] != '\0' && voter[n] == name[n])
+        n++;
+    return name[n] == '\0' && voter[n] == '.' && voter[n + 1] >= '0' && voter[n + 1] <= '9';
 }
 
 static bool names_quorum(const struct sim_plan *plan, const char *name)
