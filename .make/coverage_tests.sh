@@ -47,6 +47,14 @@ done
 for story in fuzz/stories/*-job-is-done.fence fuzz/stories/rule-watches-* fuzz/stories/sound-range-*; do
     "$dir/mixed_fencepost" exhaust --faults 1 "$story" >"$dir/run.log" 2>&1 || [ $? -eq 1 ] || tail -n 1 "$dir/run.log"
 done
+# These two reach the search that skips idle polls. `check` searches in child processes and kills them, which loses
+# their counts. With no descriptors left for a pipe, it searches in its own process.
+{ cat reports/tests/check/polls/queue.fence && echo 'may crash w1 w2 w3'; } >"$dir/polls.fence"
+for design in "$dir/polls.fence" reports/tests/check/polls/ttl-key-grace.fence; do
+    # shellcheck disable=SC3045 # dash, bash and the BSD shells all have -n
+    (ulimit -n 4 && exec "$dir/mixed_fencepost" check "$design" --work 3% -j 1) >"$dir/run.log" 2>&1 3>&- ||
+        [ $? -eq 1 ] || tail -n 1 "$dir/run.log"
+done
 "$dir/mixed_fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
 echo '4 of 4: lcov' >&2
