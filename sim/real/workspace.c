@@ -127,6 +127,21 @@ static _Noreturn void clean_up_later(const char *root, int folder, int lifeline)
     _exit(0);
 }
 
+/* Opens a pipe, and forks. If either fails, it returns -1 and leaves no descriptor open. */
+static pid_t fork_with_pipe(int ends[2])
+{
+    if (pipe2(ends, O_CLOEXEC) != 0)
+        return -1;
+    const pid_t child = fork();
+    if (child < 0) {
+        const int error = errno;
+        (void)close(ends[0]);
+        (void)close(ends[1]);
+        errno = error;
+    }
+    return child;
+}
+
 /* The path of a unix socket has about 100 bytes, so a long TMPDIR does not do. */
 static int make_root(struct workspace *w)
 {
@@ -140,8 +155,10 @@ static int make_root(struct workspace *w)
     (void)snprintf(w->root, sizeof w->root, "%.45s/fp-XXXXXX", place);
     (void)clock_gettime(CLOCK_REALTIME_COARSE, &w->made_at);
     int root = mkdtemp(w->root) == NULL ? -1 : folder_open(AT_FDCWD, w->root);
-    if (root < 0 || pipe2(ends, O_CLOEXEC) != 0 || (w->cleaner = fork()) < 0) {
+    if (root < 0 || (w->cleaner = fork_with_pipe(ends)) < 0) {
         int error = errno;
+        if (root >= 0)
+            (void)close(root);
         (void)rmdir(w->root);
         errno = error;
         return -1;
@@ -279,7 +296,7 @@ bool slot_start(struct workspace *w, uint32_t slot, const struct real_plan *plan
     sigset_t all, before;
     (void)sigfillset(&all);
     (void)sigprocmask(SIG_BLOCK, &all, &before); /* until the engine has its own handler for SIGTERM */
-    pid_t parent = getpid(), engine = pipe2(ends, O_CLOEXEC) == 0 ? fork() : -1;
+    pid_t parent = getpid(), engine = fork_with_pipe(ends);
     if (engine == 0) {
         close_descriptors_but(w->lifeline, ends[1]);
         s->engine = parent;
