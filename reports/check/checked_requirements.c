@@ -14,6 +14,7 @@
  */
 #include <string.h>
 
+#include "model/tables/statement.h"
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/fault_words.h"
@@ -213,10 +214,19 @@ static struct text result_text(const struct design *d, const struct requirement 
                   r->name);
 }
 
-static bool work_may_stay_undone(const struct design *d)
+/* The comparison also accepts some results that no run without faults has, so "holds" must name them. With a queue, a
+ * worker that fails is no excuse, because another worker gets the job. */
+static const char *other_accepted_results(const struct design *d)
 {
     const struct endings *endings = &d->answer->reached.endings;
-    return design_worst(d) == CELL_HALF_DONE || endings->n > 0 || endings->skipped[0] != 0;
+    const struct model_plan *p = &d->c->model;
+    if (design_worst(d) == CELL_HALF_DONE || endings->n > 0 || endings->skipped[0] != 0)
+        return "where the work is finished";
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (step_claims_job(p, k))
+            return NULL;
+    return each_start_is_a_request(d->c) ? "or as if a worker that failed had not run, or had run again"
+                                         : "or as if a worker that failed had not run";
 }
 
 struct text requirement_text(const struct design *d, const struct requirement *r)
@@ -228,8 +238,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     case TOPIC_LINE: return PHRASE("{} (line {})", line_text(d, r->line), r->line);
     case TOPIC_EFFECT:
     case TOPIC_DATA:
-        return PHRASE("{}[?, where the work is finished]", result_text(d, r),
-                      r->state == REQUIREMENT_HOLDS && work_may_stay_undone(d));
+        return PHRASE("{}[, {}]", result_text(d, r), r->state == REQUIREMENT_HOLDS ? other_accepted_results(d) : NULL);
     case TOPIC_EFFECT_UNDER_LOCK: return PHRASE("only the current holder of the lock does {:quoted}", r->name);
     case TOPIC_PROGRESS: return PHRASE("after the faults, nobody waits[ for {:shown}] for ever", r->name);
     case TOPIC_ONE_LEADER:

@@ -8,8 +8,6 @@
  *
  * design_report.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
-#include "model/program/summary.h"
-#include "model/tables/statement.h"
 #include "reports/coverage/design_page.h"
 #include "reports/text/html_table.h"
 #include "reports/text/template.h"
@@ -55,30 +53,15 @@ static const char *state_of(const struct graded_requirement *one)
     return one->r.state == REQUIREMENT_HOLDS ? "holds" : "undecided";
 }
 
-/* Whether the requirement also accepts the result without a worker that failed. With a queue it does not, because
- * another worker gets the job. */
-static bool excuses_failed_workers(const struct design *d, const struct requirement *r)
-{
-    const struct model_plan *p = &d->c->model;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (step_claims_job(p, k))
-            return false;
-    return r->topic == TOPIC_DATA || r->topic == TOPIC_EFFECT;
-}
-
 void design_grid_html(struct text *t, const struct checked *k, const struct covered_design *c, const char *role)
 {
     uint32_t open = 0;
     SAY(t, "<div class=\"grid\">\n<h3>{} <code>{:html}</code></h3>\n<ul>\n", role, &c->name);
     for (uint32_t i = 0; i < c->grid.n; i++) {
         const struct graded_requirement *one = &c->grid.requirement[i];
-        SAY(t,
-            "<li class=\"[?harm|[?safe|open]]\"><b>R{} {}</b> <span>{:html}[?, or as if a worker that failed had not "
-            "run]"
-            "[? <small>assumed</small>]</span></li>\n",
+        SAY(t, "<li class=\"[?harm|[?safe|open]]\"><b>R{} {}</b> <span>{:html}[? <small>assumed</small>]</span></li>\n",
             one->broken != 0, one->r.state == REQUIREMENT_HOLDS, one->label, state_of(one),
-            with_users_lines(k, c->d, requirement_text(c->d, &one->r)), excuses_failed_workers(c->d, &one->r),
-            one->r.source == SOURCE_ASSUMED);
+            with_users_lines(k, c->d, requirement_text(c->d, &one->r)), one->r.source == SOURCE_ASSUMED);
     }
     SAY(t, "[<li class=\"open\"><b>accepted</b> <span>{:html}</span></li>\n]</ul>\n<div>\n",
         with_users_lines(k, c->d, doubts_text(c->d)));

@@ -32,6 +32,14 @@ for change in 'update t/r set n n - 10' 'update t/r set n n + 10' 'insert t/[nex
     says 'one crash of a worker can break this requirement'
 done
 
+design 'table t' '  row r n 100' 'node a' 'a:' '  update t/r set n n + 10'
+answers "a result that holds says that a failed worker may not count" 0
+says 'ends as 110, as without faults, or as if a worker that failed had not run'
+says_not 'had run again'
+echo 'ignore rule one-request' >>design.fence
+answers "and that it may count twice, if each start is a request" 0
+says 'or as if a worker that failed had not run, or had run again'
+
 design 'table here' '  row ann n 100' 'table there' '  row bob n 0' 'node a' 'a:' '  update here/ann set n n - 10' \
     '  update there/bob set n n + 10' '  on failure: update here/ann set n n + 10' 'may drop a - there' \
     'at end: expect here/ann.n >= 0 and there/bob.n >= 0' 'ignore rule one-request'
