@@ -214,13 +214,15 @@ static struct text result_text(const struct design *d, const struct requirement 
                   r->name);
 }
 
-/* The comparison also accepts some results that no run without faults has, so "holds" must name them. With a queue, a
- * worker that fails is no excuse, because another worker gets the job. */
-static const char *other_accepted_results(const struct design *d)
+/* The comparison also accepts some results that no run without faults has. The sentence must name them, unless the
+ * requirement is violated anyway. With a queue, a worker that fails is no excuse, because another one gets the job. */
+static const char *other_accepted_results(const struct design *d, enum requirement_state state)
 {
     const struct endings *endings = &d->answer->reached.endings;
     const struct model_plan *p = &d->c->model;
-    if (design_worst(d) == CELL_HALF_DONE || endings->n > 0 || endings->skipped[0] != 0)
+    if (state == REQUIREMENT_BROKEN)
+        return NULL;
+    if (state == REQUIREMENT_HOLDS && (design_worst(d) == CELL_HALF_DONE || endings->n > 0 || endings->skipped[0] != 0))
         return "where the work is finished";
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
         if (step_claims_job(p, k))
@@ -237,8 +239,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     switch (r->topic) {
     case TOPIC_LINE: return PHRASE("{} (line {})", line_text(d, r->line), r->line);
     case TOPIC_EFFECT:
-    case TOPIC_DATA:
-        return PHRASE("{}[, {}]", result_text(d, r), r->state == REQUIREMENT_HOLDS ? other_accepted_results(d) : NULL);
+    case TOPIC_DATA: return PHRASE("{}[, {}]", result_text(d, r), other_accepted_results(d, r->state));
     case TOPIC_EFFECT_UNDER_LOCK: return PHRASE("only the current holder of the lock does {:quoted}", r->name);
     case TOPIC_PROGRESS: return PHRASE("after the faults, nobody waits[ for {:shown}] for ever", r->name);
     case TOPIC_ONE_LEADER:
