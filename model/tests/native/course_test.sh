@@ -98,7 +98,7 @@ grade NODE="$tree/model/tests/native/solution_caspaxos.c" CFLAGS='-O2 -Wall -Wex
 each_stage pass
 says 'No replica called fencepost_lead'
 
-for release in ca741a41 b1f5fa7a; do
+for release in ca741a41 b1f5fa7a b5ec8477; do
     name="the project that $release wrote keeps its grades"
     cp -R "$tree/fuzz/tests/released/$release/native" $release
     grade -C $release -f course.mk
