@@ -22,8 +22,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define VERSION "0.2"
-#define VERSION_DAY "November 30, 2026"
+#define VERSION "0.3"
+#define VERSION_DAY "January 4, 2027"
 
 /* The playground never runs these commands, and its page has a limit on its size. */
 #ifdef __wasi__
