@@ -255,14 +255,6 @@ static bool is_in_private_step(const struct m *m, uint16_t client)
     return m->clients[client].stage != STAGE_ENDED && is_private(client_instr(m, client));
 }
 
-static bool some_thread_is_updating(const struct m *m, uint16_t process)
-{
-    for (uint16_t i = 0; i < m->p->n_clients; i++)
-        if (client_process(m, i) == process && principal(m, i) == i && is_in_private_step(m, i))
-            return true;
-    return false;
-}
-
 /* --- two threads that set one variable ------------------------------------------------------------ */
 
 #define LOOKAHEAD_STEPS 256 /* a loop exceeds this, and then counts as an unfinished update */
@@ -339,6 +331,35 @@ APART static void before_assignment(struct m *m, uint16_t client, const struct i
     }
 }
 
+/* The variables that a paused thread has set, and may have to set others with: a variable_bit() each. */
+static uint64_t half_updated_by(const struct m *m, uint16_t client)
+{
+    uint64_t variables = 0;
+    for (uint32_t i = 0; i < m->p->n_visible; i++) {
+        if (visible_copy(m, i)->resource != client + 1)
+            continue;
+        struct update u = update_of(m->p, &m->p->visible[i]);
+        if (may_go_on(m->p, m->clients[client].pc, &u) || u.awaits_save)
+            variables |= variable_bit(m->p->visible[i].variable);
+    }
+    return variables;
+}
+
+/* A thread that runs will publish at once, when its update is whole. A paused one may take long, and must not hide what
+ * the others do meanwhile. */
+static void publish_unless_updating(struct m *m, uint16_t client)
+{
+    uint64_t left_out = 0;
+    for (uint16_t i = 0; i < m->p->n_clients; i++) {
+        if (client_process(m, i) != client_process(m, client) || principal(m, i) != i || !is_in_private_step(m, i))
+            continue;
+        if (sim_thread_runs(m->s, client_thread(m, i)))
+            return;
+        left_out |= half_updated_by(m, i);
+    }
+    publish(m, client, left_out);
+}
+
 void visible_before_step(struct m *m, uint16_t client)
 {
     const struct instr *k = client_instr(m, client);
@@ -349,7 +370,8 @@ void visible_before_step(struct m *m, uint16_t client)
     }
     if (is_in_private_step(m, client) || principal(m, client) != client)
         return;
-    if (step_is(k, AFFECTS_PEERS | IS_REQUEST | HAS_SIDE_EFFECT) ||
-        !some_thread_is_updating(m, client_process(m, client)))
+    if (step_is(k, AFFECTS_PEERS | IS_REQUEST | HAS_SIDE_EFFECT))
         visible_publish(m, client);
+    else
+        publish_unless_updating(m, client);
 }
