@@ -36,7 +36,8 @@ step "an outcome leaves out what lines see of nodes" is_noticed model/queries/qu
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
     nodes='no shortcut overlooks' few='the few schedules'
     step "a state leaves out what lines see of nodes" is_noticed model/digest.c 's/digest_visible(m, h);/;/' "$nodes"
-    step "nodes count as symmetric though a line reads one" is_noticed model/twins.c 's/return is_one(x, op->tag)/return false/' "$few"
+    step "nodes count as symmetric though a line reads one" is_noticed scenarios/src/analysis/symmetry.c \
+        's/.variable, of_process(x, op->tag))/.variable)/' "$few"
     step "nobody asks what a line does with a variable" is_noticed scenarios/src/runner/flow.c '/case EX_VISIBLE/d' "$nodes"
     step "clocks count as local though a line compares them" is_noticed scenarios/src/runner/flow.c 's/i < x->p->n_visible/false/' "$nodes"
     step "a run ends while its data can still change" is_noticed model/queries/quiescence.c \

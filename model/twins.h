@@ -1,28 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
- * twins.h - nodes that are alike, as far as the model's plan goes.
+ * twins.h - what the model needs to swap two nodes in the digest of a state.
  *
- * Twins are nodes whose programs, clocks and links are the same, and which nothing else in the plan tells apart.
- * To swap two of them in a state, with all that travels and all that is remembered of them, gives a state from which
- * the same follows, with their names swapped. So a search that has been in one need not go into the other: see
- * fuzz/exhaust/alike.h.
- *
- * No twins are
- *
- *   - voters: whoever canvasses asks them one after another, so the first is not the second;
- *   - candidates of a quorum that ask again: each waits a little longer than the one declared before it;
- *   - nodes that host a service, that an expression or another node's `ping` names, or whose identities differ.
+ * scenarios/src/analysis/symmetry.h finds the nodes that are alike. To swap two of them in a state, with all that
+ * travels and all that is remembered of them, gives a state from which the same follows, with their names swapped. So a
+ * search that has been in one need not go into the other: see fuzz/exhaust/alike.h. Nodes that can be swapped so are
+ * *twins*.
  */
 #ifndef FENCEPOST_MODEL_TWINS_H
 #define FENCEPOST_MODEL_TWINS_H
 
 #include "model/plan/plan.h"
 
-/* Whether two processes are. What strikes them, or waits for them, is for whoever knows it to say. */
-bool twins_alike(const struct model_plan *p, uint16_t a, uint16_t b);
-
-/* Whether an expression of the plan (its first op, or NONE32) names one of two processes. */
-bool twins_named(const struct model_plan *p, uint32_t expr, uint16_t a, uint16_t b);
+/* For two nodes that are alike: whether a digest can swap all of their state. It cannot for candidates of a quorum that
+ * ask again, for example, because each waits a little longer than the one declared before it. */
+bool twins_can_be_swapped(const struct model_plan *p, uint16_t a, uint16_t b);
 
 /* The client that is the thread-th of a process of clients, from 0. */
 static inline uint16_t twins_client(const struct model_plan *p, uint16_t process, uint16_t thread)

@@ -66,6 +66,8 @@ struct answer {
     uint64_t bug_runs;         /* the number of runs of that search */
 };
 
+struct design;
+
 /* CELL_SAFE, CELL_HALF_DONE, CELL_UNDECIDED or CELL_HARM, from the states alone. */
 enum finding_kind answer_verdict(const struct answer *a);
 /* The most important requirement in this state; NULL: there is none. */
@@ -76,6 +78,7 @@ rule_set answer_bugs_left(const struct answer *a); /* those that are known to be
 /* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
  * any `decide` that ran, but each `expect` has to run. */
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);
+excuse_set requirement_excuses(const struct design *d, const struct requirement *r); /* those that it holds by */
 /* Marks r as broken, and keeps the more ordinary example. Returns true if r was not broken before. */
 bool requirement_break(struct requirement *r, enum row row, const struct check_cell *example);
 bool requirements_are_same(const struct requirement *a, const struct requirement *b);

@@ -41,12 +41,13 @@ enum open_because {
     OPEN_BY_ENDLESS,
     OPEN_BY_NOTHING,
     OPEN_BY_NO_DATA,
-    /* These five say why the final data could not be compared: see why_not_compared(). */
+    /* These six say why the final data could not be compared: see why_not_compared(). */
     OPEN_BY_WORKERS,
     OPEN_BY_UNSETTLED,
     OPEN_BY_ORDERS,
     OPEN_BY_OUTAGE,
     OPEN_BY_REFERENCES,
+    OPEN_BY_CHANGES,
     OPEN_BY_END,
     OPEN_BY_SERVED,
     OPEN_BY_COUNTER, /* see counters.c */
@@ -70,7 +71,8 @@ enum gap {
     GAP_TOO_MANY_TURNS, /* see MISHAP_TOO_MANY_TURNS */
     GAP_ONE_WORKER,
     GAP_NO_TAKEOVER,
-    GAP_NO_FAILOVER
+    GAP_NO_FAILOVER,
+    GAP_AFTER_UNTIL /* some step first runs after `until`, and is not put to the test there */
 };
 
 #define CELL_LINES (15 + RESULT_WORKERS_MAX)
@@ -98,18 +100,24 @@ struct search_reach {
     struct line_set branches; /* handlers and branches, by the line of their first step */
     struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
     struct line_set changes;  /* writes and side effects */
-    struct line_set excused;  /* requirements that were false, and did not count because of a fault */
-    struct line_set overdue;  /* see RAN_OVERDUE */
+    struct line_set done;     /* those of them that have succeeded */
+    struct line_set held;     /* see RAN_HELD */
+    struct excused excused;
     struct endings endings;
     struct skipped_polls polls;
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */
     uint64_t unordered;           /* a process_bit() for each node whose ties were not searched in every order */
-    bool counts;                  /* a number that is compared has had three values or more */
-    bool skips_phases;            /* the work ran out before all phases were searched */
-    bool needs_common_start;      /* a phase does harm without any fault */
-    uint8_t mishaps;              /* bits of enum mishap */
+    uint64_t open_starts;         /* a process_bit() for each worker whose start times were not all tried */
+    struct {
+        rule_set broken;            /* 0: there is none */
+        char line[CELL_LINE_BYTES]; /* for --only */
+    } assumed_start;                /* one start that does harm by the order of the workers: see start_times.c */
+    bool counts;                    /* a number that is compared has had three values or more */
+    bool skips_phases;              /* the work ran out before all phases were searched */
+    bool needs_common_start;        /* a phase does harm without any fault */
+    uint8_t mishaps;                /* bits of enum mishap */
 };
 void reached_join(struct search_reach *all, const struct search_reach *more);
 
@@ -164,14 +172,16 @@ struct cell_by_line {
 
 /* What holds for the whole design. The cell of ROW_NONE has it. */
 struct cell_design {
-    enum gap gap;            /* known after the arrivals */
-    char gap_name[72];       /* what the gap is about */
-    uint32_t dropped;        /* GAP_FULL_MAILBOX: how many messages */
-    uint32_t long_deadline;  /* a line that needs the file's own end, and has its deadline beyond that; 0: none */
-    bool breaks_after_until; /* a rule of the file breaks after `until`, without any fault */
-    bool replaces_leader;    /* another node leads after a fault that never ends, which no `may` line has to allow */
-    bool compared;           /* it has a result to compare */
-    bool has_permits;        /* it has a semaphore */
+    enum gap gap;           /* known after the arrivals */
+    char gap_name[72];      /* what the gap is about */
+    uint32_t dropped;       /* GAP_FULL_MAILBOX: how many messages */
+    uint32_t long_deadline; /* a line that needs the file's own end, and has its deadline beyond that; 0: none */
+    uint32_t late_line;     /* GAP_AFTER_UNTIL: the last such step, */
+    ns late_at;             /* and when it runs */
+    ns start_bound;         /* every start up to so much later was tried; 0: the search did not come to that */
+    bool replaces_leader;   /* another node leads after a fault that never ends, which no `may` line has to allow */
+    bool compared;          /* it has a result to compare */
+    bool has_permits;       /* it has a semaphore */
 };
 
 /* For ROW_SEVERAL, for a row whose sweep is long, and for real programs. */
@@ -211,7 +221,8 @@ struct check_cell {
     bool has_skew;     /* some of the lines set the clocks at the start */
     bool breaks_tie;   /* some of them make a start or a message a few nanoseconds late */
     bool timers_first; /* one of the lines makes timers fire first after a pause */
-    uint64_t unjudged; /* the user's rules that do not fit this timing, as bits of player.h */
+    uint64_t unjudged; /* rules that break by the order of this timing's starts, as bits of player.h */
+    struct leeway leeway;
 
     struct cell_progress search;
     struct cell_lengths lengths;

@@ -222,7 +222,9 @@ struct cell_run design_compile(const struct design *d, const struct check_cell *
 struct cell_run design_replay(const struct design *d, const struct check_cell *cell)
 {
     struct cell_run x = design_compile(d, cell);
-    x.r = REPLAY(CASE_COMPILED(x.c), .rules = {.is_changed = true, .signs = RULES_OF_RESULTS});
+    x.r = REPLAY(
+        CASE_COMPILED(x.c),
+        .rules = {.is_changed = true, .signs = RULES_OF_RESULTS, .leeway = cell->own_faults ? NULL : &cell->leeway});
     if (x.r != NULL)
         choose_findings(cell, design_harms(d, x.c) & ~cell->unjudged, design_lesser(d, x.c), &x);
     return x;

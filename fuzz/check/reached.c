@@ -87,19 +87,18 @@ void reached_note(const struct compiled *c, struct search_reach *out)
                                      : variable_without_value(p, p->ran, e->expr) == NULL)
             line_set_put(&out->tested, e->line, true);
     }
-    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
         if (own_line_was_tested(p, i))
             line_set_put(&out->tested, p->own_lines[i].line, true);
-        if (p->ran[ran_trigger(p, i)] & RAN_EXCUSED)
-            line_set_put(&out->excused, p->own_lines[i].line, true);
-        if (p->ran[ran_trigger(p, i)] & RAN_OVERDUE)
-            line_set_put(&out->overdue, p->own_lines[i].line, true);
-    }
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         if (step_states(&p->code[pc]) != 0 && p->ran[pc])
             line_set_put(&out->tested, p->code[pc].line, true);
         if (step_is(&p->code[pc], CHANGES_DATA) && p->ran[pc])
             line_set_put(&out->changes, p->code[pc].line, true);
+        if (step_is(&p->code[pc], CHANGES_DATA) && p->ran[pc] & RAN_DONE)
+            line_set_put(&out->done, p->code[pc].line, true);
+        if (p->ran[pc] & RAN_HELD)
+            line_set_put(&out->held, p->code[pc].line, true);
         const uint32_t late = c->judge != NULL && p->ran[pc] & RAN_LATE ? result_late_subject(c->judge, pc) : NONE32;
         if (late != NONE32)
             out->late |= UINT64_C(1) << late % 64;
@@ -121,10 +120,14 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     for (uint32_t i = 0; i < LINES_MAX / 64; i++) {
         all->branches.bits[i] |= more->branches.bits[i];
         all->tested.bits[i] |= more->tested.bits[i];
-        all->excused.bits[i] |= more->excused.bits[i];
-        all->overdue.bits[i] |= more->overdue.bits[i];
+        all->held.bits[i] |= more->held.bits[i];
+        all->done.bits[i] |= more->done.bits[i];
         all->changes.bits[i] |= more->changes.bits[i];
     }
+    excused_join(&all->excused, &more->excused);
+    if (all->assumed_start.broken == 0)
+        all->assumed_start = more->assumed_start;
+    all->open_starts |= more->open_starts;
     endings_join(&all->endings, &more->endings);
     if (!lock_is_assumed(all->left_out))
         all->left_out = more->left_out;

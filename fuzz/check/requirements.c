@@ -179,6 +179,29 @@ bool list_requirements(const struct design *d, struct answer *a)
     return !a->arena.failed;
 }
 
+excuse_set requirement_excuses(const struct design *d, const struct requirement *r)
+{
+    const struct model_plan *p = &d->c->model;
+    const excuse_set *of = d->answer->reached.excused.of;
+    const uint32_t rule = lowest_bit(r->wanted);
+    excuse_set set = 0;
+    struct subject s;
+    if (r->state != REQUIREMENT_HOLDS)
+        return 0;
+    if (r->topic == TOPIC_LINE)
+        return of[for_line(r->line)];
+    if (r->topic == TOPIC_RULE && rule < INVARIANTS)
+        return of[for_rule((enum invariant)rule)];
+    for (uint32_t i = 0; r->topic == TOPIC_RULE && i < p->n_own_lines; i++)
+        set |= p->own_lines[i].rule == rule ? of[for_line(p->own_lines[i].line)] : 0;
+    for (uint32_t i = 0; (r->topic == TOPIC_EFFECT || r->topic == TOPIC_DATA) && i < result_subjects(d->judge); i++) {
+        result_subject(d->judge, i, &s);
+        if (s.is_effect == (r->topic == TOPIC_EFFECT) && strcmp(p->sim->names->text[s.owner], r->name) == 0)
+            set |= of[for_subject(i)];
+    }
+    return set;
+}
+
 /* --- what a run breaks ------------------------------------------------------------------------------------------- */
 
 static struct requirement broken_by(const struct run *r, uint32_t rule)

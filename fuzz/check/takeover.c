@@ -109,7 +109,11 @@ void cell_add_dated(struct check_cell *cell, const struct space *sp, struct step
         cell_add_line(cell, line);
 }
 
-static void strike(void *context, struct sim *s) { step_strike_later(*(const struct step *)context, s); }
+static void strike(void *context, struct sim *s)
+{
+    const struct step *dated = context;
+    sim_strike_at(s, step_strike(*dated), (ns)dated->address);
+}
 
 void begin_with_fault(struct run *r, struct step *dated)
 {

@@ -100,7 +100,7 @@ static void try_mutants(const struct design *d, struct answer *a)
     if (space_new(d->bare, d->case_index, 0, 0, RULES_OF_RESULTS, &diags, &written) != SPACE_OK)
         return;
     if (timed_open(&t, d, written, &(struct arrival){0}) == SPACE_OK)
-        mutate(d, a, t.sp, rules_listed_as_stated(a) & ~t.lines.unjudged);
+        mutate(d, a, t.sp, rules_listed_as_stated(a));
     timed_close(&t, written);
     space_free(written);
 }

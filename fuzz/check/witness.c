@@ -13,7 +13,8 @@
  *  - it can promote a standby, but never does so after an acknowledged write;
  *  - a number, or a side effect without a key, grows for ever, and the file has no rule of its own;
  *  - it has no lock, job, rule or data with a final value;
- *  - a run ends before one of its rules is decided.
+ *  - a run ends before one of its rules is decided;
+ *  - some step first runs so long after `until` that no fault reaches it, or that some line is no longer judged.
  */
 #include <stdio.h>
 
@@ -141,25 +142,25 @@ static void find_full_mailbox(const struct compiled *c, struct check_cell *cell)
     run_free(r);
 }
 
-/* Whether one of these rules must hold at all times. Soft deadlines and `at end` lines depend on the file's own end. */
-static bool has_always_line(const struct model_plan *p, uint64_t rules)
-{
-    for (uint32_t i = 0; i < p->n_own_lines; i++) {
-        const struct own_line *l = &p->own_lines[i];
-        if (l->when == OWN_ALWAYS && (l->within == 0 || l->is_hard) && rules >> l->rule & 1)
-            return true;
-    }
-    return (rules & ALWAYS_WANTED) != 0;
-}
-
-/* Returns a line of these rules whose deadline no run can miss, because it is judged only up to the file's end; or
- * 0. */
-static uint32_t line_with_long_deadline(const struct model_plan *p, uint64_t rules)
+/* Returns a tied line whose deadline no run can miss, because it is judged only up to the file's end; or 0. */
+static uint32_t line_with_long_deadline(const struct model_plan *p, const struct tied_lines *tied)
 {
     for (uint32_t i = 0; i < p->n_own_lines; i++)
-        if (rules >> p->own_lines[i].rule & 1 && p->own_lines[i].within >= p->sim->horizon)
+        if (line_is_tied(tied, p->own_lines[i].line) && p->own_lines[i].within >= p->sim->horizon)
             return p->own_lines[i].line;
     return 0;
+}
+
+/* Faults reach most steps that first run after `until` (timing.c). But they are of no use if a line of the file is no
+ * longer judged by then. */
+static void find_step_out_of_reach(const struct space *written, bool has_tied_lines, struct check_cell *cell)
+{
+    const struct new_step last = last_new_step(written, NS_MAX - 1);
+    if (last.line == 0 || (!has_tied_lines && last.at < last_fault_start(written)))
+        return;
+    cell->design.gap = GAP_AFTER_UNTIL;
+    cell->design.late_line = last.line;
+    cell->design.late_at = last.at;
 }
 
 void witness_work_out(const struct design *d, struct space *written, const struct arrival *arrivals, uint32_t n,
@@ -169,14 +170,15 @@ void witness_work_out(const struct design *d, struct space *written, const struc
     const uint64_t leadership = p->leadership != 0 && written->said ? granter_bit(p->leadership - 1U) : 0;
     uint64_t missing = find_plain_gap(&written->c, cell) | leadership;
     uint32_t unpromoted = NONE32;
+    bool has_tied_lines = false;
     find_full_mailbox(written->whole, cell);
     for (uint32_t i = 0; i <= n && cell->design.gap == GAP_NONE && (i == 0 || missing != 0); i++) {
         struct timed t;
         if (timed_open(&t, d, written, i == 0 ? &(struct arrival){0} : &arrivals[i - 1]) == SPACE_OK) {
             missing &= ~takeovers(t.sp, missing);
-            cell->design.breaks_after_until |= i == 0 && has_always_line(p, t.lines.unjudged);
             if (i == 0)
-                cell->design.long_deadline = line_with_long_deadline(p, t.lines.unjudged);
+                cell->design.long_deadline = line_with_long_deadline(p, &t.lines.leeway.tied_lines);
+            has_tied_lines |= t.lines.leeway.tied_lines.n > 0;
             unpromoted = i == 0 ? failover_unseen(t.sp) : unpromoted;
             cell->search.asked |= trial_asked(d->bare, t.sp);
         }
@@ -188,4 +190,6 @@ void witness_work_out(const struct design *d, struct space *written, const struc
         set_gap(cell, GAP_NO_TAKEOVER, p->sim->names->text[granter_name(p, lowest_bit(missing))]);
     else if (unpromoted != NONE32)
         set_gap(cell, GAP_NO_FAILOVER, p->sim->names->text[p->replica_sets[unpromoted].name]);
+    if (cell->design.gap == GAP_NONE)
+        find_step_out_of_reach(written, has_tied_lines, cell);
 }

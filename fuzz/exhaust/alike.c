@@ -14,6 +14,7 @@
 #include <stdlib.h>
 
 #include "model/twins.h"
+#include "scenarios/src/analysis/symmetry.h"
 
 struct alike {
     const struct model_plan *p;
@@ -76,13 +77,13 @@ static bool same_faults(const struct menu *m, const struct renaming *swap)
     for (uint32_t i = 0; i < sp->own; i++)
         if (hash_fault(m, i, NULL) != hash_fault(m, i, swap))
             return false;
-    for (uint32_t i = 0; i < sp->n_offers; i++) {
+    for (uint32_t i = 0; i < sp->first_late; i++) { /* no sweep with twins moves a start */
         m->plain[i] = hash_fault(m, sp->own + i, NULL);
         m->swapped[i] = hash_fault(m, sp->own + i, swap);
     }
-    qsort(m->plain, sp->n_offers, sizeof *m->plain, by_value);
-    qsort(m->swapped, sp->n_offers, sizeof *m->swapped, by_value);
-    for (uint32_t i = 0; i < sp->n_offers; i++)
+    qsort(m->plain, sp->first_late, sizeof *m->plain, by_value);
+    qsort(m->swapped, sp->first_late, sizeof *m->swapped, by_value);
+    for (uint32_t i = 0; i < sp->first_late; i++)
         if (m->plain[i] != m->swapped[i])
             return false;
     return true;
@@ -115,61 +116,6 @@ static bool same_messages(const struct menu *m, const struct renaming *swap)
     return true;
 }
 
-/* --- who waits for what --------------------------------------------------------------------------------------- */
-
-static bool moves(const struct renaming *swap, name_id name) { return name != NONE16 && swap->name[name] != name; }
-
-static bool same_triggers(const struct sim_plan *plan, const struct renaming *swap)
-{
-    for (uint32_t i = 0; i < plan->n_triggers; i++)
-        if (moves(swap, plan->triggers[i].actor) || moves(swap, plan->triggers[i].object))
-            return false;
-    return true;
-}
-
-/* An `always` line that is no expression counts the side effects of all nodes. */
-static bool same_expectations(const struct compiled *c, uint16_t a, uint16_t b)
-{
-    for (uint32_t i = 0; i < c->n_expectations; i++)
-        if (c->expectations[i].what == EXPECT_EXPR && twins_named(&c->model, c->expectations[i].expr, a, b))
-            return false;
-    return true;
-}
-
-static bool moves_pattern(const struct renaming *swap, const struct pattern *p)
-{
-    for (uint32_t i = 0; i < p->n_fields; i++)
-        if ((p->tag[i] == TAG_NAME || p->tag[i] == TAG_TEXT) && moves(swap, (name_id)p->value[i]))
-            return true;
-    for (uint32_t i = 0; i < p->n_members; i++)
-        if (moves(swap, p->members[i]))
-            return true;
-    return moves(swap, p->actor) || moves(swap, p->object);
-}
-
-static bool same_rules(const struct model_plan *p, uint16_t a, uint16_t b, const struct renaming *swap)
-{
-    for (uint32_t i = 0; i < p->n_own_lines; i++) {
-        const struct own_line *l = &p->own_lines[i];
-        if (twins_named(p, l->expr, a, b) || (l->when == OWN_AFTER && moves_pattern(swap, &l->after)))
-            return false;
-        for (uint32_t k = 0; k < l->facts.n; k++) {
-            const struct fact *f = &p->facts[l->facts.first + k];
-            if (f->kind == FACT_NO_LEADER ? ids_hold(p->sim, f->among, a) != ids_hold(p->sim, f->among, b)
-                                          : moves_pattern(swap, &f->pattern))
-                return false;
-        }
-    }
-    return true;
-}
-
-static bool may_swap(const struct menu *menu, uint16_t a, uint16_t b, const struct renaming *swap)
-{
-    const struct compiled *c = &menu->sp->c;
-    return same_triggers(&c->sim, swap) && same_expectations(c, a, b) && same_rules(&c->model, a, b, swap) &&
-           same_faults(menu, swap) && same_messages(menu, swap);
-}
-
 /* --- groups -------------------------------------------------------------------------------------------------- */
 
 /* Counts what is `from` as `to`. */
@@ -196,11 +142,11 @@ static void rename_process(struct alike *x, uint16_t from, uint16_t to)
 
 static bool are_alike(struct alike *x, const struct menu *menu, uint16_t a, uint16_t b)
 {
-    if (!twins_alike(x->p, a, b))
+    if (symmetry_of(menu->sp->whole, a, b) != NODES_ARE_TWINS)
         return false;
     rename_process(x, a, b);
     rename_process(x, b, a);
-    bool alike = may_swap(menu, a, b, &x->as);
+    bool alike = same_faults(menu, &x->as) && same_messages(menu, &x->as);
     rename_process(x, a, a);
     rename_process(x, b, b);
     return alike;

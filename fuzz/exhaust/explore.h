@@ -52,8 +52,11 @@ struct explore_options {
     const uint64_t *only;     /* the same for a part of the menu that treats alike nodes alike. It proves that part */
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
     ns gap_from, gap_to;      /* the sizes between these two are left out */
-    uint32_t line;            /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
-    uint64_t lesser;          /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
+    /* With a size: no fault is tried. This start is swept instead, from `least_start` up to that size. */
+    struct step start;
+    ns least_start;
+    uint32_t line;   /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
+    uint64_t lesser; /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
     /* Searches for one fault can build on each other: each leaves out what earlier ones have shown to be harmless.
      * They have the same space, `only` and `memory`, but see explorer_leave().
      * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
@@ -89,27 +92,31 @@ struct explored {
     struct schedule schedule; /* with the fewest faults */
     struct culprit culprit;
     ns at;
-    uint64_t schedules;      /* stretches of them that were followed to an end or to a known state */
-    uint64_t harmless;       /* those of them that were judged, and broke nothing */
-    uint64_t states;         /* distinct, or lines of them */
-    uint64_t steps;          /* events */
-    uint64_t work;           /* see sweeper_work() */
-    uint64_t whole;          /* events of the schedules, each from its start */
-    uint64_t bytes;          /* of the states */
-    uint64_t broken_off;     /* schedules that ended at a limit, or with an error: they show nothing */
-    uint64_t stops;          /* which limits and errors those were: see run_stop() */
-    uint64_t undecided;      /* stretches of which only a few values were played */
-    uint32_t undecided_line; /* of the first that has one: see struct stretch */
-    uint64_t capped;         /* schedules that ran until the file's `until` */
-    uint64_t excused;        /* schedules in which no deadline counted, because something was gone for good */
-    uint64_t not_compared;   /* schedules whose result was not compared: see RESULT_NOT_COMPARED */
-    uint64_t too_short;      /* schedules that ended before a rule could be decided; counted with a judge of results */
-    uint64_t piled;          /* sweeps that stopped because more retries in a backlog changed nothing */
-    bool idled;              /* some run never ended, and further faults were tried in its first rounds only */
-    ns latest;               /* the end of the longest run */
-    uint64_t needs;          /* while it runs: an estimate of its `work` at the end of the pass under way */
-    bool foreign_release;    /* some run broke owner-releases, whether that was wanted or not */
-    uint64_t broke;          /* bits INV_x of all that broke, with go_on */
+    struct {
+        rule_set rules, first;
+        struct schedule schedule; /* of the first */
+    } by_order;                   /* the findings that were passed over: see passes_over_order in struct space */
+    uint64_t schedules;           /* stretches of them that were followed to an end or to a known state */
+    uint64_t harmless;            /* those of them that were judged, and broke nothing */
+    uint64_t states;              /* distinct, or lines of them */
+    uint64_t steps;               /* events */
+    uint64_t work;                /* see sweeper_work() */
+    uint64_t whole;               /* events of the schedules, each from its start */
+    uint64_t bytes;               /* of the states */
+    uint64_t broken_off;          /* schedules that ended at a limit, or with an error: they show nothing */
+    uint64_t stops;               /* which limits and errors those were: see run_stop() */
+    uint64_t undecided;           /* stretches of which only a few values were played */
+    uint32_t undecided_line;      /* of the first that has one: see struct stretch */
+    uint64_t capped;              /* schedules that ran until the file's `until` */
+    uint64_t excused;             /* schedules in which no deadline counted, because something was gone for good */
+    uint64_t not_compared;        /* schedules whose result was not compared: see RESULT_NOT_COMPARED */
+    uint64_t too_short;   /* schedules that ended before a rule could be decided; counted with a judge of results */
+    uint64_t piled;       /* sweeps that stopped because more retries in a backlog changed nothing */
+    bool idled;           /* some run never ended, and further faults were tried in its first rounds only */
+    ns latest;            /* the end of the longest run */
+    uint64_t needs;       /* while it runs: an estimate of its `work` at the end of the pass under way */
+    bool foreign_release; /* some run broke owner-releases, whether that was wanted or not */
+    uint64_t broke;       /* bits INV_x of all that broke, with go_on */
     uint64_t per_bound[EXPLORE_FAULTS_MAX + 1]; /* schedules of each bound alone */
     uint32_t n_twins;                           /* processes that are alike, group after group, with NONE16 between */
     uint16_t twins[EXPLORE_TWINS_MAX];

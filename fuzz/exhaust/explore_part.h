@@ -98,5 +98,6 @@ void explorer_stop(struct explorer *x, enum explore_end end);
 void explorer_walk(struct explorer *x, uint32_t faults);
 /* With no fault, tries more offsets of the clocks than skew_combinations() has. */
 void explorer_try_offsets(struct explorer *x);
+void explorer_sweep_start(struct explorer *x); /* see `start` in explore_options */
 
 #endif

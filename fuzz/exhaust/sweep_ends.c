@@ -201,13 +201,13 @@ static void load_from_frame(const struct end *e, const struct frame *f)
     memcpy(e->run->jury, f->sample.bytes, jury_size(e->run->c));
 }
 
-static void load_from_base(const struct end *e)
+static void load_from_base(const struct space *sp, const struct end *e)
 {
     const struct sweep *s = e->room->sweep;
     run_back(e->run, s->base);
     for (uint32_t i = s->first; i < s->schedule->n; i++)
         if (step_is_dated(&s->schedule->row[i]))
-            step_strike_later(step_at(e, i), e->run->sim);
+            step_strike_later(sp, step_at(e, i), e->run->sim);
 }
 
 void ends_load(struct sweeper *w, struct subrange *p)
@@ -226,7 +226,7 @@ void ends_load(struct sweeper *w, struct subrange *p)
         e->value = value;
         e->at = NULL;
         if (p->from == NULL || p->nonlinear)
-            load_from_base(e);
+            load_from_base(w->sp, e);
         else if (!is_there)
             load_from_frame(e, p->from);
         sim_gauge(e->run->sim, p->single ? NULL : &e->gauge);

@@ -4,10 +4,12 @@
  *
  *  1. Interrupted broadcasts. If a node sends to a, b and c, a plain crash can only cut off the end of that list. So
  *     each crash or pause of a sender gets copies whose `unsent` bits also leave out a, b, or both.
- *  2. Late nodes: a later start for each worker, and then one offer for a late message, which must be the last.
+ *  2. Late nodes: a later start for each worker, and then one offer for a late message, which must be the last. The
+ *     latest start comes after the others have finished, and their longest timer has run out.
  */
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/order.h"
+#include "fuzz/schedules/phases.h"
 #include "model/program/broadcast.h"
 
 static void add_as_is(struct build *b, struct fault_plan f, struct offer o)
@@ -99,19 +101,25 @@ static bool has_different_programs(const struct space *sp)
 
 void menu_late_nodes(struct build *b)
 {
-    const struct space *sp = b->sp;
-    if (menu_failed(b) || !has_different_programs(sp))
+    struct space *sp = b->sp;
+    if (menu_failed(b))
         return;
+    const struct flow *flow = sp->c.model.flow;
+    const ns timer = flow->far_keepalive > 0 ? flow->near_longest : flow->longest;
+    sp->has_orders = has_different_programs(sp);
+    sp->start_bound = round_up(time_sum(time_sum(b->busy_until, timer), NS_PER_S));
     for (uint16_t p = 0; p < (uint16_t)b->c->sim.n_processes; p++) {
         if (sp->role[p] == NONE16)
             continue;
         struct fault_plan f = menu_blank(FAULT_PHASE);
         const ns written = written_start(&b->c->sim, p);
-        const bool is_free = !(b->c->fixed_starts & process_bit(p)) && has_different_rival(sp, p);
+        const bool is_free = period_among_periodic(b->c, p) == 0 ||
+                             (!(b->c->fixed_starts & process_bit(p)) && has_different_rival(sp, p));
+        const ns latest = is_free ? time_sum(written, sp->start_bound) : 0;
         f.a = menu_one(b, p);
         f.amount = written + 1;
         add_as_is(b, f,
-                  (struct offer){.most = written + (is_free && b->busy_until > LAG_MAX ? b->busy_until : LAG_MAX),
+                  (struct offer){.most = latest > written + LAG_MAX ? latest : written + LAG_MAX,
                                  .kind = FAULT_PHASE,
                                  .victim = p,
                                  .machine = b->c->sim.processes[p].machine,

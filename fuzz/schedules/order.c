@@ -9,6 +9,7 @@
 #include "fuzz/schedules/sample.h"
 #include "model/granters.h"
 #include "model/program/broadcast.h"
+#include "model/program/graph.h"
 #include "model/program/summary.h"
 
 #define VARIED_ONE_IN 16 /* each of the four variations of order_draw() gets one sample in this many */
@@ -36,11 +37,6 @@ bool clients_are_alike(const struct space *sp, uint32_t a, uint32_t b)
            thread_in_node(p, a) == thread_in_node(p, b);
 }
 
-static uint32_t program_line(const struct model_plan *p, uint16_t process)
-{
-    return p->code[p->clients[p->actor_of[p->sim->processes[process].first_thread].client].code].line;
-}
-
 bool has_different_rival(const struct space *sp, uint16_t process)
 {
     const struct model_plan *p = &sp->c.model;
@@ -48,7 +44,7 @@ bool has_different_rival(const struct space *sp, uint16_t process)
     const bool races = n_resources(p) == 0 && p->n_sends == 0 && plan_does(p, CHANGES_DATA);
     for (uint16_t i = 0; sp->role[process] != NONE16 && (asks != 0 || races) && i < (uint16_t)p->sim->n_processes; i++)
         if (sp->role[i] == i && i != sp->role[process] &&
-            (races ? program_line(p, i) == program_line(p, process) : (granters_asked(p, NULL, i) & asks) != 0))
+            (races ? share_program(p, i, process) : (granters_asked(p, NULL, i) & asks) != 0))
             return true;
     return false;
 }
@@ -61,20 +57,11 @@ uint32_t late_start_offer(const struct space *sp, uint16_t process)
     return offer;
 }
 
-bool schedule_has_late_rival(const struct space *sp, const struct schedule *s)
-{
-    for (const struct step *step = s->row; step < s->row + s->n; step++)
-        if (step_varies_order(sp, *step) && step_is_dated(step) &&
-            step->size > written_start(&sp->c.sim, offer_of(sp, step->fault)->victim) + LAG_MAX)
-            return true;
-    return false;
-}
-
 /* --- samples ------------------------------------------------------------------------------------------------------ */
 
 static ns drawn_lag(uint64_t seed, uint16_t process) { return sample_below(sample_hash(seed, process), LAGS + 1); }
 
-/* Half of the nodes start late: evenly over the time in which the file's run is busy, or over its powers of two. */
+/* Half of the nodes start late: evenly up to the latest start, or over its powers of two. */
 static ns drawn_wait(uint64_t seed, uint16_t process, ns most)
 {
     const uint64_t h = sample_hash(seed, process);
@@ -82,6 +69,13 @@ static ns drawn_wait(uint64_t seed, uint16_t process, ns most)
     const ns wait = h & 1 ? 0 : (ns)(sample_hash(h, 2) % (span + 1));
     const ns round = round_near(wait, wait / 64);
     return round < most ? round : most;
+}
+
+/* A worker that starts after the file's own end would not run at all. */
+static ns latest_drawn(const struct space *sp, const struct offer *o)
+{
+    const ns end = sp->last_start < sp->c.sim.horizon ? sp->last_start : sp->c.sim.horizon;
+    return o->most < end ? o->most : end;
 }
 
 static bool has_drawn_start(const struct space *sp, const struct schedule *s)
@@ -98,7 +92,7 @@ const struct schedule *order_draw(struct player *p, uint64_t seed, const struct 
     const struct space *sp = p->sp;
     const uint32_t how = sample_below(sample_hash(seed, 60), VARIED_ONE_IN);
     seed = sample_hash(seed, 61);
-    if (!space_has_orders(sp) || how > LATE_RIVAL)
+    if (how > LATE_RIVAL || (!space_has_orders(sp) && (how != LATE_RIVAL || !sp->draws_starts)))
         return s;
     p->late_messages = how == LATE_MESSAGES || how == ONLY_LATE_MESSAGES ? seed | 1 : 0;
     if (how == ONLY_LATE_MESSAGES) { /* a fault often ends the run before the tie, or before the step that fails */
@@ -111,8 +105,8 @@ const struct schedule *order_draw(struct player *p, uint64_t seed, const struct 
     *out = *s;
     for (uint32_t i = sp->first_late; i < late_message_offer(sp) && out->n < LATE_STEPS_MAX; i++) {
         const struct offer *o = &sp->offers[i];
-        const ns written = written_start(&sp->c.sim, o->victim), most = o->most - written;
-        const ns late = how == LATE_RIVAL && sp->draws_rivals && most > LAG_MAX ? drawn_wait(seed, o->victim, most)
+        const ns written = written_start(&sp->c.sim, o->victim), most = latest_drawn(sp, o) - written;
+        const ns late = how == LATE_RIVAL && sp->draws_starts && most > LAG_MAX ? drawn_wait(seed, o->victim, most)
                                                                                 : drawn_lag(seed, o->victim);
         if (late > 0)
             (void)schedule_put(out, (struct step){0, sp->own + i, STEP_DATED, written + late});
@@ -233,4 +227,95 @@ void caveats_add_orders(struct arena *arena, struct caveats *all, const struct s
             if (has_untried_order(p, pc, process_of_client(p, i)))
                 caveats_add(arena, all, (struct caveat){CAVEAT_ORDER_IN_STEP, .line = lines[pc].line});
     }
+}
+
+/* --- late starts -------------------------------------------------------------------------------------------------- */
+
+bool are_rivals(const struct model_plan *p, uint16_t a, uint16_t b)
+{
+    return a != b && is_worker(p, a) && is_worker(p, b) &&
+           (share_program(p, a, b) || (granters_asked(p, NULL, a) & granters_asked(p, NULL, b)) != 0);
+}
+
+struct step start_step(const struct space *sp, uint16_t process, ns at)
+{
+    return (struct step){0, sp->own + late_start_offer(sp, process), STEP_DATED, at < NS_MAX ? at : NS_MAX};
+}
+
+static ns delay_of(const struct space *sp, struct step step)
+{
+    return step_size(sp, step) - written_start(&sp->c.sim, offer_of(sp, step.fault)->victim);
+}
+
+bool step_moves_start(const struct space *sp, struct step step)
+{
+    return step_varies_order(sp, step) && step_is_dated(&step) &&
+           (delay_of(sp, step) > LAG_MAX || delay_of(sp, step) < 0);
+}
+
+bool schedule_moves_start(const struct space *sp, const struct schedule *s)
+{
+    for (uint32_t i = 0; i < s->n; i++)
+        if (step_moves_start(sp, s->row[i]))
+            return true;
+    return false;
+}
+
+void step_strike_later(const struct space *sp, struct step step, struct sim *s)
+{
+    sim_strike_at(s, step_strike(step), (ns)step.address);
+    if (step_moves_start(sp, step) && delay_of(sp, step) > 0)
+        query_start_late(s, offer_of(sp, step.fault)->victim, step_size(sp, step));
+}
+
+/* The worker, its rivals, their rivals, and so on: a process_bit() each. */
+static uint64_t group_of(const struct model_plan *p, uint16_t process)
+{
+    uint64_t group = process_bit(process);
+    for (uint64_t done = 0; (group & ~done) != 0;) {
+        const uint16_t member = (uint16_t)lowest_bit(group & ~done);
+        done |= process_bit(member);
+        for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
+            group |= !(group & process_bit(i)) && are_rivals(p, member, i) ? process_bit(i) : 0;
+    }
+    return group;
+}
+
+void starts_put_control(const struct space *sp, uint16_t process, ns delay, struct schedule *s)
+{
+    const uint64_t group = group_of(&sp->c.model, process);
+    for (uint16_t i = 0; i < (uint16_t)sp->c.sim.n_processes; i++) /* nobody starts before 0s, and the gaps must stay */
+        if (group & process_bit(i) && written_start(&sp->c.sim, i) + delay < 0)
+            delay = -written_start(&sp->c.sim, i);
+    for (uint16_t i = 0; i < (uint16_t)sp->c.sim.n_processes; i++) {
+        const ns at = written_start(&sp->c.sim, i) + delay;
+        if (group & process_bit(i) && sp->role[i] != NONE16)
+            (void)schedule_put(s, start_step(sp, i, at > 0 ? at : 1));
+    }
+}
+
+bool starts_blame_order(struct player *p, const struct schedule *made, bool *is_due_to_order)
+{
+    const struct space *sp = p->sp;
+    struct schedule needed = *made, control = {.n = 0};
+    *is_due_to_order = false;
+    for (uint32_t i = needed.n; i-- > 0;) {
+        struct schedule fewer = needed;
+        schedule_remove(&fewer, i);
+        if (step_moves_start(sp, needed.row[i]) && !player_play(p, &fewer))
+            return false;
+        if (step_moves_start(sp, needed.row[i]) && p->found)
+            needed = fewer;
+    }
+    if (!schedule_moves_start(sp, &needed))
+        return true;
+    for (const struct step *step = needed.row; step < needed.row + needed.n; step++)
+        if (step_moves_start(sp, *step))
+            starts_put_control(sp, offer_of(sp, step->fault)->victim, delay_of(sp, *step), &control);
+    for (const struct step *step = needed.row; step < needed.row + needed.n; step++)
+        (void)schedule_put(&control, *step); /* it keeps the starts that it has */
+    if (!player_play(p, &control))
+        return false;
+    *is_due_to_order = p->found;
+    return true;
 }

@@ -4,10 +4,10 @@
  *
  *     what the model fixes                       what a schedule has instead
  *     who wins a tie at one instant              a start or a message that is a few nanoseconds late. That is timing
- *     which of two rivals goes first             a start that is much later. That is timing too
+ *     which of two rivals goes first             a start that is much later (see below). That is timing too
  *     whom an interrupted broadcast has reached  a crash or pause that leaves out earlier receivers. That is one fault
  *
- * The first two matter only among nodes that differ, which the space's `role` says. If two nodes are alike, the other
+ * Ties matter only among nodes that differ, which the space's `role` says. If two nodes are alike, the other
  * order gives the same run with their names swapped.
  *
  * This file draws such steps for samples. fuzz/exhaust/ties.h and fuzz/check/arrival.c search them for `check`.
@@ -25,11 +25,7 @@ bool client_can_be_late(const struct space *sp, uint32_t client);
 bool clients_are_alike(const struct space *sp, uint32_t a, uint32_t b);
 /* Two workers are rivals if they ask for one lock or queue. Without any, those with one program that changes data. */
 bool has_different_rival(const struct space *sp, uint16_t process);
-uint32_t late_start_offer(const struct space *sp, uint16_t process); /* of a worker, in a space that has orders */
-/* Whether a rival starts much later than the file says. Then only harm counts, and no deadline: no design meets one
- * while its spare has not begun. */
-bool schedule_has_late_rival(const struct space *sp, const struct schedule *s);
-
+uint32_t late_start_offer(const struct space *sp, uint16_t process); /* of a worker */
 /* For some seeds, *out becomes the schedule with late starts. Returns the one to play. `out` may be `s`. It sets the
  * player's `late_messages`. */
 const struct schedule *order_draw(struct player *p, uint64_t seed, const struct schedule *s, struct schedule *out);
@@ -43,5 +39,34 @@ struct strike order_leave_out(const struct space *sp, struct strike stop, uint16
  * `written`. */
 void caveats_add_orders(struct arena *arena, struct caveats *all, const struct space *sp,
                         const struct model_plan *written, uint64_t untried);
+
+/* --- late starts ----------------------------------------------------------------------------------------------------
+ *
+ * A file shows one timing, and real workers start whenever their request comes. So a search may start any worker late.
+ * That is timing, and no fault. Deadlines and the end of the run move with the start (query_start_late()).
+ *
+ * *Rivals* are workers that ask for one lock or queue, or run the same program. Harm that depends on how rivals start
+ * relative to each other is a bug. Between other workers, the file may mean its order:
+ *
+ *     w1 and w2 add to a total, and `report` reads it at 10s. If w2 starts at 20s, the report lacks its part.
+ *
+ * To tell the two apart we play a control run, in which all rivals start equally late. Their own timing is then that of
+ * the file. If the harm stays, as it does here, it is due to the *order*, and the answer names that as an assumption.
+ */
+
+bool are_rivals(const struct model_plan *p, uint16_t a, uint16_t b);
+
+/* The step that starts this worker at that time. */
+struct step start_step(const struct space *sp, uint16_t process, ns at);
+/* Whether the step moves a start by more than the nanoseconds that decide a tie. A phase is no such step. */
+bool step_moves_start(const struct space *sp, struct step step);
+bool schedule_moves_start(const struct space *sp, const struct schedule *s);
+
+/* Adds the starts of the control run for this worker, if it starts `delay` later. */
+void starts_put_control(const struct space *sp, uint16_t process, ns delay, struct schedule *s);
+
+/* For the finding of the player's last run, which had the schedule `made`. It plays further runs with that player, and
+ * returns false if memory ran out. */
+bool starts_blame_order(struct player *p, const struct schedule *made, bool *is_due_to_order);
 
 #endif

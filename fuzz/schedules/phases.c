@@ -110,10 +110,8 @@ static struct rhythm rhythm_of(const struct model_plan *p, uint16_t process)
     return slowest;
 }
 
-ns latest_phase(const struct compiled *c, uint16_t process)
+ns period_among_periodic(const struct compiled *c, uint16_t process)
 {
-    if (c->confirmed >> DOUBT_TOGETHER & 1 || c->fixed_starts & process_bit(process))
-        return 0;
     const struct rhythm own = rhythm_of(&c->model, process);
     ns range = 0;
     for (uint16_t i = 0; own.period > 0 && i < (uint16_t)c->sim.n_processes; i++) {
@@ -124,6 +122,13 @@ ns latest_phase(const struct compiled *c, uint16_t process)
             range = needed;
     }
     return range < c->sim.horizon ? range : c->sim.horizon;
+}
+
+ns latest_phase(const struct compiled *c, uint16_t process)
+{
+    if (c->confirmed >> DOUBT_TOGETHER & 1 || c->fixed_starts & process_bit(process))
+        return 0;
+    return period_among_periodic(c, process);
 }
 
 void caveats_add_phases(struct arena *arena, struct caveats *all, const struct compiled *c, enum caveat_kind kind)

@@ -18,6 +18,7 @@
 /* Its latest start: one period after its own written start, or after that of a node which starts within this
  * period. 0: it has no phase. */
 ns latest_phase(const struct compiled *c, uint16_t process);
+ns period_among_periodic(const struct compiled *c, uint16_t process); /* the same, whatever the file says of starts */
 bool schedule_has_phase(const struct space *sp, const struct schedule *s);
 /* Gives each node that can have one a phase. */
 void phases_draw(const struct space *sp, uint64_t seed, struct schedule *s);

@@ -31,10 +31,8 @@ struct schedule {
 #define STEP_DATED NONE32
 static inline bool step_is_dated(const struct step *step) { return step->at == STEP_DATED; }
 static inline struct strike step_strike(struct step step) { return (struct strike){step.fault, step.size}; }
-static inline void step_strike_later(struct step step, struct sim *s)
-{
-    sim_strike_at(s, step_strike(step), (ns)step.address);
-}
+/* For a dated step, before the run comes to its time. It is in order.c, because a late start takes more. */
+void step_strike_later(const struct space *sp, struct step step, struct sim *s);
 static inline struct fault_plan step_fault(const struct space *sp, struct step step)
 {
     return fault_sized(&sp->faults[step.fault], step.size);
@@ -133,6 +131,7 @@ static inline uint64_t culprit_bit(struct culprit c)
 /* The first of these that a run has broken so far. An excusable rule counts only once the run is over. False: none. */
 bool run_culprit(const struct space *sp, const struct run *r, bool over, uint64_t wanted, struct culprit *out);
 void space_note_seen(struct space *sp, const struct judgement *j);
+
 /* Whether the rule asks that something gets done in time. */
 bool is_deadline(const struct model_plan *p, uint32_t rule);
 
@@ -187,8 +186,9 @@ struct player {
     bool found;             /* the first wanted violation, unless it comes as the run fails: no file can show it */
     struct culprit culprit; /* the first of them */
     ns found_at;
-    bool recovers; /* a wanted rule was broken at the end, but not once the run had settled */
-    bool fails;    /* the run ended with an error of the scenario, wanted or not */
+    bool is_due_to_order; /* `culprit` was found, and passed over: see passes_over_order in struct space */
+    bool recovers;        /* a wanted rule was broken at the end, but not once the run had settled */
+    bool fails;           /* the run ended with an error of the scenario, wanted or not */
     struct culprit error;
     bool whole;            /* the run came to its own end, or its horizon */
     uint32_t n_passed;     /* points of the run */
@@ -273,8 +273,9 @@ static inline ns space_written_end(const struct space *sp)
     return sp->c.sim.horizon != NS_NEVER ? sp->c.sim.horizon : sp->calm_end;
 }
 ns space_longest_fault(const struct space *sp);
-/* The user's rules that this run without faults breaks because it went on past `end`. They need the file's own end. */
-rule_set rules_tied_to_end(const struct run *calm, ns end);
+/* Finds the lines that the space's run without faults, with these `begins`, breaks only because it goes on past `end`.
+ * False: no memory. */
+bool space_find_ties(const struct space *sp, ns end, const ns *begins, struct leeway *out);
 /* Gives the space a later end and SETTLES_ALL. Rules that are tied to the file's own end keep that. False: no
  * memory. */
 bool space_settle_all(struct space *sp);

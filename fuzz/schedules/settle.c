@@ -15,6 +15,7 @@
 #include <stdlib.h>
 
 #include "fuzz/schedules/found.h"
+#include "fuzz/schedules/order.h"
 #include "fuzz/schedules/split_brain.h"
 #include "scenarios/src/runner/tied_lines.h"
 
@@ -34,7 +35,7 @@ ns space_longest_fault(const struct space *sp)
     return sp->longest > sp->bounds.longest || !sp->unbounded ? sp->bounds.longest : sp->longest;
 }
 
-rule_set rules_tied_to_end(const struct run *calm, ns end)
+static rule_set rules_tied_to_end(const struct run *calm, ns end)
 {
     rule_set tied = calm->broken_at_end & RULES_OF_FILE;
     for (const struct violation *v = calm->violation; v < calm->violation + calm->n_violations; v++)
@@ -44,6 +45,42 @@ rule_set rules_tied_to_end(const struct run *calm, ns end)
         if (calm->misses[i].at > end)
             tied |= ALWAYS_WANTED;
     return tied;
+}
+
+/* Adds the lines that the run has broken after `tied_end`. Returns whether any is new. */
+static bool add_ties(const struct run *calm, struct leeway *out)
+{
+    const uint32_t before = out->tied_lines.n;
+    for (const struct violation *v = calm->violation; v < calm->violation + calm->n_violations; v++) {
+        if (v->at > out->tied_end && v->invariant >= INVARIANTS)
+            tie_line(&out->tied_lines, calm->evidence[v->invariant - INVARIANTS].breach.line->line);
+        if (v->at > out->tied_end && v->invariant == INV_PROGRESS)
+            out->tied_rules |= RULE_BIT(INV_PROGRESS);
+    }
+    for (uint32_t i = 0; i < calm->n_misses; i++)
+        if (calm->misses[i].at > out->tied_end)
+            tie_line(&out->tied_lines, calm->c->expectations[calm->misses[i].expectation].line);
+    return out->tied_lines.n > before;
+}
+
+/* A rule breaks only once in a run, so each run shows one more of its lines. */
+bool space_find_ties(const struct space *sp, ns end, const ns *begins, struct leeway *out)
+{
+    struct space calm;
+    *out = (struct leeway){.tied_end = end};
+    space_copy(&calm, sp, false);
+    space_reorder(&calm, sp->c.sim.lags, begins, sp->c.model.clients);
+    calm.settling = SETTLES_NOTHING;
+    for (bool more = sp->c.model.n_own_lines + sp->c.n_expectations > 0 || sp->c.signs >> INV_PROGRESS & 1; more;) {
+        space_allow(&calm, out);
+        struct player *p = player_new(&calm, 0);
+        const bool played = p != NULL && player_play(p, NULL);
+        more = played && add_ties(p->run, out);
+        player_free(p);
+        if (!played)
+            return false;
+    }
+    return true;
 }
 
 static void move_end(struct space *sp, ns end)
@@ -104,14 +141,12 @@ void settler_free(struct settler *s)
     free(s);
 }
 
-static void keep_written_end(struct space *sp, const struct settler *s)
+static bool keep_written_end(struct space *sp, const struct settler *s)
 {
-    const struct run *calm = s->player->run;
-    sp->c.model.tied_end = space_written_end(sp);
-    sp->c.model.tied_rules = s->tied & ~ALWAYS_WANTED;
-    for (uint32_t i = 0; i < calm->n_misses; i++)
-        if (calm->misses[i].at > sp->c.model.tied_end)
-            tie_line(&sp->c.model.tied_lines, sp->c.expectations[calm->misses[i].expectation].line);
+    struct leeway leeway;
+    const bool good = space_find_ties(&s->sp, space_written_end(sp), sp->c.sim.begins, &leeway);
+    space_allow(sp, &leeway);
+    return good;
 }
 
 static void settle_all_at(struct space *sp, ns end, uint64_t events)
@@ -145,7 +180,7 @@ bool space_settle_all(struct space *sp)
     const struct settler *s = p == NULL ? NULL : settler_of(p);
     bool good = s != NULL && !p->failed;
     if (good && s->tied != UINT64_MAX) {
-        keep_written_end(sp, s);
+        good = keep_written_end(sp, s);
         sp->last_start = sp->settling == SETTLES_ALL ? sp->last_start : space_written_end(sp);
         sp->recovers_from = space_longest_fault(sp);
         settle_all_at(sp, s->sp.c.sim.horizon, s->player->run->events);
@@ -163,7 +198,7 @@ static ns delay_of(const struct space *sp, const struct schedule *s)
     ns delay = 0;
     for (const struct step *step = s->row; step < s->row + s->n; step++) {
         const struct fault_plan f = step_fault(sp, *step);
-        if (step_is_timing(sp, *step) && sp->recovers_from > 0)
+        if (step_is_timing(sp, *step) && sp->recovers_from > 0 && !step_moves_start(sp, *step))
             continue;
         if (fault_table[f.kind].sizes == SIZE_BOTH && f.duration != NS_NEVER)
             delay = time_sum(delay, f.duration);
@@ -181,7 +216,8 @@ static ns time_to_settle(const struct player *p)
         (p->run->end != END_HORIZON && !sp->loops_change))
         return 0;
     const ns delay = delay_of(sp, &p->made), overhang = query_faults_end(p->run->sim) - space_written_end(sp);
-    if (sp->recovers_from > 0 && delay <= sp->recovers_from && schedule_faults(sp, &p->made) <= 1)
+    if (sp->recovers_from > 0 && delay <= sp->recovers_from && schedule_faults(sp, &p->made) <= 1 &&
+        !schedule_moves_start(sp, &p->made))
         return 0; /* the end of this space was chosen for such a fault */
     const ns longest = delay > space_longest_fault(sp) ? delay : space_longest_fault(sp);
     return time_sum(overhang > longest ? overhang : longest, sp->c.model.flow->recovery);
@@ -325,6 +361,11 @@ bool found_choose_end(const struct scenario *s, uint32_t case_index, struct play
     else if (found_early_end(p) > 0)
         f->until = found_early_end(p);
     found_bounds(p, f);
+    if (p->found && culprit_bit(c) & RULES_OF_RESULTS && p->run->result.settled_at > 0) {
+        f->until = end_after_last_change(p->run);
+        f->exactly = true;
+        return !p->failed;
+    }
     if (f->until > 0 && p->whole)
         f->until = end_after_work(&p->sp->c, until_of(p->sp->whole), f->until, &p->failed);
     f->exactly = p->sp->c.lasts_until > 0;

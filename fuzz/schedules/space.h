@@ -65,7 +65,8 @@ enum settling {
 
 #define SEEN_NOT_COMPARED (UINT64_C(1) << 60)
 #define SEEN_NO_REFERENCE (UINT64_C(1) << 59) /* see lacks_reference in struct result_verdict */
-_Static_assert(RULES <= 59, "these bits are no rule's");
+#define SEEN_BY_ORDER (UINT64_C(1) << 58)     /* a finding was passed over: see `passes_over_order` */
+_Static_assert(RULES <= 58, "these bits are no rule's");
 
 struct space {
     const struct compiled *whole; /* as compiled; owned */
@@ -112,7 +113,10 @@ struct space {
     enum settling settling;
     bool skips_history;       /* its players do not look for `linearizable` */
     bool draws_phases;        /* its samples do */
-    bool draws_rivals;        /* they also let another of the rivals go first: see order.h */
+    bool draws_starts;        /* they also start workers late: see order.h */
+    bool passes_over_order;   /* harm that is due to the order of the workers is no finding: see order.h */
+    bool has_orders;          /* see space_has_orders() */
+    ns start_bound;           /* a worker starts at most this much later than the file says */
     uint64_t tied;            /* a process_bit() for each node whose ties `exhaust` saw go one way only */
     bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
     bool lacks_menu;          /* see space_new_for_replays() */
@@ -185,7 +189,7 @@ static inline bool space_outlasts_data(const struct space *sp)
 
 static inline bool space_has_phases(const struct space *sp) { return sp->first_phase < sp->first_late; }
 /* Whether it has nodes or threads that differ, so that it can matter which of them wins a tie. */
-static inline bool space_has_orders(const struct space *sp) { return sp->first_late < sp->n_offers; }
+static inline bool space_has_orders(const struct space *sp) { return sp->has_orders; }
 static inline uint32_t late_message_offer(const struct space *sp) { return sp->n_offers - 1; }
 
 /* Whether a search resets a connection although no `may` line asks for it. */
@@ -210,8 +214,9 @@ enum rank space_rank(const struct space *sp, uint32_t fault);
 struct run *space_run(const struct space *sp, struct replay_reads how);
 /* A copy for runs with other ends. It borrows all that the space owns, and has no instruments. */
 void space_copy(struct space *out, const struct space *sp, bool judges_results);
-void space_end_at(struct space *sp, struct until end); /* also between two runs of a player */
-void space_note_arrival(struct space *sp, ns at);      /* see last_arrival in struct model_plan */
+void space_end_at(struct space *sp, struct until end);               /* also between two runs of a player */
+void space_allow(struct space *sp, const struct leeway *leeway);     /* for the runs that are made from now on */
+void space_note_excuses_in(struct space *sp, struct excused *notes); /* likewise; NULL: each run keeps its own */
 /* Gives the runs that are made from now on these members of a model_plan. Each may be NULL. */
 void space_instrument(struct space *sp, uint8_t *ran, struct difference *differences, struct omission *omission);
 /* The same for `skipped`, in a space that was made with `may_skip_polls`. */

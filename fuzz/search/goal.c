@@ -130,7 +130,8 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     const rule_set counted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) & ~watched_for_harm : g->rules;
     *wanted = (counted | harms) & ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
     sp->draws_phases = g->phases && space_has_phases(sp);
-    sp->draws_rivals = g->phases;
+    sp->draws_starts = g->phases;
+    sp->passes_over_order = g->phases && (!g->strict || sp->c.confirmed >> DOUBT_TOGETHER & 1);
     sp->settling = SETTLES_FINDINGS;
     const bool has_end = sp->c.n_random_lines == 0 || !has_end_line(&sp->c) || !(*wanted & RULES_OF_FILE) ||
                          space_end_as_seeded(sp,

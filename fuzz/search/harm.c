@@ -78,7 +78,7 @@ bool search_for_harm(struct harm_search *h, const struct target *first)
     t->goal.signs = 0;
     t->goal.two_leaders = false;
     t->goal.harm = !h->by_name;
-    t->goal.phases = first->sp->draws_rivals && first->sp->broken_by_phase == 0;
+    t->goal.phases = first->sp->draws_starts && first->sp->broken_by_phase == 0;
     t->goal.merges_states |= !(h->rules >> INV_LINEARIZABLE & 1) || first->wanted >> INV_LINEARIZABLE & 1;
     if (goal_open(&t->goal, t->scenario, t->case_index, first->sp->c.without, first->sp->c.put_back, &diags, &t->sp,
                   &t->wanted) != SPACE_OK)

@@ -424,6 +424,7 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
         space_instrument(sp, arena_alloc(&sp->arena, ran_bytes(&sp->c.model)), NULL, NULL);
         k->target.ran = sp->c.model.ran;
     }
+    space_note_excuses_in(sp, arena_alloc(&sp->arena, sizeof(struct excused)));
     struct ties ties;
     struct explore_options watched = *o;
     watched.ties = ties_begin(&ties, sp);

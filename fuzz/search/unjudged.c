@@ -47,6 +47,9 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         for (uint32_t line = 0;
              (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
             caveats_add(arena, all, unjudged_line_caveat(c, target->ran, line));
+    for (uint32_t pc = 0; target->ran != NULL && c->model.n_code == sp->c.model.n_code && pc < c->model.n_code; pc++)
+        if (target->ran[pc] & RAN_HELD)
+            caveats_add(arena, all, (struct caveat){CAVEAT_HELD_BACK, .line = c->model.code[pc].line});
     add_deadlines(arena, all, target, c);
     if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
         caveats_add(arena, all,
@@ -57,7 +60,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     if (!sp->draws_phases)
         caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
     uint64_t in_written_order = sp->tied;
-    for (uint16_t i = 0; !sp->draws_rivals && i < (uint16_t)sp->c.sim.n_processes; i++)
+    for (uint16_t i = 0; !sp->draws_starts && i < (uint16_t)sp->c.sim.n_processes; i++)
         in_written_order |= has_different_rival(sp, i) ? process_bit(i) : 0;
     caveats_add_orders(arena, all, sp, &c->model, in_written_order);
     const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;

@@ -463,7 +463,7 @@ static void convert_line(const struct pair *k, const struct watch *w, const stru
 /* The `start` lines of the file, where they differ from the case's and only change the order of the nodes. */
 static void convert_starts(const struct pair *k, struct converted *out)
 {
-    for (uint16_t i = 0; space_has_orders(k->sp) && i < (uint16_t)k->file->n_processes; i++) {
+    for (uint16_t i = 0; i < (uint16_t)k->file->n_processes; i++) {
         const uint16_t process = find_process(k, i);
         if (process == NONE16 || k->sp->role[process] == NONE16)
             continue;

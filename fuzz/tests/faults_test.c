@@ -151,7 +151,7 @@ TEST("a server that a `may` line names is no excuse while the worker has another
 
 #define ENDING HEAD "store db\nnode a\nuntil 1m\nat end: expect db = 1\na:\n  write db 1\n"
 
-TEST("a search does not judge the end while its fault lasts, or when no worker is left")
+TEST("a lasting fault excuses a false end only if the work is done after it")
 {
     static const char *const faults[] = {"pause", "crash", "cut", "delay"};
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
@@ -162,7 +162,8 @@ TEST("a search does not judge the end while its fault lasts, or when no worker i
         while (!space_offers(s.space, &point->p, 0))
             point++;
         const struct schedule lasting = {.n = 1, .row = {{point->p.address, s.space->own, 0, 120 * NS_PER_S}}};
-        CHECK(player_play(s.player, &lasting) && s.player->struck == 1 && !s.player->found);
+        CHECK(player_play(s.player, &lasting) && s.player->struck == 1);
+        CHECK_EQ(s.player->found, strcmp(faults[i], "cut") == 0); /* the write times out, and nobody sends it again */
         CHECK_EQ(query_register(s.player->run->sim, 0).tag, TAG_NONE);
         searched_free(&s);
     }
@@ -250,7 +251,7 @@ TEST("resets and timeouts take no stored place from another fault")
     for (uint32_t place = 0; place < more.space->n_offers; place++) {
         const struct step stored = {1, place, 0, 0}, step = step_from_stored(more.space, stored);
         CHECK(step_to_stored(more.space, step).fault == place);
-        if (place >= fewer.space->n_offers)
+        if (place >= fewer.space->first_late) /* late starts were added after all faults */
             continue;
         const struct fault_plan is = step_fault(more.space, step),
                                 was = step_fault(fewer.space, step_from_stored(fewer.space, stored));

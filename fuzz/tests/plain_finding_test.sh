@@ -38,7 +38,7 @@ check "a worker that gives up misses it after a cut that ends" 1 fuzz finite.fen
 says ' for '
 holds_not err 'never end'
 
-# A proof that this needs so many faults would take days.
+# A proof that this needs so many faults would take days, because `pattern` keeps the states apart.
 cat >many.fence <<'END'
 fencepost 2
 node a b
@@ -50,11 +50,14 @@ a:
   repeat every 100ms: send b "beat"
 b:
   let missed = 0
+  let pattern = 0
   repeat:
+    let pattern = (pattern * 31 + missed) % 1000003
     receive "beat" within 150ms
     on timeout:
       let missed = missed + 1
       write s/missed missed
+      write s/pattern pattern
 may drop
 may delay up to 20ms
 END

@@ -87,7 +87,7 @@ static void strike_dated(void *context, struct sim *s)
 {
     const struct asked *a = context;
     for (uint32_t i = 0; i < a->made.n; i++)
-        step_strike_later(a->made.row[i], s);
+        sim_strike_at(s, step_strike(a->made.row[i]), (ns)a->made.row[i].address);
 }
 
 /* Plays a sample with the sieve, and again without. Returns what is wrong, or NULL. */

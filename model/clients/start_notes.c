@@ -83,6 +83,8 @@ void notes_step_done(struct m *m, uint16_t client)
     const struct client_state *c = &m->clients[client];
     uint8_t role = m->p->roles[c->pc];
     bool again = n->failed_at == noted(m, client, c->pc);
+    if (m->p->ran != NULL)
+        m->p->ran[c->pc] |= RAN_DONE;
     if (role & STEP_CHANGES) {
         n->flags &= (uint8_t)~START_SKIPPED;
         n->flags |= START_WROTE | (!again && n->new_round ? START_STOPPED : 0);

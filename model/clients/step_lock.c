@@ -152,7 +152,7 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
         return;
     }
     bool busy = others_act(m, client, owner, k->lock);
-    if (!gate_lets(m, GATE_DRAIN_FIRST, by_client(client, k->lock), conjunct_bit(C_DRAINED, busy))) {
+    if (!client_may_pass_drain(m, by_client(client, k->lock), conjunct_bit(C_DRAINED, busy))) {
         g->draining = 1;
         m->clients[client].stage = STAGE_WAIT;
         return;

@@ -10,7 +10,7 @@
 
 static inline uint64_t left(const struct judge *j, ns now, ns at) { return time_word_left(j->gauging, at - now); }
 
-static bool is_for_search(const struct judge *j) { return j->gauging->searching && j->host.excused != NULL; }
+static bool is_for_search(const struct judge *j) { return j->gauging->searching && j->host.is_in_outage != NULL; }
 
 /* What judgements ask of a resource's past. */
 struct asks {

@@ -245,7 +245,7 @@ enum { LISTENERS_MAX = 256 + VERBS };
 struct judge_host {
     void *context;
     /* Only in a search: whether it has stopped somebody for ever, without being asked to. */
-    bool (*excused)(const void *context);
+    bool (*is_in_outage)(const void *context);
     ns greatest; /* in a search: the longest time that the programs name */
     /* Ends the run with an error, because `agreement` has no room for the decision in this line. */
     void (*decisions_full)(void *context, uint32_t line);

@@ -84,4 +84,12 @@ bool worklist_take(struct worklist *w, uint32_t *pc); /* false: none is left */
 
 bool program_syncs(const struct model_plan *p, uint32_t client); /* some step of it waits for the node's disk */
 
+/* Whether two workers run the same block of the file, as in `w1, w2:`. */
+static inline bool share_program(const struct model_plan *p, uint16_t a, uint16_t b)
+{
+    const struct client_plan *one = &p->clients[p->actor_of[p->sim->processes[a].first_thread].client];
+    const struct client_plan *other = &p->clients[p->actor_of[p->sim->processes[b].first_thread].client];
+    return p->code[one->code].line == p->code[other->code].line;
+}
+
 #endif

@@ -10,7 +10,7 @@
 
 #include "model/queries/query.h"
 
-void own_rules_report_to(struct sim *s, breach_fn report, void *context);
+void own_rules_report_to(struct sim *s, breach_fn report, comes_true_fn comes_true, void *context);
 /* Before the first event. Fails the run if an `always` line is false already. */
 void own_rules_begin(struct sim *s);
 void own_rules_after_event(struct sim *s);
@@ -23,7 +23,16 @@ bool own_rules_may_wait(struct sim *s); /* false: no rule of this file ever wait
 /* Whether a fault for good that a search has added leaves no worker that reaches its servers. */
 bool own_rules_excused(struct sim *s);
 void own_rules_end(struct sim *s);
-/* How long this line was false, if no line with RAN_OVERDUE was so for longer. Else 0. */
+bool own_end_line_holds(struct sim *s, const struct own_line *l); /* as own_line_holds(), with the events so far */
+
+/* A search starts this worker later than the file does. Call it before the first event. */
+void own_rules_start_late(struct sim *s, uint16_t process, ns at);
+ns own_rules_last_start(struct sim *s); /* the latest such start; 0: there is none */
+void own_rules_step_failed(struct sim *s, uint16_t client, bool looked_for_work);
+/* A process_bit() for each worker that has ended, and may have come too early for a late worker with another program:
+ * it has looked in vain for a job, a row or a message, or has failed before that worker started. */
+uint64_t own_rules_too_early(struct sim *s);
+/* How long this line was false, if it was overdue and no other line was so for longer. Else 0. */
 ns own_line_overdue_for(struct sim *s, uint32_t line);
 /* Whether all lines are `at end` lines about side effects, and about data that only programs change. */
 bool own_rules_read_final_data(const struct model_plan *p);

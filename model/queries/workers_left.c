@@ -212,6 +212,8 @@ static bool is_cut_off(const struct m *m, uint16_t client, bool any_server)
            !reaches_its_servers(m, client, any_server);
 }
 
+bool query_restarts_itself(struct sim *s, uint16_t process) { return starts_again(m_of(s), process); }
+
 bool query_is_cut_off(struct sim *s, uint16_t client) { return is_cut_off(m_of(s), client, false); }
 
 /* A spare that has ended too early counts as one that is left: a better design would have kept it waiting. */

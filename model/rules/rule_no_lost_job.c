@@ -27,15 +27,16 @@
 
 #define PICKERS_MAX 64
 
-/* A search has stopped somebody for ever. No design gets its jobs done then. */
-static bool is_excused(const struct judge *j)
+/* A search has stopped somebody for ever. No design gets its jobs done then. The judge of results tries whether they
+ * get done once that ends. */
+static bool is_in_outage(const struct judge *j)
 {
-    return j->m.state->lasting && j->host.excused != NULL && j->host.excused(j->host.context);
+    return j->m.state->lasting && j->host.is_in_outage != NULL && j->host.is_in_outage(j->host.context);
 }
 
 static bool is_open(const struct judge *j, uint32_t resource)
 {
-    return !is_excused(j) && judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN;
+    return !is_in_outage(j) && judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN;
 }
 
 /* Nobody has it, and no attempt has to be ended first. */
@@ -345,7 +346,7 @@ static void at_end(struct judge *j, ns now, bool idle)
         const struct inv_job *job = judge_job(j, (uint16_t)i);
         if (is_open(j, i))
             ends_open(j, i, now, idle);
-        else if (was_never_done(job) && !is_excused(j))
+        else if (was_never_done(job))
             violated_at_end(j, INV_NO_LOST_JOB, now, job->done_record, 0, j->m.locks[i].holder.name,
                             resource_name(j->p, i));
     }

@@ -411,6 +411,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
              "`retry` instead of restart"),
         [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
         [OPEN_BY_REFERENCES] = ("the result was not judged, because " NO_REFERENCE_RUN),
+        [OPEN_BY_CHANGES] = ("some runs were played on after their end, and their results did not settle; let the "
+                             "workers finish, poll less often, or `ignore` data that changes for ever"),
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_COUNTER] =
             ("a fault moves a counter towards its limit, and needs too long to get there; use a smaller "

@@ -94,6 +94,7 @@ static void json_requirement(struct text *t, const struct design *d, const struc
     JSON_BEGIN(t, "text", requirement_text(d, r), "source", requirement_source_name[r->source], "state",
                requirement_state_name[r->state], "rule", r->rule);
     json_number_or_null(t, "line", r->line > 0, r->line);
+    excuses_json(t, requirement_excuses(d, r));
     if (r->state == REQUIREMENT_BROKEN) {
         JSON_FIELDS(t, "row", row_words[r->row].id);
         json_open(t, "faults", '[');
@@ -130,9 +131,11 @@ static void json_answer(struct text *t, const struct design *d)
                         d->answer->bugs_searched >> lowest_bit(left) & 1 ? d->answer->bug_runs : 0);
         text_char(t, ']');
     }
+    json_number_or_null(t, "start_bound_ns", d->cell[ROW_NONE].design.start_bound > 0,
+                        d->cell[ROW_NONE].design.start_bound);
     json_open(t, "overdue_lines", '[');
     for (uint32_t line = 1; line < LINES_MAX; line++)
-        if (line_set_has(&d->answer->reached.overdue, line))
+        if (d->answer->reached.excused.of[for_line(line)] & EXCUSE_BIT(EXCUSE_MORE_TIME))
             JSON_ITEMS(t, line);
     text_char(t, ']');
     json_open(t, "never_ran", '[');

@@ -161,6 +161,25 @@ struct text doubts_of_fix(const struct design *fixed)
     return t;
 }
 
+static struct text undone_text(const struct design *d)
+{
+    struct text t = PHRASE("[a job of {} may stay open for ever, even without faults]",
+                           caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_NEVER_COMPLETED)));
+    SAY(&t, "[[?, and if ]every write of {} may be refused, even without faults]", t.n > 0,
+        caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_ALWAYS_REFUSED)));
+    return t;
+}
+
+static struct text undone_advice(const struct design *d)
+{
+    const struct caveat *c = d->answer->caveats.list.row;
+    while (caveat_table[c->kind].doubt != DOUBT_UNDONE)
+        c++;
+    return PHRASE("That work is never done, so it was not put to the test. `{fencepost} trace` shows why. If that is "
+                  "meant, confirm it with the line `ignore {:shown}`.",
+                  c->name);
+}
+
 struct text doubt_text(const struct design *d, enum doubt doubt)
 {
     const struct model_plan *p = &d->c->model;
@@ -185,7 +204,13 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
         return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_EXCUSED_DEADLINE)));
     if (doubt == DOUBT_TOGETHER)
-        return PHRASE("the nodes start together");
+        return PHRASE("the [?nodes start together|workers start when the file says]",
+                      d->answer->reached.needs_common_start);
+    if (doubt == DOUBT_STARTS)
+        return PHRASE("no other start time of {} does harm",
+                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OPEN_STARTS)));
+    if (doubt == DOUBT_UNDONE)
+        return undone_text(d);
     if (doubt == DOUBT_POLLS)
         return PHRASE(POLLS_ASSUMPTION);
     if (doubt == DOUBT_RANDOM)
@@ -289,6 +314,12 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_EXCUSED)
         return PHRASE(
             "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
+    if (doubt == DOUBT_TOGETHER && !d->answer->reached.needs_common_start)
+        return PHRASE(
+            "With `{:shown}`, the run violates {:shown} without any fault. If that can happen, make one worker "
+            "wait for the other.",
+            (const char *)d->answer->reached.assumed_start.line,
+            judged_rule_name(d->c, lowest_bit(d->answer->reached.assumed_start.broken)));
     if (doubt == DOUBT_TOGETHER)
         return PHRASE(
             "With other start times, a rule breaks without any fault. `{fencepost} fuzz --strict` shows how.");
@@ -308,7 +339,7 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_SKIPPED] = "that work may be skipped",
                                                        [DOUBT_LATE] = "a side effect may come late",
                                                        [DOUBT_EXCUSED] = "it need not",
-                                                       [DOUBT_TOGETHER] = "they always start together",
+                                                       [DOUBT_TOGETHER] = "they always start as in the file",
                                                        [DOUBT_POLLS] = "the moment does not matter"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
@@ -326,8 +357,14 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
         return;
     }
     for (uint32_t line = 1; d->answer != NULL && line < LINES_MAX; line++)
-        if (line_set_has(&d->answer->reached.overdue, line))
-            each(t, k, PHRASE("In some runs, {}.", overdue_text(line, 0)));
+        if (d->answer->reached.excused.of[for_line(line)] & EXCUSE_BIT(EXCUSE_MORE_TIME))
+            each(t, k, PHRASE("In some runs, {}.", overdue_text(&d->c->model, line, 0)));
+    if (design_doubts(d) >> DOUBT_STARTS & 1)
+        each(
+            t, k,
+            PHRASE("Not all of those start times could be decided. Raise --work, or let the workers poll less often."));
+    if (design_doubts(d) >> DOUBT_UNDONE & 1)
+        each(t, k, undone_advice(d));
     if (design_doubts(d) >> DOUBT_ONE_RUN & 1)
         each(t, k,
              PHRASE("To have a line judged, indent it below `rule NAME \"what must hold\"`, as an `always`, `after` or "

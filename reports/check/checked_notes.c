@@ -62,9 +62,10 @@ static void explain_cells(const struct checked *k, uint32_t whys, enum brevity b
         if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_redundant(d, i % ROWS))
             SAY(&note[NOTE_LENGTH],
                 "[?[?-v adds the lengths at which a fault does harm.|\"{}\" in a cell is how long the fault lasts"
-                "[?, and + means \"or longer\"].]]",
+                "[?, and + means \"or longer\"].[? With other start times, less may be enough.]]]",
                 cell->lengths.all.least > NS_PER_MS, brevity == CELLS_WITHOUT_LENGTHS,
-                length_text(cell->lengths.all.least), brevity == CELLS_SHORT);
+                length_text(cell->lengths.all.least), brevity == CELLS_SHORT,
+                d->judge != NULL && result_scope(d->judge)->workers > 1);
         unproved |= cell_is_partial(cell) && brevity != CELLS_WITHOUT_LENGTHS;
         said |= cell->said &&
                 (k->o->verbose || cell->kind == CELL_NOT_TRIED || (brevity != CELLS_IN_FULL && cell_is_narrow(cell)));
@@ -108,6 +109,11 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
     note[NOTE_SKIPPED_POLLS] = checked_skipped_polls(k);
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
+    const ns start_bound = k->design[k->shown].cell[ROW_NONE].design.start_bound;
+    SAY(&note[NOTE_STARTS],
+        "[?Without faults, each worker in turn had every start time, up to {} later than in the file. With a fault, a "
+        "few start times were searched, and others sampled.]",
+        start_bound > 0, length_text(start_bound));
     scenario_simplified(k->l->scenario, k->o->verbose ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
     SAY(&note[NOTE_SIMPLIFIED], "[?[? ]{}]", k->o->verbose, note[NOTE_SIMPLIFIED].n > 0, MODEL_ASSUMPTIONS);
     SAY(&note[NOTE_NOBODY_ASKS],
@@ -136,8 +142,9 @@ void checked_caveats(struct text *t, const struct checked *k, line_fn each)
 {
     const struct design_verdict first = checked_verdict(k);
     const enum finding_kind worst = design_worst(&k->design[k->shown]);
-    const bool is_detail[NOTES] = {
-        [NOTE_COST] = worst != CELL_UNDECIDED, [NOTE_SIMPLIFIED] = worst == CELL_HARM && k->n == 1};
+    const bool is_detail[NOTES] = {[NOTE_STARTS] = true,
+                                   [NOTE_COST] = worst != CELL_UNDECIDED,
+                                   [NOTE_SIMPLIFIED] = worst == CELL_HARM && k->n == 1};
     struct text note[NOTES] = {{0}};
     collect(k, first.cell.kind == CELL_UNDECIDED ? UINT32_C(1) << first.cell.why : 0, checked_grid_brevity(k), note);
     for (uint32_t i = 0; i < NOTES; i++)

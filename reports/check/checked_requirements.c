@@ -231,7 +231,7 @@ static const char *other_accepted_results(const struct design *d, enum requireme
                                          : "or as if a worker that failed had not run";
 }
 
-struct text requirement_text(const struct design *d, const struct requirement *r)
+static struct text sentence_of(const struct design *d, const struct requirement *r)
 {
     if (r->sentence != NULL)
         return PHRASE("{:shown} ({})", r->sentence, r->rule);
@@ -249,7 +249,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     case TOPIC_NO_ERROR: return PHRASE("no program stops with an error");
     case TOPIC_RULE: break;
     }
-    if (r->state == REQUIREMENT_HOLDS && d->answer->reached.endings.excused & r->wanted)
+    if (requirement_excuses(d, r) & EXCUSE_BIT(EXCUSE_ONLY_RESULT))
         return PHRASE("{} can break, but then the final values are still those without faults", r->rule);
     if (rule < INVARIANTS && d->c->model.leadership != 0 && leaders_sentence[rule] != NULL)
         return PHRASE("{} ({})", leaders_sentence[rule], r->rule);
@@ -258,6 +258,15 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     if (rule < INVARIANTS && rule_sentence[rule] != NULL)
         return PHRASE("{} ({})", PHRASE(rule_sentence[rule], NAMED("name", r->name)), r->rule);
     return PHRASE("{:shown} ({:shown})", rule_of(&d->c->model, rule)->holds_when, r->rule);
+}
+
+struct text requirement_text(const struct design *d, const struct requirement *r)
+{
+    struct text t = sentence_of(d, r);
+    for (uint32_t e = 0; e < EXCUSES; e++)
+        if (requirement_excuses(d, r) >> e & 1)
+            SAY(&t, "[, {}]", excuse_table[e].words);
+    return t;
 }
 
 struct text requirement_cause(const struct design *d, const struct requirement *r)

@@ -51,6 +51,9 @@ struct text checked_gap(const struct design *d)
         return PHRASE("in no run was a standby of {:shown} promoted after an acknowledged write. Let whoever promotes "
                       "it keep watching",
                       name);
+    case GAP_AFTER_UNTIL:
+        return PHRASE("line {} first runs at {:time}, which is after `until`. Raise `until` beyond that",
+                      d->cell[ROW_NONE].design.late_line, d->cell[ROW_NONE].design.late_at);
     case GAP_NONE: break;
     }
     return (struct text){0};
@@ -152,14 +155,12 @@ struct text checked_unjudged_data(const struct checked *k)
     struct text rest = {0};
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         add_design(&left, d);
-    SAY(&rest, "[? But an `always` line holds only up to `until`: later it breaks, even without faults.]",
-        k->design[k->shown].cell[ROW_NONE].design.breaks_after_until);
     SAY(&rest, "[ The file ignores {}.][ But a takeover changes {}, which is not judged.]", &left.list[LEFT_IGNORED],
         &left.list[AFTER_TAKEOVER]);
     const struct design *shown = &k->design[k->shown];
     SAY(&left.list[IN_FIRST_LINE], "[[?, and ]the order of {}]", left.n[IN_FIRST_LINE] > 0, unordered(shown));
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
-    const caveat_set said_elsewhere = CAVEAT_BIT(CAVEAT_PHASES_SKIPPED) |
+    const caveat_set said_elsewhere = CAVEAT_BIT(CAVEAT_PHASES_SKIPPED) | CAVEAT_BIT(CAVEAT_EXCUSED_END) |
                                       (left.n[LEFT_IGNORED] > 0 ? CAVEAT_BIT(CAVEAT_IGNORED_PLACE) : 0);
     SAY(&rest, "[ {}]", caveats_sentence(shown, ~said_elsewhere));
     SAY(&rest, "[ {}]", checks_at_every_step(shown));

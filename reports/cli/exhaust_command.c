@@ -7,6 +7,7 @@
 #include "reports/search/seeds.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/caveat_words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -205,6 +206,9 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
     answer_add(ANSWER_VERDICT, e->cs.target.name, PHRASE("{}.", verdict));
     answer_add(ANSWER_NEXT, e->cs.target.name, next_step(e));
     add_counts(t, e);
+    for (uint32_t left = excused_any(e->cs.target.sp->c.model.excused); left != 0; left &= left - 1)
+        SAY(t, "  Some runs passed by the excuse {}: {}.\n", excuse_table[lowest_bit(left)].name,
+            excuse_table[lowest_bit(left)].when);
     looking_add_limits(t, &e->cs.target);
     if (x->end == EXPLORE_COMPLETE)
         answer_limits_of_complete(e);
@@ -261,6 +265,7 @@ static void json_exhausted(struct text *t, const struct exhausted *e)
     if (x->found)
         return;
     JSON_FIELDS(t, "undecided", x->undecided, "excused", x->excused);
+    excuses_json(t, excused_any(e->cs.target.sp->c.model.excused));
     text_key_bool(t, "cuts_runs_short", cuts_runs(e));
     looking_add_seen(t, &e->cs.target, e->o, e->cs.uncounted);
     looking_json_limits(t, &e->cs.target);

@@ -42,7 +42,11 @@ static struct text uncounted_words(const struct space *sp, struct uncounted seen
 struct text common_start_words(const struct space *sp)
 {
     if (sp->broken_by_phase == 0)
-        return (struct text){0};
+        return PHRASE(
+            "[?some runs fail only because a worker starts late, relative to workers that are not its rivals. "
+            "The file may mean its order, so they were not counted. `--strict` shows such a run, and the line "
+            "`ignore rule {}` confirms the order]",
+            sp->seen & SEEN_BY_ORDER && !(sp->c.confirmed >> DOUBT_TOGETHER & 1), doubt_rule_name[DOUBT_TOGETHER]);
     return PHRASE(
         "if the nodes start at different times, {} without any added fault. So the search kept the written starts. "
         "`--strict` shows that run, and the line `ignore rule {}` confirms a common start",

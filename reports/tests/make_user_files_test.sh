@@ -128,7 +128,7 @@ complains 'would be lost'
 # --- BUILD ---
 
 build=$work/project
-fill project flags tests sim/net.o log/apt playground.html GATES.md site/index.html coverage/index.html fencepost-0.2.tar.gz
+fill project flags tests sim/net.o log/apt playground.html GATES.md site/index.html coverage/index.html fencepost-0.3.tar.gz
 for target in all replay test fuzz fuzz-language fuzz-coverage fuzz-gates fuzz-results coverage coverage-tests report \
     pages playground dist deb conformance bench bench-fuzz bench-native bench-real golden portable; do
     makes 2 $target

@@ -46,11 +46,23 @@ void caveats_json(struct text *t, const char *key, const struct caveats *all)
     text_char(t, ']');
 }
 
-struct text overdue_text(uint32_t line, ns false_for)
+void excuses_json(struct text *t, excuse_set set)
 {
-    return PHRASE("line {} was false for [?{:time}, which is ]longer than its limit, but a fault excused it; to forbid "
-                  "that, write `even during faults` after the limit",
-                  line, false_for > 0, false_for);
+    json_open(t, "excuses", '[');
+    for (uint32_t e = 0; e < EXCUSES; e++)
+        if (set >> e & 1)
+            JSON_ITEMS(t, excuse_table[e].name);
+    text_char(t, ']');
+}
+
+struct text overdue_text(const struct model_plan *p, uint32_t line, ns false_for)
+{
+    bool can_be_hard = false;
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
+        can_be_hard |= l->line == line && l->when == OWN_ALWAYS;
+    return PHRASE("line {} was false for [?{:time}, which is ]longer than its limit, but a fault excused it"
+                  "[?; to forbid that, write `even during faults` after the limit]",
+                  line, false_for > 0, false_for, can_be_hard);
 }
 
 struct text mishap_text(uint32_t mishaps)

@@ -15,11 +15,12 @@
 struct text caveats_subjects(const struct caveats *all, caveat_set kinds); /* "lines 3 and 4", or the names */
 struct text caveats_text(const struct caveats *all, caveat_set kinds);     /* the same for each kind, with its reason */
 void caveats_json(struct text *t, const char *key, const struct caveats *all);
+void excuses_json(struct text *t, excuse_set set);
 
 /* Why these bits of enum mishap leave a run undecided; empty if they do not. */
 struct text mishap_text(uint32_t mishaps);
-/* Says that a line was false beyond its time limit, but excused by a fault (RAN_OVERDUE). false_for is 0 if unknown. */
-struct text overdue_text(uint32_t line, ns false_for);
+/* Says that a line was false beyond its time limit, but a fault excused it. false_for is 0 if unknown. */
+struct text overdue_text(const struct model_plan *p, uint32_t line, ns false_for);
 
 /* What the model guarantees, and real machines do not. The manual's page safe.md says more. */
 #define MODEL_ASSUMPTIONS                                                                                          \

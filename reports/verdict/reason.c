@@ -411,6 +411,7 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
     struct reason reason;
     reason_make(&reason, f, r);
     text_key_text(t, "severity", severity_name[r->judgement.severity]);
+    excuses_json(t, excused_any(run_of_result(r)->model.excused));
     text_key_text(t, "reason", reason.sentence.n > 0 ? text_c(&reason.sentence) : NULL);
     text_add(t, ",\"rests_on\":[");
     for (uint32_t g = 0; g < GATES_MAX; g++) {

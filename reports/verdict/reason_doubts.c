@@ -157,8 +157,8 @@ void reason_note_unjudged(struct reason *out, const struct run *r)
     for (uint32_t i = 0, noted = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
         with_lines |= RULE_BIT(l->rule);
-        if (p->ran != NULL && p->ran[ran_trigger(p, i)] & RAN_OVERDUE && l->line > noted) {
-            reason_add_note(out, overdue_text(l->line, own_line_overdue_for(r->sim, l->line)));
+        if (p->excused->of[for_line(l->line)] & EXCUSE_BIT(EXCUSE_MORE_TIME) && l->line > noted) {
+            reason_add_note(out, overdue_text(p, l->line, own_line_overdue_for(r->sim, l->line)));
             noted = l->line;
         }
         if (l->when == OWN_AFTER && !happened(r, &l->after))

@@ -109,7 +109,9 @@ struct text result_sentence(const struct run *r)
     const struct model_plan *p = &r->c->model;
     switch (v->kind) {
     case RESULT_HALF_DONE:
-    case RESULT_WRONG: return PHRASE("{}[, although {}]", difference(p, &v->differs), other_value(p, v));
+    case RESULT_WRONG:
+        return PHRASE("[?if the run goes on until {:time}, ]{}[, although {}]", v->settled_at > 0, v->settled_at,
+                      difference(p, &v->differs), other_value(p, v));
     case RESULT_LATE_EFFECT:
         return PHRASE("a worker did {} after its lock had gone to another, and that side effect has no key", p->sim,
                       text_value(v->about));

@@ -198,7 +198,7 @@ TEST("mutations find the bugs that need another order of the nodes, and their by
         char path[128];
         (void)snprintf(path, sizeof path, "fuzz/tests/orders/%s.fence", files[i]);
         struct searched s = searched_file(path, NULL, 0);
-        s.space->draws_rivals = true;
+        s.space->draws_starts = true;
         struct feed *f = feed_new(s.space, false);
         struct unit unit = {0};
         bool found = false;

@@ -78,7 +78,7 @@ static void strike_dated(void *context, struct sim *sim)
     const struct schedule *s = context;
     for (uint32_t i = 0; i < s->n; i++)
         if (step_is_dated(&s->row[i]))
-            step_strike_later(s->row[i], sim);
+            sim_strike_at(sim, step_strike(s->row[i]), (ns)s->row[i].address);
 }
 
 static uint64_t digest_at(struct run *r, const struct run_options *options, ns at, ns *end)

@@ -229,7 +229,9 @@ check "written faults shrink although they exceed the line" 0 shrink written.fen
 
 with three-phase 'may crash' 'may not restart'
 quiet "three-phase commit whose nodes stay down"
-verdict "three-phase commit whose nodes stay down" 0 SAFE
+exhausts "three-phase commit whose nodes stay down" 0 1
+verdict "p2 times out before p1, if p1 starts over 3s late" 1 "NOT SAFE"
+says 'start p1 at 3'
 with three-phase 'may crash' 'may not restart c p1'
 found "a node that is not named restarts"
 says 'crash p2 for'

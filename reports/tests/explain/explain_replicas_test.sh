@@ -31,7 +31,9 @@ says 'db.1 dropped the last copy at 1.000s.'
 story "a fault is moved to the other moments of a replica" writes.fence:at-once
 says 'before db.1 confirms app (0.002s): the run holds.'
 says 'after db.1 ships db.2 (2.002s): the run holds.'
-story "the headline says that a write is in doubt" writes.fence:down
+story "a write is lost if it is still missing once both replicas are back" writes.fence:down
+says "orders ends with 0 rows, not 1"
+story "the headline says that a write is in doubt" writes.fence:in-doubt
 says "The case holds, but no-lost-ack is undecided: db.2 lacks app's write of orders/1"
 
 check "a failover holds for its true reason, and printed lines can be expected" 0 run -v failover_writes.fence

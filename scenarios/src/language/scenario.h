@@ -116,7 +116,7 @@ enum doubt {
     DOUBT_SKIPPED,  /* some work is never done, because a worker is turned away or ignores a failure */
     DOUBT_LATE,     /* a side effect comes after its lock has gone to a worker that does something else */
     DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
-    DOUBT_TOGETHER, /* a rule breaks without any fault, unless the periodic nodes start together */
+    DOUBT_TOGETHER, /* a rule breaks without any fault, unless the nodes start as the file says */
     DOUBT_POLLS,    /* a search has skipped idle polls, so their exact moments were only sampled */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
@@ -124,6 +124,8 @@ enum doubt {
     DOUBT_UNLINKED, /* a write would be stale if its thread acted for its node's lock. `for none` confirms it */
     DOUBT_RANDOM,   /* see CAVEAT_RANDOM */
     DOUBT_OLD_TERM,
+    DOUBT_STARTS, /* see CAVEAT_OPEN_STARTS */
+    DOUBT_UNDONE, /* see CAVEAT_NEVER_COMPLETED and CAVEAT_ALWAYS_REFUSED. `ignore PLACE` confirms it */
     DOUBTS,
     NAMED_DOUBTS = DOUBT_UNJUDGED
 };

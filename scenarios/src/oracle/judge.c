@@ -223,6 +223,7 @@ static void prepare(struct result_judge *j)
         return;
     subjects_find(arena, c, &j->subjects);
     j->got.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
+    j->recovered.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
     for (uint32_t i = 0; i < 2; i++)
         j->scratch[i].entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
     if (arena->failed)
@@ -270,6 +271,7 @@ void result_judge_free(struct result_judge *j)
     if (j == NULL)
         return;
     run_free(j->plain.r);
+    run_free(j->settled.r);
     run_free(j->later.r);
     free(j->snapshot);
     arena_free(&j->arena);
@@ -277,7 +279,10 @@ void result_judge_free(struct result_judge *j)
 }
 
 const uint8_t *result_roles(const struct result_judge *j) { return j->subjects.roles; }
-uint64_t result_judge_events(const struct result_judge *j) { return j->plain.events + j->later.events; }
+uint64_t result_judge_events(const struct result_judge *j)
+{
+    return j->plain.events + j->settled.events + j->later.events;
+}
 
 const struct result_scope *result_scope(const struct result_judge *j) { return &j->scope; }
 const struct result *result_without_faults(const struct result_judge *j) { return &j->calm; }

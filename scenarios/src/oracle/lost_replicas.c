@@ -8,11 +8,12 @@
  * programs may stop early.
  *
  * Example: the primary notes in a table that its standby has caught up. If it dies before that, the note is missing,
- * and that is excused. Two things are not excused:
+ * and that is excused. Three things are not excused:
  *
  *  1. An acknowledged write that is gone. The further reference runs still have such a write of a worker, and the rule
  *     no-lost-ack judges the writes of all programs.
  *  2. A step that a survivor could have taken. Reference runs have no failover, so they do not show what it would do.
+ *  3. Work that the lost program has left between two of its changes. That is half done, as for any worker.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/oracle/result_part.h"
@@ -28,6 +29,18 @@ uint64_t lost_replica_programs(const struct result_judge *j, struct sim *s)
             lost |= process_bit(process);
     }
     return lost & j->judged;
+}
+
+bool lost_program_stopped_midway(const struct result_judge *j, struct sim *s)
+{
+    bool stopped = false;
+    for (uint64_t left = lost_replica_programs(j, s); left != 0; left &= left - 1) {
+        const struct worker_starts w = query_starts(s, (uint16_t)lowest_bit(left));
+        stopped |= w.part_way || w.flags & START_STOPPED;
+        for (uint32_t i = 0; i < w.n_earlier && i < EARLIER_STARTS_MAX; i++)
+            stopped |= (w.earlier[i] & START_STOPPED) != 0;
+    }
+    return stopped;
 }
 
 static bool writes_a_difference(const struct result_judge *j, uint32_t pc, const struct result *nearest)

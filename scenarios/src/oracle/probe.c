@@ -7,8 +7,7 @@
  *     probe_calm()            What is the result of the calm run?
  *     result_try_restarts()   What is done a second time if each worker restarts after it has finished?
  *     result_try_takeovers()  What differs if one worker takes over from another?
- *     probe_future()          Would a run that has ended still change its result? Or is it *stuck*: the faults are
- *                             over, but a worker asks for a lock or a primary for ever?
+ *     probe_future()          Is a run *stuck*: after the faults, does a worker ask for a lock or a primary for ever?
  *
  * Each probe is bounded both in simulated time and in events. Probes overwrite j->scratch.
  */
@@ -166,8 +165,6 @@ void probe_calm(struct result_judge *j)
     j->scope.settles = settle(j, &j->scratch[1]) || sim_fail_code(j->plain.r->sim) != 0;
     j->calm = result_kept(&j->arena, &j->scratch[1]);
     j->calm_breaks_line = result_breaks_always_line(j, j->plain.r->sim);
-    j->calm_is_stuck = !j->plain.broken && may_be_stuck(j, j->plain.r->sim) &&
-                       probe_future(j, &j->plain, NULL).what != NONE16;
 }
 
 /* Gives TRAIT_REPEATS to rows and side effects of which a serial run has more than the calm run. In the calm run, a
@@ -326,8 +323,7 @@ bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process)
 
 bool message_is_late(const struct result_judge *j, struct sim *s)
 {
-    return sim_held_up(s, j->judged) || query_serving(s, j->judged) ||
-           sim_last_arrival(s, j->judged) - sim_now(s) > j->flow->longest;
+    return sim_held_up(s, j->judged) || sim_last_arrival(s, j->judged) - sim_now(s) > j->flow->longest;
 }
 
 /* Whether a fault is still in effect. A worker that stays down does not count: the others must do without it. */
@@ -338,7 +334,13 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
         if (!j->is_worker[i] && !sim_process_up(s, i) && j->judged & process_bit(i) &&
             !(but_lost_replicas && is_replica_or_its_programs(p, i)))
             return true;
-    return sim_impaired_among(s, j->judged, CONDITION_SLOW) || message_is_late(j, s);
+    return sim_impaired_among(s, j->judged, CONDITION_SLOW) || message_is_late(j, s) || query_serving(s, j->judged);
+}
+
+bool replica_is_primary(const struct model_plan *p, struct sim *s, uint32_t replica)
+{
+    const struct expr_op role = {.code = EX_REPLICA, .arg = (uint16_t)replica, .imm = REPLICA_ROLE};
+    return query_datum(s, &role).v == p->role_name[1];
 }
 
 static uint32_t running_primaries(const struct model_plan *p, struct sim *s, const struct replica_set *set,
@@ -347,10 +349,9 @@ static uint32_t running_primaries(const struct model_plan *p, struct sim *s, con
     uint32_t primaries = 0;
     *up = 0;
     for (uint32_t i = set->first; i < (uint32_t)set->first + set->n; i++) {
-        const struct expr_op role = {.code = EX_REPLICA, .arg = (uint16_t)i, .imm = REPLICA_ROLE};
         bool runs = sim_process_up(s, process_of_replica(p, i));
         *up += runs;
-        primaries += runs && query_datum(s, &role).v == p->role_name[1];
+        primaries += runs && replica_is_primary(p, s, i);
     }
     return primaries;
 }
@@ -492,43 +493,32 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
 /* A wall clock that has jumped makes a lease in a table last that much longer. */
 ns time_to_recover(const struct result_judge *j, struct sim *s)
 {
-    ns off = -1;
+    ns off = 0;
     for (uint16_t thread = 0; thread < (uint16_t)j->c->sim.n_threads; thread++) {
         ns by = llabs(thread_clock(s, thread, CLOCK_WALL) - WALL_START - sim_now(s));
         off = sim_condition(s, thread) & CONDITION_STEPPED && by > off ? by : off;
     }
-    return j->scope.settle + (off < 0 ? 0 : off + j->longest_jump);
+    return j->scope.settle + (off == 0 ? 0 : off + j->longest_jump);
 }
 
-static bool result_has_changed(struct result_judge *j, const struct observer *o, const struct result *now)
-{
-    if (now != NULL)
-        result_read(&j->subjects, o->r->sim, &j->scratch[0]);
-    return now != NULL && j->scratch[0].hash != now->hash;
-}
-
-/* Plays on in two phases: the first lets the run recover, and the second notes who is still asking. `now` is the run's
- * present result, or NULL if changes of the result do not matter. */
-struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now)
+/* Plays on in two phases: the first lets the run recover, and the second notes who is still asking. */
+struct future probe_future(struct result_judge *j, struct observer *o, bool for_jobs)
 {
     struct sim *s = o->r->sim;
     o->served = 0;
-    const struct future unknown = {true, NONE16, NONE16, NONE16};
     struct future f = {false, NONE16, NONE16, NONE16};
     uint64_t asked = all_asked(j), served = locks_in_use(j, s, asked), end = o->events + 4 * (uint64_t)QUIET_EVENTS;
     for (uint32_t half = 0; half < 2; half++) {
         ns until = observer_later(o, half == 0 ? time_to_recover(j, s) : j->scope.settle);
         do {
-            if (o->events > end || (o->client != NONE16 && result_has_changed(j, o, now)))
-                return unknown;
             served |= o->served | locks_in_use(j, s, asked & ~served);
-            if (now == NULL && all_asks_are_met(j, served) && !some_primary_is_missing(j, s))
-                return unknown;
+            if (!for_jobs && all_asks_are_met(j, served) && !some_primary_is_missing(j, s))
+                return (struct future){false, NONE16, NONE16, NONE16};
             if (half == 1)
                 note_askers(j, o, served, &f);
-        } while (observer_step(o, until));
-        if (o->broken || result_has_changed(j, o, now))
-            return unknown;
+        } while (o->events <= end && observer_step(o, until));
+        if (o->broken || o->events > end)
+            return (struct future){true, NONE16, NONE16, NONE16};
     }
     f.what = may_be_stuck(j, s) ? f.what : NONE16;
     return f;

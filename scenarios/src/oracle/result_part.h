@@ -40,6 +40,7 @@
  *     taint.c          leaves out times, tokens and leases
  *     roles.c          control-flow analysis: changes, rounds and failure handlers
  *     observe.c        plays the oracle's own runs event by event
+ *     play_on.c        continues a run that ended too soon, or during an outage
  *     probe.c          finds data that never settles, and runs that are stuck
  *     deadlock.c       finds workers that wait for each other
  *     two_leaders.c    finds a split-brain that outlasts the faults
@@ -145,7 +146,7 @@ bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); 
 
 /* --- uncompared.c, skipped_work.c --- */
 
-uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s); /* bit i stands for j->worker[i] */
+uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s, bool job_waits); /* bit i: j->worker[i] */
 void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example);
 /* pair.a is the value in a right run, and pair.b what it would be if no worker had skipped anything. */
 void note_skipped_work(struct result_judge *j, struct result_pair pair);
@@ -201,18 +202,29 @@ void probe_calm(struct result_judge *j);
 
 /* What would come of a run if it went on without faults. */
 struct future {
-    bool changes;        /* the result would change, or the probe ended early; ignore the other fields */
+    bool is_unknown;     /* the probe met a limit; ignore the other fields */
     name_id job_asker;   /* a worker that would still ask for jobs; NONE16: none */
     name_id asker, what; /* `asker` would ask for the lock or primary `what` for ever; what NONE16: nobody */
 };
-struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now);
+/* Without `for_jobs`, it ends as soon as nobody is stuck on a lock or primary, and does not tell `job_asker`. */
+struct future probe_future(struct result_judge *j, struct observer *o, bool for_jobs);
 bool may_be_stuck(const struct result_judge *j, struct sim *s);
 bool some_primary_is_missing(const struct result_judge *j, struct sim *s);
+bool replica_is_primary(const struct model_plan *p, struct sim *s, uint32_t replica);
 /* Whether its server is down. */
 bool place_is_down(const struct result_judge *j, struct sim *s, struct result_place place);
 bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process);
 bool message_is_late(const struct result_judge *j, struct sim *s);
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);
+
+/* --- play_on.c --- */
+
+bool copy_run(struct result_judge *j, struct sim *s, struct observer *into); /* false: no memory */
+/* Copies the run, and plays the copy on. *changed_at is when its result last changed, or 0. False: it did not
+ * settle. */
+bool play_until_settled(struct result_judge *j, struct sim *s, struct observer *into, ns *changed_at);
+bool recover(struct result_judge *j, struct observer *o, enum remedy how); /* for a settled copy; returns the same */
+bool worker_claims_jobs(const struct model_plan *p, uint16_t process);
 
 /* --- serial.c --- */
 
@@ -269,6 +281,7 @@ bool all_references_break_rules(const struct references *all);
 
 /* The programs of replicas that change the result, and that a fault has stopped or cut off: a bit a process. */
 uint64_t lost_replica_programs(const struct result_judge *j, struct sim *s);
+bool lost_program_stopped_midway(const struct result_judge *j, struct sim *s);
 /* Whether a surviving program could repair a difference from `nearest`, by a step that it takes in no run of `all`. */
 bool survivor_could_repair(const struct result_judge *j, struct sim *s, const struct references *all,
                            const struct result *nearest);
@@ -313,10 +326,15 @@ struct result_judge {
     uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */
     ns longest_jump;                     /* the largest jump of a wall clock among the case's faults */
-    struct observer plain, later;        /* `plain` plays runs without faults; `later` continues a judged run */
-    struct result got, scratch[2], calm, at_start;
+    struct observer plain;               /* it plays runs without faults */
+    struct observer settled, later;      /* the judged run once its result is final; a probe that continues either */
+    struct excused *excused;             /* where the judged run notes its excuses */
+    bool has_unknown_line;               /* a trial for a false `at end` line met a limit, since the last verdict */
+    bool has_settled;                    /* the run that is being judged is `settled` */
+    bool ends_too_soon;                  /* its verdict has to wait until it is */
+    struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;
-    bool calm_is_stuck, has_leaders;
+    bool has_leaders;
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */
     bool calm_breaks_line;
     bool keeps_all_references; /* keep even runs that break a rule: work.c asks only what gets done */

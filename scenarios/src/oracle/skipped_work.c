@@ -16,23 +16,14 @@
 #include "model/tables/statement.h"
 #include "scenarios/src/oracle/result_part.h"
 
-/* A worker that claims jobs is also turned away when there is no job, so it does not count as skipping. A job that it
- * does skip stays open, and the comparison sees that. */
-static bool claims_jobs(const struct model_plan *p, uint16_t process)
-{
-    const uint32_t client = p->actor_of[p->sim->processes[process].first_thread].client;
-    for (uint32_t pc = p->clients[client].code; pc < program_end(p, client); pc++)
-        if (step_claims_job(p, &p->code[pc]))
-            return true;
-    return false;
-}
-
-uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s)
+/* A worker that claims jobs is also turned away when there is no job. If a job still waits, verdict.c tries
+ * whether it can be done. If none does, what is missing was skipped. */
+uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s, bool job_waits)
 {
     uint32_t workers = 0;
     for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++) {
         const struct worker_starts w = query_starts(s, j->worker[i]);
-        if (w.gave_up && w.flags & START_SKIPPED && !claims_jobs(&j->c->model, j->worker[i]))
+        if (w.gave_up && w.flags & START_SKIPPED && !(job_waits && worker_claims_jobs(&j->c->model, j->worker[i])))
             workers |= UINT32_C(1) << i;
     }
     return workers;

@@ -312,7 +312,6 @@ static void add_ending(struct endings *all, const struct other_ending *ending)
 void endings_join(struct endings *all, const struct endings *more)
 {
     all->more |= more->more;
-    all->excused |= more->excused;
     for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
         add_skipped(all, more->skipped[i], &more->skipped_example);
     for (uint32_t i = 0; i < more->n; i++)

@@ -171,6 +171,19 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
     return out->subject != NONE32 && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
 }
 
+bool result_step_writes(const struct result_judge *j, uint32_t pc, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    uint32_t cursor = 0, value, target;
+    if (!x->of_user[pc] || x->ignored[subject] || x->left_out[subject] == LEFT_AFTER_FAILURE ||
+        belongs_to_grant(x, subject))
+        return false;
+    while ((target = step_target(x, &x->p->code[pc], &cursor, &value)) != NONE32)
+        if (target == subject)
+            return step_can_write(x->p, pc, subject);
+    return false;
+}
+
 bool result_job_end(const struct result_judge *j, uint32_t pc, struct job_end *out)
 {
     const struct subjects *x = &j->subjects;

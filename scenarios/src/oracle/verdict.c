@@ -5,16 +5,14 @@
  *
  * The first line that fits the result decides:
  *
- *  1. It is the result of a whole reference run: right.
- *  2. It would change or become right if the run went on, or the server that has the difference is down: unfinished.
- *     So is one that only lacks the steps of a lost replica's program (lost_replicas.c).
+ *  1. It is the result of a whole reference run, and no job waits that is done without faults: right.
+ *  2. The run has not settled: it is played on, and judged then (play_on.c). If it never settles: not compared.
  *  3. A side effect or an increment has happened more often than in any reference run: wrong.
- *  4. The last service of its kind is down for good, or the nodes are peers (peers.c): nothing else is judged.
- *  5. Some place has a value that no reference run ends with, or no start has stopped and no job is open: wrong.
- *  6. A fault lasts, or a job is open: unfinished.
- *  7. Else it is half done, unless the run without faults ends so too.
+ *  4. Only work is missing, and a row of model/plan/excuse.h covers that: excused.
+ *  5. Some place has a value that no reference run ends with, or no start has stopped and no job waits: wrong.
+ *  6. Else it is half done.
  *
- * The requirements of the file may judge the ending of 5 or 7 instead (stated.c).
+ * The requirements of the file may judge the ending of 5 or 6 instead (stated.c).
  *
  * Whatever the data says, a run is stuck if the faults are over and a worker asks in vain for ever, or if
  * workers are deadlocked. Two leaders that both go on working long after the faults are wrong too (two_leaders.c).
@@ -30,8 +28,6 @@
  * failed write and goes on to its next change has not stopped, so that result is wrong. So is a side effect with
  * neither key nor job that a worker has after its lock has gone to another, who has it too.
  */
-#include <stdlib.h>
-
 #include "scenarios/src/oracle/result_part.h"
 
 /* The starts of the judged run, which the reference runs are to repeat. The flags say that some start `stopped` midway,
@@ -159,15 +155,42 @@ static bool differs_only_in(const struct result_judge *j, const struct result *r
     return components != 0;
 }
 
-/* Whether j->got matches a whole run among the first n references. */
+/* Returns the whole run among the first n references that j->got matches, or NULL. An exact match comes first. */
+static const struct result *whole_match(const struct result_judge *j, const struct references *all, uint32_t n)
+{
+    const bool may_differ = j->subjects.failure_value.n > 0 || ignores(j, INV_EFFECT_ONCE);
+    const struct result *match = NULL;
+    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + n; r++) {
+        if (!r->whole && n > all->n_whole)
+            continue;
+        if (r->result.hash == j->got.hash)
+            return &r->result;
+        if (match == NULL && may_differ && differences(j, &r->result) == 0)
+            match = &r->result;
+    }
+    return match;
+}
+
 static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
 {
-    bool may_differ = j->subjects.failure_value.n > 0 || ignores(j, INV_EFFECT_ONCE);
-    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + n; r++)
-        if ((r->whole || n <= all->n_whole) &&
-            (r->result.hash == j->got.hash || (may_differ && differences(j, &r->result) == 0)))
-            return true;
-    return false;
+    return whole_match(j, all, n) != NULL;
+}
+
+static bool excuse_place(const struct result_judge *j, enum excuse e, enum defect defect, struct result_place place)
+{
+    return excuse(j->excused, e, defect, for_subject(subject_of_place(&j->subjects, place)));
+}
+
+/* As is_whole_result(), for the judged run: each failure value that the match needs has to be excused. */
+static bool is_right(const struct result_judge *j, const struct references *all, uint32_t n)
+{
+    const struct result *match = all == NULL ? NULL : whole_match(j, all, n);
+    struct result_pair pair;
+    bool good = match != NULL;
+    for (uint32_t i = 0, k = 0; good && match->hash != j->got.hash && result_next_pair(&j->got, match, &i, &k, &pair);)
+        if (result_pair_differs(&pair) && is_failure_value(&j->subjects, pair.place, pair.a))
+            good = excuse_place(j, EXCUSE_MARKED_FAILED, DEFECT_MISSING, pair.place);
+    return good;
 }
 
 /* Whether some reference has the value pair.a at this place. */
@@ -181,22 +204,26 @@ static bool is_possible(const struct result_judge *j, const struct references *a
     return pair.place.kind == PLACE_JOB; /* another worker may still take the job */
 }
 
-/* Whether some number or count lies outside the range of its initial value and its values in the references. */
+/* Whether a number or count lies outside the range of its initial value and its values in the references. */
+static bool is_surplus(const struct result_judge *j, const struct references *all, struct result_pair pair)
+{
+    if (pair.a.tag != TAG_INT || pair.place.kind == PLACE_ROW || pair.place.kind >= PLACE_COUNT ||
+        is_possible(j, all, pair))
+        return false;
+    int64_t least = result_at_start(j, pair.place).v, most = least;
+    for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
+        int64_t value = result_value(&r->result, pair.place).v;
+        least = value < least ? value : least;
+        most = value > most ? value : most;
+    }
+    return pair.a.v < least || pair.a.v > most;
+}
+
 static bool something_happened_too_often(const struct result_judge *j, const struct references *all)
 {
-    for (const struct result_entry *e = j->got.entry; e < j->got.entry + j->got.n; e++) {
-        if (e->value.tag != TAG_INT || e->place.kind == PLACE_ROW || e->place.kind >= PLACE_COUNT ||
-            is_possible(j, all, (struct result_pair){.place = e->place, .a = e->value}))
-            continue;
-        int64_t least = result_at_start(j, e->place).v, most = least;
-        for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
-            int64_t value = result_value(&r->result, e->place).v;
-            least = value < least ? value : least;
-            most = value > most ? value : most;
-        }
-        if (e->value.v < least || e->value.v > most)
+    for (const struct result_entry *e = j->got.entry; e < j->got.entry + j->got.n; e++)
+        if (is_surplus(j, all, (struct result_pair){.place = e->place, .a = e->value}))
             return true;
-    }
     return false;
 }
 
@@ -256,40 +283,26 @@ static void find_mismatch(const struct result_judge *j, const struct references 
     }
 }
 
-/* Finds a job that is open in j->got, but not in `other`. */
-static bool find_open_job(const struct result_judge *j, const struct result *other, struct result_pair *out)
+/* Counts the jobs that are open in `got`, but not in the calm run. *first gets one of them, unless it is NULL. */
+static int64_t waiting_jobs(const struct result_judge *j, const struct result *got, struct result_pair *first)
 {
-    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, other, &i, &k, out);)
-        if (out->place.kind == PLACE_JOB && out->a.v > out->b.v)
-            return true;
-    return false;
-}
-
-/* --- the verdict ----------------------------------------------------------------------------------------------- */
-
-/* Makes j->later a copy of the run. False: no memory. */
-static bool copy_run(struct result_judge *j, struct sim *s)
-{
-    size_t size = sim_snapshot_size(s);
-    if (size > j->snapshot_size) {
-        free(j->snapshot);
-        j->snapshot = malloc(2 * size);
-        j->snapshot_size = j->snapshot == NULL ? 0 : 2 * size;
-        j->arena.failed |= j->snapshot == NULL;
+    struct result_pair pair;
+    int64_t n = 0;
+    for (uint32_t i = 0, k = 0; has_open_job(got) && result_next_pair(got, &j->calm, &i, &k, &pair);) {
+        if (pair.place.kind != PLACE_JOB || pair.a.v <= pair.b.v)
+            continue;
+        if (n == 0 && first != NULL)
+            *first = pair;
+        n += pair.a.v - pair.b.v;
     }
-    if (j->arena.failed || (j->later.r == NULL && !observer_begin(&j->later, j, false)))
-        return false;
-    sim_snapshot(s, j->snapshot, size);
-    sim_restore(j->later.r->sim, j->snapshot);
-    query_wake_polls(j->later.r->sim);
-    observer_moved(&j->later);
-    return true;
+    return n;
 }
 
-static struct future future_of(struct result_judge *j, struct sim *s, const struct result *now)
-{
-    return copy_run(j, s) ? probe_future(j, &j->later, now) : (struct future){true, NONE16, NONE16, NONE16};
-}
+static bool a_job_waits(const struct result_judge *j) { return waiting_jobs(j, &j->got, NULL) > 0; }
+
+/* --- missing work that somebody could still do -------------------------------------------------------------------- */
+
+enum outlook { WORK_GETS_DONE, WORK_STAYS_MISSING, WORK_UNKNOWN };
 
 /* Only services are down, and all other workers have ended. So the rest of the work waits for a restart. */
 static bool waits_for_restart(const struct result_judge *j, struct sim *s, const struct cast *cast)
@@ -303,44 +316,168 @@ static bool waits_for_restart(const struct result_judge *j, struct sim *s, const
     return cast->down_for_good;
 }
 
-static void find_skipped_work(struct result_judge *j, struct sim *s);
-
-/* Whether j->got is right for the starts of the continued run, j->later. A worker that still waits may fail later. That
- * changes no data, but makes its start optional. */
-static bool is_right_later(struct result_judge *j, bool fault_lasts)
+static enum result_kind unknown_future(struct result_judge *j, struct result_verdict *v)
 {
-    const struct cast cast = collect_starts(j, j->later.r->sim, fault_lasts, 0, ~j->subjects.hidden);
-    const struct references *all = cast.too_many ? NULL : references_of(j, &cast.starts, SERIAL_WHOLE);
-    const bool is_right = all != NULL && is_whole_result(j, all, all->n_whole);
-    if (is_right && !fault_lasts && j->subjects.hidden == 0)
-        find_skipped_work(j, j->later.r->sim);
-    return is_right;
+    j->scope.still_changes = v->still_changes = true;
+    return RESULT_NOT_COMPARED;
 }
 
-/* Classifies a result that no whole reference run has, by lines 2 and 5 to 7 at the top of this file. */
-static enum result_kind classify_unmatched(struct result_judge *j, struct sim *s, const struct cast *cast,
+/* Makes j->recovered the result of a copy in which the outage ends. As long as that closes jobs, the workers that claim
+ * them start again, because each may take only one. */
+static enum outlook try_recovery(struct result_judge *j, struct sim *s)
+{
+    int64_t waiting = waiting_jobs(j, &j->got, NULL);
+    if (!copy_run(j, s, &j->later))
+        return WORK_UNKNOWN;
+    for (enum remedy how = REMEDY_END_OUTAGE;; how = REMEDY_START_CLAIMERS) {
+        const int64_t before = waiting;
+        if (!recover(j, &j->later, how))
+            return WORK_UNKNOWN;
+        result_read(&j->subjects, j->later.r->sim, &j->recovered);
+        waiting = waiting_jobs(j, &j->recovered, NULL);
+        if (waiting == 0)
+            return WORK_GETS_DONE;
+        if (how == REMEDY_START_CLAIMERS && waiting >= before)
+            return WORK_STAYS_MISSING;
+    }
+}
+
+/* Whether some whole reference run has j->recovered. So a recovery that repeats a step excuses nothing. */
+static bool has_recovered(const struct result_judge *j, const struct references *all)
+{
+    struct result_pair pair;
+    for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
+        bool is_same = r->whole;
+        for (uint32_t i = 0, k = 0; is_same && result_next_pair(&j->recovered, &r->result, &i, &k, &pair);)
+            is_same = fits(j, &pair);
+        if (is_same)
+            return true;
+    }
+    return false;
+}
+
+/* `known` has references of the run's own starts, which mostly suffice, or is NULL. */
+static enum outlook try_to_finish(struct result_judge *j, struct sim *s, const struct references *known)
+{
+    const enum outlook outlook = try_recovery(j, s);
+    if (outlook != WORK_GETS_DONE || j->recovered.hash == j->calm.hash || (known != NULL && has_recovered(j, known)))
+        return outlook;
+    const struct cast cast = collect_starts(j, j->later.r->sim, false, 0, ~j->subjects.hidden);
+    for (enum serial_depth depth = SERIAL_WHOLE; depth <= SERIAL_ALL; depth++) {
+        const struct references *all = cast.too_many ? NULL : references_of(j, &cast.starts, depth);
+        if (all != NULL && has_recovered(j, all))
+            return WORK_GETS_DONE;
+        if (all == NULL || (depth == SERIAL_ALL && (all->incomplete[depth] || cast.partial)))
+            return WORK_UNKNOWN;
+    }
+    return WORK_STAYS_MISSING;
+}
+
+static uint64_t services_gone(const struct result_judge *j, struct sim *s)
+{
+    return query_services_gone(s, j->flow->is_service, j->judged);
+}
+
+static bool is_in_outage(const struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts)
+{
+    return fault_lasts || waits_for_restart(j, s, cast) || services_gone(j, s) != 0;
+}
+
+/* Returns `kind`, which the run has without an excuse, unless waiting excuses it. `slot` is the requirement at
+ * stake. */
+static enum result_kind unless_waiting(struct result_judge *j, enum result_kind kind, enum outlook outlook,
+                                       bool in_outage, uint32_t slot, struct result_verdict *v)
+{
+    if (outlook == WORK_UNKNOWN)
+        return unknown_future(j, v);
+    const enum defect defect = outlook == WORK_GETS_DONE ? DEFECT_WAITING : DEFECT_LASTING;
+    return excuse(j->excused, in_outage ? EXCUSE_OUTAGE : EXCUSE_JOB_WAITS, defect, slot) ? RESULT_EXCUSED : kind;
+}
+
+/* --- the verdict ----------------------------------------------------------------------------------------------- */
+
+/* Whether the run has to be played on before it can be judged. result_judge() does that, and asks again. */
+static bool must_settle_first(struct result_judge *j)
+{
+    j->ends_too_soon |= !j->has_settled;
+    return !j->has_settled;
+}
+
+static void blame_job(const struct result_judge *j, struct result_verdict *v)
+{
+    (void)waiting_jobs(j, &j->got, &v->differs);
+    v->about = subject_owner(&j->subjects, subject_of_place(&j->subjects, v->differs.place));
+}
+
+/* A reference run in which a failed worker never ran leaves that worker's job open too. So a result can match one,
+ * although nobody can finish the job. */
+static enum result_kind judge_waiting_jobs(struct result_judge *j, struct sim *s, const struct cast *cast,
                                            bool fault_lasts, struct result_verdict *v)
 {
-    struct result_pair job;
-    bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
-    bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
-    bool half_done = !fault_lasts && !open && j->got.hash != j->calm.hash &&
-                     !differs_only_in(j, &j->calm, j->subjects.hidden) && !waits_for_restart(j, s, cast);
-    if (sim_outstanding_among(s, j->judged) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) ||
-        !(wrong || waits || half_done))
-        return RESULT_UNFINISHED;
-    struct future future = future_of(j, s, &j->got);
-    if (future.changes)
-        return RESULT_UNFINISHED;
-    if (waits && future.job_asker != NONE16) {
-        v->differs = job;
-        v->about = subject_owner(&j->subjects, subject_of_place(&j->subjects, job.place));
-        v->asker = future.job_asker;
-        return RESULT_STUCK;
+    if (!a_job_waits(j) || ignores(j, INV_NO_LOST_JOB) || must_settle_first(j))
+        return RESULT_RIGHT;
+    const enum result_kind kind = unless_waiting(j, RESULT_HALF_DONE, try_to_finish(j, s, NULL),
+                                                 is_in_outage(j, s, cast, fault_lasts), for_rule(INV_NO_LOST_JOB), v);
+    if (kind == RESULT_HALF_DONE) {
+        v->nearest = &j->calm;
+        v->each_is_possible = true;
+        blame_job(j, v);
     }
-    if (is_right_later(j, fault_lasts))
-        return RESULT_UNFINISHED;
-    return wrong ? RESULT_WRONG : half_done ? RESULT_HALF_DONE : RESULT_UNFINISHED;
+    return kind == RESULT_EXCUSED ? RESULT_RIGHT : kind;
+}
+
+/* Whether each impossible value may be due to an outage: its server is down, or the last worker that would write it. */
+static bool outage_may_explain(const struct result_judge *j, struct sim *s, const struct references *all,
+                               const struct result_verdict *v)
+{
+    struct result_pair pair;
+    if (differs_only_in(j, v->nearest, services_gone(j, s)))
+        return true;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, v->nearest, &i, &k, &pair);)
+        if (!fits(j, &pair) && !is_possible(j, all, pair) && !place_is_down(j, s, pair.place))
+            return false;
+    return place_is_down(j, s, v->differs.place);
+}
+
+/* Whether some worker goes on asking for a waiting job, and never gets it. If so, v names both. */
+static bool asks_in_vain(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    v->asker = copy_run(j, s, &j->later) ? probe_future(j, &j->later, true).job_asker : NONE16;
+    if (v->asker != NONE16)
+        blame_job(j, v);
+    return v->asker != NONE16;
+}
+
+/* Classifies a settled result that no whole reference run has, by lines 4 to 6 at the top of this file. */
+static enum result_kind classify_unmatched(struct result_judge *j, struct sim *s, const struct cast *cast,
+                                           const struct references *all, bool fault_lasts, struct result_verdict *v)
+{
+    const bool waits = a_job_waits(j), in_outage = is_in_outage(j, s, cast, fault_lasts);
+    const bool is_wrong = !v->each_is_possible || (!cast->stopped && !waits);
+    const enum result_kind kind = is_wrong ? RESULT_WRONG : RESULT_HALF_DONE;
+    const uint32_t slot = is_wrong ? for_subject(subject_of_place(&j->subjects, v->differs.place))
+                                   : for_rule(INV_WHOLE_WORK);
+    /* Where a service is gone, as the one that gives jobs back, a worker may ask in vain until that restarts. */
+    const bool is_asked_for = waits && !fault_lasts, is_gone = services_gone(j, s) != 0;
+    if (is_asked_for && !is_gone && asks_in_vain(j, s, v))
+        return RESULT_STUCK;
+    enum result_kind judged = kind;
+    if ((in_outage || waits) && !something_happened_too_often(j, all) &&
+        (!is_wrong || outage_may_explain(j, s, all, v)))
+        judged = unless_waiting(j, kind, try_to_finish(j, s, all), in_outage, slot, v);
+    if (judged == RESULT_EXCUSED && waits)
+        (void)unless_waiting(j, kind, WORK_GETS_DONE, in_outage, for_rule(INV_NO_LOST_JOB), v);
+    return judged == kind && is_asked_for && is_gone && asks_in_vain(j, s, v) ? RESULT_STUCK : judged;
+}
+
+/* Excuses each place that differs from this result. */
+static bool excuse_differences(const struct result_judge *j, const struct result *reference, enum excuse e)
+{
+    struct result_pair pair;
+    bool good = true;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, reference, &i, &k, &pair);)
+        good &= fits(j, &pair) || excuse_place(j, e, DEFECT_MISSING, pair.place);
+    return good;
 }
 
 /* A fast path that tries only the last start of each worker. Earlier starts are always optional, so a match proves the
@@ -353,7 +490,7 @@ static bool is_result_of_single_starts(struct result_judge *j, const struct star
             (with_optional || !starts->start[i].optional))
             single.start[single.n++].worker = starts->start[i].worker;
     const struct references *all = references_of(j, &single, SERIAL_WHOLE);
-    return all != NULL && is_whole_result(j, all, all->n_whole);
+    return all != NULL && is_right(j, all, all->n_whole);
 }
 
 /* The reference runs in which the programs of lost replicas may stop early. NULL: no step is excused for that. */
@@ -372,29 +509,35 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
 {
     if (!cast->too_many &&
         (is_result_of_single_starts(j, &cast->starts, true) || is_result_of_single_starts(j, &cast->starts, false)))
-        return RESULT_RIGHT;
+        return judge_waiting_jobs(j, s, cast, fault_lasts, v);
     const struct references *all = cast->too_many ? NULL : references_of(j, &cast->starts, SERIAL_WHOLE);
-    if (all != NULL && is_whole_result(j, all, all->n_whole))
-        return RESULT_RIGHT;
+    if (all != NULL && is_right(j, all, all->n_whole))
+        return judge_waiting_jobs(j, s, cast, fault_lasts, v);
+    if (must_settle_first(j))
+        return RESULT_NOT_COMPARED;
     all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
-    if (all != NULL && is_whole_result(j, all, all->list.n))
-        return RESULT_RIGHT;
+    if (all != NULL && is_right(j, all, all->list.n))
+        return judge_waiting_jobs(j, s, cast, fault_lasts, v);
     v->lacks_reference = all != NULL && all_references_break_rules(all);
     j->scope.lacks_reference |= v->lacks_reference;
     if (all == NULL || all->incomplete[SERIAL_ALL] || v->lacks_reference)
         return RESULT_NOT_COMPARED;
     const struct references *after_loss = references_after_loss(j, s, all);
-    if (after_loss != NULL && is_whole_result(j, after_loss, after_loss->list.n))
-        return RESULT_UNFINISHED;
-    all = after_loss != NULL ? after_loss : all;
+    struct cast of_all = *cast;
+    of_all.stopped |= after_loss != NULL && lost_program_stopped_midway(j, s);
+    if (after_loss != NULL && is_whole_result(j, after_loss, after_loss->list.n) && of_all.stopped == cast->stopped &&
+        excuse_differences(j, nearest(j, all), EXCUSE_LOST_REPLICA))
+        return RESULT_EXCUSED;
+    const struct references *usual = all;
+    all = after_loss != NULL && of_all.stopped == cast->stopped ? after_loss : all;
     find_difference(j, all, v);
     find_mismatch(j, all, v);
-    bool too_often = something_happened_too_often(j, all);
-    if (!too_often &&
-        differs_only_in(j, v->nearest, j->of_peers | query_services_gone(s, j->flow->is_service, j->judged)))
-        return RESULT_UNFINISHED;
-    enum result_kind kind = classify_unmatched(j, s, cast, fault_lasts, v);
-    if (cast->partial && (kind != RESULT_UNFINISHED || too_often))
+    v->each_is_possible |= all == usual && after_loss != NULL && is_whole_result(j, after_loss, after_loss->list.n);
+    const bool too_often = something_happened_too_often(j, all);
+    if (!too_often && differs_only_in(j, v->nearest, j->of_peers) && excuse_differences(j, v->nearest, EXCUSE_PEERS))
+        return RESULT_EXCUSED;
+    enum result_kind kind = classify_unmatched(j, s, &of_all, all, fault_lasts, v);
+    if (cast->partial && kind != RESULT_EXCUSED)
         return RESULT_NOT_COMPARED;
     v->by_handler = cast->compensated && !too_often &&
                     (kind == RESULT_WRONG || (kind == RESULT_HALF_DONE && !cast->down_for_good));
@@ -496,20 +639,22 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
 
 /* Returns the excused rules: all excusable rules that broke, or none. A start whose write got no answer may have been
  * overwritten. So optional starts may be omitted only if token-order alone broke. */
-static rule_set excuse(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
+static rule_set excuse_rules(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
 {
     const rule_set broke = broken_rules(s);
     uint32_t optional = 0;
+    rule_set excused = 0;
     if ((broke & j->scope.excusable) == 0 || overwrote_left_out_data(j, s))
         return 0;
     for (uint32_t i = 0; i < starts->n && broke == RULE_BIT(INV_TOKEN_ORDER); i++)
         optional |= (uint32_t)starts->start[i].optional << i;
-    for (uint32_t left_out = 0; left_out <= optional; left_out++)
-        if ((left_out & ~optional) == 0 && is_only_result(j, s, starts, left_out, finished)) {
-            j->endings.excused |= broke & j->scope.excusable;
-            return broke & j->scope.excusable;
-        }
-    return 0;
+    for (uint32_t left_out = 0; left_out <= optional && excused == 0; left_out++)
+        if ((left_out & ~optional) == 0 && is_only_result(j, s, starts, left_out, finished))
+            excused = broke & j->scope.excusable;
+    for (rule_set left = excused; left != 0; left &= left - 1)
+        if (!excuse(j->excused, EXCUSE_ONLY_RESULT, DEFECT_UNHARMFUL, for_rule((enum invariant)lowest_bit(left))))
+            return 0;
+    return excused;
 }
 
 /* If there is no room for all starts, those of unrelated workers give way. If some are still left out, they might have
@@ -519,8 +664,7 @@ static void find_excuse(struct result_judge *j, struct sim *s, struct cast cast,
 {
     if (cast.partial)
         cast = collect_starts(j, s, fault_lasts, 0, components_to_excuse(j, s));
-    const rule_set rules = excuse(j, s, &cast.starts,
-                                  v->kind == RESULT_RIGHT && !fault_lasts && !has_open_job(&j->got));
+    const rule_set rules = excuse_rules(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts && !a_job_waits(j));
     if (cast.partial && rules != 0) {
         v->kind = RESULT_NOT_COMPARED;
         v->unproved = rules;
@@ -587,11 +731,14 @@ static bool find_late_effect(const struct result_judge *j, struct sim *s, uint64
     return n > 1;
 }
 
+/* Fills v if the run is stuck. If the probe cannot tell, a verdict without harm becomes "not compared". */
 static bool find_stuck(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
-    if (j->calm_is_stuck || !may_be_stuck(j, s) || sim_outstanding_among(s, j->judged))
+    if (!may_be_stuck(j, s) || sim_outstanding_among(s, j->judged) || !copy_run(j, s, &j->later))
         return false;
-    struct future future = future_of(j, s, NULL);
+    const struct future future = probe_future(j, &j->later, false);
+    if (future.is_unknown && v->kind <= RESULT_HALF_DONE)
+        v->kind = unknown_future(j, v);
     if (future.what == NONE16)
         return false;
     *v = (struct result_verdict){.about = future.what, .asker = future.asker, .got = &j->got};
@@ -604,7 +751,7 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
     if (!j->scope.compares || sim_faults_outstanding(s) ||
         (j->got.hash == j->calm.hash && !each_start_is_a_request(j->c)))
         return;
-    const uint32_t skipped = workers_that_skipped(j, s);
+    const uint32_t skipped = workers_that_skipped(j, s, a_job_waits(j));
     if (skipped == 0)
         return;
     const struct cast cast = collect_starts(j, s, false, skipped, UINT64_MAX);
@@ -630,11 +777,13 @@ static void find_kind(struct result_judge *j, struct sim *s, const struct cast *
     v->kind = j->scope.compares     ? compare(j, s, cast, fault_lasts, v)
               : j->scope.has_places ? RESULT_NOT_COMPARED
                                     : RESULT_RIGHT;
-    enum deadlock deadlock = deadlock_is_suspected(j, s) && copy_run(j, s) ? deadlock_probe(j, &j->later, v)
-                                                                           : DEADLOCK_NONE;
+    if (j->ends_too_soon)
+        return;
+    enum deadlock deadlock = deadlock_is_suspected(j, s) && copy_run(j, s, &j->later) ? deadlock_probe(j, &j->later, v)
+                                                                                      : DEADLOCK_NONE;
     if (deadlock == DEADLOCK_FOUND || find_stuck(j, s, v))
         v->kind = RESULT_STUCK;
-    else if (v->kind <= RESULT_HALF_DONE && two_lead_after_faults(j, s) && copy_run(j, s) &&
+    else if (v->kind <= RESULT_HALF_DONE && two_lead_after_faults(j, s) && copy_run(j, s, &j->later) &&
              two_leaders_probe(j, &j->later, v))
         v->kind = RESULT_TWO_LEADERS;
     else if (deadlock == DEADLOCK_UNDECIDED && v->kind <= RESULT_HALF_DONE)
@@ -649,7 +798,8 @@ static void judge_components_alone(struct result_judge *j, struct sim *s, struct
 {
     ASSERT(j->subjects.hidden == 0);
     const struct model_plan *p = &j->c->model;
-    for (uint64_t left = j->components; left != 0 && v->kind <= RESULT_HALF_DONE; left &= left - 1) {
+    for (uint64_t left = j->components; left != 0 && v->kind <= RESULT_HALF_DONE && !j->ends_too_soon;
+         left &= left - 1) {
         const uint64_t component = UINT64_C(1) << lowest_bit(left);
         struct result_verdict alone;
         j->subjects.hidden = ~component;
@@ -657,7 +807,7 @@ static void judge_components_alone(struct result_judge *j, struct sim *s, struct
         const bool fault_lasts = faults_last(j, s, false);
         const struct cast cast = collect_starts(j, s, fault_lasts, 0, component);
         find_kind(j, s, &cast, fault_lasts, &alone);
-        if (alone.kind > RESULT_HALF_DONE || (alone.kind == RESULT_HALF_DONE && v->kind == RESULT_UNFINISHED)) {
+        if (alone.kind > RESULT_HALF_DONE || (alone.kind == RESULT_HALF_DONE && v->kind == RESULT_EXCUSED)) {
             if (alone.nearest != NULL && v->nearest != NULL) /* reports show it beside the whole result */
                 alone.nearest = v->nearest;
             *v = alone;
@@ -668,13 +818,15 @@ static void judge_components_alone(struct result_judge *j, struct sim *s, struct
     result_read(&j->subjects, s, &j->got);
 }
 
-bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
+static void judge_ending(struct result_judge *j, struct sim *s, struct result_verdict *v)
 {
     bool fault_lasts = faults_last(j, s, false);
     const struct cast cast = collect_starts(j, s, fault_lasts, 0, UINT64_MAX);
     find_kind(j, s, &cast, fault_lasts, v);
     if (j->components != 0 && (v->kind != RESULT_RIGHT || fault_lasts || sim_faults_outstanding(s)))
         judge_components_alone(j, s, v);
+    if (j->ends_too_soon)
+        return;
     if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares)
         find_excuse(j, s, cast, fault_lasts, v);
     if (v->kind == RESULT_RIGHT && !fault_lasts)
@@ -685,6 +837,27 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->unproved = broken_rules(s) & j->scope.excusable;
     if (v->kind == RESULT_NOT_COMPARED && j->scope.workers > RESULT_WORKERS_MAX)
         v->may_be_wrong = exceeds_calm_result(j);
+}
+
+bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    j->excused = ((const struct model_plan *)sim_model_plan(s))->excused;
+    j->has_settled = j->ends_too_soon = false;
+    judge_ending(j, s, v);
+    bool is_known = !j->has_unknown_line;
+    ns changed_at;
+    if (j->ends_too_soon && play_until_settled(j, s, &j->settled, &changed_at)) {
+        j->has_settled = true;
+        j->ends_too_soon = false;
+        judge_ending(j, j->settled.r->sim, v);
+        v->settled_at = changed_at;
+    } else if (j->ends_too_soon) {
+        v->kind = RESULT_UNJUDGED;
+        is_known &= ignores(j, INV_RIGHT_RESULT);
+    }
+    if (!is_known && v->kind <= RESULT_HALF_DONE)
+        v->kind = unknown_future(j, v);
+    j->has_unknown_line = false;
     return !j->arena.failed;
 }
 
@@ -700,10 +873,12 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
         return false;
     result_read(&j->subjects, s, &j->got);
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
-    if (all == NULL || !is_whole_result(j, all, all->n_whole))
+    j->excused = ((const struct model_plan *)sim_model_plan(s))->excused;
+    if (all == NULL || a_job_waits(j) || !is_right(j, all, all->n_whole))
         return false;
     if (!fault_lasts)
         find_skipped_work(j, s);
-    *v = (struct result_verdict){.kind = RESULT_RIGHT, .excused = excuse(j, s, &cast.starts, true), .got = &j->got};
+    *v = (struct result_verdict){
+        .kind = RESULT_RIGHT, .excused = excuse_rules(j, s, &cast.starts, true), .got = &j->got};
     return v->excused == broke;
 }

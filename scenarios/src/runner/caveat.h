@@ -52,6 +52,12 @@ enum caveat_kind {
     CAVEAT_UNCOUNTED_HARM,
     CAVEAT_SKEW_COMBINATIONS,
     CAVEAT_SERVED,
+    CAVEAT_HELD_BACK,       /* see RAN_HELD */
+    CAVEAT_START_ORDER,     /* its name is a `start` line that does harm: see fuzz/schedules/order.h */
+    CAVEAT_OPEN_STARTS,     /* its name is a worker */
+    CAVEAT_NEVER_COMPLETED, /* its name is a queue, of which a job stays open even without faults */
+    CAVEAT_ALWAYS_REFUSED,  /* its name is a place, of which no write succeeds in any run */
+    CAVEAT_HISTORY, /* `linearizable` needs the whole history of a run, which the sweeps of `check` do not keep */
     CAVEAT_KINDS
 };
 

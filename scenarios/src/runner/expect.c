@@ -430,14 +430,16 @@ void jury_event(struct jury *j, const struct compiled *c, struct sim *s)
         return;
     for (uint32_t i = 0; i < j->n; i++) {
         const struct expectation *e = &c->expectations[i];
-        if (e->when != EXPECT_ALWAYS || rows_of(j)[i].state != ROW_WAITS ||
-            (line_is_tied(&c->model.tied_lines, e->line) && time_before(s, c->model.tied_end, sim_now(s))))
+        if (e->when != EXPECT_ALWAYS || rows_of(j)[i].state != ROW_WAITS)
             continue;
         if (visible_is_unchanged(e->reads, changes))
             continue;
         enum model_failure failure = FAIL_TYPE;
         enum truth answer = ask(c, s, e, &failure);
-        if (answer != TRUTH_YES && (e->reads.bits == 0 || !visible_may_hold(m_of(s), e->expr)))
+        if (answer == TRUTH_YES || (e->reads.bits != 0 && visible_may_hold(m_of(s), e->expr)))
+            continue;
+        if (!line_is_tied(&c->model.tied_lines, e->line) || !time_before(s, c->model.tied_end, sim_now(s)) ||
+            !excuse(m_of(s)->p->excused, EXCUSE_LONGER_RUN, DEFECT_AFTER_END, for_line(e->line)))
             miss_state(j, c, s, i, sim_now(s), answer == TRUTH_FAILED ? &failure : NULL);
     }
 }

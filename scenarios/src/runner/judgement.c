@@ -9,6 +9,7 @@
 #include "scenarios/src/runner/judgement.h"
 
 #include "model/clients/served.h"
+#include "model/program/components.h"
 #include "model/program/summary.h"
 #include "model/queries/workers_left.h"
 #include "scenarios/src/runner/run_end.h"
@@ -40,10 +41,18 @@ static bool is_only_skewed(const struct run *r, uint16_t thread)
            thread_clock(r->sim, thread, CLOCK_MONOTONIC) == thread_clock(r->sim, thread, CLOCK_BOOTTIME);
 }
 
-static bool has_stepped_clock(const struct run *r)
+/* Whether a wall clock has stepped in the component of the lock that the violation is about. */
+static bool has_stepped_clock(const struct run *r, const struct violation *v)
 {
+    const struct model_plan *p = &r->model;
+    const uint16_t lock = query_resource_of(r->sim, v);
+    uint64_t among = ALL_PROCESSES;
+    const uint16_t service = lock == NONE16 ? NONE16 : service_of_resource(&p->roster, lock);
+    if (service < p->n_services)
+        among = processes_in(p, component_of(p, p->sim->threads[p->services[service].thread].process));
     for (uint16_t thread = 0; thread < (uint16_t)r->c->sim.n_threads; thread++)
-        if (sim_condition(r->sim, thread) & CONDITION_STEPPED && !is_only_skewed(r, thread))
+        if (among & process_bit(r->c->sim.threads[thread].process) &&
+            sim_condition(r->sim, thread) & CONDITION_STEPPED && !is_only_skewed(r, thread))
             return true;
     return false;
 }
@@ -55,7 +64,8 @@ static uint32_t circumstances_of(const struct run *r, const struct violation *v,
         r->c, v->invariant, circumstances_of_lock(&r->model.roster, query_resource_of(r->sim, v)));
     if (has_result && r->result.excused >> v->invariant & 1)
         circumstances |= WITH_ONLY_RESULT;
-    if (row->excused_by & WITH_CLOCK_STEP && r->c->excuses_clock_steps && has_stepped_clock(r))
+    if (row->excused_by & WITH_CLOCK_STEP && r->c->excuses_clock_steps && has_stepped_clock(r, v) &&
+        excuse(r->model.excused, EXCUSE_CLOCK_STEP, DEFECT_LATE, for_rule((enum invariant)v->invariant)))
         circumstances |= WITH_CLOCK_STEP;
     return circumstances & (row->raised_by | row->excused_by);
 }

@@ -19,6 +19,7 @@
 #ifndef FENCEPOST_SCENARIOS_RESULT_H
 #define FENCEPOST_SCENARIOS_RESULT_H
 
+#include "model/plan/own_line.h"
 #include "model/plan/severity.h"
 #include "scenarios/src/language/scenario.h"
 
@@ -67,10 +68,10 @@ static inline bool result_pair_differs(const struct result_pair *p) { return p->
 
 enum result_kind {
     RESULT_UNJUDGED,     /* nobody asked, or the run came to no end of its own */
-    RESULT_NOT_COMPARED, /* there are too many starts or orders, or no run without faults settles and keeps the rules */
+    RESULT_NOT_COMPARED, /* there are too many starts or orders, no reference keeps the rules, or it never settles */
     RESULT_RIGHT,
     RESULT_OTHER_ENDING, /* no run without faults has it, but the requirements of the file judge it */
-    RESULT_UNFINISHED,   /* a fault lasts, a job is open, a service is down, or the result is still changing */
+    RESULT_EXCUSED,      /* work is missing, and a row of model/plan/excuse.h covers that */
     RESULT_HALF_DONE,
     RESULT_WRONG,
     RESULT_LATE_EFFECT, /* two workers had a side effect without a key under one lock, one of them after its lease */
@@ -90,6 +91,8 @@ struct result_verdict {
     rule_set unproved; /* the same for rules that may have done so, where there are too many starts to tell */
     bool may_be_wrong; /* there are too many workers to compare, and a number exceeds that of the run without faults */
     bool lacks_reference; /* it is not compared, because each reference run breaks a rule */
+    bool still_changes;   /* it is not compared, because the run was played on and did not settle */
+    ns settled_at; /* the run ended before its result was final, and this is the result at that time; 0: it did not */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
     name_id asker;              /* RESULT_STUCK: the worker that still asks */
@@ -122,6 +125,8 @@ uint64_t result_judge_events(const struct result_judge *j); /* of all runs that 
 const uint8_t *result_roles(const struct result_judge *j);
 /* s: a run of the case that has ended. It is not changed. False: no memory. */
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
+/* See comes_true_fn. If the trial cannot tell, this is true, and the run's verdict is "not compared". */
+bool result_line_comes_true(struct result_judge *j, struct sim *s, const struct own_line *l, enum remedy how);
 /* For a run whose data can no longer change: whether it will end as right, with all of its rules excused. */
 bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *out);
 
@@ -144,14 +149,14 @@ struct result_scope {
     uint32_t workers;
     bool compares; /* there is a place to compare, and there are few enough workers */
     bool has_places;
-    bool has_peers;       /* nodes without a lock or queue ping each other, or use tables at each other */
-    bool settles;         /* the run without faults does */
-    bool meets_outage;    /* in a reference run so far, a write found no primary. Such a run is no measure of others */
-    bool lacks_reference; /* as in some verdict so far */
-    bool judges_whole_work; /* some of the places are not those of peers */
-    bool loops_change;      /* a loop that keeps no run going can make a change */
-    rule_set excusable;     /* the rules that some run may be excused for */
-    ns settle;              /* after so long without a change, none is to come */
+    bool has_peers;    /* nodes without a lock or queue ping each other, or use tables at each other */
+    bool settles;      /* the run without faults does */
+    bool meets_outage; /* in a reference run so far, a write found no primary. Such a run is no measure of others */
+    bool lacks_reference, still_changes; /* as in some verdict so far */
+    bool judges_whole_work;              /* some of the places are not those of peers */
+    bool loops_change;                   /* a loop that keeps no run going can make a change */
+    rule_set excusable;                  /* the rules that some run may be excused for */
+    ns settle;                           /* after so long without a change, none is to come */
 };
 const struct result_scope *result_scope(const struct result_judge *j);
 const struct result *result_without_faults(const struct result_judge *j); /* with the file's own timing */
@@ -165,8 +170,7 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 #define SKIPPED_SUBJECTS_MAX 4
 struct endings {
     uint32_t n;
-    bool more;        /* there are more than ENDINGS_MAX */
-    rule_set excused; /* the rules that some run broke, and was excused for by its result */
+    bool more; /* there are more than ENDINGS_MAX */
     /* 1 + a subject whose change a worker has skipped in a right run (skipped_work.c), highest first; 0: no more */
     uint32_t skipped[SKIPPED_SUBJECTS_MAX];
     struct result_entry skipped_example; /* a place of the first such subject, and what it ended as */
@@ -238,6 +242,9 @@ struct uncompared {
 };
 /* For the step of the user's at this instruction. False: it changes nothing, or all of that is compared or ignored. */
 bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out);
+/* Whether this is a step of the user's that writes the subject, and the file does not ignore that. */
+bool result_step_writes(const struct result_judge *j, uint32_t pc, uint32_t subject);
+
 struct job_end {
     uint32_t subject; /* the column with the state */
     int64_t state;    /* one of its `done` values */

@@ -459,6 +459,8 @@ void run_begin(struct run *r, const struct run_options *options)
         idle_begin_sample(&r->idler, r->sample_steps);
     else
         idle_begin(&r->idler);
+    for (uint64_t left = r->model.late_starts; left != 0; left &= left - 1)
+        query_start_late(r->sim, (uint16_t)lowest_bit(left), r->c->sim.begins[lowest_bit(left)]);
     if (options != NULL && options->begun != NULL)
         options->begun(options->context, r->sim);
     if (r->model.n_own_lines > 0)

@@ -114,6 +114,8 @@ struct run {
     struct evidence evidence[OWN_RULES_MAX]; /* for each rule of the file that broke */
     struct result_verdict result;
     struct judgement judgement;
+    struct excused excused;      /* unless its case has a place for them */
+    struct result_judge *prober; /* owned: for trial copies, in a run without a `judge` */
     struct succession succession;
     struct run *compared;           /* owned: the same run with its result judged, if its judgement needed one */
     struct replayed_case *replayed; /* owned: what `c` is made of */
@@ -184,6 +186,7 @@ struct replay_rules {
         const struct reference_run *reference;
     };
     const struct tied_lines *tied_lines; /* as an earlier run has found them */
+    const struct leeway *leeway;         /* that of the search which has found this run, or NULL */
 };
 
 /* What the caller will read. A run keeps no more than that. Those for searches come last, from FOR_FINDINGS on. */

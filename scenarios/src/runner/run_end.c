@@ -42,6 +42,8 @@ ns end_after_old_leader(const struct compiled *c, ns faults_end)
     return next_whole(faults_end + timer, NS_PER_S);
 }
 
+ns end_after_last_change(const struct run *r) { return round_up(next_whole(r->result.settled_at, NS_PER_S)); }
+
 ns end_after_too_short(ns end) { return round_up(2 * end); }
 
 ns end_after_work(const struct compiled *c, struct until own, ns end, bool *no_memory)

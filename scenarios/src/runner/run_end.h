@@ -29,6 +29,7 @@ struct until end_beyond_window(ns horizon, ns value); /* where a fault with this
 /* Leaves `more` time to recover, and less in each further attempt. A keepalive rounds it to minutes. */
 ns end_after_recovery(ns from, ns more, uint32_t attempt, bool has_keepalive);
 ns end_after_old_leader(const struct compiled *c, ns faults_end); /* to see if it stays. 0: c's end will do */
+ns end_after_last_change(const struct run *r);                    /* for a run whose result was judged after its end */
 ns end_after_too_short(ns end);                                   /* the next one to try for a found file */
 /* `end`, or a later one if the work is not done by then and an `at end` line of c breaks even without faults. */
 ns end_after_work(const struct compiled *c, struct until own, ns end, bool *no_memory);

@@ -74,6 +74,7 @@ static void change_end(struct replayed_case *k, const struct replay_ending *x)
         c->sim.horizon = NS_MAX;
         c->sim.limits.steps = UINT64_MAX;
         c->model.ran = NULL;
+        c->model.excused = NULL;
         c->model.omission = NULL;
         c->model.differences = NULL;
     }
@@ -124,6 +125,7 @@ static void change_case(struct replayed_case *k, const struct replay *x)
     if (x->faults.kind == FAULTS_NONE) {
         remove_faults(&changed(k)->sim);
         changed(k)->model.ran = NULL;
+        changed(k)->model.excused = NULL;
         changed(k)->model.tied_rules = 0;
     }
     if (x->faults.begins != NULL)
@@ -139,6 +141,8 @@ static void change_case(struct replayed_case *k, const struct replay *x)
         changed(k)->signs |= x->rules.signs;
     if (x->rules.tied_lines != NULL)
         changed(k)->model.tied_lines = *x->rules.tied_lines;
+    if (x->rules.leeway != NULL)
+        plan_allow(&changed(k)->model, x->rules.leeway);
     if (x->reads.ran != NULL)
         changed(k)->model.ran = x->reads.ran;
 }
@@ -153,6 +157,18 @@ static void keep_evidence(void *run, const struct breach *b)
     e->n_found = expect_found(r->c, r->sim, b->line->expr, e->found, 0);
 }
 
+/* Nodes in C have no copies, so what is missing in their runs is taken to come. No search calls them safe. */
+static bool line_comes_true(void *run, const struct own_line *l, enum remedy how)
+{
+    struct run *r = run;
+    if (plan_is_opaque(&r->model))
+        return true;
+    if (r->judge == NULL && r->prober == NULL)
+        r->prober = result_judge_new(r->c);
+    struct result_judge *j = r->judge != NULL ? r->judge : r->prober;
+    return j != NULL && result_line_comes_true(j, r->sim, l, how);
+}
+
 /* Allocates a run with these SIM_x options, in which the `unjudged` rules are off. NULL: no memory. */
 static struct run *new_with(const struct compiled *c, const struct replay *x, unsigned options, rule_set unjudged)
 {
@@ -162,6 +178,8 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
     r->c = c;
     r->model = c->model;
     r->model.unjudged = unjudged;
+    if (r->model.excused == NULL)
+        r->model.excused = &r->excused;
     r->options = options |= x->reads.more;
     r->idling = x->reads.idling;
     r->lasts_until = c->lasts_until;
@@ -185,7 +203,7 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
         run_free(r);
         return NULL;
     }
-    own_rules_report_to(r->sim, keep_evidence, r);
+    own_rules_report_to(r->sim, keep_evidence, line_comes_true, r);
     return r;
 }
 
@@ -197,6 +215,7 @@ static void free_one(struct run *r)
         sim_free(r->sim);
     if (r->judge != r->c->judge)
         result_judge_free(r->judge);
+    result_judge_free(r->prober);
     idle_room_free(r->room);
     free(r->ran);
     free(r->jury);

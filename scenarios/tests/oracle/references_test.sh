@@ -50,7 +50,8 @@ check "a search for harm does not pass then" 4 exhaust race.fence --find harm --
 says "$unjudged"
 check "nor does a strict run" 4 run race.fence --strict
 says "$unjudged"
-check "check is undecided" 4 check race.fence -j 1
+check "check finds the start at which both send it" 1 check race.fence -j 1
+says 'start w2 at'
 says "$unjudged"
 { cat race.fence && echo 'ignore rule effect-once'; } >ignored.fence
 check "a rule that the file ignores takes no reference run away" 1 run ignored.fence --strict

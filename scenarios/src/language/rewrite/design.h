@@ -32,10 +32,6 @@ struct fault_lines {
 /* Returns the fault lines of this case, in the order of the file. */
 struct fault_lines design_fault_lines(const struct scenario *s, uint32_t case_index);
 
-/* design_roles.c. Gives each process of a case of this file a hash of all that the file says about it by its name. Two
- * nodes with the same hash can swap their names, and the file still means the same. */
-void design_roles(const struct scenario *s, const struct sim_plan *plan, uint64_t *hash);
-
 bool design_has_leaders(const struct scenario *s);
 bool design_has_replicas(const struct scenario *s);
 

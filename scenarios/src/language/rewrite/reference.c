@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/plan/excuse.h"
 #include "model/plan/severity.h"
 #include "scenarios/src/language/scenario.h"
 
@@ -166,6 +167,16 @@ static void page_severities(struct page *p)
     }
 }
 
+static void page_excuses(struct page *p)
+{
+    page_text(p, "| Excuse | It applies if | `check` adds to the requirement |\n|---|---|---|\n");
+    for (const struct excuse_row *e = excuse_table; e < excuse_table + EXCUSES; e++) {
+        const char *const parts[] = {"| `", e->name, "` | ", e->when, ". | ", e->words != NULL ? e->words : "", " |\n"};
+        for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+            page_text(p, parts[i]);
+    }
+}
+
 /* The group that a line such as "@locks" stands for; WORD_GROUPS for any other line. */
 static size_t group_of_line(const char *line, size_t n)
 {
@@ -186,6 +197,8 @@ static void page_all(struct page *p, const char *prose)
             page_group(p, group);
         else if (strncmp(prose, "@severities\n", n) == 0)
             page_severities(p);
+        else if (strncmp(prose, "@excuses\n", n) == 0)
+            page_excuses(p);
         else
             page_bytes(p, prose, n);
         prose += n;

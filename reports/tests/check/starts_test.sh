@@ -1,0 +1,61 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# starts_test.sh: `check` and `fuzz` start workers late, and blame the design only for harm among rivals.
+. sim/tests/outside.sh
+
+designs=$tree/reports/tests/check/verdicts
+with() {
+    file=$1
+    shift
+    { grep -v '^may' "$designs/$file.fence" && printf '%s\n' "$@"; } >design.fence
+}
+
+with work-outlasts-lease 'may duplicate' 'start w2 at 1s' 'ignore rule any-start-time'
+check "rivals get every start, whatever the other lines say" 1 check design.fence -j 1
+says 'NOT SAFE: a run with no fault at all'
+check "fuzz draws such starts" 1 fuzz design.fence -j 1 -n 5000 -o found.fence
+complains 'with no fault'
+check "and its finding replays" 0 run found.fence
+says 'violates no-lost-update'
+
+with different-programs 'may duplicate db -> deposit'
+check "the order of other workers is an assumption" 1 check design.fence -j 1 --strict=safe -v
+says 'With `start deposit at 1s`, the run violates no-lost-update'
+says 'each worker in turn had every start time, up to'
+check "JSON has the bound of the starts" 0 check design.fence -j 1 --json
+says_not '"start_bound_ns":null'
+check "fuzz mentions such harm" 0 fuzz design.fence -j 1 -n 100000
+says 'Some runs fail only because a worker starts late'
+check "and counts it with --strict" 1 fuzz design.fence -j 1 -n 100000 --strict
+complains 'deposit starts'
+echo 'ignore rule any-start-time' >>design.fence
+check "one line confirms the order" 0 check design.fence -j 1 --strict=safe
+
+check "a late producer is no harm for fuzz" 0 fuzz "$designs/late-producer.fence" -j 1 -n 5000 --strict
+says_not 'starts late'
+check "nor are the further rounds after a late start" 0 fuzz "$designs/count-of-rounds.fence" -j 1 -n 5000
+
+with work-outlasts-lease 'may duplicate' 'start w2 at 2490h'
+check "a start near the greatest time is no error" 1 check design.fence -j 1 --work 5%
+silent
+
+cat >poll.fence <<'END'
+fencepost 2
+scenario "The shortest harmful pause depends on when the rival polls"
+lock l redis-nx ttl 15s retry 10s
+store db n 0
+node w1 w2
+w1, w2:
+  acquire l
+  read db/n as n
+  work 1s
+  write db/n n + 1
+  release l
+may pause w1 w2
+END
+check "a length does not read as a safe limit" 1 check poll.fence -j 1
+says 'LOST from 19s'
+says 'With other start times, less may be enough.'
+check "because another start does need less" 1 run poll.fence --only 'start w2 at 5.5s; before w1 writes db/n: pause w1 for 15s'
+conclude

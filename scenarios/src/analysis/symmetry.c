@@ -1,0 +1,482 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * symmetry.c - see symmetry.h. We hash the case twice: as it is, and with the two names swapped wherever they occur.
+ *
+ * The compiler has turned each group into one step, term or line for each member. So the hash must not depend on an
+ * order that means nothing: it sums the processes, the lines of rules, the sends of one broadcast, and the operands of
+ * `and`, `or` and `+`. Every other order counts.
+ *
+ * A program can also tell nodes apart without naming one, by their order in the file. ranks_nodes() looks for that.
+ */
+#include "scenarios/src/analysis/symmetry.h"
+
+#include <string.h>
+
+#include "model/program/access.h"
+#include "model/program/broadcast.h"
+#include "model/program/graph.h"
+#include "model/twins.h"
+
+struct swap {
+    const struct compiled *c;
+    const struct model_plan *p;
+    const char *name[2];
+    bool is_swapped;
+    bool is_named; /* one of the two names has been hashed since this was last cleared */
+};
+
+static uint64_t hash_all(const uint64_t *words, size_t n)
+{
+    uint64_t h = 0;
+    for (size_t i = 0; i < n; i++)
+        h = hash_step(h, words[i]);
+    return hash_mix(h);
+}
+#define HASH(...) hash_all((const uint64_t[]){__VA_ARGS__}, sizeof((const uint64_t[]){__VA_ARGS__}) / sizeof(uint64_t))
+
+/* --- names -------------------------------------------------------------------------------------------------------- */
+
+/* A node's name can also be a part of another, as in the thread `a.side` and the key `db/a`. */
+static uint64_t of_name(struct swap *x, uint32_t name)
+{
+    uint64_t h = 0;
+    for (const char *at = name == NONE16 ? "" : x->p->sim->names->text[name]; *at != '\0'; at += *at != '\0') {
+        const size_t n = strcspn(at, "./");
+        uint64_t part = hash_bytes(at, n);
+        for (uint32_t i = 0; i < 2; i++) {
+            if (strncmp(at, x->name[i], n) != 0 || x->name[i][n] != '\0')
+                continue;
+            const char *as = x->name[x->is_swapped ? 1 - i : i];
+            part = hash_bytes(as, strlen(as));
+            x->is_named = true;
+        }
+        at += n;
+        h = hash_step(hash_step(h, part), (uint8_t)*at);
+    }
+    return h;
+}
+
+static uint64_t of_process(struct swap *x, int64_t process)
+{
+    return process < 0 || process == NONE16 ? 0 : of_name(x, x->p->sim->processes[process].name);
+}
+
+static uint64_t of_machine(struct swap *x, uint32_t machine) { return of_name(x, x->p->sim->machines[machine].name); }
+
+static uint64_t of_value(struct swap *x, uint64_t tag, int64_t v)
+{
+    return HASH(tag, tag == TAG_NAME || tag == TAG_TEXT ? of_name(x, (name_id)v) : (uint64_t)v);
+}
+
+static uint64_t of_cell(struct swap *x, uint32_t cell)
+{
+    const struct table_plan *t = &x->p->tables[table_of_cell(x->p, cell)];
+    const uint32_t at = cell - t->first_cell;
+    return HASH(of_name(x, x->p->rows[t->first_row + at / t->columns].name), at % t->columns);
+}
+
+static uint64_t of_processes(struct swap *x, struct ids ids)
+{
+    uint64_t sum = 0;
+    for (uint32_t i = ids.first; i < ids.first + ids.n; i++)
+        sum += hash_mix(of_process(x, x->p->sim->ids[i]));
+    return sum;
+}
+
+/* --- expressions -------------------------------------------------------------------------------------------------- */
+
+static uint64_t of_pattern(struct swap *x, const struct pattern *p)
+{
+    uint64_t h = HASH((uint64_t)p->at, of_name(x, p->actor), of_name(x, p->object), p->verb, p->on);
+    for (uint32_t i = 0; i < p->n_fields; i++)
+        h = HASH(h, p->which[i], of_value(x, p->tag[i], p->value[i]));
+    for (uint32_t i = 0; i < p->n_members; i++)
+        h += hash_mix(of_name(x, p->members[i]));
+    return h;
+}
+
+/* The members of `no leader among` are only asked whether they lead, so a digest can still swap them. */
+static uint64_t of_fact(struct swap *x, const struct fact *f)
+{
+    const bool was_named = x->is_named;
+    if (f->kind != FACT_NO_LEADER)
+        return HASH(f->kind, of_pattern(x, &f->pattern), f->times.least, f->times.most);
+    const uint64_t h = of_processes(x, f->among);
+    x->is_named = was_named;
+    return h;
+}
+
+static uint64_t of_range(const struct swap *x, uint32_t range)
+{
+    return HASH((uint64_t)x->p->sim->ranges[range].least, (uint64_t)x->p->sim->ranges[range].most);
+}
+
+/* One operation, without its operands. Distances and the numbers that the compiler counts out are left out. */
+static uint64_t of_op(struct swap *x, const struct expr_op *op)
+{
+    switch (op->code) {
+    case EX_CONST: return of_value(x, op->tag, op->imm);
+    case EX_VISIBLE: return HASH(x->p->visible[op->arg].variable, of_process(x, op->tag));
+    case EX_IS_UP: return of_process(x, op->tag);
+    case EX_HOLDS:
+    case EX_BELIEVES: return HASH(op->arg, of_process(x, op->imm));
+    case EX_JOB: return HASH(op->arg, (uint64_t)op->imm & 255, of_process(x, (op->imm >> 8) - 1));
+    case EX_REGISTER: return HASH(of_name(x, x->p->registers[op->arg].name), op->tag);
+    case EX_CELL: return HASH(of_cell(x, op->arg), op->tag);
+    case EX_FACT: return of_fact(x, &x->p->facts[op->arg]);
+    case EX_RANDOM: return of_range(x, op->arg);
+    case EX_ENTRY:
+    case EX_MONOTONIC: return op->tag;
+    case EX_COUNT:
+    case EX_WHERE: return op->imm != 0;
+    default: return HASH(op->arg, op->tag, (uint64_t)op->imm);
+    }
+}
+
+/* How many values the operation takes from the stack. Each puts one back. */
+static uint32_t operands_of(const struct expr_op *op)
+{
+    if (is_operand(op) || op->code == EX_SCAN || op->code == EX_SCAN_COLUMN)
+        return 0;
+    return is_unary(op) || op->code == EX_COUNT || op->code == EX_VALUE ? 1 : 2;
+}
+
+/* Whether a chain of this operator gives the same in any order. An EX_WHERE without a distance counts a group. */
+static bool is_associative(const struct expr_op *op)
+{
+    return op->code == EX_AND || op->code == EX_OR || op->code == EX_ADD || op->code == EX_MIN || op->code == EX_MAX ||
+           (op->code == EX_WHERE && op->imm == 0);
+}
+
+struct term {
+    uint64_t hash, operands; /* the second is the sum of the operands of a chain */
+    uint32_t chain;          /* the operator of that chain; EX_END: it is none */
+};
+
+static uint64_t of_expr(struct swap *x, uint32_t expr)
+{
+    struct term stack[EXPR_STACK + 1] = {{0}};
+    uint32_t n = 0;
+    for (; expr != NONE32 && x->p->exprs[expr].code != EX_END; expr++) {
+        const struct expr_op *op = &x->p->exprs[expr];
+        const uint32_t takes = operands_of(op);
+        ASSERT(takes <= n && n <= EXPR_STACK);
+        struct term t = {.chain = is_associative(op) ? op->code : EX_END};
+        n -= takes;
+        for (const struct term *part = &stack[n]; part < &stack[n + takes]; part++) {
+            if (t.chain != EX_END && part->chain == t.chain)
+                t.operands += part->operands;
+            else if (t.chain != EX_END || op->code == EX_EQ || op->code == EX_NE)
+                t.operands += part->hash;
+            else
+                t.operands = hash_step(t.operands, part->hash);
+        }
+        t.hash = HASH(op->code, of_op(x, op), t.operands);
+        stack[n++] = t;
+    }
+    uint64_t h = 0;
+    for (uint32_t i = 0; i < n; i++)
+        h = hash_step(h, stack[i].hash);
+    return h;
+}
+
+/* --- programs ----------------------------------------------------------------------------------------------------- */
+
+static uint64_t of_statement(struct swap *x, const struct statement_plan *s)
+{
+    uint64_t h = HASH(of_expr(x, s->where), of_expr(x, s->key), of_expr(x, s->value), s->by, s->next, s->down, s->waits,
+                      s->blocking, s->all, s->upsert, s->script);
+    for (uint32_t i = s->sets.first; i < s->sets.first + s->sets.n; i++)
+        h = HASH(h, x->p->sets[i].column, of_expr(x, x->p->sets[i].expr));
+    for (uint32_t i = s->captures.first; i < s->captures.first + s->captures.n; i++)
+        h = HASH(h, of_expr(x, x->p->captures[i]));
+    return h;
+}
+
+static uint64_t of_handlers(const struct model_plan *p, struct ids handlers, uint32_t program)
+{
+    uint64_t h = 0;
+    for (uint32_t i = handlers.first; i < handlers.first + handlers.n; i++)
+        h = HASH(h, p->handlers[i].error, p->handlers[i].code - program);
+    return h;
+}
+
+static uint64_t of_operand(struct swap *x, const struct instr *k)
+{
+    uint64_t h = 0;
+    if (k->op != OP_SEND)
+        return step_has_range(k) ? of_range(x, k->range - 1U) : k->any_operand;
+    for (uint32_t i = 0; i < x->p->sends[k->send].n; i++)
+        h = HASH(h, x->p->sends[k->send].field[i].number, of_expr(x, x->p->sends[k->send].field[i].expr));
+    return h;
+}
+
+/* `program` is the first instruction of the step's program. */
+static uint64_t of_step(struct swap *x, const struct instr *k, uint32_t program)
+{
+    const struct model_plan *p = x->p;
+    return HASH(k->op, k->any_mode, k->flags, k->replica, k->lock, k->for_lock, k->store, k->var, k->queue, k->job,
+                k->job_var, k->for_var, k->table, k->for_none, (uint64_t)k->duration, (uint64_t)k->within,
+                k->jump == NONE32 ? 0 : k->jump - program, of_handlers(p, k->handlers, program), of_operand(x, k),
+                of_process(x, k->process), of_name(x, k->text), of_expr(x, k->expr), of_expr(x, k->token_expr),
+                of_expr(x, k->name_expr), k->reg == NONE16 ? 0 : of_name(x, p->registers[k->reg].name),
+                k->row == NONE16 ? 0 : of_name(x, p->rows[k->row].name),
+                k->statement == NONE32 ? 0 : of_statement(x, &p->statements[k->statement]));
+}
+
+static uint64_t of_program(struct swap *x, uint32_t client)
+{
+    const struct client_plan *c = &x->p->clients[client];
+    const struct ids code = program_code(x->p, client);
+    uint64_t h = HASH(c->vars, c->keeper == NONE16, c->keeps_for == NONE16, of_handlers(x->p, c->handlers, c->code));
+    for (uint32_t pc = code.first, place = 0; pc < code.first + code.n; pc++) {
+        const struct instr *k = &x->p->code[pc];
+        const bool continues_broadcast = pc > code.first && k->op == OP_SEND && k[-1].op == OP_SEND &&
+                                         k[-1].line == k->line;
+        place = continues_broadcast ? place : pc - code.first;
+        h += HASH(place, of_step(x, k, code.first));
+    }
+    return h;
+}
+
+/* All of a process but its name. */
+static uint64_t of_node(struct swap *x, uint32_t process)
+{
+    const struct sim_plan *sim = x->p->sim;
+    const struct process_plan *of = &sim->processes[process];
+    uint64_t h = HASH((uint64_t)sim->machines[of->machine].wall_offset, (uint64_t)sim->machines[of->machine].ppb,
+                      x->p->identity[process]);
+    for (uint32_t i = of->first_thread; i < (uint32_t)of->first_thread + of->threads; i++)
+        h = HASH(h, x->p->actor_of[i].kind, sim->threads[i].starts, sim->threads[i].alone != sim->threads[i].name,
+                 x->p->actor_of[i].kind == ACTOR_CLIENT ? of_program(x, x->p->actor_of[i].client) : 0);
+    return h;
+}
+
+/* --- the case ----------------------------------------------------------------------------------------------------- */
+
+/* What programs and rules can see. It sets `is_named` if any of it names one of the two nodes. */
+static uint64_t of_behaviour(struct swap *x)
+{
+    const struct model_plan *p = x->p;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < p->sim->n_processes; i++) {
+        const bool was_named = x->is_named;
+        const uint64_t name = of_process(x, i);
+        x->is_named = was_named;
+        sum += HASH(name, of_node(x, i));
+    }
+    for (uint32_t i = 0; i < p->n_registers; i++)
+        sum += HASH(of_name(x, p->registers[i].name), of_value(x, p->registers[i].first_tag, p->registers[i].first));
+    for (uint32_t i = 0; i < p->n_rows; i++)
+        sum += HASH(of_name(x, p->rows[i].name), p->rows[i].listed);
+    for (uint32_t i = 0; i < p->n_cells; i++)
+        sum += HASH(of_cell(x, i), of_value(x, p->cells[i].tag, p->cells[i].v));
+    for (uint32_t i = 0; i < p->n_jobs; i++)
+        sum += HASH(i, of_name(x, p->jobs[i].name));
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        sum += HASH(i, of_expr(x, p->tables[i].alive));
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+        const struct own_line *l = &p->own_lines[i];
+        sum += HASH(l->when, l->rule, (uint64_t)l->within, l->is_hard, of_expr(x, l->expr),
+                    l->when == OWN_AFTER ? of_pattern(x, &l->after) : 0);
+    }
+    for (uint32_t i = 0; i < x->c->n_expectations; i++)
+        if (x->c->expectations[i].when == EXPECT_ALWAYS && x->c->expectations[i].what == EXPECT_EXPR)
+            sum += HASH(x->c->expectations[i].negated, of_expr(x, x->c->expectations[i].expr));
+    for (uint32_t i = 0; i < p->sim->n_triggers; i++) {
+        const struct trigger_plan *t = &p->sim->triggers[i];
+        sum += t->fault == NONE32 ? 0 : HASH(i, of_name(x, t->actor), of_name(x, t->object));
+    }
+    return sum;
+}
+
+/* A `may` line lists processes where a partition of the file has sides, and threads where its pause has none. */
+static uint64_t of_faults(struct swap *x, const struct fault_plan *all, uint32_t n, bool are_mays)
+{
+    const struct sim_plan *sim = x->p->sim;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct fault_plan *f = &all[i];
+        const bool has_sides = !are_mays && kind_has(f->kind, KIND_SIDES), has_threads = f->kind == FAULT_PAUSE;
+        uint64_t a = has_sides ? 0 : of_processes(x, f->a), b = has_threads ? 0 : of_processes(x, f->b);
+        for (uint32_t k = 0; has_sides && k < f->a.n; k++)
+            a += HASH(of_machine(x, k), sim->ids[f->a.first + k]);
+        for (uint32_t k = 0; has_threads && k < f->b.n; k++)
+            b += hash_mix(of_name(x, sim->threads[sim->ids[f->b.first + k]].name));
+        sum += HASH(f->kind, f->losing, f->holding, f->both_ways, f->order, (uint64_t)f->at, (uint64_t)f->duration,
+                    (uint64_t)f->amount, f->ordinal, f->what, f->overtaken, are_mays || f->at >= 0 ? 0 : i, a, b,
+                    are_mays || f->thread == NONE16 ? 0 : of_name(x, sim->threads[f->thread].name));
+    }
+    return sum;
+}
+
+/* The links, and all that may go wrong. */
+static uint64_t of_environment(struct swap *x)
+{
+    const struct compiled *c = x->c;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < c->sim.n_links; i++) {
+        const struct link_plan *l = &c->sim.links[i];
+        sum += HASH(of_machine(x, l->from), of_machine(x, l->to), l->datagram, (uint64_t)l->delay_min,
+                    (uint64_t)l->delay_max, l->range);
+    }
+    for (uint32_t i = 0; i < c->losses.n; i++)
+        for (uint64_t left = c->losses.group[i].machines; left != 0; left &= left - 1)
+            sum += lowest_bit(left) < c->sim.n_machines ? HASH(i, of_machine(x, lowest_bit(left))) : 0;
+    return HASH(sum, of_faults(x, c->sim.faults, c->sim.n_faults, false), of_faults(x, c->mays, c->n_mays, true),
+                of_faults(x, c->nots, c->n_nots, true));
+}
+
+/* --- programs that go by the order of the nodes ------------------------------------------------------------------- */
+
+/* Taint analysis: which places may hold the name of a node. Places that share a bit only make it more cautious. */
+struct taint {
+    const struct model_plan *p;
+    uint64_t locals[16], shared, fields;
+    uint32_t first_var;
+    bool stored, ranks; /* any store or table; two names are compared by their order */
+};
+
+static uint64_t *local_word(struct taint *t, uint32_t var) { return &t->locals[(t->first_var + var) / 64 % 16]; }
+static uint64_t local_bit(const struct taint *t, uint32_t var) { return UINT64_C(1) << (t->first_var + var) % 64; }
+
+static bool operand_may_be_name(struct taint *t, const struct expr_op *op)
+{
+    switch (op->code) {
+    case EX_ME: return true;
+    case EX_CONST: return op->tag == TAG_NAME || op->tag == TAG_TEXT;
+    case EX_VAR: return (*local_word(t, op->arg) & local_bit(t, op->arg)) != 0;
+    case EX_SHARED: return t->shared >> op->arg % 64 & 1;
+    case EX_VISIBLE: return t->shared >> t->p->visible[op->arg].variable % 64 & 1;
+    case EX_REGISTER:
+    case EX_CELL:
+    case EX_COLUMN:
+    case EX_CAPTURE:
+    case EX_SCAN_COLUMN: return t->stored;
+    default: return false;
+    }
+}
+
+static bool may_be_name(struct taint *t, uint32_t expr)
+{
+    bool stack[EXPR_STACK + 2] = {false};
+    uint32_t n = 0;
+    for (; expr != NONE32 && t->p->exprs[expr].code != EX_END; expr++) {
+        const struct expr_op *op = &t->p->exprs[expr];
+        const bool picks = op->code == EX_MIN || op->code == EX_MAX;
+        const uint32_t takes = operands_of(op);
+        ASSERT(takes <= n && n <= EXPR_STACK);
+        n -= takes;
+        if (picks || (op->code >= EX_LT && op->code <= EX_GE))
+            t->ranks |= stack[n] && stack[n + 1];
+        if (takes == 0)
+            stack[n] = operand_may_be_name(t, op);
+        else if (op->code == EX_CELL_AT)
+            stack[n] = t->stored;
+        else if (op->code == EX_VALUE && op->arg == 1) /* the index of an entry */
+            stack[n] = true;
+        else if (picks)
+            stack[n] |= stack[n + 1];
+        else if (op->code != EX_ENTRY && op->code != EX_VALUE)
+            stack[n] = false;
+        n++;
+    }
+    return stack[0];
+}
+
+static void follow_statement(struct taint *t, const struct statement_plan *s)
+{
+    for (uint32_t i = s->sets.first; i < s->sets.first + s->sets.n; i++)
+        t->stored |= may_be_name(t, t->p->sets[i].expr);
+    for (uint32_t i = s->captures.first; i < s->captures.first + s->captures.n; i++)
+        t->stored |= may_be_name(t, t->p->captures[i]);
+    t->stored |= may_be_name(t, s->key);
+    (void)may_be_name(t, s->where);
+    (void)may_be_name(t, s->value);
+}
+
+static void follow_step(struct taint *t, const struct instr *k)
+{
+    const struct model_plan *p = t->p;
+    const struct var_span sets = step_sets(p, k);
+    bool is_name = k->op == OP_NEXT_OTHER || (step_is(k, READS_DATA) && t->stored);
+    for (uint32_t i = 0; step_expr(p, k, i) != NONE32; i++)
+        (void)may_be_name(t, step_expr(p, k, i));
+    is_name |= may_be_name(t, k->expr);
+    t->stored |= is_name && step_is(k, WRITES_DATA);
+    if (k->statement != NONE32) {
+        follow_statement(t, &p->statements[k->statement]);
+        is_name |= t->stored;
+    }
+    for (uint32_t i = 0; k->op == OP_SEND && i < p->sends[k->send].n; i++)
+        t->fields |= (uint64_t)may_be_name(t, p->sends[k->send].field[i].expr)
+                     << p->sends[k->send].field[i].number % 64;
+    for (uint32_t i = 0; i < sets.n; i++) {
+        if (op_of(k)->var == VAR_MESSAGE)
+            is_name = i < MESSAGE_FIRST_FIELD || t->fields >> (i - MESSAGE_FIRST_FIELD) % 64 & 1;
+        if (is_name && sets.shared)
+            t->shared |= UINT64_C(1) << (sets.first + i) % 64;
+        else if (is_name)
+            *local_word(t, sets.first + i) |= local_bit(t, sets.first + i);
+    }
+    t->ranks |= k->op == OP_NEXT_OTHER && order_of_loop(p->code, p->exprs, (uint32_t)(k - p->code)) == LOOP_IN_TURN;
+}
+
+/* Only nodes that lead or send messages have an order. Nothing is known of code in C. */
+static bool ranks_nodes(const struct compiled *c)
+{
+    const struct model_plan *p = &c->model;
+    struct taint t, before;
+    memset(&t, 0, sizeof t);
+    t.p = p;
+    if (!p->has_node_steps || p->native != NULL)
+        return p->native != NULL;
+    for (uint32_t i = 0; i < p->n_cells; i++)
+        t.stored |= p->cells[i].tag == TAG_NAME || p->cells[i].tag == TAG_TEXT;
+    for (uint32_t i = 0; i < p->n_registers; i++)
+        t.stored |= p->registers[i].first_tag == TAG_NAME || p->registers[i].first_tag == TAG_TEXT;
+    do {
+        memcpy(&before, &t, sizeof t);
+        for (uint32_t client = 0; client < p->n_clients; client++) {
+            const struct ids code = program_code(p, client);
+            t.first_var = code.first; /* clients with one program share their variables' taint */
+            for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+                follow_step(&t, &p->code[pc]);
+        }
+    } while (memcmp(before.locals, t.locals, sizeof t.locals) != 0 || before.shared != t.shared ||
+             before.fields != t.fields || before.stored != t.stored);
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        (void)may_be_name(&t, p->own_lines[i].expr);
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        (void)may_be_name(&t, c->expectations[i].what == EXPECT_EXPR ? c->expectations[i].expr : NONE32);
+    return t.ranks;
+}
+
+/* A worker that hosts nothing but its program. */
+static bool is_plain(const struct model_plan *p, uint16_t process)
+{
+    const struct process_plan *of = &p->sim->processes[process];
+    for (uint32_t i = 0; i < p->sim->n_processes; i++)
+        if (i != process && p->sim->processes[i].machine == of->machine)
+            return false;
+    for (uint32_t i = 0; i < of->threads; i++)
+        if (p->actor_of[of->first_thread + i].kind != ACTOR_CLIENT)
+            return false;
+    return true;
+}
+
+enum symmetry symmetry_of(const struct compiled *c, uint16_t a, uint16_t b)
+{
+    const char *const *names = c->sim.names->text;
+    struct swap plain = {
+        c, &c->model, {names[c->sim.processes[a].name], names[c->sim.processes[b].name]}, false, false};
+    struct swap swapped = plain;
+    swapped.is_swapped = true;
+    if (!is_plain(&c->model, a) || !is_plain(&c->model, b) || of_node(&plain, a) != of_node(&swapped, b) ||
+        of_behaviour(&plain) != of_behaviour(&swapped))
+        return NODES_DIFFER;
+    const bool is_named = plain.is_named;
+    if (of_environment(&plain) != of_environment(&swapped) || ranks_nodes(c))
+        return NODES_DIFFER;
+    return is_named || !twins_can_be_swapped(&c->model, a, b) ? NODES_ALIKE : NODES_ARE_TWINS;
+}
