@@ -1,5 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
+# shellcheck disable=SC2016 # backquotes are text here
 #
 # starts_test.sh: `check` and `fuzz` start workers late, and blame the design only for harm among rivals.
 . sim/tests/outside.sh

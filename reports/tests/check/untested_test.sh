@@ -1,5 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
+# shellcheck disable=SC2016 # backquotes are text here
 #
 # untested_test.sh: an answer says what rests on an excuse, on a default, or on work that is never done.
 . sim/tests/outside.sh
