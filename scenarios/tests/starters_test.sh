@@ -28,29 +28,25 @@ for file in "$tree"/scenarios/start/*.fence; do
             run --json --strict --case cured waits.fence
     fi
     check "several faults do no harm to the cure of $kind" 0 fuzz --find harm -n $schedules -j 1 --case "$(last_case "$file")" "$file"
+    samples || check "a plain search finds nothing in $kind" 0 fuzz -j 1 "$file"
     turn=$((turn + 1))
     if samples && [ $((turn % 3)) -ne 0 ]; then continue; fi
-    if [ "$kind" = raft ]; then
-        # Its heartbeats give a cut link more runs than the default work can try.
-        check "check finds no harm in the cure of raft, and claims no proof" 4 check --work 20% --case raft "$file"
-        says 'UNDECIDED: no harm was found'
-        continue
-    fi
-    samples || proven "$file" # check makes nearly the same search
+    if [ "$kind" = raft ] && samples; then continue; fi # it takes half a minute
+    samples || [ "$kind" = raft ] || proven "$file" # check makes nearly the same search
     check "check calls the cure of $kind safe" 0 check -j 1 --case "$(last_case "$file")" "$file"
     if head -n 1 out | grep -q '^SAFE:'; then good; else bad "the answer is no plain SAFE"; fi
 done
 
 # It needs three faults or more, so about one search in four finds it.
+grep -v ' margin ' redis-lock.fence >trusting.fence
 for seed in 1 2 3 4 5 6 7 8 9 10 11 12; do
-    "$fencepost" fuzz -n 2000 -j 1 --seed $seed redis-lock.fence >out 2>err || break
+    "$fencepost" fuzz -n 2000 -j 1 --seed $seed trusting.fence >out 2>err || break
 done
-check "without a margin for drift, the leases of the cured Redis lock can overlap" 1 \
-    fuzz -n 2000 -j 1 --seed "$seed" redis-lock.fence
+check "without its margin for drift, the leases of the cured Redis lock can overlap" 1 \
+    fuzz -n 2000 -j 1 --seed "$seed" trusting.fence
 complains 'violates single-grant'
 complains 'no harm was seen'
-grep -v '^may drift' redis-lock.fence >exact.fence
-check "without drift they do not" 0 fuzz -n "$schedules" -j 1 exact.fence
+check "with the margin they do not" 0 fuzz -n 2000 -j 1 --seed "$seed" redis-lock.fence
 
 sed '/^ *\[fenced\] fence /d; /^at 1s: pause/d; /^case /{/fenced/!d;}; /at end: /d' balance.fence >half.fence
 check "the same search breaks half a cure" 1 exhaust --faults 1 --steps 20 half.fence
