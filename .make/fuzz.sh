@@ -204,7 +204,10 @@ shrink() {
 }
 
 # tells NAME PATTERN: wherever the lines of that answer wrap.
-tells() { tr '\n' ' ' <"$work/$1.txt" | grep -Eq "(SPLIT-BRAIN|The overlap)$2"; }
+tells() { tr '\n' ' ' <"$work/$1.txt" | grep -Eq "(SPLIT-BRAIN|Overlap in)$2"; }
+
+# The program's advice, in the words of make.
+in_words_of_make() { with_program_path | sed -e '/`--find [a-z-]* --find/s/ --find /,/g' -e 's/`--find \([a-z,-]*\)`/`FIND=\1`/g'; }
 
 name_other_cases() {
     others=$("$BUILD/fencepost" run --json "$SCENARIO" 2>/dev/null | grep -o '{"case":"[^"]*' | sed 's/.*"//' |
@@ -253,7 +256,7 @@ elif [ -n "$failing_seed" ]; then
     mkdir -p "$work"
     fencepost fuzz "$SCENARIO" -o "$work/finding.fence" >"$work/finding.txt" 2>&1
     status=$?
-    with_program_path <"$work/finding.txt"
+    in_words_of_make <"$work/finding.txt"
     exit $status
 elif ! search; then
     [ "$TARGET" = language ] && subject=" to Fencepost's parser" || subject=
@@ -276,5 +279,5 @@ if tells finding '.* both led .*no data was harmed'; then
     fi
 fi
 [ -z "${V:-}" ] || { cat "$work/$shown.fence" && echo; }
-with_program_path <"$work/$shown.txt"
+in_words_of_make <"$work/$shown.txt"
 exit 1

@@ -12,7 +12,9 @@ struct failure failure_named(const struct compiled *c, struct culprit what)
 {
     if (what.invariant >= RULES && what.invariant < EXCUSED)
         return (struct failure){.rule = RULE_ALWAYS, .line = c->expectations[what.invariant - RULES].line};
-    return (struct failure){.rule = what.invariant, .node = what.node == NONE16 ? NULL : c->sim.names->text[what.node]};
+    /* A lost job names the worker that asked for it last, and so depends on when the run ends. */
+    const bool has_node = what.node != NONE16 && what.invariant != INV_NO_LOST_JOB;
+    return (struct failure){.rule = what.invariant, .node = has_node ? c->sim.names->text[what.node] : NULL};
 }
 
 struct failure failure_of(const struct run *r, struct culprit what)

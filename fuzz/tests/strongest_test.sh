@@ -76,8 +76,10 @@ check "a harmless overlap does not hide harm" 1 fuzz correct.fence --find split-
 says '"severity":"harm"'
 echo 'before a writes db/x: pause a for 20s' >>correct.fence
 check "an overlap says so, and that it is harmless" 1 fuzz correct.fence --find split-brain -n 200 --with store-token
-complains 'No split-brain found in case c, only an overlap, and no harm was seen'
+complains 'Overlap in case c'
+complains 'and no harm was seen'
 complains '200 further schedules violated no strong rule (single-grant)'
 check "or that it is not" 1 fuzz correct.fence --find split-brain -n 200 --without store-token
-complains 'No split-brain found in case c, only an overlap, but it does harm'
+complains 'Overlap in case c'
+complains 'do harm'
 conclude

@@ -103,7 +103,8 @@ static struct text verdict_text(const struct looked *k)
         SAY(&t, "[?:|,] {}", i == 0, culprit_name(k->cs.search->sp, c));
         finding_add_whom(&t, k->cs.search->sp, c);
     }
-    return PHRASE("{}[, {}].", t, finding_harm_words(k->severity));
+    const bool is_harmless = k->severity != SEVERITY_NONE && k->severity < SEVERITY_NOT_COMPARED;
+    return PHRASE("{}[, {}].", t, is_harmless ? "with no harm in those runs" : finding_harm_words(k->severity));
 }
 
 static struct text next_step(const struct looked *k)

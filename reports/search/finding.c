@@ -131,7 +131,7 @@ const char *finding_harm_words(enum severity severity)
         return NULL;
     if (severity == SEVERITY_NOT_COMPARED)
         return "but whether that does harm is undecided";
-    return severity == SEVERITY_HALF_DONE ? "and work is left half done" : "and no harm was seen";
+    return severity == SEVERITY_HALF_DONE ? "and work is left half done" : "which does no harm in this run";
 }
 
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z)
@@ -227,16 +227,19 @@ static bool is_harmless(const struct finding_told *f)
     return !is_reached(f->z->culprit) && f->severity < SEVERITY_HARM;
 }
 
-static void add_overlap(struct text *t, const struct finding_told *f, const char *harm)
+/* Why the status is 1 although there is no split-brain, and how to get 0. */
+static void add_overlap_notes(struct text *t, const struct finding_told *f)
 {
     const rule_set strong = STRONG_RULES & ~goal_unbreakable(&(struct goal){.rules = STRONG_RULES}, &f->target->sp->c);
     struct text names = {0};
     for (rule_set left = strong; left != 0; left &= left - 1)
         SAY(&names, "[?, ]{}", names.n > 0, invariant_table[lowest_bit(left)].name);
-    SAY(t, VERDICT "No split-brain found in case {:shown}, only an overlap, [{}|but it does harm].", f->target->name,
-        harm);
-    SAY(t, "[? {:grouped} further schedule[?s] violated no strong rule[ ({})].]\n[The overlap: {}.\n]",
-        f->tried_strong > 0, f->tried_strong, f->tried_strong > 1, names, f->split_brain);
+    SAY(t, "[?{:grouped} further schedule[?s] violated no strong rule[ ({})].\n]", f->tried_strong > 0, f->tried_strong,
+        f->tried_strong > 1, names);
+    SAY(t, "This fails because `--find split-brain` also counts an overlap, which every lease allows; `{}` does not.\n",
+        rule_named(&f->target->sp->c.model, FIND_TWO_LEADERS) == NONE32
+            ? "--find " FIND_TWO_LEADERS
+            : "--find single-grant --find one-leader-per-term --find single-primary");
 }
 
 /* A finding of libFuzzer or of a shard has had no further search for a strong rule. */
@@ -246,31 +249,37 @@ static bool found_no_split_brain(const struct finding_told *f)
            (f->is_overlap && asks_for_split_brain(f->o->look.find) && culprit_bit(f->z->culprit) & OVERLAP_RULES);
 }
 
+/* NULL: the run does harm. */
+static const char *harm_words(const struct finding_told *f)
+{
+    if (f->one_fault_harms && is_harmless(f))
+        return "which does no harm in this run, although a single fault can";
+    if (f->has_harm_beside)
+        return "which does no harm in this run, although other runs do harm";
+    if (f->looked_on > 0 && is_harmless(f) && f->severity < SEVERITY_NOT_COMPARED && f->severity != SEVERITY_NONE)
+        return "and no harm was seen";
+    return is_harmless(f) ? finding_harm_words(f->severity) : NULL;
+}
+
 static void add_verdict(struct text *t, const struct finding_told *f)
 {
     const struct shrunk *z = f->z;
     const struct space *sp = f->target->sp;
-    const char *harm = f->one_fault_harms && is_harmless(f)
-                           ? "which does no harm in this run, although a single fault can"
-                       : f->has_harm_beside ? "which does no harm in this run, although other runs do harm"
-                       : is_harmless(f)     ? finding_harm_words(f->severity)
-                                            : NULL;
     const bool is_split = f->split_brain != NULL && !f->is_only_stall;
     SAY(t, "{}", bug_search_words(f->target, &f->bugs));
-    if (found_no_split_brain(f)) {
-        add_overlap(t, f, harm);
-    } else if (is_split) { /* of two leaders in one term, the events say the rest */
+    if (is_split) { /* of two leaders in one term, the events say the rest */
         const bool is_harm_named_next = !is_harmless(f) && !(culprit_bit(z->culprit) & SPLIT_BRAIN_RULES);
         const char *end = z->culprit.invariant == INV_ONE_LEADER_PER_TERM ? "," : is_harm_named_next ? ";" : "";
-        SAY(t, VERDICT "[?Overlap|SPLIT-BRAIN] in case {:shown}: ", f->is_overlap, f->target->name);
+        SAY(t, VERDICT "[?Overlap|SPLIT-BRAIN] in case {:shown}: ", f->is_overlap || found_no_split_brain(f),
+            f->target->name);
         text_bytes(t, f->split_brain, strcspn(f->split_brain, end));
         text_add(t, ".\n");
     }
-    SAY(t, VERDICT "[?It|Case {:shown}] {}, with ", found_no_split_brain(f) || is_split, f->target->name,
+    SAY(t, VERDICT "[?It|Case {:shown}] {}, with ", is_split, f->target->name,
         finding_predicate(f->target, z->culprit));
-    SAY(t, "[?clock skew alone|[?{#fault|faults}|no fault][? besides those in the file]][?|[, {}]]:\n",
+    SAY(t, "[?clock skew alone|[?{#fault|faults}|no fault][? besides those in the file]][, {}]:\n",
         z->faults == 0 && sp->own == 0 && schedule_has_skew(sp, &z->schedule), z->faults > 0, z->faults, sp->own > 0,
-        found_no_split_brain(f), harm);
+        harm_words(f));
 }
 
 static void add_size(struct text *t, const struct finding_told *f)
@@ -352,10 +361,7 @@ static void add_notes(struct text *t, const struct finding_told *f)
         SAY(t, "[?No harm was found in {:grouped} further schedules. ]To search only for harm, use `--find harm`.\n",
             f->looked_on > 0 && !f->has_harm_beside, f->looked_on);
     if (found_no_split_brain(f))
-        SAY(t, "Every lease allows an overlap. To fail only for a split-brain, use `{}`.\n",
-            rule_named(&f->target->sp->c.model, FIND_TWO_LEADERS) == NONE32
-                ? "--find " FIND_TWO_LEADERS
-                : "--find single-grant --find one-leader-per-term --find single-primary");
+        add_overlap_notes(t, f);
 }
 
 /* A whole file would push the answer off the screen. */

@@ -64,7 +64,7 @@ void finding_add_whom(struct text *t, const struct space *sp, struct culprit c);
 /* "minimal: no schedule with fewer faults ..." or why that is not said. */
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z);
 struct text finding_predicate(const struct target *target, struct culprit c); /* "violates no-stale-write" */
-const char *finding_harm_words(enum severity severity); /* "but no harm was seen"; NULL for harm */
+const char *finding_harm_words(enum severity severity);                       /* about one run; NULL for harm */
 #define OTHER_CASES "Not tried: the remaining cases ({}).\n"
 /* What to do with its file. path NULL: it was not saved. */
 void finding_add_next(struct text *t, const struct finding_told *f, const char *path);

@@ -303,8 +303,10 @@ static int look_for_bugs(const struct finding_told *f, struct finding_made *out)
 int finding_make(const struct finding_told *f, struct finding_made *out)
 {
     int status = make_file(f, out);
-    if (status == STATUS_GOOD && (f->looks_on || is_only_overlap(f)) && out->of.severity != SEVERITY_HARM &&
-        !looking_stopped())
+    /* In JSON, `severity` is that of what --find has asked for. */
+    const bool looks_for_harm = f->looks_on || is_only_overlap(f) ||
+                                (f->lists_others && f->o->format != FORMAT_JSON && !is_reached(f->z->culprit));
+    if (status == STATUS_GOOD && looks_for_harm && out->of.severity != SEVERITY_HARM && !looking_stopped())
         status = look_for_harm(f, out);
     return status == STATUS_GOOD && f->seeks_bugs ? look_for_bugs(f, out) : status;
 }

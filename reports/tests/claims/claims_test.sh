@@ -140,7 +140,7 @@ check "so does the page" 0 report and-then-comes-first.fence -o pages
 grep -o '<li class="broken">[a-z -]*' pages/and-then-comes-first.html >rules
 begins_with rules '<li class="broken">one-leader-per-term'
 check "an overlap is no split-brain" 1 fuzz correct-design-fails-split-brain.fence --find split-brain -j 1
-begins_with err 'No split-brain found'
+begins_with err 'Overlap in case'
 complains 'use `--find two-leaders`'
 check "a correct lease has no two leaders" 0 fuzz correct-design-fails-split-brain.fence --find two-leaders -n 3000 -j 1 --strict
 check "an even split has" 1 fuzz and-then-comes-first.fence --case half --find two-leaders -j 1
