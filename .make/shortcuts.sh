@@ -29,6 +29,8 @@ step "a run ends early though a keepalive runs" is_noticed fuzz/exhaust/sweep_ea
     's/c->why == END_KEEPALIVE/false/' 'an early end'
 step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c \
     's/other->text == f->text/true/' 'a link that holds'
+step "another order leaves out a sweep that met a tie" is_noticed fuzz/exhaust/ties.c \
+    's/    t->met++;/;/' 'another order of the nodes needs'
 step "a run is spent though a line reads a node" is_noticed model/queries/quiescence.c \
     's/return !p->reads_nodes/return true/' 'a run is not spent while'
 step "an outcome leaves out what lines see of nodes" is_noticed model/queries/query.c \

@@ -5,6 +5,8 @@
  */
 #include "fuzz/check/answer.h"
 
+#include "fuzz/check/cell_search.h"
+
 #include <stdlib.h>
 
 #define LONG_FAULT (120 * NS_PER_S)
@@ -80,6 +82,20 @@ rule_set answer_bugs_left(const struct answer *a)
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         broken |= r->state == REQUIREMENT_BROKEN ? r->wanted : 0;
     return broken & a->bugs;
+}
+
+bool answer_has_same_bug(const struct design *d, uint32_t rule)
+{
+    const struct answer *a = d->answer;
+    uint32_t rows = 0;
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
+        rows |= r->state == REQUIREMENT_BROKEN && r->wanted == RULE_BIT(rule) ? 1U << r->row : 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        const bool breaks = rows >> row & 1 || d->cell[row].rule_bit == RULE_BIT(rule);
+        if (breaks && (row == ROW_NONE || row_kinds(row) & a->bug_kinds))
+            return true;
+    }
+    return a->bugs_replayed >> rule & 1 || a->bug_kinds == 0;
 }
 
 enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule)

@@ -62,6 +62,8 @@ struct answer {
     struct line_set never_ran; /* handlers and branches */
     rule_set bugs;             /* the rules that this unsafe design should keep: see bugs_to_fix() */
     rule_set bugs_seen;        /* those that some run has violated, with or without harm */
+    rule_set bugs_replayed;    /* those that the faults of the file violate */
+    uint32_t bug_kinds;        /* a bit for each enum fault_kind with which the file shows them */
     rule_set bugs_searched;    /* those that got a search of their own */
     uint64_t bug_runs;         /* the number of runs of that search */
 };
@@ -74,7 +76,9 @@ enum finding_kind answer_verdict(const struct answer *a);
 const struct requirement *answer_first(const struct answer *a, enum requirement_state state);
 /* What is known of one of the bugs to fix: broken, holds or undecided. */
 enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule);
-rule_set answer_bugs_left(const struct answer *a); /* those that are known to be still there */
+rule_set answer_bugs_left(const struct answer *a); /* those that are known to be broken */
+/* For one of those: whether the faults that show the bug in the file, or one of their kind, still break the rule. */
+bool answer_has_same_bug(const struct design *d, uint32_t rule);
 /* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
  * any `decide` that ran, but each `expect` has to run. */
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);

@@ -63,7 +63,7 @@ static bool open_table(struct design *d, struct diags *diags)
     struct cell_run bare = design_with_lines(d, &d->cell[ROW_NONE], diags);
     free(bare.text);
     d->bare = bare.scenario;
-    d->work = d->o->work;
+    d->work = d->o->work + d->o->work / 8; /* reference runs take up to a tenth of a long search */
     d->has_leaders = design_has_leaders(d->written);
     const bool has_replicas = design_has_replicas(d->written);
     for (uint32_t row = 0; row < ROWS; row++)

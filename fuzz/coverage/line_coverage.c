@@ -256,9 +256,9 @@ static void sample(struct coverage_search *s, uint64_t work)
     const uint32_t points = p->n_passed;
     for (uint64_t seed = 0; seed < SAMPLES && p->steps_played < work && goes_on(s); seed++) {
         struct sample drawn = sample_begin(p->sp, SAMPLE_PCT, seed, points);
-        p->sampling = true;
+        player_set_sampling(p, true);
         s->no_memory |= !sample_play(p, &drawn);
-        p->sampling = false;
+        player_set_sampling(p, false);
         p->draw = NULL;
         (void)after_run(s, &p->made);
     }

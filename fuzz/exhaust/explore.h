@@ -27,7 +27,7 @@
 
 #define EXPLORE_FAULTS_MAX 8
 #define EXPLORE_TWINS_MAX 64
-#define EXPLORE_WORK UINT64_C(90000000) /* about 20 seconds */
+#define EXPLORE_WORK UINT64_C(100000000) /* about 20 seconds */
 
 struct explorer;
 struct ties;
@@ -61,7 +61,8 @@ struct explore_options {
      * They have the same space, `only` and `memory`, but see explorer_leave().
      * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
     struct explorer **earlier;
-    struct ties *ties; /* it adds those of its runs; NULL: nobody asks */
+    struct ties *ties;            /* it adds those of its runs; NULL: nobody asks */
+    const struct ties *only_tied; /* it plays only the sweeps that met one of these; NULL: all */
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
     /* Called when `work` is used up. It returns a greater limit, with which the search goes on, or else 0. */

@@ -113,7 +113,8 @@ struct sweeper {
     void *context;
     enum sweep_stop stop; /* tell() and tick() may set this to end the sweep */
     uint64_t steps, next_tick;
-    uint64_t chores; /* the cost of digests and copies, in halves of an event */
+    uint64_t chores;           /* the cost of digests and copies, in halves of an event */
+    uint64_t reference_events; /* those that the judge of results has played for it */
     struct sweep_room *room;
 };
 
@@ -122,7 +123,8 @@ bool sweeper_begin(struct sweeper *w, const struct space *sp);
 void sweeper_end(struct sweeper *w);
 void sweeper_count_anew(struct sweeper *w);                  /* resets the counts of events and work */
 void sweeper_limit_steps(struct sweeper *w, uint64_t steps); /* limits the events of each run */
-uint64_t sweeper_work(const struct sweeper *w);    /* events, plus the cost of digests, copies and rehearsals */
+uint64_t
+sweeper_work(const struct sweeper *w); /* events, also of reference runs, plus digests, copies and rehearsals */
 bool sweeper_end_matters(const struct sweeper *w); /* see query_end_matters() */
 
 void sweep(struct sweeper *w, const struct sweep *s);

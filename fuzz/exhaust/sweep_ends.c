@@ -52,6 +52,7 @@ void sweeper_end(struct sweeper *w)
 
 void sweeper_count_anew(struct sweeper *w)
 {
+    w->reference_events = 0;
     w->steps = w->chores = w->room->end[0].run->rehearsed = w->room->end[1].run->rehearsed = 0;
 }
 
@@ -63,7 +64,8 @@ void sweeper_limit_steps(struct sweeper *w, uint64_t steps)
 
 uint64_t sweeper_work(const struct sweeper *w)
 {
-    return w->steps + w->chores / 2 + 2 * (w->room->end[0].run->rehearsed + w->room->end[1].run->rehearsed);
+    return w->steps + w->reference_events + w->chores / 2 +
+           2 * (w->room->end[0].run->rehearsed + w->room->end[1].run->rehearsed);
 }
 
 bool sweeper_end_matters(const struct sweeper *w) { return query_end_matters(w->run->sim); }

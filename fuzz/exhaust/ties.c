@@ -22,6 +22,7 @@
 
 #define ORDERS_MAX 120 /* the factorial of TIED_MAX */
 #define LATE_STEPS_MAX 4096
+#define MOMENT_NS (NS_PER_MS / 10)
 #define TRIED_TOGETHER (SCHEDULE_MAX / 2)
 
 /* The lag for each position. Each exceeds what a request and its answer accumulate with the previous lag. */
@@ -47,6 +48,7 @@ static bool add_tie(struct ties *t, const struct space *sp, uint16_t winner, uin
     const uint16_t a = process_of_client(&sp->c.model, winner), b = process_of_client(&sp->c.model, loser);
     if (winner == loser || (sp->role[a] == sp->role[b] && (a != b || a != sp->role[a])))
         return false;
+    t->met++;
     const uint32_t i = place_of(t, winner), k = place_of(t, loser);
     if (i == TIED_MAX || k == TIED_MAX)
         t->left_out |= process_bit(a) | process_bit(b);
@@ -155,6 +157,23 @@ uint64_t ties_nodes(const struct ties *t, const struct space *sp)
     for (uint32_t i = 0; i < t->n; i++)
         nodes |= process_bit(process_of_client(&sp->c.model, t->client[i]));
     return nodes;
+}
+
+static uint64_t sweep_bit(uint32_t fault, ns moment)
+{
+    return hash_mix(hash_step(fault, (uint64_t)(moment / MOMENT_NS))) % TIED_SWEEPS;
+}
+
+/* With lags the same event comes a little later, by less than MOMENT_NS: see needs_all_sweeps(). */
+void ties_add_sweep(struct ties *t, uint32_t fault, ns moment)
+{
+    for (ns at = moment; at <= moment + MOMENT_NS; at += MOMENT_NS)
+        t->sweeps[sweep_bit(fault, at) / 64] |= UINT64_C(1) << sweep_bit(fault, at) % 64;
+}
+
+bool ties_has_sweep(const struct ties *t, uint32_t fault, ns moment)
+{
+    return t->sweeps[sweep_bit(fault, moment) / 64] >> sweep_bit(fault, moment) % 64 & 1;
 }
 
 /* --- other orders ------------------------------------------------------------------------------------------------- */
@@ -367,6 +386,29 @@ static enum ties_end explore_orders(struct space *sp, struct reordered *r, const
     return worst;
 }
 
+/* Whether the sweeps that met a tie may be too few:
+ *
+ *  - A run without faults has a tie. Another order then changes the run before any fault begins.
+ *  - A tied node has a twin. A sweep may have ended at a state that is known with the two swapped, but their lags
+ *    differ.
+ *  - The lags of a long run can add up to another moment.
+ */
+static bool needs_all_sweeps(struct space *sp, const struct ties *t, struct explore_options o)
+{
+    struct ties calm;
+    struct explored x;
+    if (o.faults != 1 || o.plain || sp->calm_steps * (uint64_t)lag_at[t->n > 0 ? t->n - 1 : 0] >= MOMENT_NS)
+        return true;
+    for (uint32_t i = 0; i < t->n; i++)
+        for (uint32_t other = 0; other < sp->c.model.n_clients; other++)
+            if (other != t->client[i] && client_can_be_late(sp, other) && clients_are_alike(sp, other, t->client[i]))
+                return true;
+    o.faults = 0;
+    o.ties = ties_begin(&calm, sp);
+    explore(sp, &o, &x);
+    return calm.met > 0 || x.rest != EXPLORE_COMPLETE;
+}
+
 enum ties_end explore_ties(struct space *sp, const struct ties *t, struct explore_options o, struct explored *out)
 {
     struct reordered r = {.lags = calloc(sp->c.sim.n_threads, sizeof *r.lags),
@@ -375,6 +417,7 @@ enum ties_end explore_ties(struct space *sp, const struct ties *t, struct explor
     enum ties_end end = TIES_NO_MEMORY;
     ASSERT(o.earlier == NULL && o.more_work == NULL && o.ties == NULL);
     o.no_twins = true; /* two nodes with different lags cannot stand for each other */
+    o.only_tied = needs_all_sweeps(sp, t, o) ? NULL : t;
     *out = (struct explored){.end = EXPLORE_COMPLETE};
     if (r.lags != NULL && r.begins != NULL && r.clients != NULL)
         end = explore_orders(sp, &r, t, &o, out);

@@ -11,6 +11,9 @@
  * there is one search for each order that decides some tie differently. The fixed draws of `random` also go by the
  * declarations, so they change places too.
  *
+ * A run without a tie is the same in every order. So the second search leaves out each sweep that met no tie. If such a
+ * sweep ended at a known state, then the ties behind that state belong to the sweep that came there first.
+ *
  * If a run has several ties, a node may win some and lose others. The caller samples those runs, and names the nodes.
  *
  * No line of the language says "lag". A finding gets the few `start` and `stretch` steps that have the same effect.
@@ -22,6 +25,7 @@
 
 #define TIED_MAX 5
 #define CONTENDERS_MAX 16
+#define TIED_SWEEPS 16384
 
 /* An event that can tie. */
 struct contender {
@@ -44,6 +48,8 @@ struct ties {
     struct contender first; /* the loser of the first tie of the run under way; steps 0: it has had none */
     bool repeats;           /* some run has several ties. Each may go its own way, which no order of the nodes covers */
     bool repeats_outside;   /* the same, if the ties within protocols count as one: that for the lock or job */
+    uint64_t met;           /* how often a tie was noted */
+    uint64_t sweeps[TIED_SWEEPS / 64]; /* a Bloom filter of the sweeps that met one */
     uint32_t n_contenders;
     struct contender contender[CONTENDERS_MAX]; /* of the instant under way */
 };
@@ -53,6 +59,9 @@ struct ties *ties_begin(struct ties *t, const struct space *sp);
 struct contender ties_next(const struct space *sp, struct sim *s);             /* the next event of a run */
 void ties_note(struct ties *t, const struct space *sp, struct contender next); /* for each event, also NO_CONTENDER */
 uint64_t ties_nodes(const struct ties *t, const struct space *sp); /* a process_bit() for each that had a tie */
+/* A sweep is named by its fault, and the time of the event at which that begins. */
+void ties_add_sweep(struct ties *t, uint32_t fault, ns moment);
+bool ties_has_sweep(const struct ties *t, uint32_t fault, ns moment); /* true if in doubt */
 
 enum ties_end {
     TIES_SEARCHED, /* all orders were searched, or one has a finding that ends the search */

@@ -24,7 +24,6 @@ struct listing {
     struct outcome *row;
     uint32_t n, max;
     uint64_t until;        /* the sweep stops when sweeper_work() reaches this */
-    uint64_t judge_until;  /* a limit on result_judge_events(), which are not in the work; 0: none */
     struct culprit wanted; /* the violation whose window is sought; invariant NONE32 for borders */
     ns grid;               /* the unit of the rows */
     /* The sweep finished, and no stretch was undecided. */
@@ -34,8 +33,6 @@ struct listing {
 static void list(struct listing *l, const struct stretch *s, uint64_t what)
 {
     l->whole &= s->end != STRETCH_UNDECIDED;
-    if (l->judge_until > 0 && result_judge_events(l->w->run->judge) >= l->judge_until && l->w->stop == SWEEP_GOES_ON)
-        l->w->stop = SWEEP_STOPPED;
     if (s->end == STRETCH_UNDECIDED)
         return;
     if (LIST_ROOM(l->row, l->n, l->max))
@@ -207,7 +204,6 @@ bool schedule_window(struct player *p, const struct schedule *schedule, uint32_t
     }
     if (base != NULL) {
         run_copy(w.run, base);
-        l.judge_until = w.run->judge != NULL ? result_judge_events(w.run->judge) + 2 * work : 0;
         list_all(&l, &s, tell_break);
         *out = window_around(&l, value);
         l.until += work / 2;

@@ -68,7 +68,7 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     p->run = space_run(
         sp, (struct replay_reads){
                 .what = FOR_FINDINGS, .idling = IDLE_SKIPPED, .more = SIM_NOTES | SIM_ASIDES, .model = &model});
-    p->sampling = true;
+    player_set_sampling(p, true);
     if (p->run != NULL)
         p->run->sample_steps = sp->sample_steps;
     bool good = watched.threads != NULL && p->run != NULL && player_play(p, NULL);

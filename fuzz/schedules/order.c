@@ -128,6 +128,39 @@ struct strike order_draw_message(const struct player *p, const struct choice_poi
     return (struct strike){sp->own + late_message_offer(sp), usual + 1 + (ns)(lot % LAGS)};
 }
 
+/* When the message of this point arrives; NS_NEVER: a fault has struck it. */
+static ns arrival_of(const struct player *p, const struct passed *sent, ns usual)
+{
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++)
+        if (step->address == sent->p.address && !step_is_dated(step))
+            return step_varies_order(p->sp, *step) ? sent->at + step->size : NS_NEVER;
+    return sent->at + usual;
+}
+
+/* The point before that of a message is the record of its `send`, which names the thread. */
+static bool is_by_same_sender(const struct passed *a, const struct passed *b)
+{
+    return b->p.kind == CHOICE_MESSAGE && a->p.from == b->p.from && a->p.to == b->p.to && a[-1].p.what == V_SENDS &&
+           b[-1].p.what == V_SENDS && a[-1].p.actor == b[-1].p.actor;
+}
+
+bool order_reorders_a_sender(const struct player *p)
+{
+    const struct sim_plan *plan = &p->sp->c.sim;
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++) {
+        const struct passed *late = step_is_dated(step) ? NULL : player_point(p, step->address);
+        if (late == NULL || late == p->points || !step_varies_order(p->sp, *step))
+            continue;
+        const struct link_plan *link = plan_link(plan, plan->processes[late->p.from].machine,
+                                                 plan->processes[late->p.to].machine);
+        const ns arrives = late->at + step->size;
+        for (const struct passed *next = late + 1; next < p->points + p->n_points && next->at < arrives; next++)
+            if (link->range == 0 && is_by_same_sender(late, next) && arrival_of(p, next, link->delay_min) < arrives)
+                return true;
+    }
+    return false;
+}
+
 static bool differs_only_in_size(const struct space *sp, uint32_t a, uint32_t b)
 {
     const struct fault_plan *x = &sp->faults[a], *y = &sp->faults[b];

@@ -30,6 +30,9 @@ uint32_t late_start_offer(const struct space *sp, uint16_t process); /* of a wor
  * player's `late_messages`. */
 const struct schedule *order_draw(struct player *p, uint64_t seed, const struct schedule *s, struct schedule *out);
 struct strike order_draw_message(const struct player *p, const struct choice_point *point); /* or NO_STRIKE */
+/* Whether a late message of the last run, which kept its points, was overtaken by the next one of its own thread. That
+ * is a fault, and no tie, unless the link has a range of delays. */
+bool order_reorders_a_sender(const struct player *p);
 /* What strikes in place of a drawn fault. If that interrupts a broadcast, it may leave out some earlier receivers. */
 struct strike order_adjust(const struct player *p, const struct choice_point *point, struct strike drawn);
 /* The same crash or pause, if it also keeps a broadcast from this receiver. NO_STRIKE: the menu has none. */

@@ -177,7 +177,7 @@ struct player {
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;
-    bool sampling;             /* its runs are cut after the space's sample_steps */
+    bool sampling;             /* see player_set_sampling() */
     bool note_points;          /* keep points[] */
     bool note_states;          /* mark slots[] */
     enum abstract_level level; /* the same in all runs */
@@ -233,6 +233,8 @@ struct player *player_new(struct space *sp, uint64_t wanted);
 /* The same, which looks for situations and nothing else. */
 struct player *player_new_reaching(struct space *sp, const struct situation_set *reach);
 void player_free(struct player *p);
+/* Samples are many, so each is cut after the space's sample_steps, and its result is judged with EFFORT_SAMPLES. */
+void player_set_sampling(struct player *p, bool sampling);
 
 /* Plays it from the start. False: no memory. schedule NULL: the calm run. It may be &p->made. */
 bool player_play(struct player *p, const struct schedule *schedule);

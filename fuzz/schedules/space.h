@@ -66,7 +66,8 @@ enum settling {
 #define SEEN_NOT_COMPARED (UINT64_C(1) << 60)
 #define SEEN_NO_REFERENCE (UINT64_C(1) << 59) /* see lacks_reference in struct result_verdict */
 #define SEEN_BY_ORDER (UINT64_C(1) << 58)     /* a finding was passed over: see `passes_over_order` */
-_Static_assert(RULES <= 58, "these bits are no rule's");
+#define SEEN_TOO_COSTLY (UINT64_C(1) << 57)   /* see has_saved_effort in struct result_scope */
+_Static_assert(RULES <= 57, "these bits are no rule's");
 
 struct space {
     const struct compiled *whole; /* as compiled; owned */

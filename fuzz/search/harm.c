@@ -116,7 +116,7 @@ struct uncounted find_uncounted(const struct target *target, const struct search
         const bool good = search_for_harm(&h, target);
         harms = h.found ? culprit_bit(h.finding.culprit) : 0;
         others |= good && h.target.sp != NULL ? h.target.sp->seen : 0;
-        target->sp->seen |= others & SEEN_NO_REFERENCE; /* a saved search does not keep it */
+        target->sp->seen |= others & (SEEN_NO_REFERENCE | SEEN_TOO_COSTLY); /* a saved search does not keep these */
         target_close(&h.target);
         if (!good)
             return (struct uncounted){.no_memory = true};

@@ -118,7 +118,7 @@ static bool sample_faults(struct survey *s, uint64_t seed, uint64_t events)
     p->note_points = true;
     bool good = player_play(p, NULL);
     p->note_points = false;
-    p->sampling = true;
+    player_set_sampling(p, true);
     const uint64_t pairs = p->found ? 0 : (uint64_t)p->n_points * sp->n_sampled;
     uint64_t deaths = 0;
     for (uint64_t i = 0, pair = sample_hash(seed, 0); good && i < pairs && i < events; i++) {
@@ -139,7 +139,7 @@ static bool sample_faults(struct survey *s, uint64_t seed, uint64_t events)
         if (has_hung || must_stop() || player_events(p) + deaths * DEATH_EVENTS >= events)
             break;
     }
-    p->sampling = false;
+    player_set_sampling(p, false);
     return good;
 }
 

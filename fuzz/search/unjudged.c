@@ -68,6 +68,8 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         caveats_add(arena, all, (struct caveat){CAVEAT_NOT_COMPARED, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
     if (scope != NULL && sp->seen & SEEN_NO_REFERENCE)
         caveats_add(arena, all, (struct caveat){CAVEAT_NO_REFERENCE, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
+    if (scope != NULL && sp->seen & SEEN_TOO_COSTLY)
+        caveats_add(arena, all, (struct caveat){CAVEAT_TOO_COSTLY, .name = judged_rule_name(c, INV_RIGHT_RESULT)});
 }
 
 /* A search does not record which lines it has excused, so this lists every line that a fault can excuse. */

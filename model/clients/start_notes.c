@@ -47,7 +47,7 @@ struct value query_index(struct sim *s, uint16_t client, uint32_t number, bool s
     return entry->tag == TAG_NONE ? value_none() : entry_index(entry);
 }
 
-static uint8_t role_now(const struct m *m, uint16_t client)
+static uint16_t role_now(const struct m *m, uint16_t client)
 {
     uint32_t pc = query_step(m->s, client);
     return pc == NONE32 ? 0 : m->p->roles[pc];
@@ -62,7 +62,7 @@ void notes_round_ends(struct m *m, uint16_t client)
     const struct instr *k = client_instr(m, client);
     if (k->op == OP_EXIT || n->changed_at >= noted(m, client, k->jump))
         n->changed_at = 0;
-    n->new_round = n->failed_at != 0;
+    n->marks = n->failed_at != 0 ? ROUND_IS_NEW : 0;
 }
 
 static bool acts_under_old_grant(const struct m *m, uint16_t client)
@@ -81,19 +81,24 @@ void notes_step_done(struct m *m, uint16_t client)
 {
     struct start_notes *n = &m->notes[client];
     const struct client_state *c = &m->clients[client];
-    uint8_t role = m->p->roles[c->pc];
+    uint16_t role = m->p->roles[c->pc];
     bool again = n->failed_at == noted(m, client, c->pc);
     if (m->p->ran != NULL)
         m->p->ran[c->pc] |= RAN_DONE;
+    if (role & STEP_CHANGES && n->marks & BLOCK_GAVE_UP) { /* it may have written before its `if` */
+        n->marks &= (uint8_t)~BLOCK_GAVE_UP;
+        n->flags |= START_WROTE;
+        return;
+    }
     if (role & STEP_CHANGES) {
         n->flags &= (uint8_t)~START_SKIPPED;
-        n->flags |= START_WROTE | (!again && n->new_round ? START_STOPPED : 0);
+        n->flags |= START_WROTE | (!again && n->marks & ROUND_IS_NEW ? START_STOPPED : 0);
         n->changed_at = noted(m, client, c->pc);
     }
     if (role & STEP_COMPENSATES)
         n->flags |= START_COMPENSATED;
     if (role & STEP_CHANGES || again)
-        n->failed_at = n->new_round = 0;
+        n->failed_at = n->marks = 0;
     if (!step_is(client_instr(m, client), HAS_SIDE_EFFECT) || !acts_under_old_grant(m, client))
         return;
     if (role & STEP_KEYLESS_EFFECT && (c->last_job == 0 || is_lock(m->p, c->last_job - 1U)))
@@ -138,7 +143,8 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
 {
     struct start_notes *n = &m->notes[client];
     const struct instr *k = client_instr(m, client);
-    uint8_t role = role_now(m, client);
+    uint16_t role = role_now(m, client);
+    n->marks &= (uint8_t)~BLOCK_GAVE_UP;
     if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST)
         note_unanswered(m, client);
     if (e == ERR_REFUSED && role & STEP_LAST_WRITE_WINS)
@@ -156,11 +162,24 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
         n->failed_at = noted(m, client, m->clients[client].pc);
 }
 
+void notes_branch_taken(struct m *m, uint16_t client, const struct instr *k, bool yes)
+{
+    struct start_notes *n = &m->notes[client];
+    const uint32_t pc = (uint32_t)(k - m->p->code);
+    if (!(m->p->roles[pc] & (yes ? STEP_GIVES_UP_IF_TRUE : STEP_GIVES_UP_IF_FALSE)))
+        return;
+    n->flags |= START_FAILED | START_SKIPPED;
+    if (n->changed_at != 0 && n->failed_at == 0)
+        n->failed_at = noted(m, client, pc);
+    if (k->flags & (STEP_IN_TRANSACTION | STEP_IN_SCRIPT))
+        n->marks |= BLOCK_GAVE_UP;
+}
+
 void notes_program_ends(struct m *m, uint16_t client)
 {
     struct start_notes *n = &m->notes[client];
     n->flags |= n->failed_at != 0 ? START_STOPPED : 0;
-    n->changed_at = n->failed_at = n->new_round = 0;
+    n->changed_at = n->failed_at = n->marks = 0;
 }
 
 static bool is_part_way(const struct m *m, uint16_t client)
@@ -188,7 +207,7 @@ void notes_process_crashed(struct m *m, uint16_t process)
         struct start_notes *n = &m->notes[client];
         note_unanswered(m, client);
         flags |= (uint8_t)(n->flags | (is_part_way(m, client) ? START_STOPPED : 0));
-        n->changed_at = n->failed_at = n->new_round = n->flags = 0;
+        n->changed_at = n->failed_at = n->marks = n->flags = 0;
     }
     struct start_notes *n = &m->notes[first];
     if (flags & START_WROTE && n->n_earlier < EARLIER_STARTS_MAX)
@@ -202,7 +221,7 @@ void notes_process_crashed(struct m *m, uint16_t process)
 void notes_digest(const struct m *m, uint16_t client, struct hasher *h)
 {
     const struct start_notes *n = &m->notes[client];
-    uint64_t rest = (uint64_t)n->n_earlier << 16 | (uint64_t)n->flags << 8 | n->new_round;
+    uint64_t rest = (uint64_t)n->n_earlier << 16 | (uint64_t)n->flags << 8 | n->marks;
     for (uint32_t i = 0; i < n->n_earlier && i < EARLIER_STARTS_MAX; i++)
         rest = rest << 8 | n->earlier[i];
     hash_words(h, (uint64_t)n->changed_at << 32 | n->failed_at, rest);

@@ -19,6 +19,7 @@ void notes_round_ends(struct m *m, uint16_t client);
 void notes_step_done(struct m *m, uint16_t client);
 void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own,
                        const struct handler *wide);
+void notes_branch_taken(struct m *m, uint16_t client, const struct instr *k, bool yes); /* of the `if` k */
 void notes_program_ends(struct m *m, uint16_t client);
 void notes_process_crashed(struct m *m, uint16_t process); /* before its threads forget where they were */
 void notes_digest(const struct m *m, uint16_t client, struct hasher *h);

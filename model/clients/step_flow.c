@@ -338,6 +338,8 @@ void act_unless(struct m *m, uint16_t client, const struct instr *k)
         client_next(m, client);
     else
         client_go_to(m, client, k->jump);
+    if (RARELY(m->p->roles != NULL))
+        notes_branch_taken(m, client, k, yes);
 }
 
 #define ROUNDS_AT_ONCE_MAX 10000

@@ -361,6 +361,8 @@ static uint32_t run_step(struct script *x, const struct instr *k, const struct i
         if (step_truth(x->m, x->client, k, &yes))
             note_choice(x->m, x->client, k);
         ran_note_branch(x->m->p, k, yes);
+        if (x->m->p->roles != NULL && !x->late)
+            notes_branch_taken(x->m, x->client, k, yes);
         *next = yes ? *next : &x->m->p->code[k->jump];
         return NO_ERROR;
     case OP_REQUIRE:

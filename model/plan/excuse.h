@@ -61,6 +61,9 @@ enum defect {
       "data is as if that work had not begun")                                                                        \
     X(EXCUSE_CLOCK_STEP, "clock-step", DEFECT_LATE, NULL,                                                             \
       "A dead holder's lock is freed late, and the search has stepped a wall clock in that part of the system")       \
+    X(EXCUSE_CLOCK_BACK, "clock-back", DEFECT_WAITING, "once a clock that was set back has caught up",                \
+      "The search has stepped a wall clock back during the run. A copy of the run, which goes on for that much "      \
+      "longer, makes your `at end` line true")                                                                        \
     X(EXCUSE_ONLY_RESULT, "only-result", DEFECT_UNHARMFUL, NULL,                                                      \
       "A built-in rule broke, but the workers give only one result in every order, and the run has it")
 

@@ -18,7 +18,10 @@ enum step_role {
     STEP_KEYLESS_EFFECT = 16,
     STEP_POLLS = 32,           /* it waits between two rounds of a loop */
     STEP_LAST_WRITE_WINS = 64, /* as `set at t where at < t`, with a clock's reading. Its refusal is no failure */
-    STEP_COMPENSATES = 128     /* a write or side effect that only a failure leads to */
+    STEP_COMPENSATES = 128,    /* a write or side effect that only a failure leads to */
+    /* An `if` that acts as a `require`: this branch skips the rest of the round's work, and no serial run takes it. */
+    STEP_GIVES_UP_IF_TRUE = 256,
+    STEP_GIVES_UP_IF_FALSE = 512
 };
 
 /* What has happened in one start of a worker. */

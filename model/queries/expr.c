@@ -315,7 +315,7 @@ APART static struct value rare_operand(struct m *m, uint16_t client, const struc
         return op->code == EX_CELL && op->tag == 0 ? (struct value){m->cells[op->arg].v, m->cells[op->arg].tag}
                                                    : query_datum(m->s, op);
     case EX_VISIBLE: return (struct value){visible_copy(m, op->arg)->v, visible_copy(m, op->arg)->tag};
-    case EX_IS_UP: return (struct value){visible_is_up(m, (uint16_t)op->tag), TAG_BOOL};
+    case EX_IS_UP: return (struct value){visible_status(m, op), TAG_BOOL};
     case EX_MARK: return query_mark(m->s, op->arg);
     case EX_LOCK_TOKEN: return query_token(m->s, op->arg);
     case EX_JOB:

@@ -16,6 +16,7 @@
 #include "model/program/components.h"
 #include "model/program/graph.h"
 #include "model/queries/expr.h"
+#include "model/queries/workers_left.h"
 
 uint32_t visible_bytes(const struct model_plan *p)
 {
@@ -52,12 +53,34 @@ bool visible_is_ready(const struct m *m, uint32_t expr)
     return true;
 }
 
-bool visible_is_up(const struct m *m, uint16_t process)
+/* After a restart, a node counts as down until it has published again. Else its old copy would pass for a new one. */
+static bool is_up(const struct m *m, uint16_t process)
 {
     for (uint32_t i = 0; i < m->p->n_visible; i++)
         if (m->p->visible[i].process == process && visible_copy(m, i)->version == COPY_BEFORE_CRASH)
             return false;
     return sim_process_up(m->s, process);
+}
+
+static bool is_paused(const struct m *m, uint16_t process)
+{
+    const struct process_plan *p = &m->p->sim->processes[process];
+    for (uint16_t thread = p->first_thread; thread < p->first_thread + p->threads; thread++)
+        if (sim_condition(m->s, thread) & (CONDITION_PAUSED | CONDITION_SUSPENDED))
+            return sim_process_up(m->s, process);
+    return false;
+}
+
+bool visible_status(const struct m *m, const struct expr_op *op)
+{
+    const uint16_t process = (uint16_t)op->tag;
+    switch ((enum node_status)op->imm) {
+    case NODE_RUNNING: return is_up(m, process) && !is_paused(m, process);
+    case NODE_PAUSED: return is_paused(m, process);
+    case NODE_CUT_OFF: return node_is_cut_off(m, process);
+    case NODE_UP: break;
+    }
+    return is_up(m, process);
 }
 
 /* --- nodes that have not yet published ---------------------------------------------------------- */

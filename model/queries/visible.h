@@ -33,8 +33,7 @@ void visible_before_step(struct m *m, uint16_t client); /* it publishes if that 
 void visible_crashed(struct m *m, uint16_t process);
 void visible_restarted(struct m *m, uint16_t process);
 
-/* After a restart, a node counts as down until it has published again. Else its old copy would pass for a new one. */
-bool visible_is_up(const struct m *m, uint16_t process);
+bool visible_status(const struct m *m, const struct expr_op *op); /* the operator EX_IS_UP */
 /* The operator EX_MONOTONIC, which replaces *v by its result. False: that is no number, duration or none. */
 bool visible_never_decreases(struct m *m, const struct expr_op *op, struct value *v);
 

@@ -212,6 +212,36 @@ static bool is_cut_off(const struct m *m, uint16_t client, bool any_server)
            !reaches_its_servers(m, client, any_server);
 }
 
+static bool exchanges_messages(const struct model_plan *p, uint16_t process)
+{
+    for (uint16_t i = 0; i < p->n_clients; i++) {
+        const struct ids code = program_code(p, i);
+        for (uint32_t pc = code.first; process_of_client(p, i) == process && pc < code.first + code.n; pc++)
+            if (p->code[pc].op == OP_SEND || p->code[pc].op == OP_RECEIVE || p->code[pc].op == OP_NATIVE)
+                return true;
+    }
+    return false;
+}
+
+bool node_is_cut_off(const struct m *m, uint16_t process)
+{
+    const struct process_plan *all = m->p->sim->processes;
+    uint32_t peers = 0, reached = 0;
+    for (uint16_t i = 0; i < m->p->n_clients; i++)
+        if (client_process(m, i) == process && m->p->clients[i].keeps_for == NONE16 &&
+            !reaches_its_servers(m, i, false))
+            return true;
+    if (!exchanges_messages(m->p, process))
+        return false;
+    for (uint16_t i = 0; i < (uint16_t)m->p->sim->n_processes; i++) {
+        if (!exchanges_messages(m->p, i))
+            continue;
+        peers++;
+        reached += i == process || sim_reaches(m->s, all[process].first_thread, all[i].first_thread);
+    }
+    return 2 * reached <= peers;
+}
+
 bool query_restarts_itself(struct sim *s, uint16_t process) { return starts_again(m_of(s), process); }
 
 bool query_is_cut_off(struct sim *s, uint16_t client) { return is_cut_off(m_of(s), client, false); }

@@ -18,6 +18,10 @@ bool no_worker_is_left(const struct m *m, const struct judge *j, uint64_t cone);
  * design gets anything done now. any_server: a worker needs only one of the servers that it uses. */
 bool workers_are_stranded(const struct m *m, bool any_server, uint64_t cone);
 
+/* For `NODE is cut off`: one of its programs does not reach its servers. Or the node exchanges messages, and reaches no
+ * majority of the nodes that do, itself included. */
+bool node_is_cut_off(const struct m *m, uint16_t process);
+
 /* A worker has died before its first change, and no worker is left that can replace it (are_of_one_kind()). */
 bool request_was_never_made(const struct m *m, uint64_t cone);
 

@@ -129,8 +129,8 @@ static struct text verdict_html(const struct covered_design *c)
         return PHRASE("<b class=\"bad\">[?Not safe|Work can stay half done],</b> and your tests [?miss|show] it.",
                       kind == DESIGN_NOT_SAFE, c->outcomes.misses_harm);
     if (kind == DESIGN_SAFE || kind == DESIGN_SAFE_IF)
-        return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried[?, if an assumption holds].",
-                      kind == DESIGN_SAFE_IF);
+        return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried[?, if {:html}].",
+                      kind == DESIGN_SAFE_IF, doubts_text(c->d));
     return PHRASE("[?The design has an error|Undecided: it is not proved safe].", kind == DESIGN_ERROR);
 }
 

@@ -9,6 +9,7 @@
 #include "reports/verdict/event_words.h"
 
 #include "model/plan/internal_events.h"
+#include "model/program/summary.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
@@ -167,18 +168,6 @@ static const char *template_of(const struct run *run, const struct record *r)
     if (r->verb == V_STALLS && r->field[STALLS_HAPPENS])
         return fault_table[FAULT_TIMEOUT_AFTER].event;
     return event_template(r->verb);
-}
-
-name_id server_of_process(const struct model_plan *p, uint32_t process)
-{
-    const struct process_plan *own = &p->sim->processes[process];
-    const name_id server = p->sim->machines[own->machine].name;
-    const bool is_part = p->actor_of[own->first_thread].client == NONE16 && server != own->name &&
-                         replica_on_machine(p, own->machine) == NONE16;
-    for (uint32_t i = 0; i < p->n_servers && is_part; i++)
-        if (p->servers[i].machine == own->machine)
-            return server;
-    return NONE16;
 }
 
 /* If the event begins or ends a fault of a server's table, store or lock, returns that server; else NONE16. */

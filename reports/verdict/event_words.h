@@ -16,12 +16,10 @@ const char *event_template(uint16_t verb);
 /* False for notes, and for routine messages whose result is another event. */
 bool event_matters(const struct run *run, const struct record *r);
 
-/* The server, if this process is one of its tables, stores or locks; else NONE16. People know it by that name. */
-name_id server_of_process(const struct model_plan *p, uint32_t process);
-uint32_t parts_of_server(const struct model_plan *p, name_id server); /* how many such processes it has */
+uint32_t parts_of_server(const struct model_plan *p, name_id server); /* its tables, stores and locks */
 /* Whether two events are the same fault of one server. */
 bool is_same_server_event(const struct model_plan *p, const struct record *a, const struct record *b);
-/* Without a `server` line, the parts of a server can fail one by one. */
+/* A fault can name one part of a server. */
 #define ONLY_PART " (that affects only {})"
 
 #endif

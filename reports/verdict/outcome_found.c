@@ -65,6 +65,11 @@ struct text outcome_variable(const struct model_plan *p, const struct visible_pl
 static const char *const replica_words[] = {REPLICA_FIELD_TABLE(X)};
 #undef X
 
+static const char *const status_words[][2] = {[NODE_UP] = {"down", "up"},
+                                              [NODE_RUNNING] = {"not running", "running"},
+                                              [NODE_PAUSED] = {"not paused", "paused"},
+                                              [NODE_CUT_OFF] = {"not cut off", "cut off"}};
+
 void outcome_value(struct text *t, const struct run *r, const struct found *found)
 {
     const struct model_plan *plan = &r->c->model;
@@ -86,7 +91,7 @@ void outcome_value(struct text *t, const struct run *r, const struct found *foun
         SAY(t, "{} had {#entry|entries}[? that matched]", outcome_variable(plan, &plan->visible[op[-1].arg]), v.v,
             op->imm > 0);
         break;
-    case EX_IS_UP: SAY(t, "{:name} was [?up|down]", sim, sim->processes[op->tag].name, v.v != 0); break;
+    case EX_IS_UP: SAY(t, "{:name} was {}", sim, sim->processes[op->tag].name, status_words[op->imm][v.v != 0]); break;
     case EX_SCAN: found_rows(t, plan, found); break;
     case EX_FACT: found_fact(t, &plan->facts[op->arg], v.v != 0); break;
     case EX_JOB: found_job(t, r, op->arg, v); break;

@@ -136,7 +136,7 @@ always: expect aa.my.x = 1|unknown node
 always: expect a.my.log = 1|is indexed
 always: expect a.my.x[1] = 1|'my.x' has no entries
 always: expect (count a.my.x) = 1|no line gives my.x an entry
-always: expect a is down|not n1 is up
+always: expect a is down|expected up, running, paused or cut off
 at end: expect a.my.x never decreases|always: expect X never decreases
 always: expect a.my.x never decreases or a.my.y = 1|a line of its own
 END

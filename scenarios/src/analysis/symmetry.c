@@ -117,7 +117,7 @@ static uint64_t of_op(struct swap *x, const struct expr_op *op)
     switch (op->code) {
     case EX_CONST: return of_value(x, op->tag, op->imm);
     case EX_VISIBLE: return HASH(x->p->visible[op->arg].variable, of_process(x, op->tag));
-    case EX_IS_UP: return of_process(x, op->tag);
+    case EX_IS_UP: return HASH(of_process(x, op->tag), (uint64_t)op->imm);
     case EX_HOLDS:
     case EX_BELIEVES: return HASH(op->arg, of_process(x, op->imm));
     case EX_JOB: return HASH(op->arg, (uint64_t)op->imm & 255, of_process(x, (op->imm >> 8) - 1));

@@ -103,16 +103,21 @@ static void find_failure_handlers(struct result_judge *j)
     struct start_set all = {.n = (uint8_t)j->scope.workers};
     uint8_t *ran = arena_alloc(&j->arena, ran_bytes(x->p));
     const uint8_t *may_be_late = find_late_effects(&j->arena, x, NULL);
-    bool any = false;
-    for (uint32_t pc = 0; may_be_late != NULL && pc < x->p->n_code; pc++)
+    bool any = false, may_give_up = false;
+    for (uint32_t pc = 0; may_be_late != NULL && pc < x->p->n_code; pc++) {
         any |= (x->after_failure[pc] || may_be_late[pc]) && x->roles[pc] & STEP_CHANGE_AHEAD;
-    if (!any || ran == NULL || j->scope.workers > RESULT_WORKERS_MAX)
+        may_give_up |= skipping_branch(x, pc) != 0;
+    }
+    if (!(any || may_give_up) || ran == NULL || j->scope.workers > RESULT_WORKERS_MAX)
         return;
     for (uint8_t i = 0; i < all.n; i++)
         all.start[i] = (struct start){.worker = i};
     j->plain.r->model.ran = ran;
     (void)references_of(j, &all, SERIAL_WHOLE);
     j->plain.r->model.ran = NULL;
+    x->ran = ran;
+    if (!any)
+        return;
     j->references = NULL; /* the cached results have places that are left out from here on */
     leave_out_after_failure(&j->arena, x, ran);
 }
@@ -249,6 +254,10 @@ static void prepare(struct result_judge *j)
     find_roles(&j->subjects);
     find_step_kinds(j);
     probe_calm(j);
+    if (!arena->failed && find_effects_of_batches(j)) {
+        j->references = NULL;
+        probe_calm(j);
+    }
     find_scope(j);
 }
 
@@ -278,10 +287,16 @@ void result_judge_free(struct result_judge *j)
     free(j);
 }
 
-const uint8_t *result_roles(const struct result_judge *j) { return j->subjects.roles; }
+const uint16_t *result_roles(const struct result_judge *j) { return j->subjects.roles; }
 uint64_t result_judge_events(const struct result_judge *j)
 {
     return j->plain.events + j->settled.events + j->later.events;
+}
+
+void result_set_effort(struct result_judge *j, enum effort effort)
+{
+    if (j != NULL)
+        j->effort = effort;
 }
 
 const struct result_scope *result_scope(const struct result_judge *j) { return &j->scope; }

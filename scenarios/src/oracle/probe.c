@@ -493,8 +493,10 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
 /* A wall clock that has jumped makes a lease in a table last that much longer. */
 ns time_to_recover(const struct result_judge *j, struct sim *s)
 {
+    const struct model_plan *p = &j->c->model;
+    const bool uses_wall = p->sim->clocks_are_read >> CLOCK_WALL & 1 || p->n_locks + p->n_queues + p->n_replicas > 0;
     ns off = 0;
-    for (uint16_t thread = 0; thread < (uint16_t)j->c->sim.n_threads; thread++) {
+    for (uint16_t thread = 0; uses_wall && thread < (uint16_t)j->c->sim.n_threads; thread++) {
         ns by = llabs(thread_clock(s, thread, CLOCK_WALL) - WALL_START - sim_now(s));
         off = sim_condition(s, thread) & CONDITION_STEPPED && by > off ? by : off;
     }

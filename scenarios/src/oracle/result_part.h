@@ -38,6 +38,7 @@
  *     values.c         reads a result from the simulator, and compares two
  *     subjects.c       numbers the subjects, and finds those that a step writes
  *     taint.c          leaves out times, tokens and leases
+ *     batch_effects.c  compares only the total of a side effect that belongs to no single job
  *     roles.c          control-flow analysis: changes, rounds and failure handlers
  *     observe.c        plays the oracle's own runs event by event
  *     play_on.c        continues a run that ended too soon, or during an outage
@@ -66,7 +67,7 @@
 #include "scenarios/src/runner/run.h"
 #include "sim/base/arena.h"
 
-/* --- subjects.c, taint.c, roles.c --- */
+/* --- subjects.c, taint.c, roles.c, batch_effects.c --- */
 
 /* The traits from TRAIT_GROWS to TRAIT_UNWATCHED become the fields of `struct subject`, which result.h explains. */
 enum subject_trait {
@@ -92,10 +93,12 @@ struct subjects {
     uint64_t *component;        /* by subject: the components of its writers, one bit each */
     uint64_t hidden;            /* the components that results leave out, while another is judged alone */
     uint8_t *ignored_row, *ignored_cell;
-    uint8_t *roles;                          /* enum step_role; by instruction, like the next three */
+    uint16_t *roles;                         /* enum step_role; by instruction, like the next four */
+    const uint8_t *ran;                      /* RAN_ bits of the serial runs; NULL: no step needs them */
     uint8_t *after_failure;                  /* only a failure leads to the step */
     uint8_t *compensates;                    /* the step writes, and no run without faults reaches it */
     uint8_t *of_user;                        /* the user wrote the step, or a queue step that expands to it */
+    uint8_t *reached;                        /* scratch space, by instruction */
     LIST(struct result_entry) failure_value; /* constants that only failure handlers write; `key` is the subject */
 };
 
@@ -118,12 +121,16 @@ uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *
 void leave_out_varying(struct arena *arena, struct subjects *x);
 void find_after_failure(struct arena *arena, struct subjects *x);
 void find_roles(struct subjects *x); /* call it again whenever more subjects were left out */
+/* For an `if` of the user's with a branch that skips all the writes left in its round: STEP_GIVES_UP_IF_TRUE or _FALSE.
+ * 0: it is no such step. */
+uint16_t skipping_branch(const struct subjects *x, uint32_t pc);
 /* Leaves out what only failure handlers write. ran[pc] says whether some run without faults reaches that step. */
 void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran);
 /* Returns a flag for each instruction: it is a side effect behind a lease check, in a branch that no run without faults
  * takes. A lease check is an `if` on a clock, below a step that gets a lock or job. `ran` is as above; if it is NULL,
  * every branch counts. */
 const uint8_t *find_late_effects(struct arena *arena, const struct subjects *x, const uint8_t *ran);
+bool find_effects_of_batches(struct result_judge *j); /* gives them TRAIT_KEYS_VARY; false: there are none */
 
 /* --- stated.c, peers.c --- */
 
@@ -168,7 +175,7 @@ struct result result_kept(struct arena *arena, const struct result *r);
 struct observer {
     struct flow flow;
     struct run *r;
-    const uint8_t *roles;
+    const uint16_t *roles;
     uint32_t *step; /* by client: its current instruction, or NONE32 */
     const uint64_t *asks;
     uint64_t events;
@@ -255,13 +262,14 @@ struct step_counts {
 /* SERIAL_WHOLE: each start runs as a whole. SERIAL_ALL: they also take turns between rounds, and stop early. */
 enum serial_depth { SERIAL_NONE, SERIAL_WHOLE, SERIAL_ALL };
 
-/* The distinct results of the reference runs. This is an entry of a cache, with the key `starts`, `hidden` and `lost`.
- * `most` has the highest counts of any SERIAL_WHOLE run, and incomplete[depth] says that results may be missing. */
+/* The distinct results of the reference runs. This is an entry of a cache, with the key `starts`, `hidden`, `lost`
+ * and `effort`. `most` has the highest counts of any SERIAL_WHOLE run, and incomplete[depth] says that results may be missing. */
 struct references {
     struct start_set starts;
     uint64_t hidden;          /* subjects.hidden at the time of the search */
     uint64_t lost;            /* processes that are no workers, and may stop before or after any of their changes */
     uint64_t kinds_of_others; /* a bit for each step_kind that any other process has done */
+    enum effort effort;
     enum serial_depth depth;
     bool incomplete[SERIAL_ALL + 1];
     bool breaks_rule; /* some run broke a rule, and is not listed */
@@ -275,7 +283,10 @@ struct references {
 const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth);
 const struct references *references_without(struct result_judge *j, const struct start_set *starts, uint64_t lost,
                                             enum serial_depth depth);
+bool effort_is_low(struct result_judge *j); /* it may play runs to find out */
 bool all_references_break_rules(const struct references *all);
+/* Whether r has some side effect more often than SERIAL_WHOLE allows. SERIAL_ALL need not be searched then. */
+bool exceeds_every_reference(const struct result_judge *j, const struct references *whole, const struct result *r);
 
 /* --- lost_replicas.c --- */
 
@@ -340,6 +351,8 @@ struct result_judge {
     bool keeps_all_references; /* keep even runs that break a rule: work.c asks only what gets done */
     struct suspect *suspects;  /* by client; NULL: these programs cannot deadlock */
     struct references *references;
+    enum effort effort;
+    enum { COST_UNKNOWN, COST_LOW, COST_HIGH } cost; /* of this case's references: see are_costly() */
     void *snapshot;
     size_t snapshot_size;
 };

@@ -277,6 +277,45 @@ static bool any_makes_change(const struct subjects *x, uint32_t pc)
     return &x->p->code[pc] < end;
 }
 
+/* Whether a write or side effect of the user's can come at this step, or later in its round. The roles cannot tell,
+ * because a commit or a script counts as a change even if an `if` inside it skips every write. A round only jumps
+ * forward, so one pass is enough. */
+static bool write_follows(const struct subjects *x, uint32_t from)
+{
+    uint8_t *reached = memset(x->reached, 0, x->p->n_code);
+    reached[from] = 1;
+    for (uint32_t pc = from; pc < x->p->n_code; pc++) {
+        if (!reached[pc])
+            continue;
+        if (any_makes_change(x, pc))
+            return true;
+        const struct successors ways = step_successors(x->p->code, pc);
+        for (uint32_t i = 0; i < ways.n; i++)
+            reached[ways.to[i]] = 1;
+    }
+    return false;
+}
+
+uint16_t skipping_branch(const struct subjects *x, uint32_t pc)
+{
+    const struct instr *k = &x->p->code[pc];
+    if (!step_is_if(k) || k->origin != 0 || k->flags & STEP_IN_SECTION)
+        return 0;
+    const bool writes_if_true = write_follows(x, pc + 1);
+    if (writes_if_true == write_follows(x, k->jump))
+        return 0;
+    return writes_if_true ? STEP_GIVES_UP_IF_FALSE : STEP_GIVES_UP_IF_TRUE;
+}
+
+/* An `if` whose serial runs skip work too, as in `if done = none`, is no way to give up: it is part of the job. */
+static uint16_t gives_up_by(const struct subjects *x, uint32_t pc)
+{
+    const uint16_t branch = x->ran == NULL ? 0 : skipping_branch(x, pc);
+    if (branch == 0 || x->ran[pc] & (branch == STEP_GIVES_UP_IF_TRUE ? RAN_TRUE : RAN_FALSE))
+        return 0;
+    return branch;
+}
+
 /* What a transaction changes counts at its commit, and what a script changes counts at the script. */
 static void find_own_roles(struct subjects *x)
 {
@@ -296,6 +335,7 @@ static void find_own_roles(struct subjects *x)
             x->left_out[subject_of_effect(x, k->text)] != LEFT_IGNORED &&
             x->left_out[subject_of_effect(x, k->text)] != LEFT_AFTER_FAILURE)
             x->roles[pc] |= STEP_KEYLESS_EFFECT;
+        x->roles[pc] |= gives_up_by(x, pc);
         if (x->compensates[pc])
             x->roles[pc] |= STEP_COMPENSATES;
         if (last_write_wins(x, pc > 0 && is_upsert_half(p, k - 1) ? k - 1 : k))
@@ -306,12 +346,12 @@ static void find_own_roles(struct subjects *x)
 }
 
 /* Returns the roles that pc inherits from its successors. `first` is the first instruction of its program. */
-static uint8_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first)
+static uint16_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first)
 {
     const struct instr *k = &x->p->code[pc];
-    const uint8_t ahead = STEP_CHANGE_IN_ROUND | STEP_CHANGE_AHEAD;
+    const uint16_t ahead = STEP_CHANGE_IN_ROUND | STEP_CHANGE_AHEAD;
     const struct successors ways = step_successors(x->p->code, pc);
-    uint8_t roles = 0;
+    uint16_t roles = 0;
     if (op_of(k)->flow == FLOW_RETURN || (x->roles[pc] & STEP_ENDS_ROUND && step_ends_thread(k)))
         return x->roles[first] & STEP_CHANGE_AHEAD; /* it may go on anywhere, or begin again */
     if (x->roles[pc] & STEP_ENDS_ROUND)             /* within the round, only what follows the loop is still to come */
@@ -336,7 +376,7 @@ void find_roles(struct subjects *x)
         for (bool grew = true; grew;) {
             grew = false;
             for (uint32_t pc = end; pc-- > first;) {
-                uint8_t more = p->code[pc].flags & STEP_IN_SECTION ? 0 : roles_ahead(x, pc, first);
+                uint16_t more = p->code[pc].flags & STEP_IN_SECTION ? 0 : roles_ahead(x, pc, first);
                 grew |= (more & ~x->roles[pc]) != 0;
                 x->roles[pc] |= more;
             }

@@ -31,12 +31,14 @@
  */
 #include <stdlib.h>
 
+#include "model/program/access.h"
 #include "model/program/graph.h"
 #include "model/tables/row_data.h"
 #include "scenarios/src/oracle/result_part.h"
 
 #define SERIAL_EVENTS 2000000
-#define SEEN_SLOTS 16384
+#define LOW_EFFORT_EVENTS 2000
+#define SEEN_SLOTS 32768
 #define FINAL_EVENTS 32 /* record_if_final() tries for so many events after a change: enough for its answer */
 #define DEPTH_MAX 200
 #define IDLE_STOPS_MAX 3 /* choice 4 is tried after at most so many changes in a row that no result shows */
@@ -50,7 +52,7 @@ struct node {
     struct start_state {
         uint8_t phase, idle_stops;
         uint16_t parked;     /* in PHASE_PARKED: the suspended thread */
-        uint32_t rounds;     /* finished rounds that changed the result */
+        uint32_t rounds;     /* finished rounds that changed the result, of loops that keep variables */
         uint32_t changed_at; /* 1 + the step that last changed the result in the round under way; 0: none has */
     } start[STARTS_MAX];
     struct step_counts counts;
@@ -125,6 +127,16 @@ static bool has_done_harm(const struct serial *x)
     return false;
 }
 
+/* What the future of a start depends on, apart from the data. One that can change nothing more has no future. */
+static uint64_t start_key(const struct serial *x, const struct node *n, uint32_t i)
+{
+    const struct start_state *start = &n->start[i];
+    if (start->phase == PHASE_OVER || start->phase == PHASE_WAITING ||
+        !query_starts(x->o->r->sim, process_of_start(x, i)).goes_on)
+        return start->phase;
+    return (uint64_t)start->rounds << 16 | (uint64_t)start->idle_stops << 8 | start->phase;
+}
+
 /* Adds the node to the visited set (open addressing; 0 is an empty slot), and returns whether it is new. `how` tells
  * the kinds of choice apart. The key is lossy: two nodes with one key may differ in data that is left out. A missed
  * result causes a false alarm at worst, and an exact key would give too many orders even for a few jobs. */
@@ -133,8 +145,7 @@ static bool is_new(struct serial *x, const struct node *n, uint32_t how)
     uint64_t key = hash_step(hash_step(n->hash, (uint64_t)how << 2 | (uint64_t)has_done_harm(x) << 1 | n->stopped),
                              hash_bytes(n->counts.changed, sizeof n->counts.changed));
     for (uint32_t i = 0; i < x->out->starts.n; i++)
-        key = hash_step(key,
-                        (uint64_t)n->start[i].rounds << 16 | (uint64_t)n->start[i].idle_stops << 8 | n->start[i].phase);
+        key = hash_step(key, start_key(x, n, i));
     for (uint16_t i = 0; i < (uint16_t)x->o->r->model.n_clients; i++) {
         key = hash_step(key, x->o->step[i] != NONE32 && x->o->roles[x->o->step[i]] & STEP_CHANGE_AHEAD);
         for (uint16_t k = 0; k < (uint16_t)n_grantable(&x->o->r->model); k++)
@@ -237,6 +248,9 @@ static bool may_begin(const struct serial *x, const struct node *n, uint32_t i)
             continue;
         if (n->start[k].phase == PHASE_PARKED || (n->start[k].phase == PHASE_WAITING && !all->start[k].optional) ||
             (n->start[k].phase == PHASE_RUNNING && query_starts(x->o->r->sim, process).goes_on))
+            return false;
+        /* The earlier one can do all that this one can, and leaves this one for later. */
+        if (n->start[k].phase == PHASE_WAITING && all->start[i].optional && all->start[k].stops >= all->start[i].stops)
             return false;
     }
     return true;
@@ -528,17 +542,35 @@ static bool after_change(struct serial *x, struct node *n, uint32_t i)
     return true;
 }
 
-static void after_round(struct serial *x, struct node *n, uint32_t i)
+/* Whether a variable carries over into the loop's next round. If none does, all of its rounds begin alike. */
+static bool loop_has_memory(const struct result_judge *j, uint32_t end)
+{
+    const struct model_plan *p = &j->c->model;
+    const uint64_t *live = &j->flow->live[(size_t)p->code[end].jump * j->flow->live_words];
+    for (uint32_t pc = p->code[end].jump; pc < end; pc++) {
+        const struct var_span set = step_sets(p, &p->code[pc]);
+        for (uint32_t var = set.first; var < set.first + set.n && p->code[pc].origin == 0; var++)
+            if (set.shared || live[var / 64] >> var % 64 & 1)
+                return true;
+    }
+    return step_ends_thread(&p->code[end]);
+}
+
+/* Explores choices 2 and 3. Returns false if the search has been here before. */
+static bool after_round(struct serial *x, struct node *n, uint32_t i)
 {
     uint32_t pc = x->o->pc, changed_at = n->start[i].changed_at;
     uint16_t client = x->o->client;
     if (!x->o->succeeded || changed_at <= x->o->r->model.code[pc].jump || changed_at > pc)
-        return;
+        return true;
     n->start[i].changed_at = 0;
-    n->start[i].rounds++;
+    n->start[i].rounds += loop_has_memory(x->j, pc);
+    if (!is_new(x, n, NONE16 + 1 + pc * STARTS_MAX + i))
+        return false;
     if (x->out->starts.start[i].optional)
         try_ending(x, *n, i, false);
     try_parking(x, *n, i, client);
+    return true;
 }
 
 static bool workers_have_ended(const struct serial *x)
@@ -637,8 +669,8 @@ static void play(struct serial *x, struct node n)
         bool is_change = o->roles[o->pc] & STEP_CHANGES;
         if (is_change && !after_change(x, &n, i))
             return;
-        if (!is_change && i != NONE32 && x->depth == SERIAL_ALL)
-            after_round(x, &n, i);
+        if (!is_change && i != NONE32 && x->depth == SERIAL_ALL && !after_round(x, &n, i))
+            return;
     }
 }
 /* NOLINTEND(misc-no-recursion) */
@@ -682,7 +714,7 @@ static void play_from_start(struct serial *x)
         choose(x, n, true, NONE32);
 }
 
-static void search(struct result_judge *j, struct references *out, enum serial_depth depth)
+static void search(struct result_judge *j, struct references *out, enum serial_depth depth, uint64_t events)
 {
     struct serial *x = calloc(1, sizeof *x);
     j->arena.failed |= x == NULL;
@@ -692,7 +724,7 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
     x->o = &j->plain;
     x->out = out;
     x->depth = out->depth = depth;
-    x->events_most = j->plain.events + SERIAL_EVENTS;
+    x->events_most = j->plain.events + events;
     observer_reset(x->o);
     if (!plan_is_opaque(&j->c->model))
         play_from_start(x);
@@ -717,13 +749,45 @@ static void search(struct result_judge *j, struct references *out, enum serial_d
     free(x);
 }
 
+/* Whether the orders are too many even if only one worker has stopped. Samples crash all of them, again and again, and
+ * each new set of starts would then use up the whole limit for nothing. */
+static bool are_costly(struct result_judge *j)
+{
+    if (j->cost == COST_UNKNOWN) {
+        const uint64_t hidden = j->subjects.hidden;
+        struct references pilot = {.starts.n = (uint8_t)j->scope.workers};
+        j->subjects.hidden = 0;
+        for (uint8_t i = 0; i < pilot.starts.n; i++)
+            pilot.starts.start[i] = (struct start){i, i == 0, i == 0};
+        search(j, &pilot, SERIAL_WHOLE, SERIAL_EVENTS);
+        search(j, &pilot, SERIAL_ALL, SERIAL_EVENTS);
+        j->subjects.hidden = hidden;
+        j->cost = pilot.incomplete[SERIAL_ALL] ? COST_HIGH : COST_LOW;
+    }
+    return j->cost == COST_HIGH;
+}
+
+bool effort_is_low(struct result_judge *j)
+{
+    return j->effort == EFFORT_LOW || (j->effort == EFFORT_SAMPLES && are_costly(j));
+}
+
+/* The orders of single starts are few, and every verdict begins with them. */
+static uint64_t events_allowed(struct result_judge *j, const struct start_set *starts, enum serial_depth depth)
+{
+    bool restarts = false;
+    for (uint32_t i = 1; i < starts->n; i++)
+        restarts |= starts->start[i].worker == starts->start[i - 1].worker;
+    return (depth == SERIAL_ALL || restarts) && effort_is_low(j) ? LOW_EFFORT_EVENTS : SERIAL_EVENTS;
+}
+
 const struct references *references_without(struct result_judge *j, const struct start_set *starts, uint64_t lost,
                                             enum serial_depth depth)
 {
     ASSERT(starts->n <= STARTS_MAX);
     struct references *r = j->references;
-    while (r != NULL &&
-           (memcmp(&r->starts, starts, sizeof *starts) != 0 || r->hidden != j->subjects.hidden || r->lost != lost))
+    while (r != NULL && (memcmp(&r->starts, starts, sizeof *starts) != 0 || r->hidden != j->subjects.hidden ||
+                         r->lost != lost || r->effort != j->effort))
         r = r->next;
     if (r == NULL) {
         r = arena_alloc(&j->arena, sizeof *r);
@@ -732,11 +796,12 @@ const struct references *references_without(struct result_judge *j, const struct
         r->starts = *starts;
         r->hidden = j->subjects.hidden;
         r->lost = lost;
+        r->effort = j->effort;
         r->next = j->references;
         j->references = r;
     }
     while (r->depth < depth && !j->arena.failed)
-        search(j, r, r->depth + 1);
+        search(j, r, r->depth + 1, events_allowed(j, starts, r->depth + 1));
     return j->arena.failed ? NULL : r;
 }
 
@@ -751,4 +816,21 @@ bool all_references_break_rules(const struct references *all)
         if (all->list.row[i].whole)
             return false;
     return all->breaks_rule;
+}
+
+bool exceeds_every_reference(const struct result_judge *j, const struct references *whole, const struct result *r)
+{
+    const struct model_plan *p = &j->c->model;
+    for (const struct instr *k = p->code; k < p->code + p->n_code && !whole->incomplete[SERIAL_WHOLE]; k++) {
+        uint64_t kinds = 0;
+        int64_t most = 0;
+        for (uint32_t pc = 0; step_is(k, HAS_SIDE_EFFECT) && pc < p->n_code; pc++)
+            if (step_is_effect(&p->code[pc], k->text) && j->subjects.roles[pc] & STEP_CHANGES)
+                kinds |= UINT64_C(1) << j->step_kind[pc];
+        for (uint64_t left = kinds; left != 0; left &= left - 1)
+            most += whole->most.done[lowest_bit(left)];
+        if (kinds != 0 && result_effects(r, k->text) > most)
+            return true;
+    }
+    return false;
 }

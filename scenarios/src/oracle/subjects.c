@@ -199,7 +199,8 @@ void subjects_find(struct arena *arena, const struct compiled *c, struct subject
     x->component = arena_alloc(arena, (x->n + 1) * sizeof *x->component);
     x->ignored_row = arena_alloc(arena, p->n_rows + 1);
     x->ignored_cell = arena_alloc(arena, p->n_cells + 1);
-    x->roles = arena_alloc(arena, p->n_code + 1);
+    x->roles = arena_alloc(arena, (p->n_code + 1) * sizeof *x->roles);
+    x->reached = arena_alloc(arena, p->n_code + 1);
     x->after_failure = arena_alloc(arena, p->n_code + 1);
     x->compensates = arena_alloc(arena, p->n_code + 1);
     x->of_user = arena_alloc(arena, p->n_code + 1);

@@ -503,23 +503,35 @@ static const struct references *references_after_loss(struct result_judge *j, st
                                                                                                              : all;
 }
 
-/* Looks for j->got in ever larger sets of references, the cheapest first, and classifies it if none has it. */
-static enum result_kind compare(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
-                                struct result_verdict *v)
+/* Whether the runs of SERIAL_WHOLE already prove that a side effect has happened too often. */
+static bool is_plainly_wrong(const struct result_judge *j, const struct references *whole)
 {
-    if (!cast->too_many &&
-        (is_result_of_single_starts(j, &cast->starts, true) || is_result_of_single_starts(j, &cast->starts, false)))
-        return judge_waiting_jobs(j, s, cast, fault_lasts, v);
+    return whole->n_whole > 0 && !ignores(j, INV_EFFECT_ONCE) && something_happened_too_often(j, whole) &&
+           exceeds_every_reference(j, whole, &j->got);
+}
+
+/* Looks for j->got among the references of these starts, the cheapest first, and classifies it if none has it. */
+static enum result_kind compare_with(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
+                                     struct result_verdict *v)
+{
     const struct references *all = cast->too_many ? NULL : references_of(j, &cast->starts, SERIAL_WHOLE);
     if (all != NULL && is_right(j, all, all->n_whole))
         return judge_waiting_jobs(j, s, cast, fault_lasts, v);
     if (must_settle_first(j))
         return RESULT_NOT_COMPARED;
+    struct references whole = all != NULL ? *all : (struct references){0};
+    whole.list.n = whole.n_whole; /* the verdict must not depend on what else is in the cache */
+    if (is_plainly_wrong(j, &whole)) {
+        find_difference(j, &whole, v);
+        find_mismatch(j, &whole, v);
+        return cast->partial ? RESULT_NOT_COMPARED : classify_unmatched(j, s, cast, &whole, fault_lasts, v);
+    }
     all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
     if (all != NULL && is_right(j, all, all->list.n))
         return judge_waiting_jobs(j, s, cast, fault_lasts, v);
     v->lacks_reference = all != NULL && all_references_break_rules(all);
     j->scope.lacks_reference |= v->lacks_reference;
+    j->scope.has_saved_effort |= all != NULL && all->incomplete[SERIAL_ALL] && effort_is_low(j);
     if (all == NULL || all->incomplete[SERIAL_ALL] || v->lacks_reference)
         return RESULT_NOT_COMPARED;
     const struct references *after_loss = references_after_loss(j, s, all);
@@ -544,6 +556,56 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     if ((v->by_handler || (kind == RESULT_WRONG && !too_often)) && take_other_ending(j, v->nearest, v->by_handler))
         return RESULT_OTHER_ENDING;
     return kind;
+}
+
+/* The cast with at most `most` optional starts of each worker. Those that stopped midway come first, because they can
+ * do all that the others can. */
+static struct cast with_fewer_starts(const struct cast *cast, uint32_t most)
+{
+    struct cast fewer = *cast;
+    fewer.starts = (struct start_set){.may_be_down = cast->starts.may_be_down};
+    for (uint32_t first = 0, end = 0; first < cast->starts.n; first = end) {
+        const struct start *all = cast->starts.start;
+        uint32_t optional = 0, stopped = 0;
+        for (; end < cast->starts.n && all[end].worker == all[first].worker; end++) {
+            optional += all[end].optional;
+            stopped += all[end].optional && all[end].stops;
+        }
+        const uint32_t keeps_stopped = stopped < most ? stopped : most;
+        uint32_t room[2] = {(optional < most ? optional : most) - keeps_stopped, keeps_stopped};
+        for (uint32_t i = first; i < end; i++) {
+            if (all[i].optional && room[all[i].stops] == 0)
+                continue;
+            room[all[i].stops] -= all[i].optional;
+            fewer.starts.start[fewer.starts.n++] = all[i];
+        }
+    }
+    return fewer;
+}
+
+/* Optional starts may be left out, so the references of fewer starts are among those of all. They are far fewer, and
+ * most runs share them, however often their workers have crashed. So all starts are needed only to prove harm. */
+static enum result_kind compare(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
+                                struct result_verdict *v)
+{
+    if (cast->too_many)
+        return compare_with(j, s, cast, fault_lasts, v);
+    if (is_result_of_single_starts(j, &cast->starts, true) || is_result_of_single_starts(j, &cast->starts, false))
+        return judge_waiting_jobs(j, s, cast, fault_lasts, v);
+    struct cast fewer = with_fewer_starts(cast, 1);
+    fewer.partial = true;
+    if (fewer.starts.n < cast->starts.n) {
+        struct result_verdict first = *v;
+        const struct result_scope scope = j->scope;
+        const enum result_kind kind = compare_with(j, s, &fewer, fault_lasts, &first);
+        if (kind == RESULT_RIGHT || kind == RESULT_EXCUSED) {
+            *v = first;
+            return kind;
+        }
+        j->scope = scope;
+        j->ends_too_soon = false;
+    }
+    return compare_with(j, s, cast, fault_lasts, v);
 }
 
 /* Returns the broken rules that a result can excuse. */

@@ -67,6 +67,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
                             .doubt = DOUBTS},
     [CAVEAT_NO_REFERENCE] = {"no-reference", "{what}, because " NO_REFERENCE_RUN, DOUBTS,
                              "the result was not judged, because " NO_REFERENCE_RUN},
+    [CAVEAT_TOO_COSTLY] = {"too-many-orders", "{what} in some runs, because " TOO_MANY_ORDERS, DOUBTS,
+                           "some results were not compared, because " TOO_MANY_ORDERS},
     [CAVEAT_UNANSWERED] = {"unanswered", NULL, DOUBTS, "the servers never answered `{what}` with a yes"},
     [CAVEAT_NO_WORKER] = {"no-worker-left", NULL, DOUBTS,
                           "unhandled errors ended the workers (write: node {what} restart after 1s)"},

@@ -57,7 +57,8 @@ enum caveat_kind {
     CAVEAT_OPEN_STARTS,     /* its name is a worker */
     CAVEAT_NEVER_COMPLETED, /* its name is a queue, of which a job stays open even without faults */
     CAVEAT_ALWAYS_REFUSED,  /* its name is a place, of which no write succeeds in any run */
-    CAVEAT_HISTORY, /* `linearizable` needs the whole history of a run, which the sweeps of `check` do not keep */
+    CAVEAT_HISTORY,    /* `linearizable` needs the whole history of a run, which the sweeps of `check` do not keep */
+    CAVEAT_TOO_COSTLY, /* see EFFORT_LOW */
     CAVEAT_KINDS
 };
 
@@ -66,6 +67,7 @@ typedef uint64_t caveat_set; /* of kinds. Files store their names, and never a s
 #define ALL_CAVEATS (~(caveat_set)0)
 _Static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each kind");
 
+#define TOO_MANY_ORDERS "the workers have too many orders to compare with"
 #define NO_REFERENCE_RUN "the workers break a rule even without faults, if they run one after another"
 
 struct caveat_row {

@@ -88,7 +88,8 @@ bool record_changes(const struct model_plan *p, const struct found *found, const
     case EX_SCAN: return changes_matches(p, found, r);
     case EX_CELL_AT: return changes_column(p, &p->tables[op->arg], (uint32_t)op->imm, r);
     case EX_IS_UP:
-        return (r->verb == V_CRASHES || r->verb == V_RESTARTS) && r->actor == p->sim->processes[op->tag].name;
+        return (op->imm == NODE_UP ? r->verb == V_CRASHES || r->verb == V_RESTARTS : r->verb < V_RECEIVES) &&
+               r->actor == p->sim->processes[op->tag].name;
     case EX_REPLICA: return changes_replica(p, op, r);
     case EX_MARK: return r->actor == p->stores[op->arg].name && (r->verb == V_RAISES || r->verb == V_COMMITS);
     case EX_LOCK_TOKEN: return r->verb == V_GRANTS && ledger_transfers(&p->roster, op->arg, r);

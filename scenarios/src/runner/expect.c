@@ -145,7 +145,7 @@ static bool leaf_value(struct sim *s, const struct expr_op *op, struct value *ou
     case EX_REGISTER:
     case EX_CELL:
     case EX_REPLICA: v = query_datum(s, op); break;
-    case EX_IS_UP: v.v = visible_is_up(m_of(s), (uint16_t)op->tag); break;
+    case EX_IS_UP: v.v = visible_status(m_of(s), op); break;
     case EX_MARK: v = query_mark(s, op->arg); break;
     case EX_LOCK_TOKEN: v = query_token(s, op->arg); break;
     case EX_JOB: v = job_now(s, op->arg); break;

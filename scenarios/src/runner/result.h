@@ -121,8 +121,17 @@ struct result_judge *result_judge_new(const struct compiled *c);
 void result_judge_free(struct result_judge *j);
 uint64_t result_judge_events(const struct result_judge *j); /* of all runs that it has played itself */
 
+/* How many reference runs a verdict may take. A result that too few of them cannot explain is "not compared". Each
+ * effort has a cache of its own, so that the work of a sweep does not depend on which process has played samples. */
+enum effort {
+    EFFORT_FULL,
+    EFFORT_SAMPLES, /* the same, unless even one crash has too many orders. Then as EFFORT_LOW */
+    EFFORT_LOW      /* a few thousand events for each set of starts */
+};
+void result_set_effort(struct result_judge *j, enum effort effort); /* j may be NULL */
+
 /* Every run that this judge is to judge needs these `roles` in its plan. */
-const uint8_t *result_roles(const struct result_judge *j);
+const uint16_t *result_roles(const struct result_judge *j);
 /* s: a run of the case that has ended. It is not changed. False: no memory. */
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
 /* See comes_true_fn. If the trial cannot tell, this is true, and the run's verdict is "not compared". */
@@ -153,6 +162,7 @@ struct result_scope {
     bool settles;      /* the run without faults does */
     bool meets_outage; /* in a reference run so far, a write found no primary. Such a run is no measure of others */
     bool lacks_reference, still_changes; /* as in some verdict so far */
+    bool has_saved_effort;               /* some result was not compared, because of EFFORT_LOW */
     bool judges_whole_work;              /* some of the places are not those of peers */
     bool loops_change;                   /* a loop that keeps no run going can make a change */
     rule_set excusable;                  /* the rules that some run may be excused for */

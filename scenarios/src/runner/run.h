@@ -173,7 +173,7 @@ struct replay_ending {
 /* A run of the judge of results. It has no judge and no expectations itself. */
 struct reference_run {
     const struct flow *flow;
-    const uint8_t *roles;
+    const uint16_t *roles;
     bool is_plain; /* without the faults and the rules of the file */
 };
 struct replay_rules {

@@ -43,6 +43,8 @@ w1, w2:
     work 1s
     write db/busy 0
 END
+check "a worker whose \`if\` skips all its work has given up, and needs no reference run" 0 run race.fence --strict
+echo '  write db/seen 1' >>race.fence # now the second worker does not give up
 unjudged='because the workers break a rule even without faults, if they run one after another'
 check "if no reference run remains, fuzz says that the result is not judged" 0 fuzz race.fence -n 50 -j 1
 says "Undecided: right-result, $unjudged"

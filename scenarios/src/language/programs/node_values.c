@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * node_values.c - what an expectation can say of a node's state: `NODE.my.NAME`, `NODE is up` and `never decreases`.
+ * node_values.c - what an expectation can say of a node's state: `NODE.my.NAME`, `NODE is up` and its like, and `never decreases`.
  *
  * A variable that an expectation reads is called *visible*. It gets an entry in c->events.visible, to which the operand
  * EX_VISIBLE refers. `X never decreases` becomes the postfix code of X and then EX_MONOTONIC, whose `imm` is the length
@@ -19,9 +19,22 @@ bool is_node_variable(const struct token *t)
 
 bool is_node_status(const struct token *t) { return t->kind == T_WORD && token_is(&t[1], "is"); }
 
+static const char *const status_words[] = {
+    [NODE_UP] = "up", [NODE_RUNNING] = "running", [NODE_PAUSED] = "paused", [NODE_CUT_OFF] = "cut"};
+enum { STATUSES = sizeof status_words / sizeof *status_words };
+
+/* STATUSES: the word is none of them. */
+static uint32_t status_named(const struct token *t)
+{
+    uint32_t status = 0;
+    while (status < STATUSES && !token_is(t, status_words[status]))
+        status++;
+    return status;
+}
+
 bool line_reads_nodes(const struct token *t)
 {
-    while (t->kind != T_END && !is_node_variable(t) && !(is_node_status(t) && token_is(&t[2], "up")))
+    while (t->kind != T_END && !is_node_variable(t) && !(is_node_status(t) && status_named(&t[2]) < STATUSES))
         t++;
     return t->kind != T_END;
 }
@@ -52,9 +65,15 @@ struct expr take_node_status(struct compile *c)
 {
     const uint32_t node = take_node_or_member(c);
     c->t++;
-    if (!take_word(c, "up"))
-        complain_expected(c, "'up', as in n1 is up, or not n1 is up");
-    return expr_push(c, (struct expr_op){.code = EX_IS_UP, .tag = c->bad ? 0 : symbol_at(c, node)->program}, TYPE_BOOL);
+    const uint32_t status = status_named(c->t);
+    if (status == STATUSES)
+        complain_unknown(c, c->t, "state of a node", (const char *[]){"up", "running", "paused", "cut off"}, STATUSES);
+    else
+        c->t++;
+    if (status == NODE_CUT_OFF && !take_word(c, "off"))
+        complain_expected(c, "'off', as in n1 is cut off");
+    const uint16_t process = c->bad ? 0 : (uint16_t)symbol_at(c, node)->program;
+    return expr_push(c, (struct expr_op){.code = EX_IS_UP, .tag = process, .imm = status}, TYPE_BOOL);
 }
 
 static uint16_t add_visible(struct compile *c, struct visible_plan v)
@@ -121,6 +140,7 @@ uint32_t take_expected(struct compile *c, bool is_invariant, struct node_reads *
     for (uint32_t i = e.first; !c->bad && i < c->exprs.n; i++) {
         const struct expr_op *op = &c->exprs.row[i];
         reads_variable |= op->code == EX_VISIBLE;
+        reads_more |= op->code == EX_IS_UP && op->imm != NODE_UP; /* a pause or a cut publishes nothing */
         if (op_reads_node(op))
             reads->bits |= visible_bit(op->arg);
         else if (is_scan_op(op) || (is_operand(op) && op->code != EX_CONST))
