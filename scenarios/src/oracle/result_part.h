@@ -263,7 +263,8 @@ struct step_counts {
 enum serial_depth { SERIAL_NONE, SERIAL_WHOLE, SERIAL_ALL };
 
 /* The distinct results of the reference runs. This is an entry of a cache, with the key `starts`, `hidden`, `lost`
- * and `effort`. `most` has the highest counts of any SERIAL_WHOLE run, and incomplete[depth] says that results may be missing. */
+ * and `effort`. `most` has the highest counts of any SERIAL_WHOLE run, and incomplete[depth] says that results may
+ * be missing. */
 struct references {
     struct start_set starts;
     uint64_t hidden;          /* subjects.hidden at the time of the search */

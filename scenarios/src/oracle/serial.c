@@ -37,7 +37,7 @@
 #include "scenarios/src/oracle/result_part.h"
 
 #define SERIAL_EVENTS 2000000
-#define LOW_EFFORT_EVENTS 2000
+#define LOW_EFFORT_EVENTS 1000
 #define SEEN_SLOTS 32768
 #define FINAL_EVENTS 32 /* record_if_final() tries for so many events after a change: enough for its answer */
 #define DEPTH_MAX 200

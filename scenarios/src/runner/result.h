@@ -126,7 +126,7 @@ uint64_t result_judge_events(const struct result_judge *j); /* of all runs that 
 enum effort {
     EFFORT_FULL,
     EFFORT_SAMPLES, /* the same, unless even one crash has too many orders. Then as EFFORT_LOW */
-    EFFORT_LOW      /* a few thousand events for each set of starts */
+    EFFORT_LOW      /* a thousand events for each set of starts */
 };
 void result_set_effort(struct result_judge *j, enum effort effort); /* j may be NULL */
 

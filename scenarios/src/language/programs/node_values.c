@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * node_values.c - what an expectation can say of a node's state: `NODE.my.NAME`, `NODE is up` and its like, and `never decreases`.
+ * node_values.c - what an expectation can say of a node: `NODE.my.NAME`, `NODE is STATE` and `never decreases`.
  *
  * A variable that an expectation reads is called *visible*. It gets an entry in c->events.visible, to which the operand
  * EX_VISIBLE refers. `X never decreases` becomes the postfix code of X and then EX_MONOTONIC, whose `imm` is the length
