@@ -54,8 +54,8 @@ ns longest_slowness(const struct build *b);
 void menu_make(struct build *b); /* the frozen part */
 void menu_add_swept(struct build *b);
 void menu_add_timing(struct build *b);
-/* The menu is made with the `longest` of released versions, so that its offers keep their places. This sets today's. */
 void menu_crash_whole_servers(struct build *b); /* after the key of the frozen part has been taken */
+/* The menu is made with the `longest` of released versions, so that its offers keep their places. This sets today's. */
 void menu_set_longest(struct build *b, ns longest);
 void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16_t victim, uint16_t peer);
 struct fault_plan menu_blank(enum fault_kind kind);

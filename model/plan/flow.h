@@ -42,6 +42,7 @@ struct flow {
     ns last_date; /* when the wall clocks have reached every date in a row */
     ns patience;  /* the longest that a program keeps trying, with all rounds of its counted loops */
     ns ripe;      /* whatever has been started has shown its effect after this time */
+    ns settle;    /* the same, without the keepalives of servers to which nobody keeps a connection */
     ns recovery;  /* the same, without a keepalive that is not among the `longest` */
     /* A keepalive that is far longer than every other timer, and two of the times above without it. 0: none is. */
     ns far_keepalive, near_longest, near_recovery;

@@ -112,7 +112,8 @@ static struct text late_text(const struct design *d, uint64_t late)
 
 static struct text polls_text(struct skipped_polls polls)
 {
-    return PHRASE("Line {} polls every {}, which gives too many runs to try.", polls.line, length_text(polls.period));
+    return PHRASE("A worker that waits at line {} asks again every {}, which gives too many runs to try.", polls.line,
+                  length_text(polls.period));
 }
 
 static struct text skipped_polls_method(const struct design *d)

@@ -16,7 +16,7 @@ if [ "$(grep -o '"events":[0-9]*' out | uniq | wc -l)" -eq 1 ]; then good; else 
 { cat "$polls/queue.fence" && echo 'may crash w1 w2 w3'; } >fast.fence
 check "fast polls give SAFE, if, which --strict=safe fails" 1 check fast.fence --work 3% --strict=safe
 says 'SAFE, if the exact moment of a poll does not matter.'
-says 'Line 18 polls every 200ms'
+says 'at line 18 asks again every 200ms'
 says 'ignore rule exact-polls'
 check "JSON names the assumption" 0 check fast.fence --work 3% --json -j 1
 says '"safe_if":["the exact moment of a poll does not matter"]'
@@ -28,7 +28,7 @@ same one out
 { cat fast.fence && echo 'ignore rule exact-polls'; } >confirmed.fence
 check "a line confirms the assumption, and a note remains" 0 check confirmed.fence --work 3% --strict=safe
 says 'SAFE: '
-says 'Line 18 polls every 200ms'
+says 'at line 18 asks again every 200ms'
 
 sed 's/ with effect-key//' fast.fence >unkeyed.fence
 check "a fix is decided too, and has the assumption" 1 check unkeyed.fence --work 10% --json

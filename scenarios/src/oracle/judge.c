@@ -233,7 +233,7 @@ static void prepare(struct result_judge *j)
         j->scratch[i].entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
     if (arena->failed)
         return;
-    j->scope.settle = j->flow->ripe;
+    j->scope.settle = j->flow->settle;
     for (const struct fault_plan *f = c->sim.faults; f != NULL && f < c->sim.faults + c->sim.n_faults; f++)
         if (fault_table[f->kind].traits & KIND_STEPS_WALL && fault_size(f) > j->longest_jump)
             j->longest_jump = fault_size(f);

@@ -461,6 +461,16 @@ static bool works_while_connected(const struct model_plan *p)
     return works;
 }
 
+/* Only a session or a transaction outlasts a request. */
+static bool may_keep_connection(const struct model_plan *p, uint32_t server)
+{
+    bool may = p->n_opens > 0 || p->sessions_per_server > 0 || p->n_replicas > 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        may |= k->statement != NONE32 && (step_joins_transaction(p, k) || p->statements[k->statement].all) &&
+               (k->table == NONE16 || p->tables[k->table].server == server);
+    return may;
+}
+
 static ns longest_of_services(const struct model_plan *p, ns keepalives_below)
 {
     ns longest = NS_PER_S;
@@ -533,10 +543,13 @@ static void add_times(const struct model_plan *p, const int64_t *rounds, ns keep
     for (uint32_t i = 0; i < INVARIANTS; i++)
         note_time(&longest, p->stated[i]);
     flow->recovery = flow->last_date + program + 3 * longest;
+    ns longest_in_use = longest;
     for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++) {
         note_time(&flow->greatest, p->servers[i].keepalive);
         note_time(&longest, keepalive_of(p, i));
+        note_time(&longest_in_use, may_keep_connection(p, i) ? keepalive_of(p, i) : 0);
     }
+    flow->settle = flow->last_date + program + 3 * longest_in_use;
     flow->ripe = flow->last_date + program + 3 * longest;
 }
 
@@ -567,6 +580,7 @@ static void find_times_with_dates(const struct sorter *x, const int64_t *rounds,
     find_times(x->p, rounds, &dated);
     dated.greatest = x->flow->greatest;
     dated.ripe = x->flow->ripe;
+    dated.settle = x->flow->settle;
     *x->flow = dated;
 }
 

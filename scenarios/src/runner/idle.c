@@ -382,8 +382,8 @@ static bool has_gone_quiet(struct idler *i, struct run *const *runs, uint32_t n,
     uint64_t activity = query_activity(s) + 1;
     if (sim_horizon(s) != NS_NEVER)
         return false;
-    if (sim_steps(s) > outage_events(i) && (sim_excused(s) || own_rules_excused(s)) && !sim_faults_outstanding(s) &&
-        !own_rules_wait(s))
+    if ((sim_steps(s) > outage_events(i) || query_calls_are_nearly_full(s)) &&
+        (sim_excused(s) || own_rules_excused(s)) && !sim_faults_outstanding(s) && !own_rules_wait(s))
         return true;
     bool ripe = (first < last ? first : last) - i->quiet_from > runs[0]->model.flow->ripe;
     if (activity == i->activity && !ripe)

@@ -66,7 +66,11 @@ struct expr take_node_status(struct compile *c)
     const uint32_t node = take_node_or_member(c);
     c->t++;
     const uint32_t status = status_named(c->t);
-    if (status == STATUSES)
+    if (token_is(c->t, "not"))
+        complain(c, c->t, "put 'not' in front, as in not n1 is paused");
+    else if (c->t->kind == T_END)
+        complain_expected(c, "up, running, paused or cut off");
+    else if (status == STATUSES)
         complain_unknown(c, c->t, "state of a node", (const char *[]){"up", "running", "paused", "cut off"}, STATUSES);
     else
         c->t++;
