@@ -649,14 +649,14 @@ struct text fix_outcome(const struct checked *k)
     struct text harm = rows_of(d, CELL_HARM), open = rows_of(d, CELL_UNDECIDED), t = {0};
     if (harm.n > 0 && k->fix.is_partial)
         SAY(&t,
-            "It is a partial fix: no single fault breaks a requirement that the file states. But these can still {}, "
+            "With it, no single fault breaks a requirement that the file states. But these can still {}, "
             "or do other harm: {}.",
             cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (harm.n > 0)
-        SAY(&t, "It is the best of the known edits, but not enough. These can still {}, or do other harm: {}.",
+        SAY(&t, "It stops the failure above, but these can still {}, or do other harm: {}.",
             cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (several->kind == CELL_HARM && several->faults < 2)
-        SAY(&t, "It is the best of the known edits, but not enough: {} can still {}.", cause_of(ROW_SEVERAL, several),
+        SAY(&t, "It stops the failure above, but {} can still {}.", cause_of(ROW_SEVERAL, several),
             cell_harm_phrase(d, several));
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.",

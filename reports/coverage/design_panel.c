@@ -52,8 +52,9 @@ static void add_run_and_fix(struct text *t, struct design_page *p, const struct 
             with_users_lines(p->k, run->d, PHRASE("{}", &run->sentence)), link_to(run));
     SAY(t, "<div class=\"actions\">{}{}</div>\n", beside, link);
     SAY(t,
-        "[?[<div class=\"fix[? unknown]\">[?<label><input type=\"checkbox\"> Show it with the fix</label>]{}</div>\n]]",
-        is_shown, p->report->cure == NULL, run != NULL, fix_in_brief(p->report));
+        "[?[<div class=\"fix[? unknown][? partial]\">[?<label><input type=\"checkbox\"> Show it with the "
+        "fix</label>]{}</div>\n]]",
+        is_shown, p->report->cure == NULL, cure_is_partial(p->report), run != NULL, fix_in_brief(p->report));
 }
 
 static struct text test_on_request(const struct check_cell *faults)

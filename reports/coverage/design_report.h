@@ -49,6 +49,10 @@ struct design_report {
 /* design_report.c. Call checked_work_out() on k first. NULL: no memory. */
 struct design_report *design_report_new(const struct checked *k);
 void design_report_free(struct design_report *r);
+static inline bool cure_is_partial(const struct design_report *r)
+{
+    return r->cure != NULL && design_worst(r->cure->d) == CELL_HARM;
+}
 void design_report_text(struct text *t, const struct design_report *r);
 struct text design_lines_summary(const struct covered_design *c); /* the lines that run, and the requirements */
 struct text design_exercise(const struct covered_design *c);      /* the lines that are left to test; may be empty */
