@@ -847,6 +847,12 @@ static int unknown_option(const struct command *c, const char *word, size_t n)
         front_complain("diff prints only text; for JSON, use `fencepost trace --json` on each run");
         return STATUS_WRONG;
     }
+    for (const struct command *other = commands; n > 2 && other < commands + COMMANDS; other++)
+        if (other != c && strlen(other->name) == n - 2 && memcmp(other->name, word + 2, n - 2) == 0) {
+            front_complain("%s has no option '--%s'; did you mean the command `fencepost %s`?", c->name, other->name,
+                           other->name);
+            return STATUS_WRONG;
+        }
     for (size_t i = 0; i < OPTIONS; i++)
         if (options_table[i].on & c->bit)
             names[k++] = options_table[i].name;

@@ -46,8 +46,12 @@ struct replayed {
     struct outcomes outcomes;
     struct line_set breaks;     /* every line at which a rule breaks, also if another is blamed */
     struct line_outcome blamed; /* line 0: it does no harm, or at no line */
-    bool breaks_others;         /* a rule breaks at another step too */
-    ns end;                     /* when the last step ends; NS_NEVER: a step never ends */
+    /* A requirement of the file that the run violates, or NULL; and the last change of the wrong result. */
+    const struct requirement *stated;
+    struct line_outcome also_blamed;
+    bool is_rare;       /* see is_rare() */
+    bool breaks_others; /* a rule breaks at another step too */
+    ns end;             /* when the last step ends; NS_NEVER: a step never ends */
 };
 
 /* Whether the search of the design has found one of these rules violated. line 0: in any line. */
@@ -82,6 +86,22 @@ static uint32_t line_of_result(const struct design *d, const struct cell_run *x,
     return line_of_last_change(steps, wrong_subject(x));
 }
 
+/* The first requirement of the file that the search has found violated, and that this run violates too. */
+static const struct requirement *stated_requirement(const struct design *d, const struct cell_run *x, uint32_t line)
+{
+    rule_set broken = x->always_false ? ALWAYS_WANTED : 0;
+    for (uint32_t i = 0; i < x->r->n_violations; i++)
+        broken |= RULE_BIT(x->r->violation[i].invariant) & x->harms & RULES_OF_FILE;
+    for (const struct requirement *r = d->answer->requirements.row; r < LIST_END(&d->answer->requirements); r++)
+        if (r->source == SOURCE_STATED && r->state == REQUIREMENT_BROKEN && r->wanted & broken &&
+            (r->topic != TOPIC_LINE || r->line == line))
+            return r;
+    return NULL;
+}
+
+/* A suspend or a bad disk should not be the example if a pause or a cut does the same. */
+static bool is_rare(uint32_t kind) { return kind == FAULT_SUSPEND || kind_has(kind, KIND_DISK); }
+
 /* False: the faults do not fit the design. out->x is to be freed in any case. */
 static bool replay(struct outcome_search *s, const struct check_cell *faults, struct replayed *out)
 {
@@ -101,6 +121,12 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
     const uint32_t of_result = read && does_harm ? line_of_result(s->d, x, &steps) : 0;
     if (out->blamed.line == 0 && of_result < LINES_MAX)
         out->blamed = (struct line_outcome){of_result, OUTCOME_BREAKS};
+    out->stated = read && does_harm ? stated_requirement(s->d, x, of_result) : NULL;
+    out->also_blamed = out->stated != NULL ? outcome_of_last_change(&steps, &out->outcomes, wrong_subject(x))
+                                           : (struct line_outcome){0};
+    out->is_rare = false;
+    for (uint32_t i = 0; i < x->c->sim.n_faults; i++)
+        out->is_rare |= is_rare(x->c->sim.faults[i].kind);
     out->end = 0;
     for (uint32_t i = 1; read && i <= steps.list.n; i++) {
         const ns end = step_at(&steps, i)->end == NONE32 ? NS_NEVER : step_at(&steps, i)->ended;
@@ -142,12 +168,23 @@ static rule_set broken_rule(const struct cell_run *x)
     return broken == NONE32 ? ERRORS_WANTED : RULE_BIT(x->r->violation[broken].invariant);
 }
 
+static bool is_at(struct line_outcome a, struct line_outcome b) { return a.line == b.line && a.outcome == b.outcome; }
+
+static rule_set blamed_rule(const struct replayed *run, struct line_outcome at)
+{
+    return is_at(at, run->blamed) ? broken_rule(&run->x) : RULE_BIT(lowest_bit(run->stated->wanted));
+}
+
 /* A picture marks only one failure, so the best example of an outcome's harm has no other. */
 static bool is_better_example(const struct covered_outcome *one, const struct replayed *run)
 {
     if (cell_run_kind(&run->x) != one->faults.kind)
         return cell_run_kind(&run->x) > one->faults.kind;
-    return one->shares_run && !run->breaks_others && broken_rule(&run->x) == one->faults.rule_bit;
+    if ((one->stated != NULL) != (run->stated != NULL))
+        return run->stated != NULL && (!run->is_rare || one->is_rare);
+    if (one->is_rare != run->is_rare)
+        return one->is_rare;
+    return one->shares_run && !run->breaks_others && blamed_rule(run, one->at) == one->faults.rule_bit;
 }
 
 static bool shows_harm(const struct design *d, const struct cell_run *x)
@@ -162,10 +199,25 @@ static void mark_harm(struct covered_outcome *one, const struct replayed *run, e
     const struct cell_run *x = &run->x;
     one->does_harm = true;
     one->shares_run = run->breaks_others;
+    one->is_rare = run->is_rare;
+    one->stated = run->stated;
     one->row = row;
     one->faults = *faults;
     one->faults.kind = cell_run_kind(x);
-    one->faults.rule_bit = broken_rule(x);
+    one->faults.rule_bit = blamed_rule(run, one->at);
+}
+
+/* Whether a safeguard or a condition has kept a late step from doing harm in this run. */
+static bool shows_refusal(const struct outcome_search *s, const struct replayed *run)
+{
+    const uint32_t refusals = 1U << OUTCOME_REFUSED | 1U << OUTCOME_REPEAT_IGNORED | 1U << OUTCOME_INTERRUPTED;
+    const uint32_t late = 1U << OUTCOME_AFTER_LEASE | 1U << OUTCOME_REPEAT_IGNORED | 1U << OUTCOME_INTERRUPTED;
+    for (uint32_t line = 1; line < LINES_MAX && cell_run_kind(&run->x) < CELL_UNDECIDED && !run->is_rare; line++) {
+        const uint32_t news = run->outcomes.of_line[line] & ~s->calm.of_line[line];
+        if (news & refusals && news & late && line_does(&run->x.c->model, line, CHANGES_DATA | HAS_SIDE_EFFECT))
+            return true;
+    }
+    return false;
 }
 
 static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,
@@ -175,6 +227,9 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
         s->sometimes |= sometimes_reached(run->x.r->sim);
     if (is_test && shows_harm(s->d, &run->x))
         s->out->misses_harm = false;
+    if (row != ROW_NONE && (s->out->refusal.row == ROW_NONE || (is_test && s->out->refusal.row != ROW_OWN_FAULTS)) &&
+        shows_refusal(s, run))
+        s->out->refusal = (struct reaching_faults){row, *faults};
     for (const struct covered_outcome *one = s->out->list.row; one < LIST_END(&s->out->list); one++)
         if (one->at.outcome == OUTCOME_BREAKS && line_set_has(&run->breaks, one->at.line))
             run->outcomes.of_line[one->at.line] |= 1U << OUTCOME_BREAKS;
@@ -187,11 +242,11 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
             one->tests += is_test;
             if (BEST_BY_CUT >> outcome & 1 && row == ROW_CUT && one->row != ROW_CUT && one->tests == 0)
                 *one = (struct covered_outcome){.at = one->at, .row = row, .faults = *faults};
-            if (run->blamed.line != line || run->blamed.outcome != outcome)
+            if (!is_at(one->at, run->blamed) && !is_at(one->at, run->also_blamed))
                 continue;
             if (!one->does_harm || (row < ROW_OWN_FAULTS && one->tests == 0 && is_better_example(one, run)))
                 mark_harm(one, run, row, faults);
-            if (is_test && one->harmful_test.kind == CELL_ABSENT && broken_rule(&run->x) == one->faults.rule_bit) {
+            if (is_test && one->harmful_test.kind == CELL_ABSENT && blamed_rule(run, one->at) == one->faults.rule_bit) {
                 one->harmful_test = *faults;
                 one->harmful_test.kind = one->faults.kind;
             }
@@ -427,16 +482,17 @@ static rule_set rules_not_to_blame(struct outcome_search *s, struct prober *x)
 }
 
 /* A prime stride spreads the tries over all points and faults, in case the work ends early. */
-static void search_row(struct outcome_search *s, struct prober *x, enum row row)
+static void search_row(struct outcome_search *s, struct prober *x, enum row row, bool rare_faults)
 {
     const uint64_t stride = 1000003, n = (uint64_t)x->player->n_points * x->sp->n_frozen;
     uint64_t events = 0;
-    for (uint32_t line = 1; row == ROW_CUT && line < LINES_MAX; line++)
+    for (uint32_t line = 1; row == ROW_CUT && !rare_faults && line < LINES_MAX; line++)
         s->seen.of_line[line] &= ~BEST_BY_CUT;
     for (uint64_t i = 0; i < n && events < ROW_EVENTS && !s->no_memory; i++) {
         const uint32_t k = (uint32_t)(i * stride % n % x->sp->n_frozen);
         const struct choice_point *point = &x->player->points[i * stride % n / x->sp->n_frozen].p;
-        if (!is_worth_trying(x->sp, point, k) || row_of(x->sp, k) != row)
+        if (!is_worth_trying(x->sp, point, k) || row_of(x->sp, k) != row ||
+            is_rare(x->sp->offers[k].kind) != rare_faults)
             continue;
         x->fault = (struct step){point->address, x->sp->own + k, 0, 0};
         if (!skew_clamp(x->sp, &(struct schedule){0}, &x->fault, 0))
@@ -475,9 +531,10 @@ static void try_single_faults(struct outcome_search *s)
                 x.player->points[n++] = x.player->points[i];
         x.player->n_points = n;
     }
-    for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS && !s->no_memory && s->d->o->goes_on(s->d->o->context);
-         row++)
-        search_row(s, &x, row);
+    for (int rare_faults = 0; rare_faults <= 1; rare_faults++)
+        for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS && !s->no_memory && s->d->o->goes_on(s->d->o->context);
+             row++)
+            search_row(s, &x, row, rare_faults);
     run_free(x.run);
     player_free(x.writer);
     player_free(x.player);

@@ -16,12 +16,14 @@
 
 struct covered_outcome {
     struct line_outcome at;
-    uint32_t tests;                 /* the number of tests that reach this outcome */
-    bool does_harm;                 /* then `faults` is a run in which it does, and names the rule */
-    bool shares_run;                /* other lines break a rule in that run too */
-    enum row row;                   /* ROWS: no run is known that has it */
-    struct check_cell faults;       /* for design_replay() */
-    struct check_cell harmful_test; /* a test that does the same harm; kind CELL_ABSENT: none */
+    uint32_t tests;                   /* the number of tests that reach this outcome */
+    bool does_harm;                   /* then `faults` is a run in which it does, and names the rule */
+    bool shares_run;                  /* other lines break a rule in that run too */
+    bool is_rare;                     /* that run needs a suspend or a bad disk */
+    const struct requirement *stated; /* of the file, which that run violates; or NULL */
+    enum row row;                     /* ROWS: no run is known that has it */
+    struct check_cell faults;         /* for design_replay() */
+    struct check_cell harmful_test;   /* a test that does the same harm; kind CELL_ABSENT: none */
 };
 
 enum idle_because {
@@ -51,11 +53,17 @@ struct played_test {
     ns short_stop;         /* a node stops for so long, which is less than any lease; 0: none does */
 };
 
+struct reaching_faults {
+    enum row row; /* ROW_NONE: there are none */
+    struct check_cell faults;
+};
+
 struct outcome_coverage {
     struct arena arena;
     LIST(struct covered_outcome) list; /* by line, and then by outcome */
     LIST(struct idle_fault) idle;
     LIST(struct played_test) tests;
+    struct reaching_faults refusal; /* a harmless run in which a late step is refused; of a test, if one has that */
     bool has_test_lines;
     bool misses_harm; /* the design does harm or leaves work half done, and no test shows that */
     uint32_t tested;  /* the number of outcomes that some test reaches */

@@ -422,6 +422,12 @@ static struct outcomes without_reactions(const struct model_plan *p, const struc
     return left;
 }
 
+struct line_outcome outcome_of_last_change(const struct steps *s, const struct outcomes *got, name_id subject)
+{
+    const uint32_t line = line_of_last_change(s, subject);
+    return line == 0 ? (struct line_outcome){0} : gravest(got, NULL, line, OUTCOME_AFTER_LEASE);
+}
+
 struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,
                                      const struct violation *v, name_id wrong)
 {

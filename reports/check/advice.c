@@ -55,7 +55,9 @@ static bool finds_answer(struct checked *k, uint32_t case_index, uint64_t events
 static struct text what_own_fix_leaves(const struct loaded *l, const struct options *o, uint32_t own_fix,
                                        uint64_t events)
 {
-    struct checked *k = checked_new(l, o);
+    struct options any_case = *o;
+    any_case.n_cases = 0; /* --case names the failing case, and not this one */
+    struct checked *k = checked_new(l, &any_case);
     struct text t = {.failed = k == NULL};
     if (k != NULL && finds_answer(k, own_fix, events, false))
         SAY(&t, "[The case {:shown} fixes this run, but these can still do harm in it: {}.\n\n]",

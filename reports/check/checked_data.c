@@ -169,7 +169,9 @@ static void json_fix(struct text *t, const struct checked *k)
 {
     const struct fix_told *told = &k->fix.told;
     json_open(t, "fix", '{');
-    JSON_FIELDS(t, "design", &k->name[k->shown], "text", fix_outcome(k));
+    JSON_FIELDS(t, "design", &k->name[k->shown], "text", fix_outcome(k), "partial", checked_fix_is_partial(k));
+    if (told->sql[0] != '\0')
+        JSON_FIELDS(t, "sql", (const char *)told->sql);
     json_open(t, "changes", '[');
     for (const struct fix_change *c = told->change; c < told->change + told->n; c++) {
         JSON_BEGIN(t, "line", c->line, "text", (const char *)c->text);
@@ -207,6 +209,9 @@ void checked_json(struct text *t, const struct checked *k)
         json_fix(t, k);
     else
         JSON_FIELDS(t, "fix", (const char *)NULL);
+    struct text advice = standard_advice(k);
+    JSON_FIELDS(t, "advice", advice.n > 0 ? text_c(&advice) : NULL);
+    text_done(t, &advice);
     text_add(t, "}\n");
 }
 

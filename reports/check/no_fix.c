@@ -95,7 +95,7 @@ static const struct {
     {needs_tokens, "use a lock that gives fencing tokens, and let the store refuse older ones", "fencing"},
     {needs_saved_votes, "let a node save its vote or promise before it answers", "election"},
     {needs_majority, "lead only with the votes of more than half of all nodes, each counted once", "election"},
-    {needs_request_id, "give each request an id, and insert that id in the same transaction as the update",
+    {needs_request_id, "give each request an id, and store that id in the same transaction as the update",
      "consumer-group"},
     {needs_idempotency_key, "send an idempotency key with the side effect, so that its receiver drops a repeat",
      "idempotency-key"},

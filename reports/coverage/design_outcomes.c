@@ -101,18 +101,33 @@ struct text outcome_label(const struct covered_design *c, const struct covered_o
     return PHRASE("[{}|{}]", shorter[one->at.outcome], outcome_text(c, one));
 }
 
+/* A row of the table has several kinds of fault. These are named themselves, because the others may do no harm. */
+static const char *own_title(uint32_t kind)
+{
+    switch (kind) {
+    case FAULT_SUSPEND: return "a machine is suspended";
+    case FAULT_DISK_HANG: return "a disk hangs";
+    case FAULT_DISK_SLOW: return "a disk is slow";
+    default: return NULL;
+    }
+}
+
 struct text fault_kinds_text(const struct design *d, enum row row, const struct check_cell *faults)
 {
     uint32_t count[ROWS] = {0};
+    const char *title[ROWS] = {0};
     struct text t = PHRASE("[?the clocks are skewed]", faults->has_skew);
-    struct cell_run x = row >= ROW_OWN_FAULTS ? design_compile(d, faults) : (struct cell_run){0};
+    struct cell_run x = row >= ROW_OWN_FAULTS || faults->n_lines > 0 ? design_compile(d, faults) : (struct cell_run){0};
     count[row] = 1;
-    for (uint32_t i = 0; x.c != NULL && i < x.c->sim.n_faults; i++)
-        count[row_of_written(&x.c->model, &x.c->sim.faults[i])]++;
+    for (uint32_t i = 0; x.c != NULL && i < x.c->sim.n_faults; i++) {
+        const enum row its = row_of_written(&x.c->model, &x.c->sim.faults[i]);
+        count[its] += row >= ROW_OWN_FAULTS;
+        title[its] = own_title(x.c->sim.faults[i].kind);
+    }
     cell_run_free(&x);
     for (uint32_t i = ROW_NONE + 1; i < ROW_OWN_FAULTS; i++)
-        SAY(&t, "[?[? and ]{}[? ({} faults)]]", count[i] > 0, t.n > 0, row_title(i), count[i] > 1 && row == ROW_SEVERAL,
-            count[i]);
+        SAY(&t, "[?[? and ]{}[? ({} faults)]]", count[i] > 0, t.n > 0,
+            title[i] != NULL && count[i] == 1 ? title[i] : row_title(i), count[i] > 1 && row == ROW_SEVERAL, count[i]);
     return t;
 }
 
@@ -130,6 +145,9 @@ struct text outcome_harm(const struct covered_design *c, const struct covered_ou
 {
     if (!one->does_harm)
         return (struct text){0};
+    if (one->stated != NULL && one->stated->topic == TOPIC_LINE && one->faults.rule_bit & one->stated->wanted &&
+        outcome_is_of_step(c, one))
+        return PHRASE("break your requirement in line {}", one->stated->line);
     if (one->at.outcome == OUTCOME_REPEATS && one->faults.rule_bit != 0) /* the usual phrase would say the same twice */
         return PHRASE("violate {:shown}", cell_rule_name(c->d, &one->faults));
     return cell_harm_phrase(c->d, &one->faults);
@@ -152,11 +170,12 @@ struct text outcome_hint(const struct covered_design *c, const struct covered_ou
                   fault_kinds_text(c->d, one->row, &one->faults));
 }
 
-/* Ranks harmful outcomes. Harm outranks half-done work. In a tie we prefer an outcome whose harm a test shows, and
- * then one with the verdict's rule. */
+/* Ranks harmful outcomes. Harm outranks half-done work. In a tie we prefer, in this order: an outcome whose harm a test
+ * shows, one that violates a requirement of the file, an ordinary fault, and the verdict's rule. */
 static uint32_t weight_of(const struct covered_outcome *one, rule_set of_verdict)
 {
-    return 4U * one->faults.kind + 2U * (one->harmful_test.kind != CELL_ABSENT) + (one->faults.rule_bit == of_verdict);
+    return 16U * one->faults.kind + 8U * (one->harmful_test.kind != CELL_ABSENT) + 4U * (one->stated != NULL) +
+           2U * !one->is_rare + (one->faults.rule_bit == of_verdict);
 }
 
 const struct covered_outcome *worst_outcome(const struct covered_design *c)

@@ -153,6 +153,9 @@ static void put_shown_design(struct text *t, struct design_page *p)
     }
     SAY(t, "<p class=\"reach\">{:html} An outcome is one way in which a line can end.</p>\n", design_headline(c));
     design_lines_html(t, p, c);
+    for (const struct see_also *see = k->o->link; p->footer != NULL && see < k->o->link + k->o->n_links; see++)
+        SAY(t, "[?<p class=\"lcov\"><a href=\"{}\">{:html}</a></p>\n]", strcmp(see->link, LCOV_DESIGNS) == 0, see->link,
+            see->words);
     SAY(t, "[" FOLD "{}</details>\n]", "The fix in full", fix_in_full(p->report));
     put_requirements(t, p);
     text_add(t, "</section>\n");

@@ -42,7 +42,7 @@ const struct drawn_run *design_draw(struct design_page *p, const struct design *
  * if the run still does harm. */
 const struct drawn_run *design_draw_fixed(struct design_page *p, const struct check_cell *faults);
 /* The run to show if no outcome does harm. Returns its heading. */
-struct text design_example(const struct checked *k, const struct design *d, struct check_cell *faults);
+struct text design_example(const struct checked *k, const struct covered_design *c, struct check_cell *faults);
 
 /* design_lines.c: the program with its outcomes and their panels. */
 void design_lines_html(struct text *t, struct design_page *p, const struct covered_design *c);

@@ -102,6 +102,9 @@ struct text outcome_panel(struct design_page *p, const struct covered_design *c,
                                 : PHRASE("<p><b>Tested.</b>[ It happens{:html}.]</p>\n{}", outcome_cause(c, one),
                                          test_on_request(faults));
     if (is_first) {
+        if (one->stated != NULL && outcome_is_of_step(c, one))
+            SAY(&t, "<p class=\"bad\">&#10007; That breaks your requirement: {:html}.</p>\n",
+                requirement_text(c->d, one->stated));
         add_run_and_fix(&t, p, c, faults, state);
         return t;
     }
@@ -123,7 +126,7 @@ struct text line_panel(struct design_page *p, const struct covered_design *c, ui
 struct text example_panel(struct design_page *p, const struct covered_design *c)
 {
     struct check_cell faults;
-    struct text t = PHRASE("<header><h2>{:html}</h2></header>\n", design_example(p->k, c->d, &faults));
+    struct text t = PHRASE("<header><h2>{:html}</h2></header>\n", design_example(p->k, c, &faults));
     add_run_and_fix(&t, p, c, &faults, test_on_request(&faults));
     return t;
 }

@@ -104,13 +104,17 @@ static bool has_run(const struct design *d, enum row row, const struct check_cel
            d->cell[row].kind != CELL_UNDECIDED;
 }
 
-struct text design_example(const struct checked *k, const struct design *d, struct check_cell *faults)
+struct text design_example(const struct checked *k, const struct covered_design *c, struct check_cell *faults)
 {
+    const struct design *d = c->d;
     enum row row = pictured_row(k, d);
     const struct design *other = borrow(k, d, row, false, faults);
     if (other == NULL)
         *faults = pictured_fault(k, d, row);
-    if (!has_run(d, row, faults)) {
+    if (other == NULL && design_worst(d) < CELL_HALF_DONE && c->outcomes.refusal.row != ROW_NONE) {
+        *faults = c->outcomes.refusal.faults;
+        row = c->outcomes.refusal.row;
+    } else if (!has_run(d, row, faults)) {
         *faults = (struct check_cell){0};
         row = ROW_NONE;
     }
@@ -121,10 +125,10 @@ struct text design_example(const struct checked *k, const struct design *d, stru
 }
 
 /* Adds the SVG without its styles, which the page's head has once for all pictures. */
-static void add_picture(struct text *t, const struct run *r, int width)
+static void add_picture(struct text *t, const struct run *r, rule_set shown, int width)
 {
     struct text svg = {0};
-    timeline_svg(&svg, r, width);
+    timeline_svg_of_rule(&svg, r, shown & RULES_OF_FILE, width);
     const char *styles = strstr(text_c(&svg), timeline_styles);
     text_bytes(t, text_c(&svg), styles == NULL ? svg.n : (size_t)(styles - svg.bytes));
     text_add(t, styles == NULL ? "" : styles + strlen(timeline_styles));
@@ -167,8 +171,8 @@ static bool write_run(struct design_page *p, const struct design *d, const struc
     const bool is_written = x.r != NULL && p->status == STATUS_GOOD;
     if (is_written && drawn != NULL) {
         drawn->link = PHRASE("{}/{}", p->links.folder, &name);
-        add_picture(&drawn->picture, x.r, PICTURE_WIDTH);
-        add_picture(&drawn->picture, x.r, SVG_NARROW);
+        add_picture(&drawn->picture, x.r, faults->rule_bit, PICTURE_WIDTH);
+        add_picture(&drawn->picture, x.r, faults->rule_bit, SVG_NARROW);
         if (p->report->cure != NULL && d == p->report->cure->d)
             add_sentence(&drawn->sentence, &x, &l.file);
     }
@@ -203,7 +207,8 @@ static bool are_same_faults(const struct check_cell *a, const struct check_cell 
 const struct drawn_run *design_draw(struct design_page *p, const struct design *d, const struct check_cell *faults)
 {
     for (const struct drawn_run *known = p->drawn.row; known < LIST_END(&p->drawn); known++)
-        if (known->d == d && are_same_faults(&known->faults, faults))
+        if (known->d == d && are_same_faults(&known->faults, faults) &&
+            ((known->faults.rule_bit ^ faults->rule_bit) & RULES_OF_FILE) == 0)
             return known->link.n > 0 ? known : NULL;
     struct drawn_run *run = LIST_ADD(&p->arena, &p->drawn);
     *run = (struct drawn_run){.d = d, .faults = *faults};

@@ -128,18 +128,9 @@ static void tell_no_cure(struct telling *k)
     if (x->n_pairs > 0 || plan_is_opaque(&x->c->model)) /* there the fix belongs in the user's nodes */
         return;
     if (x->n_gates == 0)
-        SAY(add(k, NULL), "Every safeguard that applies to this design is on, and none of them prevents this.{}",
-            why_no_cure(x));
+        SAY(add(k, NULL), "No built-in safeguard prevents this, so the program itself must change.{}", why_no_cure(x));
     else
         SAY(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.{}", why_no_cure(x));
-}
-
-/* Whatever else stops this one run, the lasting cure for a late write is a token that the file does not have. */
-static void tell_token(struct telling *k)
-{
-    if (k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0)
-        text_add(add(k, NULL), "A worker can pause between any check and its write. To be safe, send a "
-                               "fencing token with each write, and let the store compare it.");
 }
 
 /* No safeguard saves a variable. A crash that takes the disk too would defeat the step. */
@@ -174,7 +165,6 @@ static void tell_broken(struct telling *k)
                 tell_put_back(k, &x->gate[i]);
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);
-    tell_token(k);
     tell_save(k);
     tell_decided(k);
 }

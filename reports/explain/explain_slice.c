@@ -351,6 +351,9 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
     if (link->is_last && crashes_in(k, step))
         return PHRASE("{:name} crashes in line {}", p->sim, thread, step->k->line);
+    const bool is_told_at_its_end = r == NULL && step->end != NONE32;
+    if (link->is_last && waits && is_told_at_its_end && !in_lock)
+        return PHRASE("line {} ends only now, after the violation", step->k->line);
     if (link->is_last && waits)
         return PHRASE("{:name} is still waiting in line {}", p->sim, thread, step->k->line);
     if (link->is_last)

@@ -57,6 +57,7 @@ struct looking {
 struct see_also {
     const char *link, *words;
 };
+#define LCOV_DESIGNS "lcov-designs/index.html" /* this link stands beside the totals, and not only with the others */
 #define SEE_ALSO_MAX 16
 #define WORDS_PAGES_MAX 16 /* of --words */
 

@@ -52,12 +52,31 @@ int front_take_gate(struct options *o, uint32_t *gates, const char *name)
     return STATUS_WRONG;
 }
 
+/* Warns as a `case` line does, if the safeguard has nothing to guard in any case. */
+static void warn_of_idle_gates(const struct options *o, const struct loaded *l)
+{
+    static struct diags diags;
+    const char *why[GATES] = {0};
+    uint32_t idle = o->put_back & ALL_GATES;
+    for (uint32_t i = 0; idle != 0 && i < scenario_cases(l->scenario); i++) {
+        const struct compiled *c = scenario_compile(l->scenario, i, 0, o->put_back & ALL_GATES, &diags);
+        idle &= c != NULL ? c->idle : 0;
+        for (uint32_t gate = 0; gate < GATES && c != NULL; gate++)
+            why[gate] = gate_idle_because(&c->model, (enum gate)gate);
+        compiled_free(c);
+    }
+    for (uint32_t gate = 0; gate < GATES; gate++)
+        if (idle >> gate & 1 && why[gate] != NULL)
+            front_complain("warning: --with %s changes nothing: %s", gate_table[gate].name, why[gate]);
+}
+
 int front_check_gates(const struct options *o, const struct loaded *l)
 {
     const struct own_gates *own = scenario_gates(l->scenario);
     for (uint32_t i = 0; i < o->own_gates.n; i++)
         if (find_built(own, o->own_gates.name[i]) < 0)
             return complain_unknown(own, o->own_gates.name[i], l->file.path);
+    warn_of_idle_gates(o, l);
     return STATUS_GOOD;
 }
 

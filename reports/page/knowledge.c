@@ -116,7 +116,7 @@ static bool is_same_run(const struct timeline *t, const struct run *again)
 static bool from_explanation(struct knowledge *k, const struct timeline *t)
 {
     const struct compiled *c = t->h.run->c;
-    const struct violation *failure = most_serious_failure(t->h.run);
+    const struct violation *failure = k->asked != NULL ? k->asked : most_serious_failure(t->h.run);
     const struct change change = {.without = c->without,
                                   .put_back = c->put_back,
                                   .depth = EXPLAIN_CHAIN,
@@ -160,7 +160,7 @@ static bool sets_my_variable(const struct model_plan *p)
 
 void knowledge_make(struct knowledge *k, const struct timeline *t)
 {
-    *k = (struct knowledge){.made = true};
+    *k = (struct knowledge){.made = true, .asked = k->asked};
     bool explains = most_serious_failure(t->h.run) != NULL || outcome_verdict(t->h.run) == VERDICT_VIOLATES;
     if (!(explains && from_explanation(k, t)) && sets_my_variable(t->h.plan))
         from_steps(k, t);

@@ -57,6 +57,7 @@ struct knowledge {
     struct arena arena;
     LIST(struct known_row) rows;
     uint8_t *part;                   /* [record]: enum record_part; NULL: no failure is explained */
+    const struct violation *asked;   /* set by the caller: the violation to explain; NULL: the gravest */
     const struct violation *failure; /* the violation that `explain` describes; or NULL */
     uint32_t decisive;               /* the record that `explain` names; 0: it names none */
     const char *reason;              /* that step in words, which never give away a fix */

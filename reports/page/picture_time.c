@@ -284,8 +284,12 @@ void picture_put_axis(struct picture *p)
     for (uint32_t i = 0; i < 2 * p->n_instants; i++) {
         const struct instant *one = &p->instant[i < p->n_instants ? i : i - p->n_instants];
         const char *when = picture_shortened(p, picture_time_words(p, one->at));
-        const int width = picture_width(when, ""), x = least(one->x - width / 2, p->right + MARGIN / 2 - width);
         bool is_new = i < p->n_instants ? one->key || i == 0 : one > p->instant && follows_long_gap(one);
+        /* Several instants round to "10s". If a later one had that label, a lease of 10s would seem to end early. */
+        while (is_new && one > p->instant && !one->after_stripe && !follows_long_gap(one) &&
+               strcmp(picture_shortened(p, picture_time_words(p, one[-1].at)), when) == 0)
+            one--;
+        const int width = picture_width(when, ""), x = least(one->x - width / 2, p->right + MARGIN / 2 - width);
         for (uint32_t k = 0; k < n; k++)
             is_new = is_new && strcmp(named[k], when) != 0;
         if (!is_new || !picture_label(p, (struct box){x, 0, x + width, AXIS - 10, BY_WORDS}, "soft", when))

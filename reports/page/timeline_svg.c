@@ -196,12 +196,16 @@ static void draw(struct text *t, const struct run *r, struct knowledge *k, int w
     free(p);
 }
 
-void timeline_svg(struct text *t, const struct run *r, int width)
+void timeline_svg_of_rule(struct text *t, const struct run *r, rule_set shown, int width)
 {
     struct knowledge k = {0};
+    for (uint32_t i = 0; i < r->n_violations && k.asked == NULL; i++)
+        k.asked = RULE_BIT(r->violation[i].invariant) & shown && i != outcome_headline(r) ? &r->violation[i] : NULL;
     draw(t, r, &k, width, true);
     knowledge_free(&k);
 }
+
+void timeline_svg(struct text *t, const struct run *r, int width) { timeline_svg_of_rule(t, r, 0, width); }
 
 void timeline_svg_knowing(struct text *t, const struct run *r, struct knowledge *k, bool with_styles)
 {

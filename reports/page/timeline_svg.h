@@ -17,6 +17,8 @@ enum { SVG_WIDE = 960, SVG_NARROW = 360 };
 extern const char timeline_styles[]; /* a <style> element */
 
 void timeline_svg(struct text *t, const struct run *r, int width);
+/* The same, but if one of these rules is violated, the picture marks that and not the gravest violation. */
+void timeline_svg_of_rule(struct text *t, const struct run *r, rule_set shown, int width);
 /* One sentence as HTML: what failed, or else the verdict. */
 void timeline_caption(struct text *t, const struct run *r);
 

@@ -265,7 +265,7 @@ static void add_verdict(struct text *t, const struct finding_told *f)
 {
     const struct shrunk *z = f->z;
     const struct space *sp = f->target->sp;
-    const bool is_split = f->split_brain != NULL && !f->is_only_stall;
+    const bool is_split = f->split_brain != NULL && !f->is_only_stall && !f->is_split_later;
     SAY(t, "{}", bug_search_words(f->target, &f->bugs));
     if (is_split) { /* of two leaders in one term, the events say the rest */
         const bool is_harm_named_next = !is_harmless(f) && !(culprit_bit(z->culprit) & SPLIT_BRAIN_RULES);

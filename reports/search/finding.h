@@ -32,6 +32,7 @@ struct finding_told {
     const char *split_brain; /* its sentence; NULL: it has none */
     bool is_overlap;         /* that sentence is about what every lease allows */
     bool is_only_stall;      /* progress stops, and its split-brain is a mere overlap */
+    bool is_split_later;     /* the split-brain began only after the violation, so it is not its cause */
     const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
     const char *death;       /* of the first node in C that dies, or NULL */
     enum severity severity;  /* of its run, once that has settled */

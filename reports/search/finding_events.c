@@ -142,15 +142,24 @@ static struct key_event fault_event(const struct finding_made *m, const struct r
     return (struct key_event){.at = at, .words = words};
 }
 
-/* Collects the faults that the file itself has. They are told from those of the search by their time. */
-static uint32_t own_faults(const struct run *r, const struct player *p, const struct schedule *added,
+static bool line_contains(const char *text, uint32_t line, const char *words)
+{
+    for (; line > 1 && strchr(text, '\n') != NULL; line--)
+        text = strchr(text, '\n') + 1;
+    const char *found = strstr(text, words);
+    return found != NULL && found < text + strcspn(text, "\n");
+}
+
+/* Collects the faults that the file itself has. One of the search has the time and the line of an added step. */
+static uint32_t own_faults(const struct run *r, const struct finding_made *m, const struct found_lines *added,
                            struct key_event *out)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0, n = key_events_of_faults(r, out, OWN_FAULTS_SHOWN); i < n; i++) {
         bool is_added = false;
         for (uint32_t k = 0; k < added->n; k++)
-            is_added |= step_time(p, added->row[k]) == out[i].at;
+            is_added |= step_time(m->of.player, added->made.row[k]) == out[i].at &&
+                        (out[i].line == 0 || line_contains(m->text, out[i].line, added->line[k]));
         if (is_added)
             text_free(&out[i].words);
         else
@@ -180,6 +189,21 @@ static void mark_needless(const struct finding_made *m, struct key_event *faults
     free(text);
 }
 
+/* Whether the sentence has a line number. The user's own text stands in quotes, and does not count. */
+static bool names_a_line(const char *sentence)
+{
+    char quote = 0;
+    for (const char *at = sentence; *at != '\0'; at++) {
+        if (quote == 0 && strncmp(at, "line ", 5) == 0 && at[5] >= '1' && at[5] <= '9')
+            return true;
+        if (*at == quote)
+            quote = 0;
+        else if (quote == 0 && (*at == '"' || *at == '`'))
+            quote = *at;
+    }
+    return false;
+}
+
 void finding_add_events(struct text *t, const struct finding_made *m, const struct found_lines *lines)
 {
     const struct shrunk *z = m->of.z;
@@ -189,14 +213,14 @@ void finding_add_events(struct text *t, const struct finding_made *m, const stru
     if (r != NULL && !is_reached(z->culprit) && !is_error(z->culprit)) /* an error would name the found file's line */
         n = key_events_of(r, lowest_bit(culprit_bit(z->culprit)), all);
     for (uint32_t i = 0; i < n; i++)
-        SAY(&all[i].words, "[? (the line is that of the found file)]", strstr(text_c(&all[i].words), " line ") != NULL);
+        SAY(&all[i].words, "[? (the line is that of the found file)]", names_a_line(text_c(&all[i].words)));
     const struct key_event last = n > 0
                                       ? all[--n]
                                       : (struct key_event){
                                             .at = z->at,
                                             .words = PHRASE("the run {}", finding_predicate(m->of.target, z->culprit))};
     if (r != NULL && m->of.target->sp->own > 0) {
-        const uint32_t own = own_faults(r, m->of.player, &lines->made, all + n);
+        const uint32_t own = own_faults(r, m, lines, all + n);
         mark_needless(m, all + n, own);
         n += own;
     }

@@ -180,6 +180,7 @@ static int describe_split_brain(struct finding_made *m)
         m->of.split_brain = text_c(&m->split_brain);
     m->of.is_overlap = r != NULL && m->split_brain.n > 0 && !breaks_strong_rule(r);
     m->of.is_only_stall = m->of.is_overlap && is_stall(&m->of, r);
+    m->of.is_split_later = r != NULL && split_brain_comes_after(r, m->of.z->culprit.invariant);
     m->of.death = finding_death(r);
     if (r != NULL && r->model.native != NULL && r->as_expected && !looking_stopped() &&
         r->model.native->code->differs_afresh(m->text, m->length))

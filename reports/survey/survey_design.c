@@ -6,6 +6,7 @@
  * words of its cells, and a note such as "lost update when a worker pauses". survey.h defines the terms. The template
  * syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
+#include "reports/coverage/design_report.h"
 #include "reports/survey/survey_part.h"
 #include "reports/text/template.h"
 
@@ -16,13 +17,13 @@ static const enum survey_standing standing_of[] = {
     [DESIGN_HALF_DONE] = STANDING_HALF_DONE, [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
     [DESIGN_NOT_SAFE] = STANDING_NOT_SAFE,   [DESIGN_ERROR] = STANDING_ERRORS};
 
-static struct text cause_of(const struct design_verdict *x)
+static struct text cause_of(const struct design *d, const struct design_verdict *x)
 {
     const enum row row = x->row;
     if (row == ROW_NONE)
         return PHRASE("[?with clock skew alone|without any fault]", x->cell.has_skew);
     if (row < ROW_OWN_FAULTS)
-        return PHRASE("when {}", row_words[row].title);
+        return PHRASE("when {}", fault_kinds_text(d, row, &x->cell));
     return PHRASE("under {}", row_words[row].cause);
 }
 
@@ -30,11 +31,11 @@ static struct text note_of(const struct design *d, enum survey_standing standing
 {
     switch (standing) {
     case STANDING_ERRORS: return PHRASE("the run without faults stops with an error");
-    case STANDING_HALF_DONE: return cause_of(x);
+    case STANDING_HALF_DONE: return cause_of(d, x);
     case STANDING_NOT_SAFE:
         if (x->cell.kind == CELL_TWO_HOLDERS)
-            return PHRASE("{} {}", harmless_words(d, &x->cell), cause_of(x));
-        return PHRASE("{} {}", cell_harm_words(d, &x->cell), cause_of(x));
+            return PHRASE("{} {}", harmless_words(d, &x->cell), cause_of(d, x));
+        return PHRASE("{} {}", cell_harm_words(d, &x->cell), cause_of(d, x));
     case STANDING_UNDECIDED:
         if (x->cell.kind == CELL_UNDECIDED)
             return PHRASE("[?it was only sampled|the search did not finish]", x->cell.why == OPEN_BY_SERVED);

@@ -118,7 +118,7 @@ static void add_totals(const struct overview_page *p)
         sum.tested, sum.all);
     add_bar(p->t, sum, PHRASE(""));
     for (const struct see_also *see = p->s->o->link; see < p->s->o->link + p->s->o->n_links; see++)
-        if (strcmp(see->link, "lcov-designs/index.html") == 0)
+        if (strcmp(see->link, LCOV_DESIGNS) == 0)
             SAY(p->t, "<p class=\"lcov\"><a href=\"[?../]{}\">{:html}</a></p>\n", p->for_teacher, see->link,
                 see->words);
 }

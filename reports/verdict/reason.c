@@ -163,6 +163,15 @@ static const char *why_failed(const struct model_plan *p, const struct record *f
     return by_condition;
 }
 
+/* Whether a fault has stepped the wall clock of the service that wrote this record. */
+static bool own_wall_has_moved(const struct record *first, const struct record *r)
+{
+    for (const struct record *q = first; q < r; q++)
+        if (q->verb == V_JUMPS && q->actor == r->actor)
+            return true;
+    return false;
+}
+
 static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked, struct poller *threads)
 {
     const struct model_plan *p = &asked->c->model;
@@ -184,7 +193,9 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
                 add_stop(&out->gate[g], p, r,
                          r->verb == V_FAILED ? why_failed(p, first, r)
                          : bare              ? "the store refused a write of {who} that had no token"
-                                             : gate_did[g]);
+                         : g == GATE_ONE_CLOCK && own_wall_has_moved(first, r)
+                             ? "the service timed the lease on a clock that does not jump, and not on its wall clock"
+                             : gate_did[g]);
         if (r->verb == V_FAILED && held_back(p, first, r))
             add_stop(&out->own, p, r, why_failed(p, first, r));
     }

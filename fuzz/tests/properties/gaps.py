@@ -2,7 +2,8 @@
 """An explanation that shows a read also shows the write that this read saw, unless it saw the starting value.
 
 It takes up to COUNT files of the library, and explains each case that predicts a violation. The writes are looked up in
-the exported trace, and not by the code that makes the explanation. A `where` counts as a read of its columns.
+the exported trace, and not by the code that makes the explanation. A `where` counts as a read of its columns, a
+script as a read of each table that it asks about, and an insert as a read of the absence of its row.
 """
 import json
 import random
@@ -39,7 +40,12 @@ def writes_seen(trace, i, line, source):
     """Pairs of the kind of read, and the write that it saw or None."""
     read = trace[i]
     fields = read["fields"]
-    if read["verb"] == "answers" and "version" in fields:
+    if read["verb"] == "adds":
+        yield "an absence", last_write(trace, i, lambda e: e["verb"] == "erases"
+                                       and e["fields"].get("of") == read["object"])
+    elif read["verb"] == "answers" and (asked := re.search(r"\brequire (?:some|no) ([\w-]+)$", source)):
+        yield "a script", last_write(trace, i, lambda e: e["verb"] in ("adds", "erases") and e["actor"] == asked[1])
+    elif read["verb"] == "answers" and "version" in fields:
         yield "a key", last_write(trace, i, lambda e: e["verb"] in ("commits", "removes")
                                   and e["actor"] == read["actor"]
                                   and all(e["fields"].get(name) == fields.get(name) for name in ("key", "version")))
@@ -70,7 +76,7 @@ def check_case(path, name):
         for kind, write in writes_seen(trace, i, line, source[number - 1] if 0 < number <= len(source) else ""):
             if write is None:
                 seen["a starting value"] += 1
-            elif kind == "a where" and trace[write]["line"] in counted:
+            elif kind in ("a where", "an absence") and trace[write]["line"] in counted:
                 seen["a counted round of a loop"] += 1
             else:
                 seen[kind] += 1
@@ -84,4 +90,4 @@ random.Random(SEED).shuffle(files)
 for file in ALWAYS + files[:COUNT]:
     for case in re.findall(r"^case (\S+) .*\bviolates\b", file.read_text(), re.M):
         check_case(file, case)
-conclude("a key", "a where", "a starting value")
+conclude("a key", "a where", "an absence", "a script", "a starting value")

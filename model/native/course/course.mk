@@ -17,7 +17,7 @@ grade: my-sim
 	        $(call may_replace,$$file,{ [ -f found/$$stage.txt ] && [ -f found/$$stage.err ]; }); done; \
 	    rm -f found/$$stage.txt found/$$stage.err found/$$stage.fence; \
 	    n=$(SCHEDULES); [ $$stage != replicas ] || n=$$((2 * n)); \
-	    sh grade.sh $$stage $$n $(LONG_SCHEDULES) $(call quoted,$(LONG)) $(SCENARIO_FILES) || failed="$$failed $$stage"; \
+	    FAILED=$$failed sh grade.sh $$stage $$n $(LONG_SCHEDULES) $(call quoted,$(LONG)) $(SCENARIO_FILES) || failed="$$failed $$stage"; \
 	    [ $$stage != replicas ] || ./my-sim trace $(SCENARIO_FILES) --case replicas 2>&1 | grep -q ' takes-lead' || \
 	        echo "note  No replica called fencepost_lead, so elections were not judged."; \
 	done; [ -z "$$failed" ] || { echo "Stages that fail:$$failed"; false; }

@@ -3,6 +3,7 @@
 #
 # grade.sh STAGE SCHEDULES LONG_SCHEDULES LONG_OPTIONS SCENARIO...: grades ./my-sim on one stage, for `make grade`.
 #
+# FAILED names the stages that have failed so far, so that one bug is described once.
 # It plays the stage without added faults, then its `test` lines, then two searches. The simulator must report each
 # result. Its exit status is not enough, because the server's code can end the process too.
 # shellcheck disable=SC2086 # $long is a list of options
@@ -82,11 +83,22 @@ what_it_did() { # RULE
     esac
 }
 
+# Prints the stage of $FAILED that has failed with the same words. It fails if there is none.
+same_failure() {
+    for other in ${FAILED-}; do
+        [ -s "$found.txt" ] && cmp -s "$found.err" "found/$other.err" &&
+            [ "$(sed "s/$stage//g" "$found.txt" | tr -s '\n ' ' ')" = "$(sed "s/$other//g" "found/$other.txt" | tr -s '\n ' ' ')" ] &&
+            echo "$other" && return
+    done
+    return 1
+}
+
 # fail STATUS: says what the server did, then what the simulator said, and ends the stage.
 fail() {
     rule=$(cat "$found.err" "$found.txt" | tr -s '\n ' ' ' | grep -o ' violates [A-Za-z0-9_-]*' | sed 's/.* //; q')
     echo "FAIL  $stage"
     {
+        if other=$(same_failure); then echo "It fails in the same way as the stage $other." && exit; fi
         [ "$rule" = assertion ] || ! tell_unserved || exit
         if [ -n "$rule" ]; then
             echo "Your server $(what_it_did "$rule")."

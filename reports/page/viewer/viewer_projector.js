@@ -59,8 +59,11 @@ function advanceQuestion() {
 
 /* A lecturer should not have to find the focus first, so these keys work on the whole page. */
 function onProjectorKey(ev) {
-  if (!look.projector || ev.defaultPrevented) return;
-  if (ev.key === "Escape") setProjector(false);
+  if (ev.defaultPrevented) return;
+  if (!look.projector) {
+    /* The letters work before anything has the focus. The arrow keys and Space must still scroll the page. */
+    if (ev.target === document.body && /^[a-z]$/i.test(ev.key)) onKey(ev);
+  } else if (ev.key === "Escape") setProjector(false);
   else if (ev.key !== "Enter") onKey(ev);
   else if (!ev.target.closest("button, a")) advanceQuestion();
 }

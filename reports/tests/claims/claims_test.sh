@@ -18,6 +18,21 @@ says 'tasks changes tasks/j for reaper   <- it sets running=0'
 check "each side effect that a rule counted is shown" 0 explain explain-omits-first-effect.fence
 says '1.000s  m2 causes the side effect "task"'
 says '10.000s  m1 causes the side effect "task"'
+check "the insert that a script has read is shown" 0 explain explain-omits-second-insert.fence
+says 'queued adds queued/tick for w2'
+check "the delete that lets an insert succeed is shown" 0 explain explain-omits-the-deciding-delete.fence
+says 'log deletes log/4 for cleaner'
+check "--case does not change which case is the file's own fix" 0 explain own-fix-is-judged-alone.fence --case bug
+says_not 'can still do harm'
+check "a fault of the file is listed beside a found one of the same moment" 1 fuzz -j 1 -n 500 own-fault-at-same-time.fence
+says 'fault: a pauses for 10s'
+says 'fault: b pauses'
+check "the word 'line' in a user's text names no line" 1 fuzz -j 1 -n 500 word-line-in-a-name.fence -o line-found.fence
+says_not 'that of the found'
+check "--with warns of a safeguard that changes nothing" 1 run effect-key-does-nothing.fence --with effect-key
+complains 'changes nothing: no side effect has a `key`'
+check "an option with the name of a command points to that command" 2 run effect-key-does-nothing.fence --trace
+complains '`fencepost trace`'
 
 cat >rounds.fence <<'END'
 fencepost 2

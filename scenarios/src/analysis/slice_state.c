@@ -164,6 +164,21 @@ static bool changes_expr(const struct model_plan *p, uint32_t expr, const struct
     return false;
 }
 
+/* A script's own statement names one table, but its steps may read any table of the server. */
+static bool changes_script_reads(const struct model_plan *p, const struct instr *script, const struct record *r)
+{
+    for (const struct instr *k = script + 1; k < p->code + script->jump; k++) {
+        if (k->statement == NONE32)
+            continue;
+        const struct statement_plan *statement = &p->statements[k->statement];
+        const bool reads_rows = statement->value == NONE32 && step_is(k, READS_DATA);
+        if (changes_expr(p, statement->where, r) || changes_expr(p, statement->value, r) ||
+            (reads_rows && r->actor == p->tables[k->table].name))
+            return true;
+    }
+    return false;
+}
+
 /* Whether r changes something that the request read. *unseen: the request got another value than r wrote. */
 static bool changes_look(const struct slice *k, const struct look *look, const struct record *r, bool *unseen)
 {
@@ -200,7 +215,8 @@ static bool changes_look(const struct slice *k, const struct look *look, const s
             return true;
         }
     }
-    return changes_expr(p, statement->where, r) || changes_expr(p, statement->value, r);
+    return changes_expr(p, statement->where, r) || changes_expr(p, statement->value, r) ||
+           (statement->script && changes_script_reads(p, instr, r));
 }
 
 static bool is_by(const struct slice *k, uint32_t record, const struct executed *step)
@@ -335,7 +351,7 @@ uint32_t slice_writes_seen(const struct slice *k, uint32_t record, uint32_t out[
     }
     const struct statement_plan *statement = step->k->statement == NONE32 ? NULL
                                                                           : &s->p->statements[step->k->statement];
-    const bool has_condition = step->k->flags & WRITE_IF_UNCHANGED ||
+    const bool has_condition = step->k->flags & WRITE_IF_UNCHANGED || step->k->op == OP_INSERT ||
                                (step->k->statement != NONE32 && (statement->where != NONE32 || statement->script));
     if (!answers_on_data(r, step) || !(has_condition || step_is(step->k, READS_DATA) || r->verb == V_REFUSES))
         return 0;

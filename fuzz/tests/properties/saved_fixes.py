@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: MIT
+"""Each fix that `check` proposes is saved, and checked afresh.
+
+The saved case must have the verdict that was claimed, and no new warning. If the failure needed several faults, a
+search without the file's own faults must not find it. The designs are those of reports/tests/check/textbook/, whose
+`# says:` lines are model-labelled, and up to COUNT files of the library that predict a violation.
+"""
+import json
+import random
+import re
+import subprocess
+import tempfile
+from pathlib import Path
+
+from common import COUNT, FENCEPOST, SEED, TREE, conclude, expect, seen
+
+FOLDERS = ("classic", "seeds", "incidents", "systems", "start")
+
+
+def fencepost(*words):
+    return subprocess.run([FENCEPOST, *map(str, words)], capture_output=True, text=True)
+
+
+def does_harm(cells):
+    return any(cell["result"] == "harm" for cell in cells)
+
+
+def cases(path):
+    return re.findall(r"^case (\S+)", path.read_text(), re.M)
+
+
+def check_saved(path, answer, saved):
+    fix = answer["fix"]
+    name = next(one for one in cases(saved) if one not in [*cases(path), "today"])
+    warnings = [fencepost("run", "--dry", one).stderr.count("warning:") for one in (path, saved)]
+    expect(warnings[1] <= warnings[0], f"{path.name}: the fix adds a warning")
+    again = json.loads(fencepost("check", saved, "--case", name, "--json").stdout)
+    expect(does_harm(again["designs"][0]["cells"]) == fix["partial"],
+           f"{path.name}: the saved fix has another verdict than was claimed", [fix["text"], again["answer"]])
+    expect(fix["partial"] or "was found to do" in fix["text"] or not again["answer"].startswith("UNDECIDED"),
+           f"{path.name}: the saved fix is undecided", [fix["text"], again["answer"]])
+    seen["partial fixes" if fix["partial"] else "fixes"] += 1
+    harms = [cell for design in answer["designs"] if design["name"] == fix["design"]
+             for cell in design["cells"] if cell["result"] == "harm"]
+    if harms and all(cell["row"] in ("own-faults", "several") for cell in harms):
+        found = fencepost("fuzz", saved, "--case", name, "--rediscover", "all", "--find", harms[0]["rule"], "-n", 5000)
+        expect(found.returncode != 1, f"{path.name}: a search still finds the failure", found.stdout)
+        seen["fixes of several faults"] += 1
+
+
+def check_file(path, folder):
+    saved = folder / f"{path.parent.name}-{path.name}"
+    for words in re.findall(r"^# says: (.*)", path.read_text(), re.M):
+        text = " ".join(fencepost("check", path).stdout.split())
+        expect(words in text, f"{path.name} does not say: {words}", text)
+    first = re.findall(r"^case (\S+) .*\bviolates\b", path.read_text(), re.M)[:1]
+    done = fencepost("check", path, "--json", "--fix", saved, *(f"--case={name}" for name in first))
+    if saved.exists():
+        check_saved(path, json.loads(done.stdout), saved)
+    else:
+        seen["designs without a fix"] += 1
+
+
+library = sorted(path for name in FOLDERS for path in (TREE / "scenarios" / name).glob("*.fence")
+                 if re.search(r"^case .*\bviolates\b", path.read_text(), re.M))
+random.Random(SEED).shuffle(library)
+with tempfile.TemporaryDirectory() as temporary:
+    for file in sorted((TREE / "reports/tests/check/textbook").glob("*.fence")) + library[:COUNT]:
+        check_file(file, Path(temporary))
+conclude("fixes", "designs without a fix")
