@@ -162,7 +162,8 @@ static bool still_takes_over(const struct design *old, const struct design *fixe
     if (before->kind == CELL_TAKEOVER && before->takeover.took != NS_NEVER && after->kind == CELL_TAKEOVER &&
         after->takeover.took == NS_NEVER)
         return false;
-    return design_gap(fixed) != GAP_NO_TAKEOVER || design_gap(old) == GAP_NO_TAKEOVER;
+    const bool nobody_asked = before->kind == CELL_TAKEOVER && before->takeover.took == 0;
+    return design_gap(fixed) != GAP_NO_TAKEOVER || design_gap(old) == GAP_NO_TAKEOVER || nobody_asked;
 }
 
 /* --- all of it --------------------------------------------------------------------------------------------------- */

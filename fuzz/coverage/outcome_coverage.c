@@ -172,7 +172,8 @@ static bool is_at(struct line_outcome a, struct line_outcome b) { return a.line 
 
 static rule_set blamed_rule(const struct replayed *run, struct line_outcome at)
 {
-    return is_at(at, run->blamed) ? broken_rule(&run->x) : RULE_BIT(lowest_bit(run->stated->wanted));
+    return run->stated == NULL || is_at(at, run->blamed) ? broken_rule(&run->x)
+                                                         : RULE_BIT(lowest_bit(run->stated->wanted));
 }
 
 /* A picture marks only one failure, so the best example of an outcome's harm has no other. */

@@ -40,7 +40,7 @@ struct contender {
 #define NO_CONTENDER ((struct contender){.client = NONE16})
 
 struct ties {
-    uint32_t n;
+    uint32_t n, n_contenders;
     uint16_t client[TIED_MAX];
     uint8_t beats[TIED_MAX]; /* bit k: this client has won a tie against client k */
     uint64_t left_out;       /* a process_bit() for each node with a tie for which there was no room */
@@ -49,8 +49,7 @@ struct ties {
     bool repeats;           /* some run has several ties. Each may go its own way, which no order of the nodes covers */
     bool repeats_outside;   /* the same, if the ties within protocols count as one: that for the lock or job */
     uint64_t met;           /* how often a tie was noted */
-    uint64_t sweeps[TIED_SWEEPS / 64]; /* a Bloom filter of the sweeps that met one */
-    uint32_t n_contenders;
+    uint64_t sweeps[TIED_SWEEPS / 64];          /* a Bloom filter of the sweeps that met one */
     struct contender contender[CONTENDERS_MAX]; /* of the instant under way */
 };
 

@@ -124,3 +124,22 @@ uint32_t step_services(const struct model_plan *p, const struct instr *k)
     const uint16_t lock = lock_of_service(p, step_service(p, k));
     return lock != NONE16 && p->locks[lock].voters > 0 ? p->locks[lock].voters : 1;
 }
+
+struct ids program_of_step(const struct model_plan *p, const struct instr *k)
+{
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        const struct ids code = program_code(p, client);
+        if (k >= &p->code[code.first] && k < &p->code[code.first + code.n])
+            return code;
+    }
+    return (struct ids){0};
+}
+
+const struct expr_op *value_behind(const struct model_plan *p, const struct instr *k, const struct expr_op *value)
+{
+    const struct instr *first = &p->code[program_of_step(p, k).first];
+    while (value->code == EX_VAR && k-- > first)
+        if (k->op == OP_LET && k->var == value->arg)
+            return &p->exprs[k->expr];
+    return value;
+}

@@ -55,6 +55,9 @@ name_id step_server_name(const struct model_plan *p, const struct instr *k);
 bool step_changes_user_data(const struct model_plan *p, const struct instr *k);
 /* The service that it asks. NONE16: it sends no request, or only a ping. */
 uint16_t step_service(const struct model_plan *p, const struct instr *k);
-uint32_t step_services(const struct model_plan *p, const struct instr *k); /* how many it asks, from that one on */
+uint32_t step_services(const struct model_plan *p, const struct instr *k);     /* how many it asks, from that one on */
+struct ids program_of_step(const struct model_plan *p, const struct instr *k); /* its instructions */
+/* For a value that step k uses: if it is a variable, the expression of the last `let` that set it; else the value. */
+const struct expr_op *value_behind(const struct model_plan *p, const struct instr *k, const struct expr_op *value);
 
 #endif

@@ -5,6 +5,7 @@
  * The standard advice is never simulated, and wrong advice is worse than none. So each rule below asks for the violated
  * rule, for the kinds of fault that do harm, and for something in the program or the failing run.
  */
+#include "model/program/access.h"
 #include "model/program/summary.h"
 #include "model/tables/statement.h"
 #include "reports/check/checked.h"
@@ -12,6 +13,7 @@
 
 #define ROW_BIT(row) (UINT32_C(1) << (row))
 #define CLOCK_ROWS (ROW_BIT(ROW_WORKER_CLOCK) | ROW_BIT(ROW_SERVER_CLOCK))
+#define WAITING_RULES (RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_NO_LOCK_FOREVER))
 #define CRASH_ROWS (ROW_BIT(ROW_WORKER_CRASHES) | ROW_BIT(ROW_SERVER_RESTARTS))
 
 struct harm {
@@ -78,6 +80,36 @@ static bool needs_idempotency_key(const struct harm *h)
            h->rows & ROW_BIT(ROW_WORKER_CRASHES);
 }
 
+/* A side effect happens too often, and each attempt makes up its own key. */
+static bool needs_stable_key(const struct harm *h)
+{
+    const struct result_verdict *v = &h->r->result;
+    bool is_fresh = false;
+    if (v->kind != RESULT_WRONG || v->differs.place.kind != PLACE_EFFECT || v->differs.a.v <= v->differs.b.v)
+        return false;
+    for (const struct instr *k = h->p->code; k < h->p->code + h->p->n_code; k++)
+        if (step_is_effect(k, v->differs.place.index) && step_is_keyed_effect(k))
+            is_fresh |= value_behind(h->p, k, &h->p->exprs[k->expr])->code == EX_UNIQUE;
+    return is_fresh;
+}
+
+/* A lock stays taken after a crash, and some claim of it sets no expiry. */
+static bool needs_atomic_expiry(const struct harm *h)
+{
+    bool lacks_expiry = false;
+    for (const struct instr *k = h->p->code; k < h->p->code + h->p->n_code; k++)
+        if (k->statement != NONE32 && k->table != NONE16 && h->p->tables[k->table].kind == TABLE_LOCK &&
+            statement_claims(h->p, k) && h->p->tables[k->table].alive == NONE32)
+            lacks_expiry |= statement_sets(h->p, k, h->p->tables[k->table].until) == NONE32;
+    return lacks_expiry && h->rules & RULE_BIT(INV_NO_LOCK_FOREVER) && h->rows & ROW_BIT(ROW_WORKER_CRASHES);
+}
+
+static bool needs_growing_token(const struct harm *h)
+{
+    return h->rules & RULE_BIT(INV_TOKEN_ORDER) && h->rows & ROW_BIT(ROW_NONE) && h->p->n_sends == 0 &&
+           h->p->n_tables > 0;
+}
+
 static bool needs_lease_on_jobs(const struct harm *h)
 {
     bool has_lease = h->p->n_queues > 0;
@@ -99,20 +131,26 @@ static const struct {
      "consumer-group"},
     {needs_idempotency_key, "send an idempotency key with the side effect, so that its receiver drops a repeat",
      "idempotency-key"},
+    {needs_stable_key, "take the idempotency key from the job or request, so that each attempt sends the same one",
+     "idempotency-key"},
+    {needs_atomic_expiry, "take the lock and set its expiry in one statement", "sql-lock"},
+    {needs_growing_token, "raise the token in the statement that takes the lock", "sql-lock"},
     {needs_lease_on_jobs, "keep a job in the queue under a lease until its work is done", "queue"},
 };
 
 struct text standard_advice(const struct checked *k)
 {
     const struct design *d = k->fix.text != NULL ? &k->fix.design : &k->design[k->shown];
-    const enum row row = design_worst_row(d);
+    const struct design_verdict shown = design_verdict(d, STRICT_NOT);
     struct text t = {0};
-    if (d->c == NULL || row >= ROW_OWN_FAULTS || d->cell[row].kind != CELL_HARM || lesson_case(d->written) >= 0)
+    if (d->c == NULL || shown.row >= ROW_OWN_FAULTS || shown.cell.kind != CELL_HARM || lesson_case(d->written) >= 0)
         return t;
-    struct cell_run x = design_replay(d, &d->cell[row]);
+    struct cell_run x = design_replay(d, &shown.cell);
     struct harm h = {.p = &d->c->model, .r = x.r};
     for (uint32_t i = 0; i < ROW_OWN_FAULTS; i++)
         h.rows |= d->cell[i].kind == CELL_HARM ? ROW_BIT(i) : 0;
+    if (shown.row == ROW_WORKER_CRASHES) /* a replay ends too soon to see that something waits for ever */
+        h.rules = (shown.cell.rule_bit | d->cell[shown.row].rule_bit) & WAITING_RULES;
     for (uint32_t i = 0; x.r != NULL && i < x.r->n_violations; i++)
         h.rules |= RULE_BIT(x.r->violation[i].invariant);
     for (size_t i = 0; x.r != NULL && t.n == 0 && i < sizeof advice_table / sizeof *advice_table; i++)

@@ -83,13 +83,8 @@ struct claim {
 /* Whether the value names a worker or one attempt: `me`, `unique`, or a variable that was set to one of these. */
 static bool is_identity(const struct model_plan *p, const struct instr *k, const struct expr_op *value)
 {
-    const struct instr *first = &p->code[program_of_step(p, k).first];
-    if (value == NULL || value[1].code != EX_END)
-        return false;
-    while (value->code == EX_VAR && k-- > first)
-        if (k->op == OP_LET && k->var == value->arg)
-            return p->exprs[k->expr].code == EX_UNIQUE || p->exprs[k->expr].code == EX_ME;
-    return value->code == EX_ME || value->code == EX_UNIQUE;
+    const uint16_t code = value == NULL || value[1].code != EX_END ? EX_END : value_behind(p, k, value)->code;
+    return code == EX_ME || code == EX_UNIQUE;
 }
 
 /* A table without `as lock` or `as queue` does not say what its columns mean. There, a claim writes an identity, and
