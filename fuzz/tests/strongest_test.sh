@@ -81,5 +81,5 @@ complains 'and no harm was seen'
 complains '200 further schedules violated no strong rule (single-grant)'
 check "or that it is not" 1 fuzz correct.fence --find split-brain -n 200 --without store-token
 complains 'Overlap in case c'
-complains 'do harm'
+complains 'no-stale-write broke at'
 conclude
