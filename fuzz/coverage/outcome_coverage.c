@@ -122,6 +122,10 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
     if (out->blamed.line == 0 && of_result < LINES_MAX)
         out->blamed = (struct line_outcome){of_result, OUTCOME_BREAKS};
     out->stated = read && does_harm ? stated_requirement(s->d, x, of_result) : NULL;
+    /* What also happens without faults, such as the timeout of an idle claim, explains nothing. */
+    if (out->stated != NULL && faults->n_lines > 0 && of_result != 0 && of_result < LINES_MAX &&
+        outcomes_have(&s->calm, out->blamed.line, out->blamed.outcome))
+        out->blamed = (struct line_outcome){of_result, OUTCOME_BREAKS};
     out->also_blamed = out->stated != NULL ? outcome_of_last_change(&steps, &out->outcomes, wrong_subject(x))
                                            : (struct line_outcome){0};
     out->is_rare = false;
@@ -177,7 +181,7 @@ static rule_set blamed_rule(const struct replayed *run, struct line_outcome at)
 }
 
 /* A picture marks only one failure, so the best example of an outcome's harm has no other. */
-static bool is_better_example(const struct covered_outcome *one, const struct replayed *run)
+static bool is_better_example(const struct covered_outcome *one, const struct replayed *run, enum row row)
 {
     if (cell_run_kind(&run->x) != one->faults.kind)
         return cell_run_kind(&run->x) > one->faults.kind;
@@ -185,6 +189,8 @@ static bool is_better_example(const struct covered_outcome *one, const struct re
         return run->stated != NULL && (!run->is_rare || one->is_rare);
     if (one->is_rare != run->is_rare)
         return one->is_rare;
+    if (run->stated != NULL && run->stated == one->stated && row != one->row)
+        return row == run->stated->row;
     return one->shares_run && !run->breaks_others && blamed_rule(run, one->at) == one->faults.rule_bit;
 }
 
@@ -245,7 +251,7 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
                 *one = (struct covered_outcome){.at = one->at, .row = row, .faults = *faults};
             if (!is_at(one->at, run->blamed) && !is_at(one->at, run->also_blamed))
                 continue;
-            if (!one->does_harm || (row < ROW_OWN_FAULTS && one->tests == 0 && is_better_example(one, run)))
+            if (!one->does_harm || (row < ROW_OWN_FAULTS && one->tests == 0 && is_better_example(one, run, row)))
                 mark_harm(one, run, row, faults);
             if (is_test && one->harmful_test.kind == CELL_ABSENT && blamed_rule(run, one->at) == one->faults.rule_bit) {
                 one->harmful_test = *faults;

@@ -171,19 +171,20 @@ struct text outcome_hint(const struct covered_design *c, const struct covered_ou
 }
 
 /* Ranks harmful outcomes. Harm outranks half-done work. In a tie we prefer, in this order: an outcome whose harm a test
- * shows, one that violates a requirement of the file, an ordinary fault, and the verdict's rule. */
-static uint32_t weight_of(const struct covered_outcome *one, rule_set of_verdict)
+ * shows, one that violates a requirement of the file, and an ordinary fault. Last come the fault and the rule of the
+ * verdict, because the fix is known to stop that failure. */
+static uint32_t weight_of(const struct covered_outcome *one, const struct design_verdict *verdict)
 {
-    return 16U * one->faults.kind + 8U * (one->harmful_test.kind != CELL_ABSENT) + 4U * (one->stated != NULL) +
-           2U * !one->is_rare + (one->faults.rule_bit == of_verdict);
+    return 32U * one->faults.kind + 16U * (one->harmful_test.kind != CELL_ABSENT) + 8U * (one->stated != NULL) +
+           4U * !one->is_rare + 2U * (one->row == verdict->row) + (one->faults.rule_bit == verdict->cell.rule_bit);
 }
 
 const struct covered_outcome *worst_outcome(const struct covered_design *c)
 {
-    const rule_set of_verdict = design_verdict(c->d, STRICT_NOT).cell.rule_bit;
+    const struct design_verdict verdict = design_verdict(c->d, STRICT_NOT);
     const struct covered_outcome *worst = NULL;
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
-        if (one->does_harm && (worst == NULL || weight_of(one, of_verdict) > weight_of(worst, of_verdict)))
+        if (one->does_harm && (worst == NULL || weight_of(one, &verdict) > weight_of(worst, &verdict)))
             worst = one;
     return worst;
 }
