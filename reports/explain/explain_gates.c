@@ -133,6 +133,14 @@ static void tell_no_cure(struct telling *k)
         SAY(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.{}", why_no_cure(x));
 }
 
+/* A safeguard that stops this one run, such as a renewal, must not be taken for a cure of every late write. */
+static void tell_token(struct telling *k)
+{
+    if (k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0)
+        text_add(add(k, NULL), "A worker can pause between any check and its write, so no check of its own stops "
+                               "every late write. A fencing token that the store compares does.");
+}
+
 /* No safeguard saves a variable. A crash that takes the disk too would defeat the step. */
 static void tell_save(struct telling *k)
 {
@@ -165,6 +173,7 @@ static void tell_broken(struct telling *k)
                 tell_put_back(k, &x->gate[i]);
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);
+    tell_token(k);
     tell_save(k);
     tell_decided(k);
 }

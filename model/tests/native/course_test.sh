@@ -19,6 +19,8 @@ name="the naive server fails each stage"
 grade CFLAGS='-Wall -Wextra -Werror'
 each_stage FAIL
 begins_with 'Your server accepted a write with an old token.'
+says 'It fails in the same way as the stage pauses.'
+says_not 'SPLIT-BRAIN in case pauses'
 fencepost=$PWD/my-sim
 check "a finding tells who answered" 0 explain found/pauses.fence
 says 's0 sends "answer"'

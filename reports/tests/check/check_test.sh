@@ -197,7 +197,7 @@ END
 check "Fischer's lock fails from an exact delay on, and two holders are its harm" 1 check fischer.fence
 row_is 'a message is late' '4s SPLIT-BRAIN from 2.002s'
 row_is 'takeover after a crash' 'never'
-says 'No fix'
+says 'update x/1 set owner me where owner = seen.owner'
 
 sed 's/work 2s/work 40s/; /^\[today\]/d' balance.fence | sed 's/ with store-token//' >slow.fence
 check "a design that fails with no fault" 1 check slow.fence

@@ -128,7 +128,7 @@ design 'lock l central ttl 5s' 'store db no conditional writes n 0' 'node a b' '
     '  if n = 0: effect "greet"' '  write db/n n + 1' '  release l' 'at end: expect effect "greet" at most once' 'may pause a'
 answers "a partial fix is shown" 1
 says 'effect "greet" key "request-1"'
-says 'It is a partial fix'
+says 'Partial fix:'
 like fix-transaction-on-redis ''
 answers "a script is written as a fix" 1 --fix fixed.fence
 check "and it is safe" 0 check fixed.fence --case fixed

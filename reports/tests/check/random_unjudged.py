@@ -31,7 +31,6 @@ STEPS = [
     Step('effect "ship" key "k"', '"ship"', 'effect "ship" at most once', 'effect "ship" at least once'),
 ]
 SERVERS = {"db": "store db", "stock": "table stock\n  row 1 sold 0", "log": "table log", "orders": "table orders"}
-# A pause is no failure that the program sees, so nothing excuses a step that it then leaves out.
 NOTICES_PAUSE = ["let id = unique", "let began = monotonic", "wait 1ms", "let woke = monotonic"]
 UNLESS_PAUSED = "if woke - began < 2s: "
 
@@ -63,6 +62,12 @@ def names(found: Any, step: Step) -> bool:
     return any("nothing relies on" in condition and step.name in condition for condition in found["safe_if"])
 
 
+def notices(found: Any, step: Step) -> bool:
+    """A one-off request whose `if` skips its last change has given up, as with `require`. The answer must say so."""
+    is_named = any("may be skipped" in condition and step.name in condition for condition in found["safe_if"])
+    return is_named or found["result"] in ("harm", "half-done")
+
+
 def try_advice(seed: int, text: str, step: Step) -> None:
     Path("unjudged.fence").write_text(text)
     said = subprocess.run([sys.argv[1], "check", "unjudged.fence"], capture_output=True, text=True, check=False).stdout
@@ -89,7 +94,7 @@ def try_design(seed: int, counts: dict[str, int]) -> None:
             try_advice(seed, design(shape, steps, requirements), step)
             if condition == step.strong:
                 print(f"seed {seed}: {step.name} is called unjudged, although `{condition}` judges it")
-        elif answer(design(shape, steps, requirements, step))["result"] in ("harm", "half-done"):
+        elif notices(answer(design(shape, steps, requirements, step)), step):
             counts["noticed"] += 1
         else:
             print(f"seed {seed}: nothing notices that `{step.line}` is missing in a {shape}, with {requirements}")

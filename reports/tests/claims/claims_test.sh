@@ -25,8 +25,8 @@ says 'log deletes log/4 for cleaner'
 check "--case does not change which case is the file's own fix" 0 explain own-fix-is-judged-alone.fence --case bug
 says_not 'can still do harm'
 check "a fault of the file is listed beside a found one of the same moment" 1 fuzz -j 1 -n 500 own-fault-at-same-time.fence
-says 'fault: a pauses for 10s'
-says 'fault: b pauses'
+complains 'fault: a pauses for 10s'
+complains 'fault: b pauses'
 check "the word 'line' in a user's text names no line" 1 fuzz -j 1 -n 500 word-line-in-a-name.fence -o line-found.fence
 says_not 'that of the found'
 check "--with warns of a safeguard that changes nothing" 1 run effect-key-does-nothing.fence --with effect-key
@@ -156,7 +156,7 @@ grep -o '<li class="broken">[a-z -]*' pages/and-then-comes-first.html >rules
 begins_with rules '<li class="broken">one-leader-per-term'
 check "an overlap is no split-brain" 1 fuzz correct-design-fails-split-brain.fence --find split-brain -j 1
 begins_with err 'Overlap in case'
-complains 'use `--find two-leaders`'
+complains '`--find two-leaders` does not'
 check "a correct lease has no two leaders" 0 fuzz correct-design-fails-split-brain.fence --find two-leaders -n 3000 -j 1 --strict
 check "an even split has" 1 fuzz and-then-comes-first.fence --case half --find two-leaders -j 1
 begins_with err 'SPLIT-BRAIN'

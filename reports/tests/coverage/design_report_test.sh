@@ -40,7 +40,7 @@ is() { if [ "$1" = "$2" ]; then good; else bad "has '$1', not '$2'"; fi; }
 counts() { sed -n "/^TN:$2\$/,/^end_of_record/p" "one/index.lcov/$1.info" | grep -E "^(BR)?DA:($3)," | xargs; }
 
 check "one file gets its report" 0 coverage deposit.fence -o one -j 1
-headline='Without faults, 7 of 12 lines run. With faults, 2 more lines run. 3 lines never run, and 2 of 5 requirements are violated and 3 undecided.'
+headline='Without faults, 7 of 12 lines run. With faults, 2 more lines run. 3 lines never run, and 2 of 5 requirements are violated.'
 says 'Case today: Your tests reach '
 says 'never runs'
 says 'No test runs lines 12, 13.'

@@ -79,4 +79,22 @@ cover "a write that a paused store finishes late has happened" slow
 says '[x] gets no answer, but has happened'
 says '[ ] gets no answer, and has not happened'
 
+
+cover "the user's requirement comes before a built-in rule" two-tickets
+says 'HARM: it can break your requirement in line 12'
+says 'HARM: it can let an old holder overwrite newer data'
+holds two-tickets/index.html 'That breaks your requirement'
+holds two-tickets/index.html 'violates at-end'
+holds_not two-tickets/index.html 'violated and'
+cover "a pause is shown if it does the harm of a suspend" pause-is-enough
+says ': pause a for'
+says_not 'suspend'
+cover "a suspend is called by its name" only-a-suspend
+says 'newer data when a machine is suspended'
+cover "the picture of a safe design shows the refusal" fenced-write
+sed -n '/<h2>A run in which/,/<\/figure>/p' fenced-write/index.html >picture
+holds picture 'refused: token 1 is older than 2'
+check "the link to lcov's view is outside the folds" 0 coverage fenced-write.fence -j 1 --work 2% -o linked \
+    --see 'lcov-designs/index.html=As lcov shows it'
+holds linked/index.html '<p class="lcov"><a href="lcov-designs/index.html">'
 conclude

@@ -69,6 +69,9 @@ function* lostMessageFlaws(panel) {
 function labelFlaws() {
   const found = /** @type {string[]} */ ([]);
   const press = (/** @type {string} */ key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+  press("v");
+  if (!look.projector) found.push("the key V does nothing before a timeline has the focus");
+  press("Escape");
   for (const [k, run] of data.cases.entries()) {
     const failures = [...new Set([run.said.find(s => s.rank === 0), ...run.said])].filter(s => s && s.role !== "warning");
     const conflict = failures.find(s => s.other >= 0);
