@@ -223,13 +223,11 @@ struct text split_brain_sentence(const struct run *r) { return describe(r, true)
 
 bool split_brain_comes_after(const struct run *r, uint32_t rule)
 {
-    ns broke = NS_NEVER;
-    for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++) {
-        if (RULE_BIT(v->invariant) & SPLIT_BRAIN_RULES && v->at <= broke)
-            return false;
-        broke = v->invariant == rule ? v->at : broke;
-    }
-    return broke != NS_NEVER;
+    const struct violation *split = gravest_split(r);
+    for (const struct violation *v = r->violation; split != NULL && v < r->violation + r->n_violations; v++)
+        if (v->invariant == rule && !(RULE_BIT(rule) & SPLIT_BRAIN_RULES))
+            return v->at < split->at;
+    return false;
 }
 
 struct text two_leaders_clause(const struct run *r)

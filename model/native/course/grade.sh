@@ -83,12 +83,13 @@ what_it_did() { # RULE
     esac
 }
 
+# words_of STAGE: what the simulator said, without the name of the stage.
+words_of() { cat "found/$1.err" "found/$1.txt" | tr -s '\n ' ' ' | sed "s/ase $1//g; s|found/$1||g"; }
+
 # Prints the stage of $FAILED that has failed with the same words. It fails if there is none.
 same_failure() {
     for other in ${FAILED-}; do
-        [ -s "$found.txt" ] && cmp -s "$found.err" "found/$other.err" &&
-            [ "$(sed "s/$stage//g" "$found.txt" | tr -s '\n ' ' ')" = "$(sed "s/$other//g" "found/$other.txt" | tr -s '\n ' ' ')" ] &&
-            echo "$other" && return
+        [ -n "$(words_of "$stage")" ] && [ "$(words_of "$stage")" = "$(words_of "$other")" ] && echo "$other" && return
     done
     return 1
 }
