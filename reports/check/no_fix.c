@@ -138,19 +138,17 @@ static const struct {
     {needs_lease_on_jobs, "keep a job in the queue under a lease until its work is done", "queue"},
 };
 
-struct text standard_advice(const struct checked *k)
+static struct text advice_for(const struct design *d, enum row row, const struct check_cell *example)
 {
-    const struct design *d = k->fix.text != NULL ? &k->fix.design : &k->design[k->shown];
-    const struct design_verdict shown = design_verdict(d, STRICT_NOT);
     struct text t = {0};
-    if (d->c == NULL || shown.row >= ROW_OWN_FAULTS || shown.cell.kind != CELL_HARM || lesson_case(d->written) >= 0)
+    if (row >= ROW_OWN_FAULTS || example->kind != CELL_HARM)
         return t;
-    struct cell_run x = design_replay(d, &shown.cell);
+    struct cell_run x = design_replay(d, example);
     struct harm h = {.p = &d->c->model, .r = x.r};
     for (uint32_t i = 0; i < ROW_OWN_FAULTS; i++)
         h.rows |= d->cell[i].kind == CELL_HARM ? ROW_BIT(i) : 0;
-    if (shown.row == ROW_WORKER_CRASHES) /* a replay ends too soon to see that something waits for ever */
-        h.rules = (shown.cell.rule_bit | d->cell[shown.row].rule_bit) & WAITING_RULES;
+    if (row == ROW_WORKER_CRASHES) /* a replay ends too soon to see that something waits for ever */
+        h.rules = (example->rule_bit | d->cell[row].rule_bit) & WAITING_RULES;
     for (uint32_t i = 0; x.r != NULL && i < x.r->n_violations; i++)
         h.rules |= RULE_BIT(x.r->violation[i].invariant);
     for (size_t i = 0; x.r != NULL && t.n == 0 && i < sizeof advice_table / sizeof *advice_table; i++)
@@ -158,6 +156,17 @@ struct text standard_advice(const struct checked *k)
             advice_table[i].fits(&h), advice_table[i].words, advice_table[i].starter);
     cell_run_free(&x);
     return t;
+}
+
+/* The shown example may break only a line of the user's, which says nothing of the cause. The table's example may. */
+struct text standard_advice(const struct checked *k)
+{
+    const struct design *d = k->fix.text != NULL ? &k->fix.design : &k->design[k->shown];
+    if (d->c == NULL || lesson_case(d->written) >= 0)
+        return (struct text){0};
+    const struct design_verdict shown = design_verdict(d, STRICT_NOT);
+    const enum row worst = design_worst_row(d);
+    return PHRASE("[{}|{}]", advice_for(d, shown.row, &shown.cell), advice_for(d, worst, &d->cell[worst]));
 }
 
 static bool only_samples_do_harm(const struct design *d)

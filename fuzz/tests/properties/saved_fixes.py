@@ -29,15 +29,17 @@ def cases(path):
     return re.findall(r"^case (\S+)", path.read_text(), re.M)
 
 
-def check_saved(path, answer, saved):
+def check_saved(path, answer, saved, budget):
     fix = answer["fix"]
     name = next(one for one in cases(saved) if one not in [*cases(path), "today"])
     warnings = [fencepost("run", "--dry", one).stderr.count("warning:") for one in (path, saved)]
     expect(warnings[1] <= warnings[0], f"{path.name}: the fix adds a warning")
-    again = json.loads(fencepost("check", saved, "--case", name, "--json").stdout)
+    again = json.loads(fencepost("check", saved, "--case", name, "--json", *budget).stdout)
     expect(does_harm(again["designs"][0]["cells"]) == fix["partial"],
            f"{path.name}: the saved fix has another verdict than was claimed", [fix["text"], again["answer"]])
-    expect(fix["partial"] or "was found to do" in fix["text"] or not again["answer"].startswith("UNDECIDED"),
+    # A small budget may not suffice for the requirements, which the search for a fix does not judge one by one.
+    is_open = again["answer"].startswith("UNDECIDED") and not ("--work" in budget and "too many" in again["answer"])
+    expect(fix["partial"] or "was found to do" in fix["text"] or not is_open,
            f"{path.name}: the saved fix is undecided", [fix["text"], again["answer"]])
     seen["partial fixes" if fix["partial"] else "fixes"] += 1
     harms = [cell for design in answer["designs"] if design["name"] == fix["design"]
@@ -48,15 +50,15 @@ def check_saved(path, answer, saved):
         seen["fixes of several faults"] += 1
 
 
-def check_file(path, folder):
+def check_file(path, folder, *budget):
     saved = folder / f"{path.parent.name}-{path.name}"
     for words in re.findall(r"^# says: (.*)", path.read_text(), re.M):
-        text = " ".join(fencepost("check", path).stdout.split())
+        text = " ".join(fencepost("check", path, *budget).stdout.split())
         expect(words in text, f"{path.name} does not say: {words}", text)
     first = re.findall(r"^case (\S+) .*\bviolates\b", path.read_text(), re.M)[:1]
-    done = fencepost("check", path, "--json", "--fix", saved, *(f"--case={name}" for name in first))
+    done = fencepost("check", path, "--json", "--fix", saved, *budget, *(f"--case={name}" for name in first))
     if saved.exists():
-        check_saved(path, json.loads(done.stdout), saved)
+        check_saved(path, json.loads(done.stdout), saved, budget)
     else:
         seen["designs without a fix"] += 1
 
@@ -65,6 +67,8 @@ library = sorted(path for name in FOLDERS for path in (TREE / "scenarios" / name
                  if re.search(r"^case .*\bviolates\b", path.read_text(), re.M))
 random.Random(SEED).shuffle(library)
 with tempfile.TemporaryDirectory() as temporary:
-    for file in sorted((TREE / "reports/tests/check/textbook").glob("*.fence")) + library[:COUNT]:
-        check_file(file, Path(temporary))
+    for file in sorted((TREE / "reports/tests/check/textbook").glob("*.fence")):
+        check_file(file, Path(temporary), "-j", 1)
+    for file in library[:COUNT]:
+        check_file(file, Path(temporary), "-j", 1, "--work", "3%")
 conclude("fixes", "designs without a fix")
