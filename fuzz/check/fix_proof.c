@@ -82,12 +82,15 @@ static bool samples_find(const struct design *d, rule_set rule, uint64_t events)
 /* If only several faults do harm, the fixed design may survive them only because they now strike at other moments:
  * `after a saves #2` does so once the fix adds a `save`. So samples must not find the failure in it. That says nothing
  * unless they find it in the old design, and then only the file's own safeguards are trusted. */
-static bool stops_several_faults(struct fix_proof *x, const struct found_fix *fixed)
+static bool passes_samples(struct fix_proof *x, const struct found_fix *fixed)
 {
     enum row row;
     const struct check_cell *example = shown_failure(x->d, &row);
-    if (example->kind != CELL_HARM || row < ROW_OWN_FAULTS)
+    if (example->kind != CELL_HARM)
         return true;
+    if (row < ROW_OWN_FAULTS) /* an undecided row has not shown that the failure is gone */
+        return fixed->design.cell[row].kind != CELL_UNDECIDED ||
+               !samples_find(&fixed->design, example->rule_bit, SAMPLED_EVENTS);
     if (!x->was_sampled)
         x->is_found_by_samples = samples_find(x->d, example->rule_bit, SAMPLED_EVENTS);
     x->was_sampled = true;
@@ -199,7 +202,7 @@ bool fix_deserves_table(struct fix_proof *x, struct found_fix *fixed)
 bool fix_is_proved(struct fix_proof *x, const struct found_fix *fixed)
 {
     return fix_stops_shown_failure(x->d, &fixed->design) && still_takes_over(x->d, &fixed->design) &&
-           stops_several_faults(x, fixed);
+           passes_samples(x, fixed);
 }
 
 void fix_proof_end(struct fix_proof *x) { work_done_free(x->work); }
