@@ -35,7 +35,13 @@ def check_saved(path, answer, saved, budget):
     warnings = [fencepost("run", "--dry", one).stderr.count("warning:") for one in (path, saved)]
     expect(warnings[1] <= warnings[0], f"{path.name}: the fix adds a warning")
     again = json.loads(fencepost("check", saved, "--case", name, "--json", *budget).stdout)
-    expect(does_harm(again["designs"][0]["cells"]) == fix["partial"],
+    is_as_claimed = does_harm(again["designs"][0]["cells"]) == fix["partial"]
+    if not is_as_claimed and "--work" in budget and "Some faults are undecided" in fix["text"]:
+        # The fix gets only a share of the small budget, and claimed no verdict. The default budget must get it right.
+        saved.unlink()
+        check_file(path, saved.parent, "-j", 1)
+        return
+    expect(is_as_claimed,
            f"{path.name}: the saved fix has another verdict than was claimed", [fix["text"], again["answer"]])
     # A small budget may not suffice for the requirements, which the search for a fix does not judge one by one.
     is_open = again["answer"].startswith("UNDECIDED") and not ("--work" in budget and "too many" in again["answer"])
