@@ -87,9 +87,9 @@ rule_set answer_bugs_left(const struct answer *a)
 bool answer_has_same_bug(const struct design *d, uint32_t rule)
 {
     const struct answer *a = d->answer;
-    uint32_t rows = 0;
+    row_set rows = 0;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
-        rows |= r->state == REQUIREMENT_BROKEN && r->wanted == RULE_BIT(rule) ? 1U << r->row : 0;
+        rows |= r->state == REQUIREMENT_BROKEN && r->wanted == RULE_BIT(rule) ? ROW_BIT(r->row) : 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         const bool breaks = rows >> row & 1 || d->cell[row].rule_bit == RULE_BIT(rule);
         if (breaks && (row == ROW_NONE || row_kinds(row) & a->bug_kinds))

@@ -63,7 +63,7 @@ struct answer {
     rule_set bugs;             /* the rules that this unsafe design should keep: see bugs_to_fix() */
     rule_set bugs_seen;        /* those that some run has violated, with or without harm */
     rule_set bugs_replayed;    /* those that the faults of the file violate */
-    uint32_t bug_kinds;        /* a bit for each enum fault_kind with which the file shows them */
+    kind_set bug_kinds;        /* a bit for each enum fault_kind with which the file shows them */
     rule_set bugs_searched;    /* those that got a search of their own */
     uint64_t bug_runs;         /* the number of runs of that search */
 };

@@ -210,7 +210,7 @@ struct check_cell {
     uint32_t faults;        /* the number of faults in the example */
     uint64_t harmless_runs; /* each stands for an interval of lengths or of starts */
     bool said;              /* `may` lines choose the faults */
-    uint32_t only_kinds;    /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
+    kind_set only_kinds;    /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
 
     /* The example run: see design_replay(). */
     bool own_faults;   /* the example has the file's own faults */

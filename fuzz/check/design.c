@@ -69,7 +69,7 @@ static bool open_table(struct design *d, struct diags *diags)
     for (uint32_t row = 0; row < ROWS; row++)
         if (row_is_real_only(row) || (row_needs_replicas(row) && !has_replicas)) {
             d->cell[row].kind = CELL_ABSENT;
-            d->known |= UINT32_C(1) << row;
+            d->known |= ROW_BIT(row);
         }
     if (d->bare == NULL)
         return false;
@@ -114,7 +114,7 @@ void design_leave_out(struct design *d, enum row first)
 {
     for (uint32_t row = first; row < ROWS; row++) {
         d->cell[row].kind = CELL_ABSENT;
-        d->known |= UINT32_C(1) << row;
+        d->known |= ROW_BIT(row);
     }
 }
 

@@ -180,10 +180,10 @@ bool design_lines(const struct design *d, struct line_facts *out)
             bool tried = is_of_a_line(row) && (cell->kind >= CELL_SAFE || cell->kind == CELL_SKIPPED);
             bool open = cell->kind == CELL_UNDECIDED || cell->kind == CELL_SKIPPED ||
                         line_set_has(&cell->by_line.open, line);
-            out[line].ran |= (uint32_t)line_set_has(&cell->by_line.ran, line) << row;
-            out[line].tried |= (uint32_t)tried << row;
-            out[line].harmful |= (uint32_t)line_set_has(&cell->by_line.harmful, line) << row;
-            out[line].open |= (uint32_t)(tried && open) << row;
+            out[line].ran |= (row_set)line_set_has(&cell->by_line.ran, line) << row;
+            out[line].tried |= (row_set)tried << row;
+            out[line].harmful |= (row_set)line_set_has(&cell->by_line.harmful, line) << row;
+            out[line].open |= (row_set)(tried && open) << row;
         }
     }
     return c != NULL;

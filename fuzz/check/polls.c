@@ -54,12 +54,12 @@ enum polling design_polling(const struct design *d)
     return most >= MANY_POLLS ? POLLING_OFTEN : most > 0 ? POLLING_SELDOM : POLLING_NONE;
 }
 
-uint32_t rows_with_skipped_polls(const struct design *d)
+row_set rows_with_skipped_polls(const struct design *d)
 {
-    uint32_t rows = 0;
+    row_set rows = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (d->cell[row].kind < CELL_UNDECIDED && d->cell[row].search.reached.polls.line > 0)
-            rows |= UINT32_C(1) << row;
+            rows |= ROW_BIT(row);
     return rows;
 }
 

@@ -7,12 +7,12 @@
  *
  *  1. The rows before ROW_OWN_FAULTS have at most one fault, from the most ordinary to the rarest.
  *  2. The rows from ROW_AFTER_CRASH on are measurements (takeover.c, failover.c), and give no verdict.
- *  3. A set of rows is a uint32_t, and 1 << ROWS must fit into it.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
 #define FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 enum row {
     ROW_NONE,
@@ -48,7 +48,13 @@ enum row {
     ROW_OUTAGE_HANG,
     ROWS
 };
-_Static_assert(ROWS < 32, "a set of rows is a uint32_t");
+
+typedef uint64_t row_set; /* a bit for each enum row */
+#define ROW_BIT(row) ((row_set)1 << (row))
+#define ALL_ROWS (ROW_BIT(ROWS) - 1)
+#define SINGLE_ROWS (ROW_BIT(ROW_OWN_FAULTS) - 1) /* with at most one fault */
+_Static_assert(ROWS < 8 * sizeof(row_set), "a row_set has a bit for each row, and one more for ALL_ROWS");
+
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */
 static inline bool row_is_of_clocks(enum row row) { return row == ROW_WORKER_CLOCK || row == ROW_SERVER_CLOCK; }
 static inline bool row_is_real_only(enum row row) { return row >= ROW_DEPLOY && row <= ROW_REBOOT; }

@@ -8,18 +8,16 @@
 
 #include "fuzz/check/job.h"
 
-#define BIT(row) (UINT32_C(1) << (row))
 /* The rows with at most one fault. */
-#define SINGLE_ROWS (BIT(ROW_OWN_FAULTS) - 1)
 
 struct column {
     struct design *d;
     struct allowance allowed;
-    uint32_t due;                             /* the rows that are to go on in this round, a bit each */
+    row_set due;                              /* the rows that are to go on in this round, a bit each */
     bool is_hopeless;                         /* a cell was given up early, so the design cannot be proved safe */
     struct job own[ROWS];                     /* this column's jobs, which may also serve later columns */
     struct job *asks[ROWS];                   /* the job that works for this cell now; NULL: none */
-    uint32_t skipped;                         /* the rows that were searched with idle polls skipped */
+    row_set skipped;                          /* the rows that were searched with idle polls skipped */
     struct check_cell second[ROW_OWN_FAULTS]; /* what those searches found */
     bool takes_skipped;                       /* the exact searches cannot finish, so `second` counts */
 };

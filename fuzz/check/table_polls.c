@@ -17,17 +17,17 @@
 static bool has_too_many_runs(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    return d->known & BIT(row) && cell->kind == CELL_UNDECIDED &&
+    return d->known & ROW_BIT(row) && cell->kind == CELL_UNDECIDED &&
            (cell->why == OPEN_BY_WORK || cell->why == OPEN_BY_STATES);
 }
 
-static uint32_t rows_to_search(const struct column *c)
+static row_set rows_to_search(const struct column *c)
 {
     const struct design *d = c->d;
-    uint32_t rows = 0;
+    row_set rows = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS && d->polling != POLLING_NONE && !d->skips_polls; row++)
         if (has_too_many_runs(d, row) || (d->polling == POLLING_OFTEN && has_used_first_round(d, row)))
-            rows |= BIT(row);
+            rows |= ROW_BIT(row);
     return rows & ~c->skipped;
 }
 
@@ -36,17 +36,17 @@ static void make_copy(const struct column *c, struct design *copy)
 {
     *copy = *c->d;
     copy->skips_polls = true;
-    copy->known = (BIT(ROWS) - 1) & ~rows_to_search(c);
+    copy->known = ALL_ROWS & ~rows_to_search(c);
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         copy->cell[row].search.work = 0;
-        if (!(copy->known & BIT(row)))
+        if (!(copy->known & ROW_BIT(row)))
             copy->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED};
     }
 }
 
 void search_with_skipped_polls(struct table *t)
 {
-    uint32_t any = 0;
+    row_set any = 0;
     for (uint32_t i = 0; i < t->n; i++)
         any |= rows_to_search(&t->column[i]);
     struct design *copy = any == 0 ? NULL : calloc(t->n, sizeof *copy);
@@ -56,9 +56,9 @@ void search_with_skipped_polls(struct table *t)
         make_copy(&t->column[i], &copy[i]);
     check_table(copy, t->n);
     for (struct column *c = t->column; c < t->column + t->n; c++)
-        for (uint32_t left = rows_to_search(c); left != 0; left &= left - 1) {
+        for (row_set left = rows_to_search(c); left != 0; left &= left - 1) {
             c->second[lowest_bit(left)] = copy[c - t->column].cell[lowest_bit(left)];
-            c->skipped |= BIT(lowest_bit(left));
+            c->skipped |= ROW_BIT(lowest_bit(left));
         }
     free(copy);
 }
@@ -78,7 +78,7 @@ static void take_cell(struct column *c, enum row row)
     cell.search.asked |= exact->search.asked;
     cell.search.work = exact->search.work;
     *exact = cell;
-    c->d->known |= BIT(row);
+    c->d->known |= ROW_BIT(row);
 }
 
 /* A cell gets at most half of the budget. Once a design is known to be unsafe, exact cells are worth little waiting. */
@@ -86,7 +86,7 @@ static bool exact_search_is_too_long(const struct table *t, const struct column 
 {
     uint64_t all = 0, most = 0;
     bool is_unsafe = design_worst_single(c->d) == CELL_HARM;
-    for (uint32_t left = c->skipped; left != 0; left &= left - 1) {
+    for (row_set left = c->skipped; left != 0; left &= left - 1) {
         const struct check_cell *cell = &c->second[lowest_bit(left)];
         const uint64_t needs = cell->kind == CELL_HARM ? 0 : work_with_all_polls(cell);
         is_unsafe |= cell->kind == CELL_HARM;
@@ -101,11 +101,11 @@ void take_skipped_cells(const struct table *t, struct column *c)
 {
     struct design *d = c->d;
     c->takes_skipped |= exact_search_is_too_long(t, c);
-    for (uint32_t left = c->skipped; left != 0; left &= left - 1) {
+    for (row_set left = c->skipped; left != 0; left &= left - 1) {
         const enum row row = lowest_bit(left);
         const struct check_cell *second = &c->second[row];
         const bool has_failed = has_too_many_runs(d, row);
-        if (d->cell[row].kind == CELL_HARM || (d->known & BIT(row) && !has_failed))
+        if (d->cell[row].kind == CELL_HARM || (d->known & ROW_BIT(row) && !has_failed))
             continue;
         if (second->kind == CELL_HARM || (second->kind != CELL_UNDECIDED && (has_failed || c->takes_skipped))) {
             take_cell(c, row);
@@ -114,7 +114,7 @@ void take_skipped_cells(const struct table *t, struct column *c)
         } else if (second->kind == CELL_UNDECIDED && second->why == OPEN_BY_WORK &&
                    work_with_all_polls(second) > column_budget(t, c)) {
             row_cut_short(d, row, OPEN_BY_WORK);
-            d->known |= BIT(row);
+            d->known |= ROW_BIT(row);
         }
     }
 }

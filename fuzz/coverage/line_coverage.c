@@ -31,7 +31,7 @@ struct coverage_search {
     struct space *written;
     struct line_set steps;
     struct probes seen; /* reached by any run of a search, even if no replay confirmed it */
-    uint32_t complete;  /* a bit for each row that was searched completely */
+    row_set complete;   /* a bit for each row that was searched completely */
     uint64_t work;      /* the work that is left for long searches */
     bool no_memory;
     /* The remaining fields belong to the current search. */
@@ -128,7 +128,7 @@ static void try_faults(struct coverage_search *s, enum row row, const struct che
         return;
     }
     c->run[c->n_runs++] = (struct reaching_run){row, *faults, reached};
-    c->rows |= UINT32_C(1) << row;
+    c->rows |= ROW_BIT(row);
     probes_add(&c->by_row[row], &reached);
     probes_remove(&s->wanted, &reached);
 }
@@ -275,7 +275,7 @@ static bool has_faults(const struct space *sp, enum row row)
 static void search_row(struct coverage_search *s, enum row row, uint64_t work)
 {
     if (!has_faults(s->timed.sp, row))
-        s->complete |= UINT32_C(1) << row;
+        s->complete |= ROW_BIT(row);
     if (s->complete >> row & 1 || !goes_on(s))
         return;
     s->row = row;
@@ -283,7 +283,7 @@ static void search_row(struct coverage_search *s, enum row row, uint64_t work)
     if (row == ROW_SEVERAL)
         sample(s, work);
     else if (sweep(s, work))
-        s->complete |= UINT32_C(1) << row;
+        s->complete |= ROW_BIT(row);
 }
 
 static void search_without_faults(struct coverage_search *s)
@@ -322,7 +322,7 @@ static void search_with_faults(struct coverage_search *s)
 static bool with_arrival(struct coverage_search *s, const struct arrival *arrival,
                          void (*search)(struct coverage_search *s))
 {
-    const uint32_t single = (UINT32_C(1) << ROW_OWN_FAULTS) - 1;
+    const row_set single = SINGLE_ROWS;
     s->complete = 0;
     if (timed_open(&s->timed, s->d, s->written, arrival) == SPACE_OK) {
         struct space *sp = s->timed.sp;

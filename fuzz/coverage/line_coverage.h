@@ -30,7 +30,7 @@ struct line_coverage {
     struct probes all;
     struct probes by_row[ROW_SEVERAL + 1];
     struct probes never; /* probes that neither a complete search of single faults nor any other run reached */
-    uint32_t rows;       /* a bit for each row of which a run was played */
+    row_set rows;        /* a bit for each row of which a run was played */
     struct reaching_run *run;
     uint32_t n_runs, runs_max;
 };

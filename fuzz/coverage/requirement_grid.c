@@ -10,9 +10,6 @@
 
 #include "fuzz/check/cell_search.h"
 
-#define BIT(row) (UINT32_C(1) << (row))
-#define SINGLE_ROWS (BIT(ROW_OWN_FAULTS) - 1)
-
 static void note_broken(struct requirement_grid *g, const struct design *searched, enum row row)
 {
     struct answer a = {0};
@@ -20,7 +17,7 @@ static void note_broken(struct requirement_grid *g, const struct design *searche
     for (const struct requirement *r = a.requirements.row; r < LIST_END(&a.requirements); r++)
         for (uint32_t i = 0; i < g->n; i++)
             if (requirements_are_same(&g->requirement[i].r, r))
-                g->requirement[i].broken |= BIT(row);
+                g->requirement[i].broken |= ROW_BIT(row);
     arena_free(&a.arena);
 }
 
@@ -33,13 +30,12 @@ static uint32_t read_table(struct requirement_grid *g, const struct design *sear
         if (kind == CELL_HARM || kind == CELL_HALF_DONE)
             note_broken(g, searched, row);
         if (kind == CELL_SAFE || cell_is_lesser(kind))
-            harmless |= BIT(row);
+            harmless |= ROW_BIT(row);
     }
     return harmless;
 }
 
-static void search_for(struct requirement_grid *g, const struct design *d, struct graded_requirement *one,
-                       uint32_t rows)
+static void search_for(struct requirement_grid *g, const struct design *d, struct graded_requirement *one, row_set rows)
 {
     struct narrowing n = {.wanted = one->r.wanted};
     struct check_options o = *d->o;
@@ -53,9 +49,9 @@ static void search_for(struct requirement_grid *g, const struct design *d, struc
     if (design_narrow(again, d, &o, &n)) {
         again->thorough = true;
         for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-            if (!(rows & BIT(row))) {
+            if (!(rows & ROW_BIT(row))) {
                 again->cell[row].kind = CELL_ABSENT;
-                again->known |= BIT(row);
+                again->known |= ROW_BIT(row);
             }
         check_table(again, 1);
         const uint32_t harmless = read_table(g, again);
@@ -67,13 +63,13 @@ static void search_for(struct requirement_grid *g, const struct design *d, struc
 }
 
 /* A run has one result. Where that is wrong in one way, no search can tell whether it is wrong in another too. */
-static uint32_t rows_to_search(const struct requirement_grid *g, const struct design *d,
-                               const struct graded_requirement *one)
+static row_set rows_to_search(const struct requirement_grid *g, const struct design *d,
+                              const struct graded_requirement *one)
 {
-    uint32_t rows = 0;
+    row_set rows = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS && one->r.wanted != WHOLE_WORK_WANTED; row++)
         if (d->cell[row].kind == CELL_HARM && !design_has_error(d))
-            rows |= BIT(row);
+            rows |= ROW_BIT(row);
     for (uint32_t i = 0; i < g->n && one->r.wanted == RIGHT_RESULT_WANTED; i++)
         if (g->requirement[i].r.wanted == RIGHT_RESULT_WANTED)
             rows &= ~g->requirement[i].broken;
@@ -89,11 +85,11 @@ bool requirement_grid_work_out(const struct design *d, bool is_shown, struct req
         return false;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         if (r->state != REQUIREMENT_IGNORED)
-            out->requirement[out->n++] = (struct graded_requirement){*r, 0, 0,
-                                                                     r->state == REQUIREMENT_BROKEN ? BIT(r->row) : 0};
+            out->requirement[out->n++] = (struct graded_requirement){
+                *r, 0, 0, r->state == REQUIREMENT_BROKEN ? ROW_BIT(r->row) : 0};
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (d->cell[row].kind >= CELL_SAFE)
-            out->rows |= BIT(row);
+            out->rows |= ROW_BIT(row);
     const uint32_t harmless = read_table(out, d);
     for (struct graded_requirement *one = out->requirement; one < out->requirement + out->n; one++) {
         if (one->r.state == REQUIREMENT_NOT_TESTED)

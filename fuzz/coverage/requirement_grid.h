@@ -13,13 +13,13 @@
 
 struct graded_requirement {
     struct requirement r;
-    uint32_t label;         /* its number on a page, which the caller gives it */
-    uint32_t holds, broken; /* a bit for each row. A row in neither is undecided */
+    uint32_t label;        /* its number on a page, which the caller gives it */
+    row_set holds, broken; /* a bit for each row. A row in neither is undecided */
 };
 
 struct requirement_grid {
     /* a bit for each row that was tried. Rows of several faults count only if they break something more */
-    uint32_t rows;
+    row_set rows;
     uint32_t n; /* the number of requirements, without those that the file ignores */
     struct graded_requirement *requirement;
 };

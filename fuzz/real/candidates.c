@@ -108,7 +108,7 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
         if (allows(&plan->rules->may[i], k, victim))
             all->mays |= 1U << i;
     if ((k->action == REAL_CUT || k->action == REAL_DROP) && !all->fault_free->run->uses_network) {
-        all->without_network |= 1U << k->row;
+        all->without_network |= ROW_BIT(k->row);
         return;
     }
     struct candidate c = {.row = k->row, .draft = {{f}, 1}, .rank = rank};

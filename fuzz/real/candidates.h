@@ -25,9 +25,9 @@ struct candidates {
     LIST(struct candidate) list;
     uint32_t planned[ROWS];
     ns longest[ROWS];
-    uint32_t mays;            /* the `may` lines that have a candidate, a bit each */
-    uint32_t without_network; /* the rows that are left out, because no program uses the network */
-    struct interner steps;    /* those that some run has had: see points_of_recovery() */
+    uint32_t mays;           /* the `may` lines that have a candidate, a bit each */
+    row_set without_network; /* the rows that are left out, because no program uses the network */
+    struct interner steps;   /* those that some run has had: see points_of_recovery() */
     struct arena arena;
 };
 

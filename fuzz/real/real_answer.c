@@ -55,7 +55,7 @@ static bool fill_cells(struct real_search *s)
     for (enum row row = ROW_NONE; row < ROWS; row++)
         if (finding_of_row(s, row) != NULL)
             cells[row] = finding_of_row(s, row)->cell;
-    s->design->known = UINT32_MAX;
+    s->design->known = ALL_ROWS;
     return is_whole && has_faults;
 }
 

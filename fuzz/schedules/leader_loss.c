@@ -46,7 +46,7 @@ static struct strike hold(struct leader_loss *f, const struct choice_point *p)
     const struct ids span = sp->of_kind[kind][1]; /* not the frozen part, whose sizes are fixed */
     const ns length = (f->timer + f->timer / 100 * next_below(f, 200)) / sp->resolution * sp->resolution;
     for (const struct family *family = &sp->families[span.first]; family < &sp->families[span.first + span.n]; family++)
-        if (sample_fits(sp, family, p, 1U << kind))
+        if (sample_fits(sp, family, p, KIND_BIT(kind)))
             return (struct strike){sp->own + family->first, length < sp->offers[family->first].most ? length : 0};
     return NO_STRIKE;
 }

@@ -121,10 +121,10 @@ bool mixer_open(struct mixer *x, struct player *p)
     return played;
 }
 
-uint32_t mixer_useful(const struct mixer *x, uint32_t kinds)
+kind_set mixer_useful(const struct mixer *x, kind_set kinds)
 {
     /* Without `volatile`, gcc 12.2 at -O2 computes the `and` from a register that it never loaded. */
-    volatile uint32_t useful = kinds & x->kinds;
+    volatile kind_set useful = kinds & x->kinds;
 
     if (useful == 0)
         return x->kinds;
@@ -231,20 +231,20 @@ struct mix mix_of(const struct mixer *x, uint32_t number)
     ASSERT(number != WIDE_MIX);
     uint64_t h = number;
     struct mix mix = {.mixer = x};
-    uint32_t kinds = x->kinds & ~kinds_with(KIND_TIMING);
+    kind_set kinds = x->kinds & ~kinds_with(KIND_TIMING);
     if (is_about_nodes(x->sp) && draw_below(&h, ALL_KINDS_ONE_IN) != 0) {
-        uint32_t usual = kinds_with(KIND_COMMON);
+        kind_set usual = kinds_with(KIND_COMMON);
         if (x->sp->c.sim.clocks_are_read >> CLOCK_WALL & 1)
-            usual |= 1U << FAULT_WALL_JUMP;
+            usual |= KIND_BIT(FAULT_WALL_JUMP);
         for (uint32_t i = 0; i < x->sp->c.n_also; i++)
-            usual |= 1U << may_kind(x->sp->c.mays[i].kind);
+            usual |= KIND_BIT(may_kind(x->sp->c.mays[i].kind));
         kinds &= usual;
         mix.spares_services = true;
     }
     for (uint32_t n = 1 + draw_below(&h, KINDS_MAX); mix.n < n && kinds != 0;) {
         h = sample_hash(h, 1);
         const uint32_t kind = sample_kind(h, kinds);
-        kinds &= ~(1U << kind);
+        kinds &= ~KIND_BIT(kind);
         mix.part[mix.n++] = draw_part(x, &h, kind);
     }
     if (allows_slow_network(x->sp) && sample_below(sample_hash(number, 52), SLOW_NETWORK_ONE_IN) == 0)

@@ -36,7 +36,7 @@ enum point_class { POINT_OF_STEP, POINT_OF_MESSAGE, POINT_OF_RANGE, POINT_OF_FAI
 /* What the mixes of one case are made of. */
 struct mixer {
     const struct space *sp;
-    uint32_t kinds; /* bits of enum fault_kind: those of the menu that can change a run */
+    kind_set kinds; /* bits of enum fault_kind: those of the menu that can change a run */
     ns calm_from;   /* a deadline can still break if the faults end by then; NS_NEVER: there is none, or no `until` */
     uint32_t n_timers, n_short, n_wakeups;
     ns timer[MIX_TIMERS];
@@ -79,7 +79,7 @@ struct mix {
 /* Plays the fault-free run. False: no memory. */
 bool mixer_open(struct mixer *out, struct player *p);
 /* Those of these kinds of fault that can change a run. If none can, all others that can. */
-uint32_t mixer_useful(const struct mixer *mixer, uint32_t kinds);
+kind_set mixer_useful(const struct mixer *mixer, kind_set kinds);
 
 /* The number of a mix, drawn from h. Some draws are WIDE_MIX. */
 uint32_t mix_draw_number(const struct mixer *mixer, uint64_t h);

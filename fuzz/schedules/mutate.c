@@ -12,7 +12,7 @@ static struct mutate_add *add_at(struct mutation *m, uint32_t at, struct strike 
     return &m->add[m->n++];
 }
 
-static uint32_t count_kinds(uint32_t kinds)
+static uint32_t count_kinds(kind_set kinds)
 {
     uint32_t n = 0;
     for (; kinds != 0; kinds &= kinds - 1)
@@ -81,11 +81,11 @@ static void splice(struct mutation *m, const struct schedule *other, uint64_t h)
             (void)schedule_put(&m->base, other->row[i]);
 }
 
-static uint32_t kinds_of(const struct space *sp, const struct schedule *s)
+static kind_set kinds_of(const struct space *sp, const struct schedule *s)
 {
-    uint32_t kinds = 0;
+    kind_set kinds = 0;
     for (uint32_t i = 0; i < s->n; i++)
-        kinds |= UINT32_C(1) << sp->faults[s->row[i].fault].kind;
+        kinds |= KIND_BIT(sp->faults[s->row[i].fault].kind);
     return kinds;
 }
 

@@ -22,7 +22,7 @@
 struct mutation {
     const struct space *sp;
     uint64_t seed;
-    uint32_t kinds; /* bits: of faults that are added */
+    kind_set kinds; /* bits: of faults that are added */
     struct schedule base;
     uint32_t next; /* before this point none of the adds is due */
     uint32_t n;    /* adds */

@@ -23,7 +23,7 @@ struct sample {
     enum sampler how;
     uint64_t seed;
     uint64_t rate;               /* of 2^32: how often a point is struck */
-    uint32_t kinds;              /* bits of enum fault_kind */
+    kind_set kinds;              /* bits of enum fault_kind */
     uint32_t left;               /* how many more */
     uint32_t n_places, place[4]; /* pct */
 };
@@ -40,7 +40,7 @@ bool sample_play(struct player *p, struct sample *s);
 
 /* One fault that may strike at this point, drawn from h: of these kinds; half of the time one that concerns who acts
  * there; and seldom a long one. NO_STRIKE: none may. */
-struct strike sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h);
+struct strike sample_fault(const struct space *sp, const struct choice_point *p, kind_set kinds, uint64_t h);
 /* The fault, with any of its sizes if it is a swept one. p NULL: at a time. */
 struct strike sample_size(const struct space *sp, const struct choice_point *p, uint32_t fault, uint64_t h);
 /* The same at a time, with a size of at most `limit`. */
@@ -52,7 +52,7 @@ ns sample_resolution(const struct compiled *c);
 ns sample_round(const struct space *sp, ns size, ns most);
 
 /* Whether faults of this family may strike at the point, and are of these kinds. */
-bool sample_fits(const struct space *sp, const struct family *f, const struct choice_point *p, uint32_t kinds);
+bool sample_fits(const struct space *sp, const struct family *f, const struct choice_point *p, kind_set kinds);
 /* Whether a fault of this family concerns the point: it strikes who acts there, or whom it is done to. */
 bool sample_concerns(const struct space *sp, const struct family *f, const struct choice_point *p);
 
@@ -61,6 +61,6 @@ uint64_t sample_hash(uint64_t a, uint64_t b);
 /* A number below n, from a hash. */
 static inline uint32_t sample_below(uint64_t h, uint32_t n) { return (uint32_t)((h >> 32) * n >> 32); }
 /* One of a set of kinds that is not empty, each as likely as the others. */
-uint32_t sample_kind(uint64_t h, uint32_t kinds);
+uint32_t sample_kind(uint64_t h, kind_set kinds);
 
 #endif

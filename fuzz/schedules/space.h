@@ -97,7 +97,7 @@ struct space {
         uint16_t victim, peer;
     } * families;
     LIST(ns) lengths;              /* of the offers with KIND_HOLDS_UP, each once */
-    uint32_t kinds;                /* bits of enum fault_kind on the menu */
+    kind_set kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
     uint16_t *process_of;  /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint16_t *role;        /* by process: the first worker that the file treats alike; NONE16: it is no worker */

@@ -201,7 +201,7 @@ static bool may_go_on(const struct explored *x)
 static void sweep_each_kind(const struct search *s, struct explore_options o, struct explored *x)
 {
     const struct space *sp = s->sp;
-    const uint32_t kinds = s->mixer.kinds & ~kinds_with(KIND_TIMING);
+    const kind_set kinds = s->mixer.kinds & ~kinds_with(KIND_TIMING);
     uint64_t only[OFFERS_MAX / 64], left = o.work;
     uint32_t turns = 0;
     o.only = only;

@@ -149,7 +149,8 @@ bool fault_list_record(struct fault_list *l, const struct compiled *c, const str
 
 /* The faults that a try leaves out: those of these kinds in a part of the list. */
 struct removal {
-    uint32_t first, end, kinds;
+    uint32_t first, end;
+    kind_set kinds;
 };
 
 static bool is_removed(const struct fault_list *l, struct removal x, uint32_t i)
@@ -210,7 +211,7 @@ static void try_earlier_end(struct fault_list *l)
     ns end = end_near_violation(l->failure.at, before.horizon);
     if (end < before.horizon)
         end = end_after_work(&l->sp->c, until_of(l->sp->whole), end, &l->arena.failed);
-    struct removal later = {l->all.n, l->all.n, UINT32_MAX};
+    struct removal later = {l->all.n, l->all.n, ~(kind_set)0};
     if (end >= before.horizon)
         return;
     while (later.first > 0 && l->all.row[later.first - 1].at > l->failure.at)
@@ -228,7 +229,7 @@ static bool try_without_late(void *list, uint32_t from, uint32_t n)
 {
     struct fault_list *l = list;
     const uint32_t end = l->all.n - from;
-    if (is_spent(l) || !try_without(l, (struct removal){end > n ? end - n : 0, end, UINT32_MAX}))
+    if (is_spent(l) || !try_without(l, (struct removal){end > n ? end - n : 0, end, ~(kind_set)0}))
         return false;
     try_earlier_end(l);
     return true;
@@ -253,7 +254,7 @@ bool fault_list_reduce(struct fault_list *l, bool (*stops)(void))
     if (l->tied.n > 0 && l->failure.at < l->written->model.tied_end)
         end_at_until(l);
     l->first_end = l->end.horizon;
-    (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING) | 1U << FAULT_DROP});
+    (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING) | KIND_BIT(FAULT_DROP)});
     (void)try_without(l, (struct removal){0, l->all.n, kinds_with(KIND_TIMING)});
     l->stops = stops;
     try_earlier_end(l);

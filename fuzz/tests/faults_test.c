@@ -236,7 +236,7 @@ TEST("`may reset` reaches a power switch that it names as its second end")
     struct searched s = searched(HEAD "server db replicas 2\ntable t at db\n  row r n 0\nnode a\na:\n  read t/r\n"
                                       "  power-off db.1\nmay reset a - db.1.power\n",
                                  NULL);
-    CHECK(s.space != NULL && s.space->kinds == 1U << FAULT_RESET);
+    CHECK(s.space != NULL && s.space->kinds == KIND_BIT(FAULT_RESET));
     searched_free(&s);
 }
 

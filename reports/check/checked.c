@@ -602,7 +602,7 @@ struct text checked_headline(const struct checked *k)
     return t;
 }
 
-struct text rows_text(uint32_t rows)
+struct text rows_text(row_set rows)
 {
     struct text t = {0};
     for (uint32_t row = 0; row < ROWS; row++)
@@ -613,9 +613,9 @@ struct text rows_text(uint32_t rows)
 
 struct text rows_of(const struct design *d, enum finding_kind kind)
 {
-    uint32_t rows = 0;
+    row_set rows = 0;
     for (uint32_t row = 0; row < ROW_SEVERAL; row++)
-        rows |= (uint32_t)(d->cell[row].kind == kind) << row;
+        rows |= (row_set)(d->cell[row].kind == kind) << row;
     return rows_text(rows);
 }
 

@@ -120,7 +120,7 @@ static struct text skipped_polls_method(const struct design *d)
 {
     uint64_t samples = 0;
     uint32_t kinds = 0;
-    for (uint32_t left = rows_with_skipped_polls(d); left != 0; left &= left - 1, kinds++)
+    for (row_set left = rows_with_skipped_polls(d); left != 0; left &= left - 1, kinds++)
         samples += d->cell[lowest_bit(left)].sample.played;
     return PHRASE(
         "{} So for {#kind|kinds} of fault, an idle worker asked only when something had changed, and then at once."

@@ -22,8 +22,8 @@ struct grid {
     const struct checked *k;
     bool is_markdown;
     enum brevity brevity;
-    uint32_t rows;   /* bit set of the rows to print */
-    uint32_t merged; /* bit set of the safe rows that are printed as one */
+    row_set rows;   /* bit set of the rows to print */
+    row_set merged; /* bit set of the safe rows that are printed as one */
 };
 
 /* The highest row in `merged` is printed for all of them. */
@@ -49,7 +49,7 @@ static struct text shown_cell(const struct design *d, enum row row, enum brevity
 /* The longest fault of a row. It can differ between designs. Merged rows show the shortest of theirs. */
 static struct text bound_text(const struct grid *g, enum row row)
 {
-    const uint32_t rows = row == HEADING ? 0 : stands_for_merged(g, row) ? g->merged : UINT32_C(1) << row;
+    const row_set rows = row == HEADING ? 0 : stands_for_merged(g, row) ? g->merged : ROW_BIT(row);
     ns least = 0, most = 0;
     for (uint32_t i = 0; i < g->k->n * ROWS; i++) {
         const ns bound = rows >> i % ROWS & 1 ? g->k->design[i / ROWS].cell[i % ROWS].lengths.bound : 0;
@@ -83,11 +83,11 @@ static size_t column_width(const struct grid *g, uint32_t column)
 
 static struct text title_text(const struct grid *g, enum row row)
 {
-    const uint32_t single_faults = (UINT32_C(1) << ROW_OWN_FAULTS) - 2;
+    const row_set single_faults = SINGLE_ROWS & ~ROW_BIT(ROW_NONE);
     if (!stands_for_merged(g, row))
         return PHRASE("{}", row == HEADING ? "one fault" : checked_row_title(g->k, row));
     return PHRASE((g->rows & single_faults & ~g->merged) == 0 ? "all {} kinds (see -v)" : "{} other kinds (see -v)",
-                  __builtin_popcount(g->merged));
+                  __builtin_popcountll(g->merged));
 }
 
 static void add_row(struct text *t, const struct grid *g, enum row row, uint32_t first, uint32_t end)
@@ -136,30 +136,30 @@ static bool is_safe_everywhere(const struct checked *k, enum row row)
     return true;
 }
 
-static struct grid lay_out(const struct checked *k, uint32_t rows)
+static struct grid lay_out(const struct checked *k, row_set rows)
 {
     struct grid g = {.k = k, .is_markdown = k->o->format == FORMAT_MARKDOWN};
     const bool is_brief = !g.is_markdown && !k->o->verbose;
     for (uint32_t row = 0; row < ROWS; row++) {
         if (checked_row_is_redundant(k, row) || !(rows >> row & 1))
             continue;
-        g.rows |= UINT32_C(1) << row;
+        g.rows |= ROW_BIT(row);
         if (is_brief && row > ROW_NONE && row < ROW_OWN_FAULTS && is_safe_everywhere(k, row))
-            g.merged |= UINT32_C(1) << row;
+            g.merged |= ROW_BIT(row);
     }
     g.merged = g.merged & (g.merged - 1) ? g.merged : 0;
     for (uint32_t row = 0; row < ROWS; row++)
         if (g.merged >> row & 1 && !stands_for_merged(&g, row))
-            g.rows &= ~(UINT32_C(1) << row);
+            g.rows &= ~ROW_BIT(row);
     while (is_brief && g.brevity < CELLS_WITHOUT_LENGTHS && designs_that_fit(&g, 0) < k->n)
         g.brevity++;
     g.brevity = is_brief && designs_that_fit(&g, 0) < k->n ? CELLS_SHORT : g.brevity;
     return g;
 }
 
-enum brevity checked_grid_brevity(const struct checked *k) { return lay_out(k, UINT32_MAX).brevity; }
+enum brevity checked_grid_brevity(const struct checked *k) { return lay_out(k, ALL_ROWS).brevity; }
 
-void checked_grid(struct text *t, const struct checked *k, uint32_t rows)
+void checked_grid(struct text *t, const struct checked *k, row_set rows)
 {
     const struct grid g = lay_out(k, rows);
     for (uint32_t first = 0, end; first < k->n; first = end) {

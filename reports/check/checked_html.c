@@ -200,10 +200,10 @@ void checked_requirements_html(struct text *t, const struct design *d)
 
 void checked_legend_html(struct text *t, const struct checked *k, bool with_notes)
 {
-    uint32_t untried = 0;
+    row_set untried = 0;
     for (uint32_t n = 0; n < k->n * ROW_OWN_FAULTS; n++) {
         enum row row = n % ROW_OWN_FAULTS;
-        untried |= (uint32_t)(k->design[n / ROW_OWN_FAULTS].cell[row].kind == CELL_NOT_TRIED && !was_tried(k, row))
+        untried |= (row_set)(k->design[n / ROW_OWN_FAULTS].cell[row].kind == CELL_NOT_TRIED && !was_tried(k, row))
                    << row;
     }
     text_add(t, "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "

@@ -38,8 +38,7 @@ static struct text harmless_runs(const struct design *d)
         if (cell->kind != CELL_UNDECIDED ||
             (cell->sample.played == 0 && (cell->why > OPEN_BY_WORK || cell->harmless_runs == 0)))
             continue;
-        SAY(&t, "[?; ]{}, {:grouped}", t.n > 0, rows_text(UINT32_C(1) << row),
-            cell->harmless_runs + cell->sample.played);
+        SAY(&t, "[?; ]{}, {:grouped}", t.n > 0, rows_text(ROW_BIT(row)), cell->harmless_runs + cell->sample.played);
         sampled += cell->sample.played;
     }
     return PHRASE("[Runs that did no harm: {}.][? Of these, {:grouped} were random, and the others systematic.]", t,

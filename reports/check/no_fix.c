@@ -11,7 +11,6 @@
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 
-#define ROW_BIT(row) (UINT32_C(1) << (row))
 #define CLOCK_ROWS (ROW_BIT(ROW_WORKER_CLOCK) | ROW_BIT(ROW_SERVER_CLOCK))
 #define WAITING_RULES (RULE_BIT(INV_NO_LOST_JOB) | RULE_BIT(INV_NO_LOCK_FOREVER))
 #define CRASH_ROWS (ROW_BIT(ROW_WORKER_CRASHES) | ROW_BIT(ROW_SERVER_RESTARTS))
@@ -20,7 +19,7 @@ struct harm {
     const struct model_plan *p;
     const struct run *r; /* the example */
     rule_set rules;      /* that it violates */
-    uint32_t rows;       /* of the single faults that do harm */
+    row_set rows;        /* of the single faults that do harm */
 };
 
 static bool needs_one_clock(const struct harm *h)

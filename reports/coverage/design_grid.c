@@ -55,7 +55,7 @@ static const char *state_of(const struct graded_requirement *one)
 
 void design_grid_html(struct text *t, const struct checked *k, const struct covered_design *c, const char *role)
 {
-    uint32_t open = 0;
+    row_set open = 0;
     SAY(t, "<div class=\"grid\">\n<h3>{} <code>{:html}</code></h3>\n<ul>\n", role, &c->name);
     for (uint32_t i = 0; i < c->grid.n; i++) {
         const struct graded_requirement *one = &c->grid.requirement[i];

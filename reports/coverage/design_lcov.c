@@ -150,7 +150,7 @@ static bool has_run(const struct design *d)
     return d->known >> ROW_NONE & 1 && d->cell[ROW_NONE].kind != CELL_UNDECIDED;
 }
 
-static uint32_t count_rows(uint32_t rows)
+static uint32_t count_rows(row_set rows)
 {
     uint32_t n = 0;
     for (; rows != 0; rows &= rows - 1)
@@ -170,7 +170,7 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
             if (f->tried >> row & 1)
                 SAY(t, "BRDA:{},{},{},[?-|[?1|0]]\n", f - facts, design, row - ROW_WORKER_PAUSES, open, survives);
             found += f->tried >> row & 1;
-            hit += f->tried >> row & survives;
+            hit += f->tried >> row & 1 && survives;
         }
         if (f->ran != 0 && f->tried != 0 && hit == hit_before) {
             SAY(t, "BRDA:{},{},{},1\n", f - facts, design, (uint32_t)ROWS);

@@ -192,7 +192,7 @@ void design_write_cells(struct design_page *p)
         if (borrow(p->k, d, row, true, &faults) == NULL)
             faults = row == ROW_OWN_FAULTS ? d->cell[row] : shown_fault(&d->cell[row]);
         if (has_run(d, row, &faults) && write_run(p, d, &faults, cell_run_name(i, row), NULL))
-            p->links.rows[i] |= UINT32_C(1) << row;
+            p->links.rows[i] |= ROW_BIT(row);
     }
 }
 

@@ -98,7 +98,7 @@ struct keeping {
     uint64_t key; /* the hash of everything that the cells depend on */
     char **kept;
     uint32_t n_kept;
-    uint32_t given[DESIGNS_MAX]; /* a bit for each row that the page has */
+    row_set given[DESIGNS_MAX]; /* a bit for each row that the page has */
 };
 
 static uint64_t key_of(struct text *t, const struct outcome_file *f, const char *case_name)
@@ -157,8 +157,8 @@ static void recall_cell(struct checked *k, uint32_t i, enum row row)
     for (uint32_t n = 0; n < x->n_kept && !label.failed; n++)
         if (strncmp(x->kept[n], text_c(&label), label.n) == 0) {
             unpack_cell(&k->design[i].cell[row], x->kept[n] + label.n);
-            k->design[i].known |= UINT32_C(1) << row;
-            x->given[i] |= UINT32_C(1) << row;
+            k->design[i].known |= ROW_BIT(row);
+            x->given[i] |= ROW_BIT(row);
         }
     text_free(&label);
 }

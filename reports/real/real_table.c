@@ -319,7 +319,7 @@ static int write_pages(const struct checked_file *c)
         if (t == NULL)
             continue;
         links.page[row] = folder_name(&f->pages, row_id(row), row_id(row));
-        links.rows[0] |= UINT32_C(1) << row;
+        links.rows[0] |= ROW_BIT(row);
         if (real_write_page(f, t, links.page[row]) != STATUS_GOOD)
             return STATUS_BROKEN;
     }

@@ -195,7 +195,7 @@ static uint32_t rows_with(const struct survey_design *d, enum finding_kind kind)
     uint32_t rows = 0;
     for (uint32_t row = 0; d != NULL && row < ROW_OWN_FAULTS; row++)
         if (d->kind[row] == kind)
-            rows |= UINT32_C(1) << row;
+            rows |= ROW_BIT(row);
     return rows;
 }
 

@@ -102,7 +102,8 @@ static void meet_in(struct space *sp, uint64_t seed, uint32_t *compared, uint32_
     x.twins = alike_new(sp, x.run->sim);
     x.seen = calloc(SEEN + 1, sizeof *x.seen);
     /* Which of two timers comes first that a clock made fall due at one instant is no part of a state: no ties are. */
-    const uint32_t clocks = 1u << FAULT_SUSPEND | 1u << FAULT_WALL_JUMP | 1u << FAULT_DRIFT | 1u << FAULT_SLEW;
+    const kind_set clocks = KIND_BIT(FAULT_SUSPEND) | KIND_BIT(FAULT_WALL_JUMP) | KIND_BIT(FAULT_DRIFT) |
+                            KIND_BIT(FAULT_SLEW);
     for (uint32_t i = 0; i < RUNS && !(sp->kinds & clocks) && alike_groups(x.twins) > 0; i++) {
         const struct run_options options = {.choose = choose, .context = &x};
         x.seed = sample_hash(seed, i);

@@ -65,7 +65,7 @@ TEST("what is drawn at a point may strike there, is of a kind that may, and is d
         for (uint32_t i = 0; i < s.player->n_points; i++)
             for (uint64_t h = 0; h < 32; h++) {
                 const struct choice_point *p = &s.player->points[i].p;
-                uint32_t kinds = (uint32_t)sample_hash(h, 9);
+                kind_set kinds = (uint32_t)sample_hash(h, 9);
                 uint32_t fault = sample_fault(s.space, p, kinds, sample_hash(h, i)).fault;
                 CHECK_EQ(fault, sample_fault(s.space, p, kinds, sample_hash(h, i)).fault);
                 if (fault == NONE32)
@@ -87,9 +87,9 @@ TEST("where no kind may strike nothing is drawn; where one may, it always is")
             uint64_t hash = sample_hash(h, i);
             bool dropped = space_offers(s.space, p, 0);
             CHECK_EQ(sample_fault(s.space, p, 0, hash).fault, NONE32);
-            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_CRASH, hash).fault, NONE32);
-            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_DROP, hash).fault, dropped ? s.space->own : NONE32);
-            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_PAUSE, hash).fault != NONE32, p->kind != CHOICE_MESSAGE);
+            CHECK_EQ(sample_fault(s.space, p, KIND_BIT(FAULT_CRASH), hash).fault, NONE32);
+            CHECK_EQ(sample_fault(s.space, p, KIND_BIT(FAULT_DROP), hash).fault, dropped ? s.space->own : NONE32);
+            CHECK_EQ(sample_fault(s.space, p, KIND_BIT(FAULT_PAUSE), hash).fault != NONE32, p->kind != CHOICE_MESSAGE);
         }
     searched_free(&s);
 }
@@ -212,7 +212,7 @@ TEST("a draw is a function of the seed and the address: not of what was drawn be
     uint32_t n = s.player->n_points, drawn = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         struct sample forth = sample_begin(s.space, SAMPLE_SWARM, seed, n), back = forth;
-        uint32_t there[512];
+        kind_set there[512];
         ASSERT(n <= 512);
         for (uint32_t i = 0; i < n; i++)
             there[i] = sample_draw(&forth, NULL, &s.player->points[i].p, i).fault;
@@ -268,7 +268,7 @@ TEST("a kind that is off in a run stays off; each kind is on in about half of th
         uint32_t on[FAULTS] = {0};
         for (uint64_t seed = 0; seed < SEEDS; seed++) {
             struct sample sample = sample_begin(s.space, SAMPLE_SWARM, seed, s.player->n_points);
-            uint32_t kinds = sample.kinds;
+            kind_set kinds = sample.kinds;
             CHECK(kinds != 0 && (kinds & ~s.space->kinds) == 0);
             for (uint32_t k = 0; k < FAULTS; k++)
                 on[k] += kinds >> k & 1;
@@ -286,7 +286,7 @@ TEST("where one kind alone may happen it is always on")
 {
     struct searched s = with_points(two_texts(searched_writers, "may drop\n"));
     for (uint64_t seed = 0; seed < SEEDS; seed++)
-        CHECK_EQ(sample_begin(s.space, SAMPLE_SWARM, seed, 9).kinds, UINT32_C(1) << FAULT_DROP);
+        CHECK_EQ(sample_begin(s.space, SAMPLE_SWARM, seed, 9).kinds, KIND_BIT(FAULT_DROP));
     searched_free(&s);
 }
 
