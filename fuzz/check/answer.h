@@ -60,6 +60,7 @@ struct answer {
     struct caveats caveats;
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
+    uint32_t never_threw;      /* the line of a `work` whose handler is among these, but would catch an exception */
     rule_set bugs;             /* the rules that this unsafe design should keep: see bugs_to_fix() */
     rule_set bugs_seen;        /* those that some run has violated, with or without harm */
     rule_set bugs_replayed;    /* those that the faults of the file violate */

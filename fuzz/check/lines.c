@@ -16,7 +16,10 @@
 #define PROCESSES_SEEN 64 /* see query_at_line() */
 
 /* A fault of a server or of a clock belongs to no line. */
-static bool is_of_a_line(enum row row) { return row >= ROW_WORKER_PAUSES && row <= ROW_CUT; }
+static bool is_of_a_line(enum row row)
+{
+    return (row >= ROW_WORKER_PAUSES && row <= ROW_CUT) || row_is_of_handlers(row);
+}
 
 /* A protocol's own code has the line that declares its lock or queue, and that line is no step. */
 struct line_set lines_with_steps(const struct model_plan *p)

@@ -55,6 +55,25 @@ struct line_set branches_never_run(const struct model_plan *p, const struct sear
     return never;
 }
 
+uint32_t work_never_thrown(const struct design *d, const struct line_set *never_ran)
+{
+    const struct model_plan *p = &d->c->model;
+    for (uint32_t i = 0; i < d->c->n_nots; i++)
+        if (d->c->nots[i].kind == FAULT_THROW)
+            return 0;
+    for (uint32_t client = 0; client < p->n_clients && d->cell[ROW_EXCEPTION].kind < CELL_SAFE; client++) {
+        const struct ids code = program_code(p, client);
+        for (const struct instr *k = &p->code[code.first]; k < &p->code[code.first + code.n]; k++) {
+            const struct handler *own = handler_for(p, k->handlers, ERR_EXCEPTION);
+            const struct handler *h = own != NULL ? own : handler_for(p, p->clients[client].handlers, ERR_EXCEPTION);
+            if (step_can_throw(k) && k->origin == 0 && h != NULL && line_set_has(never_ran, p->code[h->code].line) &&
+                process_is_users_node(p, p->sim->threads[p->clients[client].thread].process))
+                return k->line;
+        }
+    }
+    return 0;
+}
+
 /* "At most once" says nothing about a side effect that never happens. "Never" and "at least once" do. */
 static bool bound_was_tested(const struct model_plan *p, name_id effect, struct times times)
 {

@@ -5,7 +5,8 @@
  * Most rows are a class of single faults, and ROW_NONE is the run without faults. Code compares rows, so their order
  * matters:
  *
- *  1. The rows before ROW_OWN_FAULTS have at most one fault, from the most ordinary to the rarest.
+ *  1. The rows before ROW_OWN_FAULTS have at most one fault, from the most ordinary to the rarest. But a file gets
+ *     ROW_DEPLOY and ROW_EXCEPTION only by asking for them, so these go first where several rows do the same harm.
  *  2. The rows from ROW_AFTER_CRASH on are measurements (takeover.c, failover.c), and give no verdict.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
@@ -33,8 +34,9 @@ enum row {
     ROW_DISK_LOST,
     ROW_WORKER_CLOCK,
     ROW_SERVER_CLOCK,
-    ROW_DEPLOY, /* these four: only for real programs */
-    ROW_FAILOVER,
+    ROW_DEPLOY,
+    ROW_EXCEPTION,
+    ROW_FAILOVER, /* these three: only for real programs */
     ROW_PROCESS,
     ROW_REBOOT,
     ROW_OWN_FAULTS,
@@ -57,7 +59,8 @@ _Static_assert(ROWS < 8 * sizeof(row_set), "a row_set has a bit for each row, an
 
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */
 static inline bool row_is_of_clocks(enum row row) { return row == ROW_WORKER_CLOCK || row == ROW_SERVER_CLOCK; }
-static inline bool row_is_real_only(enum row row) { return row >= ROW_DEPLOY && row <= ROW_REBOOT; }
+static inline bool row_is_real_only(enum row row) { return row >= ROW_FAILOVER && row <= ROW_REBOOT; }
+static inline bool row_is_of_handlers(enum row row) { return row == ROW_DEPLOY || row == ROW_EXCEPTION; }
 static inline bool row_needs_replicas(enum row row)
 {
     return (row >= ROW_PRIMARY_DIES && row <= ROW_PRIMARY_CUT) || row >= ROW_WRITES_LOST;

@@ -38,7 +38,10 @@ enum row design_worst_row(const struct design *d)
     enum row worst = ROW_NONE;
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
         worst = cell_is_worse(&d->cell[row], &d->cell[worst]) ? row : worst;
-    bool by_crash = worst != ROW_NONE && d->cell[worst].kind == CELL_HALF_DONE &&
+    for (uint32_t row = ROW_EXCEPTION; row >= ROW_DEPLOY && worst != ROW_NONE && d->c != NULL; row--)
+        if (d->cell[row].kind > CELL_SAFE && !cell_is_worse(&d->cell[worst], &d->cell[row]))
+            worst = row;
+    bool by_crash = !row_is_of_handlers(worst) && worst != ROW_NONE && d->cell[worst].kind == CELL_HALF_DONE &&
                     d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
     return by_crash ? ROW_WORKER_CRASHES : worst;
 }

@@ -56,6 +56,10 @@ static enum outcome outcome_of_error(const struct model_plan *p, name_id error, 
 {
     if (error == p->error_name[ERR_QUORUM_LOST])
         return OUTCOME_NO_MAJORITY;
+    if (error == p->error_name[ERR_SIGTERM])
+        return has_happened ? OUTCOME_HAPPENS_CANCELLED : OUTCOME_CANCELLED;
+    if (error == p->error_name[ERR_EXCEPTION])
+        return OUTCOME_THROWS;
     if (is_no_answer(p, error))
         return has_happened ? OUTCOME_HAPPENS_UNANSWERED : OUTCOME_NO_ANSWER;
     return error == p->error_name[ERR_LEASE_LOST] ? OUTCOME_INTERRUPTED : OUTCOME_REFUSED;
@@ -265,13 +269,18 @@ static const struct executed *last_change_before(const struct steps *s, uint16_t
     return step;
 }
 
+static enum outcome outcome_before(const struct record *crash)
+{
+    return record_ends_deployment(crash) ? OUTCOME_SHUTDOWN_FOLLOWS : OUTCOME_CRASH_FOLLOWS;
+}
+
 static void read_crashes(struct reader *x)
 {
     const struct steps *s = x->s;
     for (uint32_t i = 0; i < s->n_records; i++)
         for (uint16_t client = 0; s->record[i].verb == V_CRASHES && client < (uint16_t)x->p->n_clients; client++)
             if (x->p->sim->processes[process_of_client(x->p, client)].name == s->record[i].actor)
-                note(x, last_change_before(s, client, i), OUTCOME_CRASH_FOLLOWS);
+                note(x, last_change_before(s, client, i), outcome_before(&s->record[i]));
 }
 
 /* --- `my.` variables --------------------------------------------------------------------------------------------- */

@@ -26,10 +26,14 @@ enum outcome {
     OUTCOME_REPEAT_IGNORED,
     OUTCOME_REFUSED,
     OUTCOME_INTERRUPTED, /* by `lease-lost` */
-    OUTCOME_TAKES_OVER,  /* from a holder or leader that has not let go */
-    OUTCOME_NO_ANSWER,   /* no answer came, and the request took no effect */
+    OUTCOME_CANCELLED,   /* by SIGTERM */
+    OUTCOME_THROWS,
+    OUTCOME_TAKES_OVER, /* from a holder or leader that has not let go */
+    OUTCOME_NO_ANSWER,  /* no answer came, and the request took no effect */
     OUTCOME_HAPPENS_UNANSWERED,
-    OUTCOME_CRASH_FOLLOWS, /* the node crashes before the thread's next write or side effect */
+    OUTCOME_HAPPENS_CANCELLED, /* SIGTERM ended the wait for its answer, but the request took effect */
+    OUTCOME_SHUTDOWN_FOLLOWS,  /* as the next, but the node ends in a deployment */
+    OUTCOME_CRASH_FOLLOWS,     /* the node crashes before the thread's next write or side effect */
     OUTCOME_AFTER_LEASE,
     OUTCOME_REPEATS,
     OUTCOME_FORGOTTEN, /* a crash loses the `my.` variable that it has set, after the node has told others */

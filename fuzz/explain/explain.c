@@ -103,9 +103,26 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
     }
 }
 
+/* The first record in which a node acknowledges a job after its SIGTERM or its exception. 0: there is none. */
+static uint32_t acknowledged_in_cleanup(const struct run *run)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(run->sim, &n);
+    for (uint32_t i = 0; i < n; i++) {
+        const bool is_cut_short = trace[i].verb == V_FAILED &&
+                                  (trace[i].object == run->model.error_name[ERR_SIGTERM] ||
+                                   trace[i].object == run->model.error_name[ERR_EXCEPTION]);
+        const name_id node = is_cut_short ? record_node(&run->c->model, &trace[i]) : NONE16;
+        for (uint32_t k = i + 1; is_cut_short && k < n && !(trace[k].verb == V_GRANTS && trace[k].object == node); k++)
+            if (trace[k].verb == V_FINISHES && trace[k].object == node)
+                return k + 1;
+    }
+    return 0;
+}
+
 /* A result is judged at the end, and no event breaks its rule. So the story leads to the last two changes of the place
- * that differs. If nothing changed it, the story leads to the last crash, or else to the first failure. A refusal
- * counts least, because an idle poll is one. */
+ * that differs. If nothing changed it, the story leads to a job that was acknowledged unfinished, to the last crash,
+ * or else to the first failure. A refusal counts least, because an idle poll is one. */
 static void find_result_records(struct run *run, struct violation *v)
 {
     uint32_t n, failure = v->record, weight = 0;
@@ -123,6 +140,8 @@ static void find_result_records(struct run *run, struct violation *v)
             v->record = i + 1;
         }
     }
+    if (v->record == 0)
+        v->record = acknowledged_in_cleanup(run);
     v->record = v->record != 0 ? v->record : failure;
 }
 

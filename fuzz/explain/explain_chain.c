@@ -298,6 +298,22 @@ static uint32_t first_stopped(const struct chain *k, uint32_t cut)
     return 0;
 }
 
+/* What follows from a SIGTERM: the steps that it interrupts, the threads that stop, and the end of the process. */
+static void add_shutdown(struct chain *k, uint32_t sigterm)
+{
+    const struct model_plan *p = &k->x->c->model;
+    for (uint32_t i = sigterm; i < k->slice.end; i++) {
+        const struct record *r = &k->records[i];
+        const bool is_handled = r->verb == V_FAILED && r->object == p->error_name[ERR_SIGTERM];
+        const name_id node = r->verb == V_CRASHES ? r->actor : record_node(p, r);
+        if ((!is_handled && r->verb != V_STOPS && r->verb != V_CRASHES) || node != k->records[sigterm - 1].actor)
+            continue;
+        (void)slice_add_record(&k->slice, i + 1, LINK_ABSENCE, SLICE_HOP);
+        if (r->verb == V_CRASHES)
+            return;
+    }
+}
+
 static void add_needed_faults(struct chain *k)
 {
     for (const struct fault_fact *f = k->x->fault; f < k->x->fault + k->x->n_faults; f++) {
@@ -311,6 +327,8 @@ static void add_needed_faults(struct chain *k)
         const struct record *stop = broadcast_stop_of(k->x->run, &k->records[f->record - 1]);
         if (stop != NULL)
             (void)slice_add_record(&k->slice, (uint32_t)(stop - k->records) + 1, LINK_ABSENCE, SLICE_HOP);
+        if (verb == V_GETS_SIGTERM)
+            add_shutdown(k, f->record);
         if (verb == V_CUTS || verb == V_PARTITIONS)
             (void)slice_add_record(&k->slice, first_stopped(k, f->record), LINK_CAUSE, 2 * SLICE_HOP);
     }

@@ -82,7 +82,7 @@ const struct schedule *edges_draw(const struct space *sp, uint64_t seed, const s
  * swept faults are drawn. NULL: the kind has none, or all kinds need a point. */
 static const struct family *draw_family(const struct space *sp, uint16_t machine, uint64_t h)
 {
-    const kind_set need_point = kinds_hitting(HITS_MESSAGE) | kinds_hitting(HITS_EFFECT) | kinds_hitting(HITS_POINT);
+    const kind_set need_point = kinds_hitting(HITS_MESSAGE) | kinds_hitting(HITS_STEP) | kinds_hitting(HITS_POINT);
     const kind_set kinds = sp->kinds & ~need_point & ~kinds_with(KIND_TIMING);
     if (kinds == 0)
         return NULL;

@@ -20,7 +20,7 @@ enum {
     OFFERED_MAX = 6, /* each costs a few whole replays, also if it is not listed */
     CANDIDATES_MAX = 64,
     CAUSES = 64,
-    ROLES = (CAUSES - SYMPTOM_CLOCK - 1) / 3,
+    ROLES = (CAUSES - SYMPTOMS) / 3,
     EVENTS = 600000,
     DEEP_SHARE = 32,      /* divides EVENTS if the finding needs several faults, so that single ones are unlikely */
     DEATH_EVENTS = 20000, /* the death of a node in C takes several new processes */
@@ -54,7 +54,7 @@ static uint32_t role_named(const struct space *sp, const char *name)
     return sp->role[own] != NONE16 ? sp->role[own] : own;
 }
 
-/* Returns a number below CAUSES. The causes are the network, a duplicate, a timeout and a clock, and three for each
+/* Returns a number below CAUSES. The causes are the network, each other symptom of a fault, and three for each
  * role: the node hangs, one of its threads hangs, or it crashes. */
 static uint32_t cause_of(const struct survey *s, const struct space *sp, struct step step)
 {
@@ -66,7 +66,7 @@ static uint32_t cause_of(const struct survey *s, const struct space *sp, struct 
         return symptom;
     const uint32_t role = role_named(s->p->sp, sp->c.sim.names->text[sp->c.sim.processes[victim].name]);
     const uint32_t way = symptom == SYMPTOM_CRASH ? 2U : f->kind == FAULT_PAUSE && f->thread != NONE16;
-    return SYMPTOM_CLOCK + 1 + role % ROLES * 3 + way;
+    return SYMPTOMS + role % ROLES * 3 + way;
 }
 
 /* Marks the rules, the cause and the death of the player's last run as shown to the user. */

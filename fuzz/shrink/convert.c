@@ -240,18 +240,18 @@ static const struct passed *trigger_point(const struct watch *w, const struct tr
     return NULL;
 }
 
-static bool precedes_effect(const struct sim_plan *plan, struct ids processes, const struct choice_point *p)
+static bool precedes_step(const struct sim_plan *plan, const struct fault_plan *f, const struct choice_point *p)
 {
-    for (uint32_t i = 0; i < plan->n_threads && p->kind == CHOICE_BEFORE && p->what == V_EFFECTS; i++)
-        if (plan->threads[i].name == p->actor && ids_hold(plan, processes, plan->threads[i].process))
+    for (uint32_t i = 0; i < plan->n_threads && p->kind == CHOICE_BEFORE && p->what == verb_hit_by(f->kind); i++)
+        if (plan->threads[i].name == p->actor && ids_hold(plan, f->a, plan->threads[i].process))
             return true;
     return false;
 }
 
 static bool is_counted(const struct sim_plan *plan, const struct fault_plan *f, const struct choice_point *p)
 {
-    if (fault_hits(f, HITS_EFFECT))
-        return precedes_effect(plan, f->a, p);
+    if (fault_hits(f, HITS_STEP))
+        return precedes_step(plan, f, p);
     if (fault_hits(f, HITS_POINT))
         return p->kind == CHOICE_FAILURE && p->what == f->point && ids_hold(plan, f->a, p->from);
     if (f->kind == FAULT_STRETCH_STEP)
@@ -264,7 +264,7 @@ static const struct passed *counted_point(const struct watch *w, const struct si
                                           const struct fault_plan *f, const struct passed *trigger)
 {
     uint32_t n = 0;
-    for (uint32_t i = trigger == NULL ? 0 : (uint32_t)(trigger - w->row) + !fault_hits(f, HITS_EFFECT); i < w->n; i++)
+    for (uint32_t i = trigger == NULL ? 0 : (uint32_t)(trigger - w->row) + !fault_hits(f, HITS_STEP); i < w->n; i++)
         if (w->row[i].at >= f->at && is_counted(plan, f, &w->row[i].p) && ++n == f->ordinal)
             return &w->row[i];
     return NULL;
@@ -445,7 +445,7 @@ static void convert_dated(const struct pair *k, const struct fault_plan *f, stru
 static void convert_line(const struct pair *k, const struct watch *w, const struct fault_plan *f,
                          const struct trigger_plan *t, struct converted *out)
 {
-    bool counts = fault_hits(f, HITS_MESSAGE) || fault_hits(f, HITS_EFFECT) || fault_hits(f, HITS_POINT) ||
+    bool counts = fault_hits(f, HITS_MESSAGE) || fault_hits(f, HITS_STEP) || fault_hits(f, HITS_POINT) ||
                   f->kind == FAULT_STRETCH_STEP;
     const struct passed *q = t == NULL ? NULL : trigger_point(w, t);
     if (counts && (t == NULL || q != NULL))

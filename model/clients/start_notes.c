@@ -145,7 +145,7 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
     const struct instr *k = client_instr(m, client);
     uint16_t role = role_now(m, client);
     n->marks &= (uint8_t)~BLOCK_GAVE_UP;
-    if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST)
+    if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST || e == ERR_SIGTERM)
         note_unanswered(m, client);
     if (e == ERR_REFUSED && role & STEP_LAST_WRITE_WINS)
         return;
@@ -201,7 +201,7 @@ void notes_process_crashed(struct m *m, uint16_t process)
 {
     uint16_t end, first = clients_of(m, process, &end);
     uint8_t flags = 0;
-    if (first == NONE16 || exits_as_usual(m, first, end))
+    if (first == NONE16 || (exits_as_usual(m, first, end) && !sim_is_stopping(m->s, process)))
         return;
     for (uint16_t client = first; client < end; client++) {
         struct start_notes *n = &m->notes[client];

@@ -42,6 +42,17 @@ void act_work(struct m *m, uint16_t client, const struct instr *k)
     client_record(m, client, V_WORKS, NONE16, &f, 1);
     m->clients[client].stage = STAGE_WAIT;
     client_timer_set(m, client, T_WORK, CLOCK_RUN, duration, TIMER_KEEPS);
+    if (RARELY(m->p->error_name[ERR_EXCEPTION] != NONE16) && step_can_throw(k)) {
+        const struct fault_plan *fault = sim_take_step_fault(m->s, client_process(m, client), SYMPTOM_EXCEPTION);
+        m->clients[client].throws_by = fault == NULL ? 0 : UINT64_C(1) + fault->line;
+    }
+}
+
+void work_throws(struct m *m, uint16_t client)
+{
+    const uint32_t line = (uint32_t)(m->clients[client].throws_by - 1);
+    record(m, client_process(m, client), client_name(m, client), V_THROWS, NONE16, NULL, 0, line);
+    client_fail(m, client, ERR_EXCEPTION);
 }
 
 void act_wait(struct m *m, uint16_t client, const struct instr *k)
@@ -95,7 +106,7 @@ static bool is_attempt(const struct m *m, uint16_t client, const struct expr_op 
  * the error would only end, which a crash shows as well. */
 static const struct fault_plan *stall_effect(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct fault_plan *fault = sim_take_timeout(m->s, client_process(m, client));
+    const struct fault_plan *fault = sim_take_step_fault(m->s, client_process(m, client), SYMPTOM_TIMEOUT);
     if (fault == NULL || !client_handles(m, client, ERR_TIMEOUT))
         return NULL;
     struct value f[V_STALLS_FIELDS] = {

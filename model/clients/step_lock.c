@@ -112,18 +112,27 @@ static bool others_act(const struct m *m, uint16_t client, uint16_t owner, uint1
     return false;
 }
 
+bool release_waits_for_drain(const struct m *m, uint16_t client)
+{
+    const struct client_state *c = &m->clients[client];
+    if (c->stage != STAGE_WAIT || m->p->clients[client].keeps_for != NONE16)
+        return false;
+    const struct instr *k = client_instr(m, client);
+    if (k->op != OP_RELEASE || k->never_waits)
+        return false;
+    const struct holding *g = holding_of(m, holding_owner(m, client, k->lock), k->lock);
+    return g->draining || (g->undrained && c->call == NONE16); /* the second: another release has overtaken it */
+}
+
 void client_drain_check(struct m *m, uint16_t process)
 {
     const struct process_plan *plan = &m->p->sim->processes[process];
     for (const struct actor *a = &m->p->actor_of[plan->first_thread], *end = a + plan->threads; a < end; a++) {
         uint16_t i = a->client;
-        if (i == NONE16 || m->clients[i].stage != STAGE_WAIT)
+        if (i == NONE16 || !release_waits_for_drain(m, i))
             continue;
-        const struct instr *k = client_instr(m, i);
-        if (k->op != OP_RELEASE || m->p->clients[i].keeps_for != NONE16)
-            continue;
-        uint16_t owner = holding_owner(m, i, k->lock);
-        if (!holding_of(m, owner, k->lock)->draining || others_act(m, i, owner, k->lock))
+        const uint16_t lock = client_instr(m, i)->lock;
+        if (others_act(m, i, holding_owner(m, i, lock), lock))
             continue;
         m->clients[i].stage = STAGE_ACT;
         client_soon(m, i);
@@ -152,13 +161,15 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
         return;
     }
     bool busy = others_act(m, client, owner, k->lock);
-    if (!client_may_pass_drain(m, by_client(client, k->lock), conjunct_bit(C_DRAINED, busy))) {
+    if (!k->never_waits && !client_may_pass_drain(m, by_client(client, k->lock), conjunct_bit(C_DRAINED, busy))) {
         g->draining = 1;
         m->clients[client].stage = STAGE_WAIT;
         return;
     }
     if (!client_before(m, client, V_RELEASES, plan->name))
         return;
+    if (k->never_waits && g->held)
+        g->undrained = 1;
     if (plan->served)
         hold_free(m, owner, k->lock, k->line);
     if (plan->kind == LOCK_CUSTOM)

@@ -41,7 +41,8 @@ struct instr {
         uint8_t acquire_mode, jump_mode, every_mode, begin_mode, locked_mode, replica_mode; /* enums of these names */
         uint8_t section;                                                                    /* enum lock_section */
         uint8_t holds_anyway;                                                               /* 1: `hold ... anyway` */
-        uint8_t has_limit; /* 1: `receive within` or `until` */
+        uint8_t never_waits; /* 1: a `release` below `on sigterm` or `on exception`, which drain-first leaves alone */
+        uint8_t has_limit;   /* 1: `receive within` or `until` */
     };
     uint8_t flags;   /* enum step_flag */
     uint8_t replica; /* 1 + the replica that it names, also by `orders.2/7`; 0: none */
@@ -114,6 +115,7 @@ static inline bool step_has_due(const struct instr *k)
     return (k->op == OP_LEAD || k->op == OP_RECEIVE) && k->due_expr != NONE32;
 }
 static inline bool step_syncs(const struct instr *k) { return k->op == OP_SAVE || k->op == OP_NATIVE; }
+static inline bool step_can_throw(const struct instr *k) { return k->op == OP_WORK && !(k->flags & STEP_IN_SECTION); }
 static inline bool step_raises(const struct instr *k) { return k->op == OP_REQUIRE && k->raises > 0; }
 static inline bool step_is_jump(const struct instr *k, enum jump_mode mode)
 {

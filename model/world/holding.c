@@ -96,11 +96,13 @@ void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t t
     if (g->believed)
         note_belief(m, client, resource, g, false);
     g->token = token;
-    g->held = g->ever = 1;
+    g->held = 1;
+    g->ever = 1;
     g->grant = g->given != 0 ? g->given : m->grants[resource]; /* a namesake is told of the grant that stands */
     g->given = g->handed = 0;
     m->clients[client].lost &= ~(UINT64_C(1) << resource);
     g->lost = g->draining = g->again = 0;
+    g->undrained = 0;
     g->rests_on = rests_on;
     g->order = ++m->state->next_order;
     mark_outer_grants(m, client, resource);

@@ -51,6 +51,7 @@ const struct row_words row_words[ROWS] = {
                           "one wrong clock of a server",
                           {"server's", "clock"}},
     [ROW_DEPLOY] = {"deployment", "a deployment", "one deployment", {"deploy", ""}},
+    [ROW_EXCEPTION] = {"exception", "work throws an exception", "one exception in a job", {"work", "throws"}},
     [ROW_FAILOVER] = {"failover", "a planned failover", "one planned failover", {"planned", "failover"}},
     [ROW_PROCESS] = {"one-process", "one process fails", "a fault of one process", {"one", "process"}},
     [ROW_REBOOT] = {"reboot", "a machine reboots", "one reboot of a machine", {"reboot", ""}},

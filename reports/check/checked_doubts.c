@@ -357,6 +357,11 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
             each(t, k, caveats_sentence(d, ALL_CAVEATS));
         return;
     }
+    if (d->answer != NULL && d->answer->never_threw != 0)
+        each(t, k,
+             PHRASE("The `work` in line {} never threw an exception, so its handler was not tested. To try that, add "
+                    "`may [?also ]throw`.",
+                    d->answer->never_threw, d->c->n_mays == 0));
     for (uint32_t line = 1; d->answer != NULL && line < LINES_MAX; line++)
         if (d->answer->reached.excused.of[for_line(line)] & EXCUSE_BIT(EXCUSE_MORE_TIME))
             each(t, k, PHRASE("In some runs, {}.", overdue_text(&d->c->model, line, 0)));

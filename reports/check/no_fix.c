@@ -118,10 +118,14 @@ static bool needs_lease_on_jobs(const struct harm *h)
     return h->rules & RULE_BIT(INV_NO_LOST_JOB) && h->rows & ROW_BIT(ROW_WORKER_CRASHES) && !has_lease;
 }
 
+static bool needs_orderly_shutdown(const struct harm *h) { return h->rows == ROW_BIT(ROW_DEPLOY); }
+
 static const struct {
     bool (*fits)(const struct harm *h);
     const char *words, *starter;
 } advice_table[] = {
+    {needs_orderly_shutdown,
+     "on SIGTERM, stop taking work, finish the job while you renew its lease, and only then release", "deployment"},
     {needs_one_clock, "let one monotonic clock both set and check the end of a lease", "clock-skew"},
     {needs_tokens, "use a lock that gives fencing tokens, and let the store refuse older ones", "fencing"},
     {needs_saved_votes, "let a node save its vote or promise before it answers", "election"},

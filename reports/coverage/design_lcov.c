@@ -158,6 +158,9 @@ static uint32_t count_rows(row_set rows)
     return n;
 }
 
+enum { ORDINARY_BRANCH = 30 };
+_Static_assert(ROW_OWN_FAULTS - ROW_WORKER_PAUSES < ORDINARY_BRANCH, "no kind of fault has this number");
+
 /* Each kind of fault is a branch of the line. It is taken if the design survives that fault there. If it survives
  * none, a last branch stands for the line's ordinary run, because lcov 2 refuses a line that ran and took no branch. */
 static void add_branches(struct text *t, uint32_t design, const struct line_facts *facts)
@@ -173,7 +176,7 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
             hit += f->tried >> row & 1 && survives;
         }
         if (f->ran != 0 && f->tried != 0 && hit == hit_before) {
-            SAY(t, "BRDA:{},{},{},1\n", f - facts, design, (uint32_t)ROWS);
+            SAY(t, "BRDA:{},{},{},1\n", f - facts, design, (uint32_t)ORDINARY_BRANCH);
             found++;
             hit++;
         }

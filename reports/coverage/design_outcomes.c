@@ -51,6 +51,10 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     case OUTCOME_REPEAT_IGNORED: return PHRASE("is a repeat that the receiver ignores");
     case OUTCOME_REFUSED: return PHRASE("is refused");
     case OUTCOME_INTERRUPTED: return PHRASE("is stopped because the lease is lost");
+    case OUTCOME_CANCELLED: return PHRASE("is interrupted by SIGTERM");
+    case OUTCOME_THROWS: return PHRASE("throws an exception");
+    case OUTCOME_HAPPENS_CANCELLED: return PHRASE("is interrupted by SIGTERM, but has happened");
+    case OUTCOME_SHUTDOWN_FOLLOWS: return PHRASE("succeeds, and then a deployment ends its worker");
     case OUTCOME_TAKES_OVER: return PHRASE("takes over [?while another still leads|before the holder lets go]", leads);
     case OUTCOME_NO_ANSWER:
         if (only_waits(p, one->at.line))
@@ -86,6 +90,10 @@ struct text outcome_label(const struct covered_design *c, const struct covered_o
                                                   [OUTCOME_REPEAT_IGNORED] = "repeat ignored",
                                                   [OUTCOME_REFUSED] = "refused",
                                                   [OUTCOME_INTERRUPTED] = "stopped, lease lost",
+                                                  [OUTCOME_CANCELLED] = "SIGTERM",
+                                                  [OUTCOME_THROWS] = "throws",
+                                                  [OUTCOME_HAPPENS_CANCELLED] = "SIGTERM, done",
+                                                  [OUTCOME_SHUTDOWN_FOLLOWS] = "then shuts down",
                                                   [OUTCOME_TAKES_OVER] = "takes over",
                                                   [OUTCOME_HAPPENS_UNANSWERED] = "no answer, done",
                                                   [OUTCOME_CRASH_FOLLOWS] = "then crashes",
@@ -101,11 +109,13 @@ struct text outcome_label(const struct covered_design *c, const struct covered_o
     return PHRASE("[{}|{}]", shorter[one->at.outcome], outcome_text(c, one));
 }
 
-/* A row of the table has several kinds of fault. These are named themselves, because the others may do no harm. */
+/* A row of the table has several kinds of fault. These are named themselves, because the others may do no harm. The
+ * title of a deployment's row is no sentence. */
 static const char *own_title(uint32_t kind)
 {
     switch (kind) {
     case FAULT_SUSPEND: return "a machine is suspended";
+    case FAULT_DEPLOY: return "a node is deployed";
     case FAULT_DISK_HANG: return "a disk hangs";
     case FAULT_DISK_SLOW: return "a disk is slow";
     default: return NULL;

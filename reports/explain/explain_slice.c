@@ -319,19 +319,20 @@ static uint32_t count_events(const struct telling *k, uint32_t step, uint16_t ve
     return n;
 }
 
-static bool crashes_in(const struct telling *k, const struct executed *step)
+/* The event that ends the process during this step. NULL: there is none. */
+static const struct record *crash_in(const struct telling *k, const struct executed *step)
 {
     const struct steps *all = &k->x->steps;
     const struct sim_plan *plan = all->p->sim;
     const name_id node = plan->processes[plan->threads[all->p->clients[step->client].thread].process].name;
     const bool goes_into_lock = step->next != NULL && step->next->flags & STEP_IN_SECTION;
     if (step_ends_thread(step->k) || step->failed)
-        return false;
+        return NULL;
     for (uint32_t i = step->first; i < all->n_records && i < k->x->broke_after && (goes_into_lock || i < step->end);
          i++)
         if (all->record[i].verb == V_CRASHES && all->record[i].actor == node)
-            return true;
-    return false;
+            return &all->record[i];
+    return NULL;
 }
 
 /* What became of the thread after this step. */
@@ -349,8 +350,10 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
                              step->k->op != OP_STOP && slice_step_is_held_up(&k->x->steps, step, k->x->broke_after));
     if (link->record != 0 && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
-    if (link->is_last && crashes_in(k, step))
-        return PHRASE("{:name} crashes in line {}", p->sim, thread, step->k->line);
+    const struct record *crash = link->is_last ? crash_in(k, step) : NULL;
+    if (crash != NULL)
+        return PHRASE("{:name} [?is ended|crashes] in line {}", p->sim, thread, record_ends_deployment(crash),
+                      step->k->line);
     const bool is_told_at_its_end = r == NULL && step->end != NONE32;
     if (link->is_last && waits && is_told_at_its_end && !in_lock)
         return PHRASE("line {} ends only now, after the violation", step->k->line);
@@ -361,6 +364,8 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     if (r == NULL || !step->failed || step->next == NULL || r->verb == V_REQUIRES || step->k->op == OP_HOLD ||
         step->k->op == OP_RECEIVE)
         return PHRASE("");
+    if (r->verb == V_FAILED && r->object == p->error_name[ERR_SIGTERM])
+        return PHRASE("[?its `on sigterm` begins|this interrupts line {}]", step->k->op == OP_END, step->k->line);
     const char *then = step->next->op == OP_EXIT ? "exits" : step->next->op == OP_STOP ? "stops" : "goes on";
     if (r->verb == V_FAILED || (r->verb == V_REFUSES && step->k->origin == 0 && step->k->op != OP_GET))
         return PHRASE("{:name} {}", p->sim, thread, then);
@@ -383,7 +388,9 @@ static struct text origin_words(const struct telling *k, const struct chain_link
     const struct steps *s = &k->x->steps;
     const struct record *r = record_of(k, link->record), *crash = record_of(k, link->crash);
     if (crash != NULL)
-        return PHRASE("[?this survives the crash at {at}|the crash at {at} loses this]", s->p->sim, crash, r != NULL);
+        return PHRASE(r != NULL ? "this survives the [?deployment|crash] at {at}"
+                                : "the [?deployment|crash] at {at} loses this",
+                      s->p->sim, crash, record_ends_deployment(crash));
     const struct record *sent = r != NULL && r->verb == V_RECEIVED ? record_of(k, slice_sending_of(s, link->record))
                                                                    : NULL;
     return sent == NULL ? PHRASE("")
@@ -472,7 +479,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         text_add(t, "it is switched off");
     else if (r->verb == V_LEADS)
         text_add(t, "it is now a primary");
-    else if (r->verb == V_CRASHES && !is_fault)
+    else if (r->verb == V_CRASHES && !is_fault && r->line > 0)
         SAY(t, "it exits by itself (line {})", r->line);
     if (is_fault && r->line > 0 && r->verb != V_RESUMES && r->verb != V_HEALS)
         SAY(t, "[?; ]{}[?, which was not needed]", t->n > 0, told_fault_line(k, r->line),
@@ -554,7 +561,7 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
         SAY(&row->event, "{:name} reaches the end of its program", &k->x->c->sim, thread);
     else if (waits && step->next != NULL)
         SAY(&row->event, "{:name} waits, and goes on at {:time}", &k->x->c->sim, thread, step->ended);
-    else if (step->next == NULL && !step_is_if(instr) && crashes_in(k, step))
+    else if (step->next == NULL && !step_is_if(instr) && crash_in(k, step) != NULL)
         SAY(&row->event, "{:name} was about to run `{:shown}`", &k->x->c->sim, thread, step_text(k, instr));
     else
         SAY(&row->event, "{:name} [?finds|runs] `{:shown}`", &k->x->c->sim, thread, step_is_if(instr),

@@ -40,6 +40,7 @@ struct known {
     ns from, to;
     const char *words, *brief; /* "": no value, or the clock is right */
     const char *lost;          /* the value that a crash lost at `from`, if the failure depends on that; or NULL */
+    bool is_deployed;          /* that crash is the end of a deployment */
     const char *replaced;      /* the entries whose indexes now have other values; "" or NULL: none */
     bool decisive;             /* that loss led to the decisive step */
     LIST(struct known_entry) entries; /* of a log, by index */

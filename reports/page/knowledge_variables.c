@@ -406,6 +406,7 @@ static void crash(struct tracker *w, uint32_t record)
                          w->x->decisive.assignment == held;
         if (*was != '\0' && strcmp(was, value.words) != 0 && (value.decisive || depends_on_loss(w, held, record))) {
             value.lost = was;
+            value.is_deployed = record_ends_deployment(r);
             value.entries.n = 0; /* the words of the loss take the place of the boxes */
         }
         known_add(&w->k->arena, &one->row, value);

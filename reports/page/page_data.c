@@ -345,7 +345,9 @@ static void known_bar(const struct data *d, const struct known_row *row, const s
     JSON_BEGIN(d->t, "lane", row->lane, "kind", v->lost != NULL ? "forgot" : kind, "of", row->name, "who", row->lane);
     JSON_FIELDS(d->t, "token", "", "from", v->from, "to", v->to, "a", -1, "b", -1);
     if (v->lost != NULL)
-        JSON_FIELDS(d->t, "text", PHRASE("the crash lost {} = {}[, now {}]", row->name, v->lost, v->words));
+        JSON_FIELDS(
+            d->t, "text",
+            PHRASE("the [?deployment|crash] lost {} = {}[, now {}]", v->is_deployed, row->name, v->lost, v->words));
     else
         JSON_FIELDS(d->t, "text",
                     PHRASE("{}[?:| =] {}[ replaces {}]", row->name, row->is_clock, v->words, v->replaced));

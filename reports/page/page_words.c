@@ -110,6 +110,7 @@ static const char *bar_words(enum span_kind kind)
     case SPAN_PAUSED: return "[{of}|{lane}] is paused";
     case SPAN_SUSPENDED: return "[{of}|{lane}]'s machine is suspended";
     case SPAN_DOWN: return "[{of}|{lane}] is {down}";
+    case SPAN_STOPPING: return "{lane} has got SIGTERM, and has {value} to end";
     case SPAN_SLOW: return "{lane} answers {value} late";
     case SPAN_PARTITION:
     case SPAN_CUT: return "{of}";

@@ -214,6 +214,10 @@ static struct text fault_words(const struct picture *p, const struct span *b, in
     bool ends = b->to < p->line.h.run->end_ns && b->to > b->from && brevity == 0;
     const char *kind = b->kind == SPAN_DOWN && brevity < 2 ? "crashed" : bar_kind_name[b->kind];
     kind = !bar_is_power_off(&p->line, b) ? kind : brevity < 2 ? "switched off" : "off";
+    if (b->kind == SPAN_STOPPING)
+        return PHRASE("stopping[?, grace period {}]", sim, brevity == 0, b->value);
+    if (b->kind == SPAN_DOWN && record_ends_deployment(r))
+        return PHRASE("[?killed|[?shut ]down]", record_is_kill(r), brevity < 2);
     if (b->kind == SPAN_SLOW)
         return PHRASE("[?answers {} late|slow]", sim, brevity < 2, b->value);
     if (b->lane == NONE16)

@@ -68,6 +68,8 @@ struct text picture_pin_words(const struct picture *p, const struct pin *pin, bo
     case V_RESTORES: return PHRASE("restored from a backup");
     case V_RESETS: return PHRASE("[?connection ]reset", full);
     case V_STALLS: return PHRASE("no answer");
+    case V_GETS_SIGTERM: return PHRASE("SIGTERM[?, {within} to end]", sim, r, full);
+    case V_THROWS: return PHRASE("[?throws an ]exception", full);
     case V_UNDOES: return PHRASE("rolls back[?: {why}]", sim, r, full);
     case V_REFUSES: return PHRASE("refused[?[: {}]]", full, refusal_reason(p, pin));
     case V_FAILED:

@@ -265,7 +265,8 @@ static const char *known_text(struct picture *p, const struct known_row *row, co
     if (v->lost == NULL)
         return picture_shortened(p, PHRASE("{}", brevity == 1 ? v->words : v->brief));
     if (brevity == 0)
-        return picture_shortened(p, PHRASE("the crash lost {} = {}[, now {}]", row->name, v->lost, v->words));
+        return picture_shortened(
+            p, PHRASE("the [?deployment|crash] lost {} = {}[, now {}]", v->is_deployed, row->name, v->lost, v->words));
     return picture_shortened(p, PHRASE("lost[? {}[, now {}]]", brevity == 1, v->lost, v->words));
 }
 

@@ -96,7 +96,10 @@ static void add_place(struct text *t, const struct sim_plan *plan, const char *w
 void line_words(struct text *t, const struct sim_plan *plan, const struct record *r)
 {
     ASSERT(r->verb < plan->n_verbs);
-    line_words_as(t, plan, r, plan->verbs[r->verb].name);
+    if (record_ends_deployment(r))
+        line_words_as(t, plan, r, record_is_kill(r) ? "is killed, and is down" : "has shut down, and is down");
+    else
+        line_words_as(t, plan, r, plan->verbs[r->verb].name);
 }
 
 void line_words_as(struct text *t, const struct sim_plan *plan, const struct record *r, const char *word)

@@ -165,6 +165,12 @@ static const char *template_of(const struct run *run, const struct record *r)
         return "is given up by {object}" TOKEN;
     if (r->verb == V_ERASES && r->object == r->actor)
         return "deletes {of}, which has expired";
+    if (record_is_clean_exit(r))
+        return "has shut down[, and restarts after {for}]";
+    if (record_is_kill(r))
+        return "is killed, because its grace period is over";
+    if (r->verb == V_FAILED && r->object == run->c->model.error_name[ERR_SIGTERM])
+        return "handles SIGTERM";
     if (r->verb == V_STALLS && r->field[STALLS_HAPPENS])
         return fault_table[FAULT_TIMEOUT_AFTER].event;
     return event_template(r->verb);

@@ -162,7 +162,7 @@ uint32_t key_events_of(const struct run *r, uint32_t rule, struct key_event out[
 bool record_is_of_fault(const struct model_plan *p, const struct record *first, const struct record *e)
 {
     return e->verb < V_RECEIVES && e->verb != V_RESTARTS && !(e > first && e[-1].verb == V_EXITS) &&
-           !is_power_off(p, e);
+           !record_is_clean_exit(e) && !is_power_off(p, e);
 }
 
 /* Empty, unless the event gives a clock its offset at the start, within the bound of `may skew`. That is no fault. */

@@ -133,9 +133,11 @@ static void note_jobs(struct reason *out, const struct trace *t, ns end)
         }
         if (f.stranded != NULL && !told_stranded) {
             told_stranded = true;
-            reason_add_note(out, PHRASE("{:name} waited for {:duration} after its worker {actor} crashed at {at}; "
-                                        "no built-in rule limits that time",
-                                        t->p->sim, f.stranded, resource_name(t->p, job), f.waited / MINUTE * MINUTE));
+            reason_add_note(
+                out, PHRASE("{:name} waited for {:duration} after its worker {actor} [?was deployed|crashed] at {at}; "
+                            "no built-in rule limits that time",
+                            t->p->sim, f.stranded, resource_name(t->p, job), f.waited / MINUTE * MINUTE,
+                            record_ends_deployment(f.stranded)));
         } else if (f.silent != NULL && !told_stranded) {
             told_stranded = true;
             reason_add_note(out,

@@ -61,6 +61,11 @@ check "a plain crash tears no record" 0 fuzz s.fence -n 2000
 says 'may also crash keeping unsynced'
 log 1 'may crash keeping unsynced'
 check "a log with checksums survives a power cut" 0 fuzz s.fence -n 2000
+for line in 'at 1s: deploy a' 'may throw'; do
+    log 0 "$line"
+    check "'$line' is refused for a node in C" 2 run s.fence
+    complains 'not for a node in C'
+done
 log 0 'may crash a keeping unsynced'
 check "one without them does not" 1 fuzz s.fence -n 2000 -o found.fence
 complains 'with 2 faults'

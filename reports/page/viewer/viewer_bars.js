@@ -12,6 +12,7 @@ function drawLifeline(p, lane) {
 
 const LINE_BARS = {
   paused: [9, "paused"], suspended: [9, "suspended"], down: [9, "crashed"], slow: [6, "slow"],
+  stopping: [6, "slow"],
   works: [3, "works"], waits: [0, "waits"], mark: [6, "fence"], rounds: [0, "rounds"],
 };
 

@@ -52,7 +52,8 @@ function sayBeside(p, i) {
   }
 }
 
-const NAMED = { "decides": "", "renews-lead": "", "disk-hangs": "disk hangs", "disk-slows": "disk is slow" };
+const NAMED = { "decides": "", "renews-lead": "", "disk-hangs": "disk hangs", "disk-slows": "disk is slow",
+  "gets-sigterm": "SIGTERM", "throws": "exception" };
 
 /* Decisions, renewals and faults of a disk have no bar, so they get words before the bars take the room. */
 function nameStep(p, i) {

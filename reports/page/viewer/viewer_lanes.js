@@ -13,7 +13,7 @@ const FOLD_FROM = 4;  /* voters of one lock from which on they are folded */
 const OWN_ROWS = 5;   /* resources of one lane up to which each has rows of its own */
 
 /* Bars that lie on the lane's own line: what the process itself is doing. */
-const ON_LINE = new Set(["paused", "suspended", "down", "slow", "waits", "works", "mark", "rounds"]);
+const ON_LINE = new Set(["paused", "suspended", "down", "stopping", "slow", "waits", "works", "mark", "rounds"]);
 const STOPS = new Set(["paused", "suspended", "down", "slow"]);
 /* A replica has one row for its role and one for its log. */
 const ROLES = new Set(["primary", "rival", "standby"]);

@@ -162,7 +162,7 @@ function sayWhole(e, run) {
 
 /* --- cards ------------------------------------------------------------------------- */
 
-const STATES = new Set(["paused", "suspended", "down", "slow"]);
+const STATES = new Set(["paused", "suspended", "down", "stopping", "slow"]);
 
 function barsAt(run, lane, t) {
   return run.bars.filter(b => lane.members.includes(b.lane) && b.from <= t && (t < b.to || (t === b.to && t === run.end && b.b < 0)));
@@ -188,7 +188,7 @@ function isUntrue(bar, t) {
   return bar.truth !== undefined && !bar.truth.some(([from, to]) => from <= t && (t < to || to === bar.to));
 }
 
-const UNSAID = new Set(["paused", "suspended", "down", "slow", "works", "mark", "rounds"]);
+const UNSAID = new Set(["paused", "suspended", "down", "stopping", "slow", "works", "mark", "rounds"]);
 
 /* What is not as it should be about a bar at t, in words. */
 function doubtOf(bar, bars, t) {

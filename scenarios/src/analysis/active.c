@@ -76,6 +76,7 @@ void active_record(struct active *a, const struct record *r)
     case V_SLOWS: works_until(a, ACTIVE_SLOW, later(r->at, r, 1)); break;
     case V_RESETS:
     case V_STALLS:
+    case V_THROWS:
     case V_LOSES: works_until(a, ACTIVE_LOST, r->at); break;
     case V_HOLDS: works_until(a, ACTIVE_HELD, r->at); break;
     case V_DELAYS: works_until(a, ACTIVE_DELAY, later(r->at, r, 2)); break;

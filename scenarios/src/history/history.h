@@ -74,6 +74,7 @@ struct lane {
     X(SPAN_PAUSED, "paused")       /* `of` is the thread, or NONE16 for the process */                 \
     X(SPAN_SUSPENDED, "suspended") /* one for each lane of the machine */                              \
     X(SPAN_DOWN, "down")                                                                               \
+    X(SPAN_STOPPING, "stopping") /* from SIGTERM to its end; `value` is the grace period */            \
     X(SPAN_SLOW, "slow")                                                                               \
     X(SPAN_PARTITION, "partition") /* `of` names the groups */                                         \
     X(SPAN_CUT, "cut")             /* `of` names the links */

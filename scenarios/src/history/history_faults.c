@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_faults.c - the spans of faults (paused, down, slow, cut off), and the readings of clocks. history.h defines
+ * history_faults.c - the spans of faults (paused, stopping, down, slow, cut off), and the readings of clocks. history.h defines
  * the terms.
  *
  * A fault of a process gets its end from the length in its first record, because a fault that ends during another has
@@ -154,8 +154,14 @@ void history_faults(struct history *h, const struct record *r)
         else
             end_due(h, SPAN_PAUSED, lane, thread);
         break;
+    case V_GETS_SIGTERM:
+        begin(h, SPAN_STOPPING, lane, (struct value){0})->value = field_value(r, GETS_SIGTERM_WITHIN);
+        break;
     case V_CRASHES:
         end_pauses(h, lane, r);
+        FOR_OPEN (s, h, SPAN_STOPPING)
+            if (s->lane == lane)
+                span_end(h, s);
         if (!is_echo(h, SPAN_DOWN, r))
             begin(h, SPAN_DOWN, lane, field_value(r, CRASHES_FOR))->of = thread;
         break;

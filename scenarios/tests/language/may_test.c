@@ -212,8 +212,8 @@ TEST("slips behind `may` are told where they stand")
         {"may drift up to -5ppm", "1:17: this must be more than 0ppm; a search tries both fast and slow clocks"},
         {"may drift up to 1ppm", ""},
         {"may heal", "1:5: unknown fault that may happen 'heal'; expected pause, suspend, crash, partition, cut, "
-                     "delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
-                     "fail, step, skew or drift"},
+                     "delay, reorder, drop, duplicate, reset, timeout, slow, deploy, throw, hang-disk, "
+                     "slow-disk, fail, step, skew or drift"},
         {"store seen at box\nmay pause box", ""},
     };
     CHECK_SLIPS(slips, line_problem);

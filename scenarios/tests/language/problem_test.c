@@ -256,8 +256,8 @@ TEST("slips in faults and triggers are told where they stand")
          "heals, loses, holds, delays, duplicates, reorders, slows, recovers, jumps, drifts, slews, restores, resets "
          "..."},
         {"may explode w1", "1:5: unknown fault that may happen 'explode'; expected pause, suspend, crash, partition, "
-                           "cut, delay, reorder, drop, duplicate, reset, timeout, slow, hang-disk, slow-disk, "
-                           "fail, step, skew or drift"},
+                           "cut, delay, reorder, drop, duplicate, reset, timeout, slow, deploy, throw, hang-disk, "
+                           "slow-disk, fail, step, skew or drift"},
         {"may drift up to 5s", "1:17: expected a rate, as in +200ppm or +2%, found '5s'"},
         {"at most three faults", "1:9: expected a number of faults, found 'three'"},
         {"at 5s:\n  heal", "1:1: this statement takes no indented lines; continue on the same line after ':'"},
@@ -280,7 +280,7 @@ TEST("slips in expectations are told where they stand")
         {"at end: expect leader.1 votes w1 token 1", "1:34: unknown detail 'token'; expected epoch"},
         {"at end: expect w1 failed stale",
          "1:26: unknown error 'stale'; expected stale-token, quorum-lost, lease-lost, "
-         "zombie, timeout, unreachable, conflict, not-holder or refused"},
+         "zombie, timeout, unreachable, conflict, not-holder, refused, exception or sigterm"},
         {"at end: expect effect \"x\" twice", "1:27: expected 'once', or a number and 'times', found 'twice'"},
         {"at end: expect not effect \"charge crd\" once",
          "1:27: warning: no step has the effect \"charge crd\", so it can never happen; did you mean \"charge card\"?"},

@@ -238,6 +238,7 @@ struct body_state {
     uint16_t transaction_server;
     struct ids handled; /* the code that the next `on` line stands beside */
     bool after_loss;    /* below `on lease-lost:` or `on zombie:` */
+    bool cleans_up;     /* below `on sigterm:` or `on exception:` */
 };
 
 /* The expression that is being read. Its caller says what may stand in it, and programs/expr.c keeps the rest. */
@@ -536,8 +537,21 @@ static inline uint16_t replica_process(const struct compile *c, uint32_t replica
     return c->threads.row[c->services.row[c->replicas.row[replica].service].thread].process;
 }
 
-/* A case without replicas does not have the last error, so that its names and handlers stay as they were. */
-static inline uint32_t errors_of(const struct compile *c) { return c->replicas.n > 0 ? ERRORS : ERR_READ_ONLY; }
+/* The errors that `on failure` catches, a bit each. Only a case with replicas has `read-only`. */
+#define FAILURES ((1u << ERRORS) - 1 - (1u << ERR_SIGTERM))
+static inline uint32_t failures_of(const struct compile *c)
+{
+    return c->replicas.n > 0 ? FAILURES : FAILURES & ~(1u << ERR_READ_ONLY);
+}
+static inline bool case_has_error(const struct compile *c, uint32_t e)
+{
+    return e != ERR_READ_ONLY || c->replicas.n > 0;
+}
+/* The other errors get their names only where a line needs them, so that the names of older files keep their order. */
+static inline bool error_is_always_named(const struct compile *c, uint32_t e)
+{
+    return e <= ERR_READ_ONLY && case_has_error(c, e);
+}
 
 /* elsewhere.c */
 /* "'x' exists only in case one", if that is so; the second: of a register, row or job. */

@@ -64,12 +64,14 @@ static bool verb_of_register(uint32_t verb)
 static name_id take_error_object(struct compile *c)
 {
     const char *words[ERRORS];
+    uint32_t n = 0;
     for (uint32_t e = 0; e < ERRORS; e++) {
-        words[e] = error_table[e].name;
-        if (take_word(c, words[e]))
-            return name_of(c, words[e]);
+        words[n] = error_table[e].name;
+        if (take_word(c, words[n]))
+            return name_of(c, words[n]);
+        n += case_has_error(c, e);
     }
-    complain_unknown(c, c->t, "error", words, errors_of(c));
+    complain_unknown(c, c->t, "error", words, n);
     return NONE16;
 }
 

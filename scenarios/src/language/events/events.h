@@ -49,6 +49,7 @@ void visit_processes(struct compile *c, uint32_t symbol, void *first_id);
 void each_machine(struct compile *c, uint32_t symbol, machine_visit visit, void *context);
 struct ids take_machines(struct compile *c);                /* NAME..., as one process for each of their machines */
 void take_targets(struct compile *c, struct fault_plan *f); /* the names of what its kind hits, into `a` and `b` */
+void take_grace(struct compile *c, struct fault_plan *f);   /* [within D] */
 bool begins_with_word(const char *text, const char *word);  /* false if the text is NULL */
 bool take_gap(const char **form, const char *gap);    /* if the form of a fault begins with this gap, moves past it */
 void take_losing(struct compile *c, uint8_t *losing); /* `losing X`, if nothing is lost so far; enum losing */

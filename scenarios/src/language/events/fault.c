@@ -233,6 +233,31 @@ static struct ids take_nodes(struct compile *c)
     return (struct ids){first, c->ids.n - first};
 }
 
+static void visit_program(struct compile *c, uint32_t symbol, void *first_id)
+{
+    const struct symbol *s = symbol_at(c, symbol);
+    if (s->kinds & SYM_NODE)
+        ids_add_process(c, *(const uint32_t *)first_id, s->program);
+    else
+        complain(c, c->t - 1,
+                 "this fault is only for a node with a program, and not for a server; to restart one, write 'crash "
+                 "NAME for 1s'");
+}
+
+static struct ids take_programs(struct compile *c)
+{
+    uint32_t first = c->ids.n;
+    take_paths(c, SYM_PLACE, "node", visit_program, &first);
+    return (struct ids){first, c->ids.n - first};
+}
+
+void take_grace(struct compile *c, struct fault_plan *f)
+{
+    if (at_word(c, "for") || at_word(c, "up"))
+        complain(c, c->t, "a deployment has no length, but a grace period before SIGKILL; write it as in within 30s");
+    f->duration = take_word(c, "within") ? take_duration(c, 1) : GRACE_NS;
+}
+
 static void fault_timeout(struct compile *c)
 {
     const struct token *from = ++c->t;
@@ -441,6 +466,10 @@ static bool take_ordinal(struct compile *c)
 
 void take_targets(struct compile *c, struct fault_plan *f)
 {
+    if (kind_has(f->kind, KIND_IN_PROGRAM)) {
+        f->a = take_programs(c);
+        return;
+    }
     switch ((enum fault_target)fault_table[f->kind].hits) {
     case HITS_PROCESSES:
         f->a = kind_has(f->kind, KIND_DISK) ? take_nodes(c) : take_processes(c, "node or service");
@@ -448,7 +477,7 @@ void take_targets(struct compile *c, struct fault_plan *f)
     case HITS_SERVICES: f->a = take_services(c); break;
     case HITS_MACHINES: f->a = take_machines(c); break;
     case HITS_POINT:
-    case HITS_EFFECT: f->a = take_nodes(c); break;
+    case HITS_STEP: f->a = take_nodes(c); break;
     case HITS_CONNECTIONS: set_ends(f, take_connection(c)); break;
     case HITS_LINKS:
     case HITS_MESSAGE: set_ends(f, take_link(c, true)); break;
@@ -488,6 +517,8 @@ static void take_whom(struct compile *c)
         set_ends(&c->events.fault, take_link(c, true));
     else
         take_targets(c, &c->events.fault);
+    if (c->events.fault.kind == FAULT_THROW && c->events.fault.a.n > 1)
+        complain(c, from, "a 'throw' is for one node; give each its own line, or write 'one of' before a group");
     if (fault_hits(&c->events.fault, HITS_MESSAGE) || c->events.fault.kind == FAULT_SLOW_LINK)
         c->events.fault.what = take_message_kind(c, false);
     else if (fault_hits(&c->events.fault, HITS_POINT))
@@ -537,6 +568,8 @@ static void take_form(struct compile *c, const char *form)
             c->events.fault.amount = take_signed_duration(c);
         } else if (take_gap(&form, "{length}")) {
             c->events.fault.duration = take_duration(c, 1);
+        } else if (take_gap(&form, "{within}")) {
+            take_grace(c, &c->events.fault);
         } else if (take_gap(&form, "{for}")) {
             take_for(c);
         } else if (take_gap(&form, "{losing}")) {

@@ -98,6 +98,8 @@ static void may_fault(struct compile *c)
     c->events.may.all = !name_is_next(c);
     if (!c->events.may.all)
         take_whom(c);
+    if (c->events.may.kind == FAULT_DEPLOY)
+        take_grace(c, &c->events.may);
     if (row->sizes & SIZE_RATE)
         take_fastest(c);
     if (!(row->sizes & SIZE_BOTH))
@@ -208,6 +210,8 @@ void compile_may(struct compile *c)
     statement_end(c);
     if (removes && c->events.may.amount != 0)
         complain(c, at, "'may not' takes no 'up to'; to bound a fault, list all faults in plain 'may' lines");
+    if (removes && c->events.may.kind == FAULT_DEPLOY && token_is(c->t - 2, "within"))
+        complain(c, c->t - 2, "'may not' takes no 'within'; remove it");
     if (removes && kind_has(c->events.may.kind, KIND_SIDES) && !c->events.may.all)
         complain(c, at, "'may not partition' takes no names; remove them");
     for (uint32_t i = 0; removes && !c->bad && !c->arena->failed && i < c->mays.n; i++)
@@ -253,6 +257,8 @@ void finish_mays(struct compile *c)
         any_is_left = !is_removed(c, &c->mays.row[i]);
     for (uint32_t kind = 0; c->out->n_mays == 0 && kind < FAULTS && !any_is_left; kind++)
         any_is_left = fault_table[kind].may != NULL && !kind_has(kind, KIND_ON_REQUEST) &&
+                      (kind != FAULT_DEPLOY || c->out->model.named_errors >> ERR_SIGTERM & 1) &&
+                      (kind != FAULT_THROW || c->out->model.named_errors >> ERR_EXCEPTION & 1) &&
                       (kind != FAULT_FAIL || c->out->model.native != NULL) &&
                       !is_removed(c, &(struct fault_plan){.kind = (uint8_t)kind, .all = 1});
     if (!any_is_left)

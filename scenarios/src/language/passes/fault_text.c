@@ -319,7 +319,7 @@ static void say_whom(struct said *s, const struct fault_plan *f)
         return;
     }
     switch ((enum fault_target)fault_table[f->kind].hits) {
-    case HITS_EFFECT:
+    case HITS_STEP:
     case HITS_PROCESSES: say_processes(s, f->a); break;
     case HITS_SERVICES: say_services(s, f->a); break;
     case HITS_MACHINES: say_machines(s, f->a); break;
@@ -403,6 +403,8 @@ static void say_fault(struct said *s, const struct fault_plan *f, const char *fo
             say_end(s, f, (uint32_t)(form[-2] - 'a') + 1);
         else if (take_gap(&form, "{for}"))
             say_for(s, f->duration);
+        else if (take_gap(&form, "{within}"))
+            say_duration(s, " within ", f->duration);
         else if (take_gap(&form, "{length}"))
             say_duration(s, "", f->duration);
         else if (take_gap(&form, "{amount}"))

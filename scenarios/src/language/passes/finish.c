@@ -181,6 +181,14 @@ static void set_limits(struct compile *c)
     c->out->model.effects = has_effects(c) ? capacity(c, LIMIT_EFFECTS, c->jobs.n > 32 ? 64 : 32) : 0;
 }
 
+static bool has_fault(const struct fault_plan *faults, uint32_t n, enum fault_kind kind)
+{
+    for (uint32_t i = 0; i < n; i++)
+        if (faults[i].kind == kind)
+            return true;
+    return false;
+}
+
 static void set_names(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
@@ -191,9 +199,11 @@ static void set_names(struct compile *c)
     s->losing_name[LOSING_EVERYTHING] = name_of(c, "everything");
     s->losing_name[LOSING_MEMORY] = name_of(c, "memory");
     s->losing_name[KEEPING_UNSYNCED] = m->native != NULL ? name_of(c, "only-memory") : NONE16;
-    m->error_name[ERR_READ_ONLY] = name_known(c, error_table[ERR_READ_ONLY].name); /* a `raise` may need it */
-    for (uint32_t e = 0; e < errors_of(c); e++)
-        m->error_name[e] = name_of(c, error_table[e].name);
+    if (has_fault(c->faults.row, c->faults.n, FAULT_THROW) || has_fault(c->mays.row, c->mays.n, FAULT_THROW))
+        name_of(c, error_table[ERR_EXCEPTION].name);
+    for (uint32_t e = 0; e < ERRORS; e++)
+        m->error_name[e] = error_is_always_named(c, e) ? name_of(c, error_table[e].name)
+                                                       : name_known(c, error_table[e].name);
     name_messages(c, MESSAGES_COMMON);
     m->why_failed = name_of(c, "failed");
     m->why_expired = name_of(c, "expired");

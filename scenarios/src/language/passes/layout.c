@@ -237,6 +237,7 @@ static uint16_t client_add(struct compile *c, const struct runner *r, const char
     struct client_plan *row = LIST_ADD(c->arena, &c->clients);
     *row = (struct client_plan){.thread = thread, .keeper = NONE16, .keeps_for = NONE16, .code = NONE32};
     row->background = line_at(c, c->programs.row[r->program].line)->of_server;
+    row->of_protocol = row->background || line_at(c, c->programs.row[r->program].line)->of_queue;
     *LIST_ADD(c->arena, &c->program_of) = r->program;
     return client;
 }

@@ -30,8 +30,9 @@ static void intern_fixed(struct compile *c)
         "insert", "changed",  "row",        "failed", "expired", "operator", "enqueued"};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         name_of(c, words[i]);
-    for (uint32_t e = 0; e < errors_of(c); e++)
-        name_of(c, error_table[e].name);
+    for (uint32_t e = 0; e < ERRORS; e++)
+        if (error_is_always_named(c, e))
+            name_of(c, error_table[e].name);
     uint32_t net = symbol_make(c, "net");
     if (net != NONE32)
         symbol_at(c, net)->kinds = SYM_NET;

@@ -8,6 +8,7 @@
  * fit.
  */
 #include "model/program/graph.h"
+#include "model/program/summary.h"
 #include "scenarios/src/language/programs/programs_part.h"
 
 const struct native_code *native_of_file(const struct compile *c)
@@ -123,11 +124,32 @@ static void need_native_victims(struct compile *c, const struct fault_plan *f)
                   "this fault is only for nodes in C; name only nodes that run 'native'");
 }
 
+static void need_programs(struct compile *c, const struct fault_plan *f)
+{
+    bool fits = !f->all;
+    for (uint32_t process = 0; f->all && process < c->processes.n; process++)
+        fits |= process_is_users_node(&c->out->model, process);
+    for (uint32_t i = 0; i < f->a.n; i++)
+        fits &= process_is_users_node(&c->out->model, c->ids.row[f->a.first + i]);
+    if (!fits)
+        refuse_at(c, &(struct instr){.line = f->line},
+                  "this fault is only for a node whose program stands in this file, and not for a node in C or one of "
+                  "a protocol; to restart such a node, write 'crash NAME for 1s'");
+}
+
+static void check_victims(struct compile *c, const struct fault_plan *f)
+{
+    if (kind_has(f->kind, KIND_IN_PROGRAM))
+        need_programs(c, f);
+    else
+        need_native_victims(c, f);
+}
+
 void finish_native(struct compile *c)
 {
     list_nodes(c);
     for (uint32_t i = 0; i < c->faults.n && !c->arena->failed; i++)
-        need_native_victims(c, &c->faults.row[i]);
+        check_victims(c, &c->faults.row[i]);
     for (uint32_t i = 0; i < c->mays.n && !c->arena->failed; i++)
-        need_native_victims(c, &c->mays.row[i]);
+        check_victims(c, &c->mays.row[i]);
 }

@@ -48,6 +48,8 @@ void emit_instr(struct compile *c, struct instr i)
     i.origin = line_token(c->s, c->line, c->line->n)->origin;
     i.condition = c->body.condition == 0 ? 0 : c->code.n + 1 - c->body.condition;
     i.flags |= c->body.after_loss ? STEP_AFTER_LOSS : 0;
+    if (i.op == OP_RELEASE)
+        i.never_waits = c->body.cleans_up;
     if (c->body.in_transaction)
         join_transaction(c, &i);
     *LIST_ADD(c->arena, &c->code) = i;
@@ -399,7 +401,7 @@ static uint32_t take_outcome(struct compile *c)
         words[n] = e < ERRORS ? error_table[e].name : e == ON_OK ? "ok" : "failure";
         if (take_word(c, words[n]))
             return e;
-        n += e < errors_of(c) || e >= ERRORS;
+        n += case_has_error(c, e);
     }
     if (c->t->kind == T_WORD)
         complain_unknown(c, c->t, "error", words, n);
@@ -408,13 +410,39 @@ static uint32_t take_outcome(struct compile *c)
     return NONE32;
 }
 
+/* An outcome behind `on`. A search without `may` lines tries the faults whose errors the file names. */
+static uint32_t take_handled(struct compile *c)
+{
+    const uint32_t outcome = take_outcome(c);
+    if (outcome == ERR_SIGTERM || outcome == ERR_EXCEPTION)
+        name_of(c, error_table[outcome].name);
+    if (outcome < ERRORS)
+        c->out->model.named_errors |= 1u << outcome;
+    return outcome;
+}
+
+static void warn_of_idle_exception_handler(struct compile *c, const struct token *word)
+{
+    for (uint32_t i = c->body.handled.first; i < c->body.handled.first + c->body.handled.n && i < c->code.n; i++) {
+        const struct instr *k = &c->code.row[i];
+        if (step_can_throw(k) || (step_raises(k) && k->raises == 1 + ERR_EXCEPTION))
+            return;
+    }
+    if (c->checks != NULL)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(word),
+                  "only a 'work' step throws an exception, so this handler never runs; for the errors of other steps, "
+                  "write 'on failure'");
+}
+
 /* ERROR, ERROR ...; true: a lost lease is among them. */
 static bool take_outcomes(struct compile *c, struct handler_rows *h, bool program_wide)
 {
     bool loss = false;
     do {
         const struct token *word = c->t;
-        uint32_t outcome = take_outcome(c);
+        uint32_t outcome = take_handled(c);
+        if (outcome == ERR_EXCEPTION)
+            warn_of_idle_exception_handler(c, word);
         if (handler_code(h, outcome) != NONE32)
             complain(c, word, "there is already an 'on %s' above", word->text);
         if (c->body.in_transaction && outcome < ERRORS && outcome != ERR_REFUSED)
@@ -450,9 +478,13 @@ static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
     } else {
         uint32_t condition = c->body.condition;
         bool after_loss = c->body.after_loss;
+        const bool cleans_up = c->body.cleans_up;
         c->body.after_loss = after_loss || loss;
+        for (uint32_t i = first; i < h->n; i++)
+            c->body.cleans_up |= h->row[i].error == ERR_SIGTERM || h->row[i].error == ERR_EXCEPTION;
         compile_body(c);
         c->body.after_loss = after_loss;
+        c->body.cleans_up = cleans_up;
         c->body.condition = condition;
     }
     uint32_t jump = emit_jump(c, end, NONE32);
@@ -471,8 +503,8 @@ static struct ids handlers_add(struct compile *c, struct ids inner, const struct
         if (h->row[i].error < ERRORS && handler_code(&all, h->row[i].error) == NONE32)
             all.row[all.n++] = h->row[i];
     uint32_t otherwise = handler_code(h, ON_FAILURE);
-    for (uint32_t e = 0; e < errors_of(c) && otherwise != NONE32; e++)
-        if (handler_code(&all, e) == NONE32)
+    for (uint32_t e = 0; e < ERRORS && otherwise != NONE32; e++)
+        if (failures_of(c) >> e & 1 && handler_code(&all, e) == NONE32)
             all.row[all.n++] = (struct handler){e, otherwise};
     struct ids ids = {c->handlers.n, all.n};
     for (uint32_t i = 0; i < all.n; i++)
@@ -494,10 +526,10 @@ uint32_t take_errors(struct compile *c)
     uint32_t errors = 0;
     do {
         const struct token *word = c->t;
-        uint32_t outcome = take_outcome(c);
+        uint32_t outcome = take_handled(c);
         if (outcome == ON_OK)
             complain(c, word, "'ok' is no error; to run steps again after a success, use 'repeat'");
-        errors |= outcome < ERRORS ? 1u << outcome : EVERY_ERROR;
+        errors |= outcome < ERRORS ? 1u << outcome : FAILURES;
     } while (take_symbol(c, T_COMMA));
     return errors;
 }
@@ -505,9 +537,11 @@ uint32_t take_errors(struct compile *c)
 void handle_errors(struct compile *c, uint32_t errors, struct ids code, uint32_t handler)
 {
     struct handler_rows h = {.n = 0};
-    if (errors == EVERY_ERROR)
+    if ((errors & FAILURES) == FAILURES) {
         h.row[h.n++] = (struct handler){ON_FAILURE, handler};
-    for (uint32_t e = 0; e < ERRORS && errors != EVERY_ERROR; e++)
+        errors &= ~FAILURES;
+    }
+    for (uint32_t e = 0; e < ERRORS; e++)
         if (errors >> e & 1)
             h.row[h.n++] = (struct handler){e, handler};
     cover_code(c, code.first, code.first + code.n, &h);
@@ -580,12 +614,14 @@ void step_raise(struct compile *c)
 {
     const struct token *word = ++c->t;
     uint32_t error = take_outcome(c);
-    if (error == ERR_READ_ONLY)
-        name_of(c, error_table[error].name);
-    if (error < ERRORS)
-        emit_failure(c, (uint16_t)(1 + error));
-    else
+    if (error >= ERRORS) {
         complain(c, word, "expected one error, as in raise refused");
+    } else if (error == ERR_SIGTERM) {
+        complain(c, word, "only a deployment sends SIGTERM; write a fault, as in at 5s: deploy w1");
+    } else {
+        name_of(c, error_table[error].name);
+        emit_failure(c, (uint16_t)(1 + error));
+    }
 }
 
 void step_on(struct compile *c)
@@ -810,10 +846,12 @@ static void compile_lines_of_program(struct compile *c, const struct line *line)
     compile_lines(c, &lines);
     c->line = line;
     emit(c, OP_END);
+    const struct ids steps = {c->body.program->code, c->code.n - c->body.program->code};
     c->body.block = &handlers;
     c->body.condition = 0;
     while (block_next(c, &handlers) < handlers.end) {
         block_take(c, &handlers);
+        c->body.handled = steps;
         compile_on(c, &h, OP_RESUME);
     }
     c->body.program->handlers = handlers_add(c, (struct ids){0, 0}, &h);

@@ -77,7 +77,6 @@ uint32_t emit_jump(struct compile *c, enum op op, uint32_t to);    /* returns th
 void jump_here(struct compile *c, uint32_t from);
 bool block_is_next(const struct compile *c); /* a step that has steps of its own */
 bool code_can_fail(const struct compile *c, uint32_t start);
-#define EVERY_ERROR ((1u << ERRORS) - 1)
 uint32_t take_errors(struct compile *c); /* ERROR, ERROR ...: a bit each */
 /* Routes these errors of the instructions in `code` to the handler, except where an error has a handler already. */
 void handle_errors(struct compile *c, uint32_t errors, struct ids code, uint32_t handler);

@@ -53,7 +53,7 @@ static uint32_t take_limit(struct compile *c)
 
 static struct retry take_retry(struct compile *c)
 {
-    struct retry r = {.line = c->line, .word = c->t, .errors = EVERY_ERROR};
+    struct retry r = {.line = c->line, .word = c->t, .errors = FAILURES};
     if (retries_around(c->s, c->line) >= NESTED_RETRIES_MAX)
         complain(c, c->t, "retries nest at most %u deep; remove one", NESTED_RETRIES_MAX);
     c->t++;

@@ -68,6 +68,8 @@ static const struct {
      "fencing fence fenced fencing-token fencing-tokens token tokens",
      "did you mean 'store-token'?"},
     {{"safeguard", "case or safeguard"}, "idempotency idempotence idempotency-key", "did you mean 'effect-key'?"},
+    {{FAULT}, "sigterm term terminate shutdown rollout redeploy", "did you mean 'deploy'?"},
+    {{FAULT}, "exception raise panic", "did you mean 'throw'?"},
     {{FAULT}, "sleep", "did you mean 'pause'?"},
     {{FAULT}, "stop", "did you mean 'crash'?"},
     {{FAULT}, "promote demote failover", FAILOVER},

@@ -325,6 +325,10 @@
     X("slow", WORDS_FAULTS, 1, fault_slow, "slow SERVICE... by D [for D] | A -> B by D for D",                         \
       "a service answers late, or each message on a link is late",                                                     \
       "at 5s: slow ledger by 3s for 10s")                                                                              \
+    X("deploy", WORDS_FAULTS, 1, fault_by_form, "deploy NODE... [within D]",                                           \
+      "sends SIGTERM, and SIGKILL after D (30s); the node starts again 1s after its end", "at 5s: deploy w1")          \
+    X("throw", WORDS_FAULTS, 1, fault_by_form, "throw NODE",                                                           \
+      "the node's next `work` takes its time, and then fails with `exception`", "at 0s: throw w1")                     \
     X("hang-disk", WORDS_FAULTS, 1, fault_by_form, "hang-disk NODE... [for D]",                                        \
       "each `save` of a node waits, also after a restart; its other threads go on", "at 5s: hang-disk w1 for 10s")     \
     X("slow-disk", WORDS_FAULTS, 1, fault_by_form, "slow-disk NODE... by D [for D]",                                   \
@@ -369,6 +373,10 @@
     X("timeout", WORDS_MAY, 1, may_fault, "may timeout [NODE...]", "side effects may time out", "may timeout")         \
     X("slow", WORDS_MAY, 1, may_fault, "may slow [SERVICE...] [up to D]", "services may answer late",                  \
       "may slow ledger up to 5s")                                                                                      \
+    X("deploy", WORDS_MAY, 1, may_fault, "may deploy [NODE...] [within D]",                                            \
+      "nodes may get SIGTERM; unasked, a search tries that only on nodes with an `on sigterm`", "may deploy w1")       \
+    X("throw", WORDS_MAY, 1, may_fault, "may throw [NODE...]",                                                         \
+      "`work` may fail; unasked, a search tries that only if the file has an `on exception`", "may throw w1")          \
     X("hang-disk", WORDS_MAY, 1, may_fault, "may hang-disk [NODE...] [up to D]",                                       \
       "disks may hang; no search tries that unasked", "may hang-disk w1 up to 10s")                                    \
     X("slow-disk", WORDS_MAY, 1, may_fault, "may slow-disk [NODE...] [up to D]",                                       \

@@ -71,7 +71,8 @@ static void warn_of_impossible_errors(struct compile *c, const struct instr *ste
         for (uint32_t k = step->handlers.first; k < step->handlers.first + step->handlers.n; k++) {
             const uint32_t error = c->handlers.row[k].error;
             if (c->handlers.row[k].code == h->code)
-                can_run |= error == ERR_TIMEOUT || error == ERR_LEASE_LOST || error == ERR_ZOMBIE;
+                can_run |= error == ERR_TIMEOUT || error == ERR_LEASE_LOST || error == ERR_ZOMBIE ||
+                           error == ERR_SIGTERM;
         }
         if (!can_run)
             diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, step->line),

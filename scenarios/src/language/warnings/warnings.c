@@ -272,7 +272,8 @@ static void warn_of_silent_link(struct compile *c, const struct fault_plan *f)
 /* Only a file with one case gets this warning: cases share their faults, and some may lack the handler on purpose. */
 static void warn_of_unhandled_timeout(struct compile *c, const struct fault_plan *f)
 {
-    if (!fault_hits(f, HITS_EFFECT) || c->s->cases.n > 1 || !gates_same(c->off, c->s->cases.row[0].off))
+    if (fault_table[f->kind].symptom != SYMPTOM_TIMEOUT || c->s->cases.n > 1 ||
+        !gates_same(c->off, c->s->cases.row[0].off))
         return;
     for (uint16_t i = 0; i < (uint16_t)c->processes.n; i++)
         if ((f->all || ids_hold(&c->out->sim, f->a, i)) && process_handles_effect_timeout(&c->out->model, i))
@@ -280,6 +281,17 @@ static void warn_of_unhandled_timeout(struct compile *c, const struct fault_plan
     diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, source_line(&c->s->src, f->line))),
               "this fault does nothing, because a side effect times out only where its program handles that; "
               "give the 'effect' step a 'retry' or an 'on timeout'");
+}
+
+static void warn_of_throw_without_work(struct compile *c, const struct fault_plan *f)
+{
+    if (f->kind != FAULT_THROW || c->s->cases.n > 1 || !gates_same(c->off, c->s->cases.row[0].off))
+        return;
+    for (uint16_t i = 0; i < (uint16_t)c->processes.n; i++)
+        if ((f->all || ids_hold(&c->out->sim, f->a, i)) && process_can_throw(&c->out->model, i))
+            return;
+    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, source_line(&c->s->src, f->line))),
+              "this fault does nothing, because only a 'work' step throws an exception; add one, as in work 1s");
 }
 
 static void warn_of_kept_memory(struct compile *c, const struct fault_plan *f)
@@ -317,6 +329,7 @@ static void warn_of_idle_fault(struct compile *c, const struct fault_plan *f)
                            c->s->cases.n > 1 ? " in some case" : "");
     warn_of_silent_link(c, f);
     warn_of_unhandled_timeout(c, f);
+    warn_of_throw_without_work(c, f);
 }
 
 /* --- a node on a protocol's server ------------------------------------------------------------------------ */

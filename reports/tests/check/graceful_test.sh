@@ -1,0 +1,62 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# graceful_test.sh: deployments and exceptions are ordinary faults for `check`, `fuzz`, `explain` and `coverage`.
+# The answers for the designs in graceful/ are model-labelled.
+# Slow: it checks seven designs and their fixes.
+# shellcheck source=sim/tests/outside.sh
+. sim/tests/outside.sh
+cp "$tree"/reports/tests/check/graceful/*.fence .
+
+while IFS='|' read -r design harm cause; do
+    check "check of $design" 1 check "$design.fence" -j 1
+    says "in the design 'today', $harm"
+    says "SAFE under single faults"
+    check "fuzz finds the bug of $design" 1 fuzz "$design.fence" --case today --find harm -n 2000 -o "$design.found.fence"
+    complains "with 1 fault"
+    check "the finding of $design replays" 0 run "$design.found.fence"
+    says "as expected"
+    check "explain shows the cause in $design" 0 explain "$design.found.fence"
+    says "$cause"
+done <<'END'
+unlock-in-hook|one deployment can lose an update|leader releases the lock of
+fetch-under-way|one deployment can lose a job|has shut down
+cancelled-job-is-acked|one deployment can lead to a wrong result|as done (token 1)   <- the violation
+heartbeat-stops-first|one deployment can repeat a side effect|.beat stops
+ack-in-finally|one exception in a job can lead to a wrong result|as done (token 1)   <- the violation
+unlock-skipped|one exception in a job can break the rule|throws an exception
+END
+
+row() { grep -c "^  $1  " out; }
+
+check "without a handler for them, neither fault is tried, and the answer suggests one" 0 check work-never-throws.fence -v
+says "To try that, add \`may also throw\`."
+if [ "$(row 'a deployment')$(row 'work throws an exception')" = 00 ]; then good; else bad "has their rows"; fi
+{ cat work-never-throws.fence && echo 'may also throw'; } >asked.fence
+check "the suggested line finds the bug" 1 check asked.fence
+says "one exception in a job"
+sed 's/^    on failure:$/    on exception:/' work-never-throws.fence >handled.fence
+check "an \`on exception\` alone makes a search try it" 1 check handled.fence
+says "one exception in a job"
+
+printf 'fencepost 2\nnode a b\na:\n  work 1s\n  on sigterm: go on\nb:\n  effect "x"\n  work 1s\nmay not crash\n' >one.fence
+echo 'always: expect effect "x" at most once' >>one.fence
+check "unasked, a node without a handler is not deployed" 0 check one.fence
+echo 'may also deploy b' >>one.fence
+check "a line can ask for that" 1 check one.fence
+says "one deployment"
+
+check "coverage has the outcomes of SIGTERM" 0 coverage cancelled-job-is-acked.fence --case today -o cancelled -v
+says "is interrupted by SIGTERM"
+says "when a node is deployed"
+check "coverage has the outcome of an exception" 0 coverage ack-in-finally.fence --case today -o threw -v
+says "throws an exception"
+
+check "the picture shows the signal, the grace period and the kill" 0 \
+    report "$tree/scenarios/start/deployment.fence" --case today -o picture
+for words in SIGTERM "grace period 30s" killed; do holds picture/deployment.svg "$words"; done
+
+check "a search finds the two leaders of a cluster that grows at once" 1 \
+    fuzz "$tree/scenarios/traps/growing-cluster.fence" --case at-once --find split-brain --rediscover all
+complains "both led in term"
+conclude
