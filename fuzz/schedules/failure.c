@@ -36,10 +36,10 @@ bool same_failure(struct failure wanted, struct failure seen)
            (wanted.node == NULL || (seen.node != NULL && strcmp(seen.node, wanted.node) == 0));
 }
 
-bool run_violates(const struct run *r, struct failure wanted)
+ns run_violates_at(const struct run *r, struct failure wanted)
 {
     for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
         if (same_failure(wanted, failure_of(r, (struct culprit){v->invariant, v->node})))
-            return true;
-    return false;
+            return v->at;
+    return NS_NEVER;
 }

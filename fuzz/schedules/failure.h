@@ -20,7 +20,11 @@ struct failure failure_named(const struct compiled *c, struct culprit what);
 struct failure failure_of(const struct run *r, struct culprit what); /* with the line and death in that run */
 /* `seen` may be more severe. Where `wanted` has no line, node or death, any will do. */
 bool same_failure(struct failure wanted, struct failure seen);
-bool run_violates(const struct run *r, struct failure wanted);
+ns run_violates_at(const struct run *r, struct failure wanted); /* NS_NEVER: it does not */
+static inline bool run_violates(const struct run *r, struct failure wanted)
+{
+    return run_violates_at(r, wanted) != NS_NEVER;
+}
 
 /* True: a node in C has hung since the last call. Then only the next run can tell a hang from a slow callback. */
 static inline bool restore_time_limit(const struct compiled *c)

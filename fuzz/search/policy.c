@@ -533,6 +533,8 @@ bool policy_shrink_anew(struct space *sp, const struct compiled *c, const struct
     *p = player_new(sp, RULE_BIT(before->culprit.invariant)); /* only now has the space all faults of the file */
     if (*p == NULL || !player_play(*p, &from.schedule) || !(*p)->found || !shrink(*p, &(*p)->made, (*p)->culprit, o, z))
         return false;
+    const bool needs_all = z->faults == z->from; /* if not, a part that was left out protected the design */
     z->from = before->from;
-    return z->schedule.n <= before->schedule.n && z->faults <= before->faults && z->certificate <= before->certificate;
+    return needs_all && z->schedule.n <= before->schedule.n && z->faults <= before->faults &&
+           z->certificate <= before->certificate;
 }

@@ -77,7 +77,7 @@ static inline bool policy_shrink_list(struct fault_list *l) { return fault_list_
 struct scenario *policy_shrink_scenario(const struct target *t, struct player *p, const struct shrunk *z,
                                         const struct found_file *plain);
 /* Shrinks the faults of such a scenario, whose case is c and whose space is sp. The caller frees *p. False: the result
- * is no better than `before`, or no memory. */
+ * is no better than `before`, or fails with fewer faults than the whole design needs; or no memory. */
 bool policy_shrink_anew(struct space *sp, const struct compiled *c, const struct shrink_options *o,
                         const struct shrunk *before, struct player **p, struct shrunk *z);
 

@@ -25,11 +25,18 @@ static const char *false_condition(const struct run *r, struct culprit what)
     return "";
 }
 
+/* A part whose absence makes the failure come sooner protected the design, as a thread that renews a lease does. */
+static bool breaks_no_sooner(const struct run *r, const struct run *whole, struct failure wanted)
+{
+    const ns at = run_violates_at(r, wanted);
+    return at != NS_NEVER && (at >= r->end_ns || at >= run_violates_at(whole, wanted));
+}
+
 static bool still_breaks(const struct scenario *s, const struct run *whole, const struct space *sp, struct culprit what)
 {
     struct run *r = REPLAY(CASE_AT(s, 0));
     bool breaks = r != NULL && (r->end == END_IDLE || r->end == END_HORIZON) &&
-                  run_violates(r, failure_named(&sp->c, what)) &&
+                  breaks_no_sooner(r, whole, failure_named(&sp->c, what)) &&
                   strcmp(false_condition(r, what), false_condition(whole, what)) == 0;
     run_free(r);
     return breaks;
