@@ -106,31 +106,60 @@ bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
     return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_outstanding_among(s, j->judged);
 }
 
-/* Returns the property, for step_is(), of the steps that count as a leader's work. If a leader changes data in a loop,
- * only such changes count: an old leader whose writes the store refuses may still compute and send without harm. A
- * single write before the loop does not make it so. */
-static uint32_t work_of_leaders(const struct model_plan *p, struct sim *s, uint16_t lock)
+/* Whether the endless loop in which this step runs changes data. A loop that the thread has left does not count, such as
+ * that of its election. */
+static bool loop_changes_data(const struct model_plan *p, uint32_t pc)
 {
-    uint32_t work = AFFECTS_PEERS;
+    uint32_t first = pc, last = pc;
+    bool is_endless = false;
+    for (uint32_t end = pc; !is_endless && p->code[end].op != OP_END; end++)
+        if (step_closes_loop(p->code, end) && p->code[end].jump <= pc) {
+            first = p->code[last = end].jump;
+            is_endless = step_repeats_uncounted(&p->code[end]);
+        }
+    for (uint32_t i = first; i < last; i++)
+        if (step_is(&p->code[i], CHANGES_DATA) && !(p->code[i].flags & STEP_IN_SECTION))
+            return true;
+    return false;
+}
+
+/* What a process was seen to do: three kinds of work, and any step in a loop that changes data. */
+enum seen { SEEN_CHANGE = 1, SEEN_AS_HOLDER = 2, SEEN_FOR_PEERS = 4, SEEN_IN_CHANGING_LOOP = 8 };
+
+static void note_step(const struct model_plan *p, uint8_t *seen, uint32_t pc)
+{
+    *seen |= step_is(&p->code[pc], CHANGES_DATA) ? SEEN_CHANGE : 0;
+    *seen |= step_is(&p->code[pc], ACTS_AS_HOLDER) ? SEEN_AS_HOLDER : 0;
+    *seen |= step_is(&p->code[pc], AFFECTS_PEERS) ? SEEN_FOR_PEERS : 0;
+    if (!(*seen & SEEN_IN_CHANGING_LOOP) && loop_changes_data(p, pc))
+        *seen |= SEEN_IN_CHANGING_LOOP;
+}
+
+/* The kind of step that counts as a leader's work. If a leader changes data in its loop, only such changes count: an
+ * old leader whose writes the store refuses may still compute and send without harm. */
+static enum seen work_of_leaders(const struct model_plan *p, const struct observer *o, const uint8_t *seen,
+                                 uint16_t lock)
+{
+    enum seen work = SEEN_FOR_PEERS;
     for (uint32_t client = 0; client < p->n_clients; client++) {
         const struct ids code = program_code(p, client);
-        if (!leads(p, s, lock, process_of_client(p, client)))
+        const uint16_t process = process_of_client(p, client);
+        if (!leads(p, o->r->sim, lock, process))
             continue;
-        for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
-            const struct instr *k = &p->code[pc];
-            if (step_is(k, CHANGES_DATA) && !(k->flags & STEP_IN_SECTION) && loop_around(p, pc) != NONE32)
-                return CHANGES_DATA;
-            if (step_is(k, ACTS_AS_HOLDER))
-                work = ACTS_AS_HOLDER;
-        }
+        if (seen[process] & SEEN_IN_CHANGING_LOOP ||
+            (o->step[client] != NONE32 && loop_changes_data(p, o->step[client])))
+            return SEEN_CHANGE;
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+            if (step_is(&p->code[pc], ACTS_AS_HOLDER))
+                work = SEEN_AS_HOLDER;
     }
     return work;
 }
 
 /* A leader that waits for requests works as soon as one comes, unless the store is going to refuse its writes. */
-static bool awaits_work(const struct model_plan *p, const struct observer *o, uint16_t lock, uint16_t process)
+static bool awaits_work(const struct model_plan *p, const struct observer *o, enum seen work, uint16_t process)
 {
-    if (work_of_leaders(p, o->r->sim, lock) == CHANGES_DATA && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
+    if (work == SEEN_CHANGE && !(p->off_for_some >> GATE_STORE_TOKEN & 1))
         return false;
     for (uint32_t client = 0; client < p->n_clients; client++) {
         const uint32_t pc = o->step[client];
@@ -141,11 +170,12 @@ static bool awaits_work(const struct model_plan *p, const struct observer *o, ui
     return false;
 }
 
-static uint16_t next_at_work(const struct model_plan *p, const struct observer *o, const uint8_t *worked, uint16_t lock,
+static uint16_t next_at_work(const struct model_plan *p, const struct observer *o, const uint8_t *seen, uint16_t lock,
                              uint16_t from)
 {
+    const enum seen work = work_of_leaders(p, o, seen, lock);
     for (uint16_t process = from; process < (uint16_t)p->sim->n_processes; process++)
-        if (leads(p, o->r->sim, lock, process) && (worked[process] || awaits_work(p, o, lock, process)))
+        if (leads(p, o->r->sim, lock, process) && (seen[process] & work || awaits_work(p, o, work, process)))
             return process;
     return NONE16;
 }
@@ -157,15 +187,14 @@ bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result
     const struct model_plan *p = &j->c->model;
     const uint16_t lock = lock_with_two_leaders(j, o->r->sim);
     ASSERT(lock != NONE16);
-    const uint32_t work = work_of_leaders(p, o->r->sim, lock);
     if (!two_leaders_persist(o->r, lock, ALL_PROCESSES, play_observed, o))
         return false;
     const uint64_t end = o->events + QUIET_EVENTS;
     memset(j->worked, 0, p->sim->n_processes);
     o->served = 0;
     for (ns until = observer_later(o, leader_grace(j->flow)); o->events < end && observer_step(o, until);)
-        if (o->done_by != NONE16 && step_is(&p->code[o->done], work))
-            j->worked[process_of_client(p, o->done_by)] = 1;
+        if (o->done_by != NONE16)
+            note_step(p, &j->worked[process_of_client(p, o->done_by)], o->done);
     if (o->served >> lock & 1) /* the lock was granted again: the nodes take turns, and let each lease expire */
         return false;
     const uint16_t first = next_at_work(p, o, j->worked, lock, 0);
