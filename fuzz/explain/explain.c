@@ -89,7 +89,9 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
     if (v->kind == RESULT_TWO_LEADERS)
         return r->verb == V_TAKES_LEAD;
     switch ((enum place_kind)place.kind) {
-    case PLACE_EFFECT: return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index;
+    case PLACE_EFFECT:
+        return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index &&
+               (place.tag == TAG_NONE || r->field[EFFECTS_KEY] == place.key || r->field[EFFECTS_JOB] == place.key);
     case PLACE_KEY:
         return (r->verb == V_COMMITS || r->verb == V_REMOVES) &&
                r->field[COMMITS_KEY] == p->registers[place.index].name;
@@ -121,18 +123,18 @@ static uint32_t acknowledged_in_cleanup(const struct run *run)
 }
 
 /* A result is judged at the end, and no event breaks its rule. So the story leads to the last two changes of the place
- * that differs. If nothing changed it, the story leads to a job that was acknowledged unfinished, to the last crash,
- * or else to the first failure. A refusal counts least, because an idle poll is one. */
+ * that differs. If nothing changed it, the story leads to a job that was acknowledged unfinished, to the last crash
+ * or dead job, or else to the first failure. A refusal counts least, because an idle poll is one. */
 static void find_result_records(struct run *run, struct violation *v)
 {
     uint32_t n, failure = v->record, weight = 0;
     const struct record *trace = sim_trace(run->sim, &n);
     v->record = v->other = 0;
     for (uint32_t i = 0; i < n; i++) {
-        uint32_t its = trace[i].verb == V_CRASHES                              ? 3 + i
-                       : trace[i].verb != V_FAILED                             ? 0
-                       : trace[i].object == run->model.error_name[ERR_REFUSED] ? 1
-                                                                               : 2;
+        uint32_t its = trace[i].verb == V_CRASHES || trace[i].verb == V_DEAD_LETTERS ? 3 + i
+                       : trace[i].verb != V_FAILED                                   ? 0
+                       : trace[i].object == run->model.error_name[ERR_REFUSED]       ? 1
+                                                                                     : 2;
         failure = its > weight ? i + 1 : failure;
         weight = its > weight ? its : weight;
         if (changes_place(&run->model, &trace[i], &run->result)) {

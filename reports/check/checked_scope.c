@@ -230,6 +230,32 @@ static struct text dropped_without_faults(const struct design *d)
     return t;
 }
 
+/* What a search of deployments assumes without being told: the grace period, and which nodes it leaves alone. Without
+ * `may not` lines, the row of crashes stands in for a node that has no handler. */
+static struct text deployment_scope(const struct design *d)
+{
+    const struct compiled *c = d->c;
+    if (c == NULL || design_worst(d) == CELL_HARM || d->cell[ROW_DEPLOY].kind < CELL_SAFE)
+        return (struct text){0};
+    bool has_own_grace = false;
+    name_id spared = NONE16;
+    for (const struct fault_plan *may = c->mays; may != NULL && may < c->mays + n_allowing(c); may++)
+        has_own_grace |= may->kind == FAULT_DEPLOY && may->duration != GRACE_NS;
+    for (uint16_t i = (uint16_t)c->sim.n_processes; c->n_mays == 0 && c->n_nots > 0 && i-- > 0;) {
+        bool is_spared = process_is_users_node(&c->model, i) && !process_invites(&c->model, i, FAULT_DEPLOY);
+        for (const struct fault_plan *may = c->mays; may != NULL && may < c->mays + n_allowing(c); may++)
+            is_spared &= may->kind != FAULT_DEPLOY || !(may->all || ids_hold(&c->sim, may->a, i));
+        spared = is_spared ? c->sim.processes[i].name : spared;
+    }
+    struct text t = PHRASE("[?A deployed node had {} from SIGTERM to SIGKILL; `within` on a `may deploy` line changes "
+                           "that.]",
+                           !has_own_grace, length_text(GRACE_NS));
+    if (spared != NONE16)
+        SAY(&t, "[? ]Nodes without `on sigterm`, such as {:name}, were not deployed; `may also deploy` tries them.",
+            &c->sim, t.n > 0, spared);
+    return t;
+}
+
 void checked_scope_notes(const struct checked *k, struct text note[NOTES])
 {
     static const char *const because[REASONS] = {
@@ -291,6 +317,8 @@ void checked_scope_notes(const struct checked *k, struct text note[NOTES])
         "[?[? ]Unequal links between the replicas were tried only in part. Add a line such as `net db.1 - db.2 delay "
         "5ms` to search one in full.]",
         has_open_links(k), note[NOTE_NOT_TRIED].n > 0);
+    const struct text deployments = deployment_scope(&k->design[k->shown]);
+    SAY(&note[NOTE_NOT_TRIED], "[? ]{}", deployments.n > 0 && note[NOTE_NOT_TRIED].n > 0, deployments);
     SAY(&note[NOTE_NOT_TRIED], "[?[? ]The switch of `power-off` was taken never to fail.]", left.switches_off,
         note[NOTE_NOT_TRIED].n > 0);
     SAY(&note[NOTE_NOT_TRIED],

@@ -118,7 +118,13 @@ static bool needs_lease_on_jobs(const struct harm *h)
     return h->rules & RULE_BIT(INV_NO_LOST_JOB) && h->rows & ROW_BIT(ROW_WORKER_CRASHES) && !has_lease;
 }
 
-static bool needs_orderly_shutdown(const struct harm *h) { return h->rows == ROW_BIT(ROW_DEPLOY); }
+static bool needs_orderly_shutdown(const struct harm *h)
+{
+    bool has_lease = h->p->n_queues > 0 || h->p->n_locks > (h->p->leadership != 0);
+    for (uint32_t i = 0; i < h->p->n_tables; i++)
+        has_lease |= h->p->tables[i].kind == TABLE_LOCK || h->p->tables[i].kind == TABLE_QUEUE;
+    return h->rows == ROW_BIT(ROW_DEPLOY) && has_lease;
+}
 
 static const struct {
     bool (*fits)(const struct harm *h);

@@ -115,6 +115,8 @@ static const char *why_unmet(const struct run *r, const struct fault_plan *f)
         return sim_is_armed(r->sim, (uint32_t)(f - r->c->sim.faults))
                    ? "from {:time} on, no restart after `keeping unsynced` had such a sector"
                    : NULL;
+    if (f->kind == FAULT_THROW)
+        return e == end ? "the node had no `work` step to fail from {:time} on" : NULL;
     if (e == end)
         return f->at > r->end_ns ? "the run had ended before {:time}" : NULL;
     if (came_too_late(r, f, e))

@@ -159,6 +159,16 @@ static bool only_claims_set(const struct model_plan *p, struct result_place plac
     return true;
 }
 
+static const struct record *first_dead_job(const struct run *r)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(r->sim, &n);
+    for (uint32_t i = 0; i < n; i++)
+        if (trace[i].verb == V_DEAD_LETTERS)
+            return &trace[i];
+    return NULL;
+}
+
 /* `ignore` is not offered if it would hide a real problem: another rule shows harm, the file has a requirement on
  * the subject, no other data would be compared, or half-done work left a value missing. */
 struct text result_ignore_advice(const struct run *r)
@@ -169,8 +179,9 @@ struct text result_ignore_advice(const struct run *r)
     if ((r->judgement.harms | v->excused) & ~(RULES_OF_RESULTS | ALWAYS_WANTED))
         return (struct text){0};
     if (v->by_handler)
-        return PHRASE("A failure handler led to this ending. If it is a proper one, write an `at end` line that says "
-                      "what must be true of all the data that it changes.");
+        return PHRASE("A failure handler led to this ending[, in which {of} has used up its attempts]. If it is a "
+                      "proper one, write an `at end` line that says what must be true of all the data that it changes.",
+                      &r->c->sim, first_dead_job(r));
     if ((!differs || v->differs.place.kind == PLACE_JOB) && v->kind != RESULT_LATE_EFFECT)
         return (struct text){0};
     struct subject other;

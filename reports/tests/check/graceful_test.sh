@@ -42,9 +42,34 @@ says "one exception in a job"
 printf 'fencepost 2\nnode a b\na:\n  work 1s\n  on sigterm: go on\nb:\n  effect "x"\n  work 1s\nmay not crash\n' >one.fence
 echo 'always: expect effect "x" at most once' >>one.fence
 check "unasked, a node without a handler is not deployed" 0 check one.fence
+says "such as b, were not deployed"
+says "had 30s from"
 echo 'may also deploy b' >>one.fence
 check "a line can ask for that" 1 check one.fence
 says "one deployment"
+
+cat >dead.fence <<'END'
+fencepost 2
+queue jobs lease 30s attempts 1
+  job "a" "b"
+node w1 w2
+w1, w2:
+  claim jobs as job
+  work 5s
+  on exception:
+    fail job
+    stop
+  effect "mail" key job
+  complete job
+END
+check "a job that throws until it is dead is named" 0 explain dead.fence --only 'at 0s: throw w2'
+says '"b" has used up its attempts'
+says 'as dead (token 1)   <- the violation'
+check "a throw that comes too late gets a note" 0 run dead.fence --only 'at 3s: throw w2' --only 'at 6s: throw w1'
+says "did nothing, because the node had no"
+printf 'w1.hook:\n  on sigterm: fail job\n' >>dead.fence
+check "a hook cannot end the job of another thread" 2 run dead.fence
+complains "only the thread that claims a job can end it"
 
 check "coverage has the outcomes of SIGTERM" 0 coverage cancelled-job-is-acked.fence --case today -o cancelled -v
 says "is interrupted by SIGTERM"

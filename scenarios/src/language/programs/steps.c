@@ -123,6 +123,11 @@ void complain_no_variable(struct compile *c)
             words[n++] = c->body.vars.row[i].name;
     if (n > 0 && c->t->kind == T_WORD)
         complain_unknown(c, c->t, "job", words, n);
+    else if (c->t->kind == T_WORD && c->out->model.named_errors >> ERR_SIGTERM & 1)
+        complain(c, c->t,
+                 "this thread has no job '%.40s'; only the thread that claims a job can end it, so write the 'on "
+                 "sigterm' there",
+                 c->t->text);
     else
         complain_expected(c, expected);
 }
