@@ -22,9 +22,9 @@ static void note_broken(struct requirement_grid *g, const struct design *searche
 }
 
 /* Notes what the cells break. Returns the rows that were searched to their end without harm. */
-static uint32_t read_table(struct requirement_grid *g, const struct design *searched)
+static row_set read_table(struct requirement_grid *g, const struct design *searched)
 {
-    uint32_t harmless = 0;
+    row_set harmless = 0;
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
         enum finding_kind kind = searched->cell[row].kind;
         if (kind == CELL_HARM || kind == CELL_HALF_DONE)
@@ -54,7 +54,7 @@ static void search_for(struct requirement_grid *g, const struct design *d, struc
                 again->known |= ROW_BIT(row);
             }
         check_table(again, 1);
-        const uint32_t harmless = read_table(g, again);
+        const row_set harmless = read_table(g, again);
         if (n.wanted != RIGHT_RESULT_WANTED) /* it accepts some repeats that another requirement has shown to be harm */
             one->holds |= harmless;
     }
@@ -90,7 +90,7 @@ bool requirement_grid_work_out(const struct design *d, bool is_shown, struct req
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (d->cell[row].kind >= CELL_SAFE)
             out->rows |= ROW_BIT(row);
-    const uint32_t harmless = read_table(out, d);
+    const row_set harmless = read_table(out, d);
     for (struct graded_requirement *one = out->requirement; one < out->requirement + out->n; one++) {
         if (one->r.state == REQUIREMENT_NOT_TESTED)
             continue;
