@@ -25,11 +25,12 @@ done | awk -F ' = ' -v machine="$(uname -sm)" '
 END {
     for (i = 1; i <= n; i++) {
         fact = facts[i]
-        if (fact in got && got[fact] == wanted[fact]) continue
+        now = fact in got ? got[fact] : "missing"
+        if (now == wanted[fact]) continue
         failed++
         blank = index(fact, " ")
         printf "FAIL  %s had %s, but now:\n", substr(fact, 1, blank - 1), wanted[fact]
-        printf "%s = %s\n", substr(fact, blank + 1), fact in got ? got[fact] : "missing"
+        printf "%s = %s\n", substr(fact, blank + 1), now
     }
     if (failed) print "If the old result was wrong, add the new line and the reason to scenarios/tests/released/RELEASE/changes.txt."
     printf "%d passed, %d failed\n", n - failed, failed
