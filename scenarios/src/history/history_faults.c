@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * history_faults.c - the spans of faults (paused, stopping, down, slow, cut off), and the readings of clocks. history.h defines
- * the terms.
+ * history_faults.c - the spans of faults (paused, stopping, down, slow, cut off), and the readings of clocks. history.h
+ * defines the terms.
  *
  * A fault of a process gets its end from the length in its first record, because a fault that ends during another has
  * no record of its end. Nor has a slew, which is a gradual adjustment of a clock. Each change of a machine's clocks is

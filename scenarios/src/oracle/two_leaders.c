@@ -106,8 +106,8 @@ bool two_lead_after_faults(const struct result_judge *j, struct sim *s)
     return lock_with_two_leaders(j, s) != NONE16 && !faults_last(j, s, false) && !sim_outstanding_among(s, j->judged);
 }
 
-/* Whether the endless loop in which this step runs changes data. A loop that the thread has left does not count, such as
- * that of its election. */
+/* Whether the endless loop in which this step runs changes data. A loop that the thread has left does not count, such
+ * as that of its election. */
 static bool loop_changes_data(const struct model_plan *p, uint32_t pc)
 {
     uint32_t first = pc, last = pc;
