@@ -34,6 +34,7 @@ static int refuse_command(const struct options *o)
     return STATUS_WRONG;
 }
 #define NATIVE(command) refuse_command
+#define command_real(o, name) refuse_command(o)
 #else
 #define NATIVE(command) command
 #endif
