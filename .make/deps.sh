@@ -54,6 +54,8 @@ wants_test() {
     /usr/bin/python3 -c 'import celery' 2>/dev/null || want python3-celery
     have sidekiq || want ruby-sidekiq
     python_with psycopg2 >/dev/null || want python3-psycopg2
+    /usr/bin/python3 -c 'import psycopg' 2>/dev/null || want python3-psycopg
+    /usr/bin/python3 -c 'import asyncpg' 2>/dev/null || want python3-asyncpg
 }
 
 wants_ci() {
@@ -240,7 +242,7 @@ fi
 # For reports/tests/export/readers_test.sh, reports/tests/cli/colours_test.sh and reports/tests/survey/browser_test.py.
 npm_into readers @mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 vscode-oniguruma@2.0.1 axe-core@4.10.3
 # For the tests of real programs.
-npm_into clients ioredis@5.4.1 redlock@5.0.0-beta.2 redis-semaphore@5.6.2
+npm_into clients ioredis@5.4.1 redlock@5.0.0-beta.2 redis-semaphore@5.6.2 pg@8.13.1
 unpack_servers
 # For reports/tests/counts/coverage_test.sh.
 case " $* " in *" ci "*) unpack_gawk ;; esac

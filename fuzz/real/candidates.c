@@ -113,6 +113,7 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
     }
     struct candidate c = {.row = k->row, .draft = {{f}, 1}, .rank = rank};
     c.is_longest = k->action == REAL_PAUSE || k->action == REAL_CUT || (k->action == REAL_CRASH && f.length > RESTART);
+    c.is_first = k->row == ROW_WORKER_PAUSES && f.point != NULL && p->is_declared_write && !f.is_after;
     if ((c.is_longest || k->action == REAL_JUMP) && f.length > all->longest[k->row])
         all->longest[k->row] = f.length;
     if (k->action == REAL_JUMP && f.length > USUAL_STEP)

@@ -17,6 +17,7 @@ struct candidate {
     struct draft draft;
     uint32_t rank;   /* within a row, the lowest is played first */
     bool is_longest; /* its last fault has the longest length, so its run suggests shorter ones */
+    bool is_first;   /* it pauses a node before a declared write, and is played before all others */
     bool is_foreseen, is_played;
 };
 

@@ -15,6 +15,7 @@
 /* Two findings have the same *outcome* if they break the same promise, and the harm lasts in both or in neither. */
 struct real_finding {
     struct real_finding *next; /* a less important one */
+    uint32_t run;              /* the search found it in its run of this number */
     enum row row;
     uint32_t promise;
     bool is_lasting, is_shortened;

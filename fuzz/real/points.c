@@ -134,11 +134,23 @@ static uint32_t rank_of(const struct trial *t, const struct real_event *e, uint3
         return distance;
     if (is_handshake(t, e))
         return distance + 2 * FAR;
-    if (real_begins_with(text, REDIS_READS))
+    if (request_only_reads(t->run, e))
         return distance + NEAR;
     const bool is_about_lock = request_contains(label, "lock") || request_contains(label, "lease") ||
                                request_contains(label, "leader") || request_contains(label, "SETNX");
     return is_about_lock && distance > NEAR ? NEAR : distance;
+}
+
+/* Whether a pause before this event holds up one of the verdict's declared writes. A transaction of SQLite is held up
+ * at the lock that opens it. */
+static bool is_declared_write(const struct trial *t, const struct real_event *e)
+{
+    for (uint32_t i = 0; i < t->verdict.n_declared_writes; i++) {
+        const struct real_event *write = t->verdict.declared_write[i];
+        if (e == write || (e->kind == REAL_FILE && e->number == real_number(t->run, write)))
+            return true;
+    }
+    return false;
 }
 
 static int by_rank(const void *a, const void *b)
@@ -158,10 +170,10 @@ struct statements {
  * write is told apart by the transaction before it too, and by whether the node is still starting. */
 static bool is_new_statement(struct statements *s, const struct trial *t, const struct real_event *e)
 {
-    const struct real_event *answer = e->protocol >= PROTOCOL_POSTGRES ? real_answer_to(t->run, e) : NULL;
-    if (e->is_of_sqlite ? is_inner_lock(e) : answer == NULL)
+    const bool is_answered_sql = e->protocol == PROTOCOL_POSTGRES && real_answer_to(e) != NULL;
+    if (e->is_of_sqlite ? is_inner_lock(e) : !is_answered_sql)
         return false;
-    uint64_t context = answer == NULL ? 0 : answer->reply & REPLY_CHANGED_ROWS;
+    uint64_t context = is_answered_sql && e->exchange->has_changed_data;
     const bool is_sqlite_write = e->is_of_sqlite && t->run->events[e->number - 1].kind == REAL_WRITES;
     if (is_sqlite_write)
         context = hash_step(s->previous[e->node], e->at == s->started[e->node]);
@@ -177,8 +189,9 @@ struct point *points_of(const struct trial *t, uint32_t *n)
     uint32_t server[REAL_NODES_MAX];
     ns latest[REAL_NODES_MAX + 1] = {0};
     /* Each point needs a low count in one of three tables of KINDS_MAX rows. A row admits at most PER_KIND points in
-     * `kinds`, one in `contexts`, and PER_KIND in `statements`. A kind that finds no row admits none. */
-    struct point *points = calloc((size_t)KINDS_MAX * (2 * PER_KIND + 1), sizeof *points);
+     * `kinds`, one in `contexts`, and PER_KIND in `statements`. A kind that finds no row admits none. Each
+     * declared write may add a point. */
+    struct point *points = calloc((size_t)KINDS_MAX * (2 * PER_KIND + 1) + REAL_DECLARED_WRITES_MAX, sizeof *points);
     memset(server, 0xff, sizeof server);
     *n = 0;
     for (uint32_t i = 0; i < t->run->n_events && points != NULL; i++) {
@@ -205,7 +218,8 @@ struct point *points_of(const struct trial *t, uint32_t *n)
         const uint64_t context = hash_step(distance < NEAR ? distance : NEAR,
                                            (uint64_t)(waited < LONG_WAIT ? waited : LONG_WAIT));
         const bool is_new = !is_inner_lock(e) && count_kind(&contexts, hash_step(kind_of(t, e), context), e->node) == 0;
-        const bool is_different = is_new_statement(&statements, t, e), is_minor = !is_new && earlier >= PER_KIND;
+        const bool is_write = is_declared_write(t, e), is_different = is_new_statement(&statements, t, e) || is_write;
+        const bool is_minor = !is_new && earlier >= PER_KIND;
         if (is_minor && !is_different)
             continue;
         const uint32_t last = server[e->node];
@@ -219,6 +233,7 @@ struct point *points_of(const struct trial *t, uint32_t *n)
                                     .at = e->at,
                                     .kind = e->kind,
                                     .is_minor = is_minor,
+                                    .is_declared_write = is_write,
                                     .is_datagram = e->is_datagram,
                                     .is_handshake = earlier == 0 && is_handshake(t, e)};
         name_event(t, e, &points[(*n)++]);

@@ -23,7 +23,8 @@ struct point {
     uint32_t index;     /* the index of its event in the run */
     ns silent_from, at; /* of its node's previous event, and of its own */
     enum real_event_kind kind;
-    bool is_minor; /* it gets only a pause before it, and a crash after it */
+    bool is_minor;          /* it gets only a pause before it, and a crash after it */
+    bool is_declared_write; /* a line that means `write` stands for it, or it claims the token */
     bool is_datagram;
     bool is_handshake; /* a handshake, and the first of its kind */
 };

@@ -133,11 +133,11 @@ static void wait_for_a_job(struct pool *pool)
             continue;
         job->slot = NONE32;
         job->trial->run = slot_take(pool->workspace, slot);
-        if (job->trial->run == NULL) {
-            fail(pool, "out of memory");
-        } else if (job->trial->run->must_restart) {
+        if (job->trial->run != NULL && job->trial->run->must_restart) {
             real_run_free(job->trial->run);
             job->trial->run = NULL;
+        } else if (job->trial->run == NULL || !real_read_operations(job->trial->plan, job->trial->run)) {
+            fail(pool, "out of memory");
         }
     }
     pool->has_stopped |= !pool->goes_on(pool, 0);

@@ -56,6 +56,7 @@ static void take_harm(struct search *s, const struct candidate *c, struct trial 
             break;
         }
         f->row = c->row;
+        f->run = s->out->pool->played;
         f->promise = lowest_bit(left);
         f->is_lasting = is_lasting;
         f->draft = c->draft;
@@ -80,6 +81,8 @@ static void take_result(struct search *s, const struct candidate *c, struct tria
     cell->sample.played++;
     out->holders |= t->verdict.holders;
     s->tested |= t->verdict.tested;
+    if (real_forced_exit(t->run) != NULL)
+        out->killed |= 1U << real_forced_exit(t->run)->node;
     if (trial_harms(t)) {
         take_harm(s, c, t);
         return;
@@ -89,7 +92,10 @@ static void take_result(struct search *s, const struct candidate *c, struct tria
     if (trial_is_judged(t)) {
         cell->harmless_runs++;
         out->late += t->plan->rules->extra_time > 0;
-        out->unreported += t->verdict.unreported_change != NULL;
+        if (t->verdict.unreported_change != NULL && out->unreported++ == 0) {
+            out->unreported_example = t;
+            return;
+        }
     } else if (out->undecided[c->row] == NULL || !t->run->is_whole) {
         trial_free(out->undecided[c->row]);
         out->undecided[c->row] = t;
@@ -122,17 +128,21 @@ static bool is_open(const struct search *s, const struct candidate *c)
     return t == NULL || t->run->is_whole || c->draft.fault[0].length < s->stuck_from[c->row] / 2;
 }
 
+static bool comes_before(const struct candidate *a, const struct candidate *b, const uint32_t *spent)
+{
+    if (a->is_first != b->is_first)
+        return a->is_first;
+    if (spent[a->row] != spent[b->row])
+        return spent[a->row] < spent[b->row];
+    return a->row != b->row ? a->row < b->row : a->rank < b->rank;
+}
+
 static struct candidate *next_candidate(const struct search *s, const uint32_t *spent)
 {
     struct candidate *best = NULL;
-    for (struct candidate *c = s->candidates.list.row; c < LIST_END(&s->candidates.list); c++) {
-        if (!is_open(s, c))
-            continue;
-        if (best == NULL || spent[c->row] < spent[best->row] ||
-            (spent[c->row] == spent[best->row] &&
-             (c->row < best->row || (c->row == best->row && c->rank < best->rank))))
+    for (struct candidate *c = s->candidates.list.row; c < LIST_END(&s->candidates.list); c++)
+        if (is_open(s, c) && (best == NULL || comes_before(c, best, spent)))
             best = c;
-    }
     return best;
 }
 
@@ -214,7 +224,7 @@ static void play_candidates(struct search *s)
 {
     struct pool *pool = s->out->pool;
     for (struct candidate *next; !s->candidates.arena.failed && (next = next_candidate(s, s->spent)) != NULL;) {
-        if (s->spent[next->row] > 0) /* each row has had its first turn */
+        if (s->spent[next->row] > 0 && !next->is_first) /* each row has had its first turn */
             tell_if_worst(s);
         if (!pool->goes_on(pool, runs_to_confirm(s->out))) {
             pool_cancel_all(pool);
@@ -323,6 +333,7 @@ void real_search_free(struct real_search *search)
 {
     trial_free(search->fault_free);
     trial_free(search->different);
+    trial_free(search->unreported_example);
     for (enum row row = ROW_NONE; row < ROWS; row++)
         trial_free(search->undecided[row]);
     for (struct real_finding *f; (f = search->findings) != NULL; free(f)) {

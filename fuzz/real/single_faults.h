@@ -3,7 +3,8 @@
  * single_faults.h - the search of `check --real`: one fault at a time, before and after each kind of request.
  *
  *  1. Play the run without faults twice, and take the candidates from it (candidates.h).
- *  2. The rows take turns. A row whose runs show new steps gets its next turn sooner.
+ *  2. Pauses before the declared writes and their claim come first, because a missing fence shows there. Then the rows
+ *     take turns. A row whose runs show new steps gets its next turn sooner.
  *  3. Each long fault adds shorter ones. Bisecting from the longest would miss a window such as 25s to 30s when 90s
  *     does no harm. A crash that did no harm adds second faults in its recovery.
  *  4. A row goes on after a finding, until it has had every outcome that the file can have (finding.h).
@@ -24,16 +25,18 @@ struct real_search {
     /* Called at most once, when the first finding is shortened and no outcome can be worse. It stays first. */
     void (*found)(struct real_search *search);
 
-    struct trial *fault_free;       /* NULL: the pool stopped first */
-    struct trial *different;        /* the second run without faults, if it was not alike */
-    struct real_finding *findings;  /* one for each row and outcome, the most important first */
-    struct trial *undecided[ROWS];  /* an example */
-    const struct real_may *untried; /* a line that no fault fits; NULL: there is none */
-    uint32_t holders;               /* the nodes that held in some run */
-    uint32_t hung;                  /* harmless runs in which a node no longer ended by itself */
-    uint32_t late;                  /* harmless runs in which an `at end:` line came true only after `until` */
-    uint32_t unreported;            /* harmless runs with a write whose token was not printed */
-    uint32_t left;                  /* candidates that were still to be played */
+    struct trial *fault_free;         /* NULL: the pool stopped first */
+    struct trial *different;          /* the second run without faults, if it was not alike */
+    struct real_finding *findings;    /* one for each row and outcome, the most important first */
+    struct trial *undecided[ROWS];    /* an example */
+    const struct real_may *untried;   /* a line that no fault fits; NULL: there is none */
+    uint32_t holders;                 /* the nodes that held in some run */
+    uint32_t hung;                    /* harmless runs in which a node no longer ended by itself */
+    uint32_t late;                    /* harmless runs in which an `at end:` line came true only after `until` */
+    uint32_t unreported;              /* harmless runs with a write whose token was not printed */
+    struct trial *unreported_example; /* the first of them */
+    uint32_t killed;                  /* the nodes that some deployment had to kill */
+    uint32_t left;                    /* candidates that were still to be played */
     bool has_told;
 };
 

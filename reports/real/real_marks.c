@@ -26,8 +26,7 @@ static bool is_write(const struct trial *t, const struct real_event *e)
 {
     if (!is_request(t, e) || !real_begins_with(real_text(t->run, e), "SET|SETEX|MSET|HSET|HMSET|UPDATE"))
         return false;
-    const struct real_event *answer = real_answer_to(t->run, e);
-    return answer != NULL && !real_begins_with(real_text(t->run, answer), "nil|QUEUED|ERROR|UPDATE 0");
+    return real_answer_to(e) != NULL && !real_begins_with(real_answer_to(e), "nil|QUEUED|ERROR|UPDATE 0");
 }
 
 /* Whether `write` is a lost update of a key or table that the text `check` names: the writer's previous access was a

@@ -64,6 +64,8 @@ extern const char *const real_event_name[REAL_WRITES + 1];
 const char *real_harm_words(enum real_harm harm); /* "lose an update" */
 /* `w1 sends db: SET balance 10`, cut to about so many bytes. It is not escaped. */
 struct text real_event_words(const struct trial *t, const struct real_event *e, size_t most);
+/* The same, but with the whole requests that the event completes. A prepared statement is sent as its values alone. */
+struct text real_step_words(const struct trial *t, const struct real_event *e, size_t most);
 /* Whether the line contains one of the alternatives in "this|that", ignoring case. Each must be under 40 bytes. */
 bool real_shows(const char *line, const char *signs);
 struct text real_cut(const char *text, size_t most);
@@ -71,7 +73,8 @@ struct text real_violation_text(const struct trial *t, uint32_t promise); /* t m
 /* `w1 sent "BZPOPMIN" every 5s ...`, for an activity that has stopped. `last` is its last event, or 0. */
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last);
 struct text real_unprinted_words(const struct trial *t, const char *text); /* why no line counted for this text */
-struct text real_outcome(const struct trial *t);                           /* one line, not escaped */
+struct text real_unreported_words(const struct trial *t); /* the verdict's write without a line; not escaped */
+struct text real_outcome(const struct trial *t);          /* one line, not escaped */
 /* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */
 const char *real_doubt_words(const struct trial *fault_free);
 struct text real_lacks_text(const struct real_plan *plan, const struct real_lacks *lacks); /* not escaped */
@@ -80,6 +83,7 @@ void real_add_lacks(struct text *out, const struct real_plan *plan, const struct
 void real_add_problem(struct text *out, const struct real_file *f, const struct trial *t, const struct real_problem *p);
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t);
 void real_add_failed_nodes(struct text *out, const struct trial *t);
+void real_add_forced_exit(struct text *out, const struct real_plan *plan, uint32_t node);
 void real_add_difference(struct text *out, const struct trial *a, const struct trial *b);
 void real_add_repetition(struct text *out, const struct repetition *r);
 void real_add_faults(struct text *out, const struct trial *t, const char *indent);
@@ -98,14 +102,15 @@ const char *real_error_of(const struct trial *t, const struct real_event *exit);
 /* real_story.c. A row is an event, or a request with its answer. It stands for `count` repetitions. `distance` ranks
  * the rows when some must be left out. */
 struct story_row {
-    const struct real_event *event, *answer;
+    const struct real_event *event;
+    const char *answer; /* or NULL */
     const char *remark; /* why it matters for the harm, or NULL */
     ns at, last;        /* when it happened, and when it was last repeated. A request happens when it is executed */
     uint32_t place;     /* the sort key: an event's number */
     uint64_t shape;     /* see request_shape() */
     uint32_t count;
     bool has_variants; /* some of its repetitions have other literals or numbers */
-    bool is_pipelined; /* the answer also covers earlier requests */
+    bool is_evidence;  /* it is the earlier event of the violation */
     bool is_needed;    /* it is kept, and shown whole, however long the story gets */
     uint32_t distance;
     bool follows_gap; /* rows before it were left out */
@@ -116,10 +121,17 @@ struct story {
 };
 /* Keeps the needed rows, and fills up to so many with those nearest to the faults, the judged lines and the harm. */
 void story_make(struct story *s, const struct trial *t, uint32_t most);
+/* Libraries create their own schemas, with long statements that say nothing about the harm. One that fails is shown. */
+static inline bool story_is_migration(const struct story_row *row)
+{
+    return row->answer != NULL && row->event->exchange->changes_schema && row->remark == NULL &&
+           !request_contains(row->answer, "ERROR ");
+}
 bool story_breaks_rule(const struct trial *t, const struct real_event *e);
 
-/* real_story_words.c. Texts are cut to about `most` bytes. With whole_sql, a needed statement is not. */
-struct text story_words(const struct trial *t, const struct story_row *row, size_t most, bool whole_sql);
+/* real_story_words.c. Texts are cut to about `most` bytes. With has_room, a row with a remark is not, and
+ * neither is a needed statement. */
+struct text story_words(const struct trial *t, const struct story_row *row, size_t most, bool has_room);
 
 /* real_page.c */
 int real_write_page(struct real_file *f, const struct trial *t, const char *name);

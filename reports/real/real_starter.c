@@ -77,8 +77,10 @@ static const char *find_call(const char *script, const char *call, struct text *
  * literal will do. */
 static bool find_print(const char *script, const char *clues, const char *exceptions, struct text *found)
 {
-    static const char *const calls[] = {"print(", "console.log(", "puts ",      "puts(", "rintln(",
-                                        "rintf(", "rintln!(",     "WriteLine(", "echo "};
+    static const char *const calls[] = {"print(",          "console.log(",     "puts ",        "puts(",
+                                        "rintln(",         "rintf(",           "rintln!(",     "WriteLine(",
+                                        "echo ",           "log.info(",        "logger.info(", "logging.info(",
+                                        "logger.warning(", "logging.warning(", "log.Info(",    "info!("};
     const char *first = NULL;
     struct text literal = {0};
     for (size_t i = 0; i < sizeof calls / sizeof *calls; i++)

@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LOOK_BACK = 64, FAR = 1000, STEPS_BEFORE_FAULT = 2, STEPS_AFTER_FAULT = 8 };
+enum { LOOK_BACK = 64, FAR = 1000, STEPS_BEFORE_FAULT = 2, STEPS_AFTER_FAULT = 8, MIGRATION_SHAPE = 1 };
 #define LATE (3 * NS_PER_MS / 2) /* a request usually takes 1 ms to its server */
 
 bool story_breaks_rule(const struct trial *t, const struct real_event *e)
@@ -28,15 +28,6 @@ bool story_breaks_rule(const struct trial *t, const struct real_event *e)
             (trial_broken(t, i)->harm >= HARM_LOST_UPDATE && e->kind == REAL_OUTPUT))
             return true;
     }
-    return false;
-}
-
-/* Whether the previous message on this connection was also a request, which means that the client pipelines. */
-static bool follows_request(const struct trial *t, const struct real_event *request)
-{
-    for (const struct real_event *e = request; e > t->run->events && request - e < FAR; e--)
-        if (e[-1].kind == REAL_SENDS && e[-1].number == request->number)
-            return !e[-1].is_reply;
     return false;
 }
 
@@ -55,8 +46,10 @@ static bool is_told(const struct trial *t, const struct real_event *e)
         return e->number != 0;
     if (!real_is_worker(t->plan, e->node))
         return false;
-    if (e->kind == REAL_SENDS)
-        return !e->is_reply && !request_is_handshake(t->run, e);
+    if (e->kind == REAL_SENDS && (e->is_reply || request_is_handshake(t->run, e)))
+        return false;
+    if (e->kind == REAL_SENDS) /* without an exchange, it only prepares a statement, or is the start of a long one */
+        return e->protocol == PROTOCOL_OTHER || e->is_datagram || e->exchange != NULL;
     if (e->kind == REAL_FILE) /* SQLite's file operations are shown as transactions instead */
         return !e->is_of_sqlite;
     return e->kind > REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
@@ -65,12 +58,10 @@ static bool is_told(const struct trial *t, const struct real_event *e)
 static struct story_row row_for(const struct trial *t, const struct real_event *e, struct story_mark mark)
 {
     struct story_row row = {.event = e, .at = e->at, .place = real_number(t->run, e), .count = 1};
-    row.shape = request_shape(t->run, e);
-    row.answer = real_answer_to(t->run, e);
-    row.is_pipelined = row.answer != NULL && follows_request(t, e);
-    if (row.answer != NULL && e->protocol != PROTOCOL_OTHER && row.answer->at - e->at > LATE) {
-        row.at = row.answer->at;
-        row.place = real_number(t->run, row.answer);
+    row.answer = real_answer_to(e);
+    if (row.answer != NULL && e->exchange->answered->at - e->at > LATE) {
+        row.at = e->exchange->answered->at;
+        row.place = real_number(t->run, e->exchange->answered);
     } else if (e->arrived_at - e->at > LATE) {
         row.at = e->arrived_at;
         row.place = e->arrived;
@@ -84,8 +75,9 @@ static struct story_row row_for(const struct trial *t, const struct real_event *
         row.remark = t->verdict.have_same_token ? "the first write with this token" : "the write with the newer token";
     else if (e == mark.event)
         row.remark = mark.remark;
-    row.is_needed = row.remark != NULL || e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS ||
-                    real_number(t->run, e) == t->verdict.violation[0].other;
+    row.shape = story_is_migration(&row) ? MIGRATION_SHAPE : request_shape(t->run, e);
+    row.is_evidence = real_number(t->run, e) == t->verdict.violation[0].other;
+    row.is_needed = row.remark != NULL || row.is_evidence || e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS;
     return row;
 }
 
@@ -130,10 +122,14 @@ static void need_steps_before(struct story *s, uint32_t row, uint32_t nodes)
 
 static bool have_same_text(const struct trial *t, const struct real_event *a, const struct real_event *b)
 {
-    return a == NULL || b == NULL ? a == b : strcmp(real_text(t->run, a), real_text(t->run, b)) == 0;
+    return strcmp(real_statement(t->run, a), real_statement(t->run, b)) == 0;
 }
 
-/* Text of an unknown protocol is mostly noise, so its answers are not compared. */
+static bool have_same_answer(const struct story_row *a, const struct story_row *b)
+{
+    return a->answer == NULL || b->answer == NULL ? a->answer == b->answer : strcmp(a->answer, b->answer) == 0;
+}
+
 static bool repeats(const struct trial *t, const struct story_row *earlier, const struct story_row *row)
 {
     const struct real_event *a = earlier->event, *b = row->event;
@@ -141,8 +137,10 @@ static bool repeats(const struct trial *t, const struct story_row *earlier, cons
         return false;
     if (b->kind != REAL_SENDS)
         return a->size == b->size && (b->kind != REAL_EXITS || a->number == b->number) && have_same_text(t, a, b);
+    if (story_is_migration(row))
+        return a->to == b->to;
     return a->to == b->to && (earlier->at > a->at) == (row->at > b->at) && (a->arrived == 0) == (b->arrived == 0) &&
-           (b->protocol == PROTOCOL_OTHER || have_same_text(t, earlier->answer, row->answer));
+           have_same_answer(earlier, row);
 }
 
 static void merge_rows(const struct trial *t, struct story_row *earlier, const struct story_row *row)
@@ -150,7 +148,7 @@ static void merge_rows(const struct trial *t, struct story_row *earlier, const s
     earlier->count += row->count;
     earlier->last = row->last > earlier->last ? row->last : earlier->last;
     earlier->has_variants |= row->has_variants || !have_same_text(t, earlier->event, row->event) ||
-                             !have_same_text(t, earlier->answer, row->answer);
+                             !have_same_answer(earlier, row);
 }
 
 /* Whether the node is in a loop that printed `line` before: its next landmark from `row` on is the same line or a
@@ -248,17 +246,17 @@ static void need_steps_of_suspects(struct story *s, const struct trial *t)
 }
 
 /* Makes sure that each distinct SQL statement has a needed row. Pass 0 notes those that have one, pass 1 takes rows
- * that changed data, and pass 2 takes any. CREATE and ALTER are left out, because libraries create their own
- * schemas. */
+ * that changed data, and pass 2 takes any. Migrations are left out. */
 static void need_each_statement(struct story *s, const struct trial *t)
 {
     struct interner shown = {0};
     for (int pass = 0; pass < 3; pass++)
         for (struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++) {
-            const bool changes = row->answer != NULL && row->answer->reply & REPLY_CHANGED_ROWS;
-            if (row->event->protocol < PROTOCOL_POSTGRES || (pass == 0 && !row->is_needed) || (pass == 1 && !changes) ||
+            const bool changes = row->answer != NULL && row->event->exchange->has_changed_data;
+            if (row->event->protocol != PROTOCOL_POSTGRES || (pass == 0 && !row->is_needed) ||
+                (pass == 1 && !changes) ||
                 !real_shows(real_statement(t->run, row->event), "SELECT |UPDATE |INSERT |DELETE |MERGE |CALL ") ||
-                real_begins_with(real_statement(t->run, row->event), "CREATE|ALTER"))
+                story_is_migration(row))
                 continue;
             struct text name = PHRASE("{}", row->shape);
             const uint32_t known = shown.text.n;

@@ -35,27 +35,11 @@ static struct text sql_answer_words(const char *answer, size_t most)
     return out;
 }
 
-static struct text answer_words(const struct trial *t, const struct story_row *row, size_t most)
+static struct text answer_words(const struct story_row *row, size_t most)
 {
-    if (row->answer == NULL || row->answer->protocol == PROTOCOL_OTHER)
+    if (row->answer == NULL || story_is_migration(row))
         return (struct text){0};
-    const char *text = real_text(t->run, row->answer);
-    return row->answer->protocol == PROTOCOL_REDIS ? real_cut(text, most) : sql_answer_words(text, most);
-}
-
-/* A prepared statement is sent as its values alone. Its text comes from the request that prepared it. */
-static struct text step_words(const struct trial *t, const struct real_event *e, size_t most)
-{
-    if (e->statement == e->text)
-        return real_event_words(t, e, most);
-    const char *statement = real_statement(t->run, e), *values = strstr(statement, "; BIND");
-    struct text sql = {0};
-    text_bytes(&sql, statement, values == NULL ? strlen(statement) : (size_t)(values - statement));
-    SAY(&sql, "; {}", real_text(t->run, e));
-    struct text words = PHRASE("{} -> {}: {}", real_node_name(t->plan, e->node), real_node_name(t->plan, e->to),
-                               real_cut(text_c(&sql), most));
-    text_done(&words, &sql);
-    return words;
+    return row->event->protocol == PROTOCOL_REDIS ? real_cut(row->answer, most) : sql_answer_words(row->answer, most);
 }
 
 /* Lists the SQLite pages that a transaction changed, which lets a reader tell tables apart. `pages` has a bit for
@@ -69,15 +53,22 @@ static struct text changed_pages(uint32_t pages)
     return PHRASE("[? ([?pages|page] {})]", pages != 0, (pages & (pages - 1)) != 0, list);
 }
 
-struct text story_words(const struct trial *t, const struct story_row *row, size_t most, bool whole_sql)
+static bool is_shown_whole(const struct trial *t, const struct story_row *row)
+{
+    if (row->remark != NULL || row->is_evidence)
+        return true;
+    return row->event->protocol == PROTOCOL_POSTGRES && !story_is_migration(row) &&
+           (row->is_needed || strlen(real_statement(t->run, row->event)) <= USUAL_SQL_BYTES);
+}
+
+struct text story_words(const struct trial *t, const struct story_row *row, size_t most, bool has_room)
 {
     const struct real_event *e = row->event;
-    const bool is_whole = whole_sql && e->protocol >= PROTOCOL_POSTGRES &&
-                          (row->is_needed || strlen(real_statement(t->run, e)) <= USUAL_SQL_BYTES);
-    struct text words = step_words(t, e, is_whole ? REAL_TEXT_BYTES : most);
+    struct text words = real_step_words(t, e, has_room && is_shown_whole(t, row) ? REAL_TEXT_BYTES : most);
+    SAY(&words, "[?  (it changes the schema)]", story_is_migration(row));
     SAY(&words, "{}", changed_pages(e->kind == REAL_WRITES ? e->size : 0));
     SAY(&words, "[, after it printed: {}]", real_cut(e->kind == REAL_EXITS ? real_error_of(t, e) : "", 2 * most));
-    SAY(&words, "[  => [?(with earlier requests) ]{}]", row->is_pipelined, answer_words(t, row, most / 2));
+    SAY(&words, "[  => {}]", answer_words(row, most / 2));
     if (row->at > e->at)
         SAY(&words, "  (sent at {:time}, but [?delayed in the network|answered only now])", in_milliseconds(e->at),
             e->arrived_at - e->at > NS_PER_MS);

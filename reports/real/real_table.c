@@ -161,10 +161,12 @@ static struct text notes_of(const struct checked_file *c)
             "`at end: expect count prints \"done\" >= 1`.\n",
             s->hung);
     SAY(&out, "[?Note: in {#run|runs} an `at end:` line came true only after `until`.\n]", s->late > 0, s->late);
-    SAY(&out,
-        "[?Note: in {#run|runs} a node seems to have written without printing its token. Such a write is not "
-        "judged.\n]",
-        s->unreported > 0 && s->findings == NULL, s->unreported);
+    if (s->unreported > 0 && s->findings == NULL)
+        SAY(&out,
+            "Note: in {#run|runs} a write was not judged, because no line tells its token. For example: {:shown}\n",
+            s->unreported, real_unreported_words(s->unreported_example));
+    for (uint32_t rest = s->killed; rest != 0; rest &= rest - 1)
+        real_add_forced_exit(&out, s->pool->plan, lowest_bit(rest));
     if (s->left > 0)
         SAY(&out,
             "At least {} runs are left, which would take about {:duration}. `may` lines or an earlier `until` make "
@@ -259,7 +261,7 @@ static void add_json(const struct checked_file *c)
     json_open(out, "findings", '[');
     for (const struct real_finding *f = s->findings; f != NULL; f = f->next) {
         JSON_BEGIN(out, "row", row_id(f->row), "rule", s->pool->plan->rules->promise[f->promise].rule, "text",
-                   real_violation_text(f->trial, f->promise));
+                   real_violation_text(f->trial, f->promise), "found_in_run", f->run);
         text_key_bool(out, "lasting", f->is_lasting);
         real_json_faults(out, f->trial);
         text_char(out, '}');

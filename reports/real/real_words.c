@@ -60,13 +60,23 @@ struct text real_event_words(const struct trial *t, const struct real_event *e, 
                                         [REAL_READS] = "{node} reads {text} in a transaction",
                                         [REAL_WRITES] = "{node} writes {text}"};
     const char *form = forms[e->kind];
-    if (e->kind == REAL_WRITES && e->is_of_sqlite)
-        form = e->size != 0 ? "{node} writes {text} in a transaction"
-                            : "{node} tries to write {text}, but changes nothing";
+    if (e->kind == REAL_WRITES && e->is_of_sqlite && e->size == 0)
+        form = "{node} tries to write {text}, but changes nothing";
+    else if (e->kind == REAL_WRITES && e->is_of_sqlite)
+        form = e->is_committed ? "{node} writes {text} in a transaction"
+                               : "{node} writes {text} in a transaction that does not commit";
     struct text text = e->kind == REAL_SENDS && real_text(t->run, e)[0] == '\0' ? PHRASE("({#byte|bytes})", e->size)
                                                                                 : real_cut(real_text(t->run, e), most);
     return PHRASE(form, NAMED("node", real_node_name(t->plan, e->node)), NAMED("to", real_node_name(t->plan, e->to)),
                   NAMED("text", text), NAMED("status", PHRASE("[?{}]", e->number != 0, e->number)));
+}
+
+struct text real_step_words(const struct trial *t, const struct real_event *e, size_t most)
+{
+    if (e->exchange == NULL || e->is_reply)
+        return real_event_words(t, e, most);
+    return PHRASE("{} -> {}: {}", real_node_name(t->plan, e->node), real_node_name(t->plan, e->to),
+                  real_cut(e->exchange->requests, most));
 }
 
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last)
@@ -122,20 +132,31 @@ static const char *violation_form(const struct real_promise *p, const struct vio
     }
 }
 
+/* The judge has read this line already, so it has its token. */
+static const struct real_line *read_write(const struct trial *t, const struct real_event *e,
+                                          struct real_write_line *out)
+{
+    const char *rest = "";
+    const struct real_line *line = real_line_of(t->plan, t->run, e, &rest);
+    const bool is_read = real_read_write_line(line, real_text(t->run, e), rest, out);
+    ASSERT(is_read);
+    return line;
+}
+
 static struct text stale_write_text(const struct trial *t, const struct real_event *stale,
                                     const struct real_event *newer)
 {
-    const char *rest[2] = {"", ""};
-    uint64_t token[2] = {0};
-    const struct real_line *line = real_line_of(t->plan, t->run, stale, &rest[0]);
-    (void)real_line_of(t->plan, t->run, newer, &rest[1]);
-    const char *key = real_token_of(rest[0], &token[0]), *other_key = real_token_of(rest[1], &token[1]);
+    struct real_write_line read[2];
+    const struct real_line *line = read_write(t, stale, &read[0]);
+    (void)read_write(t, newer, &read[1]);
+    const uint64_t token[2] = {read[0].token, read[1].token};
+    const char *key = read[0].key, *other_key = read[1].key;
     return PHRASE(
         "{} wrote with token {}[ ({})], after {} had written with [?the same token, so no store can tell them "
         "apart|token {}][?. If \"{}\" and \"{}\" have separate tokens, add `per key` to line {}]",
         real_node_name(t->plan, stale->node), token[0], real_cut(line->is_per_key ? key : "", LINE_BYTES),
         real_node_name(t->plan, newer->node), token[0] == token[1], token[1],
-        t->run->injected == 0 && strcmp(key, other_key) != 0, real_cut(key, LINE_BYTES),
+        t->run->injected == 0 && !line->is_per_key && strcmp(key, other_key) != 0, real_cut(key, LINE_BYTES),
         real_cut(other_key, LINE_BYTES), line->line);
 }
 
@@ -173,7 +194,7 @@ struct text real_violation_text(const struct trial *t, uint32_t promise)
     return PHRASE(violation_form(p, v, e, ended_without_release(t, earlier, e)),
                   NAMED("node", real_node_name(t->plan, e->node)), NAMED("to", real_node_name(t->plan, e->to)),
                   NAMED("other", real_node_name(t->plan, earlier->node)),
-                  NAMED("text", real_cut(real_text(t->run, e), LINE_BYTES)), NAMED("term", real_term_of(key)),
+                  NAMED("text", real_cut(real_statement(t->run, e), LINE_BYTES)), NAMED("term", real_term_of(key)),
                   NAMED("line", names_line ? rules->line[p->source].text : ""),
                   NAMED("at", PHRASE("{:time}", in_milliseconds(v->at))),
                   NAMED("since", PHRASE("{:time}", in_milliseconds(earlier->at))));
@@ -316,8 +337,9 @@ static void add_named_key(struct text *out, const struct trial *t)
         const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
         if (workers == 1U << e->node || line == NULL || (line->meaning != MEANS_EFFECT && !line->is_per_key))
             continue;
-        if (line->meaning == MEANS_WRITE && (key = real_token_of(key, &(uint64_t){0})) == NULL)
-            continue;
+        struct real_write_line write;
+        if (line->meaning == MEANS_WRITE)
+            key = real_read_write_line(line, real_text(t->run, e), key, &write) ? write.key : "";
         struct text words = PHRASE(" {} ", key), name = PHRASE(" {} ", node);
         const bool is_named = strchr(key, ' ') != NULL && strstr(text_c(&words), text_c(&name)) != NULL;
         text_done(out, &words);
@@ -506,6 +528,18 @@ static bool ended_too_soon(const struct trial *t)
            real_quiet_from(t->plan, t->run) > t->run->end - SHORTEST_STALL;
 }
 
+struct text real_unreported_words(const struct trial *t)
+{
+    const struct real_event *e = t->verdict.unreported_change;
+    return PHRASE("at {:time}, {}", in_milliseconds(e->at), real_step_words(t, e, LINE_BYTES / 2));
+}
+
+void real_add_forced_exit(struct text *out, const struct real_plan *plan, uint32_t node)
+{
+    SAY(out, "Note: in a deployment, {} did not end within its grace period after SIGTERM, so it needed SIGKILL.\n",
+        real_node_name(plan, node));
+}
+
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t)
 {
     const struct real_verdict *v = &t->verdict;
@@ -535,8 +569,9 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
             SAY(out, "Note: this fault met no message, so it tested nothing: {:shown}\n", fault->written);
     }
     if (v->unreported_change != NULL && real_status(t) == STATUS_GOOD)
-        SAY(out, "Note: {} seems to have written at {:time}, but printed no token for it. That write was not judged.\n",
-            real_node_name(t->plan, v->unreported_change->node), in_milliseconds(v->unreported_change->at));
+        SAY(out, "Note: a write was not judged, because no line tells its token: {:shown}\n", real_unreported_words(t));
+    if (real_forced_exit(t->run) != NULL)
+        real_add_forced_exit(out, t->plan, real_forced_exit(t->run)->node);
     if (t->plan->rules->extra_time > 0)
         SAY(out, "Note: an `at end:` line was false at `until` ({:duration}), so the run went on to {:time}.\n",
             t->plan->until, in_milliseconds(t->run->end));

@@ -140,11 +140,18 @@ static struct real_event *add_event(enum real_event_kind kind, const struct node
     struct real_event *e = &run->events[run->n_events];
     *e = (struct real_event){.at = engine.now, .text = run->n_text_bytes, .kind = (uint8_t)kind};
     e->node = (uint8_t)n->index;
-    e->statement = e->text;
     memcpy(run->texts + run->n_text_bytes, text, size);
     run->n_text_bytes += (uint32_t)size;
     run->n_events++;
     return e;
+}
+
+static void set_thread(struct real_event *e, struct thread *t)
+{
+    e->thread = t->id;
+    e->waited = t->waited;
+    e->slept = t->slept;
+    t->slept = 0;
 }
 
 struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text)
@@ -158,14 +165,13 @@ struct real_event *engine_record(enum real_event_kind kind, const struct node *n
     struct real_event *e = add_event(kind, n, text);
     if ((kind == REAL_SENDS || kind == REAL_PRINTS) && engine.running != NULL) {
         process_has_acted(engine.running->node, engine.running->process, e);
-        e->thread = engine.running->id;
-        e->waited = engine.running->waited;
+        set_thread(e, engine.running);
     }
     return e;
 }
 
 /* Most rules do not read these events, so a run goes on when their room is full. */
-struct real_event *engine_record_file(const struct thread *t, enum real_event_kind kind, const char *text)
+struct real_event *engine_record_file(struct thread *t, enum real_event_kind kind, const char *text)
 {
     static const char last[] = "... more operations on files, which `limit events N` would show";
     if (engine.run->lacks_file_events)
@@ -175,7 +181,7 @@ struct real_event *engine_record_file(const struct thread *t, enum real_event_ki
     struct real_event *e = add_event(is_full ? REAL_FILE : kind, t->node, is_full ? last : text);
     n_file_bytes += (uint32_t)strlen(real_text(engine.run, e)) + 1;
     e->process = t->process->id;
-    e->thread = t->id;
+    set_thread(e, t);
     engine.run->lacks_file_events = is_full;
     return is_full ? NULL : e;
 }
@@ -442,6 +448,7 @@ void engine_main(const struct workspace *w, uint32_t slot, const struct real_pla
     engine.run = &w->slot[slot].shared->run;
     engine.early_copies = &w->slot[slot].shared->early_copies;
     engine.text_room = w->slot[slot].text_room;
+    engine.traffic_room = w->slot[slot].traffic_room;
     engine.n_nodes = plan->n_nodes + 1;
     (void)snprintf(engine.folder, sizeof engine.folder, "%s/%02u", w->root, (unsigned)slot % 100);
     (void)snprintf(engine.upper, sizeof engine.upper, "%s/files", engine.folder);

@@ -121,8 +121,8 @@ struct thread {
     uint64_t moved; /* bytes that a blocking call has written or read so far */
     uint64_t rest;  /* the address at which an interrupted sleep stores its remaining time, or 0 */
 
-    uint32_t waited;                      /* see struct real_event */
-    struct real_event *reading, *writing; /* its latest reading transaction in SQLite, and its open writing one */
+    uint32_t waited, slept;     /* see struct real_event */
+    struct real_event *reading; /* its latest reading transaction in SQLite */
 
     uint64_t futex_order;       /* engine.order when its futex wait began */
     bool is_woken;              /* its futex wait has been woken */
@@ -167,7 +167,7 @@ struct engine {
     const struct workspace *workspace;
     const struct real_plan *plan;
     struct real_run *run;
-    size_t text_room;
+    size_t text_room, traffic_room;
     char folder[ROOT_BYTES + 8], upper[ROOT_BYTES + 16]; /* the slot's folder, and the overlay's upper folder in it */
     char work[PATH_MAX];                                 /* the real path of the folder in which workers start */
     dev_t upper_device;
@@ -181,7 +181,7 @@ struct engine {
     uint64_t order;                              /* counts up, for first come, first served */
     uint32_t paused, closed[REAL_NODES_MAX + 1]; /* sets of nodes: those paused; by sender, those cut off */
     struct roles roles;
-    const struct thread *running;
+    struct thread *running;
     pid_t early_thread; /* a new thread that has stopped before its parent reported the fork, or 0 */
     bool has_fault_due;
     bool plays_finals;      /* the final commands have begun; until then, their node runs the commands of failovers */
@@ -226,7 +226,7 @@ void *engine_alloc(size_t size);
 void engine_watch(const struct node *n);
 void engine_count_cpu(struct process *p);
 /* NULL: there is no room for it. */
-struct real_event *engine_record_file(const struct thread *t, enum real_event_kind kind, const char *text);
+struct real_event *engine_record_file(struct thread *t, enum real_event_kind kind, const char *text);
 struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text);
 /* The same note is made only once. */
 void engine_note(const struct node *n, const char *format, ...) __attribute__((format(printf, 2, 3)));

@@ -15,6 +15,8 @@ void real_run_free(struct real_run *run)
         return;
     free(run->events);
     free(run->texts);
+    free(run->traffic);
+    arena_free(&run->arena);
     free(run);
 }
 

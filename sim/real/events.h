@@ -5,6 +5,7 @@
 #ifndef FENCEPOST_SIM_LINUX_EVENTS_H
 #define FENCEPOST_SIM_LINUX_EVENTS_H
 
+#include "sim/base/arena.h"
 #include "sim/base/base.h"
 
 enum real_event_kind {
@@ -26,9 +27,6 @@ enum real_event_kind {
 
 enum { REAL_LAST_PAGE = 31 }; /* of SQLite; its bit stands for all later pages too */
 
-/* What an answer says about its request. */
-enum { REPLY_FAILED = 1, REPLY_CHANGED_ROWS = 2, REPLY_IS_LAST = 4, REPLY_ENDS_TRANSACTION = 8 };
-
 struct real_event {
     ns at;
     uint32_t text; /* an offset into the run's texts */
@@ -39,20 +37,31 @@ struct real_event {
     uint32_t number;
     /* The virtual id of the process that sent or printed, that a fault hit, or that started beside others. Else 0 */
     int process;
-    int thread;         /* that sent, printed or used a file */
-    uint32_t size;      /* SENDS: in bytes. WRITES of SQLite: the pages that it changed, a bit each */
-    uint32_t statement; /* as `text`; but if it executes a prepared statement, the text that prepared it */
-    uint32_t waited;    /* PRINTS: how many events there were when its thread last began a wait that is no sleep */
-    uint32_t arrived;   /* SENDS over TCP: how many events there were when it arrived; 0: it never did */
+    int thread;    /* that sent, printed or used a file */
+    uint32_t size; /* SENDS: in bytes. WRITES of SQLite: the pages that it changed, a bit each */
+    /* How many events there were when its thread last began a wait that is no sleep; and when it began its first sleep
+     * since its previous event, or 0 */
+    uint32_t waited, slept;
+    uint32_t arrived; /* SENDS over TCP: how many events there were when it arrived; 0: it never did */
     ns arrived_at;
-    uint8_t reply; /* REPLY_ flags */
     bool is_of_sqlite;
-    uint8_t kind; /* enum real_event_kind */
+    bool is_committed; /* WRITES of SQLite */
+    bool is_forced;    /* EXITS: a deployment's grace period had run out, so it was killed */
+    uint8_t kind;      /* enum real_event_kind */
     uint8_t node, to;
     uint8_t protocol; /* as the plan's `describe` has set it */
     bool is_reply;    /* SENDS: from the side that accepted the connection */
     bool is_datagram; /* SENDS: over UDP. It is never a reply, and its number stands for its socket */
-    bool confirms;    /* a reply that is no error, and whose client has not hung up */
+    bool is_awaited;  /* a reply whose client has not hung up */
+
+    /* What the traffic says about this SENDS. It is filled in after the run; NULL: nothing. */
+    const struct real_exchange *exchange;
+};
+
+/* In a run's traffic, this stands in front of the bytes of each write. A blocking write that does not fit into its
+ * socket's buffer is one event with several pieces. */
+struct real_piece {
+    uint32_t event, size;
 };
 
 /* Why a run cannot count as harmless. A greater value is a worse one. */
@@ -91,28 +100,31 @@ struct real_process {
 struct real_run {
     struct real_event *events;
     char *texts;
-    uint32_t n_events, n_text_bytes;
-    uint32_t injected;                    /* the faults that began, a bit each */
-    uint32_t hit_message;                 /* the drops and delays that hit a message, a bit each */
-    uint32_t unfinished;                  /* the nodes that still ran at `until` */
-    ns end;                               /* before the final commands */
-    bool is_whole;                        /* it was played to its end */
-    bool uses_network, lacks_file_events; /* the latter: there was no room for all */
+    unsigned char *traffic; /* of the nodes' connections, if their protocol is known: see struct real_piece */
+    uint32_t n_events, n_text_bytes, n_traffic_bytes;
+    uint32_t injected;    /* the faults that began, a bit each */
+    uint32_t hit_message; /* the drops and delays that hit a message, a bit each */
+    uint32_t unfinished;  /* the nodes that still ran at `until` */
+    ns end;               /* before the final commands */
+    bool is_whole;        /* it was played to its end */
+    bool uses_network;
+    bool lacks_file_events, lacks_traffic; /* there was no room for all */
     bool must_restart; /* this run is void, and the plan must be played again: see rule 3 of overlay_part.h */
     struct real_problem problem;
     struct real_lacks lacks;
     struct real_process process[REAL_PROCESSES_MAX];
     uint32_t n_processes;
+
+    /* These are filled in after the run, by whoever knows the protocols. */
+    const struct real_operation *operations;
+    uint32_t n_operations;
+    struct arena arena;
 };
 
 void real_run_free(struct real_run *run);
 static inline const char *real_text(const struct real_run *run, const struct real_event *e)
 {
     return run->texts + e->text;
-}
-static inline const char *real_statement(const struct real_run *run, const struct real_event *e)
-{
-    return run->texts + e->statement;
 }
 static inline uint32_t real_number(const struct real_run *run, const struct real_event *e) /* from 1 */
 {

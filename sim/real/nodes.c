@@ -167,10 +167,15 @@ void node_follow_role(struct node *n, const char *log_line)
     roles_follow(&engine.roles, e);
 }
 
-static void record_exit(struct node *n, int status, bool is_deployed)
+/* is_forced: a deployment has killed it. */
+static void record_exit(struct node *n, int status, bool is_forced)
 {
-    if (is_recorded(n->index))
-        engine_record(REAL_EXITS, n, "")->number = (uint32_t)status;
+    const bool is_deployed = is_forced || n->is_stopping;
+    if (is_recorded(n->index)) {
+        struct real_event *e = engine_record(REAL_EXITS, n, "");
+        e->number = (uint32_t)status;
+        e->is_forced = is_forced;
+    }
     n->is_stopping = false;
     if (is_deployed)
         n->restarts_at = engine.now + NEW_START;
@@ -192,7 +197,7 @@ void node_ended(struct node *n)
                     "or 1, and do not run Fencepost under a debugger");
     if (!n->has_started && !n->is_stopping)
         engine_stop(TROUBLE_MACHINE, n, "could not be started with /bin/sh");
-    record_exit(n, n->status, n->is_stopping);
+    record_exit(n, n->status, false);
 }
 
 /* A supervisor signals only the main process, which stops its own children. But a wrapper such as `sh -c` dies without

@@ -18,6 +18,7 @@ enum {
     REAL_CHECKS_MAX = 8,
     REAL_PRESETS_MAX = 8,
     REAL_CLUSTERS_MAX = 4,
+    REAL_TRAFFIC_MEGABYTES = 2000,
     REAL_NAME_BYTES = 64,  /* a node's name is its host name */
     REAL_TEXT_BYTES = 4096 /* of a request or a printed line; the rest is neither matched nor shown */
 };
@@ -38,7 +39,6 @@ struct real_cluster {
     const char *name;
     uint32_t replicas;                /* the set of servers that can be the primary */
     const char *primary, *standby[2]; /* the texts in a replica's log that announce these roles */
-    const char *reads;                /* the commands that change no data, between spaces: " GET PING " */
     const char *failover;             /* the command that hands over to another replica */
     bool has_terms, can_fail_over;
 };
@@ -93,10 +93,8 @@ struct real_message {
     const unsigned char *bytes;
     size_t size;
     bool is_reply;
-    uint8_t protocol;            /* 0 at a connection's first message. The engine keeps it for the next one */
-    bool is_error;               /* or any other reply that certainly confirms no write */
-    uint8_t reply;               /* REPLY_ flags */
-    uint64_t prepares, executes; /* hashes of the names of prepared statements, or 0 */
+    uint8_t protocol; /* 0 at a connection's first message. The engine keeps it for the next one */
+    bool is_kept;     /* its bytes belong in the run's traffic */
     char words[REAL_TEXT_BYTES];
 };
 

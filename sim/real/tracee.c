@@ -271,6 +271,8 @@ enum next park(struct thread *t, enum thread_state state, ns deadline)
         return STOPS;
     if (state >= THREAD_WAITS && !t->is_repeat && t->state == THREAD_READY)
         t->waited = engine.run->n_events;
+    if (state == THREAD_SLEEPS && t->slept == 0)
+        t->slept = engine.run->n_events;
     if (state == THREAD_WAITS && engine.nodes_share)
         state = THREAD_WAITS_FOR_LOCK;
     t->state = state;

@@ -286,13 +286,16 @@ bool slot_start(struct workspace *w, uint32_t slot, const struct real_plan *plan
     ASSERT(slot < w->n_slots && s->engine == 0);
     s->text_room = (size_t)plan->limits.events * TEXT_BYTES_PER_EVENT + REAL_TEXT_BYTES;
     const size_t events = 2 * (size_t)plan->limits.events; /* those of files have as much room as all others */
-    s->size = sizeof *s->shared + events * sizeof(struct real_event) + 2 * s->text_room;
+    const size_t megabytes = (size_t)plan->limits.megabytes * (plan->n_nodes + 1); /* one share is for the headers */
+    s->traffic_room = (megabytes < REAL_TRAFFIC_MEGABYTES ? megabytes : REAL_TRAFFIC_MEGABYTES) << 20;
+    s->size = sizeof *s->shared + events * sizeof(struct real_event) + 2 * s->text_room + s->traffic_room;
     s->shared = mmap(NULL, s->size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (s->shared == MAP_FAILED)
         return false;
     s->shared->early_copies = w->early_copies;
     s->shared->run.events = (struct real_event *)(s->shared + 1);
     s->shared->run.texts = (char *)(s->shared->run.events + events);
+    s->shared->run.traffic = (unsigned char *)s->shared->run.texts + 2 * s->text_room;
     sigset_t all, before;
     (void)sigfillset(&all);
     (void)sigprocmask(SIG_BLOCK, &all, &before); /* until the engine has its own handler for SIGTERM */
@@ -333,12 +336,14 @@ static struct real_run *copy_run(const struct real_run *shared)
     *run = *shared;
     run->events = malloc(run->n_events * sizeof *run->events + 1);
     run->texts = malloc((size_t)run->n_text_bytes + 1);
-    if (run->events == NULL || run->texts == NULL) {
+    run->traffic = malloc((size_t)run->n_traffic_bytes + 1);
+    if (run->events == NULL || run->texts == NULL || run->traffic == NULL) {
         real_run_free(run);
         return NULL;
     }
     memcpy(run->events, shared->events, run->n_events * sizeof *run->events);
     memcpy(run->texts, shared->texts, run->n_text_bytes);
+    memcpy(run->traffic, shared->traffic, run->n_traffic_bytes);
     return run;
 }
 

@@ -38,12 +38,12 @@ struct early_copies {
 struct slot {
     pid_t engine; /* 0: the slot is free. The engine itself finds its parent here */
     int done;     /* a pipe that closes when the engine ends */
-    /* Memory shared with the engine. The run's events follow it, and then their texts. */
+    /* Memory shared with the engine. The run's events follow it, then their texts, and then the traffic. */
     struct slot_memory {
         struct real_run run;
         struct early_copies early_copies;
     } * shared;
-    size_t size, text_room;
+    size_t size, text_room, traffic_room;
 };
 
 struct workspace {

@@ -274,6 +274,9 @@ says 'line "handled job" means effect'
 says 'until 1m'
 check 'it guesses the rule of a token' 0 new real -- python3 "$tree/scenarios/real/examples/sqlite_lease.py"
 says 'line "wrote with token" means write  # add'
+echo 'import logging; logging.warning("saved token=%d", 7)' >w.py
+check 'a logger prints too' 0 new real -- python3 w.py
+says 'line "saved token=" means write'
 check 'it needs a command' 2 new real
 complains 'takes the command of your program'
 conclude

@@ -15,8 +15,6 @@
  *     primary "TEXT" [term]      a log line with this text makes a primary. With `term`, its term follows the text
  *     standby "TEXT"             and one with this text ends that. There may be two such lines
  *     failover                   with `group` set to "failover", the script makes another replica the primary
- *     reads "COMMAND ..."        the requests that change no data. All others count as writes, but PostgreSQL's
- *                                answers say by themselves what was a write
  */
 #include "scenarios/src/embedded.h"
 #include "scenarios/src/real/real_part.h"
@@ -133,10 +131,8 @@ static void read_postgres(struct builder *x)
 static void read_declaration(struct builder *x)
 {
     enum { MEMBERS, ENV, READY, PRIMARY, STANDBY, FAILOVER, POSTGRES };
-    static const char *const words[] = {"members",  "env",      "ready", "primary", "standby",
-                                        "failover", "postgres", "reads", NULL};
+    static const char *const words[] = {"members", "env", "ready", "primary", "standby", "failover", "postgres", NULL};
     struct cursor *c = &x->script;
-    struct buffer reads = {0};
     uint32_t word = cursor_choice(c, "word", words);
     if (word == MEMBERS) {
         read_members(x);
@@ -157,11 +153,6 @@ static void read_declaration(struct builder *x)
     } else if (word == PRIMARY) {
         x->cluster->primary = cursor_token(c, T_STRING, "a text")->text;
         x->cluster->has_terms |= cursor_takes(c, "term");
-    } else {
-        add(&reads, x->cluster->reads[0] == '\0' ? " " : x->cluster->reads);
-        add(&reads, cursor_token(c, T_STRING, "commands")->text);
-        add(&reads, " ");
-        x->cluster->reads = keep(x, &reads);
     }
 }
 
@@ -225,6 +216,6 @@ void real_read_cluster(struct cursor *c, const char *name, uint32_t kind)
         return;
     struct builder x = {.user = c, .script = {.plan = p, .diags = c->diags}, .file = &cluster_files[kind]};
     x.cluster = &p->cluster[p->n_clusters++];
-    *x.cluster = (struct real_cluster){.name = name, .reads = ""};
+    *x.cluster = (struct real_cluster){.name = name};
     read_script(&x);
 }

@@ -35,26 +35,61 @@ static void read_hold_options(struct cursor *c, struct real_line *line)
     }
 }
 
+static const char *read_field_name(struct cursor *c)
+{
+    const struct token *name = cursor_token(c, T_STRING, "the name of a field in quotes, such as \"job\"");
+    if (name->text[0] == '\0' || name->text[strcspn(name->text, " =:\"'")] != '\0')
+        cursor_fail(c, name, "expected only the name of the field, such as \"job\" for job=7 or \\\"job\\\":7");
+    return name->text;
+}
+
+static void read_key_fields(struct cursor *c, struct real_line *line)
+{
+    do {
+        if (cursor_has_room(c, line->n_key_fields, REAL_KEY_FIELDS_MAX, "fields of a key"))
+            line->key_field[line->n_key_fields++] = read_field_name(c);
+    } while (c->at->kind == T_STRING);
+}
+
+static void read_statement(struct cursor *c, struct real_line *line)
+{
+    if (line->statement != NULL)
+        cursor_fail(c, c->at - 1, "this line names its statement already");
+    const struct token *text = cursor_token(c, T_STRING, "`last change`, or a part of the statement in quotes");
+    line->statement = text->text;
+    if (text->text[0] == '\0')
+        cursor_fail(c, text, "this text is empty, so every statement would match");
+}
+
 static void read_write_options(struct cursor *c, struct real_line *line)
 {
-    static const char *const options[] = {"per", "by", NULL};
+    enum { PER, TOKEN, FIELD = 3 };
+    const char *options[] = {"per", "token", "by", NULL, NULL};
+    const struct token *per = NULL;
     c->plan->records_writes = true;
     while (c->at->kind != T_END) {
-        if (cursor_choice(c, "word", options) == 0) {
+        options[FIELD] = per != NULL && c->at == per + 2 ? "field" : NULL;
+        const uint32_t option = cursor_choice(c, "word", options);
+        if (option == PER) {
+            per = c->at - 1;
             cursor_need(c, "key");
             line->is_per_key = true;
+        } else if (option == FIELD) {
+            read_key_fields(c, line);
+        } else if (option == TOKEN) {
+            if (line->token_field != NULL)
+                cursor_fail(c, c->at - 1, "this line names the field of its token already");
+            cursor_need(c, "field");
+            line->token_field = read_field_name(c);
         } else if (cursor_takes(c, "last")) {
             cursor_need(c, "change");
             line->is_last_change = true;
-        } else if (line->statement != NULL) {
-            cursor_fail(c, c->at - 1, "this line names its statement already");
         } else {
-            const struct token *text = cursor_token(c, T_STRING, "`last change`, or a part of the statement in quotes");
-            line->statement = text->text;
-            if (text->text[0] == '\0')
-                cursor_fail(c, text, "this text is empty, so every statement would match");
+            read_statement(c, line);
         }
     }
+    if (line->token_field != NULL && per != NULL && line->n_key_fields == 0)
+        cursor_fail(c, per, "the token is in a field, so name the key's field too, as in `per key field \"job\"`");
 }
 
 void real_read_meaning(struct cursor *c)

@@ -33,6 +33,7 @@ enum real_meaning {
     MEANS_WRITE
 };
 
+enum { REAL_KEY_FIELDS_MAX = 4 };
 struct real_line {
     const char *text;
     enum real_meaning meaning;
@@ -40,6 +41,9 @@ struct real_line {
     bool may_repeat, is_per_key, excuses_pauses; /* `at least once`, `per key`, `unless paused` */
     bool is_last_change;                         /* `write by last change` */
     const char *statement;                       /* `write by "TEXT"`, or NULL */
+    const char *token_field;                     /* `write token field "NAME"`, or NULL */
+    const char *key_field[REAL_KEY_FIELDS_MAX];  /* `write per key field "NAME" ...` */
+    uint32_t n_key_fields;
 };
 
 enum real_term_kind { TERM_NUMBER, TERM_TEXT, TERM_OUTPUT, TERM_COUNT, TERM_ADD, TERM_SUBTRACT, TERM_MULTIPLY };
@@ -142,22 +146,37 @@ struct real_plan *real_setup_plan(const struct real_plan *plan, uint32_t server)
 uint64_t real_digest(const struct real_plan *plan, const struct real_run *run);
 /* False if they are alike. Otherwise the first events that differ; NULL stands for the end of a run. */
 bool real_differ(const struct real_plan *plan, const struct real_run *const runs[2], const struct real_event *at[2]);
-/* The first reply after this request arrived, but not a mere notice. NULL: there is none. */
-const struct real_event *real_answer_to(const struct real_run *run, const struct real_event *request);
+/* The first end of a node that a deployment had to kill, or NULL. */
+const struct real_event *real_forced_exit(const struct real_run *run);
+
+/* One write to a socket, as the whole stream of its connection shows it. */
+struct real_exchange {
+    /* Of the requests that it completes, with "; " between them. A prepared statement has its text and its values. */
+    const char *requests, *answers;
+    const struct real_event *answered; /* the reply with the last of those answers, or NULL */
+    bool has_changed_data, changes_schema;
+    const struct real_event *confirms; /* of a reply: a request whose change it confirms, or NULL */
+};
+
+/* Reads the traffic of a run, and then frees it. This gives the run its operations (operations.h), and the events their
+ * exchanges. False: no memory. */
+bool real_read_operations(const struct real_plan *plan, struct real_run *run);
+static inline const char *real_statement(const struct real_run *run, const struct real_event *e)
+{
+    return e->exchange == NULL || e->is_reply ? real_text(run, e) : e->exchange->requests;
+}
+/* NULL: the event completes no request, or has no answer. */
+static inline const char *real_answer_to(const struct real_event *e)
+{
+    return e->exchange == NULL || e->exchange->answered == NULL ? NULL : e->exchange->answers;
+}
 
 /* --- requests as words (request.c, request_kind.c) -------------------------------------------------------------- */
 
-#define REDIS_READS "GET|MGET|HGET|HGETALL|EXISTS|TTL|PTTL|SCAN|KEYS|LLEN|SMEMBERS|SISMEMBER|TIME"
 #define SQL_WRITES "INSERT|UPDATE|DELETE|MERGE|TRUNCATE"
 
 enum { REAL_LABEL_BYTES = 48 };
-enum real_protocol {
-    PROTOCOL_UNSEEN,
-    PROTOCOL_OTHER,
-    PROTOCOL_REDIS,
-    PROTOCOL_POSTGRES,
-    PROTOCOL_POSTGRES_WRITING /* in a transaction that has changed data */
-};
+enum real_protocol { PROTOCOL_UNSEEN, PROTOCOL_OTHER, PROTOCOL_REDIS, PROTOCOL_POSTGRES };
 
 void request_describe(struct real_message *message); /* the `describe` of every plan */
 /* The part of a text that stays the same from run to run: "SET balance", without a time, token or generated name. */
@@ -170,8 +189,6 @@ uint64_t request_kind(const struct real_run *run, const struct real_event *e);
 /* Finer: equal for SQL statements that differ only in their literals, and lines that differ only in digits. */
 uint64_t request_shape(const struct real_run *run, const struct real_event *e);
 bool request_only_reads(const struct real_run *run, const struct real_event *e); /* known only for Redis */
-/* PostgreSQL's answer does not count the rows that a function, or a WITH clause, has changed. */
-bool request_may_hide_write(const struct real_run *run, const struct real_event *e);
 
 /* --- progress (progress.c) ----------------------------------------------------------------------------------- */
 
@@ -207,6 +224,7 @@ bool real_can_end_early(const struct real_plan *plan);
 
 /* --- the verdict (real_judge.c) ---------------------------------------------------------------------------------- */
 
+enum { REAL_DECLARED_WRITES_MAX = 4 };
 struct real_verdict {
     /* `invariant` is the index of a promise, and `record` and `other` count events. A stall comes first. */
     struct violation violation[REAL_PROMISES_MAX];
@@ -218,6 +236,10 @@ struct real_verdict {
     const struct real_event *stale_change, *newer_change; /* the two writes of no-stale-write; NULL: not known */
     bool have_same_token;
     const struct real_event *unreported_change; /* it looks like a write, but no line tells its token */
+    /* The first requests and file operations that a `write` line stands for, one of each shape; and the claim
+     * of the first token. */
+    const struct real_event *declared_write[REAL_DECLARED_WRITES_MAX];
+    uint32_t n_declared_writes;
     struct real_problem problem;
     uint32_t holders;      /* the nodes that printed a line which means holding, leading or write */
     const char *unprinted; /* the text of a rule that no line had. If faults are not the cause, it is misspelt */
@@ -238,10 +260,22 @@ enum real_meaning real_meaning_of(const struct real_plan *plan, const struct rea
 /* If a node printed this text, but a `line` with a longer text took that line: the latter. Else NULL. */
 const struct real_line *real_longer_line(const struct real_plan *plan, const struct real_run *run, const char *text);
 #define REAL_LONGER_ADVICE "a printed line has only one meaning, so print a separate line for each"
-/* Reads the number with which the rest of a line begins, and returns what follows it. NULL: there is none. */
-const char *real_token_of(const char *rest, uint64_t *token);
 int64_t real_term_of(const char *key); /* its first number that is no part of a name; -1: it has none */
 /* Whether a rule or an `at end:` line looks at this event. */
 bool real_is_judged(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);
+
+/* --- lines that mean `write` (write_lines.c) --------------------------------------------------------------------- */
+
+struct real_write_line {
+    uint64_t token;
+    char key[REAL_TEXT_BYTES]; /* the named fields, as in "job=7"; else what follows the token */
+    const char *bad_field;     /* after a failure: the field that is missing or ambiguous; NULL: none is named */
+};
+
+/* `rest` follows the line's text in the printed `text`. False: it lacks its token, or the key that it needs. */
+bool real_read_write_line(const struct real_line *line, const char *text, const char *rest,
+                          struct real_write_line *out);
+/* Reads the number with which the rest of a line begins, and returns what follows it. NULL: there is none. */
+const char *real_token_of(const char *rest, uint64_t *token);
 
 #endif

@@ -169,6 +169,22 @@ static bool has_time(const char *key, ns at)
     return strstr(key, number) != NULL || strstr(key, clock) != NULL;
 }
 
+static void complain_of_write_line(struct judging *j, const struct real_line *line, const struct real_event *e,
+                                   const char *field)
+{
+    const char *node = real_node_name(j->plan, e->node), *text = real_text(j->run, e);
+    if (field != NULL)
+        real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+                      "line %u needs one %s in the field \"%.60s\", but %s printed: %.300s", (unsigned)line->line,
+                      field == line->token_field ? "whole number" : "value", field, node, text);
+    else
+        real_complain(
+            &j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+            "line %u needs a token, which is a whole number, right after its text%s, but %s printed: %.200s%s",
+            (unsigned)line->line, line->is_per_key && line->n_key_fields == 0 ? ", and then the key" : "", node, text,
+            strpbrk(text, "={") == NULL ? "" : ". If the token is in a field, add `token field \"NAME\"`");
+}
+
 /* A logger's timestamp in the key would make every effect or lock look new. A job's own id may have a time in it. */
 static void find_bad_keys(struct judging *j)
 {
@@ -179,14 +195,11 @@ static void find_bad_keys(struct judging *j)
         const struct real_line *line = real_line_of(j->plan, j->run, e, &key);
         if (line == NULL)
             continue;
-        uint64_t token;
-        if (line->meaning == MEANS_WRITE &&
-            ((key = real_token_of(key, &token)) == NULL || (line->is_per_key && *key == '\0'))) {
-            real_complain(
-                &j->verdict->problem, TROUBLE_PROGRAM, NONE32,
-                "line %u needs a token, which is a whole number, right after its text%s, but %s printed: %.200s",
-                (unsigned)line->line, line->is_per_key ? ", and then the key" : "", node, real_text(j->run, e));
-            continue;
+        struct real_write_line write;
+        if (line->meaning == MEANS_WRITE) {
+            if (!real_read_write_line(line, real_text(j->run, e), key, &write))
+                complain_of_write_line(j, line, e, write.bad_field);
+            key = line->n_key_fields == 0 ? write.key : "";
         }
         const char *what = line->is_per_key ? "lock" : "effect";
         if (line->meaning == MEANS_JOB)
@@ -233,6 +246,9 @@ bool real_find_doubts(struct judging *j)
 {
     j->verdict->unprinted = unprinted_text(j);
     find_bad_keys(j);
+    if (j->run->lacks_traffic && (j->plan->records_writes || j->plan->n_clusters > 0))
+        real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                      "the nodes and their servers sent more than a run can keep, so some writes were not seen");
     if (!j->run->is_whole)
         return false;
     const bool lacks_server = find_dead_server(j);

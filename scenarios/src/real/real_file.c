@@ -31,6 +31,8 @@ const struct real_syntax real_syntax[] = {
     {"line \"TEXT\" means leading in term", "harm is that two nodes print it with the same number"},
     {"line \"TEXT\" means write [per key] [by \"STATEMENT\" | by last change]",
      "the token follows the text; harm is a write that commits after one with a larger token"},
+    {"line \"TEXT\" means write token field \"NAME\" [per key field \"NAME\" ...]",
+     "the same for a log with fields, such as token=7 job=42, or JSON"},
     {"line \"TEXT\" means progress", "harm is that it is never printed again, though the faults are over"},
     {"ignore rule NAME", "accepts that this rule breaks"},
     {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",

@@ -23,6 +23,10 @@ struct cursor {
 
 static inline bool is_digit(int c) { return c >= '0' && c <= '9'; }
 static inline bool is_letter(int c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+static inline uint32_t big_endian(const unsigned char *b)
+{
+    return (uint32_t)b[0] << 24 | (uint32_t)b[1] << 16 | (uint32_t)b[2] << 8 | b[3];
+}
 
 /* cursor.c */
 void cursor_fail(struct cursor *c, const struct token *where, const char *format, ...)
@@ -83,6 +87,14 @@ void real_judge_progress(struct judging *j);
 /* real_doubts.c: sets the verdict's problem. False: the end of this run cannot be judged. */
 bool real_find_doubts(struct judging *j);
 void real_find_longer_line(struct judging *j, const char *text, enum real_trouble trouble);
+
+/* write_lines.c */
+/* Whether the line has a word such as "claimed"; and whether it says that this token was claimed. */
+bool real_may_be_claim(const char *text);
+bool real_claims_token(const struct real_line *line, const char *text, uint64_t token);
+bool real_mentions_key(const char *text, const char *key);
+/* How long a key is up to the end of its first `name=value`; 0: it has none. */
+size_t real_first_field_length(const char *key);
 
 /* stale_writes.c */
 void real_judge_writes(struct judging *j, uint32_t promise);

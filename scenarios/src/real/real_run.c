@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_run.c - whether two runs of real programs are alike, and which events of a run belong together.
+ * real_run.c - whether two runs of real programs are alike, and whether a node had to be killed.
  */
 #include "scenarios/src/real/real.h"
 
@@ -48,22 +48,10 @@ bool real_differ(const struct real_plan *plan, const struct real_run *const runs
     }
 }
 
-/* In an unknown protocol, a request need not have an answer. */
-const struct real_event *real_answer_to(const struct real_run *run, const struct real_event *request)
+const struct real_event *real_forced_exit(const struct real_run *run)
 {
-    enum { FAR = 20000 }; /* the most events that are searched */
-    if (request->is_reply || request->arrived == 0)
-        return NULL;
-    for (uint32_t i = request->arrived; i < run->n_events && i - request->arrived < FAR; i++) {
-        const struct real_event *e = &run->events[i];
-        if (e->kind != REAL_SENDS || e->number != request->number)
-            continue;
-        /* A PostgreSQL reply that reads "OK", has no flags and is longer than a byte is a mere notice. */
-        if (e->is_reply &&
-            (e->protocol < PROTOCOL_POSTGRES || e->reply != 0 || e->size == 1 || strcmp(real_text(run, e), "OK") != 0))
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++)
+        if (e->is_forced)
             return e;
-        if (e->protocol == PROTOCOL_OTHER)
-            return NULL;
-    }
     return NULL;
 }

@@ -287,29 +287,6 @@ static void add_lead(struct translator *x, uint32_t promise, uint32_t node, int6
                (struct value){term, TAG_INT});
 }
 
-/* The request that this reply confirms, if that is a write of a node. */
-static const struct real_event *confirmed_write(const struct translator *x, const struct real_event *reply)
-{
-    char command[REAL_LABEL_BYTES];
-    const struct real_event *e = reply;
-    if (reply->kind != REAL_SENDS || !reply->confirms || !real_is_worker(x->plan, reply->to) ||
-        strcmp(real_text(x->run, reply), "nil") == 0)
-        return NULL;
-    /* Finds the request on the same connection (`number`). PostgreSQL, which has the last two values of the enum, may
-     * send a notice before the result, so its earlier replies are skipped. */
-    const bool skips_replies = reply->protocol >= PROTOCOL_POSTGRES;
-    while (--e > x->run->events &&
-           (e->kind != REAL_SENDS || e->number != reply->number || (skips_replies && e->is_reply)))
-        continue;
-    for (const char *at = real_text(x->run, e); !e->is_reply && *at != '\0'; at += strspn(at, "; ")) {
-        (void)snprintf(command, sizeof command, " %.*s ", (int)strcspn(at, " ;"), at);
-        if (!request_contains(real_cluster_of(x->plan, reply->node)->reads, command))
-            return e;
-        at += strcspn(at, ";");
-    }
-    return NULL;
-}
-
 /* Positions in the log only have to grow. */
 static void add_to_log(struct translator *x, uint32_t subject, uint16_t verb, uint32_t replica, uint32_t event)
 {
@@ -345,8 +322,8 @@ static void add_replica_event(struct translator *x, uint32_t promise, const stru
     const uint32_t newest = roles_current(&x->roles, &primaries);
     if (changes_role)
         add_to_log(x, subject, V_CONFIRMS, newest, x->promotion[newest]);
-    else if (x->roles.rank[e->node] < x->roles.rank[newest] && confirmed_write(x, e) != NULL)
-        add_to_log(x, subject, V_CONFIRMS, e->node, real_number(x->run, confirmed_write(x, e)));
+    else if (x->roles.rank[e->node] < x->roles.rank[newest] && e->is_awaited && e->exchange != NULL)
+        add_to_log(x, subject, V_CONFIRMS, e->node, real_number(x->run, e->exchange->confirms));
 }
 
 /* --- lines and faults ---------------------------------------------------------------------------------------- */

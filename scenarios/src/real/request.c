@@ -3,7 +3,8 @@
  * request.c - the bytes of one write to a socket, as words that a person can read and a fault line can name.
  *
  * It knows Redis' RESP and PostgreSQL's frontend/backend protocol. Each write is read by itself. Bytes that begin in
- * the middle of a message, and those of any other protocol, are shown as far as they are printable.
+ * the middle of a message, and those of any other protocol, are shown as far as they are printable. These words
+ * are only for people and for fault lines. What a request has done is read from the whole stream (operations.h).
  */
 #include "scenarios/src/real/real_part.h"
 
@@ -13,9 +14,6 @@
 struct words {
     char *text;
     size_t n;
-    bool has_written, commits; /* PostgreSQL: the open transaction has written; this reply commits such a transaction */
-    uint8_t reply;
-    uint64_t prepares, executes;
 };
 
 /* Anything that is not printable separates words. */
@@ -71,11 +69,6 @@ static size_t redis_words(struct words *w, bool is_reply, const unsigned char *b
 
 /* --- PostgreSQL ---------------------------------------------------------------------------------------------- */
 
-static uint32_t big_endian(const unsigned char *b)
-{
-    return (uint32_t)b[0] << 24 | (uint32_t)b[1] << 16 | (uint32_t)b[2] << 8 | b[3];
-}
-
 /* The first message of a connection has no type. Its second word is a version, or a request for encryption. */
 static const char *postgres_opening(const unsigned char *bytes, size_t n)
 {
@@ -126,13 +119,10 @@ static void postgres_values(struct words *w, const unsigned char *body, size_t a
 static void postgres_request(struct words *w, unsigned char type, const unsigned char *body, size_t n)
 {
     size_t at = type == 'Q' ? 0 : behind_text(body, 0, n);
-    if (type == 'P')
-        w->prepares = hash_bytes(body, at);
     if (type == 'Q' || type == 'P') {
         begin_statement(w);
         add_words(w, body + at, behind_text(body, at, n) - at);
     } else if (type == 'B') {
-        w->executes = hash_bytes(body + at, behind_text(body, at, n) - at);
         at = behind_text(body, at, n);
         begin_statement(w);
         add_word(w, "BIND");
@@ -143,24 +133,9 @@ static void postgres_request(struct words *w, unsigned char type, const unsigned
     }
 }
 
-/* A statement's tag says what it did, and to how many rows. It does not show a write inside a SELECT. */
-static void follow_transaction(struct words *w, unsigned char type, const unsigned char *body, size_t n)
-{
-    const char *tag = type == 'C' && n > 3 && body[n - 1] == 0 ? (const char *)body : "";
-    const bool ends = (type == 'Z' && n == 1 && body[0] == 'I') || strcmp(tag, "COMMIT") == 0;
-    const bool fails = type == 'E' || strcmp(tag, "ROLLBACK") == 0;
-    const bool writes = real_begins_with(tag, SQL_WRITES) && strcmp(tag + n - 3, " 0") != 0;
-    w->commits |= ends && w->has_written;
-    w->has_written = !ends && !fails && (w->has_written || writes);
-    w->reply |= (uint8_t)((fails ? REPLY_FAILED : 0) | (writes ? REPLY_CHANGED_ROWS : 0) |
-                          (type == 'Z' ? REPLY_IS_LAST : 0) | (ends ? REPLY_ENDS_TRANSACTION : 0));
-}
-
-/* The types of message are D (DataRow), C (CommandComplete), E (ErrorResponse) and Z (ReadyForQuery, with I for
- * idle). */
+/* The types of message are D (DataRow), C (CommandComplete) and E (ErrorResponse). */
 static void postgres_reply(struct words *w, unsigned char type, const unsigned char *body, size_t n)
 {
-    follow_transaction(w, type, body, n);
     if (type == 'D' || type == 'C')
         begin_statement(w);
     if (type == 'D')
@@ -221,24 +196,16 @@ static void other_words(struct words *w, const unsigned char *bytes, size_t n)
 void request_describe(struct real_message *m)
 {
     ASSERT(m->size > 0);
-    struct words w = {.text = m->words, .has_written = m->protocol == PROTOCOL_POSTGRES_WRITING};
+    struct words w = {.text = m->words};
     size_t understood = 0;
     if (m->protocol == PROTOCOL_UNSEEN)
         m->protocol = (uint8_t)(m->is_reply ? PROTOCOL_OTHER : protocol_of(m->bytes, m->size));
-    m->is_error = false;
-    if (m->protocol == PROTOCOL_REDIS) {
+    m->is_kept = m->protocol != PROTOCOL_OTHER;
+    if (m->protocol == PROTOCOL_REDIS)
         understood = redis_words(&w, m->is_reply, m->bytes, m->size);
-        m->is_error = m->bytes[0] == '-';
-        w.reply = m->is_error ? REPLY_FAILED : 0;
-    } else if (m->protocol != PROTOCOL_OTHER) {
+    else if (m->protocol == PROTOCOL_POSTGRES)
         understood = postgres_words(&w, m->is_reply, m->bytes, m->size);
-        m->protocol = w.has_written ? PROTOCOL_POSTGRES_WRITING : PROTOCOL_POSTGRES;
-        m->is_error = !w.commits;
-    }
     ASSERT(understood <= m->size);
     other_words(&w, m->bytes + understood, m->size - understood);
     m->words[w.n] = '\0';
-    m->reply = w.reply;
-    m->prepares = w.prepares;
-    m->executes = w.executes;
 }

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * request_kind.c - classifies requests by their words (request.c): which are of the same kind, and which may change
- * data.
+ * request_kind.c - classifies requests by their words (request.c), to tell which are of the same kind.
  *
  * Ids, tokens and times differ from run to run, so requests are compared without them. The *label* of "SET order:7
  * paid" is "SET order". The *shape* of an SQL statement is a hash of its words without literals and digits. All of this
  * is heuristic; no SQL is parsed.
  */
-#include "scenarios/src/real/real_part.h"
+#include "scenarios/src/real/operations.h"
 
 #include <string.h>
 #include <strings.h>
@@ -75,8 +74,7 @@ bool request_is_handshake(const struct real_run *run, const struct real_event *e
 
 bool request_only_reads(const struct real_run *run, const struct real_event *e)
 {
-    return e->protocol == PROTOCOL_REDIS &&
-           all_begin_with(real_text(run, e), REDIS_READS "|HMGET|LRANGE|ZRANGE|ZSCORE|PING|SCRIPT|WATCH|UNWATCH|MULTI");
+    return e->protocol == PROTOCOL_REDIS && all_begin_with(real_text(run, e), redis_reads);
 }
 
 /* --- SQL ----------------------------------------------------------------------------------------------------- */
@@ -115,31 +113,18 @@ static uint64_t add_without_digits(uint64_t hash, const char *text)
     return hash;
 }
 
-uint64_t request_shape(const struct real_run *run, const struct real_event *e)
+uint64_t sql_shape(const char *words)
 {
     char word[REAL_NAME_BYTES];
-    uint64_t shape = e->kind;
-    if (e->kind != REAL_SENDS)
-        return add_without_digits(shape, real_text(run, e));
-    if (e->protocol < PROTOCOL_POSTGRES)
-        return request_kind(run, e);
-    for (const char *at = next_sql_word(real_statement(run, e), word); word[0] != '\0'; at = next_sql_word(at, word))
+    uint64_t shape = REAL_SENDS;
+    for (const char *at = next_sql_word(words, word); word[0] != '\0'; at = next_sql_word(at, word))
         shape = add_without_digits(shape, word);
     return shape;
 }
 
-/* True for a leading CALL, DO or COPY, a write after "(", or a call of an unknown function after SELECT or FROM. */
-bool request_may_hide_write(const struct real_run *run, const struct real_event *e)
+uint64_t request_shape(const struct real_run *run, const struct real_event *e)
 {
-    char word[REAL_NAME_BYTES], previous[REAL_NAME_BYTES] = "";
-    for (const char *at = next_sql_word(real_statement(run, e), word); word[0] != '\0'; at = next_sql_word(at, word)) {
-        const bool is_call = *at == '(' && real_begins_with(previous, "SELECT|FROM") && strncmp(word, "pg_", 3) != 0 &&
-                             !real_begins_with(word, "count|max|min|sum|now|exists|coalesce|extract|clock_timestamp");
-        if (is_call || real_begins_with(word, previous[0] == '\0'  ? "CALL|DO|COPY"
-                                              : previous[0] == '(' ? SQL_WRITES
-                                                                   : ""))
-            return true;
-        memcpy(previous, word, sizeof previous);
-    }
-    return false;
+    if (e->kind != REAL_SENDS)
+        return add_without_digits(e->kind, real_text(run, e));
+    return e->protocol == PROTOCOL_POSTGRES ? sql_shape(real_statement(run, e)) : request_kind(run, e);
 }

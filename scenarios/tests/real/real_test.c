@@ -43,29 +43,6 @@ TEST("requests read as their words")
     }
 }
 
-TEST("PostgreSQL confirms a write only when it commits changed rows")
-{
-    static const struct {
-        const char *bytes;
-        size_t n;
-        bool confirms;
-    } replies[] = {{BYTES("C\0\0\0\15UPDATE 1\0Z\0\0\0\5I"), true},
-                   {BYTES("C\0\0\0\15UPDATE 0\0Z\0\0\0\5I"), false},
-                   {BYTES("D\0\0\0\22\0\1\0\0\0\10UPDATE 1C\0\0\0\15SELECT 1\0Z\0\0\0\5T"), false},
-                   {BYTES("C\0\0\0\13COMMIT\0Z\0\0\0\5I"), false},
-                   {BYTES("C\0\0\0\20INSERT 0 10\0Z\0\0\0\5T"), false},
-                   {BYTES("C\0\0\0\13COMMIT\0Z\0\0\0\5I"), true},
-                   {BYTES("C\0\0\0\15DELETE 1\0Z\0\0\0\5T"), false},
-                   {BYTES("C\0\0\0\15ROLLBACK\0Z\0\0\0\5I"), false},
-                   {BYTES("C\0\0\0\15DELETE 1\0E\0\0\0\5\0"), false},
-                   {BYTES("Z\0\0\0\5I"), false}};
-    struct real_message m = {.protocol = PROTOCOL_POSTGRES};
-    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
-        m = described(m.protocol, true, replies[i].bytes, replies[i].n);
-        CHECK(m.is_error != replies[i].confirms);
-    }
-}
-
 TEST("a label has no time token or generated name")
 {
     static const char *const pairs[][2] = {{"SET balance 10", "SET balance"},
@@ -103,14 +80,6 @@ TEST("statements differ by their text without its literals")
         const uint64_t shape = request_shape(run_with(pairs[i].a), &sql_event);
         CHECK((shape == request_shape(run_with(pairs[i].b), &sql_event)) == pairs[i].are_same);
     }
-}
-
-TEST("a function or a WITH clause may hide a write")
-{
-    CHECK(request_may_hide_write(run_with("select queue.finish(7)"), &sql_event));
-    CHECK(request_may_hide_write(run_with("WITH u AS (UPDATE j SET a = 1 RETURNING a) SELECT * FROM u"), &sql_event));
-    CHECK(request_may_hide_write(run_with("CALL finish(7)"), &sql_event));
-    CHECK(!request_may_hide_write(run_with("SELECT max(t) FROM j WHERE e < now() FOR UPDATE"), &sql_event));
 }
 
 /* A copy of exactly its size, so that a sanitizer sees a read past its end. The caller frees it. */
@@ -151,6 +120,7 @@ TEST("a damaged file gives a plan or a message")
                                "after w1 sends \"x\" #2: delay w1 -> db by 1s\nmay pause w1 up to 3s\nuntil 1m\n"
                                "at end: expect output \"x\" >= 10 * (count w1 prints \"a\" - 1)\nlimit events 9\n"
                                "line \"w\" means write per key by \"x\" by last change\n"
+                               "line \"v\" means write token field \"t\" per key field \"a\" \"b\"\n"
                                "writable \"logs\"\nserver p runs patroni ttl 20s synchronous on\n";
     static struct diags diags;
     uint32_t plans = 0;

@@ -44,7 +44,7 @@ plays 'a claim comes before the first print of its token' 1 "$stale" "$rule" "$b
     'node a runs "echo >>first; echo got token=1; sleep 5; echo >>data; echo wrote 1"'
 plays 'another line with that number rules nothing out' 4 'which was the write' "$rule" "$b" \
     'node a runs "echo >>data; echo releasing token 1; sleep 5; echo >>log; echo wrote 1"'
-plays 'a write without its print gets a note' 0 'b seems to have written at 4.000s' "$rule by last change" "$a" "$b" \
+plays 'a write without its print gets a note' 0 'no line tells its token: at 4.000s, b writes data' "$rule by last change" "$a" "$b" \
     'before b prints "wrote": crash b'
 plays 'a token with a comma' 2 'needs a token' "$rule" 'node a runs "echo wrote 1,001"'
 plays 'too many file operations' 4 'operations on files' "$rule" "$b" 'limit events 20' \
@@ -54,6 +54,50 @@ plays 'a token that is too large' 2 'needs a token' "$rule" 'node a runs "echo w
 plays 'a line without a key' 2 'and then the key' "$rule per key" 'node a runs "echo wrote 1"'
 plays 'a misspelt meaning' 2 "did you mean 'write'" 'line "wrote" means writes' "$a"
 plays 'by needs more' 2 'p.fence:2:29: error: expected `last change`' "$rule by UPDATE" "$a"
+
+plays 'a claim is never taken for a write that was not seen' 4 'since it printed its claim it had changed no data' \
+    "$rule" "$b" 'node a runs "echo >>first; echo got token=1; sleep 5; echo wrote 1"'
+plays 'a duration is no claim' 4 'which was the write' "$rule" "$b" \
+    'node a runs "echo >>data; echo took 1 ms; sleep 5; echo >>log; echo wrote 1"'
+plays 'a new file may be the write' 4 'which was the write' "$rule" "$b" \
+    'node a runs "mkdir result; sleep 5; echo >>log; echo wrote 1"'
+plays 'the advice leaves out a claim that is printed' 4 'name the write with `by "TEXT"`' "$rule" "$b" \
+    'node a runs "echo got 1; echo >>data; sleep 5; echo >>log; echo wrote 1"'
+says_not 'got token N'
+plays 'and a `by` that the file has' 4 'a longer text after `by`' "$rule by \"data\"" "$b" \
+    'node a runs "echo got 1; echo >>data; sleep 5; echo >>data.log; echo wrote 1"'
+plays 'a write without its print gets no note if its token cannot matter' 0 'no harm' "$rule" "$b" \
+    'node a runs "for i in 1 2; do echo >>data; echo wrote 1; sleep 1; done"' 'before a prints "wrote" #2: crash a'
+says_not 'Note'
+
+# --- the fields of a log -------------------------------------------------------------------------------------------
+
+logs() { # NAME STATUS TEXT ENDING LINE-OF-B LINE-OF-A: b writes first
+    printf '%s\n' "$5" >b.log
+    printf '%s\n' "$6" >a.log
+    plays "$1" "$2" "$3" "$rule $4" 'node b runs "echo >>data; cat b.log"' 'node a runs "sleep 1; echo >>data; cat a.log"'
+}
+fields='token field "token" per key field "job"'
+logs 'JSON with its message last' 1 'a wrote with token 1 (job=7), after b' "$fields" \
+    '{"job":7,"token":2,"msg":"wrote"}' '{"job": "7", "token": "1", "ms": 4, "msg": "wrote"}'
+logs 'fields anywhere in a line' 1 'token 1 (job=a b)' "$fields" 'old_token=0 job="a b" wrote token=2 took=3ms' \
+    'subjob=1 wrote job="a b", token=1.'
+logs 'different keys in a field' 0 'no harm' "$fields" 'wrote token=2 job=7' 'wrote token=1 job=70'
+logs 'a key of two fields' 0 'no harm' "$fields \"shop\"" 'wrote token=2 job=7 shop=1' 'wrote token=1 job=7 shop=2'
+logs 'only the key in a field' 1 '(job=7)' 'per key field "job"' 'wrote 2 job=7 by=b' 'wrote 1 job=7 by=a'
+logs 'keys that agree in their first field' 4 'b printed the key "job=7 by=b" and a "job=7 by=a"' 'per key' \
+    'wrote 2 job=7 by=b' 'wrote 1 job=7 by=a'
+says 'line "wrote" means write per key field "job"'
+logs 'the same in JSON' 4 'per key field "job"' 'per key' '{"wrote":2,"job":7,"ms":3}' '{"wrote":1,"job":7,"ms":4}'
+logs 'keys that nobody shares' 0 'no harm' 'per key' 'wrote 2 job=7 ms=3' 'wrote 1 job=70 ms=3'
+logs 'a missing field' 2 'needs one value in the field "job"' "$fields" 'wrote token=2 jobs=7' 'wrote token=1 job=7'
+logs 'a field with two values' 2 'one whole number in the field "token"' "$fields" 'wrote token=2 token=3 job=7' ''
+logs 'a token that is no whole number' 2 'one whole number' "$fields" 'wrote token=2.5 job=7' ''
+logs 'a token in a field that is not named' 2 'add `token field "NAME"`' '' '{"token":2,"msg":"wrote"}' ''
+logs 'a field for the token alone' 2 "p.fence:2:42: error: the token is in a field, so name the key's" \
+    'token field "t" per key' '' ''
+logs 'a name with its sign' 2 'p.fence:2:38: error: expected only the name of the field' 'token field "t="' '' ''
+logs 'a misspelt word' 2 "did you mean 'field'" 'per key feild "job"' '' ''
 
 plays 'a routine beside a late writer' 1 "$stale" "$rule" 'at 1500ms: pause a for 90s' 'until 2m' \
     'node a runs "sleep 1; seq -f step%.0f 50; echo ready; echo >>data; echo wrote 1"' \
@@ -135,8 +179,61 @@ if has_packages_for job_queue; then
     says 'WHERE balance >= 0; BIND 1  => 1 row changed   <- the stale write'
 fi
 
+name='asyncpg'
+if has_packages_for job_queue && has_packages_for clients; then
+    cat >insert.py <<'END'
+import asyncio, asyncpg
+async def main():
+    db = await asyncpg.connect()
+    for i in range(20):
+        await db.execute(f"/* migration */ CREATE TABLE {'t' * (i + 1)} (n int); INSERT INTO t VALUES (0) -- {'x' * 200}")
+    await db.execute("INSERT INTO t VALUES ($1)", 7)
+    print("wrote 1")
+asyncio.run(main())
+END
+    plays 'a migration and a prepared statement' 0 'no harm' "$rule" 'server db runs postgres' 'node a runs "python3 insert.py"'
+    check 'explain has one row for each' 0 explain --real p.fence
+    says '(it changes the schema)  (20 times'
+    says 'INSERT INTO t VALUES ($1); BIND 7  => 1 row changed'
+    if [ "$(grep -c 'a -> db' out)" = 2 ]; then good; else bad 'it has more rows'; fi
+fi
+
 name=Redis
 if has_packages_for deposit; then
+    tasks() { # NAME STATUS TEXT ENDING STEPS-OF-A LINE...: b writes the key y after 3s
+        what=$1 status=$2 text=$3 ending=$4 steps=$5
+        shift 5
+        plays "$what" "$status" "$text" "$rule $ending" 'server db runs redis' \
+            "node a runs \"python3 -c \\\"import redis; from time import sleep; r = redis.Redis('db'); $steps\\\"\"" \
+            'node b runs "sleep 3; redis-cli -h db SET y 2; echo wrote 2 y"' "$@"
+    }
+    in_flight="r.set('x', 1); r.set('y', 1); print('wrote 1 x'); sleep(5); r.incr('stats'); print('wrote 1 y')"
+    tasks 'two writes in flight are no alarm' 4 'such as "SET x 1" and "INCRBY stats 1"' 'per key' "$in_flight"
+    tasks 'also without keys' 4 'not judged' '' "$in_flight"
+    tasks 'and hold once they are named' 0 'no harm' 'per key by "SET"' "$in_flight"
+    tasks 'the next write does not stand for one in flight' 4 'not judged' 'per key by "SET"' \
+        "r.set('x', 1); r.set('y', 1); print('wrote 1 x'); sleep(5); r.set('z', 1); print('wrote 1 y')"
+    tasks 'two different writes in flight' 4 'not judged' 'per key' \
+        "r.lpush('x', 1); r.set('y', 1); print('wrote 1 x'); sleep(5); r.incr('stats'); print('wrote 1 y')"
+    tasks "another key's claim does not rule out a write" 4 'not judged' 'per key' \
+        "print('got y token 1'); r.set('x', 1); print('wrote 1 x'); r.set('y', 1); sleep(5); print('got z token 1'); r.incr('n'); print('wrote 1 y')"
+    tasks 'writes one after the other are exact' 1 'a wrote with token 1 (y)' 'per key' \
+        "r.incr('token'); r.set('x', 1); print('wrote 1 x'); sleep(5); r.set('y', 1); print('wrote 1 y')"
+    tasks 'a script after the write may be no change' 4 'not judged' 'by last change' \
+        "r.set('y', 1); sleep(5); r.eval('return 1', 0); print('wrote 1 y')"
+    says_not 'add `by last change`'
+    tasks 'a claim in JSON' 0 'no harm' 'per key' \
+        "import json; r.set('y', 0); sleep(5); print(json.dumps(dict(token=3, msg='acquired'))); r.set('y', 3); print('wrote 3 y')"
+    tasks 'a release is no write without a line' 0 'no harm' 'by last change' \
+        "r.register_script('return 1')(['y']); print('wrote 1'); sleep(5); r.register_script('return 2')(['y'])" \
+        'at 2s: pause a for 1s'
+    says_not 'Note'
+    long=$(printf '%0200d' 0)
+    tasks 'a long write and a long line' 1 "$stale" '' "sleep(5); r.mset(dict(p='$long', y=1)); print('$long wrote 1')"
+    check 'explain shows both whole' 0 explain --real p.fence
+    says '0 y 1  => OK   <- the stale write'
+    says '0 wrote 1   <- the violation'
+
     plays 'a request that a cut delays' 1 "$stale" "$rule" 'server db runs redis' 'at 2s: cut a - db for 10s' \
         'node a runs "(echo ping; sleep 2; echo set x old) | redis-cli -h db; echo wrote 1"' \
         'node b runs "sleep 5; redis-cli -h db set x new; echo wrote 2"'
@@ -146,5 +243,17 @@ if has_packages_for deposit; then
         'server db runs redis' 'before a sends "set": delay a -> db by 9s' \
         'node a runs "timeout 2 redis-cli -h db set x old && echo wrote 1; sleep 12"' \
         'node b runs "sleep 5; redis-cli -h db set x new; echo wrote 2"'
+fi
+
+name='an old primary of Redis'
+if has_packages_for split_brain; then
+    for command in get set; do
+        set -- 0 'no harm' "get('x')"
+        [ $command = get ] || set -- 1 'cache1 confirmed "MULTI; SET x 1; EXEC"' "set('x', 1)"
+        plays "a transaction with $command on an old primary" "$1" "$2" \
+            'server cache runs sentinel down-after 2s failover-timeout 10s' \
+            "node w runs \"python3 -c \\\"import redis, time; time.sleep(20); redis.Redis('cache1').pipeline().$3.execute()\\\"\"" \
+            'at 12s: partition cache1 w | cache2 cache-s1 cache-s2 cache-s3'
+    done
 fi
 conclude

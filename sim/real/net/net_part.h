@@ -109,6 +109,7 @@ void network_wake(uint32_t node);
 uint32_t network_new_flow(void);
 struct real_event *network_record(uint32_t from, uint32_t to, uint32_t flow,
                                   const struct real_message *m); /* or NULL */
+void network_keep_bytes(const struct real_event *e, const struct real_message *m);
 
 /* --- sockets.c ----------------------------------------------------------------------------------------------- */
 

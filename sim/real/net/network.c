@@ -116,23 +116,6 @@ uint32_t network_new_flow(void)
     return ++count;
 }
 
-/* A client prepares a statement once on its connection, and later sends only its name. */
-static void follow_statement(struct real_event *e, const struct real_message *m)
-{
-    static struct interner names;
-    static LIST(uint32_t) texts;
-    char name[32];
-    const int n = snprintf(name, sizeof name, "%x %llx", (unsigned)e->number,
-                           (unsigned long long)(m->prepares != 0 ? m->prepares : m->executes));
-    const uint32_t i = intern(&engine.arena, &names, name, (size_t)n);
-    if (i == texts.n)
-        *LIST_ADD(&engine.arena, &texts) = e->text;
-    engine_need(!engine.arena.failed, "get memory");
-    if (m->prepares != 0)
-        texts.row[i] = e->text;
-    e->statement = texts.row[i];
-}
-
 struct real_event *network_record(uint32_t from, uint32_t to, uint32_t flow, const struct real_message *m)
 {
     if (!is_recorded(from) || !is_recorded(to))
@@ -143,10 +126,19 @@ struct real_event *network_record(uint32_t from, uint32_t to, uint32_t flow, con
     e->to = (uint8_t)to;
     e->protocol = m->protocol;
     e->is_reply = m->is_reply;
-    e->reply = m->reply;
-    if (m->prepares != 0 || m->executes != 0)
-        follow_statement(e, m);
     return e;
+}
+
+void network_keep_bytes(const struct real_event *e, const struct real_message *m)
+{
+    struct real_run *run = engine.run;
+    const struct real_piece piece = {real_number(run, e), (uint32_t)m->size};
+    run->lacks_traffic |= sizeof piece + m->size > engine.traffic_room - run->n_traffic_bytes;
+    if (run->lacks_traffic)
+        return;
+    memcpy(run->traffic + run->n_traffic_bytes, &piece, sizeof piece);
+    memcpy(run->traffic + run->n_traffic_bytes + sizeof piece, m->bytes, m->size);
+    run->n_traffic_bytes += (uint32_t)sizeof piece + piece.size;
 }
 
 void network_forget(const struct node *n)

@@ -44,6 +44,7 @@ struct end {
     uint32_t node;
     bool is_orphan; /* the program has closed its socket */
     bool is_full;   /* see block_writes() */
+    const struct real_event *latest_write;
 
     /* Packets for this end. Those before `coming` have arrived, and wait until the program reads. */
     struct packet *first, *coming, *last;
@@ -223,9 +224,12 @@ void tcp_send(struct thread *t, struct socket *s, const struct real_message *m, 
     if (is_event) {
         e = network_record(from->node, to->node, from->connection->flow, m);
         if (e != NULL)
-            e->confirms = m->is_reply && !m->is_error && exists(to) && !to->socket->has_sent_fin;
+            e->is_awaited = m->is_reply && exists(to) && !to->socket->has_sent_fin;
+        from->latest_write = e;
         delay = faults_on_message(from->node, to->node, NULL);
     }
+    if (from->latest_write != NULL && m->is_kept && real_is_worker(engine.plan, from->connection->end[0].node))
+        network_keep_bytes(from->latest_write, m);
     if (delay == NS_NEVER) /* TCP loses no single message, so a drop resets the connection */
         from->control_arrives[RESET] = to->control_arrives[RESET] = engine.now + one_way(from);
     else

@@ -58,6 +58,7 @@ has_packages_for() {
     lease | row_lock | job_queue) python3 -c 'import psycopg2' && ls /usr/lib/postgresql/*/bin/initdb ;;
     lead | orders*) command -v etcd && command -v etcdctl ;;
     sqlite_lease) python3 -c 'import sqlite3; assert sqlite3.sqlite_version_info >= (3, 35)' ;;
+    clients) python3 -c 'import asyncpg, psycopg' && command -v sqlite3 && ls "$work/node_modules/pg" ;;
     election) command -v python3 ;;
     redlock) command -v redis-server && command -v node && ls "$work/node_modules/redlock" ;;
     tasks) command -v redis-server && python3 -c 'import celery, redis' ;;

@@ -31,9 +31,11 @@ says '8.000s  the fault ends: deploy w'
 says '8.000s  w prints: in'
 says_not 'prints: wrapper lives'
 says_not 'with status'
+says_not 'SIGKILL'
 check 'a deployment repeats exactly' 0 run --real --repeat 5 w.fence
 check 'SIGKILL ends the grace period' 0 trace --real w.fence --only 'at 4s: deploy w within 1s'
 says '5.000s  w ends with status 137'
+says 'in a deployment, w did not end within its grace period after SIGTERM, so it needed SIGKILL'
 says '6.000s  w prints: in'
 check 'a paused node is replaced' 0 trace --real w.fence --only 'at 2s: pause w' --only 'at 4s: deploy w within 1s'
 says_not 'prints: term'
@@ -156,6 +158,11 @@ fails_over() {
 }
 fails_over sentinel redis-sentinel db-s1
 fails_over etcd etcd db1
+
+printf '%s\n' 'fencepost 2' "node w runs \"trap '' TERM; while true; do echo tick; sleep 5; done\"" \
+    'line "tick" means progress' 'may deploy w' 'until 1m' >w.fence
+check 'a search mentions a deployment that needed SIGKILL' 0 check --real w.fence
+says 'Note: in a deployment, w did not end within its grace period'
 
 cat >waits.py <<'END'
 import ctypes, os, select, signal, time

@@ -1,19 +1,21 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# fenced_examples_test.sh: `check --real` finds each mistake of the two examples with tokens, and none without one.
-# Slow: it plays SQLite and PostgreSQL about a thousand times.
+# fenced_examples_test.sh: `check --real` soon finds each mistake of the two examples, and none without one.
+# Slow: it plays SQLite and PostgreSQL some thousand times.
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh
 . "$tree/sim/tests/real/engine.sh"
 use_examples
 
 finds() { # EXAMPLE MISTAKE
-    # Without the other rule and the other faults, the search ends at its finding.
-    { sed "s/\.py/.py $2/; /^at end/d" "$1.real" && echo 'may pause w1'; } >mistake.fence
-    check "check finds $2 in $1" 1 check --real mistake.fence
+    # Without the other rule, each kind of fault is tried only until it has done harm.
+    sed "s/\.py/.py $2/; /^at end/d" "$1.real" >mistake.fence
+    check "check finds $2 in $1" 1 check --real --json mistake.fence
     says 'can let a stale write commit'
-    says 'The finding repeated 3 times in 3.'
+    says '"repeats":3,"repeats_with_harm":3'
+    first=$(grep -o '"found_in_run":[0-9]*' out | cut -d : -f 2 | sort -n | head -n 1)
+    if [ "${first:-999}" -le 30 ]; then good; else bad "it needs $first runs"; fi
 }
 
 for example in sqlite_lease job_queue; do

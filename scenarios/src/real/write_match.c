@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * write_match.c - finds the operations that a printed `write` line may stand for: its *candidates*.
+ *
+ * A line's *window* runs from the previous such line of its thread, or the start of its node, to the line itself. Each
+ * operation of the node in the window is a candidate, unless there is evidence against it:
+ *
+ *  1. It has changed nothing, or was rolled back before the line.
+ *  2. It came before the line in which the node announced this token, so it is the claim or earlier.
+ *  3. Another thread made it while the printing thread slept, as a heartbeat does.
+ *  4. The file rules it out, with `by "TEXT"` or `by last change`.
+ *
+ * Tasks of one process can have several writes in flight, so a candidate may also lie before the window:
+ *
+ *     SET a      SET b      print "saved a"      INCR stats      print "saved b"
+ *
+ * Tasks that print the same line run the same code, so their writes have the same shape. A *tally* counts the
+ * operations of each shape, and each line uses up one of each. What is left is carried into the next window: here, one
+ * of the two SETs. If a window repeats no shape of the previous one, all that the previous line may have left is
+ * carried.
+ */
+#include "scenarios/src/real/write_match.h"
+
+#include <string.h>
+
+enum { CLAIMS_LOOKED_AT = 256, TALLIES_MAX = 64 };
+
+struct tally {
+    uint64_t shape;
+    uint32_t count; /* of those that the printing process made itself */
+    struct candidates_of_write operations;
+};
+
+struct matcher {
+    struct writes *out;
+    const struct real_run *run;
+    LIST(struct tally) tallies;
+    LIST(uint32_t) claims; /* the numbers of the lines so far that may announce a token */
+    uint32_t n;            /* the operations that began before the current line */
+    uint32_t longest;      /* the most events during which one operation was issued */
+};
+
+/* What is known about one line while its candidates are collected. */
+struct window {
+    struct write *write;
+    const struct write *previous;     /* or NULL */
+    uint32_t begins, claim, printed;  /* numbers of events; `claim` may be 0 */
+    const struct real_operation *own; /* the latest candidate of the printing thread itself, or NULL */
+};
+
+static void merge(struct candidates_of_write *set, const struct candidates_of_write *more)
+{
+    if (set->last == NULL) {
+        *set = *more;
+        return;
+    }
+    const struct candidates_of_write old = *set;
+    if (old.are_lost || more->are_lost) { /* what has not committed has no time */
+        *set = old.are_lost ? *more : old;
+    } else {
+        set->from = more->from < old.from ? more->from : old.from;
+        set->to = more->to > old.to ? more->to : old.to;
+    }
+    set->first = more->first < old.first ? more->first : old.first;
+    set->last = more->last > old.last ? more->last : old.last;
+    set->may_be_lost = old.may_be_lost || more->may_be_lost;
+}
+
+/* The last event at which the operation may have been issued. The statements inside a transaction of SQLite cannot be
+ * seen, so there it is the end of the transaction. */
+static uint32_t issued_until(const struct matcher *x, const struct real_operation *o)
+{
+    return o->event->is_of_sqlite && o->ends != NONE32 ? o->ends + 1 : real_number(x->run, o->event);
+}
+
+/* --- the window ---------------------------------------------------------------------------------------------- */
+
+/* The previous write of its thread, or of a command of its node that has ended. */
+static const struct write *previous_write(const struct matcher *x, const struct write *w,
+                                          const struct real_event *start)
+{
+    for (const struct write *other = w; other > x->out->list.row && other[-1].printed > start; other--) {
+        const struct real_event *e = other[-1].printed;
+        if (e->node == w->printed->node &&
+            (e->thread == w->printed->thread || real_printer_has_ended(e, real_number(x->run, w->printed))))
+            return other - 1;
+    }
+    return NULL;
+}
+
+/* The line that announced the token. Different keys may have equal tokens, so a line with the key is preferred: the
+ * first in the window, or else the latest before it. Without one, it is the thread's first in the window. */
+static const struct real_event *find_claim(const struct matcher *x, const struct window *window,
+                                           const struct real_event *start)
+{
+    const struct write *w = window->write, *previous = window->previous;
+    const struct real_event *with_key = NULL, *without_key = NULL;
+    if (previous != NULL && previous->token == w->token && strcmp(previous->key, w->key) == 0)
+        return previous->claim;
+    for (uint32_t i = x->claims.n;
+         i-- > 0 && x->claims.row[i] > real_number(x->run, start) && x->claims.n - i <= CLAIMS_LOOKED_AT;) {
+        const struct real_event *e = &x->run->events[x->claims.row[i] - 1];
+        const bool is_in_window = real_number(x->run, e) > window->begins;
+        if (!is_in_window && with_key != NULL)
+            break;
+        if (e->node != w->printed->node || !real_claims_token(w->line, real_text(x->run, e), w->token))
+            continue;
+        if (real_mentions_key(real_text(x->run, e), w->key))
+            with_key = e;
+        else if (is_in_window && e->thread == w->printed->thread)
+            without_key = e;
+    }
+    return with_key != NULL ? with_key : without_key;
+}
+
+/* A text with a semicolon may span several requests of a pipeline. */
+static bool has_text(const struct matcher *x, const struct real_operation *o, const char *text)
+{
+    return request_contains(o->text, text) ||
+           (strchr(text, ';') != NULL && request_contains(real_statement(x->run, o->event), text));
+}
+
+/* Points 1 and 4, and whether it lies in the window at all. */
+static bool could_be(const struct matcher *x, const struct window *window, const struct real_operation *o)
+{
+    const struct write *w = window->write;
+    return o->event->node == w->printed->node && issued_until(x, o) > window->begins && o->change != CHANGE_NONE &&
+           (o->commit != COMMIT_NEVER || o->ends >= window->printed) &&
+           (w->line->statement == NULL || has_text(x, o, w->line->statement));
+}
+
+/* Whether the operation's process, or else its thread, prints `write` lines of its own. */
+static bool reports_itself(const struct matcher *x, const struct real_operation *o, bool is_process)
+{
+    for (const struct write *w = x->out->list.row; w < LIST_END(&x->out->list); w++)
+        if (is_process ? w->printed->process == o->event->process : w->printed->thread == o->event->thread)
+            return true;
+    return false;
+}
+
+/* Point 3: whether another thread may have made this operation for the one that printed. A thread pool does that while
+ * its caller waits, and so does a command for its shell. */
+static bool may_be_delegated(const struct matcher *x, const struct window *window, const struct real_operation *o)
+{
+    const struct real_event *printed = window->write->printed, *next = o->event;
+    if (o->event->process != printed->process)
+        return !reports_itself(x, o, true);
+    if (o > window->own && printed->waited >= window->own->to)
+        return true;
+    while (next < printed && next->thread != printed->thread)
+        next++;
+    return (next->slept == 0 || next->slept >= o->ends) && !reports_itself(x, o, false);
+}
+
+/* --- tallies ------------------------------------------------------------------------------------------------- */
+
+static struct tally *find_tally(const struct matcher *x, const struct write *w, uint64_t shape)
+{
+    for (uint32_t i = w->first_tally; i < w->first_tally + w->n_tallies; i++)
+        if (x->tallies.row[i].shape == shape)
+            return &x->tallies.row[i];
+    return NULL;
+}
+
+/* Shapes beyond the limit share the last tally, which only makes more operations be carried. */
+static void add_to_tally(struct matcher *x, struct write *w, struct tally more)
+{
+    struct tally *t = find_tally(x, w, more.shape);
+    if (t == NULL && w->n_tallies == TALLIES_MAX)
+        t = LIST_END(&x->tallies) - 1;
+    if (t == NULL) {
+        *LIST_ADD(&x->out->arena, &x->tallies) = more;
+        w->n_tallies = x->tallies.n - w->first_tally;
+        return;
+    }
+    t->count += more.count;
+    merge(&t->operations, &more.operations);
+}
+
+/* Adds operations from before the window, as far as they came after the claim. */
+static void add_earlier(const struct matcher *x, const struct window *window, struct candidates_of_write earlier)
+{
+    if (issued_until(x, earlier.last) <= window->claim)
+        return;
+    if (earlier.from < window->claim && !earlier.first->event->is_of_sqlite)
+        earlier.from = window->claim;
+    merge(&window->write->candidates, &earlier);
+}
+
+/* A task that has a new token for the same key has no write with the old one in flight. */
+static void carry_tallies(struct matcher *x, const struct window *window)
+{
+    struct write *w = window->write;
+    const struct write *previous = window->previous;
+    bool repeats_shape = false;
+    for (uint32_t i = 0; i < w->n_tallies; i++)
+        repeats_shape |= find_tally(x, previous, x->tallies.row[w->first_tally + i].shape) != NULL;
+    if (repeats_shape && previous->token != w->token && strcmp(previous->key, w->key) == 0)
+        return;
+    const bool carries_all = !repeats_shape && previous->candidates.first != previous->candidates.last;
+    for (uint32_t i = 0; i < previous->n_tallies; i++) {
+        struct tally t = x->tallies.row[previous->first_tally + i];
+        if (t.count < (carries_all ? 1 : 2))
+            continue;
+        t.count -= t.count > 1;
+        add_to_tally(x, w, t);
+        add_earlier(x, window, t.operations);
+    }
+}
+
+/* --- candidates ---------------------------------------------------------------------------------------------- */
+
+/* A transaction of SQLite that is open at the print, and then changes no page, has left no write behind. A datagram has
+ * no answer that would date it, so the line does. */
+static struct candidates_of_write as_candidate(const struct window *window, const struct real_operation *o,
+                                               bool is_followed)
+{
+    const bool is_open = o->ends >= window->printed && !is_followed;
+    const bool is_lost = o->commit == COMMIT_NEVER || (o->change == CHANGE_NO_BYTES && is_open);
+    const bool may_be_lost = is_lost || (o->commit == COMMIT_UNKNOWN && is_open);
+    const uint32_t to = o->event->is_datagram ? window->printed : o->to;
+    return (struct candidates_of_write){o, o, o->from, to, is_lost, may_be_lost};
+}
+
+/* Whether `o` only opened the file, or tried in vain to write the database, that `later` has changed. */
+static bool only_prepares(const struct real_operation *o, const struct real_operation *later)
+{
+    const char *file = o->event->kind == REAL_FILE ? o->text + strcspn(o->text, " ") + 1 : o->text;
+    return o->change == CHANGE_NO_BYTES && later->event->kind == REAL_WRITES && strcmp(file, later->text) == 0;
+}
+
+/* The index of the first operation that may lie in the window. */
+static uint32_t first_of_window(const struct matcher *x, const struct window *window)
+{
+    uint32_t first = x->n;
+    while (first > 0 && real_number(x->run, x->run->operations[first - 1].event) + x->longest > window->begins)
+        first--;
+    return first;
+}
+
+/* Goes back through the window. With `by last change`, it stops at the first operation that is known to write. */
+static void collect(struct matcher *x, struct window *window)
+{
+    struct write *w = window->write;
+    const struct real_operation *all = x->run->operations, *later = NULL;
+    const uint32_t first = first_of_window(x, window);
+    for (uint32_t i = x->n; i-- > first && window->own == NULL && issued_until(x, &all[i]) > window->claim;)
+        if (all[i].event->thread == w->printed->thread && could_be(x, window, &all[i]))
+            window->own = &all[i];
+    for (uint32_t i = x->n; i-- > first;) {
+        const struct real_operation *o = &all[i];
+        if (!could_be(x, window, o) || (later != NULL && (o->commit == COMMIT_NEVER || only_prepares(o, later))))
+            continue;
+        const bool is_own = window->own == NULL || o->event->thread == w->printed->thread;
+        if (!is_own && !may_be_delegated(x, window, o))
+            continue;
+        const struct candidates_of_write candidate = as_candidate(window, o, later != NULL);
+        add_to_tally(x, w, (struct tally){o->shape, o->event->process == w->printed->process, candidate});
+        if (issued_until(x, o) <= window->claim)
+            continue;
+        merge(&w->candidates, &candidate);
+        x->out->is_reported[i] = true;
+        if (o->change > CHANGE_NO_BYTES || candidate.are_lost)
+            later = o;
+        if (w->line->is_last_change && (o->change >= CHANGE_TRIED || candidate.are_lost) && (is_own || o < window->own))
+            return;
+    }
+}
+
+/* `start` is the latest start of its node. */
+static void match_write(struct matcher *x, struct write *w, const struct real_event *start)
+{
+    const struct write *previous = previous_write(x, w, start);
+    struct window window = {.write = w,
+                            .previous = previous,
+                            .begins = real_number(x->run, previous == NULL ? start : previous->printed),
+                            .printed = real_number(x->run, w->printed)};
+    w->claim = find_claim(x, &window, start);
+    window.claim = w->claim == NULL ? 0 : real_number(x->run, w->claim);
+    w->first_tally = x->tallies.n;
+    collect(x, &window);
+    if (previous == NULL || x->out->arena.failed)
+        return;
+    if (!w->line->is_last_change)
+        carry_tallies(x, &window);
+    if (w->candidates.last != NULL || previous->candidates.last == NULL)
+        return;
+    /* One commit may be reported in several lines. Or this write was made in a way that cannot be seen. */
+    add_earlier(x, &window, previous->candidates);
+    if (w->candidates.last != NULL && previous->printed->at < w->printed->at && w->candidates.are_lost)
+        w->candidates = (struct candidates_of_write){0};
+    else if (w->candidates.last != NULL && w->candidates.to < window.printed)
+        w->candidates.to = window.printed;
+}
+
+static void list_lines(struct writes *out, const struct real_plan *plan, const struct real_run *run)
+{
+    struct real_write_line read;
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
+        const char *rest;
+        const struct real_line *line = real_line_of(plan, run, e, &rest);
+        if (line == NULL || line->meaning != MEANS_WRITE || !real_read_write_line(line, real_text(run, e), rest, &read))
+            continue;
+        const char *key = line->is_per_key ? arena_text(&out->arena, read.key, strlen(read.key)) : "";
+        *LIST_ADD(&out->arena,
+                  &out->list) = (struct write){.printed = e, .line = line, .key = key, .token = read.token};
+    }
+}
+
+void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run)
+{
+    struct matcher x = {.out = out, .run = run};
+    const struct real_event *start[REAL_NODES_MAX + 1] = {0}, *e = run->events;
+    *out = (struct writes){0};
+    out->is_reported = arena_alloc(&out->arena, run->n_operations + 1);
+    list_lines(out, plan, run);
+    for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++)
+        if (issued_until(&x, o) - real_number(run, o->event) > x.longest)
+            x.longest = issued_until(&x, o) - real_number(run, o->event);
+    for (struct write *w = out->list.row; w < LIST_END(&out->list) && !out->arena.failed; w++, e++) {
+        for (; e < w->printed; e++)
+            if (e->kind == REAL_STARTS && e->process == 0)
+                start[e->node] = e;
+            else if (real_is_statement(plan, run, e) && real_may_be_claim(real_text(run, e)))
+                *LIST_ADD(&out->arena, &x.claims) = real_number(run, e);
+        while (x.n < run->n_operations && run->operations[x.n].event < e)
+            x.n++;
+        match_write(&x, w, start[e->node] == NULL ? run->events : start[e->node]);
+    }
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * write_match.h - the printed lines that mean `write`, each with the operations (operations.h) that it may stand for.
+ */
+#ifndef FENCEPOST_SCENARIOS_REAL_WRITE_MATCH_H
+#define FENCEPOST_SCENARIOS_REAL_WRITE_MATCH_H
+
+#include "scenarios/src/real/operations.h"
+
+/* A set of operations, of which one is the write. */
+struct candidates_of_write {
+    const struct real_operation *first, *last; /* NULL: the set is empty */
+    uint32_t from, to;                         /* the interval that they span */
+    bool are_lost;                             /* none has committed */
+    bool may_be_lost;                          /* some may not have */
+};
+
+struct write {
+    const struct real_event *printed;
+    const struct real_event *claim; /* the line that announced its token, or NULL */
+    const struct real_line *line;
+    const char *key; /* empty without `per key` */
+    uint64_t token;
+    struct candidates_of_write candidates;
+    uint32_t first_tally, n_tallies; /* only for write_match.c */
+};
+
+struct writes {
+    LIST(struct write) list; /* in the order of their lines */
+    bool *is_reported;       /* by operation: a line may stand for it */
+    struct arena arena;
+};
+
+/* Check out->arena.failed afterwards. */
+void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run);
+
+#endif
