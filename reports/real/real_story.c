@@ -55,6 +55,21 @@ static bool is_told(const struct trial *t, const struct real_event *e)
     return e->kind > REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
 }
 
+static const char *remark_on_write(const struct real_verdict *v, const struct real_event *e)
+{
+    /* By whether the write is not known exactly, and whether both have the same token. */
+    static const char *const stale[2][2] = {{"the stale write", "another node's write with that token"},
+                                            {"may be the stale write", "may be another node's write with that token"}};
+    static const char *const newer[2][2] = {
+        {"the write with the newer token", "the first write with this token"},
+        {"may be the write with the newer token", "may be the first write with this token"}};
+    if (e == v->stale.first || e == v->stale.last)
+        return stale[v->stale.first != v->stale.last][v->have_same_token];
+    if (e == v->newer.first || e == v->newer.last)
+        return newer[v->newer.first != v->newer.last][v->have_same_token];
+    return NULL;
+}
+
 static struct story_row row_for(const struct trial *t, const struct real_event *e, struct story_mark mark)
 {
     struct story_row row = {.event = e, .at = e->at, .place = real_number(t->run, e), .count = 1};
@@ -67,13 +82,8 @@ static struct story_row row_for(const struct trial *t, const struct real_event *
         row.place = e->arrived;
     }
     row.last = row.at;
-    if (story_breaks_rule(t, e))
-        row.remark = "the violation";
-    else if (e == t->verdict.stale_change)
-        row.remark = t->verdict.have_same_token ? "another node's write with that token" : "the stale write";
-    else if (e == t->verdict.newer_change)
-        row.remark = t->verdict.have_same_token ? "the first write with this token" : "the write with the newer token";
-    else if (e == mark.event)
+    row.remark = story_breaks_rule(t, e) ? "the violation" : remark_on_write(&t->verdict, e);
+    if (row.remark == NULL && e == mark.event)
         row.remark = mark.remark;
     row.shape = story_is_migration(&row) ? MIGRATION_SHAPE : request_shape(t->run, e);
     row.is_evidence = real_number(t->run, e) == t->verdict.violation[0].other;

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { USUAL_SQL_BYTES = 120 };
+enum { USUAL_SQL_BYTES = 120, USUAL_LINE_BYTES = 200 };
 
 /* PostgreSQL's answer is rows of values, and a tag for each statement, as in "7 2; UPDATE 1". Only values are cut. */
 static struct text sql_answer_words(const char *answer, size_t most)
@@ -55,8 +55,12 @@ static struct text changed_pages(uint32_t pages)
 
 static bool is_shown_whole(const struct trial *t, const struct story_row *row)
 {
+    const char *text = real_text(t->run, row->event);
     if (row->remark != NULL || row->is_evidence)
         return true;
+    if (row->event->kind == REAL_PRINTS && t->plan->records_writes) /* a log line may have its token at the end */
+        return strlen(text) <= USUAL_LINE_BYTES &&
+               (real_may_be_claim(text) || real_is_judged(t->plan, t->run, row->event));
     return row->event->protocol == PROTOCOL_POSTGRES && !story_is_migration(row) &&
            (row->is_needed || strlen(real_statement(t->run, row->event)) <= USUAL_SQL_BYTES);
 }

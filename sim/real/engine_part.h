@@ -122,6 +122,8 @@ struct thread {
     uint64_t rest;  /* the address at which an interrupted sleep stores its remaining time, or 0 */
 
     uint32_t waited, slept;     /* see struct real_event */
+    ns period, period_ends;     /* the length and the deadline of its latest sleep or wait on a futex */
+    struct real_event *latest;  /* its latest event since then, or NULL */
     struct real_event *reading; /* its latest reading transaction in SQLite */
 
     uint64_t futex_order;       /* engine.order when its futex wait began */

@@ -44,6 +44,7 @@ struct real_event {
     uint32_t waited, slept;
     uint32_t arrived; /* SENDS over TCP: how many events there were when it arrived; 0: it never did */
     ns arrived_at;
+    bool is_periodic; /* its thread waited equally long before and after it, as one with a heartbeat does */
     bool is_of_sqlite;
     bool is_committed; /* WRITES of SQLite */
     bool is_forced;    /* EXITS: a deployment's grace period had run out, so it was killed */
@@ -75,7 +76,7 @@ enum real_trouble {
 struct real_problem {
     enum real_trouble trouble;
     uint32_t node; /* whose last lines help to understand it; NONE32: nobody's */
-    char text[600];
+    char text[900];
 };
 
 /* Options and calls that the engine accepted or refused without simulating them. */

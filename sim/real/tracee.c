@@ -265,12 +265,28 @@ enum next answer(struct thread *t, int64_t result)
     return GOES_ON;
 }
 
+/* Marks the thread's latest event if it lies between two waits of one length, of which the first ran out. Shorter waits
+ * than these are for locks, such as Python's. */
+static void follow_period(struct thread *t, ns deadline)
+{
+    const ns length = deadline - engine.now, shortest = 10 * NS_PER_MS;
+    if (length < shortest)
+        return;
+    if (t->latest != NULL && t->period_ends <= engine.now && llabs(length - t->period) < NS_PER_MS)
+        t->latest->is_periodic = true;
+    t->latest = NULL;
+    t->period = length;
+    t->period_ends = deadline;
+}
+
 enum next park(struct thread *t, enum thread_state state, ns deadline)
 {
     if (t->state == THREAD_GONE)
         return STOPS;
     if (state >= THREAD_WAITS && !t->is_repeat && t->state == THREAD_READY)
         t->waited = engine.run->n_events;
+    if ((state == THREAD_SLEEPS || state == THREAD_WAITS_ON_FUTEX) && !t->is_repeat)
+        follow_period(t, deadline);
     if (state == THREAD_SLEEPS && t->slept == 0)
         t->slept = engine.run->n_events;
     if (state == THREAD_WAITS && engine.nodes_share)

@@ -88,6 +88,9 @@ static void read_write_options(struct cursor *c, struct real_line *line)
             read_statement(c, line);
         }
     }
+    for (uint32_t i = 0; i < line->n_key_fields && line->token_field != NULL; i++)
+        if (strcmp(line->key_field[i], line->token_field) == 0)
+            cursor_fail(c, per, "the token cannot be a part of the key, because then no two tokens would be compared");
     if (line->token_field != NULL && per != NULL && line->n_key_fields == 0)
         cursor_fail(c, per, "the token is in a field, so name the key's field too, as in `per key field \"job\"`");
 }

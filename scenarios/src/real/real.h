@@ -224,6 +224,11 @@ bool real_can_end_early(const struct real_plan *plan);
 
 /* --- the verdict (real_judge.c) ---------------------------------------------------------------------------------- */
 
+/* The first and the last event that a printed write may stand for. */
+struct real_write_events {
+    const struct real_event *first, *last;
+};
+
 enum { REAL_DECLARED_WRITES_MAX = 4 };
 struct real_verdict {
     /* `invariant` is the index of a promise, and `record` and `other` count events. A stall comes first. */
@@ -231,9 +236,9 @@ struct real_verdict {
     uint32_t n_violations;
     /* Promises, a bit each: those that broke, whose lines were printed, and whose harm outlasts the faults. */
     uint64_t broken, tested, lasting;
-    struct real_activity stopped; /* the evidence of a stall without a `progress` line, if it has `nodes` */
-    bool needs_baseline;          /* the verdict is incomplete, because the baseline was not known */
-    const struct real_event *stale_change, *newer_change; /* the two writes of no-stale-write; NULL: not known */
+    struct real_activity stopped;          /* the evidence of a stall without a `progress` line, if it has `nodes` */
+    bool needs_baseline;                   /* the verdict is incomplete, because the baseline was not known */
+    struct real_write_events stale, newer; /* the two writes of no-stale-write */
     bool have_same_token;
     const struct real_event *unreported_change; /* it looks like a write, but no line tells its token */
     /* The first requests and file operations that a `write` line stands for, one of each shape; and the claim
@@ -275,6 +280,7 @@ struct real_write_line {
 /* `rest` follows the line's text in the printed `text`. False: it lacks its token, or the key that it needs. */
 bool real_read_write_line(const struct real_line *line, const char *text, const char *rest,
                           struct real_write_line *out);
+bool real_may_be_claim(const char *text); /* it has a word such as "claimed" */
 /* Reads the number with which the rest of a line begins, and returns what follows it. NULL: there is none. */
 const char *real_token_of(const char *rest, uint64_t *token);
 

@@ -173,10 +173,15 @@ static void complain_of_write_line(struct judging *j, const struct real_line *li
                                    const char *field)
 {
     const char *node = real_node_name(j->plan, e->node), *text = real_text(j->run, e);
-    if (field != NULL)
+    if (strlen(text) + 1 >= REAL_TEXT_BYTES)
+        real_complain(
+            &j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+            "line %u needs its token and key within the first %d bytes, but %s printed a longer line: %.100s ...",
+            (unsigned)line->line, REAL_TEXT_BYTES - 1, node, text);
+    else if (field != NULL)
         real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
                       "line %u needs one %s in the field \"%.60s\", but %s printed: %.300s", (unsigned)line->line,
-                      field == line->token_field ? "whole number" : "value", field, node, text);
+                      field == line->token_field ? "whole number" : "word, or one text in quotes,", field, node, text);
     else
         real_complain(
             &j->verdict->problem, TROUBLE_PROGRAM, NONE32,

@@ -89,8 +89,6 @@ bool real_find_doubts(struct judging *j);
 void real_find_longer_line(struct judging *j, const char *text, enum real_trouble trouble);
 
 /* write_lines.c */
-/* Whether the line has a word such as "claimed"; and whether it says that this token was claimed. */
-bool real_may_be_claim(const char *text);
 bool real_claims_token(const struct real_line *line, const char *text, uint64_t token);
 bool real_mentions_key(const char *text, const char *key);
 /* How long a key is up to the end of its first `name=value`; 0: it has none. */

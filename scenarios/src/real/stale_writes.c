@@ -45,53 +45,79 @@ static const struct real_operation *known_operation(const struct write *w)
 
 /* --- messages ------------------------------------------------------------------------------------------------ */
 
+struct excerpt {
+    char text[200];
+};
+
+static struct excerpt excerpt(const char *text, int most)
+{
+    struct excerpt e;
+    (void)snprintf(e.text, sizeof e.text, "\"%.*s%s\"", most, text, strlen(text) > (size_t)most ? " ..." : "");
+    return e;
+}
+
 /* The ways to rule out candidates that the file and its program do not use yet. */
 static void advise(const struct write *w, char *out, size_t size)
 {
     const struct candidates_of_write *c = &w->candidates;
+    const bool are_alike = c->first->shape == c->last->shape;
     const bool shows_text = !c->last->event->is_of_sqlite || strcmp(c->first->text, c->last->text) != 0;
-    const bool lacks_claim = w->claim == NULL && !w->line->is_last_change;
-    const char *by_text = w->line->statement == NULL ? "`by \"TEXT\"`" : "a longer text after `by`";
-    size_t n = 0;
-    out[0] = '\0';
-    if (shows_text)
-        n += (size_t)snprintf(out, size, ". In line %u, name the write with %s", (unsigned)w->line->line, by_text);
+    size_t n = append_text(out, size, 0, "");
+    if (are_alike && w->line->statement != NULL && c->last->event->kind == REAL_SENDS) {
+        (void)append_text(out, size, n, ". If they are all writes, print each one's line before the next is sent");
+        return;
+    }
+    if (shows_text && w->line->statement == NULL)
+        n = append_text(out, size, n, ". Name the write with `by \"TEXT\"`");
+    else if (shows_text)
+        n = append_text(out, size, n, ". Name the write with a longer text after `by`");
     if (!w->line->is_last_change)
-        n += (size_t)snprintf(out + n, size - n,
-                              ". If nothing changes between a write and its print, add `by last change`");
-    if (lacks_claim)
-        (void)snprintf(out + n, size - n, ". To rule out the claim, print `got token N` after it");
+        n = append_text(out, size, n, ". If nothing changes between a write and its print, add `by last change`");
+    if (w->claim == NULL && !w->line->is_last_change)
+        (void)append_text(out, size, n, ". To rule out the claim, print `got token N` after it");
+}
+
+static bool uses_sqlite(const struct real_run *run)
+{
+    for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++)
+        if (o->event->is_of_sqlite)
+            return true;
+    return false;
+}
+
+/* What follows `NODE printed "LINE", but`. */
+static void say_why_unjudged(const struct write_judge *x, const struct write *w, char *out, size_t size)
+{
+    const struct candidates_of_write *c = &w->candidates;
+    const char *since = w->claim != NULL ? "it printed its claim" : "its start or its previous such line";
+    char advice[240];
+    if (c->last == NULL && w->line->statement != NULL) {
+        (void)snprintf(out, size, "the text after `by` is in none of its changes since %s. %s", since,
+                       uses_sqlite(x->j->run) ? "SQLite shows no statements, so there only a file's name can match"
+                                              : "`trace --real` shows its requests");
+    } else if (c->last == NULL) {
+        (void)snprintf(out, size, "since %s it had changed no data, so the time of the write is unknown", since);
+    } else if (c->may_be_lost) {
+        (void)snprintf(out, size, "it is unknown whether that write committed");
+    } else if (c->first == c->last) {
+        (void)snprintf(out, size, "the order of that write and another one is unknown");
+    } else {
+        const bool differ = strcmp(c->first->text, c->last->text) != 0;
+        advise(w, advice, sizeof advice);
+        (void)snprintf(out, size,
+                       "it had made several changes, such as %s%s%s, and the answer depends on which was the write%s",
+                       excerpt(c->first->text, 60).text, differ ? " and " : "",
+                       differ ? excerpt(c->last->text, 60).text : "", advice);
+    }
 }
 
 static void leave_unjudged(const struct write_judge *x, const struct write *w)
 {
-    const struct candidates_of_write *c = &w->candidates;
-    const char *node = node_of(x, w->printed), *text = real_text(x->j->run, w->printed);
-    struct real_problem *problem = &x->j->verdict->problem;
-    char advice[240], examples[140] = "";
-    if (c->last == NULL) {
-        real_complain(problem, TROUBLE_UNDECIDED, NONE32,
-                      NOT_JUDGED "%s printed \"%.100s\", but since %s it had changed no data%s, so the time of the "
-                                 "write is unknown",
-                      node, text, w->claim != NULL ? "it printed its claim" : "its start or its previous such line",
-                      w->line->statement == NULL ? "" : " with the text after `by` in a request or in a file's name");
-    } else if (c->may_be_lost) {
-        real_complain(problem, TROUBLE_UNDECIDED, NONE32,
-                      NOT_JUDGED "%s printed \"%.100s\", but it is unknown whether that write committed", node, text);
-    } else if (c->first == c->last) {
-        real_complain(problem, TROUBLE_UNDECIDED, NONE32,
-                      NOT_JUDGED "%s printed \"%.100s\", but the order of that write and another one is unknown", node,
-                      text);
-    } else {
-        advise(w, advice, sizeof advice);
-        if (strcmp(c->first->text, c->last->text) != 0)
-            (void)snprintf(examples, sizeof examples, ", such as \"%.50s\" and \"%.50s\",", c->first->text,
-                           c->last->text);
-        real_complain(problem, TROUBLE_UNDECIDED, NONE32,
-                      NOT_JUDGED "%s made several changes%s before it printed \"%.80s\", and the answer depends on "
-                                 "which was the write%s",
-                      node, examples, text, advice);
-    }
+    char why[600];
+    say_why_unjudged(x, w, why, sizeof why);
+    real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32, NOT_JUDGED "%s printed %s (line %u), but %s",
+                  node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text, (unsigned)w->line->line,
+                  why);
 }
 
 static void violate(const struct write_judge *x, const struct write *stale, const struct write *newer)
@@ -103,8 +129,8 @@ static void violate(const struct write_judge *x, const struct write *stale, cons
     for (uint32_t i = 0; i < verdict->n_violations; i++)
         if (verdict->violation[i].record == printed) {
             verdict->have_same_token = stale->token == newer->token;
-            verdict->stale_change = known_operation(stale) != NULL ? known_operation(stale)->event : NULL;
-            verdict->newer_change = known_operation(newer) != NULL ? known_operation(newer)->event : NULL;
+            verdict->stale = (struct real_write_events){stale->candidates.first->event, stale->candidates.last->event};
+            verdict->newer = (struct real_write_events){newer->candidates.first->event, newer->candidates.last->event};
         }
 }
 
@@ -276,15 +302,16 @@ static bool fits_last_token(const struct write_judge *x, const struct real_opera
 }
 
 /* A node that crashes or times out prints no line for its write, so that token is unknown. Every search has such runs,
- * so they only get a note, and only if the token could matter. But a write that another node's write has overtaken in
- * the network is likely to be stale. The writes are in the order of their lines. */
+ * so they only get a note, and only if the token could matter and a script has not said no. But a write that
+ * another node's write has overtaken in the network is likely to be stale. The writes are sorted by_line(). */
 static void find_unreported(const struct write_judge *x, const struct real_operation *usual)
 {
     const struct real_run *run = x->j->run;
     for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++) {
         if (x->writes.is_reported[o - run->operations] || !looks_like(run, o, usual))
             continue;
-        if (!fits_last_token(x, o))
+        const bool is_refused = real_begins_with(o->answer, "0|nil") && strcmp(o->answer, usual->answer) != 0;
+        if (!(o->event->protocol == PROTOCOL_REDIS && is_refused) && !fits_last_token(x, o))
             x->j->verdict->unreported_change = o->event;
         FOR_WRITES (w, x)
             if (!w->line->is_per_key && w->candidates.last != NULL && w->printed->node != o->event->node &&

@@ -32,17 +32,6 @@ struct field_value {
     size_t n;
 };
 
-/* The value that begins here, without its quotes. An object or a list is no value, because its end is not found. */
-static struct field_value value_at(const char *at)
-{
-    size_t n = 0;
-    if (!is_quote(*at))
-        return (struct field_value){at, strchr("{[", *at) != NULL ? 0 : strcspn(at, " ,;)]}\"'")};
-    while (at[1 + n] != '\0' && at[1 + n] != *at)
-        n += at[1 + n] == '\\' && at[2 + n] != '\0' ? 2 : 1;
-    return (struct field_value){at + 1, n};
-}
-
 /* If a name ends here and is that of a field, where its value begins. Else NULL. */
 static const char *behind_name(const char *at)
 {
@@ -50,6 +39,33 @@ static const char *behind_name(const char *at)
         return at + 1;
     at += is_quote(*at);
     return *at == ':' ? at + 1 + strspn(at + 1, " ") : NULL;
+}
+
+static bool begins_field(const char *at)
+{
+    const char *end = at;
+    while (is_in_word(*end) || *end == '-' || *end == '.')
+        end++;
+    return end > at && behind_name(end) != NULL;
+}
+
+/* The value that begins here. Without quotes, it ends at a space or before the next field, and the signs at its end are
+ * punctuation. It is empty if its end is not known: that of an object, or of several words after a colon. */
+static struct field_value value_at(const char *at)
+{
+    size_t n = 0;
+    if (is_quote(*at)) {
+        while (at[1 + n] != '\0' && at[1 + n] != *at)
+            n += at[1 + n] == '\\' && at[2 + n] != '\0' ? 2 : 1;
+        return (struct field_value){at + 1, n};
+    }
+    while (strchr(" \"'", at[n]) == NULL && !(strchr(",;", at[n]) != NULL && begins_field(at + n + 1)))
+        n++;
+    const char *next = at + n + strspn(at + n, " ");
+    const bool goes_on = at[-1] != '=' && n > 0 && is_in_word(at[n - 1]) && is_in_word(*next) && !begins_field(next);
+    while (n > 0 && strchr(",;.)]}", at[n - 1]) != NULL)
+        n--;
+    return (struct field_value){at, goes_on || *at == '{' || *at == '[' ? 0 : n};
 }
 
 /* False: the line lacks the field, or has it with two different values. */
@@ -72,8 +88,8 @@ static bool find_field(const char *text, const char *name, struct field_value *o
 static bool read_token_field(const char *text, const char *name, uint64_t *token)
 {
     struct field_value value;
-    return find_field(text, name, &value) && is_digit(value.text[0]) &&
-           real_token_of(value.text, token) >= value.text + value.n;
+    return find_field(text, name, &value) && strspn(value.text, "0123456789") == value.n &&
+           real_token_of(value.text, token) != NULL;
 }
 
 bool real_read_write_line(const struct real_line *line, const char *text, const char *rest, struct real_write_line *out)

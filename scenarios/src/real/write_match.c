@@ -7,7 +7,7 @@
  *
  *  1. It has changed nothing, or was rolled back before the line.
  *  2. It came before the line in which the node announced this token, so it is the claim or earlier.
- *  3. Another thread made it while the printing thread slept, as a heartbeat does.
+ *  3. It is a heartbeat: another thread makes such operations at a fixed interval, and the printing thread slept.
  *  4. The file rules it out, with `by "TEXT"` or `by last change`.
  *
  * Tasks of one process can have several writes in flight, so a candidate may also lie before the window:
@@ -23,6 +23,7 @@
 
 #include <string.h>
 
+#define LONGEST_BEAT (20 * NS_PER_MS) /* from the first request of one heartbeat to its last */
 enum { CLAIMS_LOOKED_AT = 256, TALLIES_MAX = 64 };
 
 struct tally {
@@ -35,9 +36,10 @@ struct matcher {
     struct writes *out;
     const struct real_run *run;
     LIST(struct tally) tallies;
-    LIST(uint32_t) claims; /* the numbers of the lines so far that may announce a token */
-    uint32_t n;            /* the operations that began before the current line */
-    uint32_t longest;      /* the most events during which one operation was issued */
+    LIST(uint32_t) claims;     /* the numbers of the lines so far that may announce a token */
+    LIST(uint64_t) heartbeats; /* the shapes of the operations of periodic threads that print no `write` line */
+    uint32_t n;                /* the operations that began before the current line */
+    uint32_t longest;          /* the most events during which one operation was issued */
 };
 
 /* What is known about one line while its candidates are collected. */
@@ -129,27 +131,53 @@ static bool could_be(const struct matcher *x, const struct window *window, const
            (w->line->statement == NULL || has_text(x, o, w->line->statement));
 }
 
-/* Whether the operation's process, or else its thread, prints `write` lines of its own. */
-static bool reports_itself(const struct matcher *x, const struct real_operation *o, bool is_process)
+/* Whether the event's process, or else its thread, prints `write` lines of its own. */
+static bool reports_itself(const struct matcher *x, const struct real_event *e, bool is_process)
 {
     for (const struct write *w = x->out->list.row; w < LIST_END(&x->out->list); w++)
-        if (is_process ? w->printed->process == o->event->process : w->printed->thread == o->event->thread)
+        if (is_process ? w->printed->process == e->process : w->printed->thread == e->thread)
             return true;
     return false;
 }
 
+static bool is_heartbeat(const struct matcher *x, const struct real_operation *o)
+{
+    for (uint32_t i = 0; i < x->heartbeats.n; i++)
+        if (x->heartbeats.row[i] == o->shape)
+            return true;
+    return false;
+}
+
+/* A heartbeat's thread may be stopped after its first beat. So its shape counts for the whole run. */
+static void list_heartbeats(struct matcher *x)
+{
+    const struct real_run *run = x->run;
+    uint32_t n = 0; /* the operations up to the event */
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
+        while (n < run->n_operations && run->operations[n].event <= e)
+            n++;
+        for (uint32_t i = n; e->is_periodic && i-- > 0 && e->at - run->operations[i].event->at < LONGEST_BEAT;) {
+            const struct real_operation *o = &run->operations[i];
+            if (o->event->thread == e->thread && o->change != CHANGE_NONE && x->heartbeats.n < TALLIES_MAX &&
+                !is_heartbeat(x, o) && !reports_itself(x, e, false))
+                *LIST_ADD(&x->out->arena, &x->heartbeats) = o->shape;
+        }
+    }
+}
+
 /* Point 3: whether another thread may have made this operation for the one that printed. A thread pool does that while
- * its caller waits, and so does a command for its shell. */
+ * its caller waits or polls, and so does a command for its shell. */
 static bool may_be_delegated(const struct matcher *x, const struct window *window, const struct real_operation *o)
 {
     const struct real_event *printed = window->write->printed, *next = o->event;
     if (o->event->process != printed->process)
-        return !reports_itself(x, o, true);
+        return !reports_itself(x, o->event, true);
     if (o > window->own && printed->waited >= window->own->to)
         return true;
     while (next < printed && next->thread != printed->thread)
         next++;
-    return (next->slept == 0 || next->slept >= o->ends) && !reports_itself(x, o, false);
+    const bool has_slept = next->slept != 0 && next->slept < o->ends;
+    return !(has_slept && is_heartbeat(x, o)) && !reports_itself(x, o->event, false);
 }
 
 /* --- tallies ------------------------------------------------------------------------------------------------- */
@@ -314,6 +342,7 @@ void writes_match(struct writes *out, const struct real_plan *plan, const struct
     *out = (struct writes){0};
     out->is_reported = arena_alloc(&out->arena, run->n_operations + 1);
     list_lines(out, plan, run);
+    list_heartbeats(&x);
     for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++)
         if (issued_until(&x, o) - real_number(run, o->event) > x.longest)
             x.longest = issued_until(&x, o) - real_number(run, o->event);

@@ -61,7 +61,7 @@ plays 'a duration is no claim' 4 'which was the write' "$rule" "$b" \
     'node a runs "echo >>data; echo took 1 ms; sleep 5; echo >>log; echo wrote 1"'
 plays 'a new file may be the write' 4 'which was the write' "$rule" "$b" \
     'node a runs "mkdir result; sleep 5; echo >>log; echo wrote 1"'
-plays 'the advice leaves out a claim that is printed' 4 'name the write with `by "TEXT"`' "$rule" "$b" \
+plays 'the advice leaves out a claim that is printed' 4 'Name the write with `by "TEXT"`' "$rule" "$b" \
     'node a runs "echo got 1; echo >>data; sleep 5; echo >>log; echo wrote 1"'
 says_not 'got token N'
 plays 'and a `by` that the file has' 4 'a longer text after `by`' "$rule by \"data\"" "$b" \
@@ -90,7 +90,13 @@ logs 'keys that agree in their first field' 4 'b printed the key "job=7 by=b" an
 says 'line "wrote" means write per key field "job"'
 logs 'the same in JSON' 4 'per key field "job"' 'per key' '{"wrote":2,"job":7,"ms":3}' '{"wrote":1,"job":7,"ms":4}'
 logs 'keys that nobody shares' 0 'no harm' 'per key' 'wrote 2 job=7 ms=3' 'wrote 1 job=70 ms=3'
-logs 'a missing field' 2 'needs one value in the field "job"' "$fields" 'wrote token=2 jobs=7' 'wrote token=1 job=7'
+logs 'a full stop is no part of a value' 1 '(job=1)' "$fields" 'wrote token=2,job=1' 'wrote token=1 job=1.'
+logs 'a comma inside a value is' 0 'no harm' "$fields" 'wrote token=2 job=a,b' 'wrote token=1 job=a,c'
+logs 'fields with colons' 1 '(job=7)' "$fields" 'wrote job: 7 token: 2' 'wrote { token: 1, job: 7 }'
+logs 'several words after a colon' 2 'one text in quotes' "$fields" 'wrote token: 2, job: send mail' ''
+logs 'a field beyond the end of a line' 2 'within the first 4095 bytes' "$fields" "wrote $(printf '%05000d' 0) token=2" ''
+logs 'the token as the key' 2 'cannot be a part of the key' 'token field "t" per key field "t"' '' ''
+logs 'a missing field' 2 'one text in quotes, in the field "job"' "$fields" 'wrote token=2 jobs=7' 'wrote token=1 job=7'
 logs 'a field with two values' 2 'one whole number in the field "token"' "$fields" 'wrote token=2 token=3 job=7' ''
 logs 'a token that is no whole number' 2 'one whole number' "$fields" 'wrote token=2.5 job=7' ''
 logs 'a token in a field that is not named' 2 'add `token field "NAME"`' '' '{"token":2,"msg":"wrote"}' ''
@@ -163,6 +169,8 @@ for store in delete wal postgres; do
     fi
     sql 'another thread may write for the one that prints' 4 'not judged' \
         "write(); sleep(5); start(lambda: (sleep(1), write())).join(); print('wrote 1')"
+    sql 'also if that one polls for it, and then makes a change' 4 'not judged' \
+        "t = start(lambda: (sleep(1.5), write())); [sleep(1) for _ in iter(t.is_alive, False)]; sleep(3); q('UPDATE t SET beats = 9'); print('wrote 1')"
     open="sleep(5); q('BEGIN'); q('UPDATE t SET data = 9'); print('wrote 1')"
     sql 'a print before its commit' 1 "$stale" "$open; q('COMMIT')"
     sql 'a crash before the commit' 0 'no harm' "$open; q('COMMIT')" 'after a prints "wrote": crash a'
@@ -228,6 +236,13 @@ if has_packages_for deposit; then
         "r.register_script('return 1')(['y']); print('wrote 1'); sleep(5); r.register_script('return 2')(['y'])" \
         'at 2s: pause a for 1s'
     says_not 'Note'
+    tasks 'a script that has refused a write gets no note' 0 'no harm' '' \
+        "s = r.register_script('return tonumber(ARGV[1])'); s([], [1]); print('wrote 1'); r.get('n'); s([], [0])" \
+        'before a sends "GET n": pause a for 5s'
+    says_not 'Note'
+    tasks 'a stale batch' 1 'a wrote with token 1 (y)' 'per key' "sleep(5); r.set('x', 1); r.set('y', 1); print('wrote 1 x'); print('wrote 1 y')"
+    check 'explain marks what may be its write' 0 explain --real p.fence
+    says 'SET y 1  => OK   <- may be the stale write'
     long=$(printf '%0200d' 0)
     tasks 'a long write and a long line' 1 "$stale" '' "sleep(5); r.mset(dict(p='$long', y=1)); print('$long wrote 1')"
     check 'explain shows both whole' 0 explain --real p.fence
