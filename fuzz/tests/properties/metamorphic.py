@@ -114,7 +114,8 @@ def own_names(text):
     nodes = words_of(" ".join(re.findall(r"^node (.*)", code, re.M)))
     found = nodes | set(re.findall(rf"(?:\blet (?:my\.)?|\bas |/)({NAME})", code))
     used = " ".join(source for name, source in PROTOCOLS.items() if name in words_of(code))
-    return sorted(found - LANGUAGE - words_of(used))
+    ends_of_ranges = words_of(" ".join(re.findall(rf"{NAME}\.\.{NAME}", code)))  # such as w1..w4
+    return sorted(found - LANGUAGE - words_of(used) - ends_of_ranges)
 
 
 def renamed(text, new):
