@@ -23,7 +23,7 @@ says 'all had the same order and times'
 { cat patroni.real && echo "node reader runs \"sleep 29; psql -h pg1 -c 'begin; table account; commit'\""; } >reader.real
 check 'the database of a dead agent confirms a write, and the read before it is no harm' 1 run --real reader.real \
     --only 'at 15s: crash pg1 process "patroni"'
-says 'single-primary: pg1 confirmed "COMMIT"'
+says 'single-primary: pg1 confirmed "UPDATE account SET balance = balance + 10"'
 
 sed 's/runs patroni/& synchronous strict etcd-members 3 loop-wait 5s options "failsafe_mode: true"/' patroni.real >strict.real
 check 'a switchover and a switch back lose nothing' 0 trace --real strict.real \
