@@ -32,9 +32,11 @@ def finding_replays(name, finding):
 def is_beyond(cell, search):
     """Whether the example of this cell needs something that the first line of `exhaust` says it has left out."""
     other_timing = any(line.startswith(("start ", "net ")) for line in cell["faults"])
+    other_order = any(re.search(r": stretch .*\dns$", line) for line in cell["faults"]) and any(
+        caveat["kind"].startswith("order-") for caveat in search["caveats"])
     later_end = any(line.startswith("until ") for line in cell["faults"]) and search.get("cuts_runs_short")
     longer_faults = cell.get("bound_ns", 0) > search["longest_ns"] and not cell["row"].endswith("clock")
-    return other_timing or later_end or longer_faults
+    return other_timing or other_order or later_end or longer_faults
 
 
 def searches_agree(name, text, design):
@@ -51,7 +53,9 @@ def searches_agree(name, text, design):
             elif finding:
                 finding_replays(what, finding)
                 does_harm = finding.get("severity", "harm") == "harm"
-                expect(does_harm or not find, f"{what} finds only harm", finding["scenario"])
+                # After many restarts, the final data is not compared. The search then ends as undecided.
+                is_undecided = finding.get("severity") == "not-compared" and len(finding["faults"]) > 1
+                expect(does_harm or is_undecided or not find, f"{what} finds only harm", finding["scenario"])
                 expect(not (is_safe and does_harm and len(finding["faults"]) <= 1),
                        f"{what} finds no harm where `check` finds none", finding["scenario"])
             elif answer.get("complete"):
