@@ -206,7 +206,7 @@ static void sweep_each_kind(const struct search *s, struct explore_options o, st
     uint32_t turns = 0;
     o.only = only;
     for (uint32_t kind = 0; kind < FAULTS; kind++)
-        turns += kinds >> kind & 1;
+        turns += (uint32_t)(kinds >> kind & 1);
     for (uint32_t kind = FAULTS; kind-- > 0 && may_go_on(x);) {
         if (!(kinds >> kind & 1))
             continue;

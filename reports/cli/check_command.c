@@ -56,7 +56,7 @@ static void show_rows(struct checked *k)
     uint64_t runs = 0;
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct design *d = &k->design[i / ROWS];
-        known += d->known >> i % ROWS & 1;
+        known += (uint32_t)(d->known >> i % ROWS & 1);
         runs += d->cell[i % ROWS].harmless_runs + d->cell[i % ROWS].sample.played;
     }
     bool harm = design_worst(&k->design[k->shown]) == CELL_HARM;

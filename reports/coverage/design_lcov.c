@@ -172,7 +172,7 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
             bool open = f->open >> row & 1, survives = !open && !(f->harmful >> row & 1);
             if (f->tried >> row & 1)
                 SAY(t, "BRDA:{},{},{},[?-|[?1|0]]\n", f - facts, design, row - ROW_WORKER_PAUSES, open, survives);
-            found += f->tried >> row & 1;
+            found += (uint32_t)(f->tried >> row & 1);
             hit += f->tried >> row & 1 && survives;
         }
         if (f->ran != 0 && f->tried != 0 && hit == hit_before) {

@@ -190,9 +190,9 @@ static struct overview_row *row_of_student(struct overview_table *table, const s
     return row;
 }
 
-static uint32_t rows_with(const struct survey_design *d, enum finding_kind kind)
+static row_set rows_with(const struct survey_design *d, enum finding_kind kind)
 {
-    uint32_t rows = 0;
+    row_set rows = 0;
     for (uint32_t row = 0; d != NULL && row < ROW_OWN_FAULTS; row++)
         if (d->kind[row] == kind)
             rows |= ROW_BIT(row);
@@ -203,7 +203,7 @@ static uint32_t rows_with(const struct survey_design *d, enum finding_kind kind)
  * kind of fault that breaks a classmate's. For a lesson, the grader covers this. */
 static void doubt_easier_tests(struct overview_table *table, uint32_t column)
 {
-    uint32_t harmful = 0;
+    row_set harmful = 0;
     for (uint32_t i = 0; i < table->n_rows; i++)
         harmful |= rows_with(table->row[i].cell[column].design, CELL_HARM);
     for (uint32_t i = 0; i < table->n_rows; i++) {

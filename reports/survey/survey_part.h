@@ -20,7 +20,7 @@ struct overview_cell {
     const struct survey_design *design; /* NULL: it was not checked */
     enum survey_standing standing;
     const struct survey_file *again; /* a second file of the student for this lesson; else NULL */
-    uint32_t untried;                /* a bit for each kind of fault that it leaves out, and that breaks a classmate */
+    row_set untried;                 /* a bit for each kind of fault that it leaves out, and that breaks a classmate */
 };
 
 struct overview_row {

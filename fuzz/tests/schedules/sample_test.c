@@ -271,7 +271,7 @@ TEST("a kind that is off in a run stays off; each kind is on in about half of th
             kind_set kinds = sample.kinds;
             CHECK(kinds != 0 && (kinds & ~s.space->kinds) == 0);
             for (uint32_t k = 0; k < FAULTS; k++)
-                on[k] += kinds >> k & 1;
+                on[k] += (uint32_t)(kinds >> k & 1);
             play(s.player, &sample);
             for (uint32_t i = 0; i < s.player->made.n; i++)
                 CHECK(kinds >> offer_of(s.space, s.player->made.row[i].fault)->kind & 1);

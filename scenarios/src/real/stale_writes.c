@@ -113,7 +113,7 @@ static void say_why_unjudged(const struct write_judge *x, const struct write *w,
 
 static void leave_unjudged(const struct write_judge *x, const struct write *w)
 {
-    char why[600];
+    char why[740];
     say_why_unjudged(x, w, why, sizeof why);
     real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32, NOT_JUDGED "%s printed %s (line %u), but %s",
                   node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text, (unsigned)w->line->line,
