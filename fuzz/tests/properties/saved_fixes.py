@@ -36,7 +36,7 @@ def check_saved(path, answer, saved, budget):
     expect(warnings[1] <= warnings[0], f"{path.name}: the fix adds a warning")
     again = json.loads(fencepost("check", saved, "--case", name, "--json", *budget).stdout)
     is_as_claimed = does_harm(again["designs"][0]["cells"]) == fix["partial"]
-    if not is_as_claimed and "--work" in budget and "Some faults are undecided" in fix["text"]:
+    if not is_as_claimed and "--work" in budget and "undecided" in fix["text"].lower():
         # The fix gets only a share of the small budget, and claimed no verdict. The default budget must get it right.
         saved.unlink()
         check_file(path, saved.parent, "-j", 1)
