@@ -115,6 +115,7 @@ static bool same_run(struct schedule *s, const char *text)
     unsigned more = is_small ? SIM_SHORT_TRACE : 0;
     struct compiled plain = space->c;
     plain.model.flow = NULL; /* with it, `unique` gives other numbers */
+    plain.model.is_service = NULL;
     struct run *found = RUN_NEW(CASE_COMPILED(&plain), .reads.more = more),
                *written = RUN_NEW(CASE_COMPILED(c), .reads.more = more);
     ASSERT(found != NULL && written != NULL);

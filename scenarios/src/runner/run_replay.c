@@ -106,6 +106,7 @@ static void remove_faults(struct sim_plan *plan)
 static void make_reference(struct compiled *c, const struct reference_run *reference)
 {
     c->model.flow = reference->flow;
+    c->model.is_service = reference->flow->is_service;
     c->model.roles = reference->roles;
     c->model.skipped = NULL;
     c->judge = NULL;
