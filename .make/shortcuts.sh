@@ -46,6 +46,23 @@ if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
         's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
     step "a leader counts as idle whatever its program does" is_noticed model/queries/steady.c \
         's/if (!follow_step(&a, pc))/if (false)/' 'a steady state'
+    repeats='a leader that repeats' begins='faults begin in every' ends='faults end in every'
+    step "a leader repeats whatever its program does" is_noticed model/queries/steady.c \
+        's/return is_standby(m, client) || proves/return round != NULL || is_standby(m, client) || proves/' "$repeats"
+    step "a request of a steady loop may time out" is_noticed model/queries/steady.c \
+        's/idle = !step_is(k, IS_REQUEST) || length/idle = true || length/' "$repeats"
+    step "a refused write counts as repeated" is_noticed fuzz/exhaust/steady_watch.c \
+        's/return accepted == now->n_writes/return true/' "$repeats"
+    step "rounds count as alike though a program reads a clock" is_noticed model/queries/steady.c \
+        's/reads_what_grows(p, k->expr)/false/' "$begins"
+    step "a period ends though its timers are not back" is_noticed fuzz/exhaust/first_rounds.c \
+        's/found.exact = end_of_period(&h)/found.exact = found.approximate/' "$begins"
+    step "longer faults are left out though a variable changes" is_noticed fuzz/exhaust/sweep_rounds.c \
+        's/memory = steady_memory(s)/memory = steady_progress(s)/' "$ends"
+    step "longer faults are left out though a program moves on" is_noticed fuzz/exhaust/sweep_rounds.c \
+        's/news |= !(q->has_run/news |= false \&\& !(q->has_run/' "$ends"
+    step "a candidate sleeps on though the leader has no votes" is_noticed model/clients/idle_polls.c \
+        's/ || now.votes != before.votes//' 'a sleeping candidate'
     step "a cut waits though a message travels" is_noticed fuzz/exhaust/explore_walk.c \
         's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
     step "a slowness never begins" is_noticed fuzz/exhaust/explore_walk.c \

@@ -277,10 +277,12 @@ void sim_put_off(struct sim *s, uint16_t thread)
 
 uint64_t sim_sequence(const struct sim *s) { return s->world->sequence; }
 
-bool sim_waits_since(const struct sim *s, uint64_t sequence)
+bool sim_waits_since(const struct sim *s, uint64_t sequence) { return sim_waits_before(s, sequence, NS_NEVER); }
+
+bool sim_waits_before(const struct sim *s, uint64_t sequence, ns time)
 {
     for (const struct key *k = s->queue.keys; k < s->queue.keys + s->world->queue_n; k++)
-        if (k->at != NS_NEVER && (k->order >> SLOT_BITS & SEQUENCE_MAX) < sequence)
+        if (k->at < time && (k->order >> SLOT_BITS & SEQUENCE_MAX) < sequence)
             return true;
     return false;
 }

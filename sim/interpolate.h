@@ -101,5 +101,6 @@ void sim_put_off(struct sim *s, uint16_t thread);
 uint64_t sim_sequence(const struct sim *s);
 /* Whether an event that was queued before that number is still to come. */
 bool sim_waits_since(const struct sim *s, uint64_t sequence);
+bool sim_waits_before(const struct sim *s, uint64_t sequence, ns time); /* the same, for an event before that time */
 
 #endif

@@ -105,6 +105,7 @@ struct search_reach {
     struct excused excused;
     struct endings endings;
     struct skipped_polls polls;
+    struct skipped_rounds rounds;
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */
@@ -119,6 +120,12 @@ struct search_reach {
     bool needs_common_start;        /* a phase does harm without any fault */
     uint8_t mishaps;                /* bits of enum mishap */
 };
+
+/* Bits DOUBT_POLLS and DOUBT_ROUNDS, for what those searches have left out. */
+static inline uint32_t approximations_of(const struct search_reach *r)
+{
+    return (uint32_t)(r->polls.line > 0) << DOUBT_POLLS | (uint32_t)has_skipped_rounds(&r->rounds) << DOUBT_ROUNDS;
+}
 void reached_join(struct search_reach *all, const struct search_reach *more);
 
 /* What the search of a cell does, in this order. */

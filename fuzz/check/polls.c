@@ -2,19 +2,23 @@
  *
  * polls.c - the search of a row with idle polls skipped (model/clients/idle_polls.h). See table_polls.c for its use.
  *
- * Only the sweeps skip polls. Their runs are not those of the file, so:
+ * The search may also leave out the later rounds of a leader's loop (fuzz/exhaust/first_rounds.h), which changes no
+ * run. Only the sweeps skip polls. Their runs are not those of the file, so:
  *
  *  - a finding counts only if a fault like it breaks a rule of the file as written. Otherwise the row stays undecided;
- *  - a row without a finding also gets samples as written, and its design is "SAFE, if" at best (DOUBT_POLLS).
+ *  - a row without a finding also gets samples as written, and its design is "SAFE, if" at best (DOUBT_POLLS, and
+ *    DOUBT_ROUNDS for later rounds).
  */
 #include "fuzz/check/cell_search.h"
 #include "model/plan/poll_period.h"
 #include "model/program/graph.h"
+#include "model/queries/steady.h"
 #include "scenarios/src/runner/flow.h"
 
 #define EVENTS_IN_ROUND 10
-#define MANY_POLLS 50 /* a loop with this many rounds within the longest timer polls often */
-#define SHIFTS 256    /* the finest division of a period, when a finding is replayed */
+#define MANY_POLLS 50        /* a loop with this many rounds within the longest timer polls often */
+#define TIMERS_OF_SLOWNESS 5 /* one for a takeover, one for a round, and the rest to spare */
+#define SHIFTS 256           /* the finest division of a period, when a finding is replayed */
 
 /* --- which designs poll ------------------------------------------------------------------------------------------- */
 
@@ -37,28 +41,60 @@ static ns period_of(const struct model_plan *p, const struct flow *flow, uint32_
     return least;
 }
 
-enum polling design_polling(const struct design *d)
+static enum polling polling_of(const struct model_plan *p)
 {
-    const struct model_plan *p = d->c == NULL ? NULL : &d->c->model;
-    struct arena arena = {0};
     int64_t most = 0;
-    if (p == NULL || p->n_replicas > 0 || plan_is_opaque(p))
-        return POLLING_NONE;
-    const struct flow *flow = flow_new(&arena, d->c);
-    for (uint32_t pc = 0; flow != NULL && pc < p->n_code; pc++) {
-        const ns period = period_of(p, flow, pc);
-        if (is_poll_period(flow, period) && costly_rounds(flow->longest, period) > most)
-            most = costly_rounds(flow->longest, period);
+    for (uint32_t pc = 0; pc < p->n_code; pc++) {
+        const ns period = period_of(p, p->flow, pc);
+        if (is_poll_period(p->flow, period) && costly_rounds(p->flow->longest, period) > most)
+            most = costly_rounds(p->flow->longest, period);
     }
-    arena_free(&arena);
     return most >= MANY_POLLS ? POLLING_OFTEN : most > 0 ? POLLING_SELDOM : POLLING_NONE;
 }
 
-row_set rows_with_skipped_polls(const struct design *d)
+bool design_may_skip_polls(const struct design *d)
+{
+    const struct model_plan *p = &d->c->model;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_ACQUIRE && k->acquire_mode == ACQUIRE_BLOCK && p->locks[k->lock].kind == LOCK_QUORUM)
+            return true;
+    return d->polling != POLLING_NONE;
+}
+
+/* The exact search of a leader that writes in a loop is likely to run out of work. */
+static enum fallback fallback_for_rounds(const struct model_plan *p)
+{
+    if (!steady_is_possible(p) || !steady_rounds_are_alike(p))
+        return FALLBACK_NEVER;
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        if (p->code[pc].op == OP_WRITE && loop_around(p, pc) != NONE32)
+            return FALLBACK_SOON;
+    return FALLBACK_OUT_OF_WORK;
+}
+
+void design_find_loops(struct design *d)
+{
+    struct arena arena = {0};
+    d->polling = POLLING_NONE;
+    d->fallback = FALLBACK_NEVER;
+    if (d->is_brief || d->c == NULL || d->c->model.n_replicas > 0 || plan_is_opaque(&d->c->model))
+        return;
+    struct model_plan p = d->c->model;
+    p.flow = flow_new(&arena, d->c);
+    if (p.flow != NULL) {
+        d->polling = polling_of(&p);
+        d->fallback = d->skips_rounds ? FALLBACK_NEVER : fallback_for_rounds(&p);
+    }
+    if (!d->skips_polls && design_may_skip_polls(d) && d->fallback != FALLBACK_SOON)
+        d->fallback = d->polling == POLLING_OFTEN ? FALLBACK_SOON : FALLBACK_OUT_OF_WORK;
+    arena_free(&arena);
+}
+
+row_set rows_with_approximation(const struct design *d, enum doubt doubt)
 {
     row_set rows = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        if (d->cell[row].kind < CELL_UNDECIDED && d->cell[row].search.reached.polls.line > 0)
+        if (d->cell[row].kind < CELL_UNDECIDED && approximations_of(&d->cell[row].search.reached) >> doubt & 1)
             rows |= ROW_BIT(row);
     return rows;
 }
@@ -68,7 +104,7 @@ static uint64_t between(uint64_t n, uint64_t least, uint64_t most) { return n < 
 /* If an average sleep stands for R rounds, the exact search takes 0.8 R to 1.6 R times as much work. That was measured
  * on queues and locks with R from 3 to 20, and the factor grows with R. It holds only if polls make most of the events.
  * So if the skipped rounds would make the runs N times as long, the estimate is at most N cubed. */
-uint64_t work_with_all_polls(const struct check_cell *skipping)
+static uint64_t work_with_all_polls(const struct check_cell *skipping)
 {
     const struct skipped_polls *polls = &skipping->search.reached.polls;
     const uint64_t work = skipping->search.work + 1, rounds = between(polls->rounds / (polls->sleeps + 1), 0, 10000);
@@ -78,11 +114,38 @@ uint64_t work_with_all_polls(const struct check_cell *skipping)
     return work * between(by_rounds, 1, by_events);
 }
 
+/* The work grows with the time in which faults begin, and with their lengths. */
+uint64_t work_without_skipping(const struct design *d, const struct check_cell *skipping)
+{
+    const struct skipped_rounds *r = &skipping->search.reached.rounds;
+    const uint64_t starts = r->faults_until == 0 ? 0 : (uint64_t)(r->written_until / (r->faults_until / 10 + 1));
+    const uint64_t lengths = 10 * r->all_ms / (r->tried_ms + 1); /* both in tenths */
+    const uint64_t work = d->skips_polls ? skipping->search.work : work_with_all_polls(skipping);
+    return work * between(starts, 10, 1000) / 10 * between(lengths, 10, 1000) / 10;
+}
+
 /* --- around a sweep ----------------------------------------------------------------------------------------------- */
+
+/* A sweep of how slow a server is plays the whole slowness for each amount. Its length has a sweep of its own. */
+void rounds_shorten_slowness(struct sweeping *w)
+{
+    struct space *sp = w->sp;
+    const ns enough = time_sum(TIMERS_OF_SLOWNESS * sp->c.model.flow->longest, sp->c.model.flow->patience);
+    for (uint32_t k = 0; k < sp->first_order && w->d->skips_rounds && sp->ends_when_steady; k++) {
+        struct fault_plan *f = &sp->faults[sp->own + k];
+        if (f->kind != FAULT_SLOW || f->sized != SIZE_AMOUNT || row_of(sp, k) != w->row || f->duration <= enough ||
+            f->duration == NS_NEVER)
+            continue;
+        w->cell->search.reached.rounds.tried_ms += (uint64_t)(enough / NS_PER_MS);
+        w->cell->search.reached.rounds.all_ms += (uint64_t)(f->duration / NS_PER_MS) + 1;
+        f->duration = enough;
+    }
+}
 
 void polls_set_skipping(struct sweeping *w, bool skips)
 {
     space_skip_polls(w->sp, skips && w->d->skips_polls ? &w->cell->search.reached.polls : NULL);
+    w->sp->skipped_rounds = skips && w->d->skips_rounds ? &w->cell->search.reached.rounds : NULL;
 }
 
 /* Reservoir sampling, so that a narrow interval is as likely to be kept as a wide one. */

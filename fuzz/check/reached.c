@@ -154,6 +154,12 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
         all->polls.line = more->polls.line;
         all->polls.period = more->polls.period;
     }
+    if (all->rounds.faults_until == 0) { /* the file's own timing comes first */
+        all->rounds.faults_until = more->rounds.faults_until;
+        all->rounds.written_until = more->rounds.written_until;
+    }
+    all->rounds.tried_ms += more->rounds.tried_ms;
+    all->rounds.all_ms += more->rounds.all_ms;
     all->polls.rounds += more->polls.rounds;
     all->polls.sleeps += more->polls.sleeps;
     all->leaders |= more->leaders;

@@ -9,6 +9,10 @@
  *     it found harm                       that counts, because it was replayed as written
  *     the estimate exceeds the budget     the second search counts, and the exact one ends
  *     else                                the exact search goes on, and the second counts only if that fails
+ *
+ * A leader that loops for ever has a further approximation, which leaves out later rounds (first_rounds.h in
+ * fuzz/exhaust). If its design also polls, the second search falls back on that in the same way. So an answer rests on
+ * no more assumptions than it needs.
  */
 #include <stdlib.h>
 
@@ -25,8 +29,8 @@ static row_set rows_to_search(const struct column *c)
 {
     const struct design *d = c->d;
     row_set rows = 0;
-    for (uint32_t row = 0; row < ROW_OWN_FAULTS && d->polling != POLLING_NONE && !d->skips_polls; row++)
-        if (has_too_many_runs(d, row) || (d->polling == POLLING_OFTEN && has_used_first_round(d, row)))
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS && d->fallback != FALLBACK_NEVER; row++)
+        if (has_too_many_runs(d, row) || (d->fallback == FALLBACK_SOON && has_used_first_round(d, row)))
             rows |= ROW_BIT(row);
     return rows & ~c->skipped;
 }
@@ -35,6 +39,7 @@ static row_set rows_to_search(const struct column *c)
 static void make_copy(const struct column *c, struct design *copy)
 {
     *copy = *c->d;
+    copy->skips_rounds = c->d->skips_polls || !design_may_skip_polls(c->d);
     copy->skips_polls = true;
     copy->known = ALL_ROWS & ~rows_to_search(c);
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
@@ -68,6 +73,7 @@ static void take_cell(struct column *c, enum row row)
     struct check_cell *exact = &c->d->cell[row], cell = c->second[row];
     if (cell.kind == CELL_HARM) { /* harm was replayed with all polls, so it rests on no assumption */
         cell.search.reached.polls = (struct skipped_polls){0};
+        cell.search.reached.rounds = (struct skipped_rounds){0};
         cell.lengths.harmless_up_to = 0;
     } else if (cell_is_lesser(exact->kind) && cell_is_worse(exact, &cell)) {
         cell = *exact;
@@ -76,7 +82,8 @@ static void take_cell(struct column *c, enum row row)
     }
     reached_join(&cell.search.reached, &exact->search.reached);
     cell.search.asked |= exact->search.asked;
-    cell.search.work = exact->search.work;
+    if (!c->d->skips_polls) /* else the estimate for the exact search still needs it */
+        cell.search.work = exact->search.work;
     *exact = cell;
     c->d->known |= ROW_BIT(row);
 }
@@ -88,7 +95,7 @@ static bool exact_search_is_too_long(const struct table *t, const struct column 
     bool is_unsafe = design_worst_single(c->d) == CELL_HARM;
     for (row_set left = c->skipped; left != 0; left &= left - 1) {
         const struct check_cell *cell = &c->second[lowest_bit(left)];
-        const uint64_t needs = cell->kind == CELL_HARM ? 0 : work_with_all_polls(cell);
+        const uint64_t needs = cell->kind == CELL_HARM ? 0 : work_without_skipping(c->d, cell);
         is_unsafe |= cell->kind == CELL_HARM;
         all += needs;
         most = needs > most ? needs : most;
@@ -112,7 +119,7 @@ void take_skipped_cells(const struct table *t, struct column *c)
         } else if (second->kind == CELL_UNDECIDED && second->why == OPEN_BY_POLL && has_failed) {
             d->cell[row].why = OPEN_BY_POLL;
         } else if (second->kind == CELL_UNDECIDED && second->why == OPEN_BY_WORK &&
-                   work_with_all_polls(second) > column_budget(t, c)) {
+                   work_without_skipping(d, second) > column_budget(t, c)) {
             row_cut_short(d, row, OPEN_BY_WORK);
             d->known |= ROW_BIT(row);
         }

@@ -65,6 +65,7 @@ struct explorer {
     bool cuts_wait;       /* in this walk, cuts begin only while a message travels on their links */
     uint32_t calm_points; /* points of the calm run, counted only up to FEW_POINTS */
     bool starts_late;     /* the run has no point at 0s at which a clock could begin to drift */
+    ns last_start;        /* in this walk, no fault begins later */
     uint64_t next_report;
     uint32_t bound, passes, passes_done;
     struct pass pass;

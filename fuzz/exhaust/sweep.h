@@ -33,12 +33,14 @@
  *     explore.c          the entry (explore.h): searches with 0, 1, .. K faults, and keeps the result
  *     explore_walk.c     chooses where each fault begins, and starts a sweep for the last fault
  *     idle_rounds.c      chooses the rounds of an idle loop in which faults begin
+ *     first_rounds.c     does so for a leader that loops for ever
  *     sweep.c            plays subranges and splits them. sweep_part.h has the data of all sweep*.c files
  *     sweep_ends.c       plays, saves and restores the two runs of a subrange
  *     sweep_merge.c      drops the values whose states were visited before
  *     sweep_widen.c      plays many rounds of retries as one subrange
  *     sweep_backlog.c    stops when a longer fault only queues more retries
- *     sweep_steady.c     ends runs that have reached a steady state
+ *     sweep_rounds.c     an approximation: stops when a longer fault only ends in a later round of the loops
+ *     sweep_steady.c     ends runs that have reached a steady state, which steady_watch.c recognises
  *     sweep_early.c      ends runs that need not wait for a keepalive
  *     visited.c          the set of visited states; visited_ranges.c adds whole ranges of states
  *     alike.c            symmetry reduction: one digest for states that differ only by swapped nodes
@@ -65,7 +67,7 @@
 enum stretch_end {
     STRETCH_ENDED,     /* the runs ended by themselves, or at their time limit */
     STRETCH_KNOWN,     /* the runs reached visited states, or can change nothing any more */
-    STRETCH_PILED,     /* longer faults only make more retries wait: see sweep_backlog.c */
+    STRETCH_PILED,     /* longer faults add nothing: see sweep_backlog.c and sweep_rounds.c */
     STRETCH_BROKE,     /* a rule broke. The runs go on if tell() removes that rule from `wanted` */
     STRETCH_CUT,       /* the runs stopped at a limit, or at an error that is not wanted */
     STRETCH_UNDECIDED, /* only a few of its values are played */

@@ -10,6 +10,7 @@
 #ifndef FENCEPOST_FUZZ_SWEEP_PART_H
 #define FENCEPOST_FUZZ_SWEEP_PART_H
 
+#include "fuzz/exhaust/steady_watch.h"
 #include "fuzz/exhaust/sweep.h"
 #include "scenarios/src/runner/meter.h"
 #include "sim/base/queue.h"
@@ -43,11 +44,7 @@ struct subrange {
     uint32_t unseen;          /* events since the last look */
     uint32_t splits;          /* splits at the current event */
     struct idler idler;
-    struct steady_watch {
-        bool on;
-        ns since;
-        uint64_t progress, sequence; /* query_progress() and sim_sequence() when the watch began (sweep_steady.c) */
-    } watch;
+    struct steady_watch watch;
 };
 
 /* A state on the depth-first path to the current subrange. It counts as visited, but its future is not fully
@@ -69,6 +66,15 @@ struct backlog {
         uint64_t last_round; /* the growth of `outcomes` since the previous moment with this key */
         uint32_t quiet_rounds;
     } moment[BACKLOG_MOMENTS];
+};
+
+/* For sweep_rounds.c: since when the outermost subrange has shown nothing new. */
+struct quiet_time {
+    bool may_cut;   /* the swept number is a length, and no length has been left out yet */
+    ns fault_began; /* NS_NEVER: the first event is still to come */
+    ns since;
+    uint64_t sequence, memory;              /* sim_sequence() and steady_memory() at that time */
+    uint64_t has_run[STEADY_CODE_MAX / 64]; /* a bit for each step that a thread has been at, with that memory */
 };
 
 /* One of the two runs of a subrange: end[0] has the least value, and end[1] the greatest. */
@@ -95,6 +101,7 @@ struct sweep_room {
     struct path_state *path;
     uint32_t path_n, path_max;
     struct backlog backlog;
+    struct quiet_time quiet;
     struct room other, moves; /* scratch buffers of ends_keep() */
     struct frame frame[SWEEP_DEPTH];
     struct margin margins[2][SWEEP_MARGINS];
@@ -161,6 +168,12 @@ void subrange_widen(struct sweeper *w, struct subrange *p, uint32_t depth);
 /* Called after an event. Each returns true if it has moved the time limit of the runs to now. */
 bool subrange_ends_if_steady(struct sweeper *w, struct subrange *p);
 bool subrange_ends_if_decided(struct sweeper *w, const struct subrange *p);
+
+/* --- sweep_rounds.c --- */
+
+void quiet_time_begin(struct sweeper *w);
+/* Call this after each event of the outermost subrange. True: longer faults would only end in later rounds. */
+bool quiet_time_is_over(struct sweeper *w, const struct subrange *p);
 
 /* --- sweep_early.c --- */
 

@@ -69,6 +69,13 @@ enum settling {
 #define SEEN_TOO_COSTLY (UINT64_C(1) << 57)   /* see has_saved_effort in struct result_scope */
 _Static_assert(RULES <= 57, "these bits are no rule's");
 
+/* What a search has left out of loops that go on for ever: see fuzz/exhaust/first_rounds.h. */
+struct skipped_rounds {
+    ns faults_until, written_until; /* faults began only until the first time, and not until the second; or both 0 */
+    uint64_t tried_ms, all_ms; /* the sums of the same two for the lengths of faults, in sweeps that left some out */
+};
+static inline bool has_skipped_rounds(const struct skipped_rounds *r) { return r->faults_until > 0 || r->all_ms > 0; }
+
 struct space {
     const struct compiled *whole; /* as compiled; owned */
     uint32_t gates_asked;         /* by the runs in this space so far: see gate_acts() */
@@ -126,8 +133,9 @@ struct space {
     struct run *ahead;        /* owned. If it is there, a harmless old leader is no finding: see split_brain.h */
     bool needs_harm;          /* with `ahead`: nor is an old leader that stays. The caller may set it */
     bool ends_when_steady;    /* sweeps may end a run in a steady state: see model/queries/steady.h */
-    bool plays_spent_runs;    /* sweeps go on where only polls are left: see query_spent() */
-    ns last_start;            /* no fault begins later */
+    struct skipped_rounds *skipped_rounds; /* NULL, or sweeps leave out later rounds, and note that here */
+    bool plays_spent_runs;                 /* sweeps go on where only polls are left: see query_spent() */
+    ns last_start;                         /* no fault begins later */
     ns recovers_from; /* the run leaves time to recover from faults of up to this length; 0: its end is the user's */
     ns early_end; /* sweeps may end a run here if it has recovered: see fuzz/exhaust/sweep_early.c; 0: they may not */
     ns calm_end;  /* when the calm run ends */

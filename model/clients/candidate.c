@@ -18,6 +18,7 @@
  * Sources: Corosync votequorum(5) for the count over configured votes.
  */
 #include "model/clients/client_part.h"
+#include "model/clients/idle_polls.h"
 #include "model/world/call.h"
 #include "model/world/gate_note.h"
 #include "model/world/holding.h"
@@ -152,11 +153,8 @@ static void canvass_won(struct m *m, uint16_t client, const struct instr *k, str
     client_acquired(m, client, k->lock, g->epoch, g->canvass_sent, g->canvass_votes);
 }
 
-/* Whether this candidate waits for what cannot come: not even all the voters that it reaches would make it win, and
- * nothing is outstanding that could change whom it reaches. It goes on asking, but no longer keeps the run alive. */
-static bool hopeless(const struct m *m, uint16_t client, uint16_t lock)
+static uint64_t voters_reached(const struct m *m, uint16_t client, uint16_t lock)
 {
-    static const uint16_t verbs[] = {V_ASKS, V_VOTES, V_REFUSES, V_RELEASES, V_FREES, V_EXPIRES};
     const struct lock_plan *plan = &m->p->locks[lock];
     uint64_t reached = 0;
     for (uint16_t i = 0; i < plan->voters; i++) {
@@ -164,10 +162,37 @@ static bool hopeless(const struct m *m, uint16_t client, uint16_t lock)
         if (sim_reaches(m->s, client_thread(m, client), thread))
             reached |= UINT64_C(1) << i;
     }
+    return reached;
+}
+
+uint64_t votes_of_leader(const struct m *m, uint16_t lock)
+{
+    const struct lock_plan *plan = &m->p->locks[lock];
+    uint64_t votes = 0;
+    for (uint16_t i = 0; i < plan->voters && m->locks[lock].granted; i++) {
+        const struct voter_state *v = &m->voters[plan->service + i];
+        if (v->lease.holder != NONE16 && v->lease.token == m->locks[lock].last_token)
+            votes |= UINT64_C(1) << i;
+    }
+    return votes;
+}
+
+/* Whether it loses every election for as long as the leader keeps its votes and no link changes. */
+static bool is_bound_to_lose(const struct m *m, uint16_t client, uint16_t lock)
+{
+    const uint64_t reached = voters_reached(m, client, lock), taken = votes_of_leader(m, lock);
+    return !quorum_wins(m, lock, reached & ~taken, reached & taken, true);
+}
+
+/* Whether this candidate waits for what cannot come: not even all the voters that it reaches would make it win, and
+ * nothing is outstanding that could change whom it reaches. It goes on asking, but no longer keeps the run alive. */
+static bool hopeless(const struct m *m, uint16_t client, uint16_t lock)
+{
+    static const uint16_t verbs[] = {V_ASKS, V_VOTES, V_REFUSES, V_RELEASES, V_FREES, V_EXPIRES};
     for (unsigned i = 0; i < sizeof verbs / sizeof *verbs; i++)
         if (sim_waits_for(m->s, verbs[i]))
             return false;
-    return !quorum_wins(m, lock, reached, 0, true) && !sim_faults_outstanding(m->s);
+    return !quorum_wins(m, lock, voters_reached(m, client, lock), 0, true) && !sim_faults_outstanding(m->s);
 }
 
 static void canvass_lost(struct m *m, uint16_t client, const struct instr *k, struct holding *g)
@@ -186,6 +211,9 @@ static void canvass_lost(struct m *m, uint16_t client, const struct instr *k, st
     c->stage = STAGE_RETRY;
     ns later = plan->ttl / 10 + plan->ttl / 100 * candidates_before(m, client, k->lock);
     bool keeps = k->acquire_mode == ACQUIRE_WITHIN || !hopeless(m, client, k->lock);
+    if (RARELY(m->skips_polls) && k->acquire_mode == ACQUIRE_BLOCK && is_bound_to_lose(m, client, k->lock) &&
+        polls_skip_elections(m, client, plan->ttl / 10 + later, keeps ? TIMER_KEEPS : 0))
+        return;
     client_timer_set(m, client, T_RETRY, CLOCK_MONOTONIC, client_clock(m, client, CLOCK_MONOTONIC) + later,
                      keeps ? TIMER_KEEPS : 0);
 }

@@ -58,6 +58,22 @@ static void wake_threads(struct m *m, uint16_t process, enum poll_phase next)
             wake(m, i, next);
 }
 
+static bool is_candidate(const struct m *m, uint16_t client)
+{
+    if (principal(m, client) != client || m->clients[client].stage == STAGE_ENDED)
+        return false;
+    const struct instr *k = client_instr(m, client);
+    return k->op == OP_ACQUIRE && m->p->locks[k->lock].kind == LOCK_QUORUM;
+}
+
+/* The same for a change of data, which means nothing to a candidate. */
+static void wake_readers(struct m *m, uint16_t process)
+{
+    for (uint16_t i = 0; i < (uint16_t)m->p->n_clients; i++)
+        if ((process == NONE16 || client_process(m, i) == process) && !is_candidate(m, i))
+            wake(m, i, POLL_BUSY);
+}
+
 void polls_wake_all(struct m *m)
 {
     if (m->p->has_poll_rounds)
@@ -142,6 +158,21 @@ bool polls_skip(struct m *m, uint16_t client, ns period, unsigned flags)
     return true;
 }
 
+/* It gets no time to wake up: one that counted from its last election would keep equal states apart. */
+bool polls_skip_elections(struct m *m, uint16_t client, ns period, unsigned flags)
+{
+    struct poll_round *round = &m->polls[client];
+    const bool skips = round->phase == POLL_IDLE && round->sleep == m->clients[client].pc;
+    round->phase = skips ? POLL_SKIPS : POLL_BUSY;
+    if (!skips)
+        return false;
+    note_approximation(m, client, period);
+    round->period = period;
+    round->timer_flags = (uint8_t)flags;
+    sleep_until(m, client, NS_NEVER);
+    return true;
+}
+
 /* --- the events of a round ---------------------------------------------------------------------------------------- */
 
 static void begin_round(struct m *m, uint16_t client)
@@ -188,6 +219,7 @@ static void note_timer_of_client(struct m *m, uint16_t client, const struct time
             begin_round(m, client);
         break;
     case T_WORK:
+    case T_CANVASS:
     case T_BEAT:
     case T_KEEP_STEP:
     case T_KEEP_RETRY:
@@ -218,9 +250,15 @@ static uint64_t hash_of_holders(const struct m *m, uint64_t h)
     return h;
 }
 
-static struct polled_data data_of_servers(const struct m *m)
+static struct polled_data data_of_servers(const struct m *m, bool has_readers)
 {
-    struct polled_data data = {.hash = hash_of_holders(m, query_progress(m->s)), .is_watched = true};
+    struct polled_data data = {.is_watched = true, .has_readers = has_readers};
+    for (uint16_t i = 0; i < (uint16_t)m->p->n_locks; i++)
+        if (m->p->locks[i].kind == LOCK_QUORUM)
+            data.votes = hash_step(data.votes, votes_of_leader(m, i));
+    if (!has_readers)
+        return data;
+    data.hash = hash_of_holders(m, query_progress(m->s));
     for (uint32_t i = 0; i < m->p->n_tables; i++)
         data.hash += (uint64_t)m->numbers[i];
     for (uint32_t i = 0; i < m->p->n_rows; i++)
@@ -249,10 +287,15 @@ struct polled_data polls_before_event(struct m *m, const struct timer *t)
     const struct actor *a = t == NULL ? NULL : &m->p->actor_of[t->thread];
     if (a != NULL && a->kind == ACTOR_CLIENT)
         note_timer_of_client(m, a->client, t);
-    for (uint32_t i = 0; i < m->p->n_clients; i++)
-        if (m->polls[i].phase == POLL_IDLE || m->polls[i].phase == POLL_SKIPS)
-            return is_step(t) ? data_of_nodes(m) : data_of_servers(m);
-    return (struct polled_data){.is_watched = false};
+    bool is_watched = false, has_readers = false;
+    for (uint16_t i = 0; i < (uint16_t)m->p->n_clients && !has_readers; i++) {
+        const bool is_idle = m->polls[i].phase == POLL_IDLE || m->polls[i].phase == POLL_SKIPS;
+        is_watched |= is_idle;
+        has_readers = is_idle && !is_candidate(m, i);
+    }
+    if (!is_watched)
+        return (struct polled_data){.is_watched = false};
+    return is_step(t) ? data_of_nodes(m) : data_of_servers(m, has_readers);
 }
 
 /* The end of a row's lease changes nothing in its table: a poll sees it by comparing times. */
@@ -266,15 +309,15 @@ void polls_after_event(struct m *m, const struct timer *t, struct polled_data be
 {
     if (!before.is_watched)
         return;
-    const struct polled_data now = is_step(t) ? data_of_nodes(m) : data_of_servers(m);
+    const struct polled_data now = is_step(t) ? data_of_nodes(m) : data_of_servers(m, before.has_readers);
     const bool has_new_times = now.renewals != before.renewals;
     if (is_timer_of_server(m, t))
         wake_threads(m, NONE16, POLL_ROUSED);
-    else if (is_step(t) && services_changed(m))
+    else if ((is_step(t) && services_changed(m)) || now.votes != before.votes)
         polls_wake_all(m);
     else if (now.hash != before.hash || (has_new_times && time_before(m->s, (int64_t)(now.times - before.times), 0)))
-        wake_threads(m, is_step(t) ? m->p->sim->threads[t->thread].process : NONE16, POLL_BUSY);
+        wake_readers(m, is_step(t) ? m->p->sim->threads[t->thread].process : NONE16);
     for (uint16_t i = 0; has_new_times && i < (uint16_t)m->p->n_clients; i++)
-        if (m->polls[i].phase == POLL_IDLE || m->polls[i].sees_times)
+        if ((m->polls[i].phase == POLL_IDLE && !is_candidate(m, i)) || m->polls[i].sees_times)
             wake(m, i, POLL_BUSY);
 }

@@ -16,6 +16,9 @@
  *  4. a comparison of times in the round would come out otherwise: see model/queries/poll_round.h;
  *  5. a little more than the longest timer has passed, in any case.
  *
+ * A candidate's lost elections are such rounds too, if it cannot win while the leader keeps its votes. It sleeps until
+ * those votes change, and else as in 2 and 3.
+ *
  * The real poll comes at some moment of the period that follows. So these runs can show harm that the written design
  * does not have, and miss harm that it has. fuzz/check/polls.c deals with both.
  */
@@ -26,6 +29,8 @@
 
 /* The thread is about to sleep, with a timer that has these flags. True: it skips its polls, and its timer is set. */
 bool polls_skip(struct m *m, uint16_t client, ns period, unsigned flags);
+/* The same for a candidate that is bound to lose its next elections. */
+bool polls_skip_elections(struct m *m, uint16_t client, ns period, unsigned flags);
 void polls_wake_all(struct m *m);
 /* A request got no answer. The next one may get one, unless a fault still lasts. */
 void polls_note_no_answer(struct m *m, uint16_t client);
@@ -33,9 +38,11 @@ void polls_note_no_answer(struct m *m, uint16_t client);
 /* All that a poll can see, before an event. */
 struct polled_data {
     uint64_t hash;     /* without the times in cells */
+    uint64_t votes;    /* a hash of the voters on which each leader rests */
     uint64_t renewals; /* how often those were written, */
     uint64_t times;    /* and their sum */
     bool is_watched;   /* some thread is idle. If not, the rest is not worked out */
+    bool has_readers;  /* one of them is no candidate. If not, only `votes` is worked out for the servers */
 };
 
 /* These stand around each event of a run that skips polls. t is NULL for a message. */

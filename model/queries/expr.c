@@ -208,8 +208,8 @@ static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
 
 static bool is_entry_op(const struct expr_op *op) { return op->code >= EX_ENTRY && op->code <= EX_WHERE; }
 
-bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value *values, uint32_t known,
-                       struct value *out)
+bool expr_of_constants(const struct m *m, uint16_t client, uint32_t first_op, const struct value *values,
+                       uint32_t known, struct value *out)
 {
     struct value stack[EXPR_STACK];
     enum model_failure failure;
@@ -218,6 +218,8 @@ bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value 
         bool good = true;
         if (op->code == EX_CONST || (op->code == EX_VAR && op->imm == 0 && op->arg < 32 && known >> op->arg & 1)) {
             stack[n++] = op->code == EX_CONST ? (struct value){op->imm, op->tag} : values[op->arg];
+        } else if (op->code == EX_ME) {
+            stack[n++] = client_identity(m, client);
         } else if (is_operand(op) || is_scan_op(op) || is_entry_op(op)) {
             good = false;
         } else if (op->code == EX_NEG || op->code == EX_NOT) {

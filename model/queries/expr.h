@@ -25,8 +25,8 @@ bool expr_trace(struct m *m, uint32_t first_op, struct expr_tracer *tracer); /* 
 bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 /* Constant folding. known: a bit for each of 32 variables that has its value in `values`. False: the expression needs
  * something else, or is an error. */
-bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value *values, uint32_t known,
-                       struct value *out);
+bool expr_of_constants(const struct m *m, uint16_t client, uint32_t first_op, const struct value *values,
+                       uint32_t known, struct value *out);
 /* Evaluates on a table's server: the row looked at, what the call brought along, the server's clock. */
 struct expr_scope {
     uint32_t first_cell;

@@ -2,8 +2,9 @@
  *
  * steady.c - constant propagation over the programs, with the present data as the constants. See steady.h.
  *
- * The proof is by induction: while no program has written, each read gives the present value, and with those values no
- * write can be reached. A step that is not listed here, or that uses a value that is not known, ends the proof.
+ * The proof is by induction: while no program has changed data, each read gives the present value, and with those
+ * values no step can be reached that changes data. A step that is not listed here, or that uses a value that is not
+ * known, ends the proof.
  */
 #include "model/queries/steady.h"
 
@@ -12,15 +13,17 @@
 #include "model/queries/abstract_eval.h"
 #include "model/queries/expr.h"
 #include "model/queries/quiescence_part.h"
+#include "model/world/holding.h"
 #include "sim/interpolate.h"
 
 enum { LEASE_SPARE_PART = 10 };
+_Static_assert(STEADY_CODE_MAX <= SPENT_CODE_MAX, "struct reach has room for each step");
 
 bool steady_is_possible(const struct model_plan *p)
 {
     bool loops = false;
     if (p->n_locks == 0 || p->n_queues > 0 || p->n_replicas > 0 || p->has_node_steps || p->n_transactions > 0 ||
-        p->has_own_protocol || p->n_code > SPENT_CODE_MAX || p->flow->absolute)
+        p->has_own_protocol || p->n_code > STEADY_CODE_MAX || p->flow->absolute)
         return false;
     for (uint32_t i = 0; i < p->n_locks; i++)
         if (p->locks[i].permits > 0 || p->locks[i].shares)
@@ -34,6 +37,27 @@ bool steady_is_possible(const struct model_plan *p)
         loops |= k->origin == 0 && step_repeats_uncounted(k);
     }
     return loops;
+}
+
+/* Whether the expression reads something that differs from round to round, even if no variable does. */
+static bool reads_what_grows(const struct model_plan *p, uint32_t expr)
+{
+    for (const struct expr_op *op = expr == NONE32 ? NULL : &p->exprs[expr]; op != NULL && op->code != EX_END; op++)
+        if (is_operand(op) && op->code != EX_CONST && op->code != EX_VAR && op->code != EX_SHARED && op->code != EX_ME)
+            return true;
+    return false;
+}
+
+bool steady_rounds_are_alike(const struct model_plan *p)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        const struct expr_op *token = k->flags & WRITE_TOKEN_EXPR ? &p->exprs[k->token_expr] : NULL;
+        if (k->origin == 0 &&
+            (step_is(k, ON_ROW) || reads_what_grows(p, k->expr) || reads_what_grows(p, k->name_expr) ||
+             (token != NULL && (token[0].code != EX_VAR_TOKEN || token[1].code != EX_END))))
+            return false;
+    }
+    return p->entries == 0 && (p->tied_rules | p->tied_lines.n) == 0;
 }
 
 bool steady_locks_are_held(struct sim *s)
@@ -58,10 +82,19 @@ bool steady_locks_are_held(struct sim *s)
 
 /* --- one program --------------------------------------------------------------------------------------------- */
 
+enum claim {
+    NEVER_WRITES, /* even if any request fails, or the program starts again */
+    STAYS_IDLE,   /* it stays in its loop and does not write, unless a request fails */
+    REPEATS       /* it is in its loop, no step of which can fail, and it writes only the values that are stored */
+};
+
 struct analysis {
     const struct m *m;
     uint16_t client;
-    bool with_failures; /* any request may fail, and the program may start again. Else it must stay in its loop */
+    enum claim claim;
+    struct steady_round *round; /* REPEATS adds to it */
+    ns length;                  /* of one round, at most */
+    bool comes_back;            /* to the step at which the program is now */
     /* A variable counts as known only while it has the first value that the analysis gave it. */
     uint32_t assigned;
     struct value value[32];
@@ -79,6 +112,61 @@ static uint32_t assign(struct analysis *a, uint32_t known, uint16_t var, struct 
     return a->value[var].tag == v.tag && a->value[var].v == v.v ? known | bit_of(var) : known & ~bit_of(var);
 }
 
+/* More than any request takes without a fault. */
+static ns longest_request(const struct sim_plan *plan)
+{
+    ns delay = plan->link_default.delay_max;
+    for (const struct link_plan *l = plan->links; l < plan->links + plan->n_links; l++)
+        delay = l->delay_max > delay ? l->delay_max : delay;
+    return 2 * (delay + plan->sync_ns + NS_PER_MS);
+}
+
+/* The longest time that a step takes. v is the value of its expression. */
+static ns length_of(const struct sim_plan *plan, const struct instr *k, struct value v)
+{
+    if (step_is(k, IS_REQUEST))
+        return longest_request(plan);
+    if (step_has_range(k))
+        return plan->ranges[k->range - 1].most;
+    return step_is(k, HAS_LENGTH) && k->expr != NONE32 ? v.v : k->duration;
+}
+
+static bool loop_reads(const struct analysis *a, uint16_t reg)
+{
+    const struct model_plan *p = a->m->p;
+    for (uint32_t pc = p->clients[a->client].code; pc < program_end(p, a->client); pc++)
+        if (a->reach.state[pc] != NOT_REACHED && p->code[pc].op == OP_READ && p->code[pc].reg == reg)
+            return true;
+    return false;
+}
+
+static bool has_constant_token(const struct analysis *a, const struct instr *k, uint32_t known)
+{
+    if (!(k->flags & WRITE_TOKEN_EXPR))
+        return true;
+    const struct expr_op *op = &a->m->p->exprs[k->token_expr];
+    return (op[0].code == EX_VAR_TOKEN && op[1].code == EX_END) ||
+           expr_of_constants(a->m, a->client, k->token_expr, a->value, known, &(struct value){0});
+}
+
+/* Whether the store accepts the write is left to the watch, which sees the version grow. That says nothing about the
+ * step if a second step writes the same key. */
+static bool repeats_a_write(struct analysis *a, uint32_t pc, struct value v)
+{
+    const struct instr *k = &a->m->p->code[pc];
+    const struct value stored = query_register(a->m->s, k->reg);
+    struct steady_round *round = a->round;
+    if (v.tag != stored.tag || v.v != stored.v || !has_constant_token(a, k, a->reach.known[pc]))
+        return false;
+    for (const struct steady_write *w = round->write; w < round->write + round->n_writes; w++)
+        if (w->client != a->client || a->m->p->code[w->pc].reg == k->reg)
+            return w->client == a->client && w->pc == pc;
+    if (round->n_writes == STEADY_WRITES_MAX)
+        return false;
+    round->write[round->n_writes++] = (struct steady_write){pc, a->m->registers[k->reg].version, a->client};
+    return true;
+}
+
 /* Reaches the steps that can follow this one if it succeeds. False: the program may not be idle. */
 static bool follow_step(struct analysis *a, uint32_t pc)
 {
@@ -86,21 +174,24 @@ static bool follow_step(struct analysis *a, uint32_t pc)
     uint32_t known = a->reach.known[pc], next = pc + 1;
     struct value v = value_none();
     if (k->name_expr != NONE32 || k->job_var != NONE16 || k->for_var != NONE16 ||
-        (k->expr != NONE32 && !expr_of_constants(a->m, k->expr, a->value, known, &v)))
+        (k->expr != NONE32 && !expr_of_constants(a->m, a->client, k->expr, a->value, known, &v)))
         return false;
+    const bool with_failures = a->claim == NEVER_WRITES;
     bool idle = true;
     switch (k->op) {
     case OP_READ:
         idle = k->jump == NONE32;
         known = assign(a, known, k->var, query_register(a->m->s, k->reg));
         break;
+    case OP_WRITE: idle = a->claim == REPEATS && repeats_a_write(a, pc, v); break;
+    case OP_CHECK: idle = a->claim == REPEATS && k->lock != NONE16 && holding_valid(a->m, a->client, k->lock); break;
     case OP_LET: known = assign(a, k->n_emptied == 0 ? known : 0, k->var, v); break;
     case OP_UNLESS:
         idle = v.tag == TAG_BOOL;
         next = v.v ? next : k->jump;
         break;
     case OP_JUMP:
-        if (k->jump_mode == JUMP_OK && a->with_failures)
+        if (k->jump_mode == JUMP_OK && with_failures)
             reach(&a->reach, next, known);
         idle = k->jump_mode != JUMP_AGAIN || !may_spin(a->m->p, a->client, pc);
         next = k->jump;
@@ -112,20 +203,51 @@ static bool follow_step(struct analysis *a, uint32_t pc)
     case OP_ACQUIRE:
     case OP_KEEP:
     case OP_RELEASE:
-        idle = a->with_failures;
+        idle = with_failures;
         known = 0;
         break;
     case OP_STOP:
     case OP_END:
-    case OP_EXIT: return a->with_failures;
+    case OP_EXIT: return with_failures;
     default: return false;
+    }
+    if (a->claim == REPEATS && idle) {
+        const ns length = length_of(a->m->p->sim, k, v);
+        a->length = length < NS_MAX - a->length ? a->length + length : NS_MAX;
+        a->comes_back |= next == query_step(a->m->s, a->client);
+        idle = !step_is(k, IS_REQUEST) || length < (k->within > 0 ? k->within : REQUEST_TIMEOUT_NS);
     }
     reach(&a->reach, next, known);
     return idle;
 }
 
-static bool program_is_idle(const struct m *m, uint16_t client, bool with_failures)
+/* Takes the present values of the variables as constants. Returns those that are known. */
+static uint32_t assume_variables(struct analysis *a)
 {
+    const struct client_plan *plan = &a->m->p->clients[a->client];
+    uint32_t known = 0;
+    for (uint16_t i = 0; i < plan->vars && bit_of(i) != 0; i++) {
+        const struct var_state *var = &a->m->vars[plan->first_var + i];
+        if (!(a->m->p->flow->vars[plan->first_var + i] & (SORT_READING | SORT_CLOCKED)))
+            known = assign(a, known, i, (struct value){var->v, var->tag});
+    }
+    return known;
+}
+
+/* A write `if unchanged` fails in the second round, unless each round reads its key again. */
+static bool rereads_what_it_compares(const struct analysis *a)
+{
+    for (const struct steady_write *w = a->round->write; w < a->round->write + a->round->n_writes; w++) {
+        const struct instr *k = &a->m->p->code[w->pc];
+        if (w->client == a->client && k->flags & WRITE_IF_UNCHANGED && !loop_reads(a, k->reg))
+            return false;
+    }
+    return true;
+}
+
+static bool proves(const struct m *m, uint16_t client, enum claim claim, struct steady_round *round)
+{
+    const bool with_failures = claim == NEVER_WRITES;
     const struct client_plan *plan = &m->p->clients[client];
     const uint32_t end = program_end(m->p, client), now = query_step(m->s, client);
     struct analysis a;
@@ -133,9 +255,10 @@ static bool program_is_idle(const struct m *m, uint16_t client, bool with_failur
     memset(&a.reach.state[plan->code], 0, (end - plan->code) * sizeof *a.reach.state);
     a.m = m;
     a.client = client;
-    a.with_failures = with_failures;
+    a.claim = claim;
+    a.round = round;
     if (now != NONE32)
-        reach(&a.reach, now, 0);
+        reach(&a.reach, now, claim == REPEATS ? assume_variables(&a) : 0);
     if (with_failures) {
         reach(&a.reach, plan->code, 0);
         reach_handlers(m->p, &a.reach, plan->handlers, 0);
@@ -152,7 +275,10 @@ static bool program_is_idle(const struct m *m, uint16_t client, bool with_failur
                 return false;
         }
     } while (a.reach.grew);
-    return true;
+    if (claim != REPEATS)
+        return true;
+    round->length = a.length > round->length ? a.length : round->length;
+    return a.comes_back && rereads_what_it_compares(&a);
 }
 
 /* --- all programs -------------------------------------------------------------------------------------------- */
@@ -178,13 +304,13 @@ static bool is_standby(const struct m *m, uint16_t client)
            !query_holds(m->s, k->lock, client_process(m, client));
 }
 
-static bool thread_is_idle(const struct m *m, uint16_t client)
+static bool thread_is_steady(const struct m *m, uint16_t client, struct steady_round *round)
 {
-    if (process_runs(m, client_process(m, client)) && !program_is_idle(m, client, true))
+    if (round == NULL && process_runs(m, client_process(m, client)) && !proves(m, client, NEVER_WRITES, NULL))
         return false;
     if (!runs(m, client)) /* a timer would start it again */
         return sim_thread_due(m->s, client_thread(m, client)) == NS_NEVER;
-    return is_standby(m, client) || program_is_idle(m, client, false);
+    return is_standby(m, client) || proves(m, client, round == NULL ? STAYS_IDLE : REPEATS, round);
 }
 
 /* A former leader that has yet to learn of its loss may still release the lock. */
@@ -201,20 +327,82 @@ static bool has_one_leader(const struct m *m, uint16_t lock)
     return leaders == 1;
 }
 
-bool steady_programs_are_idle(struct sim *s)
+/* A write may be on its way although its sender has given up. A lost answer comes again, with its old value. */
+bool steady_requests_are_done(struct sim *s)
 {
     const struct m *m = m_of(s);
+    for (uint32_t i = 0; i < m->state->calls_used; i++) {
+        const struct call *c = &m->calls[i];
+        if (sim_flies(s, i) || c->serving || (c->waiting && (c->kind == REQ_READ || c->kind == REQ_WRITE)))
+            return false;
+    }
+    return true;
+}
+
+/* With `round`, the claim is REPEATS. Without, it is both of the others. */
+static bool programs_are_steady(const struct m *m, struct steady_round *round)
+{
     if (m->state->unnoticed_resets > 0) /* a request is still to fail */
         return false;
-    /* A write may be on its way although its sender has given up. A lost answer comes again, with its old value. */
-    for (uint32_t i = 0; i < m->state->calls_used; i++)
-        if (sim_flies(s, i) || m->calls[i].serving || (m->calls[i].waiting && m->calls[i].kind == REQ_READ))
-            return false;
     for (uint16_t i = 0; i < (uint16_t)m->p->n_clients; i++)
-        if (m->p->clients[i].keeps_for == NONE16 && !thread_is_idle(m, i))
+        if (m->p->clients[i].keeps_for == NONE16 && !thread_is_steady(m, i, round))
             return false;
     for (uint16_t i = 0; i < (uint16_t)m->p->n_locks; i++)
         if (!has_one_leader(m, i))
             return false;
-    return own_rules_are_spent(s);
+    return own_rules_are_spent(m->s);
+}
+
+bool steady_programs_are_idle(struct sim *s) { return programs_are_steady(m_of(s), NULL); }
+
+/* A holder that checks its lease goes by its own deadline, which a margin puts before that of the service. */
+static bool holders_have_time_to_spare(const struct m *m)
+{
+    const ns spare = judge_longest_lease(&scratch_of(m->s)->judge) / LEASE_SPARE_PART + longest_request(m->p->sim);
+    for (uint16_t i = 0; i < (uint16_t)m->p->n_clients; i++)
+        for (uint16_t lock = 0; m->p->clients[i].keeps_for == NONE16 && lock < (uint16_t)m->p->n_locks; lock++) {
+            const struct holding *g = holding_of(m, i, lock);
+            const ns next = thread_clock(m->s, client_thread(m, i), lease_clock(m->p, lock)) + sim_next_at(m->s) -
+                            sim_now(m->s);
+            if (runs(m, i) && g->held && (g->lost || g->deadline - next <= spare))
+                return false;
+        }
+    return true;
+}
+
+bool steady_programs_repeat(struct sim *s, struct steady_round *round)
+{
+    const struct m *m = m_of(s);
+    *round = (struct steady_round){0};
+    return m->p->sim->n_triggers == 0 && holders_have_time_to_spare(m) && programs_are_steady(m, round);
+}
+
+uint64_t steady_progress(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    uint64_t sum = query_progress(s), values = 0;
+    for (uint32_t i = 0; i < m->p->n_services; i++)
+        sum -= m->inv.voters[i].votes;
+    for (const struct register_state *r = m->registers; r < m->registers + m->p->n_registers; r++) {
+        sum -= r->version;
+        values = hash_step(hash_step(values, r->tag), (uint64_t)r->value);
+    }
+    return hash_step(values, sum);
+}
+
+uint64_t steady_memory(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    const struct model_plan *p = m->p;
+    uint64_t h = hash_step(hash_step(steady_progress(s), m->state->counted), query_shared(s));
+    for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++) {
+        const struct ids code = program_code(p, i);
+        for (const struct instr *k = &p->code[code.first]; k < &p->code[code.first + code.n]; k++) {
+            if (k->origin != 0 || k->var == NONE16 || m->is_round[p->clients[i].first_var + k->var])
+                continue;
+            const struct var_state *var = &m->vars[p->clients[i].first_var + k->var];
+            h = hash_step(hash_step(h, var->tag), (uint64_t)var->v);
+        }
+    }
+    return h;
 }

@@ -26,13 +26,20 @@ static void json_lengths(struct text *t, const char *key, struct lengths lengths
     text_char(t, '}');
 }
 
-static void json_skipped_polls(struct text *t, struct skipped_polls polls)
+static void json_approximations(struct text *t, const struct search_reach *r)
 {
-    if (polls.line == 0)
-        return;
-    json_open(t, "skipped_polls", '{');
-    JSON_FIELDS(t, "rule", doubt_rule_name[DOUBT_POLLS], "line", polls.line, "period_ns", polls.period);
-    text_char(t, '}');
+    if (r->polls.line > 0) {
+        json_open(t, "skipped_polls", '{');
+        JSON_FIELDS(t, "rule", doubt_rule_name[DOUBT_POLLS], "line", r->polls.line, "period_ns", r->polls.period);
+        text_char(t, '}');
+    }
+    if (has_skipped_rounds(&r->rounds)) {
+        json_open(t, "skipped_rounds", '{');
+        JSON_FIELDS(t, "rule", doubt_rule_name[DOUBT_ROUNDS]);
+        if (r->rounds.faults_until > 0)
+            JSON_FIELDS(t, "faults_until_ns", r->rounds.faults_until);
+        text_char(t, '}');
+    }
 }
 
 static void json_cell(struct text *t, const struct checked *k, const struct design *d, enum row row)
@@ -76,8 +83,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         text_key_bool(t, "some_kinds_only", true);
     if (cell->lengths.bound > 0)
         JSON_FIELDS(t, "bound_ns", cell->lengths.bound);
-    json_skipped_polls(t, cell->search.reached.polls);
-    if (row == ROW_SEVERAL || cell->kind == CELL_UNDECIDED || cell->search.reached.polls.line > 0)
+    json_approximations(t, &cell->search.reached);
+    if (row == ROW_SEVERAL || cell->kind == CELL_UNDECIDED || approximations_of(&cell->search.reached) != 0)
         JSON_FIELDS(t, "samples", cell->sample.played);
     if (cell->kind == CELL_TAKEOVER && row == ROW_WRITES_LOST) {
         JSON_FIELDS(t, "lost", cell->writes.lost, "acknowledged", cell->writes.acknowledged);
@@ -121,7 +128,7 @@ static void json_answer(struct text *t, const struct design *d)
         if (design_doubts(d) >> i & 1)
             JSON_ITEMS(t, doubt_text(d, i));
     text_char(t, ']');
-    json_skipped_polls(t, d->answer->reached.polls);
+    json_approximations(t, &d->answer->reached);
     caveats_json(t, "caveats", &d->answer->caveats);
     if (d->answer->bugs != 0) {
         json_open(t, "bugs_to_fix", '[');

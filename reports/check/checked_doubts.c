@@ -108,40 +108,62 @@ static struct text late_text(const struct design *d, uint64_t late)
     return PHRASE("{} may happen after its lock has gone to another worker", names);
 }
 
-#define POLLS_ASSUMPTION "the exact moment of a poll does not matter"
-
-static struct text polls_text(struct skipped_polls polls)
+static const char *assumption_of(enum doubt approximation)
 {
-    return PHRASE("A worker that waits at line {} asks again every {}, which gives too many runs to try.", polls.line,
-                  length_text(polls.period));
+    return approximation == DOUBT_POLLS ? "the exact moment of a poll does not matter"
+                                        : "it does not matter in which round of a loop a fault begins or ends";
 }
 
-static struct text skipped_polls_method(const struct design *d)
+static struct text reason_for(enum doubt approximation, const struct search_reach *reached)
+{
+    if (approximation == DOUBT_ROUNDS)
+        return PHRASE("The leader loops for ever, which gives too many runs to try.");
+    return PHRASE("A worker that waits at line {} asks again every {}, which gives too many runs to try.",
+                  reached->polls.line, length_text(reached->polls.period));
+}
+
+static struct text method_of(const struct design *d, enum doubt approximation)
 {
     uint64_t samples = 0;
     uint32_t kinds = 0;
-    for (row_set left = rows_with_skipped_polls(d); left != 0; left &= left - 1, kinds++)
+    for (row_set left = rows_with_approximation(d, approximation); left != 0; left &= left - 1, kinds++)
         samples += d->cell[lowest_bit(left)].sample.played;
-    return PHRASE(
-        "{} So for {#kind|kinds} of fault, an idle worker asked only when something had changed, and then at once."
-        "[? {:grouped} samples with the real timing found no harm, which is no proof.]",
-        polls_text(d->answer->reached.polls), kinds, samples > 1, samples);
+    struct text t = PHRASE("{} So for {#kind|kinds} of fault, ", reason_for(approximation, &d->answer->reached), kinds);
+    if (approximation == DOUBT_POLLS)
+        SAY(&t, "an idle worker asked only when something had changed, and then at once.");
+    else
+        SAY(&t, "the search left out the rounds in which no data and no variable changes any more.");
+    if (approximation == DOUBT_POLLS || !(design_doubts(d) >> DOUBT_POLLS & 1))
+        SAY(&t, "[? {:grouped} samples with the real timing found no harm, which is no proof.]", samples > 1, samples);
+    return t;
 }
 
-struct text checked_skipped_polls(const struct checked *k)
+static struct text assumptions_text(uint32_t approximations)
+{
+    struct text t = {0};
+    for (; approximations != 0; approximations &= approximations - 1)
+        SAY(&t, "[?, and ]that {}", t.n > 0, assumption_of(lowest_bit(approximations)));
+    return t;
+}
+
+struct text checked_approximations(const struct checked *k)
 {
     const struct design *shown = &k->design[k->shown];
-    struct skipped_polls polls = {0};
+    struct search_reach reached = {0};
     struct text names = {0};
+    uint32_t all = 0;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
-        if (d->answer == NULL || d->answer->reached.polls.line == 0 ||
-            (d == shown && design_worst(d) < CELL_HALF_DONE && design_doubts(d) >> DOUBT_POLLS & 1))
+        const uint32_t in_verdict = d == shown && design_worst(d) < CELL_HALF_DONE ? design_doubts(d) : 0;
+        const uint32_t its = d->answer == NULL ? 0 : approximations_of(&d->answer->reached) & ~in_verdict;
+        if (its == 0)
             continue;
-        polls = d->answer->reached.polls;
+        all |= its;
+        reached.polls = its >> DOUBT_POLLS & 1 ? d->answer->reached.polls : reached.polls;
         SAY(&names, "[?, ]'{:shown}'", names.n > 0, checked_design_title(k, (uint32_t)(d - k->design)));
     }
-    return PHRASE("[?{} So some results without harm[? in {}] assume that " POLLS_ASSUMPTION ".]", polls.line > 0,
-                  polls_text(polls), k->n > 1, names);
+    return PHRASE("[?{} So some results without harm[? in {}] assume {}.]", all != 0,
+                  reason_for(all >> DOUBT_POLLS & 1 ? DOUBT_POLLS : DOUBT_ROUNDS, &reached), k->n > 1, names,
+                  assumptions_text(all));
 }
 
 struct text doubts_of_fix(const struct design *fixed)
@@ -157,8 +179,8 @@ struct text doubts_of_fix(const struct design *fixed)
         SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, &reached.endings));
     if (lock_is_assumed(reached.left_out))
         SAY(&t, "[? ]An {}.", t.n > 0, assumed_lock_text(&fixed->c->model, reached.left_out, LEFT_OUT_WORDS));
-    if (reached.polls.line > 0 && !(fixed->c->confirmed >> DOUBT_POLLS & 1))
-        SAY(&t, "[? ]The search of this fix assumes that " POLLS_ASSUMPTION ".", t.n > 0);
+    SAY(&t, "[[? ]The search of this fix assumes {}.]", t.n > 0,
+        assumptions_text(approximations_of(&reached) & ~fixed->c->confirmed));
     return t;
 }
 
@@ -212,8 +234,8 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OPEN_STARTS)));
     if (doubt == DOUBT_UNDONE)
         return undone_text(d);
-    if (doubt == DOUBT_POLLS)
-        return PHRASE(POLLS_ASSUMPTION);
+    if (doubt == DOUBT_POLLS || doubt == DOUBT_ROUNDS)
+        return PHRASE("{}", assumption_of(doubt));
     if (doubt == DOUBT_RANDOM)
         return PHRASE("the random faults of {} do no harm with other seeds either (`fuzz` tries those)",
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_RANDOM)));
@@ -324,8 +346,8 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_TOGETHER)
         return PHRASE(
             "With other start times, a rule breaks without any fault. `{fencepost} fuzz --strict` shows how.");
-    if (doubt == DOUBT_POLLS)
-        return skipped_polls_method(d);
+    if (doubt == DOUBT_POLLS || doubt == DOUBT_ROUNDS)
+        return method_of(d, doubt);
     if (doubt == DOUBT_ENDING)
         return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
@@ -341,7 +363,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_LATE] = "a side effect may come late",
                                                        [DOUBT_EXCUSED] = "it need not",
                                                        [DOUBT_TOGETHER] = "they always start as in the file",
-                                                       [DOUBT_POLLS] = "the moment does not matter"};
+                                                       [DOUBT_POLLS] = "the moment does not matter",
+                                                       [DOUBT_ROUNDS] = "the round does not matter"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)

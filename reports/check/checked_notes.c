@@ -105,7 +105,7 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
     checked_scope_notes(k, note);
     explain_cells(k, whys, brevity, note);
     note[NOTE_PROGRESS] = harmless_runs(&k->design[k->shown]);
-    note[NOTE_SKIPPED_POLLS] = checked_skipped_polls(k);
+    note[NOTE_SKIPPED_POLLS] = checked_approximations(k);
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
     const ns start_bound = k->design[k->shown].cell[ROW_NONE].design.start_bound;

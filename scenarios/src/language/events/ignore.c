@@ -154,7 +154,7 @@ const char *const doubt_rule_name[NAMED_DOUBTS] = {
     [DOUBT_DEADLOCK] = "no-deadlock",      [DOUBT_ORDER] = "in-order",
     [DOUBT_SKIPPED] = "no-skipped-work",   [DOUBT_LATE] = "no-late-effect",
     [DOUBT_EXCUSED] = "no-endless-outage", [DOUBT_TOGETHER] = "any-start-time",
-    [DOUBT_POLLS] = "exact-polls"};
+    [DOUBT_POLLS] = "exact-polls",         [DOUBT_ROUNDS] = "every-round"};
 
 static void take_ignored_rule(struct compile *c)
 {

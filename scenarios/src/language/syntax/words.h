@@ -420,6 +420,10 @@
     X("exact-polls", WORDS_EXPECTATIONS, 1, "ignore rule exact-polls",                                                 \
       "confirms that the exact moment of a poll does not matter, if `check` has to skip idle polls",                   \
       "ignore rule exact-polls")                                                                                       \
+    X("every-round", WORDS_EXPECTATIONS, 1, "ignore rule every-round",                                                 \
+      "confirms that it does not matter in which round of a loop a fault begins or ends, if `check` has to leave out " \
+      "later rounds",                                                                                                  \
+      "ignore rule every-round")                                                                                       \
     X("lacks", WORDS_DECLARATIONS, 1, "lacks SAFEGUARD...",                                                            \
       "in a protocol, names the safeguards that the real system does not have by default",                             \
       "protocol forgetful \"It has no disk\"\n  lacks durable-grant\n  to acquire: hold for 10s")                      \
