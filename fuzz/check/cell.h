@@ -147,8 +147,9 @@ struct old_value {
 
 /* How far the search of a cell has come. */
 struct cell_progress {
-    enum task next;      /* the task that the search waits for. Until then the cell is provisional */
-    uint64_t work;       /* the work used so far */
+    enum task next;        /* the task that the search waits for. Until then the cell is provisional */
+    uint64_t work;         /* the work used so far */
+    uint64_t least_needed; /* cell_work_needed() of the search with more approximations; 0: there was none */
     uint64_t needs;      /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
     uint32_t asked;      /* a bit for each gate that some run consulted */
     bool has_open_links; /* the search with a slow replica did not finish */
@@ -251,6 +252,14 @@ static inline bool cell_is_split_brain(const struct check_cell *cell)
 static inline bool cell_is_worse(const struct check_cell *a, const struct check_cell *b)
 {
     return a->kind != b->kind ? a->kind > b->kind : cell_is_split_brain(a) && !cell_is_split_brain(b);
+}
+
+/* A low estimate of the work with which an undecided cell would be decided. Other arrivals usually triple it. */
+static inline uint64_t cell_work_needed(const struct check_cell *cell)
+{
+    const struct cell_progress *s = &cell->search;
+    const uint64_t sweep = s->needs > s->work ? s->needs : s->work;
+    return s->least_needed > 0 ? s->least_needed : s->next < TASK_ARRIVALS ? 3 * sweep : sweep;
 }
 
 #endif

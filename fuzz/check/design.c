@@ -98,6 +98,28 @@ bool design_narrow(struct design *d, const struct design *whole, const struct ch
     return opened;
 }
 
+bool design_is_decided_with(const struct design *whole, const char *may_line)
+{
+    static struct diags diags;
+    struct check_options o = *whole->o;
+    struct narrowing old_lines = {0};
+    struct check_cell new_line = {0};
+    struct design d = {.o = &o, .written = whole->written, .case_index = whole->case_index, .narrowing = &old_lines};
+    o.work /= SHARE_UNDECIDED;
+    o.lines = false;
+    for (uint32_t i = 0; i < n_allowing(whole->c); i++)
+        line_set_put(&old_lines.without_lines, whole->c->mays[i].line, true);
+    cell_add_line(&new_line, may_line);
+    struct cell_run changed = design_with_lines(&d, &new_line, &diags);
+    const bool opened = changed.scenario != NULL && design_open(&d, &o, changed.scenario, whole->case_index, &diags);
+    if (opened)
+        check_table(&d, 1);
+    const bool is_decided = opened && design_worst(&d) != CELL_UNDECIDED;
+    design_close(&d);
+    cell_run_free(&changed);
+    return is_decided;
+}
+
 void design_close(struct design *d)
 {
     answer_free(d->answer);

@@ -10,6 +10,7 @@
  *    DOUBT_ROUNDS for later rounds).
  */
 #include "fuzz/check/cell_search.h"
+#include "fuzz/exhaust/first_rounds.h"
 #include "model/plan/poll_period.h"
 #include "model/program/graph.h"
 #include "model/queries/steady.h"
@@ -126,12 +127,22 @@ uint64_t work_without_skipping(const struct design *d, const struct check_cell *
 
 /* --- around a sweep ----------------------------------------------------------------------------------------------- */
 
+static bool calm_run_repeats(const struct space *sp)
+{
+    struct run *r = RUN_NEW(CASE_COMPILED(&sp->c), .reads.what = FOR_STATES);
+    if (r != NULL)
+        run_begin(r, &(struct run_options){0});
+    const bool repeats = r != NULL && find_first_rounds(r, sp->last_start).approximate != NS_NEVER;
+    run_free(r);
+    return repeats;
+}
+
 /* A sweep of how slow a server is plays the whole slowness for each amount. Its length has a sweep of its own. */
-void rounds_shorten_slowness(struct sweeping *w)
+static void shorten_slowness(struct sweeping *w)
 {
     struct space *sp = w->sp;
     const ns enough = time_sum(TIMERS_OF_SLOWNESS * sp->c.model.flow->longest, sp->c.model.flow->patience);
-    for (uint32_t k = 0; k < sp->first_order && w->d->skips_rounds && sp->ends_when_steady; k++) {
+    for (uint32_t k = 0; k < sp->first_order; k++) {
         struct fault_plan *f = &sp->faults[sp->own + k];
         if (f->kind != FAULT_SLOW || f->sized != SIZE_AMOUNT || row_of(sp, k) != w->row || f->duration <= enough ||
             f->duration == NS_NEVER)
@@ -142,10 +153,18 @@ void rounds_shorten_slowness(struct sweeping *w)
     }
 }
 
+void rounds_prepare(struct sweeping *w)
+{
+    const struct space *sp = w->sp;
+    w->skips_rounds = w->d->skips_rounds && sp->ends_when_steady && sp->last_start != NS_NEVER && calm_run_repeats(sp);
+    if (w->skips_rounds)
+        shorten_slowness(w);
+}
+
 void polls_set_skipping(struct sweeping *w, bool skips)
 {
     space_skip_polls(w->sp, skips && w->d->skips_polls ? &w->cell->search.reached.polls : NULL);
-    w->sp->skipped_rounds = skips && w->d->skips_rounds ? &w->cell->search.reached.rounds : NULL;
+    w->sp->skipped_rounds = skips && w->skips_rounds ? &w->cell->search.reached.rounds : NULL;
 }
 
 /* Reservoir sampling, so that a narrow interval is as likely to be kept as a wide one. */

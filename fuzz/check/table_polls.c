@@ -114,6 +114,8 @@ void take_skipped_cells(const struct table *t, struct column *c)
         const bool has_failed = has_too_many_runs(d, row);
         if (d->cell[row].kind == CELL_HARM || (d->known & ROW_BIT(row) && !has_failed))
             continue;
+        if (second->kind == CELL_UNDECIDED) /* with a greater budget, that search would be the first to end */
+            d->cell[row].search.least_needed = cell_work_needed(second);
         if (second->kind == CELL_HARM || (second->kind != CELL_UNDECIDED && (has_failed || c->takes_skipped))) {
             take_cell(c, row);
         } else if (second->kind == CELL_UNDECIDED && second->why == OPEN_BY_POLL && has_failed) {

@@ -395,8 +395,7 @@ struct text cell_words(const struct design *d, enum row row)
 const char *cell_why(const struct checked *k, const struct check_cell *cell)
 {
     static const char *const why[] = {
-        [OPEN_BY_WORK] = ("there are too many runs to try; multiply the budget, as in `--work 4`, or bound the faults "
-                          "with `may ... up to`"),
+        [OPEN_BY_WORK] = "there are too many runs to try",
         [OPEN_BY_LIMIT] =
             ("some runs stopped at a limit. If workers retry for ever, add a line such as `until 5m`. "
              "Otherwise `fencepost exhaust --faults 1` names the limit, unless it finds a broken rule first"),
@@ -432,7 +431,7 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         if (d->cell[ROW_NONE].rule_bit == ERRORS_WANTED)
             return "the run without faults ends with an error";
     if (cell->why == OPEN_BY_WORK && k->o->work != 100) /* --work is stored in percent */
-        return "there are too many runs to try with this --work; raise it, or bound the faults with `may ... up to`";
+        return "there are too many runs to try with this --work";
     return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
 }
 

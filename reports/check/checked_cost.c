@@ -7,16 +7,19 @@
  *
  * A fault can begin and end in each round of a loop, so the cost grows with the square of the rounds. We replay the
  * fault-free run, find the source line that repeats most, and suggest a period about SLOWER times as long. A `retry`
- * option is suggested only after a replay has shown that it more than halves the rounds.
+ * option is suggested only after a replay has shown that it more than halves the rounds, and a `may` line only after a
+ * search with it was decided.
  *
  * checked.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "model/program/graph.h"
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "scenarios/src/files/encoding.h"
+#include "scenarios/src/runner/flow.h"
 
 #define SLOWER 10
 #define ROUNDS_LEAST 4
@@ -169,8 +172,58 @@ static bool bounds_its_faults(const struct design *d)
     return bounds;
 }
 
-static struct text cost_of(const struct design *d, enum row row)
+/* The first design and row that ran out of work, beginning with the shown design. NULL: there is none. */
+static const struct design *first_out_of_work(const struct checked *k, enum row *row)
 {
+    for (uint32_t i = 0; i < k->n * ROWS; i++) {
+        const struct design *d = &k->design[(k->shown + i / ROWS) % k->n];
+        *row = i % ROWS;
+        if (d->cell[*row].kind == CELL_UNDECIDED && d->cell[*row].why == OPEN_BY_WORK)
+            return d;
+    }
+    return NULL;
+}
+
+void checked_try_fewer_faults(struct checked *k)
+{
+    enum row row;
+    struct arena arena = {0};
+    const struct design *d = first_out_of_work(k, &row);
+    if (d != &k->design[k->shown] || design_worst(d) != CELL_UNDECIDED || fault_of(row) == NULL ||
+        d->cell[row].lengths.bound == 0 || bounds_its_faults(d))
+        return;
+    const struct flow *flow = flow_new(&arena, d->c);
+    const ns half = d->cell[row].lengths.bound / 2;
+    const ns length = flow != NULL && 2 * flow->longest < half ? 2 * flow->longest : half;
+    struct text line = PHRASE("may {} up to {:duration}", fault_of(row), round_down(length));
+    if (!line.failed && design_is_decided_with(d, text_c(&line)))
+        (void)snprintf(k->fewer_faults, sizeof k->fewer_faults, "%s", text_c(&line));
+    text_free(&line);
+    arena_free(&arena);
+}
+
+/* A round value of --work, by the estimates of the open cells. A cell gets half of the budget at most. Those
+ * estimates tend to be low, so they count twice. */
+static uint64_t work_needed(const struct checked *k, const struct design *d)
+{
+    uint64_t all = 0, most = 0, percent = 1;
+    for (const struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++) {
+        const uint64_t needs = cell->kind == CELL_UNDECIDED ? cell_work_needed(cell) : cell->search.work;
+        all += needs;
+        most = needs > most ? needs : most;
+    }
+    const uint64_t times = 2 * (all > 2 * most ? all : 2 * most) / (d->work + 1) + 1;
+    for (uint32_t i = 0; percent < k->o->work * (times < 4 ? 4 : times); i++)
+        percent = i % 3 == 1 ? percent / 2 * 5 : percent * 2; /* 1, 2, 5, 10, 20, .. */
+    return percent;
+}
+
+struct text checked_cost(const struct checked *k)
+{
+    enum row row;
+    const struct design *d = first_out_of_work(k, &row);
+    if (d == NULL)
+        return (struct text){0};
     const struct loop loop = busiest_loop(d);
     struct text value = PHRASE("{:duration}", round_down(SLOWER * loop.period)), t = {0};
     if (loop.line > 0) {
@@ -182,21 +235,13 @@ static struct text cost_of(const struct design *d, enum row row)
         else if (!loop.is_acquire)
             SAY(&t, "Letting it repeat only every {} would make the search much shorter. ", &value);
     }
-    if (fault_of(row) != NULL && d->cell[row].lengths.bound > 0 && !bounds_its_faults(d))
-        SAY(&t, "To search fewer faults, make `may {} up to {:duration}` the only `may` line. ", fault_of(row),
-            round_down(d->cell[row].lengths.bound / 2));
+    if (k->fewer_faults[0] != '\0')
+        SAY(&t, "With `{}` as the only `may` line, the design is decided. ", (const char *)k->fewer_faults);
+    const uint64_t percent = work_needed(k, d);
+    if (design_worst(d) == CELL_UNDECIDED)
+        SAY(&t, "By a rough estimate, the whole search needs `--work {}[?%]`. ",
+            percent < 100 ? percent : percent / 100, percent < 100);
     t.n -= t.n > 0;
     text_done(&t, &value);
     return t;
-}
-
-struct text checked_cost(const struct checked *k)
-{
-    for (uint32_t i = 0; i < k->n * ROWS; i++) {
-        const struct design *d = &k->design[(k->shown + i / ROWS) % k->n];
-        const struct check_cell *cell = &d->cell[i % ROWS];
-        if (cell->kind == CELL_UNDECIDED && cell->why == OPEN_BY_WORK)
-            return cost_of(d, i % ROWS);
-    }
-    return (struct text){0};
 }

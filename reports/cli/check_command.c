@@ -143,6 +143,7 @@ static int answer(struct checked *k)
     k->progress = show_rows;
     k->context = &showing;
     checked_work_out(k, o->vary == NULL);
+    checked_try_fewer_faults(k);
     struct text t = front_report(2);
     looking_progress_end();
     erase_rows(&showing, &t);

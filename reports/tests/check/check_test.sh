@@ -239,7 +239,13 @@ sed 's/a b$/a b c d/; s/^a, b/&, c, d/' polls.fence >four.fence
 check "a cell that uses up its work names the loop, and the lines that would help" 4 check four.fence --work 1%
 says 'Most events come from line 6, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
-says "make \`may pause up to 40s\`"
+says 'the whole search needs `--work '
+says_not "as the only \`may\` line" # it would end undecided again
+sed '/^may /d; s/redis-nx ttl 30s/central ttl 30s/; s/a b$/a b c/; s/^a, b/&, c/' polls.fence >all.fence
+check "it names a may line only if the design is decided with that" 4 check all.fence --work 1%
+advised=$(tr '\n' ' ' <out | sed -n 's/.*With `\(may [^`]*\)` as the only.*/\1/p')
+printf '%s\n' "${advised:-no line was named}" >>all.fence
+check "the same search is decided with that line" 0 check all.fence --work 1%
 sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
   work 100s/; s/may pause/may cut/' polls.fence >waits.fence
 check "it does not ask for a slower acquire where no option makes one" 4 check waits.fence --work 1%
