@@ -132,7 +132,8 @@ static struct text method_of(const struct design *d, enum doubt approximation)
     if (approximation == DOUBT_POLLS)
         SAY(&t, "an idle worker asked only when something had changed, and then at once.");
     else
-        SAY(&t, "the search left out the rounds in which no data and no variable changes any more.");
+        SAY(&t, "the search left out the rounds in which no data and no variable changes any more. The round can "
+                "matter if a fault is only just long enough. A greater --work tries all rounds.");
     if (approximation == DOUBT_POLLS || !(design_doubts(d) >> DOUBT_POLLS & 1))
         SAY(&t, "[? {:grouped} samples with the real timing found no harm, which is no proof.]", samples > 1, samples);
     return t;
@@ -161,9 +162,11 @@ struct text checked_approximations(const struct checked *k)
         reached.polls = its >> DOUBT_POLLS & 1 ? d->answer->reached.polls : reached.polls;
         SAY(&names, "[?, ]'{:shown}'", names.n > 0, checked_design_title(k, (uint32_t)(d - k->design)));
     }
-    return PHRASE("[?{} So some results without harm[? in {}] assume {}.]", all != 0,
-                  reason_for(all >> DOUBT_POLLS & 1 ? DOUBT_POLLS : DOUBT_ROUNDS, &reached), k->n > 1, names,
-                  assumptions_text(all));
+    struct text t = {0};
+    for (uint32_t left = all; left != 0; left &= left - 1)
+        SAY(&t, "{} ", reason_for(lowest_bit(left), &reached));
+    SAY(&t, "[?So some results without harm[? in {}] assume {}.]", all != 0, k->n > 1, names, assumptions_text(all));
+    return t;
 }
 
 struct text doubts_of_fix(const struct design *fixed)
