@@ -140,7 +140,7 @@ remove_inputs() { fuzz_inputs "$1" | with_each rm -f; }
 built_names() {
     lcov_pages="(.*/)?($LCOV_EXTRAS|(index(-[a-z-]+)?|[^/]*\\.(gcov|func[a-z-]*))\\.html)"
     cat <<END
-flags|tests|fencepost|fencepost\\.(pc|wasm)|(libfencepost|engine|all)\\.a|mixed_(fencepost|tests)
+flags|tests|stories|fencepost|fencepost\\.(pc|wasm)|(libfencepost|engine|all)\\.a|mixed_(fencepost|tests)
 (language|schedule)_(driver|fuzzer|seeds)|(hold|lock)_peer|(find_bug|count_schedules)(_old)?
 (fencepost(_inside)?|(language|schedule)_fuzzer|(hold|lock)_peer)\\.(o|d|link\\.d|gcno|gcda)
 (sim|model|scenarios|fuzz|reports)/(.*\\.(o|d|gcno|gcda)|(src/)?(embedded|lessons)\\.c)

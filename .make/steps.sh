@@ -131,6 +131,8 @@ step() {
     elif [ $step_status -eq 0 ] && [ -z "$step_line" ]; then
         if [ -s "$step_log" ] && ! grep -qv '^skipped' "$step_log"; then step_s=1 step_status=77; else step_p=1; fi
     fi
+    # A misspelt assertion of a shell test is a command that is not found, and the shell goes on.
+    if [ "$step_f" -eq 0 ] && grep -aEq '\.sh: (line )?[0-9]+: .*: (command )?not found$' "$step_log"; then step_f=1; fi
     if [ -n "${ALLOWED_SKIPS:-}" ] && step_refused=$(refused_skips "$step_log" "$step_s"); then
         echo "$step_refused" | sed 's/^ */FAIL  CI must run this, but it was /' >>"$step_log"
         step_f=$((step_f + 1))

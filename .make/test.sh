@@ -2,13 +2,16 @@
 # make test: the tests that need no more than a C compiler, and more where there is more. Each core takes the next one.
 #
 #   PART=plain       the default, about as long as the build: unit tests, the library, and the program from outside
-#   PART=slow        each SLOW_TEST, and each *_test.sh that has a line "# Slow: why."
+#   PART=slow        each SLOW_TEST, each *_test.sh with a line "# Slow: why." or "# Nightly: why.", and each story
+#                    with "#> slow" or "#> nightly"
 #   PART=sanitized   the unit tests and the library under sanitizers
 #   PART=all         these three
 #   PART=quick       make check
 #
-# With FENCEPOST_SHALLOW=yes, tests that repeat one check many times take a sample, and neither a SLOW_TEST nor a
-# fuzz driver runs under sanitizers.
+# With FENCEPOST_SHALLOW=yes, nightly tests are left out, tests that repeat one check many times take a sample, and
+# neither a SLOW_TEST nor a fuzz driver runs under sanitizers.
+# CI_PART=NAME takes only the slow tests with a line "# Part of CI: NAME", and CI_PART=none only those without one.
+# It prints failures and a summary. With V=1, and in CI, it also prints each job that passes, with its time.
 # LEAVE_OUT is a regular expression for jobs that are not to run, and TAKE for the only ones that are.
 # TEST_WRAPPER is a command that runs each script and each folder of unit tests. CI sets its time limit with it.
 # test.sh JOB runs one line of a list below.
@@ -51,6 +54,8 @@ run_job() {
     unit:*) step "unit tests of ${1#*:}" wrapped "$BUILD/tests" --plain "${1#*:}"/*_test.c ;;
     slow:*) step "slow unit tests of ${1#*:}" wrapped "$BUILD/tests" --slow "${1#*:}"/*_test.c ;;
     asan:*) step "unit tests of ${1#*:}, sanitized" wrapped "$asan/tests" ${FENCEPOST_SHALLOW:+--plain} "${1#*:}"/*_test.c ;;
+    stories:*) step "stories of ${1#*:}" wrapped FENCEPOST="$fencepost" "$BUILD/stories" --plain "${1#*:}" ;;
+    slow-stories:*) step "slow stories of ${1#*:}" wrapped FENCEPOST="$fencepost" "$BUILD/stories" --slow "${1#*:}" ;;
     library) step "the library, every case as expected" "$fencepost" run scenarios ;;
     golden) step "golden digests and traces" sh .make/golden.sh compare "$fencepost" ;;
     twice) step "the library twice, byte for byte" twice ;;
@@ -64,8 +69,14 @@ run_job() {
 
 if [ $# -gt 0 ]; then
     said=$(run_job "$1" && echo "$1 $passed $failed $skipped" >>"$TALLY")
+    progress
     # The reasons for skipped checks go to a file.
-    printf '%s\n' "$said" | awk -v to="$TALLY.skipped" 'NR > 1 && /^ *skipped/ { print >>to; next } { print }'
+    printf '%s\n' "$said" | awk -v to="$TALLY.skipped" -v shows_all="${V:-}${CI:-}" '
+        NR > 1 && /^ *skipped/ { print >>to; next }
+        shows_all || NR > 1 || /^FAIL/'
+    ended=$(($(wc -l <"$TALLY"))) all=$(($(wc -l <"$TALLY.jobs")))
+    progress "tested $ended of $all files and folders"
+    [ -t 2 ] || [ -n "${V:-}${CI:-}" ] || [ $((ended % 25)) -ne 0 ] || echo "tested $ended of $all files and folders"
     exit 0
 fi
 
@@ -73,22 +84,39 @@ fi
 
 tests() { find fuzz reports scenarios model sim -name "$1" | LC_ALL=C sort; }
 rooms() { sed "s|/[^/]*\$||; s|^|$1:|" | LC_ALL=C sort -u; } # KIND: a job for each folder of the files that it reads
-slow_mark='^# Slow: '
+
+# stories --plain|--slow: a job for each .stories file, and for each folder of .fence files, that has such stories.
+stories() { "$BUILD/stories" --list "$1" .stories .fence | sed 's|:.*||; s|[^/]*\.fence$||' | uniq; }
+
+# scripts TIERS: the scripts whose tier matches this regular expression, and that are of $CI_PART.
+scripts() {
+    tests '*_test.sh' | while read -r script; do
+        awk -v tiers="^($1)\$" -v wanted="${CI_PART:-}" '
+            BEGIN { tier = "Quick"; part = "none" }
+            /^# (Slow|Nightly): / { tier = substr($2, 1, length($2) - 1) }
+            /^# Part of CI: / { part = $NF }
+            END { if (tier ~ tiers && (wanted == "" || wanted == part)) print FILENAME }' "$script"
+    done
+}
 
 list_plain() {
-    tests '*_test.sh' | xargs grep -L "$slow_mark"
+    scripts Quick
+    stories --plain | sed 's/^/stories:/'
     tests '*_test.c' | rooms unit
     printf '%s\n' library golden
 }
 
 list_slow() {
-    tests '*_test.sh' | xargs grep -l "$slow_mark"
+    if [ -n "${FENCEPOST_SHALLOW:-}" ]; then scripts Slow; else scripts 'Slow|Nightly'; fi
+    [ "${CI_PART:-none}" = none ] || return 0
+    stories --slow | sed 's/^/slow-stories:/'
     tests '*_test.c' | xargs grep -l '^SLOW_TEST(' | rooms slow
     echo twice
 }
 
 list_quick() {
-    printf '%s\n' library golden scenarios/tests/released_test.sh scenarios/tests/stories/verdicts_test.sh \
+    printf '%s\n' library golden scenarios/tests/released_test.sh stories:scenarios/tests/stories/verdicts.stories \
+        stories:scenarios/tests/stories/transactions.stories \
         reports/tests/site/grade_test.sh reports/tests/site/report_test.sh
 }
 
@@ -125,8 +153,9 @@ rm -f "$TALLY.skipped"
 case $parts in *sanitized) step "build with address and undefined sanitizers" build_sanitized ;; esac
 for part in $parts; do "list_$part"; done | grep -Ev "${LEAVE_OUT:-^$}" | grep -E "${TAKE:-.}" >"$TALLY.jobs" ||
     { echo "no test is left to run" >&2 && exit 2; }
-unset TAKE # a test may run `make check` itself
+unset TAKE CI_PART # a test may run `make check` itself
 xargs -n 1 -P "$JOBS" sh "$0" <"$TALLY.jobs"
+progress
 
 where=
 while read -r job p f s; do

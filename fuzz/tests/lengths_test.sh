@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # Windows, ranges and the word "complete", as a user meets them.
-# Slow: it searches long runs.
+# Nightly: it searches long runs.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 

@@ -6,7 +6,7 @@
 #
 # What is found with fewer faults than the file has is said: the file can be improved, unless both are what happened. A
 # case whose calm run breaks the invariant needs no fault: the file's faults are there for its other cases.
-# Slow: it searches the library.
+# Nightly: it searches the library.
 bin=${FENCEPOST:-build/fencepost}
 
 field() { sed -n "s/.*\"$1\":\"\{0,1\}\([^,\"}]*\).*/\1/p"; }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # Large scenarios cost memory and work in proportion. Work is the instructions inside one function, by callgrind.
-# Slow: it runs under callgrind.
+# Nightly: it runs under callgrind.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 

@@ -20,7 +20,7 @@ RANDOM_RECORDED = 4
 RANDOM_IN_MANUAL = 30
 
 HEAD = """\
-# Failovers as Redis and PostgreSQL played them. recorded_test.sh runs them on the model, and needs no server.
+# Failovers as Redis and PostgreSQL played them. They are replayed on the model, without a server.
 # `make conformance RECORD=yes` writes this file.
 """
 

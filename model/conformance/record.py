@@ -6,7 +6,7 @@ from story import ENDS, Outcome
 STORIES_MAX = 48
 
 HEAD = """\
-# Stories as PostgreSQL played them. recorded_test.sh runs them on the model, and needs no server.
+# Stories as PostgreSQL played them. They are replayed on the model, without a server.
 # `make conformance RECORD=yes` writes this file.
 """
 

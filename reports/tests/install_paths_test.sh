@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # install_paths_test.sh: `make install` takes GNU's names and any path, and the installed program finds its library.
-# Slow: it installs many times.
+# Nightly: it installs many times.
+# Part of CI: packages
 built=${FENCEPOST:-build/fencepost}
 . reports/tests/links.sh
 . sim/tests/outside.sh

@@ -7,7 +7,8 @@
 # FRESH_BUILD, for .ci/run: the absolute path of an up-to-date build of this tree and its playground, on which make test
 # runs. The clone and the playground then take its objects, and make check leaves out its two slowest tests.
 # The Debian package's program is always compiled whole.
-# Slow: it builds the program again.
+# Nightly: it builds the program again.
+# Part of CI: packages
 . reports/tests/links.sh
 . .make/steps.sh
 . sim/tests/outside.sh

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # Each `make` line of the README does what its text says, in a fresh copy of the tree whose path has a space.
-# Slow: it builds the program three times.
+# Nightly: it builds the program three times.
+# Part of CI: first-steps
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 mkdir -p "My Projects/fencepost"

@@ -4,6 +4,7 @@
 # cures_test.sh: no search breaks a case that systems/ or incidents/ offers as a cure.
 # starters_test.sh searches the starters, and reports/tests/site/grade_test.sh the keys of the lessons.
 # Slow: it searches the library.
+# Part of CI: cures
 . scenarios/tests/cures.sh
 
 for file in "$tree"/scenarios/systems/*.fence; do

@@ -3,6 +3,7 @@
 #
 # starters_test.sh: each file of `fencepost new` begins with the system as it is, and ends with a cure that cures.
 # Slow: it searches each cure. As a sample, `check` gets every third.
+# Part of CI: cures
 . scenarios/tests/cures.sh
 
 "$fencepost" new --help | tr '\n' ' ' >help

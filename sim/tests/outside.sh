@@ -8,7 +8,8 @@ fencepost=${FENCEPOST:-build/fencepost}
 case $fencepost in /*) ;; *) fencepost=$PWD/$fencepost ;; esac
 [ -x "$fencepost" ] || { echo "no $fencepost"; exit 1; }
 work=$(mktemp -d) || exit 3
-trap 'rm -rf "$work"' EXIT
+trap 'cat "$work.errors" 2>/dev/null; rm -rf "$work" "$work.errors"' EXIT
+exec 2>>"$work.errors" # for conclude
 cd "$work" || exit 3
 passed=0 failed=0 skipped=0 name= input=/dev/null
 : >out >err
@@ -36,8 +37,14 @@ sed_lines() {
 # Whether a test that repeats one check over many files takes a sample of them.
 samples() { [ -n "${FENCEPOST_SHALLOW:-}" ]; }
 
-# The last line, and the status.
+# The last line, and the status. A misspelt assertion is a command that is not found, which the shell only mentions.
 conclude() {
+    cat "$work.errors"
+    if grep -Eq ': (command )?not found$' "$work.errors"; then
+        echo "FAIL  a command was not found"
+        failed=$((failed + 1))
+    fi
+    rm -f "$work.errors"
     echo "$passed passed, $failed failed$([ $skipped -eq 0 ] || echo ", $skipped skipped")"
     [ $failed -eq 0 ]
 }

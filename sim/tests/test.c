@@ -16,6 +16,7 @@
 #include "sim/base/base.h"
 
 static struct test *tests;   /* sorted once all are registered */
+static const struct test *running;
 static bool failed;          /* the running test, so far */
 static const char *skipped;  /* why it cannot run here */
 static jmp_buf *assert_jump; /* where an assertion that fires goes */
@@ -106,15 +107,23 @@ void test_failed(const char *file, int line, const char *format, ...)
     printf("\n");
 }
 
-bool test_samples(void)
+static bool is_shallow(void)
 {
     const char *shallow = getenv("FENCEPOST_SHALLOW");
-    return TEST_SLOW || (shallow != NULL && shallow[0] != '\0');
+    return shallow != NULL && shallow[0] != '\0';
 }
+
+bool test_samples(void) { return TEST_SLOW || is_shallow(); }
 
 void test_skip(const char *why) { skipped = why; }
 
-static void run_body(void *t) { ((struct test *)t)->body(); }
+const struct test *test_running(void) { return running; }
+
+static void run_body(void *t)
+{
+    running = t;
+    running->body();
+}
 
 static bool wanted(const struct test *t, int n_words, char **words)
 {
@@ -129,6 +138,9 @@ static bool wanted(const struct test *t, int n_words, char **words)
 int main(int argc, char **argv)
 {
     int n_passed = 0, n_failed = 0, n_skipped = 0;
+    const bool lists = argc > 1 && strcmp(argv[1], "--list") == 0;
+    argc -= lists;
+    argv += lists;
     bool only_plain = argc > 1 && strcmp(argv[1], "--plain") == 0;
     bool only_slow = argc > 1 && strcmp(argv[1], "--slow") == 0;
     int first_word = only_plain || only_slow ? 2 : 1, n_matched = 0;
@@ -138,8 +150,12 @@ int main(int argc, char **argv)
         if (!wanted(t, argc - first_word, argv + first_word))
             continue;
         n_matched++;
-        if (t->slow ? only_plain : only_slow)
+        if ((t->tier != TEST_QUICK ? only_plain : only_slow) || (t->tier == TEST_AT_NIGHT && only_slow && is_shallow()))
             continue;
+        if (lists) {
+            printf("%s:%d: %s\n", t->file, t->line, t->sentence);
+            continue;
+        }
         failed = false;
         skipped = NULL;
         assert_hook = on_assert;
@@ -156,6 +172,8 @@ int main(int argc, char **argv)
             n_passed++;
         }
     }
+    if (lists)
+        return 0;
     printf("%d passed, %d failed", n_passed, n_failed);
     if (n_skipped)
         printf(", %d skipped", n_skipped);

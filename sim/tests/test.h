@@ -9,7 +9,8 @@
  * A failed CHECK prints where and what, and the test goes on; the test counts as failed.
  *
  * A test that takes about a second or more is a SLOW_TEST. With --plain as its first word the program
- * leaves those out, as `make test` does. With --slow it runs only those.
+ * leaves those out, as `make test` does. With --slow it runs only those. With FENCEPOST_SHALLOW set as well, as
+ * for a push, it leaves out the nightly ones. With --list first, it prints the tests in place of running them.
  */
 #ifndef FENCEPOST_SIM_TEST_H
 #define FENCEPOST_SIM_TEST_H
@@ -19,16 +20,20 @@
 #include <stdint.h>
 #include <string.h>
 
+/* When a test runs. One of a later tier also runs with `make test PART=slow`. */
+enum test_tier { TEST_QUICK, TEST_EACH_PUSH, TEST_AT_NIGHT };
+
 struct test {
     const char *sentence;
     const char *file;
     int line;
-    bool slow;
+    enum test_tier tier;
     void (*body)(void);
     struct test *next;
 };
 
 void test_register(struct test *t);
+const struct test *test_running(void);
 void test_failed(const char *file, int line, const char *format, ...) __attribute__((format(printf, 3, 4)));
 void test_skip(const char *why); /* the running test cannot run here: says so, counts as skipped */
 
@@ -60,12 +65,12 @@ bool test_samples(void);
 
 #define TEST_CAT_(a, b) a##b
 #define TEST_CAT(a, b) TEST_CAT_(a, b)
-#define TEST(text) TEST_ROW(text, false)
-#define SLOW_TEST(text) TEST_ROW(text, true)
-#define TEST_ROW(text, is_slow)                                                                                        \
+#define TEST(text) TEST_ROW(text, TEST_QUICK)
+#define SLOW_TEST(text) TEST_ROW(text, TEST_EACH_PUSH)
+#define TEST_ROW(text, tier)                                                                                           \
     static void TEST_CAT(test_body_, __LINE__)(void);                                                                  \
     static struct test TEST_CAT(test_row_,                                                                             \
-                                __LINE__) = {text, __FILE__, __LINE__, is_slow, TEST_CAT(test_body_, __LINE__), NULL}; \
+                                __LINE__) = {text, __FILE__, __LINE__, tier, TEST_CAT(test_body_, __LINE__), NULL}; \
     __attribute__((constructor)) static void TEST_CAT(test_add_, __LINE__)(void)                                       \
     {                                                                                                                  \
         test_register(&TEST_CAT(test_row_, __LINE__));                                                                 \

@@ -3,7 +3,7 @@
 #
 # deep_test.sh [CASE...]: a plain `fuzz`, with no `may` line, finds the bugs of this folder, which need several faults,
 # and those of the starters paxos and raft.
-# Slow: it plays up to 100,000 schedules for each bug and seed.
+# Nightly: it plays up to 100,000 schedules for each bug and seed.
 #
 # Three comments in each file of this folder say what must happen:
 #

@@ -4,7 +4,8 @@
 # oss_fuzz_test.sh: what a cluster is given builds and runs as it will there: build.sh under the documented environment,
 # the results alone in a folder that nobody can write to; once with libFuzzer, once with our plain driver as the engine
 # and another compiler. Then the driver itself, as a user calls it. Run in the tree.
-# Slow: it builds the fuzz targets again.
+# Nightly: it builds the fuzz targets again.
+# Part of CI: packages
 set -u
 tree=$PWD
 [ -f "$tree/fuzz/oss-fuzz/build.sh" ] || { echo "run in the tree"; exit 1; }

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # all_properties_test.sh: the same as sampled_properties_test.sh, for all labelled designs but the slow ones.
-# Slow: it searches each design many times.
+# Nightly: it searches each design many times.
+# Part of CI: properties
 . sim/tests/outside.sh
 # shellcheck source=fuzz/tests/properties/properties.sh
 . "$tree/fuzz/tests/properties/properties.sh"

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # bystanders_test.sh: an unrelated part of a file changes no verdict. It takes every labelled design: see bystanders.py.
-# Slow: it checks each design three times.
+# Nightly: it checks each design three times.
+# Part of CI: bystanders
 . sim/tests/outside.sh
 # shellcheck source=fuzz/tests/properties/properties.sh
 . "$tree/fuzz/tests/properties/properties.sh"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # sampled_properties_test.sh: each property test of this folder, with a few examples.
-# Slow: it checks and searches each of its examples.
+# Nightly: it checks and searches each of its examples.
 . sim/tests/outside.sh
 # shellcheck source=fuzz/tests/properties/properties.sh
 . "$tree/fuzz/tests/properties/properties.sh"

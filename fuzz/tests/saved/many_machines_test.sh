@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # The manual's recipe with GNU parallel gives the same result if one shard is killed and run again.
-# Slow: it runs the recipe three times.
+# Nightly: it runs the recipe three times.
+# Part of CI: first-steps
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # cells_test.sh: each broken cell of the starters and of the real systems can be replayed, and its window is right.
-# Slow: it checks each file, and replays each cell.
+# Nightly: it checks each file, and replays each cell.
 . sim/tests/outside.sh
 
 name="the cells are replayed"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # depth_test.sh: `check` searches short faults before long ones, and says how far it came.
-# Slow: its searches use up their work.
+# Nightly: its searches use up their work.
 . sim/tests/outside.sh
 
 { cat "$tree/sim/bench/designs/advisory-leader.fence" && echo 'may crash postgres'; } >restart.fence

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # random_test.sh: no cell is safe where a plain run with one random fault has a wrong result, and each finding replays.
-# Slow: it checks many random designs.
+# Nightly: it checks many random designs.
 . sim/tests/outside.sh
 
 name="the table of random designs agrees with their runs"

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # Each lcov at hand reads the tracefiles of all lessons, without --ignore-errors. The nightly installs three.
-# Slow: it searches every lesson, and starts genhtml for each tracefile.
+# Nightly: it searches every lesson, and starts genhtml for each tracefile.
+# Part of CI: first-steps
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 built=$(dirname "$fencepost")

@@ -4,7 +4,7 @@
 # causes_test.sh: explanations name the step that decided. In causes.txt, "# run, explain: TEXT" means that these commands
 # print TEXT, and "# never: TEXT" that neither `run` nor `explain` does. Line breaks and runs of blanks count as one blank.
 # "explain-v" is `explain -v`.
-# Slow: each explanation searches for a fix.
+# Nightly: each explanation searches for a fix.
 . sim/tests/outside.sh
 
 awk '/^==> / { close(file); file = $2 ".fence"; next } file { print >file }' "$tree/reports/tests/explain/causes.txt"

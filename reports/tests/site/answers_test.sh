@@ -3,7 +3,7 @@
 #
 # answers_test.sh: right answers to each lesson pass, plausible wrong ones fail, and each official answer survives the
 # faults of its `may` lines.
-# Slow: it searches the answers to each lesson.
+# Nightly: it searches the answers to each lesson.
 . sim/tests/outside.sh
 lessons=$tree/scenarios/lessons
 

@@ -4,7 +4,7 @@
 # grade_test.sh: `fencepost run --grade`, from outside: who mends a lesson by its line gets the point, who mends it in
 # another way gets none. Each cheat is a lesson in which sed(1) changed what a cheat would change. FENCEPOST names the
 # command.
-# Slow: it grades some hundred files. answers_test.sh has more answers to each lesson.
+# Nightly: it grades some hundred files. answers_test.sh has more answers to each lesson.
 . sim/tests/outside.sh
 lessons=$tree/scenarios/lessons
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # lesson_pages_test.sh: a class gets its questions before any answer, and a teacher gets everything in two files.
-# Slow: it writes the pages of all lessons.
+# Nightly: it writes the pages of all lessons.
 . sim/tests/outside.sh
 
 uncoloured() { sed -E 's/<\/?span[^>]*>//g' "$@"; }

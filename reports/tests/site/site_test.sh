@@ -3,7 +3,7 @@
 #
 # site_test.sh: the class site, as `make report` writes it: every link leads to a page that is there, none leads out of
 # the folder but to the world, and two sites are the same bytes.
-# Slow: it writes the whole site twice.
+# Nightly: it writes the whole site twice.
 set -u
 root=$(cd "$(dirname "$0")/../../.." && pwd)
 cd "$root" || exit 3

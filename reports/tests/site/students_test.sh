@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # students_test.sh: the student edition has no answers and no dead links, and its files can be graded.
-# Slow: it writes the pages of all lessons twice.
+# Nightly: it writes the pages of all lessons twice.
 . sim/tests/outside.sh
 
 cp -R "$tree/scenarios/lessons" lessons

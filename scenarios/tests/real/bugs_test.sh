@@ -3,7 +3,8 @@
 #
 # bugs_test.sh: with no staged fault, a public bug is the first line of `check --real`, and its fault does no harm to the
 # fixed version of the library. `.make/deps.sh test nightly` installs both versions.
-# Slow: it plays Node and Redis about a hundred times.
+# Nightly: it plays Node and Redis about a hundred times.
+# Part of CI: real
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh
 . "$tree/sim/tests/real/engine.sh"

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # `run`, `fuzz` and `check` answer as they did in the releases, unless changed_answers.txt gives a reason.
-# Slow: it searches the labelled designs, the starters and the lessons.
+# Nightly: it searches the labelled designs, the starters and the lessons.
+# Part of CI: answers
 released=scenarios/tests/released
 
 cut -d' ' -f1 "$released"/*/answers.txt | uniq |

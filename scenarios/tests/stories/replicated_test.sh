@@ -5,18 +5,17 @@
 # Slow: it plays many stories.
 . sim/tests/outside.sh
 
-library=$tree/scenarios/protocols
-awk '/^fencepost 2/ { close(file); file = "story-" ++n } n { print >file }' "$tree/scenarios/tests/stories/replicated.stories"
+library=$tree/scenarios/protocols designs=$tree/scenarios/tests/stories/replicated
 servers=$("$fencepost" list protocols | sed -n 's/^  server NAME \([a-z-]*\).*/\1/p')
 
-# adapt STORY SERVER
-adapt() { sed "s/^\\($kind [a-z]*\\) .*/\\1 $protocol $place db $more/; s/^server db raft/server db $2/" "story-$1" >story.fence; }
+# adapt DESIGN SERVER: puts $protocol into that file of replicated/.
+adapt() { sed "s/^\\($kind [a-z]*\\) .*/\\1 $protocol $place db $more/; s/^server db raft/server db $2/" "$designs/$1.fence" >story.fence; }
 
 tried=0
 for file in "$library"/*.fence; do
     protocol=$(basename "$file" .fence)
     place=$(sed -n 's/^  \([a-z]*\) NAME = .*/\1/p' "$file")
-    if grep -q 'to claim:' "$file"; then kind=queue story=2; elif grep -q 'to acquire:' "$file"; then kind=lock story=1; else continue; fi
+    if grep -q 'to claim:' "$file"; then kind=queue; elif grep -q 'to acquire:' "$file"; then kind=lock; else continue; fi
     # The options make a renewal fall into the gap of `keeps`.
     more='' cases='calm switched crashed waits tries keeps'
     case $protocol in
@@ -31,16 +30,15 @@ for file in "$library"/*.fence; do
     solid-queue) more='renew 10s' ;;
     zookeeper) more='ttl 30s stop-at lost' ;;
     esac
-    adapt "$story" ''
+    adapt $kind ''
     for case in $cases; do check "$protocol on replicas: $case" 0 run -q --case "$case" story.fence; done
     for server in $servers; do
         [ "$server" != sentinel ] || server='sentinel sentinels s1..s3'
-        adapt $((story + 2)) "$server"
+        adapt $kind-under-protocol "$server"
         check "$protocol under $server" 0 run -q story.fence
     done
     tried=$((tried + 1))
 done
 name="the library has locks, queues and servers"
 if [ $tried -ge 15 ] && [ "$(echo "$servers" | wc -l)" -ge 7 ]; then good; else bad "only $tried, and $servers"; fi
-check "the notes of a server protocol are no lost update" 0 run -q story-5
 conclude

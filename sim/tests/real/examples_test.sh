@@ -1,7 +1,8 @@
 #!/bin/sh
 # Each scenario of scenarios/real/examples gives its known answer and repeats: as this user, as another, and in a
 # container. `check --real` finds the harm without the staged fault.
-# Slow: it plays real servers several hundred times.
+# Nightly: it plays real servers several hundred times.
+# Part of CI: real
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh
 . "$tree/sim/tests/real/engine.sh"

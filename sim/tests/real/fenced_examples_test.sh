@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # fenced_examples_test.sh: `check --real` soon finds each mistake of the two examples, and none without one.
-# Slow: it plays SQLite and PostgreSQL some thousand times.
+# Nightly: it plays SQLite and PostgreSQL some thousand times.
+# Part of CI: real
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh
 . "$tree/sim/tests/real/engine.sh"

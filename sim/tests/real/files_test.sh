@@ -1,7 +1,7 @@
 #!/bin/sh
 # A run changes no original, sees its own changes as on plain Linux, and sees nothing of another run.
 # The programs run as the owner of the files, and only on files that this test has made. SEEDS=N tries more.
-# Slow: it plays several hundred runs.
+# Nightly: it plays several hundred runs.
 # shellcheck disable=SC2016 # the nodes expand their own commands
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh

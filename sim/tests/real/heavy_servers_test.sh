@@ -1,6 +1,7 @@
 #!/bin/sh
 # Large servers run with their default settings and no `limit` line, and repeat.
-# Slow: each takes seconds to start.
+# Nightly: each takes seconds to start.
+# Part of CI: real
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh
 . "$tree/sim/tests/real/engine.sh"

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 #
 # patroni_test.sh: `runs patroni` fails over, loses what Patroni is known to lose, and raises no false alarm.
-# Slow: each run starts etcd, and two Patronis with their databases.
+# Nightly: each run starts etcd, and two Patronis with their databases.
+# Part of CI: real
 . sim/tests/outside.sh
 # shellcheck source=sim/tests/real/engine.sh
 . "$tree/sim/tests/real/engine.sh"
