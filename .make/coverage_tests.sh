@@ -8,7 +8,7 @@
 LINES_MIN=${LINES_MIN:-95}
 BRANCHES_MIN=${BRANCHES_MIN:-90}
 
-{ have lcov && have genhtml; } || { echo "skipped: no lcov here (make deps)"; exit 0; }
+{ have lcov && have genhtml; } || { echo "skipped: no lcov here (make deps FOR=coverage)"; exit 0; }
 # gcov reads only what a gcc of its own version wrote.
 { have gcc && can gcc --coverage; } || { echo "skipped: no gcc that counts here"; exit 0; }
 
@@ -24,7 +24,8 @@ echo '2 of 4: the unit tests' >&2
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/tests/language/(found|fault_text|problem)_test')
 "$dir/mixed_tests" sim/ model/ $language fuzz/tests/exhaust/alike fuzz/tests/safeguards/protocol \
-    fuzz/tests/schedules/player fuzz/tests/small fuzz/tests/early_end >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
+    fuzz/tests/schedules/player fuzz/tests/small fuzz/tests/early_end \
+    'a leader that repeats' 'in every round that differs' 'a sleeping candidate' >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
 echo '3 of 4: the stories and the library' >&2
 FENCEPOST_FAST=$(cd "$BUILD" && pwd)/fencepost
 export FENCEPOST_FAST

@@ -62,13 +62,14 @@ bool design_may_skip_polls(const struct design *d)
     return d->polling != POLLING_NONE;
 }
 
-/* The exact search of a leader that writes in a loop is likely to run out of work. */
+/* The exact search of a leader that writes in every round is likely to run out of work. One that writes only if
+ * something has changed is mostly idle, so its states merge, and the estimate of work_without_skipping() is too high. */
 static enum fallback fallback_for_rounds(const struct model_plan *p)
 {
     if (!steady_is_possible(p) || !steady_rounds_are_alike(p))
         return FALLBACK_NEVER;
     for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (p->code[pc].op == OP_WRITE && loop_around(p, pc) != NONE32)
+        if (p->code[pc].op == OP_WRITE && p->code[pc].condition == 0 && loop_around(p, pc) != NONE32)
             return FALLBACK_SOON;
     return FALLBACK_OUT_OF_WORK;
 }
