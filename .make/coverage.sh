@@ -44,7 +44,7 @@ lcov='' designs_link='lcov-designs/index.html=Each design, as lcov shows it'
 genhtml --version >"$work/version" 2>"$work/version.log"
 case $? in
 0) lcov=yes ;;
-127) echo "skipped: lcov's pages, because there is no genhtml. 'make deps' installs it." >&2 ;;
+127) echo "skipped: lcov's pages, because there is no genhtml. Install the package lcov, as 'make deps FOR=coverage' does." >&2 ;;
 *) { echo "skipped: lcov's pages, because genhtml does not start. It said:" && tail -n 5 "$work/version.log"; } >&2 ;;
 esac
 
@@ -113,12 +113,15 @@ if [ -n "${SCENARIO:-}" ]; then
     exit $status
 fi
 
+of_lessons=
+mkdir "$work/proofs" && export FENCEPOST_PROOFS="$work/proofs" # see fuzz/check/proofs.c
 counted=mixed_fencepost
 if [ "${FULL:-no}" != no ]; then
     counted=fencepost
     [ "${SCENARIOS:=scenarios}" != scenarios ] || DESIGNS=${DESIGNS:-scenarios/systems}
 elif [ "${SCENARIOS:-scenarios}" = scenarios ]; then
-    SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons}
+    SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons} of_lessons=yes
+    echo 'This takes about a minute on two cores. The first pages are ready after half of that.' >&2
 fi
 scenario_files() { find "$@" -name '*.fence' ! -path '*/protocols/*'; }
 with_scenarios scenario_files | LC_ALL=C sort >"$work/files"
@@ -208,5 +211,8 @@ status=$?
 publish_report
 [ $status -eq 0 ] || exit 1
 head -n 1 "$work/table"
+[ -z "$of_lessons" ] || echo 'The lessons are broken on purpose: finding each fix is the exercise.'
 grep '^The tests reach ' "$work/table" || true
+[ -z "$of_lessons" ] || [ -z "$code" ] ||
+    echo "The pages of the simulator's C count only what the lessons and a few examples run. For all tests: make coverage-tests"
 echo "Open $out/index.html"

@@ -37,4 +37,8 @@ void row_cut_short(struct design *d, enum row row, enum open_because why);
 void search_with_skipped_polls(struct table *t);
 void take_skipped_cells(const struct table *t, struct column *c); /* uses `second` where no exact cell will come */
 
+/* proofs.c */
+void proof_load(struct design *d);
+void proof_save(const struct design *d);
+
 #endif

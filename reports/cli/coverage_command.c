@@ -9,6 +9,7 @@
 #include "reports/counts/coverage.h"
 #include "reports/counts/covered_lines.h"
 #include "reports/coverage/design_report.h"
+#include "reports/page/page.h"
 #include "reports/search/looking.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
@@ -84,6 +85,18 @@ static int write_counts(const struct covered *c)
         status = write_kind(c, &coverage_kinds[i]);
     if (status == STATUS_GOOD)
         status = covered_lines_write(c, c->folder);
+    return status;
+}
+
+static int write_viewer(const char *folder)
+{
+    int status = STATUS_GOOD;
+    for (enum viewer_part part = 0; part < VIEWER_PARTS && status == STATUS_GOOD; part++) {
+        struct text t = {0};
+        const char *name = page_viewer(&t, part);
+        status = front_write(folder, name, &t);
+        text_free(&t);
+    }
     return status;
 }
 
@@ -248,7 +261,7 @@ static int cover_file(const struct covered *c, const struct options *o)
         return status;
     struct checked *k = checked_new(&l, o);
     if (k != NULL)
-        k->accepts_samples = true;
+        k->accepts_samples = k->shares_viewer = true;
     status = k == NULL ? front_no_memory() : checked_choose(k, cases_to_cover(l.scenario));
     if (k != NULL && status == STATUS_GOOD)
         status = report_designs(c, k);
@@ -321,6 +334,8 @@ int command_coverage(const struct options *o)
         status = survey_designs(&s);
     if (status == STATUS_GOOD && c.folder != NULL)
         status = write_counts(&c);
+    if (status == STATUS_GOOD && c.folder != NULL && wants_search(o))
+        status = write_viewer(c.folder);
     if (status == STATUS_GOOD && !alone && s.n > 0 && c.folder != NULL) /* it can be read while the fixes are checked */
         status = write_index(&c, &s);
     if (status == STATUS_GOOD && !alone && s.n > 0)

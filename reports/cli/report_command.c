@@ -130,7 +130,7 @@ static int write_page(struct report *p, const struct loaded *l, const char *name
         shown.file.path = text_c(&handout);
     }
     report_link(&up, name, "index.html");
-    int status = report_page(&t, &shown, p->o, judged, decision, text_c(&up), false);
+    int status = report_page(&t, &shown, p->o, judged, decision, text_c(&up), false, NULL);
     text_done(&t, &handout);
     text_done(&t, &up);
     if (status == STATUS_GOOD)

@@ -157,14 +157,17 @@ static bool write_run(struct design_page *p, const struct design *d, const struc
     const struct options o = options_of(p->k, d, faults);
     struct loaded l = *p->k->l;
     struct judged judged = {0};
-    struct text t = {0}, path = PHRASE("{}/{}", &p->folder, &name);
+    struct text t = {0}, top = {0}, path = PHRASE("{}/{}", &p->folder, &name);
     struct cell_run x = design_replay(d, faults);
     l.file.scenario = l.scenario = x.scenario != NULL ? x.scenario : (struct scenario *)d->written;
     l.file.source = l.bytes = x.text != NULL ? x.text : l.bytes;
     l.file.n = x.text != NULL ? x.length : l.file.n;
     if (x.r != NULL && p->status == STATUS_GOOD) {
         judged_add(&judged, x.r, faults->own_faults ? faults->own_case : d->case_index);
-        p->status = path.failed ? front_no_memory() : report_page(&t, &l, &o, &judged, NULL, text_c(&p->back), true);
+        report_link(&top, text_c(&path), "");
+        const char *viewer = p->k->shares_viewer ? text_c(&top) : NULL;
+        p->status = path.failed || top.failed ? front_no_memory()
+                                              : report_page(&t, &l, &o, &judged, NULL, text_c(&p->back), true, viewer);
         if (p->status == STATUS_GOOD)
             p->status = front_write(o.output, text_c(&path), &t);
     }
@@ -177,6 +180,7 @@ static bool write_run(struct design_page *p, const struct design *d, const struc
             add_sentence(&drawn->sentence, &x, &l.file);
     }
     text_free(&t);
+    text_free(&top);
     text_free(&path);
     text_free(&name);
     cell_run_free(&x);

@@ -485,6 +485,8 @@ static const char *mark_of(const char *name)
         const char *end, *mark;
     } marks[] = {{".html", PAGE_MARK},
                  {".svg", "class=\"timeline\""},
+                 {"viewer.css", "Fencepost's viewer"},
+                 {"viewer.js", "Fencepost's viewer"},
                  {".info", "TN:"},
                  {".txt", "Without faults, "},
                  {".spec", "# What the safeguards can say"},

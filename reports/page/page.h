@@ -28,11 +28,12 @@
 /* A page being built. Each case is added when it has been played, and may be freed then. */
 struct page {
     const struct outcome_file *file;
-    const char *name;  /* the file, as it is called on the page */
-    const char *index; /* link to the list of scenarios, "": none */
-    bool of_table;     /* a cell's run: the link leads to its table, and what the case predicts does not apply */
-    uint32_t added;    /* cases, so far */
-    uint32_t most;     /* events of one case */
+    const char *name;   /* the file, as it is called on the page */
+    const char *index;  /* link to the list of scenarios, "": none */
+    bool of_table;      /* a cell's run: the link leads to its table, and what the case predicts does not apply */
+    const char *viewer; /* link to the folder of page_viewer()'s files, such as "../"; NULL: the page contains them */
+    uint32_t added;     /* cases, so far */
+    uint32_t most;      /* events of one case */
     const struct decision *decision; /* NULL: not asked */
     const struct text *why;          /* borrowed: the explanations of its cases, as explain.h's; NULL: none */
     struct text summary, sections, data;
@@ -98,5 +99,9 @@ const char *page_lesson(const struct scenario *s); /* NULL: it has none, or it i
 int32_t page_decided_by(const struct scenario *s); /* negative: likewise */
 /* Adds the file as plain text, with an empty line for each that is hidden. */
 void page_source(struct text *t, const struct outcome_file *file);
+
+/* The styles and the script, as files that many pages share. */
+enum viewer_part { VIEWER_STYLES, VIEWER_SCRIPT, VIEWER_PARTS };
+const char *page_viewer(struct text *out, enum viewer_part part); /* returns the name of its file */
 
 #endif

@@ -82,7 +82,7 @@ static int explain(const struct loaded *l, const struct options *o, uint32_t i, 
 
 /* Each retry scales the number of events by the excess size, and by 31/32 as a margin. */
 int report_page(struct text *out, const struct loaded *l, const struct options *o, const struct judged *judged,
-                const struct decision *decision, const char *back, bool of_table)
+                const struct decision *decision, const char *back, bool of_table, const char *viewer)
 {
     struct text why = {0};
     int status = STATUS_GOOD;
@@ -96,6 +96,7 @@ int report_page(struct text *out, const struct loaded *l, const struct options *
         page.why = &why;
         page.index = back;
         page.of_table = of_table;
+        page.viewer = viewer;
         status = draw(l, judged, &page);
         size_t bytes = page_bytes(&page);
         bool good = bytes <= PAGE_BYTES || most == WINDOW_LEAST;

@@ -24,8 +24,8 @@ struct judged {
     bool fails;
 };
 void judged_add(struct judged *judged, const struct run *r, uint32_t case_index);
-/* The page of these cases. decision may be NULL. back and of_table: see struct page. Returns a status. */
+/* The page of these cases. decision may be NULL. back, of_table and viewer: see struct page. Returns a status. */
 int report_page(struct text *out, const struct loaded *l, const struct options *o, const struct judged *judged,
-                const struct decision *decision, const char *back, bool of_table);
+                const struct decision *decision, const char *back, bool of_table, const char *viewer);
 
 #endif

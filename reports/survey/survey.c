@@ -238,7 +238,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     k->how->work /= SURVEY_SHARE;
     k->progress = show_progress;
     k->context = s;
-    k->accepts_samples = s->ends_only;
+    k->accepts_samples = k->shares_viewer = s->ends_only;
     k->how->lines = s->o->output != NULL;
     int status = checked_choose(k, cases);
     if (status == STATUS_GOOD) {

@@ -168,4 +168,19 @@ check "a crash right after a message loses a value, as a later crash does" 0 cov
 says '[x] sets a value that a crash then loses'
 says_not 'conflicts with'
 
+write_writers
+check "the runs of a coverage report share one viewer" 0 coverage writers.fence -o shared
+is_there shared/viewer.js
+is "$(cat shared/index.runs/*.html | grep -c '<script src="../viewer.js">')" "$(find shared/index.runs -name '*.html' | grep -c .)"
+check "those of check stand alone" 1 check writers.fence -o alone
+is "$(cat alone/*.runs/*.html | grep -c '<script src=')" 0
+
+lesson=$(echo "$tree"/scenarios/lessons/01-*.fence)
+check "a lesson's page without shared proofs" 0 report "$lesson" -o searched
+mkdir proofs
+export FENCEPOST_PROOFS="$PWD/proofs"
+check "coverage saves the proofs of a lesson and of its fix" 0 coverage "$lesson" --designs "$lesson" -o proved
+is "$(find proofs -type f | grep -c .)" 2
+check "the lesson's page is the same with those proofs" 0 report "$lesson" -o reused
+same searched reused
 conclude
