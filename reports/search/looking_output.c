@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
@@ -53,6 +54,28 @@ static bool would_lose_input(const struct options *o)
     return false;
 }
 
+/* The descriptor that a path such as /dev/stdout stands for. -1: it is an ordinary path. */
+static int descriptor_of(const char *path)
+{
+    static const char *const folders[] = {"/dev/fd/", "/proc/self/fd/"};
+    if (strcmp(path, "/dev/stdout") == 0 || strcmp(path, "/dev/stderr") == 0)
+        return strcmp(path, "/dev/stdout") == 0 ? STDOUT_FILENO : STDERR_FILENO;
+    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
+        const size_t n = strlen(folders[i]);
+        if (strncmp(path, folders[i], n) == 0 && path[n] != '\0' && path[n + strspn(path + n, "0123456789")] == '\0')
+            return (int)strtol(path + n, NULL, 10);
+    }
+    return -1;
+}
+
+/* A rename would replace such a file all the same. Root may write any file, so the mode counts too. */
+static bool is_read_only(const char *path)
+{
+    struct stat st;
+    return descriptor_of(path) < 0 && stat(path, &st) == 0 && S_ISREG(st.st_mode) &&
+           ((st.st_mode & 0222) == 0 || access(path, W_OK) != 0);
+}
+
 /* A scenario may `use` it. */
 static bool would_lose_protocol(const char *path)
 {
@@ -85,13 +108,18 @@ int looking_check_output(const struct options *o)
         front_complain("%s has a protocol, which would be lost; choose another name for -o", o->output);
         return STATUS_WRONG;
     }
+    if (is_read_only(o->output)) {
+        front_complain("%s is read-only, and would be lost; choose another name for -o", o->output);
+        return STATUS_WRONG;
+    }
     return STATUS_GOOD;
 }
 
-/* A device, a pipe: written to, never replaced. 0, or errno. */
+/* A device, a pipe or an open descriptor: written to, never replaced. 0, or errno. */
 static int write_through(const char *path, const struct text *t)
 {
-    FILE *f = fopen(path, "wb");
+    (void)fflush(stdout);
+    FILE *f = descriptor_of(path) < 0 ? fopen(path, "wb") : fdopen(dup(descriptor_of(path)), "wb");
     if (f == NULL)
         return errno;
     bool good = fwrite(t->bytes, 1, t->n, f) == t->n;
@@ -104,7 +132,7 @@ int write_output(const char *path, const struct text *t)
     before_io();
     char real[PATH_MAX];
     struct stat st;
-    if (stat(path, &st) == 0 && !S_ISREG(st.st_mode))
+    if (descriptor_of(path) >= 0 || (stat(path, &st) == 0 && !S_ISREG(st.st_mode)))
         return write_through(path, t);
     if (lstat(path, &st) == 0 && S_ISLNK(st.st_mode) && realpath(path, real) != NULL)
         path = real;

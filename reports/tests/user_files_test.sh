@@ -112,4 +112,14 @@ for encoding in UTF-8 UTF-16LE UTF-32BE; do
     saved_as $encoding <sub/plain.fence >expected.fence
     same expected.fence sub/$encoding.fence
 done
+
+echo 'my work' | tee read-only.fence >log
+chmod a-w read-only.fence
+check '-o does not replace a read-only file' 2 fuzz writers.fence --case open -j 1 -o read-only.fence
+complains 'is read-only'
+holds read-only.fence 'my work'
+name='-o /dev/stdout adds to the file that the output goes to'
+"$fencepost" fuzz writers.fence --case open -j 1 -o /dev/stdout >>log 2>err
+holds log 'my work'
+holds log 'scenario "Two writers'
 conclude
