@@ -1,11 +1,12 @@
 # An hour for each sanitizer, four times a day; the corpus that it gathers is what pull requests begin with.
 name: ClusterFuzzLite batch fuzzing
 on:
-  schedule:
+  schedule: # its jobs run only if the repository has the variable RUN_SCHEDULED_JOBS with the value true
     - cron: '0 0/6 * * *'
 permissions: read-all
 jobs:
   BatchFuzzing:
+    if: vars.RUN_SCHEDULED_JOBS == 'true'
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false

@@ -1,11 +1,12 @@
 # Once a day: the corpus without what adds nothing, as batch fuzzing asks for, and then what it covers.
 name: ClusterFuzzLite cron tasks
 on:
-  schedule:
+  schedule: # its jobs run only if the repository has the variable RUN_SCHEDULED_JOBS with the value true
     - cron: '0 3 * * *'
 permissions: read-all
 jobs:
   Pruning:
+    if: vars.RUN_SCHEDULED_JOBS == 'true'
     runs-on: ubuntu-latest
     steps:
       - name: Build Fuzzers
@@ -22,6 +23,7 @@ jobs:
           mode: prune
           output-sarif: true
   Coverage:
+    if: vars.RUN_SCHEDULED_JOBS == 'true'
     runs-on: ubuntu-latest
     steps:
       - name: Build Fuzzers

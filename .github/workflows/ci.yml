@@ -2,7 +2,7 @@ name: CI
 on:
   push:
   pull_request:
-  schedule:
+  schedule: # its jobs run only if the repository has the variable RUN_SCHEDULED_JOBS with the value true
     - cron: "17 2 * * *"
   workflow_dispatch:
 permissions:
@@ -12,6 +12,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
   ci:
+    if: github.event_name != 'schedule' || vars.RUN_SCHEDULED_JOBS == 'true'
     runs-on: ubuntu-latest
     # Warnings are errors here, and other versions of the compilers and linters warn of other things.
     container: debian:12
@@ -19,7 +20,7 @@ jobs:
     steps:
       - name: Install git and a compiler
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gcc libc6-dev make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
       # The checkout belongs to the runner's user, and the container runs as root.
@@ -30,20 +31,21 @@ jobs:
         timeout-minutes: 40
       - name: Keep the logs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: logs
           path: build/log
           retention-days: 14
 
   macos:
+    if: github.event_name != 'schedule' || vars.RUN_SCHEDULED_JOBS == 'true'
     runs-on: macos-latest
     timeout-minutes: 45
     defaults:
       run:
         shell: bash # with pipefail
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - name: Replay, test and install with Apple's tools alone
@@ -62,20 +64,20 @@ jobs:
         run: make coverage report PLAYGROUND=no
       - name: Keep the logs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: logs-macos
           path: build/log
           retention-days: 14
 
   nightly-parts:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    if: (github.event_name == 'schedule' && vars.RUN_SCHEDULED_JOBS == 'true') || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 5
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - id: list
@@ -93,14 +95,14 @@ jobs:
     steps:
       - name: Install git and a compiler
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gcc libc6-dev make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - name: Let git read the checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install micromamba, which installs actionlint, zig and the newest compilers
         if: matrix.part == 'long-lint' || matrix.part == 'other-builds'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Run this part at full depth
@@ -108,7 +110,7 @@ jobs:
         timeout-minutes: 70
       - name: Keep the logs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: logs-${{ matrix.part }}
           path: build/log
