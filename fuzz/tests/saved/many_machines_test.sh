@@ -45,7 +45,7 @@ follow killed 1 0
 if [ "$(wc -l <killed/calls)" -eq 1 ]; then good; else bad "it repeats others"; fi
 follow killed 2 1
 same whole/all killed/all
-follow killed 3 0
+follow killed 3 1
 check "the finding replays" 0 run killed/found.fence --json
 says '"verdict":"violates"'
 
@@ -55,4 +55,12 @@ echo 'may drop' >>whole/election.fence
 follow whole 1 0
 if [ "$(wc -l <whole/calls)" -eq 16 ]; then good; else bad "it reuses results"; fi
 follow whole 2 0
+
+for outcome in today:1 raft:0; do
+    name="the whole recipe ends with ${outcome#*:} for case ${outcome%:*}, also under sh -e"
+    sed "s/case today/case ${outcome%:*}/" recipe >killed/script
+    (cd killed && sh -e script) >out 2>err
+    status=$?
+    if [ $status -eq "${outcome#*:}" ]; then good; else bad "it gives $status"; fi
+done
 conclude
