@@ -16,4 +16,11 @@ says 'CI must run this, but it was skipped: vim is missing'
 counts 'a skip that the test does not count' "$in_ci" 'echo done; echo skipped: no lcov here' '1 failed'
 counts 'a skip without a reason' "$in_ci" 'exit 77' '1 failed'
 counts 'a skip that no package cures' "$in_ci" 'echo skipped: this is not root; exit 77' '0 failed, 1 skipped'
+
+printf '%s\n' "cd '$tree' && . sim/tests/outside.sh" 'check "a command" 2 nonsense' 'complanis nonsense' conclude >misspelt_test.sh
+name="a misspelt assertion fails its test"
+FENCEPOST=$fencepost sh misspelt_test.sh >out 2>err
+says '1 passed, 1 failed'
+printf '%s\n' 'complanis nonsense' 'echo 1 passed, 0 failed' >plain_test.sh
+counts 'so it does in a test without these helpers' '' 'sh plain_test.sh' '1 passed, 1 failed'
 conclude

@@ -15,7 +15,7 @@
 
 #include "sim/base/base.h"
 
-static struct test *tests;   /* sorted once all are registered */
+static struct test *tests; /* sorted once all are registered */
 static const struct test *running;
 static bool failed;          /* the running test, so far */
 static const char *skipped;  /* why it cannot run here */

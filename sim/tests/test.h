@@ -67,14 +67,14 @@ bool test_samples(void);
 #define TEST_CAT(a, b) TEST_CAT_(a, b)
 #define TEST(text) TEST_ROW(text, TEST_QUICK)
 #define SLOW_TEST(text) TEST_ROW(text, TEST_EACH_PUSH)
-#define TEST_ROW(text, tier)                                                                                           \
-    static void TEST_CAT(test_body_, __LINE__)(void);                                                                  \
-    static struct test TEST_CAT(test_row_,                                                                             \
+#define TEST_ROW(text, tier)                                                                                        \
+    static void TEST_CAT(test_body_, __LINE__)(void);                                                               \
+    static struct test TEST_CAT(test_row_,                                                                          \
                                 __LINE__) = {text, __FILE__, __LINE__, tier, TEST_CAT(test_body_, __LINE__), NULL}; \
-    __attribute__((constructor)) static void TEST_CAT(test_add_, __LINE__)(void)                                       \
-    {                                                                                                                  \
-        test_register(&TEST_CAT(test_row_, __LINE__));                                                                 \
-    }                                                                                                                  \
+    __attribute__((constructor)) static void TEST_CAT(test_add_, __LINE__)(void)                                    \
+    {                                                                                                               \
+        test_register(&TEST_CAT(test_row_, __LINE__));                                                              \
+    }                                                                                                               \
     static void TEST_CAT(test_body_, __LINE__)(void)
 
 #define CHECK(x) ((x) ? (void)0 : test_failed(__FILE__, __LINE__, "%s", #x))
