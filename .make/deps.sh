@@ -1,12 +1,20 @@
 #!/bin/sh
+# `make deps FOR="fuzz coverage"` installs only what those targets need.
 # deps.sh test [ci [nightly]] | peers: installs what is missing, by apt where there is apt; elsewhere says what is missing.
 # Apart from make, nothing that it installs is needed to build or to replay, and only in CI does a test fail for want of it.
 set -u
-[ $# -gt 0 ] || set -- test
+# shellcheck disable=SC2086 # a list of words
+[ $# -gt 0 ] || set -- ${FOR:-test}
+for set; do
+    case $set in
+    fuzz | coverage | playground | test | ci | nightly | peers) ;;
+    *) echo "deps: FOR takes fuzz, coverage, playground or test, and not '$set'" >&2 && exit 2 ;;
+    esac
+done
 . .make/steps.sh
 . .make/own_files.sh
 
-want() { missing="$missing $*"; }
+want() { case "$missing " in *" $* "*) ;; *) missing="$missing $*" ;; esac; }
 
 fuzzer_runtime() { # prints libFuzzer's file, if clang has it
     for arch in "-$(uname -m)" ""; do
@@ -27,11 +35,22 @@ runtime_package() { # [SUFFIX]
     fi
 }
 
-wants_test() {
+wants_fuzz() {
     have clang || want clang
     [ -n "$(fuzzer_runtime)" ] || want "$(runtime_package)"
+}
+
+wants_coverage() { have lcov || want lcov; }
+
+wants_playground() {
+    have clang || want clang
     can_wasm || want lld wasi-libc "$(runtime_package -wasm32)"
-    have lcov || want lcov
+}
+
+wants_test() {
+    wants_fuzz
+    wants_coverage
+    wants_playground
     have python3 || { have zip && have unzip; } || want zip unzip
     have pkg-config || want pkgconf
     have c++ || want g++
@@ -223,10 +242,10 @@ look "$@"
 if [ -z "$missing" ]; then
     echo "deps: nothing is missing"
 elif ! have apt-get; then
-    echo "deps: there is no apt here; without these, by their Debian names, some tests are skipped: $missing"
+    echo "deps: there is no apt here; without these, by their Debian names, some targets or tests are skipped: $missing"
     advise
 elif [ "$(id -u)" -ne 0 ] && ! have sudo; then
-    echo "deps: neither root nor sudo; without these some tests are skipped: $missing"
+    echo "deps: neither root nor sudo; without these some targets or tests are skipped: $missing"
 else
     if ! ls /var/lib/apt/lists/*Packages* >/dev/null 2>&1; then
         apt update
@@ -235,10 +254,10 @@ else
     echo "deps: installing $missing"
     without_cluster install_missing || tail -n 3 "$BUILD/log/apt"
     look "$@"
-    [ -z "$missing" ] || echo "deps: still missing, so some tests will be skipped: $missing"
+    [ -z "$missing" ] || echo "deps: still missing, so some targets or tests will be skipped: $missing"
 fi
 
-[ "$1" != peers ] || exit 0
+case " $* " in *" test "* | *" ci "*) ;; *) exit 0 ;; esac
 # For reports/tests/export/readers_test.sh, reports/tests/cli/colours_test.sh and reports/tests/survey/browser_test.py.
 npm_into readers @mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 vscode-oniguruma@2.0.1 axe-core@4.10.3
 # For the tests of real programs.

@@ -10,7 +10,7 @@ make playground       all of Fencepost in one web page: $BUILD/playground.html
 make install          install below /usr/local, or below prefix=FOLDER
 make uninstall        remove it again
 make test             run the quick tests
-make deps             install the tools that fuzz, coverage, playground and some tests need
+make deps             install the tools of FOR="fuzz coverage playground", or else those of all tests too
 make bench            measure the speed on this machine
 make clean            remove what was built, and keep your own files
 END

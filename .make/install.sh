@@ -69,7 +69,7 @@ find_playground() {
     fi
     # `sudo make install` must leave no file of root's in somebody else's build folder.
     [ -n "$(find "$BUILD/." -prune -user "$(id -u)")" ] || page=$scratch/playground.html
-    no_page="it needs clang, lld, wasi-libc and clang's runtime for wasm32, which 'make deps' installs"
+    no_page="it needs clang, lld, wasi-libc and clang's runtime for wasm32, which 'make deps FOR=playground' installs"
     (BUILD=${page%/*} && . .make/steps.sh && can_wasm) || return
     echo 'Building the playground. This takes about a minute; PLAYGROUND=no leaves it out.'
     no_page='its build failed'

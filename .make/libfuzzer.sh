@@ -27,7 +27,7 @@ need_libfuzzer() {
     done
     cat >&2 <<END
 Cannot fuzz: ${problem:-there is no clang on the PATH}. Install a clang with libFuzzer, or name one, as in CC=clang-19:
-  Debian, Ubuntu:  make deps
+  Debian, Ubuntu:  make deps FOR=fuzz   (it installs clang and libclang-rt-dev)
   Fedora:          dnf install clang compiler-rt
   macOS:           brew install llvm && export PATH="\$(brew --prefix llvm)/bin:\$PATH"
 This searches a scenario without libFuzzer:

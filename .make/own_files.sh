@@ -47,6 +47,7 @@ marked() (
     having '(^|/)(lines|protocol|[^/]*\.(tests|lcov|lines)/[0-9]+-[^/]*)\.info$' '^SF:.*(\.fence|/protocol\.spec)$'
     having '\.(tests|lcov|lines)/[0-9]+-[^/]*\.txt$' 'Without faults, '
     having '(^|/)coverage\.info$' '^SF:.*/model/services/store\.c$'
+    having '(^|/)viewer\.(css|js)$' "^/\* Fencepost's viewer"
     having '(^|/)summary\.txt$' 'conditions of safeguards tested'
     having '(^|/)protocol\.spec$' '^# What the safeguards can say'
     having '(^|/)situations\.json$' '"reachable":'
@@ -102,6 +103,17 @@ make_stage() {
     mkdir "$stage"
 }
 
+# move_into FROM TO: moves the entries of one folder into another, which may have folders of the same names.
+move_into() (
+    for entry in "$1"/*; do
+        if [ -d "$2/${entry##*/}" ]; then
+            move_into "$entry" "$2/${entry##*/}" || exit
+        elif [ -e "$entry" ]; then
+            mv -f "$entry" "$2" || exit
+        fi
+    done
+)
+
 # publish FOLDER: replaces the report in that folder by the one in $stage, unless that has no first page.
 # If a user's file is in the way, it changes nothing and ends the script.
 publish() {
@@ -120,9 +132,16 @@ publish() {
         grep -vxFf "$work/old" "$work/unlisted" | while IFS= read -r path; do
             [ ! -L "$path" ] && cmp -s "./$path" "$stage/$path" || would_lose "$1/$path" OUT
         done || exit
+        # The old report goes only when all of the new one is on this disk.
+        copy=$(mktemp -d ./.fencepost-new.XXXXXX) || exit 3
+        trap 'rm -rf "$copy"' EXIT
+        trap 'exit 130' HUP INT TERM
+        if ! { cp -R "$stage/." "$copy" && (cd "$stage" && regular_files <"$work/new" | with_each cksum) >"$copy/$LIST"; } 2>"$work/errors"; then
+            printf 'The new report could not be written, so %s is as it was: %s\n' "$1" "$(head -n 1 "$work/errors")" >&2
+            exit 3
+        fi
         remove_files <"$work/old"
-        rm -f $LIST
-        (cd "$stage" && regular_files <"$work/new" | with_each cksum) >$LIST && cp -R "$stage/." . || exit 3
+        move_into "$copy" . && mv -f "$copy/$LIST" . || exit 3
     ) || exit
 }
 
@@ -142,7 +161,7 @@ built_names() {
     cat <<END
 flags|tests|stories|fencepost|fencepost\\.(pc|wasm)|(libfencepost|engine|all)\\.a|mixed_(fencepost|tests)
 (language|schedule)_(driver|fuzzer|seeds)|(hold|lock)_peer|(find_bug|count_schedules)(_old)?
-(fencepost(_inside)?|(language|schedule)_fuzzer|(hold|lock)_peer)\\.(o|d|link\\.d|gcno|gcda)
+(fencepost(_inside)?|(language|schedule)_fuzzer|(hold|lock)_peer|stories)\\.(o|d|link\\.d|gcno|gcda)
 (sim|model|scenarios|fuzz|reports)/(.*\\.(o|d|gcno|gcda)|(src/)?(embedded|lessons)\\.c)
 fencepost-[0-9.]+\\.tar\\.gz|fencepost_[0-9.]+_[a-z0-9]+\\.deb|bench-found\\.fence|coverage\\.info\\.(all|rooms)|variants
 (cover|asan)/((driver|tests|run|lcov)\\.log|digests)

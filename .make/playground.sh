@@ -7,7 +7,7 @@ set -eu
 may_replace "$BUILD/playground.html" BUILD
 
 if ! can_wasm; then
-    echo "The playground needs clang, lld, wasi-libc and clang's runtime for wasm32. 'make deps' installs them." >&2
+    echo "The playground needs clang, lld, wasi-libc and clang's runtime for wasm32. 'make deps FOR=playground' installs them." >&2
     exit 1
 fi
 

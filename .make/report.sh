@@ -38,7 +38,7 @@ playground=
 if [ "${PLAYGROUND:-}" != no ] && can_wasm; then
     playground=the_playground
 elif [ "${PLAYGROUND:-}" != no ]; then
-    echo "The site gets no playground: 'make deps' installs the tools that build it." >&2
+    echo "The site gets no playground: 'make deps FOR=playground' installs the tools that build it." >&2
 fi
 
 # The runs use one core for most of their time. The other parts give way to them, so that all end together.

@@ -182,6 +182,22 @@ fill clone/build tests all.a
 (cd clone && BUILD=build sh .make/clean.sh) >out 2>err
 complains 'nothing is removed'
 
+# --- a disk that fills up while a report is copied ---
+
+mkdir full
+printf '#!/bin/sh\n%s "$@"\n[ "$1" != -R ] || { echo "cp: No space left on device" >&2 && exit 1; }\n' "$(command -v cp)" >full/cp
+chmod +x full/cp
+build=$work/program folder=$work/crowded
+makes 0 coverage SCENARIO="$work/first.fence"
+cp -R crowded before
+PATH=$work/full:$PATH
+makes 2 coverage SCENARIO="$work/second.fence" MAKE=true
+PATH=${PATH#*:}
+complains 'is as it was: cp: No space left'
+same before crowded
+makes 0 coverage SCENARIO="$work/second.fence"
+folder=
+
 # --- uninstall, and the starters ---
 
 fill prefix bin/fencepost share/doc/fencepost/README.md share/fencepost/scenarios/mine.fence

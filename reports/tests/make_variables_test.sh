@@ -48,6 +48,7 @@ while read -r ignored goals; do
     if [ "$ignored" = nothing ]; then silent; else complains "ignores $ignored."; fi
 done <<END
 CASE replay CASE=today
+FILE replay FILE=a.fence
 SCENARIOS fuzz SCENARIOS=a.fence
 SCENARIO fuzz TARGET=language SCENARIO=a.fence
 CASE coverage SCENARIO=a.fence CASE=today
@@ -59,4 +60,12 @@ END
 
 makes 'a BUILD with a space is refused' 2 clean BUILD="$work/built and more"
 complains 'without spaces'
+
+exported=HOME=/home/ann
+makes 'a leading ~/ is the home folder' 0 -n uninstall 'prefix=~/my programs'
+says "TO_BIN='/home/ann/my programs/bin'"
+makes 'so it is for each path of a list' 0 -n replay 'SCENARIOS=~/a ~/b c~/d'
+says "SCENARIOS='/home/ann/a /home/ann/b c~/d'"
+makes 'deps names what it can install' 2 deps FOR=lcov BUILD="$work/empty"
+complains 'FOR takes fuzz, coverage, playground or test'
 conclude

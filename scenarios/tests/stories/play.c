@@ -104,7 +104,8 @@ static size_t with_values(FILE *f, const char *text, const char *values)
         return as_it_is(f, text, NULL);
     for (char i = '1'; i < text[1] && values != NULL; i++)
         values = strchr(values, '|') == NULL ? NULL : strchr(values, '|') + 1;
-    const char *from = values == NULL ? "" : values + (text[1] > '1' && values[0] == ' '), *to = from + strcspn(from, "|");
+    const char *from = values == NULL ? "" : values + (text[1] > '1' && values[0] == ' '),
+               *to = from + strcspn(from, "|");
     for (to -= *to == '|' && to > from && to[-1] == ' '; from < to; from++) {
         const bool breaks_line = begins_with(from, "\\n");
         (void)putc(breaks_line ? '\n' : *from, f);
@@ -362,7 +363,8 @@ static const struct directive *directive_of(const char *line)
 {
     for (const struct directive *d = directives; d < directives + DIRECTIVES; d++) {
         const size_t n = strlen(d->name);
-        if (begins_with(line, "#> ") && begins_with(line + 3, d->name) && (d->name[n - 1] == ' ') == (line[3 + n] != '\0'))
+        if (begins_with(line, "#> ") && begins_with(line + 3, d->name) &&
+            (d->name[n - 1] == ' ') == (line[3 + n] != '\0'))
             return d;
     }
     return NULL;
@@ -417,7 +419,8 @@ void story_play(void)
     const char *program = getenv("FENCEPOST"), *temporary = getenv("TMPDIR"), *expression;
     struct player p = {.story = story, .line = story->test.line, .scenario = without_directives(story->text)};
     char tree[PATH_MAX], folder[PATH_MAX];
-    (void)snprintf(folder, sizeof folder, "%s/story-XXXXXX", temporary != NULL && *temporary != '\0' ? temporary : "/tmp");
+    (void)snprintf(folder, sizeof folder, "%s/story-XXXXXX",
+                   temporary != NULL && *temporary != '\0' ? temporary : "/tmp");
     ASSERT(realpath(program != NULL ? program : "build/fencepost", p.program) != NULL);
     ASSERT(getcwd(tree, sizeof tree) != NULL && mkdtemp(folder) != NULL);
     if (chdir(folder) != 0 || symlink(tree, "tree") != 0)
