@@ -204,7 +204,7 @@ length($0) > 120 { breach("longer than 120 columns") }
     else if (!is_test(FILENAME) && path ~ /_part\.h$/ && index(FILENAME, folder(path)) != 1) breach("a header of another folder: " path)
     if (!is_test(FILENAME) && stands_alone(FILENAME) && !stands_alone(path))
         breach("it has only a roster and events, but includes " path)
-    if (path == "sim/tests/test.h" && !(FILENAME ~ /_test\.c$/ || FILENAME == "sim/tests/test.c"))
+    if (path == "sim/tests/test.h" && !(FILENAME ~ /_test\.c$|^scenarios\/tests\/stories\// || FILENAME == "sim/tests/test.c"))
         breach("only tests include sim/tests/test.h")
 }
 !in_comment && /^[ \t]*#[ \t]*include[ \t]*</ {

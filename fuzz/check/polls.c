@@ -63,7 +63,7 @@ bool design_may_skip_polls(const struct design *d)
 }
 
 /* The exact search of a leader that writes in every round is likely to run out of work. One that writes only if
- * something has changed is mostly idle, so its states merge, and the estimate of work_without_skipping() is too high. */
+ * something has changed is mostly idle, so its states merge, and work_without_skipping() estimates too much. */
 static enum fallback fallback_for_rounds(const struct model_plan *p)
 {
     if (!steady_is_possible(p) || !steady_rounds_are_alike(p))

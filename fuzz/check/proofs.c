@@ -40,7 +40,7 @@ void proof_load(struct design *d)
     free(bytes);
 }
 
-/* An undecided cell may be decided by a command with a greater budget. If the write fails, that command searches too. */
+/* An undecided cell may be decided by a command with a greater budget. If the write fails, it searches too. */
 void proof_save(const struct design *d)
 {
     char path[PLACE_BYTES];

@@ -62,8 +62,13 @@ static int descriptor_of(const char *path)
         return strcmp(path, "/dev/stdout") == 0 ? STDOUT_FILENO : STDERR_FILENO;
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
         const size_t n = strlen(folders[i]);
-        if (strncmp(path, folders[i], n) == 0 && path[n] != '\0' && path[n + strspn(path + n, "0123456789")] == '\0')
-            return (int)strtol(path + n, NULL, 10);
+        if (strncmp(path, folders[i], n) != 0)
+            continue;
+        int fd = 0;
+        const char *digit = path + n;
+        for (; *digit >= '0' && *digit <= '9' && fd < INT_MAX / 10; digit++)
+            fd = 10 * fd + (*digit - '0');
+        return digit > path + n && *digit == '\0' ? fd : -1;
     }
     return -1;
 }

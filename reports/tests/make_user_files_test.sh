@@ -150,7 +150,7 @@ fill shared main.o main.d notes.txt lock.fence log/production.log model/user.py 
 makes 0 "$build/fencepost"
 makes 0 pages SCENARIOS="$work/first.fence"
 is_there shared/pages/first.html
-makes 0 coverage SCENARIO="$work/first.fence"
+makes 0 coverage SCENARIO="$work/first.fence" MAKE=true
 for target in report playground fuzz-gates fuzz-results; do
     makes 2 $target
     complains 'would be lost'
@@ -169,7 +169,7 @@ unchanged
 # The build of an earlier version has no claim and no lists.
 build=$work/build
 makes 0 "$build/fencepost"
-makes 0 coverage SCENARIO="$work/first.fence"
+makes 0 coverage SCENARIO="$work/first.fence" MAKE=true
 find build -name '.fencepost-*' -exec rm {} +
 makes 0 clean
 silent
@@ -188,14 +188,14 @@ mkdir full
 printf '#!/bin/sh\n%s "$@"\n[ "$1" != -R ] || { echo "cp: No space left on device" >&2 && exit 1; }\n' "$(command -v cp)" >full/cp
 chmod +x full/cp
 build=$work/program folder=$work/crowded
-makes 0 coverage SCENARIO="$work/first.fence"
+makes 0 coverage SCENARIO="$work/first.fence" MAKE=true
 cp -R crowded before
 PATH=$work/full:$PATH
 makes 2 coverage SCENARIO="$work/second.fence" MAKE=true
 PATH=${PATH#*:}
 complains 'is as it was: cp: No space left'
 same before crowded
-makes 0 coverage SCENARIO="$work/second.fence"
+makes 0 coverage SCENARIO="$work/second.fence" MAKE=true
 folder=
 
 # --- uninstall, and the starters ---

@@ -125,6 +125,14 @@ static size_t with_other_names(FILE *f, const char *text, const char *context)
     return n == 0 ? as_it_is(f, text, context) : fwrite(text, 1, n, f);
 }
 
+static uint64_t number_at(const char *text)
+{
+    uint64_t n = 0;
+    for (; *text >= '0' && *text <= '9'; text++)
+        n = 10 * n + (uint64_t)(*text - '0');
+    return n;
+}
+
 static size_t three_times_as_long(FILE *f, const char *text, const char *context)
 {
     const size_t n = strspn(text, "0123456789");
@@ -132,7 +140,7 @@ static size_t three_times_as_long(FILE *f, const char *text, const char *context
         return as_it_is(f, text, context);
     if (text[n] == '\0' || strchr("smh", text[n]) == NULL)
         return fwrite(text, 1, n, f);
-    (void)fprintf(f, "%llu", 3 * strtoull(text, NULL, 10));
+    (void)fprintf(f, "%" PRIu64, 3 * number_at(text));
     return n;
 }
 
@@ -233,7 +241,7 @@ static void run_command(struct player *p, const char *command)
 static int number_after(const char *text, const char *mark)
 {
     const char *at = text == NULL ? NULL : strstr(text, mark);
-    return at == NULL ? 0 : (int)strtol(at + strlen(mark), NULL, 10);
+    return at == NULL ? 0 : (int)number_at(at + strlen(mark));
 }
 
 /* A replay has no directive, so it fails at the line of the scenario that is an error, or false. */
