@@ -30,11 +30,11 @@ echo '3 of 4: the stories and the library' >&2
 FENCEPOST_FAST=$(cd "$BUILD" && pwd)/fencepost
 export FENCEPOST_FAST
 FENCEPOST=$dir/mixed_fencepost "$BUILD/stories" .stories >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
-for name in restore stuck_locks stories/replicated stories/suspensions stories/deadlock own_rules job_protocols; do
+for name in restore stuck_locks stories/suspensions stories/deadlock own_rules job_protocols; do
     echo "  $name" >&2
     FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
 done
-for script in model/tests/clients/*_test.sh model/tests/queries/*_test.sh model/tests/rules/*_test.sh \
+for script in model/tests/clients/*_test.sh model/tests/queries/*_test.sh model/tests/rules/*_test.sh model/tests/replicas/*_test.sh \
     reports/tests/check/requirements_test.sh reports/tests/check/depth_test.sh reports/tests/check/judged_test.sh \
     reports/tests/check/edits_test.sh fuzz/tests/deep/lasting_faults_test.sh fuzz/tests/excuses_test.sh fuzz/tests/judged_test.sh \
     fuzz/tests/search/assumptions_test.sh fuzz/tests/search/policy_test.sh reports/tests/misread/misread_test.sh \

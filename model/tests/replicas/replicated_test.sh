@@ -5,10 +5,10 @@
 # Slow: it plays many stories.
 . sim/tests/outside.sh
 
-library=$tree/scenarios/protocols designs=$tree/scenarios/tests/stories/replicated
+library=$tree/scenarios/protocols designs=$tree/model/tests/replicas
 servers=$("$fencepost" list protocols | sed -n 's/^  server NAME \([a-z-]*\).*/\1/p')
 
-# adapt DESIGN SERVER: puts $protocol into that file of replicated/.
+# adapt DESIGN SERVER: puts $protocol into that file of this folder.
 adapt() { sed "s/^\\($kind [a-z]*\\) .*/\\1 $protocol $place db $more/; s/^server db raft/server db $2/" "$designs/$1.fence" >story.fence; }
 
 tried=0
