@@ -174,6 +174,8 @@ int main(int argc, char **argv)
     }
     if (lists)
         return 0;
+    if (n_matched == 0)
+        printf("No test has these words in its title, or in its path from the top folder.\n");
     printf("%d passed, %d failed", n_passed, n_failed);
     if (n_skipped)
         printf(", %d skipped", n_skipped);

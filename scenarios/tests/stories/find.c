@@ -21,6 +21,8 @@ static const char *line_with(const char *text, const char *start)
     return NULL;
 }
 
+static bool is_comment(const char *line) { return *line == '\n' || (*line == '#' && line[1] != '>'); }
+
 static void add_story(const char *path, int line, const char *from, const char *to)
 {
     struct story *s = calloc(1, sizeof *s + (size_t)(to - from) + 1);
@@ -44,7 +46,7 @@ static void add_story(const char *path, int line, const char *from, const char *
     n_stories++;
 }
 
-/* A directive above the first story begins one without a title, which fails. */
+/* Anything but a comment above the first story begins one too, so that it is not passed over. */
 static void add_stories(const char *path, const char *text)
 {
     const char *from = NULL, *line = text;
@@ -52,7 +54,7 @@ static void add_stories(const char *path, const char *text)
     int first = 0;
     for (int number = 1; *line != '\0'; line = next_line(line), number++) {
         const bool is_title = begins_with(line, "#> story "), is_scenario = begins_with(line, "fencepost ");
-        if (is_title || (is_scenario && !awaits_scenario) || (from == NULL && begins_with(line, "#>"))) {
+        if (is_title || (is_scenario && !awaits_scenario) || (from == NULL && !is_comment(line))) {
             if (from != NULL)
                 add_story(path, first, from, line);
             from = line;

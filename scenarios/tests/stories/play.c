@@ -25,6 +25,7 @@ struct player {
     char program[PATH_MAX];
     char *scenario;
     char command[LINE_BYTES]; /* the latest, with its `=>` */
+    int waits_since;          /* its line, if no `with` has run it yet; else 0 */
     char *out, *err;          /* of the latest run; NULL: there was none */
     bool has_shown;           /* that output */
 };
@@ -90,11 +91,14 @@ static size_t as_it_is(FILE *f, const char *text, const char *context)
 
 static bool is_blank(const char *text) { return text[0] == '$' && text[1] >= '1' && text[1] <= '0' + BLANKS_MAX; }
 
-static bool has_blanks(const char *text)
+/* Whether the scenario has a blank for each value that is not empty. */
+static bool takes_all(const char *scenario, const char *values)
 {
-    while (*text != '\0' && !is_blank(text))
-        text++;
-    return *text != '\0';
+    char blank[] = "$1";
+    for (; values != NULL; values = strchr(values, '|') == NULL ? NULL : strchr(values, '|') + 1, blank[1]++)
+        if (strspn(values, " ") < strcspn(values, "|") && (!is_blank(blank) || strstr(scenario, blank) == NULL))
+            return false;
+    return true;
 }
 
 /* $2 becomes the second of the values, which stand between bars. */
@@ -264,17 +268,31 @@ static void replay(struct player *p, const char *how)
 
 /* --- directives ----------------------------------------------------------------------------------------------- */
 
+static void refuse_waiting_command(struct player *p)
+{
+    const int line = p->line;
+    p->line = p->waits_since;
+    if (p->waits_since != 0)
+        fail(p, "this command never ran: in a story with `with` lines, each command needs one right below it", "");
+    p->line = line;
+    p->waits_since = 0;
+}
+
 static void take_command(struct player *p, const char *text)
 {
+    refuse_waiting_command(p);
     (void)snprintf(p->command, sizeof p->command, "%s", text);
-    if (!has_blanks(p->scenario))
+    if (strstr(p->story->text, "\n#> with ") != NULL)
+        p->waits_since = p->line;
+    else
         run_command(p, text);
 }
 
 static void take_values(struct player *p, const char *text)
 {
-    if (p->command[0] == '\0' || !has_blanks(p->scenario)) {
-        fail(p, "`with` needs a command above it, and $1 in the scenario", "");
+    p->waits_since = 0;
+    if (p->command[0] == '\0' || !takes_all(p->scenario, text)) {
+        fail(p, "`with` needs a command above it, and $1, $2 .. in the scenario for its values", "");
         return;
     }
     save(p, with_values, text, "");
@@ -385,12 +403,14 @@ static void follow(struct player *p, const char *line)
     if (d == NULL) {
         p->has_shown = true;
         fail(p, "unknown directive, or one without its text: ", line);
-        printf("      expected `#> ` and one of:");
+        printf("      expected `#> ` at the start of the line, and one of:");
         for (d = directives; d < directives + DIRECTIVES; d++)
             printf(" %s%s", d->name, d->name[strlen(d->name) - 1] == ' ' ? "TEXT," : ",");
         printf(" story TITLE\n");
         return;
     }
+    if (d->needs_run)
+        refuse_waiting_command(p);
     if (d->needs_run && p->out == NULL)
         replay(p, "");
     if (d->follow != NULL)
@@ -405,12 +425,14 @@ static void follow_all(void *player)
     save(p, as_it_is, NULL, "");
     for (const char *at = p->story->text; *at != '\0'; at = next_line(at), p->line++) {
         char line[LINE_BYTES];
-        if (!begins_with(at, "#>"))
+        const int n = snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
+        if (strstr(line, "#>") == NULL && !begins_with(line + strspn(line, " \t"), "# >"))
             continue;
-        if (snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at) >= LINE_BYTES)
-            fail(p, "this line is too long", "");
+        if (n >= LINE_BYTES || line[n - 1] == ' ')
+            fail(p, "this directive is too long, or ends with a space", "");
         follow(p, line);
     }
+    refuse_waiting_command(p);
     if (p->out == NULL)
         replay(p, "");
 }

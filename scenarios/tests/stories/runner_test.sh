@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # runner_test.sh: each kind of expectation of a story can fail, and then names its own line.
+# shellcheck disable=SC2016 # $1 is a blank of a story
 . sim/tests/outside.sh
 
 export FENCEPOST="$fencepost"
@@ -33,10 +34,19 @@ fails "a pattern" 10 'no line matches' "$run" '#> matches ^holds'
 fails "a complaint that is missing" 10 'it does not complain' "$run" '#> complains warning'
 fails "a complaint that is there" 10 'it complains' "$run --jsno => 2" '#> silent'
 fails "a file" 10 'it does not write' "$run" '#> writes story.fence silent'
-# shellcheck disable=SC2016 # $1 is a blank of the story
 fails "one of several values" 12 'status 2 from' 'at 1s: crash $1' "$run" '#> with a' '#> with b'
+fails "a command that no values run" 9 'this command never ran' "$run => 3" "$run" '#> with |'
+fails "a value without a blank" 10 '`with` needs' "$run" '#> with a'
+fails "a command below a price" 10 'status 0 from' '# It costs $5.' "$run => 1"
+fails "an indented directive" 9 'unknown directive' '  #> prints holds'
+fails "a directive with a gap" 9 'unknown directive' '# > prints holds'
+fails "a space at the end" 9 'this directive is too long, or ends with a space' '#> does not print holds '
 fails "an unknown directive" 9 'unknown directive' '#> pirnts holds'
 fails "a directive without its text" 9 'unknown directive' '#> prints'
+
+printf '%s\n' '# A comment.' 'fencpost 2' 'scenario "Misspelt"' >sim/tests/a.stories
+check "a story with a misspelt first line is not passed over" 1 a.stories
+says 'a.stories:2: the replay is not'
 
 printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' '#> nightly' >sim/tests/a.stories
 check "a story needs a title" 1 a.stories
