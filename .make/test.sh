@@ -146,7 +146,7 @@ all) parts='plain slow sanitized' ;;
 plain | slow | sanitized | quick) ;;
 *) echo "PART is plain, slow, sanitized, all or quick, not '$PART'" >&2 && exit 2 ;;
 esac
-export TALLY="$BUILD/log/test-${PART:-plain}${TAKE:+-$$}" BUILD
+export TALLY="$BUILD/log/test-${PART:-plain}${TAKE:+-$$}${CI_PART:+-$$}" BUILD
 mkdir -p "$BUILD/log"
 rm -f "$TALLY.skipped"
 : >"$TALLY"

@@ -120,11 +120,23 @@ int looking_check_output(const struct options *o)
     return STATUS_GOOD;
 }
 
-/* A device, a pipe or an open descriptor: written to, never replaced. 0, or errno. */
-static int write_through(const char *path, const struct text *t)
+/* Opening its path again would begin at the start of the file, and overwrite what is there. 0, or errno. */
+static int write_to_descriptor(int fd, const struct text *t)
 {
     (void)fflush(stdout);
-    FILE *f = descriptor_of(path) < 0 ? fopen(path, "wb") : fdopen(dup(descriptor_of(path)), "wb");
+    for (size_t done = 0; done < t->n;) {
+        const ssize_t put = write(fd, t->bytes + done, t->n - done);
+        if (put <= 0)
+            return put < 0 ? errno : EIO;
+        done += (size_t)put;
+    }
+    return 0;
+}
+
+/* A device, a pipe: written to, never replaced. 0, or errno. */
+static int write_through(const char *path, const struct text *t)
+{
+    FILE *f = fopen(path, "wb");
     if (f == NULL)
         return errno;
     bool good = fwrite(t->bytes, 1, t->n, f) == t->n;
@@ -137,7 +149,9 @@ int write_output(const char *path, const struct text *t)
     before_io();
     char real[PATH_MAX];
     struct stat st;
-    if (descriptor_of(path) >= 0 || (stat(path, &st) == 0 && !S_ISREG(st.st_mode)))
+    if (descriptor_of(path) >= 0)
+        return t->failed ? ENOMEM : write_to_descriptor(descriptor_of(path), t);
+    if (stat(path, &st) == 0 && !S_ISREG(st.st_mode))
         return write_through(path, t);
     if (lstat(path, &st) == 0 && S_ISLNK(st.st_mode) && realpath(path, real) != NULL)
         path = real;

@@ -185,6 +185,7 @@ complains 'nothing is removed'
 # --- a disk that fills up while a report is copied ---
 
 mkdir full
+# shellcheck disable=SC2016 # for the script
 printf '#!/bin/sh\n%s "$@"\n[ "$1" != -R ] || { echo "cp: No space left on device" >&2 && exit 1; }\n' "$(command -v cp)" >full/cp
 chmod +x full/cp
 build=$work/program folder=$work/crowded

@@ -30,11 +30,11 @@ for file in "$library"/*.fence; do
     solid-queue) more='renew 10s' ;;
     zookeeper) more='ttl 30s stop-at lost' ;;
     esac
-    adapt $kind ''
+    adapt "$kind" ''
     for case in $cases; do check "$protocol on replicas: $case" 0 run -q --case "$case" story.fence; done
     for server in $servers; do
         [ "$server" != sentinel ] || server='sentinel sentinels s1..s3'
-        adapt $kind-under-protocol "$server"
+        adapt "$kind-under-protocol" "$server"
         check "$protocol under $server" 0 run -q story.fence
     done
     tried=$((tried + 1))

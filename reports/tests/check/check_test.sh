@@ -243,6 +243,7 @@ says 'the whole search needs `--work '
 says_not "as the only \`may\` line" # it would end undecided again
 sed '/^may /d; s/redis-nx ttl 30s/central ttl 30s/; s/a b$/a b c/; s/^a, b/&, c/' polls.fence >all.fence
 check "it names a may line only if the design is decided with that" 4 check all.fence --work 1%
+# shellcheck disable=SC2016 # the backticks are those of the answer
 advised=$(tr '\n' ' ' <out | sed -n 's/.*With `\(may [^`]*\)` as the only.*/\1/p')
 printf '%s\n' "${advised:-no line was named}" >>all.fence
 check "the same search is decided with that line" 0 check all.fence --work 1%
