@@ -133,7 +133,7 @@ static struct text method_of(const struct design *d, enum doubt approximation)
         SAY(&t, "an idle worker asked only when something had changed, and then at once.");
     else
         SAY(&t, "the search left out the rounds in which no data and no variable changes any more. The round can "
-                "matter if a fault is only just long enough. A greater --work tries all rounds.");
+                "matter if a fault is only just long enough. With enough --work, all rounds are tried.");
     if (approximation == DOUBT_POLLS || !(design_doubts(d) >> DOUBT_POLLS & 1))
         SAY(&t, "[? {:grouped} samples with the real timing found no harm, which is no proof.]", samples > 1, samples);
     return t;
