@@ -22,8 +22,9 @@ def touch(tab, start, *moves):
 
 
 def spot(tab, lane, seconds):
-    """Where a moment of a lane is on the screen."""
-    return tab.js("""(name, seconds) => {
+    """Where a moment of a lane is on the screen. After a change of the window's width, the redraw takes two frames."""
+    return tab.js("""async (name, seconds) => {
+      for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
       const p = panels[0];
       const [x, y] = p.geo.xy(p.geo.at(seconds * 1e9), p.pic.lanes.find(lane => lane.name === name).line);
       const { left, top } = p.svg.getBoundingClientRect();
@@ -64,6 +65,15 @@ def test_a_delayed_heartbeat_makes_two_leaders(tab):
     assert tab.js("panels[0].svg.querySelectorAll('rect.leaders').length") == 1
     tab.click_at(*spot(tab, "leaders", 2))
     press(tab, "Escape")
+
+
+def test_the_picture_keeps_its_width_when_a_scroll_bar_comes(tab):
+    tab.show("fencepost 2\nnode a\na:\n  lead\n")
+    measure = "[page.figure.clientWidth, byId('results').scrollHeight > byId('results').clientHeight]"
+    width, scrolls = tab.js(measure)
+    assert not scrolls
+    tab.show(CALM + PAUSE + "12s\n")
+    assert tab.js(measure) == [width, True]
 
 
 def test_a_fault_names_the_time_if_its_event_would_strike_earlier(tab):
