@@ -271,7 +271,7 @@ static uint64_t try_rounds(struct run *const *runs, uint32_t n, uint64_t events,
 static uint64_t play_alone(struct run *r, uint64_t *story)
 {
     uint64_t activity = query_activity(r->sim), shared = query_shared(r->sim), events = 0;
-    uint64_t timer = sim_next_event(r->sim).what;
+    uint64_t timer = sim_next_event(r->sim).what, asked = query_rows_asked_for(r->sim);
     uint32_t first, missed = run_missed(r, &first);
     struct margin margins[EVENT_MARGINS];
     struct gauge gauge = {.row = margins, .max = EVENT_MARGINS};
@@ -282,6 +282,7 @@ static uint64_t play_alone(struct run *r, uint64_t *story)
          events++)
         idle = events < ALONE_EVENTS && run_event(r) && query_activity(r->sim) == activity &&
                query_shared(r->sim) == shared && run_missed(r, &first) == missed && gauge.n <= gauge.max;
+    idle = idle && query_rows_asked_for(r->sim) == asked;
     sim_gauge(r->sim, NULL);
     *story = idle ? gauge_story(*story + events, &gauge) : 0;
     r->rehearsed += events;
