@@ -29,7 +29,7 @@ language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/tests/language
 echo '3 of 4: the stories and the library' >&2
 FENCEPOST_FAST=$(cd "$BUILD" && pwd)/fencepost
 export FENCEPOST_FAST
-FENCEPOST=$dir/mixed_fencepost "$BUILD/stories" .stories >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
+FENCEPOST=$dir/mixed_fencepost "$BUILD/stories" model/tests/ scenarios/tests/ >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
 for name in restore stuck_locks stories/suspensions stories/deadlock own_rules job_protocols; do
     echo "  $name" >&2
     FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
