@@ -16,7 +16,7 @@ ends_with() {
     got=$?
     if [ $got -eq "$1" ]; then good; else bad "status $got, not $1"; fi
 }
-is_short() { if [ "$(wc -l <out)" -le 5 ]; then good; else bad 'it prints more than five lines'; fi; }
+lines_at_most() { if [ "$(wc -l <out)" -le "$1" ]; then good; else bad "it prints more than $1 lines"; fi; }
 
 sed -n 's/ *#.*//; s/^    \(make .*\)/\1/p' copy/README.md >lines
 while read -r name; do
@@ -46,14 +46,17 @@ while read -r name; do
     'make coverage')
         ends_with 0
         says 'is ready: open build/coverage/index.html'
-        is_short
+        says 'This takes about'
+        says 'broken on purpose'
+        says 'count only what the lessons'
+        lines_at_most 7
         is_there copy/build/coverage/designs/13-one-term-two-leaders.html
         says_not 'lcov could not'
         is_there copy/build/coverage/covered-lines.html
         ;;
     'make coverage SCENARIO='*)
         ends_with 0
-        is_short
+        lines_at_most 5
         holds copy/build/coverage/index.html "$(sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' copy/README.md)"
         ;;
     *) bad "this test does not know what the README claims of it" ;;
