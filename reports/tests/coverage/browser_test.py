@@ -24,6 +24,7 @@ PROGRAM, AXE, *NAMED = (pathlib.Path(each).resolve() for each in sys.argv[1:])
 LAYOUT = (HERE.parent / "survey/layout_flaws.js").read_text("utf-8") + ";layoutFlaws()"
 SAMPLE = ("skew", "01-a-lock-that-stops-nobody", "13-one-term-two-leaders", "fencing")
 EXAMPLE = HERE / "designs/heartbeats.fence"
+SAFE = HERE / "designs/fenced-write.fence"  # all other designs have a bug
 
 SMALL_LABELS = """[...document.querySelectorAll('.program :is(text, label, code, p, summary)')].filter(e =>
   e.checkVisibility() && e.getBoundingClientRect().width > 0 &&
@@ -61,10 +62,13 @@ def each_first_screen_has_the_verdict_the_whole_picture_and_the_fix(tab, file, o
     if folder := os.getenv("SCREENSHOTS"):
         picture = base64.b64decode(tab.call("Page.captureScreenshot")["data"])
         pathlib.Path(folder, file.stem + ".png").write_bytes(picture)
-    assert tab.text("h1").startswith("Not safe,")
-    for selector in ("h1", ".reach", ".panel svg", ".panel .fix"):
+    assert tab.text("h1").startswith("Safe " if file == SAFE else "Not safe,")
+    for selector in ("h1", ".reach") if file == SAFE else ("h1", ".reach", ".panel svg", ".panel .fix"):
         assert [each["bottom"] <= 720 for each in shown(tab, selector)] == [True], (selector, shown(tab, selector))
-    assert (out / tab.js("document.querySelector('.first .actions a').getAttribute('href')")).exists()
+    if file == SAFE:
+        assert shown(tab, ".panel .fix") == []
+    else:
+        assert (out / tab.js("document.querySelector('.first .actions a').getAttribute('href')")).exists()
     assert shown(tab, "pre, table") == []
     assert tab.take_complaints() == []
 
