@@ -135,8 +135,8 @@ bool find_harmful_start(struct cell_search *c, struct space *written, struct arr
         c->cell.search.reached.open_starts = UINT64_MAX;
     if (problem == SPACE_OK) {
         s.sp = t.sp;
-        s.wanted = (design_harms(c->d, s.sp->whole) | (design_lesser(c->d, s.sp->whole) & WHOLE_WORK_WANTED)) &
-                   ~RULE_BIT(INV_LINEARIZABLE) & ~(RULES_OF_RESULTS & ~s.sp->c.signs);
+        s.wanted = design_harms(c->d, s.sp->whole) | (design_lesser(c->d, s.sp->whole) & WHOLE_WORK_WANTED);
+        s.wanted = space_judged_rules(s.sp, s.wanted & ~RULE_BIT(INV_LINEARIZABLE));
         search_prepare(s.sp, s.wanted & ~WHOLE_WORK_WANTED, &c->cell.search.reached.excused);
         s.sp->passes_over_order = true;
     }

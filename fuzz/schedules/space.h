@@ -196,6 +196,12 @@ static inline bool space_outlasts_data(const struct space *sp)
     return sp->own > 0;
 }
 
+/* These rules, without those about results that this space does not judge, such as one that the file ignores. */
+static inline rule_set space_judged_rules(const struct space *sp, rule_set rules)
+{
+    return rules & ~(RULES_OF_RESULTS & ~sp->c.signs);
+}
+
 static inline bool space_has_phases(const struct space *sp) { return sp->first_phase < sp->first_late; }
 /* Whether it has nodes or threads that differ, so that it can matter which of them wins a tie. */
 static inline bool space_has_orders(const struct space *sp) { return sp->has_orders; }
