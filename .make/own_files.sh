@@ -159,9 +159,9 @@ remove_inputs() { fuzz_inputs "$1" | with_each rm -f; }
 built_names() {
     lcov_pages="(.*/)?($LCOV_EXTRAS|(index(-[a-z-]+)?|[^/]*\\.(gcov|func[a-z-]*))\\.html)"
     cat <<END
-flags|tests|stories|fencepost|fencepost\\.(pc|wasm)|(libfencepost|engine|all)\\.a|mixed_(fencepost|tests)
+flags|tests|stories|without|fencepost|fencepost\\.(pc|wasm)|(libfencepost|engine|all)\\.a|mixed_(fencepost|tests)
 (language|schedule)_(driver|fuzzer|seeds)|(hold|lock)_peer|(find_bug|count_schedules)(_old)?
-(fencepost(_inside)?|(language|schedule)_fuzzer|(hold|lock)_peer|stories)\\.(o|d|link\\.d|gcno|gcda)
+(fencepost(_inside)?|(language|schedule)_fuzzer|(hold|lock)_peer|stories|without)\\.(o|d|link\\.d|gcno|gcda)
 (sim|model|scenarios|fuzz|reports)/(.*\\.(o|d|gcno|gcda)|(src/)?(embedded|lessons)\\.c)
 fencepost-[0-9.]+\\.tar\\.gz|fencepost_[0-9.]+_[a-z0-9]+\\.deb|bench-found\\.fence|coverage\\.info\\.(all|rooms)|variants
 (cover|asan)/((driver|tests|run|lcov)\\.log|digests)

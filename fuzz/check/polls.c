@@ -15,6 +15,7 @@
 #include "model/program/graph.h"
 #include "model/queries/steady.h"
 #include "scenarios/src/runner/flow.h"
+#include "sim/base/shortcut.h"
 
 #define EVENTS_IN_ROUND 10
 #define MANY_POLLS 50        /* a loop with this many rounds within the longest timer polls often */
@@ -79,7 +80,8 @@ void design_find_loops(struct design *d)
     struct arena arena = {0};
     d->polling = POLLING_NONE;
     d->fallback = FALLBACK_NEVER;
-    if (d->is_brief || d->c == NULL || d->c->model.n_replicas > 0 || plan_is_opaque(&d->c->model))
+    if (!shortcut_is_on(SHORTCUT_POLLS) || d->is_brief || d->c == NULL || d->c->model.n_replicas > 0 ||
+        plan_is_opaque(&d->c->model))
         return;
     struct model_plan p = d->c->model;
     p.flow = flow_new(&arena, d->c);

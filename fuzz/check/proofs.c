@@ -13,13 +13,15 @@
 
 #include "fuzz/check/table_part.h"
 #include "scenarios/src/files/files.h"
+#include "sim/base/shortcut.h"
 
 #define PROOF_BYTES (ROW_OWN_FAULTS * sizeof(struct check_cell))
 
 /* False: this design is not shared. A cell has line numbers, so the name depends on the file too. */
 static bool find_path(const struct design *d, char path[PLACE_BYTES])
 {
-    if (d->o->proofs == NULL || d->quick || d->skips_polls || d->narrowing != NULL || d->kin.hash == 0)
+    if (!shortcut_is_on(SHORTCUT_PROOFS) || d->o->proofs == NULL || d->quick || d->skips_polls ||
+        d->narrowing != NULL || d->kin.hash == 0)
         return false;
     uint64_t hash = design_hash(d);
     for (const char *c = d->o->file; *c != '\0'; c++)

@@ -22,6 +22,7 @@
 #include "model/queries/own_rule.h"
 #include "model/queries/quiescence_part.h"
 #include "model/world/call.h"
+#include "sim/base/shortcut.h"
 #include "sim/interpolate.h"
 
 /* The statement's row, or NONE16 if it may be any row. */
@@ -369,8 +370,14 @@ static bool may_end_early(struct sim *s, bool may_crash)
     return m_of(s)->p->usage.acts_for_node == NULL && data_is_final(s, may_crash);
 }
 
-bool query_spent(struct sim *s) { return may_end_early(s, true) && own_rules_are_spent(s); }
-bool query_spent_after_faults(struct sim *s) { return may_end_early(s, false) && own_rules_are_spent(s); }
+bool query_spent(struct sim *s)
+{
+    return shortcut_is_on(SHORTCUT_SPENT) && may_end_early(s, true) && own_rules_are_spent(s);
+}
+bool query_spent_after_faults(struct sim *s)
+{
+    return shortcut_is_on(SHORTCUT_SPENT) && may_end_early(s, false) && own_rules_are_spent(s);
+}
 
 /* A fault that lasts, or a late answer, would excuse a line now and perhaps not later. */
 bool own_rules_are_decided(struct sim *s)

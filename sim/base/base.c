@@ -7,11 +7,14 @@
  */
 #include "sim/base/base.h"
 
+#include "sim/base/shortcut.h"
+
 #include <stdlib.h>
 
 assert_hook_fn assert_hook;
 void (*io_hook)(void);
 const char *program_name = "fencepost";
+uint64_t shortcuts_off;
 
 _Noreturn void assert_failed(const char *expression, const char *file, int line)
 {

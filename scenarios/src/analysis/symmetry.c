@@ -16,6 +16,7 @@
 #include "model/program/broadcast.h"
 #include "model/program/graph.h"
 #include "model/twins.h"
+#include "sim/base/shortcut.h"
 
 struct swap {
     const struct compiled *c;
@@ -472,8 +473,8 @@ enum symmetry symmetry_of(const struct compiled *c, uint16_t a, uint16_t b)
         c, &c->model, {names[c->sim.processes[a].name], names[c->sim.processes[b].name]}, false, false};
     struct swap swapped = plain;
     swapped.is_swapped = true;
-    if (!is_plain(&c->model, a) || !is_plain(&c->model, b) || of_node(&plain, a) != of_node(&swapped, b) ||
-        of_behaviour(&plain) != of_behaviour(&swapped))
+    if (!shortcut_is_on(SHORTCUT_SYMMETRY) || !is_plain(&c->model, a) || !is_plain(&c->model, b) ||
+        of_node(&plain, a) != of_node(&swapped, b) || of_behaviour(&plain) != of_behaviour(&swapped))
         return NODES_DIFFER;
     const bool is_named = plain.is_named;
     if (of_environment(&plain) != of_environment(&swapped) || ranks_nodes(c))

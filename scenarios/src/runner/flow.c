@@ -24,6 +24,7 @@
 #include "model/program/graph.h"
 #include "model/queries/scan.h"
 #include "scenarios/src/runner/result.h"
+#include "sim/base/shortcut.h"
 
 enum {
     SORT_TIMES = SORT_DURATION | SORT_READING,
@@ -641,8 +642,8 @@ static struct flow *find_flow(struct arena *arena, const struct compiled *c, boo
     for (uint32_t i = 0; i < p->sim->n_processes * p->n_shared; i++)
         x.vars[p->n_vars - 1 - i] = *shared_of(&x, p->n_shared - 1 - i % p->n_shared);
     x.flow->absolute |= plan_is_opaque(p) || rules_name_a_time(p) || (x.has_reading && p->row_locks);
-    x.flow->opaque &= x.has_unique && !rules_name_a_time(p);
-    x.flow->local = readings_are_local(&x, n_captures);
+    x.flow->opaque &= shortcut_is_on(SHORTCUT_UNIQUES) && x.has_unique && !rules_name_a_time(p);
+    x.flow->local = shortcut_is_on(SHORTCUT_LOCAL) && readings_are_local(&x, n_captures);
     x.flow->apart = loops_are_apart(p);
     note_times_of_rows(&x);
     find_times_with_dates(&x, rounds, is_frozen);

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 
 #include "scenarios/src/runner/run.h"
+#include "sim/base/shortcut.h"
 
 enum {
     FIRST_LOOK = 96, /* events before the first look; most runs are over by then */
@@ -237,6 +238,8 @@ static uint64_t try_rounds(struct run *const *runs, uint32_t n, uint64_t events,
 {
     uint64_t most = UINT64_MAX, ripe = 0; /* `ripe`: the rounds after which all timers have had their effect */
     bool endless = true;
+    if (!shortcut_is_on(SHORTCUT_FORWARD) && sim_horizon(runs[0]->sim) != NS_NEVER)
+        return 0;
     for (uint32_t k = 0; k < n; k++) {
         if (!rehearse(runs[k], events, awaited) || (k > 0 && !rounds_agree(runs[0]->room, runs[k]->room)))
             return 0;
@@ -353,8 +356,8 @@ static bool only_loops_are_left(struct idler *i, struct run *const *runs, uint32
     struct sim *s = runs[0]->sim;
     uint64_t steps = sim_steps(s), stories[2] = {0, 0}, least = how == IDLE_ENDS ? WALKED_LEAST : SAVED_LEAST;
     ns each = sim_now(s) / (ns)(steps + sim_skipped(s)) + 1; /* the mean time per event so far */
-    if (how == IDLE_COUNTED || steps < i->alone_from || !runs[0]->model.flow->apart ||
-        (uint64_t)((sim_horizon(s) - sim_now(s)) / each) < least)
+    if (!shortcut_is_on(SHORTCUT_LOOPS) || how == IDLE_COUNTED || steps < i->alone_from ||
+        !runs[0]->model.flow->apart || (uint64_t)((sim_horizon(s) - sim_now(s)) / each) < least)
         return false;
     if (how == IDLE_ENDS &&
         runs[0]->model.flow->scales) /* fuzz/exhaust/idle_rounds.h could not say where faults matter */
