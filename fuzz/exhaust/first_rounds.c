@@ -2,13 +2,17 @@
  *
  * first_rounds.c - see first_rounds.h.
  *
- * The steady state proves that variables and data stay as they are. What is left of a state are its times, and whose
- * timers they are. So a period is a span after which all times are the same again, and which is followed by a second
- * one with the same events in the same order.
+ * A period is a span after which the state is the same again, and which is followed by a second one with the same events
+ * in the same order. Only versions and the counters of a protocol may differ (model/queries/quantities.h), because the
+ * file's programs cannot read those. The steady state alone does not show this: it lets a variable change that only a
+ * handler reads.
  */
 #include "fuzz/exhaust/first_rounds.h"
 
+#include <stdlib.h>
+
 #include "fuzz/exhaust/steady_watch.h"
+#include "model/queries/quantities.h"
 #include "sim/gauge.h"
 #include "sim/interpolate.h"
 
@@ -18,18 +22,34 @@ enum { EVENTS_MAX = 2048, TIMES_MAX = 256 };
 struct history {
     uint32_t n;
     struct moment {
-        uint64_t hash; /* of the next event, the programs' steps, and all times, counted from that event */
+        uint64_t hash; /* of the next event and the state, whose times count from that event */
         ns at;
     } moment[EVENTS_MAX];
 };
 
-static struct moment moment_of(struct sim *s)
+/* Without memory, the result is one that never comes again. */
+static uint64_t hash_all_but_quantities(struct run *r)
 {
+    void *copy = malloc(run_copy_size(r));
+    if (copy == NULL)
+        return sim_steps(r->sim);
+    run_copy(r, copy);
+    const uint64_t hash = digest_without_quantities(r->sim);
+    run_back(r, copy);
+    free(copy);
+    return hash;
+}
+
+static struct moment moment_of(struct run *r)
+{
+    struct sim *s = r->sim;
     struct time_word row[TIMES_MAX];
     struct time_words words = {row, 0, TIMES_MAX};
     const struct next_event next = sim_next_event(s);
     const struct model_plan *plan = sim_model_plan(s);
-    uint64_t hash = 0;
+    uint64_t hash = steady_variables(s);
+    if (next.rests && steady_requests_are_done(s)) /* a request under way carries versions too */
+        hash = hash_step(hash, hash_all_but_quantities(r));
     for (uint16_t client = 0; client < (uint16_t)plan->n_clients; client++)
         hash = hash_step(hash, query_step(s, client));
     (void)sim_search_digest(s, NULL, &words);
@@ -88,7 +108,7 @@ struct first_rounds find_first_rounds(struct run *r, ns last_start)
                 break;
             continue;
         }
-        h.moment[h.n++] = moment_of(s);
+        h.moment[h.n++] = moment_of(r);
         if (steadiness == STEADY_REPEATS)
             found.exact = end_of_period(&h);
     }

@@ -390,11 +390,11 @@ uint64_t steady_progress(struct sim *s)
     return hash_step(values, sum);
 }
 
-uint64_t steady_memory(struct sim *s)
+uint64_t steady_variables(struct sim *s)
 {
     const struct m *m = m_of(s);
     const struct model_plan *p = m->p;
-    uint64_t h = hash_step(hash_step(steady_progress(s), m->state->counted), query_shared(s));
+    uint64_t h = query_shared(s);
     for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++) {
         const struct ids code = program_code(p, i);
         for (const struct instr *k = &p->code[code.first]; k < &p->code[code.first + code.n]; k++) {
@@ -405,4 +405,9 @@ uint64_t steady_memory(struct sim *s)
         }
     }
     return h;
+}
+
+uint64_t steady_memory(struct sim *s)
+{
+    return hash_step(hash_step(steady_progress(s), m_of(s)->state->counted), steady_variables(s));
 }

@@ -52,7 +52,8 @@ struct steady_round {
 bool steady_programs_repeat(struct sim *s, struct steady_round *round);
 /* Like query_progress(), but a write of the stored value leaves it, and so does a vote that elects nobody. */
 uint64_t steady_progress(struct sim *s);
-/* A hash of that and of the variables of the file's programs: all by which a program could count its rounds. */
+uint64_t steady_variables(struct sim *s); /* a hash of the variables of the file's programs */
+/* A hash of both: all by which a program could count its rounds. */
 uint64_t steady_memory(struct sim *s);
 
 #endif

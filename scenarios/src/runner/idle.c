@@ -11,6 +11,7 @@
 
 #include <stdlib.h>
 
+#include "model/queries/quantities.h"
 #include "scenarios/src/runner/run.h"
 #include "sim/base/shortcut.h"
 
@@ -165,6 +166,14 @@ static bool is_piled_up(const struct run *r)
     return sim_queued(r->sim) > 32 + 2 * (r->c->sim.n_threads + n_grantable(&r->model));
 }
 
+/* Call it at the end of even rounds, and restore the run afterwards. */
+static bool only_quantities_move(struct sim *s, const struct rounds *rounds)
+{
+    const uint64_t at_end = digest_without_quantities(s);
+    sim_restore_sample(s, rounds->sample[0]);
+    return digest_without_quantities(s) == at_end;
+}
+
 /* Plays two rounds of this many events, and restores the run. The results are in r->room. False: they do not repeat. */
 static bool rehearse(struct run *r, uint64_t events, struct awaited awaited)
 {
@@ -189,6 +198,7 @@ static bool rehearse(struct run *r, uint64_t events, struct awaited awaited)
     room->activity = query_activity(r->sim);
     sim_rehearse(r->sim, false);
     sim_gauge(r->sim, gauge);
+    even = even && only_quantities_move(r->sim, &room->rounds);
     sim_restore_sample(r->sim, sample);
     query_restored(r->sim);
     memcpy(r->jury, sample + 4 * words, jury_size(r->c));

@@ -13,7 +13,8 @@
  * *progress* and *activity*.
  *
  *  1. If both rounds take the same decisions, and each word of the world changes by the same amount in both, then all
- *     later rounds do so until some comparison has another outcome. The margins (sim/gauge.h) say when that is.
+ *     later rounds do so until some comparison has another outcome. The margins (sim/gauge.h) say when that is. They
+ *     know only times and counters, so nothing else may change (model/queries/quantities.h).
  *  2. If no outcome ever changes, only idle rounds are left. The run then ends once its timers have had their effect.
  *  3. Loops with different periods may never repeat as a whole, so each is rehearsed alone. If no loop would ever
  *     change anything, they cannot do so together either, and the run ends. That needs independent threads (`apart` in
