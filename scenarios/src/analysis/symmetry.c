@@ -6,17 +6,21 @@
  * order that means nothing: it sums the processes, the lines of rules, the sends of one broadcast, and the operands of
  * `and`, `or` and `+`. Every other order counts.
  *
- * A program can also tell nodes apart without naming one, by their order in the file. ranks_nodes() looks for that.
+ * A program can also tell nodes apart without naming one, by an order of their names: see name_order.h.
  */
 #include "scenarios/src/analysis/symmetry.h"
 
 #include <string.h>
 
-#include "model/program/access.h"
-#include "model/program/broadcast.h"
-#include "model/program/graph.h"
 #include "model/twins.h"
+#include "scenarios/src/analysis/name_order.h"
+#include "scenarios/src/language/syntax/words.h"
 #include "sim/base/shortcut.h"
+
+/* A clause or declaration that is not hashed here cannot tell two nodes apart, and a search would then miss runs. So
+ * hash all that a new word adds to a case, or show that it cannot name a node. Only then raise this number. */
+#define COUNT_WORD(...) +1 /* NOLINT(bugprone-macro-parentheses) */
+_Static_assert(0 TOP_WORDS(COUNT_WORD) INNER_WORDS(COUNT_WORD) == 153, "symmetry.c has not seen a new word");
 
 struct swap {
     const struct compiled *c;
@@ -37,12 +41,11 @@ static uint64_t hash_all(const uint64_t *words, size_t n)
 
 /* --- names -------------------------------------------------------------------------------------------------------- */
 
-/* A node's name can also be a part of another, as in the thread `a.side` and the key `db/a`. */
-static uint64_t of_name(struct swap *x, uint32_t name)
+static uint64_t of_text(struct swap *x, const char *text)
 {
     uint64_t h = 0;
-    for (const char *at = name == NONE16 ? "" : x->p->sim->names->text[name]; *at != '\0'; at += *at != '\0') {
-        const size_t n = strcspn(at, "./");
+    for (const char *at = text; *at != '\0'; at += *at != '\0') {
+        const size_t n = strcspn(at, NAME_SEPARATORS);
         uint64_t part = hash_bytes(at, n);
         for (uint32_t i = 0; i < 2; i++) {
             if (strncmp(at, x->name[i], n) != 0 || x->name[i][n] != '\0')
@@ -57,6 +60,14 @@ static uint64_t of_name(struct swap *x, uint32_t name)
     return h;
 }
 
+static uint64_t of_name(struct swap *x, uint32_t name)
+{
+    return name == NONE16 ? 0 : of_text(x, x->p->sim->names->text[name]);
+}
+
+/* A fault or trigger that takes only one kind of message has 1 + its name, and any other has 0. */
+static uint64_t of_message_kind(struct swap *x, uint32_t what) { return what == 0 ? 0 : of_name(x, what - 1); }
+
 static uint64_t of_process(struct swap *x, int64_t process)
 {
     return process < 0 || process == NONE16 ? 0 : of_name(x, x->p->sim->processes[process].name);
@@ -67,6 +78,14 @@ static uint64_t of_machine(struct swap *x, uint32_t machine) { return of_name(x,
 static uint64_t of_value(struct swap *x, uint64_t tag, int64_t v)
 {
     return HASH(tag, tag == TAG_NAME || tag == TAG_TEXT ? of_name(x, (name_id)v) : (uint64_t)v);
+}
+
+static uint64_t of_words(struct swap *x, struct ids words)
+{
+    uint64_t sum = 0;
+    for (uint32_t i = words.first; i < words.first + words.n; i++)
+        sum += of_value(x, x->p->words[i].tag, x->p->words[i].v);
+    return sum;
 }
 
 static uint64_t of_cell(struct swap *x, uint32_t cell)
@@ -134,14 +153,6 @@ static uint64_t of_op(struct swap *x, const struct expr_op *op)
     }
 }
 
-/* How many values the operation takes from the stack. Each puts one back. */
-static uint32_t operands_of(const struct expr_op *op)
-{
-    if (is_operand(op) || op->code == EX_SCAN || op->code == EX_SCAN_COLUMN)
-        return 0;
-    return is_unary(op) || op->code == EX_COUNT || op->code == EX_VALUE ? 1 : 2;
-}
-
 /* Whether a chain of this operator gives the same in any order. An EX_WHERE without a distance counts a group. */
 static bool is_associative(const struct expr_op *op)
 {
@@ -160,7 +171,7 @@ static uint64_t of_expr(struct swap *x, uint32_t expr)
     uint32_t n = 0;
     for (; expr != NONE32 && x->p->exprs[expr].code != EX_END; expr++) {
         const struct expr_op *op = &x->p->exprs[expr];
-        const uint32_t takes = operands_of(op);
+        const uint32_t takes = expr_operands(op);
         ASSERT(takes <= n && n <= EXPR_STACK);
         struct term t = {.chain = is_associative(op) ? op->code : EX_END};
         n -= takes;
@@ -186,7 +197,7 @@ static uint64_t of_expr(struct swap *x, uint32_t expr)
 static uint64_t of_statement(struct swap *x, const struct statement_plan *s)
 {
     uint64_t h = HASH(of_expr(x, s->where), of_expr(x, s->key), of_expr(x, s->value), s->by, s->next, s->down, s->waits,
-                      s->blocking, s->all, s->upsert, s->script);
+                      s->blocking, s->all, s->upsert, s->script, s->outside);
     for (uint32_t i = s->sets.first; i < s->sets.first + s->sets.n; i++)
         h = HASH(h, x->p->sets[i].column, of_expr(x, x->p->sets[i].expr));
     for (uint32_t i = s->captures.first; i < s->captures.first + s->captures.n; i++)
@@ -229,7 +240,8 @@ static uint64_t of_program(struct swap *x, uint32_t client)
 {
     const struct client_plan *c = &x->p->clients[client];
     const struct ids code = program_code(x->p, client);
-    uint64_t h = HASH(c->vars, c->keeper == NONE16, c->keeps_for == NONE16, of_handlers(x->p, c->handlers, c->code));
+    uint64_t h = HASH(c->vars, c->keeper == NONE16, c->keeps_for == NONE16, c->background, c->of_protocol,
+                      of_handlers(x->p, c->handlers, c->code));
     for (uint32_t pc = code.first, place = 0; pc < code.first + code.n; pc++) {
         const struct instr *k = &x->p->code[pc];
         const bool continues_broadcast = pc > code.first && k->op == OP_SEND && k[-1].op == OP_SEND &&
@@ -246,7 +258,7 @@ static uint64_t of_node(struct swap *x, uint32_t process)
     const struct sim_plan *sim = x->p->sim;
     const struct process_plan *of = &sim->processes[process];
     uint64_t h = HASH((uint64_t)sim->machines[of->machine].wall_offset, (uint64_t)sim->machines[of->machine].ppb,
-                      x->p->identity[process]);
+                      of_name(x, x->p->identity[process]));
     for (uint32_t i = of->first_thread; i < (uint32_t)of->first_thread + of->threads; i++)
         h = HASH(h, x->p->actor_of[i].kind, sim->threads[i].starts, sim->threads[i].alone != sim->threads[i].name,
                  x->p->actor_of[i].kind == ACTOR_CLIENT ? of_program(x, x->p->actor_of[i].client) : 0);
@@ -255,38 +267,72 @@ static uint64_t of_node(struct swap *x, uint32_t process)
 
 /* --- the case ----------------------------------------------------------------------------------------------------- */
 
-/* What programs and rules can see. It sets `is_named` if any of it names one of the two nodes. */
-static uint64_t of_behaviour(struct swap *x)
+/* A term that has its position `i` makes the nodes differ as soon as it names one of them. */
+static uint64_t of_data(struct swap *x)
 {
     const struct model_plan *p = x->p;
     uint64_t sum = 0;
-    for (uint32_t i = 0; i < p->sim->n_processes; i++) {
-        const bool was_named = x->is_named;
-        const uint64_t name = of_process(x, i);
-        x->is_named = was_named;
-        sum += HASH(name, of_node(x, i));
-    }
     for (uint32_t i = 0; i < p->n_registers; i++)
         sum += HASH(of_name(x, p->registers[i].name), of_value(x, p->registers[i].first_tag, p->registers[i].first));
     for (uint32_t i = 0; i < p->n_rows; i++)
         sum += HASH(of_name(x, p->rows[i].name), p->rows[i].listed);
     for (uint32_t i = 0; i < p->n_cells; i++)
         sum += HASH(of_cell(x, i), of_value(x, p->cells[i].tag, p->cells[i].v));
+    for (uint32_t i = 0; i < p->n_columns; i++)
+        sum += HASH(i, of_name(x, p->columns[i].name));
     for (uint32_t i = 0; i < p->n_jobs; i++)
         sum += HASH(i, of_name(x, p->jobs[i].name));
-    for (uint32_t i = 0; i < p->n_tables; i++)
-        sum += HASH(i, of_expr(x, p->tables[i].alive));
-    for (uint32_t i = 0; i < p->n_own_lines; i++) {
-        const struct own_line *l = &p->own_lines[i];
-        sum += HASH(l->when, l->rule, (uint64_t)l->within, l->is_hard, of_expr(x, l->expr),
-                    l->when == OWN_AFTER ? of_pattern(x, &l->after) : 0);
+    for (const struct table_plan *t = p->tables; t < p->tables + p->n_tables; t++)
+        sum += HASH(t->name, of_expr(x, t->alive), of_words(x, t->running), of_words(x, t->done));
+    return sum;
+}
+
+static uint64_t of_line(struct swap *x, const struct own_line *l)
+{
+    return HASH(l->when, l->rule, (uint64_t)l->within, l->is_hard, of_expr(x, l->expr),
+                l->when == OWN_AFTER ? of_pattern(x, &l->after) : 0);
+}
+
+static uint64_t of_always(struct swap *x, const struct expectation *e)
+{
+    if (e->what == EXPECT_EXPR)
+        return of_expr(x, e->expr);
+    ASSERT(e->what == EXPECT_EFFECT);
+    return HASH(of_name(x, e->text), e->times.least, e->times.most);
+}
+
+/* What is judged, and what is ignored. Of the expectations, a search judges only those that say `always`. */
+static uint64_t of_requirements(struct swap *x)
+{
+    const struct compiled *c = x->c;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++)
+        sum += of_line(x, &c->model.own_lines[i]);
+    for (uint32_t i = 0; i < c->model.n_sometimes; i++)
+        sum += of_line(x, &c->model.sometimes[i]);
+    for (const struct expectation *e = c->expectations; e < c->expectations + c->n_expectations; e++)
+        if (e->when == EXPECT_ALWAYS)
+            sum += HASH(e->what, e->negated, of_always(x, e));
+    for (uint32_t i = 0; i < c->n_ignored; i++)
+        sum += hash_mix(of_text(x, c->ignored[i]));
+    return sum;
+}
+
+/* What programs and rules can see. It sets `is_named` if any of it names one of the two nodes. */
+static uint64_t of_behaviour(struct swap *x)
+{
+    const struct model_plan *p = x->p;
+    uint64_t sum = HASH(of_data(x), of_requirements(x));
+    for (uint32_t i = 0; i < p->sim->n_processes; i++) {
+        const bool was_named = x->is_named;
+        const uint64_t name = of_process(x, i);
+        x->is_named = was_named;
+        sum += HASH(name, of_node(x, i));
     }
-    for (uint32_t i = 0; i < x->c->n_expectations; i++)
-        if (x->c->expectations[i].when == EXPECT_ALWAYS && x->c->expectations[i].what == EXPECT_EXPR)
-            sum += HASH(x->c->expectations[i].negated, of_expr(x, x->c->expectations[i].expr));
     for (uint32_t i = 0; i < p->sim->n_triggers; i++) {
         const struct trigger_plan *t = &p->sim->triggers[i];
-        sum += t->fault == NONE32 ? 0 : HASH(i, of_name(x, t->actor), of_name(x, t->object));
+        if (t->fault != NONE32)
+            sum += HASH(i, of_name(x, t->actor), of_name(x, t->object), of_message_kind(x, t->what));
     }
     return sum;
 }
@@ -305,7 +351,8 @@ static uint64_t of_faults(struct swap *x, const struct fault_plan *all, uint32_t
         for (uint32_t k = 0; has_threads && k < f->b.n; k++)
             b += hash_mix(of_name(x, sim->threads[sim->ids[f->b.first + k]].name));
         sum += HASH(f->kind, f->losing, f->holding, f->both_ways, f->order, (uint64_t)f->at, (uint64_t)f->duration,
-                    (uint64_t)f->amount, f->ordinal, f->what, f->overtaken, are_mays || f->at >= 0 ? 0 : i, a, b,
+                    (uint64_t)f->amount, f->ordinal, of_message_kind(x, f->what), f->overtaken, f->all, f->point,
+                    are_mays || f->at >= 0 ? 0 : i, a, b,
                     are_mays || f->thread == NONE16 ? 0 : of_name(x, sim->threads[f->thread].name));
     }
     return sum;
@@ -325,138 +372,15 @@ static uint64_t of_environment(struct swap *x)
         for (uint64_t left = c->losses.group[i].machines; left != 0; left &= left - 1)
             sum += lowest_bit(left) < c->sim.n_machines ? HASH(i, of_machine(x, lowest_bit(left))) : 0;
     return HASH(sum, of_faults(x, c->sim.faults, c->sim.n_faults, false), of_faults(x, c->mays, c->n_mays, true),
-                of_faults(x, c->nots, c->n_nots, true));
+                of_faults(x, c->nots, c->n_nots, true), of_faults(x, c->sim.lossy, c->sim.n_lossy, true));
 }
 
-/* --- programs that go by the order of the nodes ------------------------------------------------------------------- */
-
-/* Taint analysis: which places may hold the name of a node. Places that share a bit only make it more cautious. */
-struct taint {
-    const struct model_plan *p;
-    uint64_t locals[16], shared, fields;
-    uint32_t first_var;
-    bool stored, ranks; /* any store or table; two names are compared by their order */
-};
-
-static uint64_t *local_word(struct taint *t, uint32_t var) { return &t->locals[(t->first_var + var) / 64 % 16]; }
-static uint64_t local_bit(const struct taint *t, uint32_t var) { return UINT64_C(1) << (t->first_var + var) % 64; }
-
-static bool operand_may_be_name(struct taint *t, const struct expr_op *op)
-{
-    switch (op->code) {
-    case EX_ME: return true;
-    case EX_CONST: return op->tag == TAG_NAME || op->tag == TAG_TEXT;
-    case EX_VAR: return (*local_word(t, op->arg) & local_bit(t, op->arg)) != 0;
-    case EX_SHARED: return t->shared >> op->arg % 64 & 1;
-    case EX_VISIBLE: return t->shared >> t->p->visible[op->arg].variable % 64 & 1;
-    case EX_REGISTER:
-    case EX_CELL:
-    case EX_COLUMN:
-    case EX_CAPTURE:
-    case EX_SCAN_COLUMN: return t->stored;
-    default: return false;
-    }
-}
-
-static bool may_be_name(struct taint *t, uint32_t expr)
-{
-    bool stack[EXPR_STACK + 2] = {false};
-    uint32_t n = 0;
-    for (; expr != NONE32 && t->p->exprs[expr].code != EX_END; expr++) {
-        const struct expr_op *op = &t->p->exprs[expr];
-        const bool picks = op->code == EX_MIN || op->code == EX_MAX;
-        const uint32_t takes = operands_of(op);
-        ASSERT(takes <= n && n <= EXPR_STACK);
-        n -= takes;
-        if (picks || (op->code >= EX_LT && op->code <= EX_GE))
-            t->ranks |= stack[n] && stack[n + 1];
-        if (takes == 0)
-            stack[n] = operand_may_be_name(t, op);
-        else if (op->code == EX_CELL_AT)
-            stack[n] = t->stored;
-        else if (op->code == EX_VALUE && op->arg == 1) /* the index of an entry */
-            stack[n] = true;
-        else if (picks)
-            stack[n] |= stack[n + 1];
-        else if (op->code != EX_ENTRY && op->code != EX_VALUE)
-            stack[n] = false;
-        n++;
-    }
-    return stack[0];
-}
-
-static void follow_statement(struct taint *t, const struct statement_plan *s)
-{
-    for (uint32_t i = s->sets.first; i < s->sets.first + s->sets.n; i++)
-        t->stored |= may_be_name(t, t->p->sets[i].expr);
-    for (uint32_t i = s->captures.first; i < s->captures.first + s->captures.n; i++)
-        t->stored |= may_be_name(t, t->p->captures[i]);
-    t->stored |= may_be_name(t, s->key);
-    (void)may_be_name(t, s->where);
-    (void)may_be_name(t, s->value);
-}
-
-static void follow_step(struct taint *t, const struct instr *k)
-{
-    const struct model_plan *p = t->p;
-    const struct var_span sets = step_sets(p, k);
-    bool is_name = k->op == OP_NEXT_OTHER || (step_is(k, READS_DATA) && t->stored);
-    for (uint32_t i = 0; step_expr(p, k, i) != NONE32; i++)
-        (void)may_be_name(t, step_expr(p, k, i));
-    is_name |= may_be_name(t, k->expr);
-    t->stored |= is_name && step_is(k, WRITES_DATA);
-    if (k->statement != NONE32) {
-        follow_statement(t, &p->statements[k->statement]);
-        is_name |= t->stored;
-    }
-    for (uint32_t i = 0; k->op == OP_SEND && i < p->sends[k->send].n; i++)
-        t->fields |= (uint64_t)may_be_name(t, p->sends[k->send].field[i].expr)
-                     << p->sends[k->send].field[i].number % 64;
-    for (uint32_t i = 0; i < sets.n; i++) {
-        if (op_of(k)->var == VAR_MESSAGE)
-            is_name = i < MESSAGE_FIRST_FIELD || t->fields >> (i - MESSAGE_FIRST_FIELD) % 64 & 1;
-        if (is_name && sets.shared)
-            t->shared |= UINT64_C(1) << (sets.first + i) % 64;
-        else if (is_name)
-            *local_word(t, sets.first + i) |= local_bit(t, sets.first + i);
-    }
-    t->ranks |= k->op == OP_NEXT_OTHER && order_of_loop(p->code, p->exprs, (uint32_t)(k - p->code)) == LOOP_IN_TURN;
-}
-
-/* Only nodes that lead or send messages have an order. Nothing is known of code in C. */
-static bool ranks_nodes(const struct compiled *c)
-{
-    const struct model_plan *p = &c->model;
-    struct taint t, before;
-    memset(&t, 0, sizeof t);
-    t.p = p;
-    if (!p->has_node_steps || p->native != NULL)
-        return p->native != NULL;
-    for (uint32_t i = 0; i < p->n_cells; i++)
-        t.stored |= p->cells[i].tag == TAG_NAME || p->cells[i].tag == TAG_TEXT;
-    for (uint32_t i = 0; i < p->n_registers; i++)
-        t.stored |= p->registers[i].first_tag == TAG_NAME || p->registers[i].first_tag == TAG_TEXT;
-    do {
-        memcpy(&before, &t, sizeof t);
-        for (uint32_t client = 0; client < p->n_clients; client++) {
-            const struct ids code = program_code(p, client);
-            t.first_var = code.first; /* clients with one program share their variables' taint */
-            for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
-                follow_step(&t, &p->code[pc]);
-        }
-    } while (memcmp(before.locals, t.locals, sizeof t.locals) != 0 || before.shared != t.shared ||
-             before.fields != t.fields || before.stored != t.stored);
-    for (uint32_t i = 0; i < p->n_own_lines; i++)
-        (void)may_be_name(&t, p->own_lines[i].expr);
-    for (uint32_t i = 0; i < c->n_expectations; i++)
-        (void)may_be_name(&t, c->expectations[i].what == EXPECT_EXPR ? c->expectations[i].expr : NONE32);
-    return t.ranks;
-}
-
-/* A worker that hosts nothing but its program. */
+/* A worker that hosts nothing but its program. `served by` and a shared identity prefer the first of their nodes. */
 static bool is_plain(const struct model_plan *p, uint16_t process)
 {
     const struct process_plan *of = &p->sim->processes[process];
+    if (process_serves(p, process) || p->identity[process] != NONE16)
+        return false;
     for (uint32_t i = 0; i < p->sim->n_processes; i++)
         if (i != process && p->sim->processes[i].machine == of->machine)
             return false;
@@ -468,16 +392,17 @@ static bool is_plain(const struct model_plan *p, uint16_t process)
 
 enum symmetry symmetry_of(const struct compiled *c, uint16_t a, uint16_t b)
 {
+    if (!shortcut_is_on(SHORTCUT_SYMMETRY) || !is_plain(&c->model, a) || !is_plain(&c->model, b))
+        return NODES_DIFFER;
     const char *const *names = c->sim.names->text;
     struct swap plain = {
         c, &c->model, {names[c->sim.processes[a].name], names[c->sim.processes[b].name]}, false, false};
     struct swap swapped = plain;
     swapped.is_swapped = true;
-    if (!shortcut_is_on(SHORTCUT_SYMMETRY) || !is_plain(&c->model, a) || !is_plain(&c->model, b) ||
-        of_node(&plain, a) != of_node(&swapped, b) || of_behaviour(&plain) != of_behaviour(&swapped))
+    if (of_node(&plain, a) != of_node(&swapped, b) || of_behaviour(&plain) != of_behaviour(&swapped))
         return NODES_DIFFER;
     const bool is_named = plain.is_named;
-    if (of_environment(&plain) != of_environment(&swapped) || ranks_nodes(c))
+    if (of_environment(&plain) != of_environment(&swapped) || may_order_nodes(c))
         return NODES_DIFFER;
     return is_named || !twins_can_be_swapped(&c->model, a, b) ? NODES_ALIKE : NODES_ARE_TWINS;
 }

@@ -4,7 +4,8 @@
  *
  * Two nodes are *alike* if the case is the same with their names swapped. A search then need not try both orders of
  * them (fuzz/schedules/order.h), and may merge two states that differ only by that swap (fuzz/exhaust/alike.h). A wrong
- * "alike" hides runs, and a wrong "they differ" only costs time. So if in doubt, nodes differ.
+ * "alike" hides runs, and a wrong "they differ" only costs time. So if in doubt, nodes differ: they
+ * are alike only if each use of their names is known to treat them alike.
  *
  *     a, b:                       alike
  *       send others "ping"
