@@ -23,7 +23,7 @@ echo '2 of 4: the unit tests' >&2
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/tests/language/(found|fault_text|problem)_test')
-"$dir/mixed_tests" sim/ model/ $language fuzz/tests/exhaust/alike fuzz/tests/safeguards/protocol \
+"$dir/mixed_tests" sim/ model/ $language fuzz/tests/safeguards/protocol \
     fuzz/tests/schedules/player fuzz/tests/small fuzz/tests/early_end \
     'a leader that repeats' 'in every round that differs' 'a sleeping candidate' >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
 echo '3 of 4: the stories and the library' >&2

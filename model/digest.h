@@ -13,8 +13,4 @@ void model_digest(struct m *m, struct hasher *h);
 uint64_t digest_subject(const struct m *m, const struct timer *t);
 uint64_t digest_argument(const struct m *m, const struct message *msg, int i);
 
-/* All that the clients of a process have of their own: two that differ in it are not in the same place. */
-uint64_t digest_process(const struct m *m, uint16_t process);
-void digest_name_calls(struct m *m); /* names calls anew; part of model_digest() */
-
 #endif

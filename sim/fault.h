@@ -19,11 +19,6 @@ void fault_end(struct sim *s, uint32_t fault, uint16_t target, int64_t amount);
 
 /* Works out what faults have in common, for the state digest. */
 void fault_prepare(struct sim *s);
-/* A hash of what lasts of a fault, under the renaming of the digest under way: alike for faults that do the same. */
-uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f);
-
-/* The number that a machine, process, thread or connection is fed under: an entry of the renaming, if there is one. */
-#define AS(s, what, i) ((s)->as == NULL ? (uint16_t)(i) : (s)->as->what[i])
 
 void trigger_prepare(struct sim *s);
 void trigger_after(struct sim *s, const struct record *r, uint32_t cause);

@@ -20,7 +20,6 @@
 #include "fuzz/safeguards/trial.h"
 #include "fuzz/schedules/order.h"
 #include "fuzz/schedules/phases.h"
-#include "scenarios/src/analysis/symmetry.h"
 
 struct start_search {
     struct cell_search *c;
@@ -64,7 +63,6 @@ static void sweep_starts(struct start_search *s, uint16_t process, ns least, ns 
                                       .lesser = wanted & WHOLE_WORK_WANTED,
                                       .memory = STATE_BYTES,
                                       .work = s->work + 1,
-                                      .no_twins = true,
                                       .start = start_step(s->sp, process, most),
                                       .least_start = least};
     explore(s->sp, &o, &s->x);
@@ -109,15 +107,21 @@ static bool phases_are_harmless(struct start_search *s, uint16_t process, ns per
     return !does_harm;
 }
 
-static bool has_earlier_twin(const struct space *sp, uint16_t process)
+/* Whether an earlier worker's sweep stands for this one's. Messages, random numbers, the retries of a majority election
+ * and replicas all go by the order of the nodes, also if these are alike. */
+static bool is_covered_by_earlier_worker(const struct space *sp, uint16_t process)
 {
-    return sp->role[process] != process && symmetry_of(sp->whole, sp->role[process], process) == NODES_ARE_TWINS;
+    const struct model_plan *p = &sp->c.model;
+    bool goes_by_order = p->has_node_steps || p->n_drawers > 0 || p->n_replicas > 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        goes_by_order |= p->locks[i].kind == LOCK_QUORUM;
+    return sp->role[process] != process && !goes_by_order;
 }
 
 static bool worker_harms_rivals(struct start_search *s, const struct space *written, uint16_t process)
 {
     const ns start = written_start(&written->c.sim, process), period = period_among_periodic(&written->c, process);
-    if (written->role[process] == NONE16 || has_earlier_twin(written, process) ||
+    if (written->role[process] == NONE16 || is_covered_by_earlier_worker(written, process) ||
         (period > 0 && !phases_are_harmless(s, process, period)))
         return false;
     return harms_rivals(s, process, start + LAG_MAX + 1 + period, time_sum(start, written->start_bound)) ||

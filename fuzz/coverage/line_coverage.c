@@ -232,7 +232,6 @@ static bool sweep(struct coverage_search *s, uint64_t work)
     struct explore_options o = {.faults = s->row != ROW_NONE,
                                 .memory = COVERAGE_BYTES,
                                 .work = work / 4 + 1,
-                                .no_twins = true,
                                 .offers = frozen,
                                 .only = of_row,
                                 .tick = tick,

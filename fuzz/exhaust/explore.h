@@ -26,7 +26,6 @@
 #include "fuzz/schedules/player.h"
 
 #define EXPLORE_FAULTS_MAX 8
-#define EXPLORE_TWINS_MAX 64
 #define EXPLORE_WORK UINT64_C(100000000) /* about 20 seconds */
 
 struct explorer;
@@ -42,14 +41,13 @@ struct explore_options {
     bool glances;        /* before each bound, it tries the frozen menu alone, which is quick */
     bool plain;          /* no states, nothing left out */
     bool traces;         /* with `plain`: each stretch is played again, to judge `linearizable` */
-    bool no_twins;       /* every node is itself */
     bool go_on;          /* past what is found: every culprit at this bound is counted */
     bool harm_first; /* past a finding that harms no data, for a while: harm takes its place, even with more faults */
-    /* Bits of OFFERS_MAX offers, the only ones that are tried, and every node is itself: a look around, which proves
+    /* Bits of OFFERS_MAX offers, the only ones that are tried: a look around, which proves
      * nothing. NULL: all of the menu. */
     const uint64_t *offers;
     bool likely;              /* with `offers`: only the harshest of them, and only around writes and side effects */
-    const uint64_t *only;     /* the same for a part of the menu that treats alike nodes alike. It proves that part */
+    const uint64_t *only;     /* the same for a part of the menu, but it proves that part */
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
     ns gap_from, gap_to;      /* the sizes between these two are left out */
     /* With a size: no fault is tried. This start is swept instead, from `least_start` up to that size. */
@@ -119,8 +117,6 @@ struct explored {
     bool foreign_release; /* some run broke owner-releases, whether that was wanted or not */
     uint64_t broke;       /* bits INV_x of all that broke, with go_on */
     uint64_t per_bound[EXPLORE_FAULTS_MAX + 1]; /* schedules of each bound alone */
-    uint32_t n_twins;                           /* processes that are alike, group after group, with NONE16 between */
-    uint16_t twins[EXPLORE_TWINS_MAX];
 };
 
 void explore(struct space *sp, const struct explore_options *o, struct explored *out);

@@ -84,7 +84,6 @@ struct explorer {
     } * copy;
     uint32_t n_copies, copies_max;
     /* For explore_options.earlier. */
-    struct alike *twins;
     uint32_t searches; /* so far */
     uint64_t proved;   /* the rules that all those searches looked for until they ended */
     bool watched;      /* a walk has used idle_rounds.h, which learns from runs that a visited state would cut short */

@@ -52,7 +52,7 @@ static struct moment moment_of(struct run *r)
         hash = hash_step(hash, hash_all_but_quantities(r));
     for (uint16_t client = 0; client < (uint16_t)plan->n_clients; client++)
         hash = hash_step(hash, query_step(s, client));
-    (void)sim_search_digest(s, NULL, &words);
+    (void)sim_search_digest(s, &words);
     for (const struct time_word *t = row; t < row + words.n && words.n <= TIMES_MAX; t++)
         hash = hash_step(hash, (uint64_t)(t->value < t->least ? t->least : t->value > t->most ? t->most : t->value));
     return (struct moment){hash_step(hash, words.n <= TIMES_MAX ? next.what : (uint64_t)next.at), next.at};

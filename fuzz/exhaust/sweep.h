@@ -43,7 +43,6 @@
  *     sweep_steady.c     ends runs that have reached a steady state, which steady_watch.c recognises
  *     sweep_early.c      ends runs that need not wait for a keepalive
  *     visited.c          the set of visited states; visited_ranges.c adds whole ranges of states
- *     alike.c            symmetry reduction: one digest for states that differ only by swapped nodes
  *     ties.c             searches again with other orders of simultaneous events
  *     windows.c          uses a sweep to find the lengths with which a given fault breaks a rule
  *
@@ -58,7 +57,6 @@
 #ifndef FENCEPOST_FUZZ_SWEEP_H
 #define FENCEPOST_FUZZ_SWEEP_H
 
-#include "fuzz/exhaust/alike.h"
 #include "fuzz/exhaust/idle_rounds.h"
 #include "fuzz/exhaust/ties.h"
 #include "fuzz/exhaust/visited_ranges.h"
@@ -103,8 +101,7 @@ enum sweep_stop { SWEEP_GOES_ON, SWEEP_STOPPED, SWEEP_NO_ROOM, SWEEP_NO_MEMORY, 
 struct sweeper {
     const struct space *sp;
     struct run *run;     /* during tell(), the run of the least value. Between sweeps the caller may use it */
-    struct known *known; /* visited states. The caller owns this and the next three; each may be NULL */
-    struct alike *twins; /* symmetric nodes (alike.h) */
+    struct known *known; /* visited states. The caller owns this and the next two; each may be NULL */
     struct ties *ties;   /* collects the ties of all runs (ties.h) */
     struct later *later; /* is given all comparisons (idle_rounds.h) */
     /* The violations to report: a culprit_bit() for each. */

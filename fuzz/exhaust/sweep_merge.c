@@ -105,7 +105,7 @@ static enum merged merge_single(struct sweeper *w, const struct subrange *p)
     struct sim *s = w->run->sim;
     if (!w->room->sweep->merges)
         return MERGED_NOT;
-    uint64_t digest = w->twins != NULL ? alike_digest(w->twins, s, NULL) : sim_search_digest(s, NULL, NULL);
+    uint64_t digest = sim_search_digest(s, NULL);
     digest = key_with_end(w, p, digest);
     enum seen seen = known_state(w->known, digest, 0, time_of(s));
     return push_on_path(w, seen, seen == SEEN_BEFORE, digest, time_of(s)) == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
@@ -127,9 +127,8 @@ enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns 
     int64_t steps = subrange_steps(p);
     struct gauge *gauges[2] = {sim_gauge(a->run->sim, NULL), sim_gauge(b->run->sim, NULL)};
     a->words.n = b->words.n = 0;
-    struct line l = {sim_search_digest(a->run->sim, NULL, &a->words), 0, false};
-    bool even = sim_search_digest(b->run->sim, NULL, &b->words) == l.key &&
-                follow_words(&l, &a->words, &b->words, steps);
+    struct line l = {sim_search_digest(a->run->sim, &a->words), 0, false};
+    bool even = sim_search_digest(b->run->sim, &b->words) == l.key && follow_words(&l, &a->words, &b->words, steps);
     p->uneven = !even;
     ns first = time_of(a->run->sim), last = time_of(b->run->sim), at = 0;
     enum time_left time_left = w->room->sweep->merges             ? w->known->time_left

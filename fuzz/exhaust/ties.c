@@ -389,8 +389,6 @@ static enum ties_end explore_orders(struct space *sp, struct reordered *r, const
 /* Whether the sweeps that met a tie may be too few:
  *
  *  - A run without faults has a tie. Another order then changes the run before any fault begins.
- *  - A tied node has a twin. A sweep may have ended at a state that is known with the two swapped, but their lags
- *    differ.
  *  - The lags of a long run can add up to another moment.
  */
 static bool needs_all_sweeps(struct space *sp, const struct ties *t, struct explore_options o)
@@ -399,10 +397,6 @@ static bool needs_all_sweeps(struct space *sp, const struct ties *t, struct expl
     struct explored x;
     if (o.faults != 1 || o.plain || sp->calm_steps * (uint64_t)lag_at[t->n > 0 ? t->n - 1 : 0] >= MOMENT_NS)
         return true;
-    for (uint32_t i = 0; i < t->n; i++)
-        for (uint32_t other = 0; other < sp->c.model.n_clients; other++)
-            if (other != t->client[i] && client_can_be_late(sp, other) && clients_are_alike(sp, other, t->client[i]))
-                return true;
     o.faults = 0;
     o.ties = ties_begin(&calm, sp);
     explore(sp, &o, &x);
@@ -416,7 +410,6 @@ enum ties_end explore_ties(struct space *sp, const struct ties *t, struct explor
                           .clients = calloc(sp->c.model.n_clients, sizeof *r.clients)};
     enum ties_end end = TIES_NO_MEMORY;
     ASSERT(o.earlier == NULL && o.more_work == NULL && o.ties == NULL);
-    o.no_twins = true; /* two nodes with different lags cannot stand for each other */
     o.only_tied = needs_all_sweeps(sp, t, o) ? NULL : t;
     *out = (struct explored){.end = EXPLORE_COMPLETE};
     if (r.lags != NULL && r.begins != NULL && r.clients != NULL)

@@ -27,23 +27,23 @@ static struct asks asks_of(const struct judge *j, uint32_t resource)
 }
 
 /* The past grants, oldest first: what a later one is compared with. */
-static void digest_past(const struct inv_lock *l, struct asks asks, const struct renaming *as, struct hasher *h)
+static void digest_past(const struct inv_lock *l, struct asks asks, struct hasher *h)
 {
     uint32_t first = l->grants < PAST_GRANTS ? 0 : l->next_past;
     for (uint32_t i = 0; i < l->grants && (asks.tokens || asks.votes); i++) {
         uint32_t row = (first + i) % PAST_GRANTS;
         hash_words(h, (uint64_t)l->past_token[row], asks.votes ? l->past_votes[row] : 0);
         if (asks.votes)
-            hash_word(h, as_name(as, l->past_who[row].name));
+            hash_word(h, l->past_who[row].name);
     }
 }
 
 /* Nothing is asked of a lock before its first grant. Whether a regrant came too early is asked while the lease runs, or
  * after it lapsed. */
-static void digest_lock(const struct judge *j, uint32_t resource, ns now, const struct renaming *as, struct hasher *h)
+static void digest_lock(const struct judge *j, uint32_t resource, ns now, struct hasher *h)
 {
     const struct inv_lock *l = &j->m.locks[resource];
-    hash_word(h, both(as_who(as, l->holder),
+    hash_word(h, both(who_word(l->holder),
                       (uint32_t)(l->let_go && !judge_free(l)) << 16 | (uint32_t)l->grants << 8 | l->ended));
     if (l->grants == 0)
         return;
@@ -55,28 +55,27 @@ static void digest_lock(const struct judge *j, uint32_t resource, ns now, const 
         hash_word(h, judge_first_start(l));
     if (asks.votes)
         hash_word(h, l->rests_on);
-    digest_past(l, asks, as, h);
+    digest_past(l, asks, h);
 }
 
-static void digest_voter(const struct judge *j, const struct inv_voter *v, ns ttl, ns now, const struct renaming *as,
-                         struct hasher *h)
+static void digest_voter(const struct judge *j, const struct inv_voter *v, ns ttl, ns now, struct hasher *h)
 {
     uint32_t rows = v->votes < PAST_GRANTS ? v->votes : PAST_GRANTS;
-    hash_word(h, both(as_who(as, v->who), rows << 8 | v->ended));
+    hash_word(h, both(who_word(v->who), rows << 8 | v->ended));
     if (rows == 0)
         return;
     hash_words(h, left(j, now, v->voted_at + ttl), (uint64_t)v->epoch);
     for (uint32_t i = 0; i < rows; i++) {
         uint32_t row = (v->votes - rows + i) % PAST_GRANTS;
-        hash_words(h, (uint64_t)v->past_epoch[row], as_who(as, v->past_who[row]));
+        hash_words(h, (uint64_t)v->past_epoch[row], who_word(v->past_who[row]));
     }
 }
 
-static void digest_locks(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest_locks(const struct judge *j, ns now, struct hasher *h)
 {
     const struct roster *p = j->p;
     for (uint32_t i = 0, n = n_grantable(p); i < n; i++)
-        digest_lock(j, i, now, as, h);
+        digest_lock(j, i, now, h);
     for (uint32_t i = 0; i < p->n_services; i++) {
         const struct inv_voter *v = &j->m.voters[i];
         ns offered = v->called_at + REQUEST_TIMEOUT_NS - now;
@@ -87,11 +86,11 @@ static void digest_locks(const struct judge *j, ns now, const struct renaming *a
         if (v->called_at > 0 && offered >= 0) /* what is over of it stands with who asks */
             feed(h, FEED_SERVICE, 2 * i + 1, time_word(j->gauging, offered));
         if (p->actor_of[p->services[i].thread].kind == ACTOR_VOTER)
-            digest_voter(j, v, p->locks[p->services[i].lock].ttl, now, as, h);
+            digest_voter(j, v, p->locks[p->services[i].lock].ttl, now, h);
     }
 }
 
-static void digest_stores(const struct judge *j, const struct renaming *as, struct hasher *h)
+static void digest_stores(const struct judge *j, struct hasher *h)
 {
     const struct roster *p = j->p;
     for (uint32_t i = 0; i < p->n_registers + p->n_cells; i++) {
@@ -100,7 +99,7 @@ static void digest_stores(const struct judge *j, const struct renaming *as, stru
             continue;
         feed(h, FEED_REGISTER, 4 * i, both(r->version, r->other_version));
         feed(h, FEED_REGISTER, 4 * i + 1, both(r->acked_version, r->lost_version));
-        feed(h, FEED_REGISTER, 4 * i + 2, as_who(as, r->who));
+        feed(h, FEED_REGISTER, 4 * i + 2, who_word(r->who));
     }
 }
 
@@ -133,21 +132,21 @@ static ns offered_until(const struct judge *j, uint16_t service)
 }
 
 /* Who waits, and for how long; a lock that is not free has yet to become so. */
-static void digest_asker(const struct judge *j, uint32_t client, uint32_t fed_as, struct span span, struct hasher *h)
+static void digest_asker(const struct judge *j, uint32_t client, struct span span, struct hasher *h)
 {
     const struct inv_asker *a = &j->m.askers[client];
     if (a->what == 0)
         return;
-    feed(h, FEED_ASKER, 2 * fed_as, both(a->what, a->in_line));
+    feed(h, FEED_ASKER, 2 * client, both(a->what, a->in_line));
     uint32_t i = a->what - 1u; /* a lock, or behind them a queue */
     if (i >= j->p->n_locks) {
-        feed(h, FEED_ASKER, 2 * fed_as + 1,
+        feed(h, FEED_ASKER, 2 * client + 1,
              lasted(span, later(span, a->since, offered_until(j, j->p->queues[i - j->p->n_locks].service))));
         return;
     }
     const struct inv_lock *l = &j->m.locks[i];
     if (judge_free(l) && !(j->p->unjudged >> INV_PROGRESS & 1 && is_for_search(j)))
-        feed(h, FEED_ASKER, 2 * fed_as + 1,
+        feed(h, FEED_ASKER, 2 * client + 1,
              lasted(span, later(span, later(span, a->since, l->free_at), judge_offered_until(j, i))));
 }
 
@@ -169,7 +168,7 @@ static void digest_job(const struct judge *j, uint32_t i, struct span span, stru
 }
 
 /* What no-lost-job and progress wait for. */
-static void digest_waits(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest_waits(const struct judge *j, ns now, struct hasher *h)
 {
     const struct invariant_state *state = j->m.state;
     ns stated = j->longest_stated, longest = 2 * judge_longest_lease(j);
@@ -180,7 +179,7 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
     hash_words(h, left(j, now, state->quiet_from), time_word(j->gauging, state->longest));
     hash_word(h, both(state->closed, state->lasting));
     for (uint32_t i = 0; i < j->p->n_clients; i++)
-        digest_asker(j, i, as == NULL ? i : ((const uint16_t *)as->model)[i], span, h);
+        digest_asker(j, i, span, h);
     for (uint32_t i = 0, n = n_grantable(j->p) - j->p->n_locks; i < n; i++)
         digest_job(j, i, span, h);
     /* A row that is never granted counts as free since the start. That says where a run of vain retries ends. */
@@ -191,22 +190,22 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
 uint64_t invariants_digest_waits(const struct judge *j, ns now)
 {
     struct hasher h = {0, 0};
-    digest_waits(j, now, NULL, &h);
+    digest_waits(j, now, &h);
     return h.h;
 }
 
-FLAT void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+FLAT void invariants_digest_at(const struct judge *j, ns now, struct hasher *h)
 {
     for (const digest_fn *digest = j->digested; *digest != NULL; digest++)
-        (*digest)(j, now, as, h);
+        (*digest)(j, now, h);
     if (RARELY(j->has_several))
-        ledger_digest(j, as, h);
+        ledger_digest(j, h);
     struct hasher local = *h; /* it can stay in registers */
     hash_word(&local, j->m.state->broken);
     if (RARELY(j->m.state->broken_above[0] != 0))
         hash_words(&local, j->m.state->broken_above[0], j->m.state->broken_above[1]);
-    digest_locks(j, now, as, &local);
-    digest_stores(j, as, &local);
-    digest_waits(j, now, as, &local);
+    digest_locks(j, now, &local);
+    digest_stores(j, &local);
+    digest_waits(j, now, &local);
     *h = local;
 }

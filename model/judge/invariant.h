@@ -233,7 +233,7 @@ _Static_assert(sizeof(struct judge_name) == 22, "struct judge_name has no paddin
 
 struct judge;
 typedef void (*hear_fn)(struct judge *j, const struct record *r, uint32_t number);
-typedef void (*digest_fn)(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+typedef void (*digest_fn)(const struct judge *j, ns now, struct hasher *h);
 
 struct listener { /* in the list of one verb */
     hear_fn hear;
@@ -289,8 +289,8 @@ uint32_t invariants_own_bytes(const struct roster *p);
 /* number: 1 + the index of the record, by which violations point to it */
 void invariants_on_record(struct judge *j, const struct record *r, uint32_t number);
 
-/* inv_digest.c: what of their memory is state, at true time `now`, under a renaming or, NULL, none */
-void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+/* inv_digest.c: what of their memory is state, at true time `now` */
+void invariants_digest_at(const struct judge *j, ns now, struct hasher *h);
 uint64_t invariants_digest_waits(const struct judge *j, ns now); /* the part that says who has waited for how long */
 
 /* rule.c: the run is over at true time `now`. idle: nothing more would ever happen */

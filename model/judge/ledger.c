@@ -417,7 +417,7 @@ static void list_change(struct judge *j, const struct record *r, uint32_t number
 }
 
 /* The order of a list says only which grant a violation points to, and which one a process loses first. */
-void ledger_digest(const struct judge *j, const struct renaming *as, struct hasher *h)
+void ledger_digest(const struct judge *j, struct hasher *h)
 {
     for (uint16_t lock = 0; lock < j->p->n_locks; lock++) {
         ASSERT(!j->m.holders[lock].next_shared); /* a `shares` and its grant come in one event */
@@ -427,7 +427,7 @@ void ledger_digest(const struct judge *j, const struct renaming *as, struct hash
             for (uint32_t k = 0; k < i; k++)
                 older += list[k].holder.name == g->holder.name;
             uint32_t state = older << 2 | (uint32_t)g->shared << 1 | g->lapsed;
-            feed(h, FEED_HOLDER, lock, hash_mix((uint64_t)g->token) ^ both(as_who(as, g->holder), state));
+            feed(h, FEED_HOLDER, lock, hash_mix((uint64_t)g->token) ^ both(who_word(g->holder), state));
         }
     }
 }

@@ -49,6 +49,6 @@ const struct inv_grant *ledger_rival(const struct judge *j, uint16_t lock, const
 /* The same for a `grants`, which may replace an earlier grant of its process. */
 const struct inv_grant *ledger_rival_of_grant(const struct judge *j, const struct record *r);
 
-void ledger_digest(const struct judge *j, const struct renaming *as, struct hasher *h);
+void ledger_digest(const struct judge *j, struct hasher *h);
 
 #endif

@@ -148,30 +148,25 @@ static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_
 
 static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 | b; }
 
-static inline name_id as_name(const struct renaming *as, name_id name) { return as == NULL ? name : as->name[name]; }
-
 /* Packs a name and a start into one word. Starts count from 1, so start 0 stands for nobody. */
-static inline uint32_t as_who(const struct renaming *as, struct who w)
-{
-    return w.start == 0 ? 0 : (uint32_t)as_name(as, w.name) << 16 | w.start;
-}
+static inline uint32_t who_word(struct who w) { return w.start == 0 ? 0 : (uint32_t)w.name << 16 | w.start; }
 
 /* one-leader-per-term and single-primary for nodes that `lead`: leaders.c. The first has their memory. */
 size_t leaders_bytes(const struct roster *p);
 name_id leader_of_forgotten_term(const struct judge *j); /* so one-leader-per-term was not judged; NONE16: none */
-void leaders_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+void leaders_digest(const struct judge *j, ns now, struct hasher *h);
 extern const struct rule rules_of_leaders;
 
 /* The half of no-stale-write that needs no token: grant_order.c. */
 void grant_order_hear(struct judge *j, const struct record *r, uint32_t number);
-void grant_order_digest(const struct judge *j, const struct renaming *as, struct hasher *h);
+void grant_order_digest(const struct judge *j, struct hasher *h);
 void grant_order_at_end(struct judge *j, ns now, bool idle);
 
 /* no-lost-ack on a server with replicas: lost_ack.c. */
 size_t lost_ack_bytes(const struct roster *p);
 void lost_ack_heard(struct judge *j, const struct record *r, uint32_t number);
 void lost_ack_dropped(struct judge *j, const struct record *r, uint32_t number);
-void lost_ack_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+void lost_ack_digest(const struct judge *j, ns now, struct hasher *h);
 void lost_ack_at_end(struct judge *j, ns now, bool idle);
 uint32_t lost_ack_undecided(const struct judge *j, uint32_t set);
 

@@ -98,7 +98,7 @@ uint64_t digest_without_quantities(struct sim *s)
     clear_data(m_of(s));
     clear_copies(m_of(s));
     struct gauge *gauge = sim_gauge(s, NULL);
-    const uint64_t digest = sim_search_digest(s, NULL, &times);
+    const uint64_t digest = sim_search_digest(s, &times);
     sim_gauge(s, gauge);
     return digest;
 }

@@ -273,20 +273,20 @@ void inv_forget_writers(struct judge *j, name_id cell)
     }
 }
 
-static name_id thread_name(const struct judge *j, const struct renaming *as, uint32_t client)
+static name_id thread_name(const struct judge *j, uint32_t client)
 {
-    return as_name(as, j->p->sim->threads[j->p->clients[client].thread].name);
+    return j->p->sim->threads[j->p->clients[client].thread].name;
 }
 
-void grant_order_digest(const struct judge *j, const struct renaming *as, struct hasher *h)
+void grant_order_digest(const struct judge *j, struct hasher *h)
 {
     const uint32_t threads = n_threads(j);
     feed(h, FEED_WRITER, 0, *j->m.writers_hash);
     for (uint32_t i = 0; threads > 0 && i < j->m.n_places * threads; i++) {
         const struct inv_thread_writes *t = &j->m.thread_writes[i];
-        const uint32_t rival = t->rival == 0 ? 0 : 1U + thread_name(j, as, t->rival - 1U);
+        const uint32_t rival = t->rival == 0 ? 0 : 1U + thread_name(j, t->rival - 1U);
         if (t->for_node != 0 || rival != 0 || t->unguarded)
             feed(h, FEED_WRITER, 1 + i / threads,
-                 hash_step(both(thread_name(j, as, i % threads), rival << 1 | t->unguarded), t->for_node));
+                 hash_step(both(thread_name(j, i % threads), rival << 1 | t->unguarded), t->for_node));
     }
 }

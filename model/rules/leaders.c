@@ -120,11 +120,10 @@ static void stops_leading(struct judge *j, const struct record *r, uint32_t numb
             leaders_of(j)->acted[i] = 0;
 }
 
-void leaders_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+void leaders_digest(const struct judge *j, ns now, struct hasher *h)
 {
     const struct leaders *l = leaders_of(j);
     (void)now;
-    (void)as; /* nodes that lead are never renamed */
     if (j->p->leadership == 0)
         return;
     for (uint32_t i = 0; i < TERMS_KEPT && l->led[i].record != 0; i++)

@@ -79,9 +79,9 @@ void lost_ack_dropped(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
-void lost_ack_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+void lost_ack_digest(const struct judge *j, ns now, struct hasher *h)
 {
-    (void)now, (void)as;
+    (void)now;
     for (uint32_t i = 0; i < j->p->n_replica_sets * j->p->terms; i++)
         if (acks_of(j, 0)[i].position != 0)
             feed(h, FEED_RULE + INV_NO_LOST_ACK, i, both(acks_of(j, 0)[i].position, acks_of(j, 0)[i].node));

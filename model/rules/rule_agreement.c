@@ -72,11 +72,10 @@ static void feed_value(const struct judge *j, uint32_t place, struct value v, st
 }
 
 /* No later verdict depends on who decided, or when. */
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     const struct decisions *all = j->own[INV_AGREEMENT];
     (void)now;
-    (void)as; /* nodes that decide are never renamed */
     for (uint32_t i = 0; i < all->n; i++) {
         feed_value(j, 2 * i, index_of(&all->row[i]), h);
         feed_value(j, 2 * i + 1, value_of(&all->row[i]), h);

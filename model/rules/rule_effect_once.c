@@ -60,12 +60,12 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     (void)now;
     for (uint32_t i = 0; i < j->p->effects && effects(j)[i].tag; i++) {
         const struct inv_effect *e = &effects(j)[i];
-        uint64_t key = e->tag == TAG_NAME ? as_name(as, (name_id)e->key) : (uint64_t)e->key;
+        uint64_t key = e->tag == TAG_NAME ? (name_id)e->key : (uint64_t)e->key;
         feed(h, FEED_EFFECT, 0, hash_mix(key) ^ both(e->name, e->tag));
     }
 }

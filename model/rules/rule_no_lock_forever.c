@@ -226,12 +226,12 @@ static uint32_t undecided(const struct judge *j, uint16_t lock)
     return watch_of(j, lock)->undecided ? 1 + WHY_HORIZON : 0;
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     for (uint32_t i = 0; i < n_grantable(j->p); i++) {
         const struct watch *w = watch_of(j, i);
         uint64_t age = w->state != ORPHANED ? 0 : time_word_within(j->gauging, now - w->since, 0, allowed(j, i) + 1);
-        uint32_t restored = w->restored != 0 && as != NULL ? as->name[w->restored - 1] + 1U : w->restored;
+        uint32_t restored = w->restored;
         feed(h, FEED_RULE + INV_NO_LOCK_FOREVER, i, hash_mix(age) ^ both(restored << 8 | w->state, w->refused));
     }
 }

@@ -58,14 +58,14 @@ static bool contains_last_write(const struct judge *j, const struct inv_register
     return save->contains && save->version == reg->version + 1;
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     (void)now;
     for (uint32_t i = 0; i < n_saves(j->p); i++) {
         const struct inv_save *save = &saves(j)[i];
         if (save->version != 0 && save->version == j->m.registers[i].version)
             feed(h, FEED_RULE + INV_NO_LOST_UPDATE, i,
-                 both(as_who(as, save->count.process), (uint32_t)save->count.variable << 16 | save->count.tally));
+                 both(who_word(save->count.process), (uint32_t)save->count.variable << 16 | save->count.tally));
     }
 }
 

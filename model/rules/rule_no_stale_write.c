@@ -66,13 +66,13 @@ static void check_token(struct judge *j, const struct record *r, uint32_t number
     }
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     (void)now;
     for (uint32_t i = 0; i < n_marks(j->p); i++)
         if (marks(j)[i].token)
             feed(h, FEED_MARK, i, marks(j)[i].token);
-    grant_order_digest(j, as, h);
+    grant_order_digest(j, h);
 }
 
 const struct rule rule_no_stale_write = {

@@ -15,10 +15,9 @@ static size_t bytes(const struct roster *p) { return n_words(p) * sizeof(uint64_
 
 uint64_t *judge_overwritten(const struct judge *j) { return j->own[INV_RIGHT_RESULT]; }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     (void)now;
-    (void)as;
     for (uint32_t i = 0; j->gauging->searching && i < n_words(j->p); i++)
         if (judge_overwritten(j)[i] != 0)
             feed(h, FEED_RULE + INV_RIGHT_RESULT, i, judge_overwritten(j)[i]);

@@ -91,7 +91,7 @@ static void others_act(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     const struct roster *p = j->p;
     (void)now;
@@ -99,8 +99,8 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
         const struct inv_act *a = &acts(j)[i];
         if (a->lock)
             feed(h, FEED_ACT, 0,
-                 hash_mix((uint64_t)a->token) ^ ((uint64_t)a->shared << 48 | (uint64_t)as_name(as, a->thread) << 32 |
-                                                 (uint64_t)a->lock << 16 | as_name(as, a->process)));
+                 hash_mix((uint64_t)a->token) ^
+                     ((uint64_t)a->shared << 48 | (uint64_t)a->thread << 32 | (uint64_t)a->lock << 16 | a->process));
     }
 }
 

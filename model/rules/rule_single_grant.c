@@ -89,7 +89,7 @@ static void crashes(struct judge *j, const struct record *r, uint32_t number)
             works[i] = (struct inv_work){0};
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     (void)now;
     for (uint32_t i = 0; j->has_several && i < j->p->n_locks * j->p->n_clients; i++) {
@@ -98,7 +98,7 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
             continue;
         name_id thread = j->p->sim->threads[j->p->clients[i % j->p->n_clients].thread].name;
         feed(h, FEED_RULE + INV_SINGLE_GRANT, i / j->p->n_clients,
-             hash_mix((uint64_t)w->token) ^ both(as_who(as, w->process), as_name(as, thread)));
+             hash_mix((uint64_t)w->token) ^ both(who_word(w->process), thread));
     }
 }
 

@@ -71,14 +71,14 @@ static void forget_failed(struct judge *j, const struct record *r, uint32_t numb
             believers(j)[i].threads = 0;
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
     const struct roster *p = j->p;
     (void)now;
     for (uint32_t i = 0; i < p->n_locks * p->n_clients; i++) {
         const struct inv_believer *b = &believers(j)[i];
         if (b->threads)
-            feed(h, FEED_BELIEVER, i / p->n_clients, both(as_who(as, b->who), b->shared << 16 | b->threads));
+            feed(h, FEED_BELIEVER, i / p->n_clients, both(who_word(b->who), b->shared << 16 | b->threads));
     }
 }
 

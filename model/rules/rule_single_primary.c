@@ -66,9 +66,9 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
-    (void)now, (void)as;
+    (void)now;
     for (uint32_t i = 0; i < j->p->n_replicas; i++)
         for (uint32_t other = 0; other < j->p->n_replicas && judge_is_primary(j, i); other++)
             if (are_rivals(j, i, other))

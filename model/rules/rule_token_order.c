@@ -35,9 +35,9 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
 }
 
 /* V_OVERTAKEN and its grant are recorded in the same event, so the flag is clear in every state. */
-static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+static void digest(const struct judge *j, ns now, struct hasher *h)
 {
-    (void)now, (void)as, (void)h;
+    (void)now, (void)h;
     ASSERT(!j->p->has_custom || !*overtaken(j));
 }
 

@@ -283,14 +283,12 @@ void connections_reset(struct m *m, const struct fault_plan *f)
 
 void connections_digest(const struct m *m, struct hasher *h)
 {
-    const uint16_t *as = m->as == NULL ? NULL : m->as->model;
     for (uint32_t i = 0; i < m->p->n_connections; i++) {
         const struct connection *c = &m->connections[i];
         if (c->use == CONNECTION_FREE)
             continue;
-        uint64_t client = as == NULL ? c->client : as[c->client];
         hash_word(h, (uint64_t)c->why << 48 | (uint64_t)i << 16 | (uint64_t)c->use << 8 | c->phase);
-        hash_word(h, client << 48 | (uint64_t)c->start << 32 | (uint64_t)c->server << 16 | c->id);
+        hash_word(h, (uint64_t)c->client << 48 | (uint64_t)c->start << 32 | (uint64_t)c->server << 16 | c->id);
         /* In PHASE_LEAVING, `since` is when the program ended. Every run hashes that age, up to CLOSE_REPEATED_NS. In
          * PHASE_ALIVE, it is the time of the last packet. That age matters only to a later fault, so only a search
          * hashes it: a plain run must be able to see that its retries repeat a state. */

@@ -533,14 +533,13 @@ void sessions_data(const struct copy *c)
 
 void sessions_digest(const struct m *m, struct hasher *h)
 {
-    const uint16_t *as = m->as == NULL ? NULL : m->as->model;
     hash_word(h, *m->last_session);
     for (uint32_t i = 0; i < n_sessions(m->p); i++) {
         const struct session *s = &m->sessions[i];
         if (s->number == 0)
             continue;
         hash_word(h, (uint64_t)i << 33 | (uint64_t)s->fading << 32 | s->number);
-        hash_word(h, (uint64_t)s->plan << 32 | (uint64_t)s->start << 16 | (as == NULL ? s->client : as[s->client]));
+        hash_word(h, (uint64_t)s->plan << 32 | (uint64_t)s->start << 16 | s->client);
     }
     for (uint32_t row = 0; row < m->p->n_rows; row++)
         if (m->row_sessions[row] != 0)

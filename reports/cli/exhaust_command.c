@@ -79,27 +79,6 @@ static void add_collisions(struct text *t, const struct exhausted *e)
                       exponent > -20, exponent));
 }
 
-static const char *twin_name(const struct exhausted *e, uint32_t i)
-{
-    const struct sim_plan *plan = &e->cs.target.sp->c.sim;
-    return plan->names->text[plan->processes[e->x.twins[i]].name];
-}
-
-/* "w1 and w2, w3 and w4 are symmetric: ..." */
-static void add_twins(struct text *t, const struct exhausted *e)
-{
-    const struct explored *x = &e->x;
-    for (uint32_t i = 0; i < x->n_twins; i++) {
-        if (x->twins[i] == NONE16)
-            continue;
-        bool first = i == 0 || x->twins[i - 1] == NONE16;
-        text_add(t, i == 0 ? "  " : first ? ", " : " and ");
-        text_add(t, twin_name(e, i));
-    }
-    if (x->n_twins > 0)
-        text_add(t, " are symmetric, so the search skipped states that only swap them.\n");
-}
-
 /* What "every schedule" means: see explore.h. */
 static void add_sweeps(struct text *t, const struct exhausted *e)
 {
@@ -219,7 +198,6 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
                    PHRASE("the rule linearizable, which needs --find linearizable"));
     if (!e->o->look.enumerate)
         add_collisions(t, e);
-    add_twins(t, e);
     SAY(t, "[?  {#schedule was|schedules were} still running at the file's `until`.\n]", x->capped > 0 && cuts_runs(e),
         x->capped);
     SAY(t,
@@ -229,20 +207,28 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
 }
 
 /* "alike":[["w1","w2"],["w3","w4"]] */
-static void json_twins(struct text *t, const struct exhausted *e)
+static void json_alike(struct text *t, const struct space *sp)
 {
-    const struct explored *x = &e->x;
+    const struct sim_plan *plan = &sp->c.sim;
+    uint32_t groups = 0;
     text_key(t, "alike");
-    text_add(t, x->n_twins > 0 ? "[[" : "[");
-    for (uint32_t i = 0; i < x->n_twins; i++) {
-        if (x->twins[i] == NONE16) {
-            text_add(t, "],[");
-            continue;
+    text_char(t, '[');
+    for (uint32_t first = 0; first < plan->n_processes; first++) {
+        uint32_t others = 0;
+        for (uint32_t i = first + 1; i < plan->n_processes; i++) {
+            if (sp->role[i] != first)
+                continue;
+            if (others++ == 0) {
+                text_add(t, groups++ == 0 ? "[" : ",[");
+                text_json(t, plan->names->text[plan->processes[first].name]);
+            }
+            text_char(t, ',');
+            text_json(t, plan->names->text[plan->processes[i].name]);
         }
-        text_add(t, i > 0 && x->twins[i - 1] != NONE16 ? "," : "");
-        text_json(t, twin_name(e, i));
+        if (others > 0)
+            text_char(t, ']');
     }
-    text_add(t, x->n_twins > 0 ? "]]" : "]");
+    text_char(t, ']');
 }
 
 static void json_exhausted(struct text *t, const struct exhausted *e)
@@ -259,7 +245,7 @@ static void json_exhausted(struct text *t, const struct exhausted *e)
         text_key_u64(t, "events_from_start", x->whole);
     JSON_FIELDS(t, "bytes", x->bytes, "menu", e->cs.target.sp->bounds.faults);
     JSON_FIELDS(t, "horizon_ns", e->cs.target.sp->bounds.horizon, "capped", x->capped);
-    json_twins(t, e);
+    json_alike(t, e->cs.target.sp);
     JSON_FIELDS(t, "invariant", x->found ? culprit_name(e->cs.target.sp, x->culprit) : NULL);
     JSON_FIELDS(t, "faults", x->found ? schedule_faults(e->cs.target.sp, &x->schedule) : 0);
     if (x->found)

@@ -49,13 +49,4 @@ static inline void hash_tagged(struct hasher *h, uint64_t tag, uint64_t word)
     h->h += hash_mix(word ^ (tag + 1) * UINT64_C(0xD6E8FEB86659FD93));
 }
 
-/* A permutation of nodes, for symmetry reduction. A digest can use these numbers in place of the nodes' own. Two
- * states that differ only by a permutation of nodes then have the same digest under suitable renamings. Each array
- * maps an index or a name to its replacement; whatever is not renamed maps to itself. */
-struct renaming {
-    const uint16_t *machine, *process, *thread, *conn;
-    const name_id *name; /* of the machines, processes and threads */
-    const void *model;   /* the model's own */
-};
-
 #endif

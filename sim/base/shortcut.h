@@ -10,7 +10,6 @@
 // clang-format off
 #define SHORTCUT_TABLE(X) \
     X(SHORTCUT_SYMMETRY, "symmetry") \
-    X(SHORTCUT_TWINS, "twins") \
     X(SHORTCUT_MERGE, "merge") \
     X(SHORTCUT_EARLIER, "earlier") \
     X(SHORTCUT_LIVE, "live") \

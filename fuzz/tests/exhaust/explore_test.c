@@ -24,8 +24,6 @@
 struct compared {
     uint32_t spaces, found, found_at[PLAIN_FAULTS + 1], complete;
     uint64_t plain_steps, steps;
-    uint32_t twins;         /* spaces with nodes that are alike, */
-    uint64_t apart, sorted; /* and their states, each node itself and not */
 };
 
 static const char *const end_name[] = {"complete", "found", "steps", "memory", "stopped", "no memory"};
@@ -78,19 +76,8 @@ static void compare(uint64_t seed, const char *text, struct space *sp, const uin
     o.steps = 0;
     o.plain = false;
     explore(sp, &o, &x);
-    if (x.n_twins > 0) {
-        struct explored apart;
-        o.no_twins = true;
-        explore(sp, &o, &apart);
-        sum->twins++;
-        sum->apart += apart.states;
-        sum->sorted += x.states;
-        if (x.found != apart.found || x.broke != apart.broke)
-            differ(seed, text, &apart, &x);
-    }
     for (uint32_t i = 0; offers != NULL && i < x.schedule.n; i++)
         CHECK(offers[(x.schedule.row[i].fault - sp->own) / 64] >> (x.schedule.row[i].fault - sp->own) % 64 & 1);
-    CHECK(offers == NULL || x.n_twins == 0);
     sum->spaces++;
     sum->plain_steps += plain.steps;
     sum->steps += x.steps;
@@ -128,10 +115,7 @@ SLOW_TEST("by states and by plain enumeration comes the same: the bound, and wha
         printf("%u spaces, %u found (%u %u %u %u), %u complete, %" PRIu64 " plain steps, %" PRIu64 " steps\n",
                sum.spaces, sum.found, sum.found_at[0], sum.found_at[1], sum.found_at[2], sum.found_at[3], sum.complete,
                sum.plain_steps, sum.steps);
-    if (more != NULL)
-        printf("%u with twins, %" PRIu64 " states apart, %" PRIu64 " sorted\n", sum.twins, sum.apart, sum.sorted);
     CHECK(sum.spaces > n / 2);
-    CHECK(sum.twins > n / 16 && sum.sorted < sum.apart);
 }
 
 SLOW_TEST("of a part of the menu the same comes by states and by plain enumeration, and nothing else strikes")

@@ -31,8 +31,8 @@ check "fuzz varies the order of nodes that compare their names" 1 fuzz -j 1 -n 5
     "$tree/reports/tests/check/verdicts/ranked-nodes-are-alike.fence"
 complains 'SPLIT-BRAIN'
 
-# twins NAME GROUPS LINE...: with these further lines, exhaust swaps these groups of nodes.
-twins() {
+# alike NAME GROUPS LINE...: with these further lines, exhaust calls these groups of nodes alike.
+alike() {
     about=$1 groups=$2
     shift 2
     printf '%s\n' 'fencepost 2' 'lock l central ttl 10s' 'store db' 'node a b' 'a, b:' \
@@ -40,8 +40,8 @@ twins() {
     check "$about" 0 exhaust --faults 0 --json pair.fence
     says "\"alike\":$groups,"
 }
-twins "two nodes with one program are swapped" '[["a","b"]]'
-twins "but not if a fault names one" '[]' 'may crash a'
-twins "or a step" '[]' '  if me = "b": work 1s'
-twins "or a link" '[]' 'net a - db delay 5ms'
+alike "two nodes with one program are alike" '[["a","b"]]'
+alike "but not if a fault names one" '[]' 'may crash a'
+alike "or a step" '[]' '  if me = "b": work 1s'
+alike "or a link" '[]' 'net a - db delay 5ms'
 conclude

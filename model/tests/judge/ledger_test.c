@@ -78,10 +78,10 @@ static void writes(struct world *w, ns at, int node, int64_t token)
     happens(w, at, STORE, V_COMMITS, node, FIELDS(INT(token), NO, INT(7), INT(w->n), NO, NAME(BOOK), INT(1)));
 }
 
-static uint64_t digest_as(const struct world *w, const struct renaming *as)
+static uint64_t digest_of(const struct world *w)
 {
     struct hasher h = {0, 0};
-    invariants_digest_at(&w->j, 5 * S, as, &h);
+    invariants_digest_at(&w->j, 5 * S, &h);
     return h.h;
 }
 
@@ -207,10 +207,8 @@ TEST("whoever waits for a permit waits too long only while one is left")
     }
 }
 
-TEST("the digest has each running grant and its mode, under a renaming")
+TEST("the digest has each running grant and its mode")
 {
-    static const name_id swapped[NAMES] = {W1, W3, W2, W4, W1_OTHER, POOL, BOOK, STORE};
-    static const uint16_t clients[CLIENTS] = {0, 2, 1, 3, 4};
     struct world a, b;
     begin(&a);
     begin(&b);
@@ -220,13 +218,12 @@ TEST("the digest has each running grant and its mode, under a renaming")
     does(&b, 1 * S, W3, V_ACTS, POOL, 1);
     grants(&a, 2 * S, POOL, W4, 2);
     grants(&b, 2 * S, POOL, W4, 2);
-    CHECK(digest_as(&a, NULL) != digest_as(&b, NULL));
-    CHECK(digest_as(&a, NULL) == digest_as(&b, &(struct renaming){.name = swapped, .model = clients}));
+    CHECK(digest_of(&a) != digest_of(&b));
     begin(&a);
     begin(&b);
     shares(&a, 1 * S, W2, 1);
     shares(&b, 1 * S, W3, 1);
     shares(&a, 2 * S, W4, 2);
     shares(&b, 2 * S, W4, 2);
-    CHECK(digest_as(&a, NULL) != digest_as(&b, NULL));
+    CHECK(digest_of(&a) != digest_of(&b));
 }

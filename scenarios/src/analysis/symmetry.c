@@ -12,7 +12,6 @@
 
 #include <string.h>
 
-#include "model/twins.h"
 #include "scenarios/src/analysis/name_order.h"
 #include "scenarios/src/language/syntax/words.h"
 #include "sim/base/shortcut.h"
@@ -27,7 +26,6 @@ struct swap {
     const struct model_plan *p;
     const char *name[2];
     bool is_swapped;
-    bool is_named; /* one of the two names has been hashed since this was last cleared */
 };
 
 static uint64_t hash_all(const uint64_t *words, size_t n)
@@ -41,7 +39,7 @@ static uint64_t hash_all(const uint64_t *words, size_t n)
 
 /* --- names -------------------------------------------------------------------------------------------------------- */
 
-static uint64_t of_text(struct swap *x, const char *text)
+static uint64_t of_text(const struct swap *x, const char *text)
 {
     uint64_t h = 0;
     for (const char *at = text; *at != '\0'; at += *at != '\0') {
@@ -52,7 +50,6 @@ static uint64_t of_text(struct swap *x, const char *text)
                 continue;
             const char *as = x->name[x->is_swapped ? 1 - i : i];
             part = hash_bytes(as, strlen(as));
-            x->is_named = true;
         }
         at += n;
         h = hash_step(hash_step(h, part), (uint8_t)*at);
@@ -60,27 +57,30 @@ static uint64_t of_text(struct swap *x, const char *text)
     return h;
 }
 
-static uint64_t of_name(struct swap *x, uint32_t name)
+static uint64_t of_name(const struct swap *x, uint32_t name)
 {
     return name == NONE16 ? 0 : of_text(x, x->p->sim->names->text[name]);
 }
 
 /* A fault or trigger that takes only one kind of message has 1 + its name, and any other has 0. */
-static uint64_t of_message_kind(struct swap *x, uint32_t what) { return what == 0 ? 0 : of_name(x, what - 1); }
+static uint64_t of_message_kind(const struct swap *x, uint32_t what) { return what == 0 ? 0 : of_name(x, what - 1); }
 
-static uint64_t of_process(struct swap *x, int64_t process)
+static uint64_t of_process(const struct swap *x, int64_t process)
 {
     return process < 0 || process == NONE16 ? 0 : of_name(x, x->p->sim->processes[process].name);
 }
 
-static uint64_t of_machine(struct swap *x, uint32_t machine) { return of_name(x, x->p->sim->machines[machine].name); }
+static uint64_t of_machine(const struct swap *x, uint32_t machine)
+{
+    return of_name(x, x->p->sim->machines[machine].name);
+}
 
-static uint64_t of_value(struct swap *x, uint64_t tag, int64_t v)
+static uint64_t of_value(const struct swap *x, uint64_t tag, int64_t v)
 {
     return HASH(tag, tag == TAG_NAME || tag == TAG_TEXT ? of_name(x, (name_id)v) : (uint64_t)v);
 }
 
-static uint64_t of_words(struct swap *x, struct ids words)
+static uint64_t of_words(const struct swap *x, struct ids words)
 {
     uint64_t sum = 0;
     for (uint32_t i = words.first; i < words.first + words.n; i++)
@@ -88,14 +88,14 @@ static uint64_t of_words(struct swap *x, struct ids words)
     return sum;
 }
 
-static uint64_t of_cell(struct swap *x, uint32_t cell)
+static uint64_t of_cell(const struct swap *x, uint32_t cell)
 {
     const struct table_plan *t = &x->p->tables[table_of_cell(x->p, cell)];
     const uint32_t at = cell - t->first_cell;
     return HASH(of_name(x, x->p->rows[t->first_row + at / t->columns].name), at % t->columns);
 }
 
-static uint64_t of_processes(struct swap *x, struct ids ids)
+static uint64_t of_processes(const struct swap *x, struct ids ids)
 {
     uint64_t sum = 0;
     for (uint32_t i = ids.first; i < ids.first + ids.n; i++)
@@ -105,7 +105,7 @@ static uint64_t of_processes(struct swap *x, struct ids ids)
 
 /* --- expressions -------------------------------------------------------------------------------------------------- */
 
-static uint64_t of_pattern(struct swap *x, const struct pattern *p)
+static uint64_t of_pattern(const struct swap *x, const struct pattern *p)
 {
     uint64_t h = HASH((uint64_t)p->at, of_name(x, p->actor), of_name(x, p->object), p->verb, p->on);
     for (uint32_t i = 0; i < p->n_fields; i++)
@@ -115,15 +115,11 @@ static uint64_t of_pattern(struct swap *x, const struct pattern *p)
     return h;
 }
 
-/* The members of `no leader among` are only asked whether they lead, so a digest can still swap them. */
-static uint64_t of_fact(struct swap *x, const struct fact *f)
+static uint64_t of_fact(const struct swap *x, const struct fact *f)
 {
-    const bool was_named = x->is_named;
-    if (f->kind != FACT_NO_LEADER)
-        return HASH(f->kind, of_pattern(x, &f->pattern), f->times.least, f->times.most);
-    const uint64_t h = of_processes(x, f->among);
-    x->is_named = was_named;
-    return h;
+    if (f->kind == FACT_NO_LEADER)
+        return of_processes(x, f->among);
+    return HASH(f->kind, of_pattern(x, &f->pattern), f->times.least, f->times.most);
 }
 
 static uint64_t of_range(const struct swap *x, uint32_t range)
@@ -132,7 +128,7 @@ static uint64_t of_range(const struct swap *x, uint32_t range)
 }
 
 /* One operation, without its operands. Distances and the numbers that the compiler counts out are left out. */
-static uint64_t of_op(struct swap *x, const struct expr_op *op)
+static uint64_t of_op(const struct swap *x, const struct expr_op *op)
 {
     switch (op->code) {
     case EX_CONST: return of_value(x, op->tag, op->imm);
@@ -165,7 +161,7 @@ struct term {
     uint32_t chain;          /* the operator of that chain; EX_END: it is none */
 };
 
-static uint64_t of_expr(struct swap *x, uint32_t expr)
+static uint64_t of_expr(const struct swap *x, uint32_t expr)
 {
     struct term stack[EXPR_STACK + 1] = {{0}};
     uint32_t n = 0;
@@ -194,7 +190,7 @@ static uint64_t of_expr(struct swap *x, uint32_t expr)
 
 /* --- programs ----------------------------------------------------------------------------------------------------- */
 
-static uint64_t of_statement(struct swap *x, const struct statement_plan *s)
+static uint64_t of_statement(const struct swap *x, const struct statement_plan *s)
 {
     uint64_t h = HASH(of_expr(x, s->where), of_expr(x, s->key), of_expr(x, s->value), s->by, s->next, s->down, s->waits,
                       s->blocking, s->all, s->upsert, s->script, s->outside);
@@ -213,7 +209,7 @@ static uint64_t of_handlers(const struct model_plan *p, struct ids handlers, uin
     return h;
 }
 
-static uint64_t of_operand(struct swap *x, const struct instr *k)
+static uint64_t of_operand(const struct swap *x, const struct instr *k)
 {
     uint64_t h = 0;
     if (k->op != OP_SEND)
@@ -224,7 +220,7 @@ static uint64_t of_operand(struct swap *x, const struct instr *k)
 }
 
 /* `program` is the first instruction of the step's program. */
-static uint64_t of_step(struct swap *x, const struct instr *k, uint32_t program)
+static uint64_t of_step(const struct swap *x, const struct instr *k, uint32_t program)
 {
     const struct model_plan *p = x->p;
     return HASH(k->op, k->any_mode, k->flags, k->replica, k->lock, k->for_lock, k->store, k->var, k->queue, k->job,
@@ -236,7 +232,7 @@ static uint64_t of_step(struct swap *x, const struct instr *k, uint32_t program)
                 k->statement == NONE32 ? 0 : of_statement(x, &p->statements[k->statement]));
 }
 
-static uint64_t of_program(struct swap *x, uint32_t client)
+static uint64_t of_program(const struct swap *x, uint32_t client)
 {
     const struct client_plan *c = &x->p->clients[client];
     const struct ids code = program_code(x->p, client);
@@ -253,7 +249,7 @@ static uint64_t of_program(struct swap *x, uint32_t client)
 }
 
 /* All of a process but its name. */
-static uint64_t of_node(struct swap *x, uint32_t process)
+static uint64_t of_node(const struct swap *x, uint32_t process)
 {
     const struct sim_plan *sim = x->p->sim;
     const struct process_plan *of = &sim->processes[process];
@@ -268,7 +264,7 @@ static uint64_t of_node(struct swap *x, uint32_t process)
 /* --- the case ----------------------------------------------------------------------------------------------------- */
 
 /* A term that has its position `i` makes the nodes differ as soon as it names one of them. */
-static uint64_t of_data(struct swap *x)
+static uint64_t of_data(const struct swap *x)
 {
     const struct model_plan *p = x->p;
     uint64_t sum = 0;
@@ -287,13 +283,13 @@ static uint64_t of_data(struct swap *x)
     return sum;
 }
 
-static uint64_t of_line(struct swap *x, const struct own_line *l)
+static uint64_t of_line(const struct swap *x, const struct own_line *l)
 {
     return HASH(l->when, l->rule, (uint64_t)l->within, l->is_hard, of_expr(x, l->expr),
                 l->when == OWN_AFTER ? of_pattern(x, &l->after) : 0);
 }
 
-static uint64_t of_always(struct swap *x, const struct expectation *e)
+static uint64_t of_always(const struct swap *x, const struct expectation *e)
 {
     if (e->what == EXPECT_EXPR)
         return of_expr(x, e->expr);
@@ -302,7 +298,7 @@ static uint64_t of_always(struct swap *x, const struct expectation *e)
 }
 
 /* What is judged, and what is ignored. Of the expectations, a search judges only those that say `always`. */
-static uint64_t of_requirements(struct swap *x)
+static uint64_t of_requirements(const struct swap *x)
 {
     const struct compiled *c = x->c;
     uint64_t sum = 0;
@@ -318,17 +314,13 @@ static uint64_t of_requirements(struct swap *x)
     return sum;
 }
 
-/* What programs and rules can see. It sets `is_named` if any of it names one of the two nodes. */
-static uint64_t of_behaviour(struct swap *x)
+/* What programs and rules can see. */
+static uint64_t of_behaviour(const struct swap *x)
 {
     const struct model_plan *p = x->p;
     uint64_t sum = HASH(of_data(x), of_requirements(x));
-    for (uint32_t i = 0; i < p->sim->n_processes; i++) {
-        const bool was_named = x->is_named;
-        const uint64_t name = of_process(x, i);
-        x->is_named = was_named;
-        sum += HASH(name, of_node(x, i));
-    }
+    for (uint32_t i = 0; i < p->sim->n_processes; i++)
+        sum += HASH(of_process(x, i), of_node(x, i));
     for (uint32_t i = 0; i < p->sim->n_triggers; i++) {
         const struct trigger_plan *t = &p->sim->triggers[i];
         if (t->fault != NONE32)
@@ -338,7 +330,7 @@ static uint64_t of_behaviour(struct swap *x)
 }
 
 /* A `may` line lists processes where a partition of the file has sides, and threads where its pause has none. */
-static uint64_t of_faults(struct swap *x, const struct fault_plan *all, uint32_t n, bool are_mays)
+static uint64_t of_faults(const struct swap *x, const struct fault_plan *all, uint32_t n, bool are_mays)
 {
     const struct sim_plan *sim = x->p->sim;
     uint64_t sum = 0;
@@ -359,7 +351,7 @@ static uint64_t of_faults(struct swap *x, const struct fault_plan *all, uint32_t
 }
 
 /* The links, and all that may go wrong. */
-static uint64_t of_environment(struct swap *x)
+static uint64_t of_environment(const struct swap *x)
 {
     const struct compiled *c = x->c;
     uint64_t sum = 0;
@@ -390,19 +382,14 @@ static bool is_plain(const struct model_plan *p, uint16_t process)
     return true;
 }
 
-enum symmetry symmetry_of(const struct compiled *c, uint16_t a, uint16_t b)
+bool nodes_are_alike(const struct compiled *c, uint16_t a, uint16_t b)
 {
     if (!shortcut_is_on(SHORTCUT_SYMMETRY) || !is_plain(&c->model, a) || !is_plain(&c->model, b))
-        return NODES_DIFFER;
+        return false;
     const char *const *names = c->sim.names->text;
-    struct swap plain = {
-        c, &c->model, {names[c->sim.processes[a].name], names[c->sim.processes[b].name]}, false, false};
+    const struct swap plain = {c, &c->model, {names[c->sim.processes[a].name], names[c->sim.processes[b].name]}, false};
     struct swap swapped = plain;
     swapped.is_swapped = true;
-    if (of_node(&plain, a) != of_node(&swapped, b) || of_behaviour(&plain) != of_behaviour(&swapped))
-        return NODES_DIFFER;
-    const bool is_named = plain.is_named;
-    if (of_environment(&plain) != of_environment(&swapped) || may_order_nodes(c))
-        return NODES_DIFFER;
-    return is_named || !twins_can_be_swapped(&c->model, a, b) ? NODES_ALIKE : NODES_ARE_TWINS;
+    return of_node(&plain, a) == of_node(&swapped, b) && of_behaviour(&plain) == of_behaviour(&swapped) &&
+           of_environment(&plain) == of_environment(&swapped) && !may_order_nodes(c);
 }

@@ -3,9 +3,7 @@
  * symmetry.h - the one analysis of which nodes are alike. It reads the compiled case, so it sees the values of --set.
  *
  * Two nodes are *alike* if the case is the same with their names swapped. A search then need not try both orders of
- * them (fuzz/schedules/order.h), and may merge two states that differ only by that swap (fuzz/exhaust/alike.h). A wrong
- * "alike" hides runs, and a wrong "they differ" only costs time. So if in doubt, nodes differ: they
- * are alike only if each use of their names is known to treat them alike.
+ * them (fuzz/schedules/order.h). A wrong "alike" hides runs, and a wrong "they differ" only costs time. So nodes are alike only if each use of their names is known to treat them alike.
  *
  *     a, b:                       alike
  *       send others "ping"
@@ -18,13 +16,7 @@
 
 #include "scenarios/src/language/scenario.h"
 
-enum symmetry {
-    NODES_DIFFER,
-    NODES_ALIKE,
-    NODES_ARE_TWINS /* they are alike, and the digest of a state can also swap them: see model/twins.h */
-};
-
 /* For two processes. It does not look at their start times. */
-enum symmetry symmetry_of(const struct compiled *c, uint16_t a, uint16_t b);
+bool nodes_are_alike(const struct compiled *c, uint16_t a, uint16_t b);
 
 #endif

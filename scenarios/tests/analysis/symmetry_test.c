@@ -26,7 +26,7 @@ static void expect_symmetry(const char *world, const char *lines, bool are_alike
     const struct compiled *c = plan_behind(world, lines);
     if (c == NULL)
         return;
-    const bool is_right = (symmetry_of(c, process_called(c, 'a'), process_called(c, 'b')) != NODES_DIFFER) == are_alike;
+    const bool is_right = nodes_are_alike(c, process_called(c, 'a'), process_called(c, 'b')) == are_alike;
     if (!is_right)
         printf("    a and b should %s with:\n%s", are_alike ? "be alike" : "differ", lines);
     CHECK(is_right);
