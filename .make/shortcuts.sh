@@ -19,14 +19,8 @@ is_noticed() {
 grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
 step "a fast-forward passes a deadline" is_noticed scenarios/src/runner/idle.c \
     's/if ((first.value >= 0) == (step > 0))/if (true)/' "$rounds"
-step "a search keeps the states on the way to its finding" is_noticed fuzz/exhaust/visited_ranges.c \
-    's/take_back(k, 0, k->marked_spans);/;/' 'a search that builds'
-step "a widening stays though something broke in it" is_noticed fuzz/exhaust/sweep.c \
-    's/? SWEEP_TOO_WIDE : w->stop;/? w->stop : w->stop;/' 'a widening'
 step "a run ends though a snapshot has old rows" is_noticed model/queries/quiescence.c \
     's/k->begin_mode == BEGIN_REPEATABLE/false/' 'a transaction that finds'
-step "a run ends early though a keepalive runs" is_noticed fuzz/exhaust/sweep_early.c \
-    's/c->why == END_KEEPALIVE/false/' 'an early end'
 step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c \
     's/other->text == f->text/true/' 'a link that holds'
 step "another order leaves out a sweep that met a tie" is_noticed fuzz/exhaust/ties.c \
@@ -67,8 +61,6 @@ if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
         's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
     step "a slowness never begins" is_noticed fuzz/exhaust/explore_walk.c \
         's/f->a.first + i] == process)/f->a.first + i] == NONE16)/' 'cuts that begin'
-    step "states are shared whatever time is left" is_noticed fuzz/exhaust/visited_ranges.c \
-        's/(uint64_t)at - (uint64_t)k->end/(uint64_t)at/' 'states of other timings'
     step "a sweep misses comparisons" is_noticed sim/gauge.c \
         '/(struct margin){.value = a - b - less/d' "$grid"
     step "a state leaves out its times" is_noticed sim/gauge.c \

@@ -15,9 +15,7 @@
  * each base, bound 0 also sweeps each single use of a range. After a pause both orders are tried. None of that is a
  * fault.
  *
- * Left out are only states that are known (visited_ranges.h), also with alike nodes swapped (alike.h), faults after a
- * second record of one event, which do what they do after its first, and cuts that begin while no message travels on
- * their links. `plain` leaves nothing out: the rest is tested against it.
+ * sim/base/shortcut.h lists what is left out. `plain` merges no states, and ends no run early.
  * `linearizable` depends on the whole trace, which no state shows. So only `traces` judges it.
  */
 #ifndef FENCEPOST_FUZZ_EXPLORE_H
@@ -28,7 +26,6 @@
 #define EXPLORE_FAULTS_MAX 8
 #define EXPLORE_WORK UINT64_C(100000000) /* about 20 seconds */
 
-struct explorer;
 struct ties;
 
 struct explore_options {
@@ -53,13 +50,9 @@ struct explore_options {
     /* With a size: no fault is tried. This start is swept instead, from `least_start` up to that size. */
     struct step start;
     ns least_start;
-    uint32_t line;   /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
-    uint64_t lesser; /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
-    /* Searches for one fault can build on each other: each leaves out what earlier ones have shown to be harmless.
-     * They have the same space, `only` and `memory`, but see explorer_leave().
-     * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
-    struct explorer **earlier;
-    struct ties *ties;            /* it adds those of its runs; NULL: nobody asks */
+    uint32_t line;     /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
+    uint64_t lesser;   /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
+    struct ties *ties; /* it adds those of its runs; NULL: nobody asks */
     const struct ties *only_tied; /* it plays only the sweeps that met one of these; NULL: all */
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
@@ -110,7 +103,6 @@ struct explored {
     uint64_t excused;             /* schedules in which no deadline counted, because something was gone for good */
     uint64_t not_compared;        /* schedules whose result was not compared: see RESULT_NOT_COMPARED */
     uint64_t too_short;   /* schedules that ended before a rule could be decided; counted with a judge of results */
-    uint64_t piled;       /* sweeps that stopped because more retries in a backlog changed nothing */
     bool idled;           /* some run never ended, and further faults were tried in its first rounds only */
     ns latest;            /* the end of the longest run */
     uint64_t needs;       /* while it runs: an estimate of its `work` at the end of the pass under way */
@@ -123,10 +115,6 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
 /* A link that holds its messages for ever delivers none, like one that drops them. But retries pile up on it until a
  * limit ends the run. For such an offer this returns the one that drops, if there is one; else the offer itself. */
 uint32_t explore_stand_in(const struct space *sp, uint32_t offer);
-/* It lets go of its space, and keeps the states that it knows. The next search may then have another space of the same
- * design, in which nodes start at other times and the run has another end. x may be NULL. */
-void explorer_leave(struct explorer *x);
-void explorer_free(struct explorer *x);
 
 /* Half-done work is worse than a split-brain without harm, and that is worse than any other lesser finding. */
 static inline rule_set wanted_past_lesser(rule_set lesser, rule_set found)

@@ -83,13 +83,6 @@ struct explorer {
         size_t size;
     } * copy;
     uint32_t n_copies, copies_max;
-    /* For explore_options.earlier. */
-    uint32_t searches; /* so far */
-    uint64_t proved;   /* the rules that all those searches looked for until they ended */
-    bool watched;      /* a walk has used idle_rounds.h, which learns from runs that a visited state would cut short */
-    struct sizes {
-        ns least, most;
-    } harmless[(int)RANKS * STARTS]; /* by pass: the sizes that were tried at all points without a finding */
 };
 
 static inline bool explorer_is_over(const struct explorer *x) { return x->w.stop != SWEEP_GOES_ON; }

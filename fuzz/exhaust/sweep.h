@@ -37,11 +37,8 @@
  *     sweep.c            plays subranges and splits them. sweep_part.h has the data of all sweep*.c files
  *     sweep_ends.c       plays, saves and restores the two runs of a subrange
  *     sweep_merge.c      drops the values whose states were visited before
- *     sweep_widen.c      plays many rounds of retries as one subrange
- *     sweep_backlog.c    stops when a longer fault only queues more retries
  *     sweep_rounds.c     an approximation: stops when a longer fault only ends in a later round of the loops
  *     sweep_steady.c     ends runs that have reached a steady state, which steady_watch.c recognises
- *     sweep_early.c      ends runs that need not wait for a keepalive
  *     visited.c          the set of visited states; visited_ranges.c adds whole ranges of states
  *     ties.c             searches again with other orders of simultaneous events
  *     windows.c          uses a sweep to find the lengths with which a given fault breaks a rule
@@ -65,7 +62,7 @@
 enum stretch_end {
     STRETCH_ENDED,     /* the runs ended by themselves, or at their time limit */
     STRETCH_KNOWN,     /* the runs reached visited states, or can change nothing any more */
-    STRETCH_PILED,     /* longer faults add nothing: see sweep_backlog.c and sweep_rounds.c */
+    STRETCH_LEFT_OUT,  /* by the approximation of sweep_rounds.c */
     STRETCH_BROKE,     /* a rule broke. The runs go on if tell() removes that rule from `wanted` */
     STRETCH_CUT,       /* the runs stopped at a limit, or at an error that is not wanted */
     STRETCH_UNDECIDED, /* only a few of its values are played */
@@ -76,7 +73,6 @@ struct stretch {
     enum stretch_end end;
     struct culprit culprit; /* STRETCH_BROKE: the violation */
     uint32_t line;          /* STRETCH_UNDECIDED: the line that multiplies or divides; 0: too many parts */
-    bool widened;           /* its states are extrapolated, so perhaps no value leads to them: see sweep_widen.c */
 };
 
 struct sweep {
@@ -86,16 +82,14 @@ struct sweep {
     uint32_t swept;            /* index of the step that varies; NONE32: the schedule is played once */
     bool by_start;             /* vary the time of that step, which is dated, instead of its size */
     ns least, most;
-    bool at_once;           /* all steps that are not dated strike in the first event, or have struck */
-    bool merges;            /* drop values whose states are in sweeper.known, and add new states there */
-    bool is_last;           /* no further fault follows, so a run may end where it is spent: see query_spent() */
-    bool orders;            /* after a pause, also try timers first and messages first */
-    bool skips_result;      /* do not judge the final data of a run */
-    bool ends_when_decided; /* only a rule of the file is wanted: see own_rules_are_decided() */
+    bool at_once;      /* all steps that are not dated strike in the first event, or have struck */
+    bool merges;       /* drop values whose states are in sweeper.known, and add new states there */
+    bool is_last;      /* no further fault follows, so a run may end where it is spent: see query_spent() */
+    bool orders;       /* after a pause, also try timers first and messages first */
+    bool skips_result; /* do not judge the final data of a run */
 };
 
-/* SWEEP_TOO_WIDE ends only a widening (sweep_widen.c), and the sweep goes on. */
-enum sweep_stop { SWEEP_GOES_ON, SWEEP_STOPPED, SWEEP_NO_ROOM, SWEEP_NO_MEMORY, SWEEP_TOO_WIDE };
+enum sweep_stop { SWEEP_GOES_ON, SWEEP_STOPPED, SWEEP_NO_ROOM, SWEEP_NO_MEMORY };
 
 /* The runs, tables and callbacks that many sweeps in one space share. */
 struct sweeper {
@@ -120,7 +114,6 @@ struct sweeper {
 /* Returns false if memory ran out. Call sweeper_end() in either case. */
 bool sweeper_begin(struct sweeper *w, const struct space *sp);
 void sweeper_end(struct sweeper *w);
-void sweeper_count_anew(struct sweeper *w);                  /* resets the counts of events and work */
 void sweeper_limit_steps(struct sweeper *w, uint64_t steps); /* limits the events of each run */
 uint64_t
 sweeper_work(const struct sweeper *w); /* events, also of reference runs, plus digests, copies and rehearsals */

@@ -50,12 +50,6 @@ void sweeper_end(struct sweeper *w)
     w->room = NULL;
 }
 
-void sweeper_count_anew(struct sweeper *w)
-{
-    w->reference_events = 0;
-    w->steps = w->chores = w->room->end[0].run->rehearsed = w->room->end[1].run->rehearsed = 0;
-}
-
 void sweeper_limit_steps(struct sweeper *w, uint64_t steps)
 {
     sim_limit_steps(w->room->end[0].run->sim, steps);
@@ -217,10 +211,6 @@ void ends_load(struct sweeper *w, struct subrange *p)
     struct sweep_room *room = w->room;
     bool more[2] = {true, true};
     p->single = p->single || p->least == p->most;
-    if (room->widening && (p->from == NULL || p->nonlinear)) { /* no run from the base leads to extrapolated states */
-        w->stop = w->stop == SWEEP_GOES_ON ? SWEEP_TOO_WIDE : w->stop;
-        return;
-    }
     for (uint32_t k = 0; k < subrange_ends(p); k++) {
         struct end *e = &room->end[k];
         ns value = k == 0 ? p->least : p->most;

@@ -14,9 +14,6 @@
  */
 #include "fuzz/exhaust/sweep_part.h"
 
-/* A round of retries splits off about three subranges, so this is the third round that comes to one line. */
-enum { RECURS_AT = 7 };
-
 struct line {
     uint64_t key;
     int64_t place; /* of the least value */
@@ -94,19 +91,12 @@ static enum seen push_on_path(struct sweeper *w, enum seen seen, bool any_known,
     return seen;
 }
 
-/* A run that may end early (sweep_early.c) has less time left, so its states must not stand for those of other runs. */
-static uint64_t key_with_end(const struct sweeper *w, const struct subrange *p, uint64_t key)
-{
-    return w->sp->early_end > 0 && !p->ends_late ? hash_step(key, 1) : key;
-}
-
-static enum merged merge_single(struct sweeper *w, const struct subrange *p)
+static enum merged merge_single(struct sweeper *w)
 {
     struct sim *s = w->run->sim;
     if (!w->room->sweep->merges)
         return MERGED_NOT;
     uint64_t digest = sim_search_digest(s, NULL);
-    digest = key_with_end(w, p, digest);
     enum seen seen = known_state(w->known, digest, 0, time_of(s));
     return push_on_path(w, seen, seen == SEEN_BEFORE, digest, time_of(s)) == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
 }
@@ -115,7 +105,6 @@ enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns 
 {
     struct end *a = &w->room->end[0], *b = &w->room->end[1];
     int64_t margin[2];
-    p->recurs = false;
     /* Times count from the next event. If the two ends differ in that, they lie on no line until they are split. */
     p->uneven = !p->single && !sim_same_next(a->run->sim, b->run->sim, margin);
     if (p->uneven)
@@ -123,7 +112,7 @@ enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns 
     count_chores(w, 2 * subrange_ends(p));
     w->chores += subrange_ends(p) * (uint64_t)sim_backlog(w->run->sim);
     if (p->single)
-        return merge_single(w, p);
+        return merge_single(w);
     int64_t steps = subrange_steps(p);
     struct gauge *gauges[2] = {sim_gauge(a->run->sim, NULL), sim_gauge(b->run->sim, NULL)};
     a->words.n = b->words.n = 0;
@@ -138,19 +127,18 @@ enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns 
         (time_left == LEFT_ENDLESS || first == last || (time_left == LEFT_ENOUGH && first < last))) {
         p->single = true;
         p->from = NULL;
-        return merge_single(w, p);
+        return merge_single(w);
     }
     sim_gauge(a->run->sim, gauges[0]);
     sim_gauge(b->run->sim, gauges[1]);
     uint64_t key = l.key;
     if (!even || p->nonlinear || !w->room->sweep->merges || !follow_time(&l, first, last, steps, &at))
         return MERGED_NOT;
-    key = key_with_end(w, p, time_left == LEFT_ENDLESS ? key : l.key);
+    key = time_left == LEFT_ENDLESS ? key : l.key;
     struct places all = {l.place, l.place + steps}, new = all;
     enum seen seen = known_line(w->known, key, at, &new);
     bool any_known = seen == SEEN_BEFORE || new.first != all.first || new.last != all.last;
     seen = push_on_path(w, seen, any_known, key, at);
-    p->recurs = seen == SEEN_NEW && known_additions(w->known, key, at) == RECURS_AT;
     if (seen != SEEN_NEW || !any_known)
         return seen == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
     *least = p->least + (new.first - all.first) * p->step;

@@ -15,7 +15,7 @@
 #include "scenarios/src/runner/meter.h"
 #include "sim/base/queue.h"
 
-enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
+enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8 };
 
 /* A checkpoint, taken `events` events after the base. `sample` is the state for the value `least`. `moves` lists the
  * words of that state that depend on the value, and how much each changes per `step` (sim/interpolate.h). */
@@ -37,8 +37,6 @@ struct subrange {
     bool single;              /* one run stands for all values, so only end[0] is played */
     bool nonlinear;           /* states cannot be interpolated, so runs restart from the base */
     bool uneven;              /* a look just before this event found the states on no line */
-    bool recurs;              /* the last look found a line that several subranges have extended */
-    bool ends_late;           /* its runs go on beyond the early end of the space */
     uint32_t fresh;           /* this many more looks do not wait for progress: see looks_now() */
     uint64_t progress;        /* query_progress() at the last look */
     uint32_t unseen;          /* events since the last look */
@@ -53,19 +51,6 @@ struct path_state {
     uint64_t key;
     ns at;
     uint64_t sequence;
-};
-
-/* For sweep_backlog.c. `news` counts the new states at rests of split-off parts, and the stretches that broke, were
- * cut or stayed undecided. `outcomes` sums the hashed outcomes of those parts. `moment` is a ring of earlier
- * readings. */
-struct backlog {
-    uint64_t news, outcomes;
-    uint32_t n; /* goes on counting beyond the size of the ring */
-    struct moment {
-        uint64_t key, news, outcomes;
-        uint64_t last_round; /* the growth of `outcomes` since the previous moment with this key */
-        uint32_t quiet_rounds;
-    } moment[BACKLOG_MOMENTS];
 };
 
 /* For sweep_rounds.c: since when the outermost subrange has shown nothing new. */
@@ -92,7 +77,7 @@ struct sweep_room {
     const struct sweep *sweep;
     struct end end[2];
     uint64_t base_events;
-    bool watching, widening;
+    bool watching;
     bool ahead; /* the swept step is not injected yet, so the ends look equal and must not be merged */
     struct choice_point resumes[RESUMES_MAX]; /* where processes resumed in the last event */
     uint32_t n_resumes;
@@ -100,7 +85,6 @@ struct sweep_room {
     uint32_t n_awaited;
     struct path_state *path;
     uint32_t path_n, path_max;
-    struct backlog backlog;
     struct quiet_time quiet;
     struct room other, moves; /* scratch buffers of ends_keep() */
     struct frame frame[SWEEP_DEPTH];
@@ -132,17 +116,6 @@ enum merged {
     MERGED_PART /* only some values are new */
 };
 
-/* --- sweep.c --- */
-
-/* Plays a subrange and all its parts to their ends. It may overwrite room->frame[depth] and deeper frames. */
-void subrange_follow(struct sweeper *w, struct subrange p, uint32_t depth);
-/* Removes from *p the values whose states were visited. If that is all of them, it reports the stretch. */
-enum merged subrange_take_off_known(struct sweeper *w, struct subrange *p, uint32_t depth);
-/* A margin is `first` at the least value and `last` at the greatest. Returns the last k for which it keeps its sign
- * at least + k * step. Returns the middle if the signs are equal, and at every other split once guesses keep
- * failing. */
-int64_t subrange_last_alike(const struct subrange *p, int64_t first, int64_t last);
-
 /* --- sweep_ends.c --- */
 
 /* Restores the runs for the ends of *p, and plays them up to p->events. */
@@ -158,32 +131,15 @@ uint64_t ends_events(const struct sweeper *w); /* since the base */
 /* Looks up the states of *p, and records them. With MERGED_PART, *least to *most are new. May set p->single. */
 enum merged subrange_merge(struct sweeper *w, struct subrange *p, ns *least, ns *most);
 
-/* --- sweep_widen.c --- */
-
-/* Makes the states further along the line of this subrange known, if nothing breaks there. */
-void subrange_widen(struct sweeper *w, struct subrange *p, uint32_t depth);
-
 /* --- sweep_steady.c --- */
 
-/* Called after an event. Each returns true if it has moved the time limit of the runs to now. */
+/* Called after an event. Returns true if it has moved the time limit of the runs to now. */
 bool subrange_ends_if_steady(struct sweeper *w, struct subrange *p);
-bool subrange_ends_if_decided(struct sweeper *w, const struct subrange *p);
 
 /* --- sweep_rounds.c --- */
 
 void quiet_time_begin(struct sweeper *w);
 /* Call this after each event of the outermost subrange. True: longer faults would only end in later rounds. */
 bool quiet_time_is_over(struct sweeper *w, const struct subrange *p);
-
-/* --- sweep_early.c --- */
-
-bool subrange_ends_early(struct sweeper *w, struct subrange *p); /* returns as the two above do */
-
-/* --- sweep_backlog.c --- */
-
-/* Call this after each instant of a part that was split off. */
-void backlog_watch(struct sweeper *w);
-/* Call this at a rest of the outermost subrange. Returns true if longer faults can show nothing new. */
-bool backlog_is_full(struct sweeper *w);
 
 #endif

@@ -54,7 +54,7 @@ bool quiet_time_is_over(struct sweeper *w, const struct subrange *p)
     const struct model_plan *plan = &w->sp->c.model;
     struct quiet_time *q = &w->room->quiet;
     struct sim *s = w->room->end[1].run->sim;
-    if (p->single || p->least == p->most || w->room->widening)
+    if (p->single || p->least == p->most)
         return false;
     q->fault_began = q->fault_began == NS_NEVER ? sim_now(s) : q->fault_began;
     if (sim_now(s) < q->fault_began)

@@ -409,7 +409,7 @@ enum ties_end explore_ties(struct space *sp, const struct ties *t, struct explor
                           .begins = calloc(sp->c.sim.n_processes, sizeof *r.begins),
                           .clients = calloc(sp->c.model.n_clients, sizeof *r.clients)};
     enum ties_end end = TIES_NO_MEMORY;
-    ASSERT(o.earlier == NULL && o.more_work == NULL && o.ties == NULL);
+    ASSERT(o.more_work == NULL && o.ties == NULL);
     o.only_tied = needs_all_sweeps(sp, t, o) ? NULL : t;
     *out = (struct explored){.end = EXPLORE_COMPLETE};
     if (r.lags != NULL && r.begins != NULL && r.clients != NULL)

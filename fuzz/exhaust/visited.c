@@ -115,6 +115,3 @@ enum seen visited_add(struct visited *v, uint64_t digest, uint32_t left)
     *row = digest | (left + 1);
     return SEEN_NEW;
 }
-
-/* The row stays, with a count that is too low for any visit. */
-void visited_forget(struct visited *v, uint64_t digest) { *find(v, row_of(digest)) &= ~UINT64_C(15); }

@@ -30,7 +30,6 @@ void visited_end(struct visited *v);
 /* SEEN_BEFORE: it was there with at least so many left. Else it is there now. */
 enum seen visited_add(struct visited *v, uint64_t digest, uint32_t left);
 void visited_expect(const struct visited *v, uint64_t digest); /* it is added soon, so its row is fetched */
-void visited_forget(struct visited *v, uint64_t digest);       /* it must be there */
 
 /* Bytes that it takes. */
 uint64_t visited_bytes(const struct visited *v);

@@ -22,19 +22,11 @@ enum time_left {
 
 struct known {
     enum time_left time_left;
-    ns end;        /* the end of the current runs. Searches with different ends can share a table */
     uint64_t most; /* the memory limit, in bytes */
     struct visited states;
     struct span *spans;
     uint32_t *heads; /* hash buckets: 1 + index of the first span; 0: empty */
     uint32_t n_spans, max_spans;
-    bool marked; /* `changes` is a complete undo log since known_mark() */
-    uint32_t marked_spans, n_changes, max_changes;
-    struct known_change *changes;
-    struct known_trial {
-        bool on;
-        uint32_t spans, changes; /* n_spans and n_changes when the trial began */
-    } trial;
 };
 
 /* Returns false if memory ran out. Call known_end() in either case. */
@@ -50,17 +42,6 @@ struct places {
 /* Like known_state(), for a span of a line with no fault left. `at` is the time of place 0. With SEEN_NEW, the
  * visited places at both ends are removed from *places. */
 enum seen known_line(struct known *k, uint64_t key, ns at, struct places *places);
-/* How many times known_line() has added places to this line. */
-uint32_t known_additions(const struct known *k, uint64_t key, ns at);
-
-/* Sets the point to which known_forget() rolls back. A state is recorded before its successors are explored. So a
- * search that is interrupted and goes on later must forget the states whose exploration was unfinished. */
-void known_mark(struct known *k);
-bool known_forget(struct known *k); /* back to the mark. False: there is none, or memory was too short for it */
-
-/* What is added during a trial can be taken back. A trial that would add too much meets SEEN_NO_ROOM. */
-void known_begin_trial(struct known *k);
-void known_end_trial(struct known *k, bool keep);
 
 uint64_t known_count(const struct known *k);
 uint64_t known_bytes(const struct known *k);

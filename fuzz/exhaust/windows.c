@@ -189,10 +189,7 @@ bool schedule_window(struct player *p, const struct schedule *schedule, uint32_t
     struct sweep s = {.schedule = &swept, .swept = i, .by_start = by_start};
     ns value = by_start ? (ns)schedule->row[i].address : step_size(p->sp, schedule->row[i]);
     void *base = NULL;
-    bool is_only_fault = schedule_faults(p->sp, schedule) == 1 && !step_is_timing(p->sp, schedule->row[i]);
     s.is_last = schedule->n == 1 && !space_outlasts_data(p->sp);
-    s.ends_when_decided = is_only_fault && !space_outlasts_data(p->sp) && c.invariant >= INVARIANTS &&
-                          c.invariant < RULES && own_rules_read_final_data(&p->sp->c.model);
     s.skips_result = !(culprit_bit(c) & (RULES_OF_RESULTS | p->sp->excusable | EXCUSED_WANTED));
     *out = (struct size_window){1, 0, false};
     if (!step_bounds(p, schedule, i, by_start, &s.least, &s.most))

@@ -137,8 +137,7 @@ struct space {
     bool plays_spent_runs;                 /* sweeps go on where only polls are left: see query_spent() */
     ns last_start;                         /* no fault begins later */
     ns recovers_from; /* the run leaves time to recover from faults of up to this length; 0: its end is the user's */
-    ns early_end; /* sweeps may end a run here if it has recovered: see fuzz/exhaust/sweep_early.c; 0: they may not */
-    ns calm_end;  /* when the calm run ends */
+    ns calm_end;      /* when the calm run ends */
     name_id calm_decider; /* the node that decides first in the calm run; NONE16: none does */
     bool unbounded;       /* some fault has no `up to`, */
     ns longest;           /* and its sizes go up to this */

@@ -179,11 +179,6 @@ TEST("a transaction that polls is spent once its last change is committed, unles
 
 /* --- rules about the final data -------------------------------------------------------------------------------- */
 
-static bool is_decided(struct sim *s, const struct model_plan *p)
-{
-    return own_rules_read_final_data(p) && own_rules_are_decided(s);
-}
-
 /* w looks at the row each second, and finishes it in second 2. */
 static const char *finisher(const char *more)
 {
@@ -197,19 +192,6 @@ static const char *finisher(const char *more)
 }
 
 #define SENT_ONCE "at end: expect effect \"send\" at most once\n"
-
-TEST("an `at end` line is decided once the data is final and the faults are over, even if it is false")
-{
-    CHECK_SECOND(finisher(SENT_ONCE), is_decided, 2);
-    CHECK_SECOND(finisher("at end: expect t/1.n = 7\n"), is_decided, 2);
-    CHECK_SECOND(finisher(SENT_ONCE "at 4s: pause w for 5s\n"), is_decided, 9);
-}
-
-TEST("a rule with a deadline, or about an event, is not decided by the final data")
-{
-    CHECK_SECOND(finisher("rule r \"in time\"\n  always within 9s: expect t/1.n = 1\n"), is_decided, -1);
-    CHECK_SECOND(finisher("rule r \"no crash\"\n  at end: expect not w crashes\n"), is_decided, -1);
-}
 
 TEST("the window of an `at end` line has the lengths with which whole runs break it")
 {

@@ -34,10 +34,6 @@ void own_rules_step_failed(struct sim *s, uint16_t client, bool looked_for_work)
 uint64_t own_rules_too_early(struct sim *s);
 /* How long this line was false, if it was overdue and no other line was so for longer. Else 0. */
 ns own_line_overdue_for(struct sim *s, uint32_t line);
-/* Whether all lines are `at end` lines about side effects, and about data that only programs change. */
-bool own_rules_read_final_data(const struct model_plan *p);
-/* For such rules: whether an end of the run gives the same verdict now as later, unless another fault strikes. */
-bool own_rules_are_decided(struct sim *s);
 /* As query_broken_with(), for the writes that broke a rule of the file. */
 uint64_t own_rules_broken_with(struct sim *s, uint32_t rule);
 /* Adds to the n rows of `out` as query_undecided() does, and returns how many there are then. */

@@ -318,17 +318,6 @@ static bool reads_only_results(const struct model_plan *p, const struct own_line
     return true;
 }
 
-bool own_rules_read_final_data(const struct model_plan *p)
-{
-    for (uint32_t i = 0; i < p->n_own_lines; i++)
-        if (p->own_lines[i].when != OWN_END || !reads_only_results(p, &p->own_lines[i]))
-            return false;
-    for (uint32_t i = 0; i < p->n_tables && p->n_own_lines > 0; i++)
-        if (p->tables[i].expiry != 0)
-            return false;
-    return true;
-}
-
 bool own_rules_are_spent(struct sim *s)
 {
     const struct model_plan *p = m_of(s)->p;
@@ -377,11 +366,4 @@ bool query_spent(struct sim *s)
 bool query_spent_after_faults(struct sim *s)
 {
     return shortcut_is_on(SHORTCUT_SPENT) && may_end_early(s, false) && own_rules_are_spent(s);
-}
-
-/* A fault that lasts, or a late answer, would excuse a line now and perhaps not later. */
-bool own_rules_are_decided(struct sim *s)
-{
-    return sim_outages(s) == 0 && !sim_faults_outstanding(s) && !sim_held_up(s, ALL_PROCESSES) &&
-           !query_serving(s, ALL_PROCESSES) && may_end_early(s, true);
 }

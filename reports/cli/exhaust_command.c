@@ -95,10 +95,6 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
         text_add(
             t,
             "  Earlier faults began at events. They had a few lengths, and those next to a change in the outcome.\n");
-    if (e->x.piled > 0)
-        text_add(
-            t,
-            "  Where retries piled up, it tried no longer faults once two more rounds of them had changed nothing.\n");
     if (e->x.idled)
         text_add(t,
                  "  Where only idle rounds were left, it injected faults in the first rounds of each loop, and where a "

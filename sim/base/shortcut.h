@@ -11,7 +11,6 @@
 #define SHORTCUT_TABLE(X) \
     X(SHORTCUT_SYMMETRY, "symmetry") \
     X(SHORTCUT_MERGE, "merge") \
-    X(SHORTCUT_EARLIER, "earlier") \
     X(SHORTCUT_LIVE, "live") \
     X(SHORTCUT_UNIQUES, "uniques") \
     X(SHORTCUT_LOCAL, "local") \
@@ -19,16 +18,11 @@
     X(SHORTCUT_FORWARD, "forward") \
     X(SHORTCUT_LOOPS, "loops") \
     X(SHORTCUT_SPENT, "spent") \
-    X(SHORTCUT_DECIDED, "decided") \
     X(SHORTCUT_STEADY, "steady") \
     X(SHORTCUT_FIRST_ROUNDS, "first-rounds") \
-    X(SHORTCUT_EARLY, "early") \
-    X(SHORTCUT_WIDEN, "widen") \
-    X(SHORTCUT_BACKLOG, "backlog") \
     X(SHORTCUT_TIES, "ties") \
     X(SHORTCUT_CUTS, "cuts") \
     X(SHORTCUT_SLOW, "slow") \
-    X(SHORTCUT_AFTER, "after") \
     X(SHORTCUT_STAND_IN, "stand-in") \
     X(SHORTCUT_COINCIDENCE, "coincidence") \
     X(SHORTCUT_UNCHANGED, "unchanged") \
