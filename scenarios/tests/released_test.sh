@@ -10,7 +10,7 @@ if [ -n "${FENCEPOST_SHALLOW:-}" ]; then
     trap 'rm -f "$KNOWN_FACTS"' EXIT
 fi
 
-for release in fbe1da6 f8255ad 4284c17 5ffbf8b6 56c4087a 4dfad4c6 fa435d09 ca741a41 b1f5fa7a b5ec8477; do
+for release in fbe1da6 f8255ad 4284c17 5ffbf8b6 56c4087a 4dfad4c6 fa435d09 ca741a41 b1f5fa7a b5ec8477 a0f25524; do
     sh $released/facts.sh $release | sed "s/^/$release /"
 done | awk -F ' = ' -v machine="$(uname -sm)" '
 / --real / && machine != "Linux x86_64" { next }
