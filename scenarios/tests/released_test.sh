@@ -4,18 +4,20 @@
 # released_test.sh: the scenarios and command lines of the released versions still do what they did.
 # Slow: it runs the libraries of all releases.
 released=scenarios/tests/released
-if [ -n "${FENCEPOST_SHALLOW:-}" ]; then
-    KNOWN_FACTS=$(mktemp) || exit 3
-    export KNOWN_FACTS
-    trap 'rm -f "$KNOWN_FACTS"' EXIT
-fi
+releases=$(awk '!/^#/ { print $1 }' $released/releases.txt)
+work=$(mktemp -d) || exit 3
+trap 'rm -rf "$work"' EXIT
+[ -z "${FENCEPOST_SHALLOW:-}" ] || export KNOWN_FACTS="$work/known"
 
-for release in fbe1da6 f8255ad 4284c17 5ffbf8b6 56c4087a 4dfad4c6 fa435d09 ca741a41 b1f5fa7a b5ec8477 a0f25524; do
-    sh $released/facts.sh $release | sed "s/^/$release /"
+for release in $releases; do
+    sh $released/rebuild.sh "$release" facts >"$work/facts" || exit 1
+    sed "/^#/d; /^$/d; s/^/$release /" "$work/facts" "$released/$release/changes.txt"
+done >"$work/wanted"
+
+for release in $releases; do
+    sh $released/facts.sh "$release" | sed "s/^/$release /"
 done | awk -F ' = ' -v machine="$(uname -sm)" '
 / --real / && machine != "Linux x86_64" { next }
-/^#/ || !NF { next }
-!today { split(FILENAME, folder, "/"); $0 = folder[4] " " $0 }
 !today {
     if (!($1 in wanted)) facts[++n] = $1
     wanted[$1] = $2
@@ -35,4 +37,4 @@ END {
     if (failed) print "If the old result was wrong, add the new line and the reason to scenarios/tests/released/RELEASE/changes.txt."
     printf "%d passed, %d failed\n", n - failed, failed
     exit failed || !n
-}' $released/*/facts.txt $released/*/changes.txt today=1 -
+}' "$work/wanted" today=1 -

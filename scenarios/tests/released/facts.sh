@@ -8,7 +8,7 @@ unpack() {
     sed -n 's|^==> \(.*\)/[^/]*$|\1|p' "$1" | sort -u | xargs mkdir -p
     awk '/^==> / { close(file); file = $2; next } { print >file }' "$1"
 }
-sh "$released/../library.sh" "$1" >scenarios.txt || exit 3
+sh "$released/../rebuild.sh" "$1" scenarios >scenarios.txt || exit 3
 unpack scenarios.txt
 [ ! -e "$released/programs.txt" ] || unpack "$released/programs.txt"
 sed -n 's/^==> //p' scenarios.txt >files

@@ -6,6 +6,13 @@
 # Part of CI: answers
 released=scenarios/tests/released
 
+# Oldest first, so that the latest correction of an answer counts.
+while read -r release _; do
+    for file in "$released/$release/answers.txt" "$released/$release/changed_answers.txt"; do
+        [ ! -f "$file" ] || set -- "$@" "$file"
+    done
+done <"$released/releases.txt"
+
 cut -d' ' -f1 "$released"/*/answers.txt | uniq |
     xargs python3 scenarios/tests/released/answers.py "${BUILD:-build}/fencepost" |
     awk -F ' = ' '
@@ -23,4 +30,4 @@ cut -d' ' -f1 "$released"/*/answers.txt | uniq |
             }
             printf "%d passed, %d failed\n", passed, failed
             exit failed > 0
-        }' "$released"/*/answers.txt "$released"/*/changed_answers.txt today=1 -
+        }' "$@" today=1 -
