@@ -23,7 +23,7 @@ static bool find_path(const struct design *d, char path[PLACE_BYTES])
     if (!shortcut_is_on(SHORTCUT_PROOFS) || d->o->proofs == NULL || d->quick || d->skips_polls ||
         d->narrowing != NULL || d->kin.hash == 0)
         return false;
-    uint64_t hash = design_hash(d);
+    uint64_t hash = hash_step(design_hash(d), JUDGE_VERSION);
     for (const char *c = d->o->file; *c != '\0'; c++)
         hash = hash_step(hash, (unsigned char)*c);
     return snprintf(path, PLACE_BYTES, "%s/%016" PRIx64, d->o->proofs, hash) < PLACE_BYTES;

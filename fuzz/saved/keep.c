@@ -116,7 +116,7 @@ static enum keep_result read_path(struct keep *k, char **bytes, size_t *n)
 /* What both files begin with: which world, and what is searched in it. */
 static void say_what(struct text *l, const char *word, const struct keep_what *what)
 {
-    lines_number(l, word, KEEP_VERSION);
+    saved_write_versions(l, word, (struct saved_versions){KEEP_VERSION, JUDGE_VERSION});
     lines_word(l, "scenario");
     lines_hash(l, what->scenario.meaning);
     lines_line(l);
@@ -129,15 +129,16 @@ static void say_what(struct text *l, const char *word, const struct keep_what *w
 static enum keep_result check_version(struct keep *k, struct reading *r, const char *word)
 {
     const char *bytes = r->at;
-    reading_line(r, word);
-    uint64_t version = reading_u64(r, UINT64_MAX);
-    reading_line_over(r);
-    k->old_format = version == NUMBERED_VERSION;
-    k->old_judge = version < RESULTS_VERSION;
-    k->lacks_mixes = version < MIXES_VERSION;
-    if (!r->bad && (version < NUMBERED_VERSION || version > KEEP_VERSION))
+    const struct saved_versions version = saved_read_versions(r, word);
+    k->old_format = version.format == NUMBERED_VERSION;
+    k->old_judge = version.judge < JUDGE_VERSION;
+    k->lacks_results = version.format < RESULTS_VERSION;
+    k->lacks_mixes = version.format < MIXES_VERSION;
+    if (!r->bad && (version.format < NUMBERED_VERSION || version.format > KEEP_VERSION))
         return KEEP_OTHER_VERSION;
-    return r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)) ? KEEP_DAMAGED : KEEP_OK;
+    if (r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)))
+        return KEEP_DAMAGED;
+    return version.judge > JUDGE_VERSION ? KEEP_OTHER_VERSION : KEEP_OK;
 }
 
 static bool is_key(const struct keep_keys *keys, uint64_t hash)
@@ -496,7 +497,7 @@ static enum keep_result check_case(struct keep *k, struct reading *r, const stru
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
     uint64_t rules = reading_hash(r), warned = UINT64_C(1) << INV_NO_LOCK_FOREVER; /* a warning before the upgrade */
-    uint64_t then = (k->old_judge ? s->o.wanted & ~RIGHT_RESULT_WANTED : s->o.wanted) & ~s->sp->unkeyed;
+    uint64_t then = (k->lacks_results ? s->o.wanted & ~RIGHT_RESULT_WANTED : s->o.wanted) & ~s->sp->unkeyed;
     bool wanted = rules == saved_rules_key(then) ||
                   (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(then & ~warned));
     wanted = reading_u64(r, 1) == s->o.note_all && wanted;

@@ -21,7 +21,7 @@
 #include "fuzz/search/search.h"
 
 /* Raise it when the files change, and go on reading the released formats (fuzz/tests/saved/saved_test.sh). */
-#define KEEP_VERSION 11
+#define KEEP_VERSION 12
 
 enum keep_result {
     KEEP_OK,
@@ -68,7 +68,8 @@ struct keep {
     int error;                /* of the last call: errno */
     char *path;               /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
     bool old_format;          /* of the file that was read last */
-    bool old_judge;           /* likewise: its schedules were not judged by their results */
+    bool old_judge;           /* likewise: an earlier JUDGE_VERSION has passed its schedules */
+    bool lacks_results;       /* it was saved before searches judged results */
     bool lacks_mixes;         /* it was saved before searches had narrow mixes */
     bool old_key;             /* likewise: it names its scenario by an earlier key */
     bool corrected;           /* likewise: a protocol of its scenario was corrected since it was written */

@@ -183,3 +183,24 @@ struct culprit saved_read_numbered_culprit(struct reading *r, const struct space
     }
     return c;
 }
+
+void saved_write_versions(struct text *l, const char *word, struct saved_versions v)
+{
+    lines_word(l, word);
+    lines_u64(l, v.format);
+    if (v.judge > 0) {
+        lines_word(l, "judge");
+        lines_u64(l, v.judge);
+    }
+    lines_line(l);
+}
+
+struct saved_versions saved_read_versions(struct reading *r, const char *word)
+{
+    reading_line(r, word);
+    struct saved_versions v = {.format = reading_u64(r, UINT64_MAX)};
+    if (reading_more(r) && reading_is(r, "judge"))
+        v.judge = reading_u64(r, UINT64_MAX);
+    reading_line_over(r);
+    return v;
+}

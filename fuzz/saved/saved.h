@@ -1,13 +1,22 @@
 /* SPDX-License-Identifier: MIT
  *
- * saved.h - how saved searches refer to rules, gates, situations and nodes.
+ * saved.h - how saved searches give their versions, and refer to rules, gates, situations and nodes.
  *
- * Their numbers change whenever a word is added to Fencepost. So a file holds only names, or keys made from names.
+ * The numbers of these change whenever a word is added to Fencepost. So a file holds only names, or keys made from
+ * names.
  */
 #ifndef FENCEPOST_FUZZ_SAVED_H
 #define FENCEPOST_FUZZ_SAVED_H
 
 #include "fuzz/saved/lines.h"
+
+/* The first line of a file, such as `fencepost-shard 5 judge 1`. */
+struct saved_versions {
+    uint64_t format;
+    uint64_t judge; /* the JUDGE_VERSION that passed its schedules. 0: the line does not say */
+};
+void saved_write_versions(struct text *l, const char *word, struct saved_versions v);
+struct saved_versions saved_read_versions(struct reading *r, const char *word);
 
 /* Keys of sets, to tell whether two searches are the same. */
 uint64_t saved_rules_key(uint64_t wanted);                                    /* bits as in player.h */

@@ -195,6 +195,7 @@ enum shard_result shard_begin(struct shard *r, const struct search *s, const cha
 {
     ASSERT(s->o.arms == 1u << ARM_SWARM && s->o.note_all);
     *r = (struct shard){.version = SHARD_VERSION,
+                        .judge = JUDGE_VERSION,
                         .scenario = scenario.text,
                         .meaning = scenario.meaning,
                         .key = s->sp->key,
@@ -411,6 +412,7 @@ static void put_unjudged(struct shard *out, const struct shard *from, const stru
 static bool unite(const struct shard *a, const struct shard *b, struct shard *out)
 {
     *out = (struct shard){.version = a->version > b->version ? a->version : b->version,
+                          .judge = a->judge < b->judge ? a->judge : b->judge,
                           .scenario = a->scenario < b->scenario ? a->scenario : b->scenario,
                           .meaning = a->meaning != 0 ? a->meaning : b->meaning,
                           .key = a->key,

@@ -11,7 +11,7 @@
  * text of a record is canonical: equal records have equal bytes, and all shards merged have those of one process that
  * played all samples.
  *
- *     fencepost-shard 4        of merged records, the highest
+ *     fencepost-shard 5 judge 1                      of merged records, the highest format and the oldest judge
  *     title TEXT               as the scenario has it; a byte that would not be seen is %HH, as in names
  *     case NAME
  *     scenario HASH            the key `text` of keep.h; of merged records, the smallest
@@ -40,7 +40,7 @@
 #include "fuzz/saved/lines.h"
 
 /* Raised when the text changes, or what a sample does. In version 1, faults are of the frozen menu (space.h). */
-#define SHARD_VERSION 4 /* up to 2, results were not judged. Up to 3, it does not say what else was not */
+#define SHARD_VERSION 5 /* up to 2, results were not judged. Caveats came in 4, and the judge's version in 5 */
 #define SHARDS_MAX 65536
 
 struct shard_range {
@@ -68,7 +68,7 @@ enum { OWN_RUN_HOLDS, OWN_RUN_FAILS, OWN_RUN_SEED /* plus the seed that fails */
 
 struct shard {
     char *title, *case_name; /* as in the text; owned */
-    uint64_t version, scenario, meaning, program, key, wanted, seed, samples, shards, own_run;
+    uint64_t version, judge, scenario, meaning, program, key, wanted, seed, samples, shards, own_run;
     struct caveats not_judged;
     struct arena arena; /* owns them */
     struct shard_set played, endless;

@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "fuzz/saved/saved.h"
 #include "fuzz/saved/shard_part.h"
 
 #define SHARD_WORD "fencepost-shard"
@@ -91,7 +92,7 @@ void shards_print(const struct shards *f, struct text *out)
     for (uint32_t i = 0; i < f->n; i++) {
         const struct shard *r = &f->row[i];
         const size_t from = out->n;
-        lines_number(out, SHARD_WORD, r->version);
+        saved_write_versions(out, SHARD_WORD, (struct saved_versions){r->version, r->judge});
         say_text(out, "title", r->title);
         say_text(out, "case", r->case_name);
         say_hash(out, "scenario", r->scenario);
@@ -223,7 +224,7 @@ static void load_findings(struct loading *l, struct shard *r)
 
 static void load_unjudged(struct loading *l, struct shard *r)
 {
-    if (r->version < 4)
+    if (r->judge < JUDGE_VERSION)
         shard_note(r, (struct caveat){.kind = CAVEAT_OLD_SHARD});
     r->shards = reading_next_is(&l->r, "shards") ? reading_number(&l->r, "shards") : 0;
     l->r.bad |= r->shards > SHARDS_MAX;
@@ -272,9 +273,9 @@ static void load_record(struct loading *l, struct shard *r)
 /* One record, behind those of f. */
 static enum shard_result load_one(struct loading *l, struct shards *f)
 {
-    struct shard r = {0};
     const char *from = reading_next(&l->r);
-    r.version = reading_number(&l->r, SHARD_WORD);
+    const struct saved_versions version = saved_read_versions(&l->r, SHARD_WORD);
+    struct shard r = {.version = version.format, .judge = version.judge};
     if (!l->r.bad && (r.version == 0 || r.version > SHARD_VERSION))
         return SHARD_OTHER_VERSION;
     load_record(l, &r);
@@ -282,7 +283,15 @@ static enum shard_result load_one(struct loading *l, struct shards *f)
         reading_end(&l->r, from);
     bool bad = l->r.bad || l->no_memory;
     l->r.bad |= !bad && f->n > 0 && strcmp(f->row[f->n - 1].case_name, r.case_name) >= 0;
-    enum shard_result result = l->no_memory ? SHARD_NO_MEMORY : l->r.bad ? SHARD_DAMAGED : shards_add(f, &r);
+    enum shard_result result;
+    if (l->no_memory)
+        result = SHARD_NO_MEMORY;
+    else if (l->r.bad)
+        result = SHARD_DAMAGED;
+    else if (r.judge > JUDGE_VERSION)
+        result = SHARD_OTHER_VERSION;
+    else
+        result = shards_add(f, &r);
     shard_free(&r);
     return result;
 }

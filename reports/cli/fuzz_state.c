@@ -254,7 +254,7 @@ int fuzz_state_take_up(struct looked *k)
     if (k->keep->corrected || k->keep->old_judge)
         front_complain("%s: %s. Its findings are played again, and its counts begin again", k->keep->path,
                        k->keep->corrected ? "a protocol was corrected since this search was saved"
-                                          : "an earlier version saved this search, and did not judge results");
+                                          : "an earlier version saved this search, and may have missed failures");
     if (k->keep->rebuilt)
         front_complain("note: %s: the program was built anew. Its findings and inputs are played again, and its counts "
                        "begin again",

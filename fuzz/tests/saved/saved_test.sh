@@ -28,13 +28,27 @@ unpack() {
     released_library "$taken" | awk '/^==> / { close(file); file = $2; gsub("/", "_", file); next } { print >file }'
 }
 
+# keeps_counts SCHEDULES ARGUMENT...: the search that has just answered in JSON gives the same counts from its folder.
+keeps_counts() {
+    counts_of_answer >counts.before
+    schedules=$1
+    shift
+    check "and then keeps its counts" 0 "$@" -n 1
+    says_not '"schedules":1,'
+    check "its last round was cut short, and is played again" 0 "$@" -n "$schedules"
+    says "\"schedules\":$schedules,"
+    counts_of_answer >counts.after
+    same counts.before counts.after
+}
+counts_of_answer() { grep -oE '"(runs|handovers|decided|other_first_decider|single|swarm|guided|branch|unseat)":[0-9]+' out; }
+
 first_case() { awk '$1 == "case" { print $2; exit }' "$1"; }
 
 for release in fbe1da6 f8255ad 4284c17; do
     take $release
     check "findings of $release keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
     says "$all"
-    complains 'did not judge results. Its findings are played again, and its counts begin again'
+    complains 'may have missed failures. Its findings are played again, and its counts begin again'
     for file in findings/*.fence; do same "$file" "$released/$file"; done
 
     check "they are saved again by name" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
@@ -60,15 +74,15 @@ done
 
 take 5ffbf8b6
 check "findings of 5ffbf8b6 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-played 149
+played 1
 says '3 findings in findings: always, no-stale-write by restore, no-stale-write by w1'
 for file in findings/*.fence; do same "$file" "$released/$file"; done
 check "so does a situation" 1 fuzz writers.fence -j 1 -n 1 -k --reach pause:between-check-and-act --state situation
-played 52
+played 1
 says '1 finding in situation: pause:between-check-and-act'
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
-check "an unfinished search of 5ffbf8b6 keeps its counts" 0 "$@" -n 1
-says '"schedules":64,'
+check "an unfinished search of 5ffbf8b6 counts from the start" 0 "$@" -n 1
+says '"schedules":1,'
 check "it goes on" 0 "$@" -n 200
 says '"schedules":200,'
 shards_merge 5ffbf8b6 'line before w1 writes ledger: pause w1 for 17.743s'
@@ -76,7 +90,7 @@ shards_merge 5ffbf8b6 'line before w1 writes ledger: pause w1 for 17.743s'
 take 56c4087a
 set -- election.fence --rediscover all --find one-leader-per-term
 check "findings of 56c4087a in an election keep their nodes" 1 fuzz "$@" --case half -j 1 -n 1 -k --state election
-played 698
+played 1
 says '2 findings in election: one-leader-per-term by n2, one-leader-per-term by n3'
 for file in election/*.fence; do same "$file" "$released/$file"; done
 check "two shards of 56c4087a merge" 1 fuzz --merge election-1.shard election-2.shard
@@ -87,59 +101,59 @@ for file in election-1.shard election.input; do
     says 'after n2 received: cut n1 - n2 for 4.39s holding'
 done
 set -- fuzz election.fence --case raft --find one-leader-per-term -j 1 --json --state unfinished
-check "an unfinished search of 56c4087a keeps its counts" 0 "$@" -n 1
-says '"schedules":289,'
+check "an unfinished search of 56c4087a counts from the start" 0 "$@" -n 1
+says '"schedules":1,'
 check "it goes on" 0 "$@" -n 2000
 says '"schedules":2000,'
 
 take 4dfad4c6
 check "findings of 4dfad4c6 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-played 153
+played 1
 says "$all"
 check "so does a situation" 1 fuzz writers.fence -j 1 -n 1 -k --reach pause:between-check-and-act --state situation
-played 49
+played 1
 says '1 finding in situation: pause:between-check-and-act'
 check "and a finding in Paxos" 1 fuzz paxos.fence --rediscover all --find agreement --case same-ballot -j 1 -n 1 -k --state paxos
-played 712
+played 1
 says '1 finding in paxos: agreement by p1'
 for file in findings/*.fence situation/*.fence paxos/*.fence; do same "$file" "$released/$file"; done
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
-check "an unfinished search of 4dfad4c6 keeps its counts" 0 "$@" -n 1
-says '"schedules":64,'
-says '"runs":64,"handovers":64,'
+check "an unfinished search of 4dfad4c6 counts from the start" 0 "$@" -n 1
+says '"schedules":1,'
 check "it goes on" 0 "$@" -n 200
-says '"schedules":200,'
+keeps_counts 200 "$@"
+says '"handovers":'
 set -- fuzz paxos.fence --case paxos -j 1 --json --state mixes
-check "a search of 4dfad4c6 with narrow mixes keeps what it reached" 0 "$@" -n 1
-says '"schedules":144,'
-says '"decided":119,"other_first_decider":60,"lines_never_run":[]'
+check "a search of 4dfad4c6 with narrow mixes counts from the start" 0 "$@" -n 1
+says '"schedules":1,'
 check "it goes on" 0 "$@" -n 300
-says '"schedules":300,'
+keeps_counts 300 "$@"
+says '"other_first_decider":'
 shards_merge 4dfad4c6 'line before w1 writes ledger: pause w1 for 24.609s'
 
 check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.fence --case open -j 1 -n 1 -k --state until
-played 150
+played 1
 says '2 findings in until: at-end, no-stale-write by w1'
 for file in until/open.*.fence; do same "$file" "$released/$file"; done
 check "and drops a write that only until cut off" 0 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
 says 'Nothing found'
-played 150
+played 1
 is_there until/fenced.at-end.fence.old
 check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
 says 'before w1 writes ledger: pause w1 for 12s'
 
 take fa435d09
 check "findings of fa435d09 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-played 153
+played 1
 says "$all"
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
-check "an unfinished search of fa435d09 keeps its counts" 0 "$@" -n 1
-says '"schedules":64,'
+check "an unfinished search of fa435d09 counts from the start" 0 "$@" -n 1
+says '"schedules":1,'
 check "it goes on" 0 "$@" -n 200
 says '"schedules":200,'
 set -- disks.fence --case open --find harm
 check "a search of fa435d09 for harm keeps its finding" 1 fuzz "$@" -j 1 -n 1 -k --state harm
-played 35
+played 1
 says '1 finding in harm: no-stale-write by w1'
 for file in findings/*.fence harm/*.fence; do same "$file" "$released/$file"; done
 check "its shard names the same fault of a disk" 0 shrink "$@" disks-2.shard --as-is
@@ -152,17 +166,18 @@ done
 
 take ca741a41
 check "findings of ca741a41 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-played 153
+played 1
 says "$all"
 for file in findings/*.fence; do same "$file" "$released/$file"; done
-check "an unfinished search of ca741a41 keeps its counts" 0 \
+check "an unfinished search of ca741a41 counts from the start" 0 \
     fuzz writers.fence -j 1 -n 1 --json --find single-holder --find token-order --without effect-key --state unfinished
-says '"schedules":64,'
+says '"schedules":1,'
 set -- fuzz "$released/../56c4087a/election.fence" --case raft --find one-leader-per-term -j 1 --json --state unseat
-check "and those of each strategy" 0 "$@" -n 1
-says '"arms":{"single":27,"swarm":80,"guided":289,"branch":9,"unseat":177}'
+check "so does one that used the strategy unseat" 0 "$@" -n 1
+says '"unseat":0}'
 check "it goes on" 0 "$@" -n 700
-says '"schedules":700,'
+keeps_counts 700 "$@"
+says_not '"unseat":0}'
 check "a shard that leaves something unjudged, made again" 4 fuzz refuses.fence -j 1 -n 200 --shard 2/2 -o again.shard
 for file in refuses-2.shard again.shard; do
     check "$file merges with the first shard of ca741a41" 0 fuzz --merge refuses-1.shard $file
@@ -171,17 +186,18 @@ done
 
 take b1f5fa7a
 check "findings of b1f5fa7a keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
-played 136
+played 1
 says "$all"
 for file in findings/*.fence; do same "$file" "$released/$file"; done
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
-check "an unfinished search of b1f5fa7a keeps its counts" 0 "$@" -n 1
-says '"schedules":64,'
+check "an unfinished search of b1f5fa7a counts from the start" 0 "$@" -n 1
+says '"schedules":1,'
 check "it goes on" 0 "$@" -n 200
 says '"schedules":200,'
 shards_merge b1f5fa7a 'line before w1 writes ledger: pause w1 for 24.609s'
-check "a search of b1f5fa7a keeps what it has not judged" 4 \
-    fuzz "$released/../ca741a41/refuses.fence" -j 1 -n 1 --json --state unjudged
+set -- fuzz "$released/../ca741a41/refuses.fence" -j 1 --json --state unjudged
+check "a search of b1f5fa7a still says what it has not judged" 4 "$@" -n 64
+check "also when it goes on" 4 "$@" -n 1
 says '"schedules":64,'
 says '"not_judged":[{"kind":"unanswered","name":"write"'
 check "so do its shards" 4 fuzz --merge --strict refuses-1.shard refuses-2.shard

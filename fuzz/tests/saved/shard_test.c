@@ -324,7 +324,9 @@ TEST("a record that says what cannot be is not read, and the line is named")
         const char *word, *instead;
         enum shard_result result;
         uint32_t line;
-    } rows[] = {{"fencepost-shard", "fencepost-shard 5", SHARD_OTHER_VERSION, 1},
+    } rows[] = {{"fencepost-shard", "fencepost-shard 6", SHARD_OTHER_VERSION, 1},
+                {"fencepost-shard", "fencepost-shard 5 judge 1000000", SHARD_OTHER_VERSION, 48},
+                {"fencepost-shard", "fencepost-shard 5 judge", SHARD_DAMAGED, 1},
                 {"fencepost-shard", "fencepost 1", SHARD_FOREIGN, 1},
                 {"title", NULL, SHARD_DAMAGED, 2},
                 {"case", NULL, SHARD_DAMAGED, 3},

@@ -74,7 +74,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
                           "unhandled errors ended the workers (write: node {what} restart after 1s)"},
     [CAVEAT_ALL_DIE] = {"all-nodes-die", NULL, DOUBTS, "every node dies without a fault"},
     [CAVEAT_STOPPED] = {"stopped-early", NULL, DOUBTS, "some runs stopped at an error or a limit"},
-    [CAVEAT_OLD_SHARD] = {"old-shard", NULL, DOUBTS, "a shard of an earlier version does not say what it judged"},
+    [CAVEAT_OLD_SHARD] = {"old-shard", NULL, DOUBTS, "an earlier version judged some shards, so run those again"},
     [CAVEAT_FALSE_LINE] = {"false-line", NULL, DOUBTS, "{what} is false in the file's own run"},
     [CAVEAT_UNCOUNTED_HARM] = {"uncounted-harm", NULL, DOUBTS, "some runs do harm that only `--find harm` counts"},
 };

@@ -17,6 +17,10 @@
 #include "scenarios/src/runner/caveat.h"
 #include "scenarios/src/runner/run.h"
 
+/* Raise it when some schedule gets another verdict than in the last release. Saved searches, shards and shared proofs
+ * record it, because a schedule that another judge has passed may fail today. Files without it count as version 0. */
+#define JUDGE_VERSION 1
+
 /* A false `always` line and an error of a program count as rules, with the highest bits of a rule_set. */
 enum { RULE_ERROR = 62, RULE_ALWAYS = 63 };
 #define ALWAYS_WANTED RULE_BIT(RULE_ALWAYS)

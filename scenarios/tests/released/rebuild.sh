@@ -7,8 +7,8 @@ export LC_ALL=C
 cd "$(dirname "$0")" || exit 3
 release=$1 part=$2
 sums=$(awk -v release="$release" -v part="$part" '
-    $1 == release && part == "scenarios" { print $2, $3 }
-    $1 == release && part == "facts" { print $4, $5 }' releases.txt)
+    $1 == release && part == "scenarios" { print $3, $4 }
+    $1 == release && part == "facts" { print $5, $6 }' releases.txt)
 [ -n "$sums" ] || { echo "rebuild.sh: releases.txt has no $part of $release" >&2 && exit 2; }
 
 text=$(awk -v release="$release" -v part="$part" '
