@@ -15,10 +15,11 @@
 #include "fuzz/schedules/menu.h"
 #include "model/plan/within.h"
 #include "model/program/summary.h"
+#include "scenarios/src/text_buffer.h"
 
-#define TEXT_MAX 1024 /* bytes of both sides */
-#define NODES_SPLIT 8 /* that gives 119 splits */
-#define END_MAX 200   /* bytes of one end of a link */
+#define NODES_SPLIT 8              /* that gives 119 splits */
+#define END_MAX 200                /* bytes of one end of a link */
+#define TEXT_MAX (2 * END_MAX + 4) /* both ends, and the arrow between them */
 
 static const char *process_name(const struct build *b, uint16_t process, char text[END_MAX])
 {
@@ -174,29 +175,39 @@ void menu_reset(struct build *b)
         }
 }
 
-/* sides: one a machine, 1 or 2, or 0 for neither. The text names both sides' machines. */
+/* `a b | c d`, with the names of the machines on each side. */
+static name_id sides_name(struct build *b, const uint16_t *sides)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    struct text text = {0};
+    for (uint16_t side = 1; side <= 2; side++) {
+        if (side == 2)
+            text_add(&text, " |");
+        for (uint16_t m = 0; m < plan->n_machines; m++) {
+            if (sides[m] != side)
+                continue;
+            if (text.n > 0)
+                text_add(&text, " ");
+            text_add(&text, plan->names->text[plan->machines[m].name]);
+        }
+    }
+    const name_id name = menu_name(b, text_c(&text));
+    b->arena->failed |= text.failed;
+    text_free(&text);
+    return name;
+}
+
+/* sides: one a machine, 1 or 2, or 0 for neither. */
 static void menu_split(struct build *b, const uint16_t *sides, bool holding)
 {
     const struct sim_plan *plan = &b->c->sim;
     struct fault_plan f = menu_blank(b->kind);
-    char text[TEXT_MAX];
-    size_t n = 0;
     uint32_t first = b->ids.n;
-    for (uint16_t side = 1; side <= 2; side++) {
-        for (uint16_t m = 0; m < plan->n_machines; m++)
-            if (sides[m] == side && n < sizeof text - 1)
-                n += (size_t)snprintf(text + n, sizeof text - n, "%s%s", n == 0 || text[n - 1] == ' ' ? "" : " ",
-                                      plan->names->text[plan->machines[m].name]);
-        if (side == 1 && n < sizeof text - 4)
-            n += (size_t)snprintf(text + n, sizeof text - n, " | ");
-    }
-    if (n >= sizeof text - 1)
-        return; /* a line that nobody would read */
     for (uint16_t m = 0; m < plan->n_machines; m++)
         *LIST_ADD(b->arena, &b->ids) = sides[m];
     f.a = (struct ids){first, b->ids.n - first};
     f.holding = holding;
-    f.text = menu_name(b, text);
+    f.text = sides_name(b, sides);
     menu_durations(b, f, NONE16, NONE16, true);
 }
 

@@ -103,6 +103,7 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
+    LIST(uint32_t) long_splits; /* the partitions that released versions left out for their long text: see stored.c */
     LIST(ns) lengths;              /* of the offers with KIND_HOLDS_UP, each once */
     kind_set kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */

@@ -7,7 +7,9 @@
  *
  *  1. Stored indexes count the parts of the menu in the order in which versions added them. A new part must go at the
  *     end of parts[] below.
- *  2. Size 0 of a swept fault means its greatest size. In a file, that is the greatest size of released versions. If
+ *  2. Released versions left out the partitions of machines with long names. On the menu these stand among the others,
+ *     so that names change no search. In a file they come after all parts.
+ *  3. Size 0 of a swept fault means its greatest size. In a file, that is the greatest size of released versions. If
  *     today's differs, it is stored as NS_MAX.
  */
 #include "fuzz/schedules/player.h"
@@ -34,6 +36,31 @@ static uint32_t moved(const struct space *sp, uint32_t place, bool to_stored)
     return place;
 }
 
+static uint32_t place_to_stored(const struct space *sp, uint32_t place)
+{
+    const uint32_t among_all = moved(sp, place, true);
+    uint32_t stored = among_all;
+    for (uint32_t i = 0; i < sp->long_splits.n; i++) {
+        if (sp->long_splits.row[i] == place)
+            return sp->n_offers - sp->long_splits.n + i;
+        if (moved(sp, sp->long_splits.row[i], true) < among_all)
+            stored--;
+    }
+    return stored;
+}
+
+static uint32_t place_from_stored(const struct space *sp, uint32_t stored)
+{
+    const uint32_t first_long = sp->n_offers - sp->long_splits.n;
+    if (stored >= first_long)
+        return sp->long_splits.row[stored - first_long];
+    uint32_t among_all = stored;
+    for (uint32_t i = 0; i < sp->long_splits.n; i++)
+        if (moved(sp, sp->long_splits.row[i], true) <= among_all)
+            among_all++;
+    return moved(sp, among_all, false);
+}
+
 /* Returns the fault's greatest size in released versions, or 0 if it is the same today. */
 static ns released_size(const struct space *sp, uint32_t fault)
 {
@@ -51,7 +78,7 @@ struct step step_to_stored(const struct space *sp, struct step step)
         return step;
     if (step.size == 0 && released_size(sp, step.fault) > 0)
         step.size = NS_MAX;
-    step.fault = sp->own + moved(sp, step.fault - sp->own, true);
+    step.fault = sp->own + place_to_stored(sp, step.fault - sp->own);
     return step;
 }
 
@@ -59,7 +86,7 @@ struct step step_from_stored(const struct space *sp, struct step step)
 {
     if (!is_on_menu(sp, step))
         return step;
-    step.fault = sp->own + moved(sp, step.fault - sp->own, false);
+    step.fault = sp->own + place_from_stored(sp, step.fault - sp->own);
     if (released_size(sp, step.fault) > 0)
         step.size = step.size == 0 ? released_size(sp, step.fault) : step.size == NS_MAX ? 0 : step.size;
     return step;

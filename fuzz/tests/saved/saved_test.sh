@@ -203,6 +203,18 @@ says '"not_judged":[{"kind":"unanswered","name":"write"'
 check "so do its shards" 4 fuzz --merge --strict refuses-1.shard refuses-2.shard
 says 'unjudged unanswered 0 0 write'
 
+take a0f25524
+{ cat "$tree/fuzz/tests/schedules/long_names.fence" && echo 'may pause a up to 20s'; } >long-names.fence
+check "a shard of a0f25524 names the same fault, although its menu lacked the partitions" 0 \
+    shrink long-names.fence long-names.shard --as-is
+says "$(sed -n 's/^line //p' long-names.shard | head -n 1)"
+check "a shard of today has a partition" 1 fuzz long-names.fence -j 1 -n 400 --shard 2/2 -o again.shard
+check "which comes back from its stored form" 0 shrink long-names.fence again.shard --as-is
+says "$(sed -n 's/^line \(.*isolate\)/\1/p' again.shard | head -n 1)"
+holds again.shard ': isolate '
+check "the two shards merge" 1 fuzz --merge long-names.shard again.shard
+says 'range 0 400'
+
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed_lines '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
 

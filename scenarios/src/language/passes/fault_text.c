@@ -377,22 +377,36 @@ static void say_end(struct said *s, const struct fault_plan *f, uint32_t nth)
         say_processes(s, nth == 1 ? f->a : f->b);
 }
 
-/* A partition of all machines in two, whose names would leave no room in a line for the rest. */
-static bool needs_isolate(const struct sim_plan *plan, const struct fault_plan *f)
+/* A partition of all machines in two, whose names would leave no room in the line for the rest. */
+static bool needs_isolate(const struct said *s, const struct fault_plan *f)
 {
-    return f->kind == FAULT_PARTITION && f->text != NONE16 &&
-           strlen(plan->names->text[f->text]) > LINE_BYTES_MAX * 7 / 8 && !ids_hold(plan, f->a, 0) &&
-           !ids_hold(plan, f->a, 3);
+    enum { REST_BYTES = 64 }; /* `partition`, its length and `holding` */
+    if (f->kind != FAULT_PARTITION || f->text == NONE16 || ids_hold(s->plan, f->a, 0) || ids_hold(s->plan, f->a, 3))
+        return false;
+    return strlen(s->plan->names->text[f->text]) + REST_BYTES > s->size;
+}
+
+/* sides: the text of such a partition, as in `a b | c`. */
+static void say_shorter_side(struct said *s, const char *sides)
+{
+    const char *bar = strchr(sides, '|');
+    ASSERT(bar != NULL);
+    const char *second = bar + 1 + strspn(bar + 1, " ");
+    if (strlen(second) < (size_t)(bar - sides)) {
+        say(s, second);
+        return;
+    }
+    for (const char *first = sides; first + strspn(first, " ") < bar; first++)
+        say(s, (char[]){*first, '\0'});
 }
 
 static void say_fault(struct said *s, const struct fault_plan *f, const char *form)
 {
     ASSERT(f->kind < FAULTS);
     s->unsayable = f->kind == FAULT_RESUME_ORDER && f->order == RESUME_MERGED;
-    if (needs_isolate(s->plan, f) && take_gap(&form, "partition {whom}")) {
+    if (needs_isolate(s, f) && take_gap(&form, "partition {whom}")) {
         say(s, "isolate ");
-        for (const char *side = s->plan->names->text[f->text]; side[0] != '\0' && side[1] != '|'; side++)
-            say(s, (char[]){*side, '\0'});
+        say_shorter_side(s, s->plan->names->text[f->text]);
     }
     while (*form != '\0') {
         if (*form != '{')
