@@ -202,6 +202,8 @@ static int write_scenario(const struct real_file *f, const struct trial *t)
         text_add(&file, is_kept ? "\n" : "");
         at = line_end == NULL ? end : line_end + 1;
     }
+    if (text_authorship(f->loaded.bytes, f->loaded.file.n) != WRITTEN_BY_SEARCH)
+        text_add(&file, "# " FOUND_NOTE "\n");
     SAY(&file, "[{}\n]", t->schedule);
     int status = file.failed ? front_no_memory() : write_result_file(f->o, file.bytes, file.n);
     text_free(&file);
@@ -222,8 +224,9 @@ int real_command_fuzz(struct real_file *f)
                        f->path);
         return STATUS_WRONG;
     }
-    if (looking_check_output(f->o) != STATUS_GOOD)
-        return STATUS_BROKEN;
+    const int output_status = looking_check_output(f->o);
+    if (output_status != STATUS_GOOD)
+        return output_status;
     random_faults_search(&z);
     looking_progress_end();
     int status = status_of(&z);

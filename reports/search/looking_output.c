@@ -16,6 +16,7 @@
 
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
+#include "scenarios/src/files/encoding.h"
 
 /* The folder of a file's name; "." where it names none. False: it is too long. */
 static bool folder_of(const char *path, char *out, size_t size)
@@ -41,15 +42,14 @@ bool in_same_folder(const char *a, const char *b)
     return folder_of(a, x, sizeof x) && folder_of(b, y, sizeof y) && is_same_file(x, y);
 }
 
-/* A finding has one case and no expectations. So it may replace the input only if that is a finding too. */
-static bool would_lose_input(const struct options *o)
+static bool output_is_operand(const struct options *o)
 {
     char path[PATH_MAX];
     for (uint32_t i = 0; i < o->n_operands; i++) {
         (void)snprintf(path, sizeof path, "%s", o->operand[i]);
         (void)front_split_case(path);
         if (is_same_file(path, o->output))
-            return front_would_lose("", path, " minimal: ");
+            return true;
     }
     return false;
 }
@@ -81,10 +81,36 @@ static bool is_read_only(const char *path)
            ((st.st_mode & 0222) == 0 || access(path, W_OK) != 0);
 }
 
-/* A scenario may `use` it. */
-static bool would_lose_protocol(const char *path)
+/* A finding has one case and no expectations. So the only scenario that it may replace is another finding. */
+static int check_replaced_file(const struct options *o)
 {
-    return front_would_lose("", path, " minimal: ") && !front_would_lose("", path, "\nprotocol ");
+    struct stat st;
+    if (descriptor_of(o->output) >= 0 || stat(o->output, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size == 0)
+        return STATUS_GOOD;
+    char *text = NULL;
+    size_t n = 0;
+    int error = 0;
+    const enum file_problem problem = file_read_text(o->output, &text, &n, &error);
+    if (problem != FILE_OK && problem != FILE_TOO_LARGE)
+        return front_complain_file(o->output, problem, error);
+    enum authorship author = NO_SCENARIO;
+    if (problem == FILE_OK) {
+        author = text_authorship(text, n);
+        free(text);
+    }
+    if (author == AUTHOR_UNKNOWN)
+        return front_no_memory();
+    if (author != WRITTEN_BY_SEARCH && output_is_operand(o)) {
+        front_complain("%s is the scenario itself, and would be lost; choose another name for -o", o->output);
+        return STATUS_WRONG;
+    }
+    if (author == WRITTEN_BY_USER) {
+        front_complain("%s has a scenario or protocol of yours, which would be lost; choose another name for -o, or "
+                       "remove that file",
+                       o->output);
+        return STATUS_WRONG;
+    }
+    return STATUS_GOOD;
 }
 
 int looking_check_output(const struct options *o)
@@ -105,19 +131,11 @@ int looking_check_output(const struct options *o)
         front_complain("%s: is a folder", o->output);
         return STATUS_BROKEN;
     }
-    if (would_lose_input(o)) {
-        front_complain("%s is the scenario itself, and would be lost; choose another name for -o", o->output);
-        return STATUS_WRONG;
-    }
-    if (would_lose_protocol(o->output)) {
-        front_complain("%s has a protocol, which would be lost; choose another name for -o", o->output);
-        return STATUS_WRONG;
-    }
     if (is_read_only(o->output)) {
         front_complain("%s is read-only, and would be lost; choose another name for -o", o->output);
         return STATUS_WRONG;
     }
-    return STATUS_GOOD;
+    return check_replaced_file(o);
 }
 
 /* Opening its path again would begin at the start of the file, and overwrite what is there. 0, or errno. */

@@ -66,6 +66,8 @@ int seeds_put_list(const struct target *t, const struct options *o, struct fault
     struct finding f = {.without = t->without,
                         .put_back = t->put_back,
                         .claim = text_c(&claim),
+                        .notes = &(const char *){FOUND_NOTE},
+                        .n_notes = 1,
                         .lines = lines,
                         .n_lines = l->all.n,
                         .dropped = dropped,

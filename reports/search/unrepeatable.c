@@ -42,6 +42,8 @@ static void tell_schedule(void)
     struct finding f = {.without = front_without(searched.o, searched.l->scenario),
                         .put_back = front_put_back(searched.o, searched.l->scenario),
                         .claim = "holds",
+                        .notes = &(const char *){FOUND_NOTE},
+                        .n_notes = 1,
                         .lines = rows,
                         .n_lines = lines.n,
                         .until = sim_horizon(p->run->sim)};

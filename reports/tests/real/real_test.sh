@@ -91,8 +91,9 @@ says 'Found a violation: one fault can make two holders at once.'
 says 'The finding repeated 3 times in 3.'
 cp out first
 check 'its scenario replays' 1 run --real found.fence
-check 'the number of cores changes no fuzzing' 1 fuzz --real -j 1 lead.fence
+check 'the number of cores changes no fuzzing, and -o replaces a finding' 1 fuzz --real -j 1 -o found.fence lead.fence
 same first out
+check 'but not the scenario' 2 fuzz --real -o lead.fence lead.fence
 check 'fuzz for a rule that the file lacks' 2 fuzz --real --find effect-once lead.fence
 check 'fuzz for an unknown rule' 2 fuzz --real --find effect-onc lead.fence
 echo 'may crash' >>lead.fence

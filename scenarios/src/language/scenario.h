@@ -376,6 +376,12 @@ char *scenario_print(const struct scenario *s, size_t *length);
 /* A hash of the file and its protocols, without comments, layout, title, questions and descriptions. 0: no memory. */
 uint64_t scenario_meaning(const struct scenario *s);
 
+/* The comment by which a finding without other notes is known as one. Saved files have it, so never reword it. */
+#define FOUND_NOTE "a search wrote this file, and `-o` may replace it"
+/* Who has written a scenario or a protocol. It is unknown if memory runs out. */
+enum authorship { NO_SCENARIO, WRITTEN_BY_SEARCH, WRITTEN_BY_USER, AUTHOR_UNKNOWN };
+enum authorship text_authorship(const char *text, size_t length);
+
 /* --- from language 1 to 2 ------------------------------------------------------------------------ */
 
 #define END_RULE "at-end" /* in language 2, the rule of the `at end:` lines that name no case */

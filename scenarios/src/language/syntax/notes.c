@@ -10,7 +10,7 @@
  *     # minimal: without a fault it holds (...)
  *     # found by: fencepost fuzz ...
  *
- * One of them alone is what somebody wrote.
+ * One of them alone is what somebody wrote. A finding without a proof, such as the faults of a seed, has FOUND_NOTE.
  */
 #include <string.h>
 
@@ -32,7 +32,8 @@ static bool notes_begin(const struct scenario *s, uint32_t index)
 {
     const char *what = comment_at(s, index, false), *proof = comment_at(s, index + 1, true);
     bool says = strstr(what, " is broken by ") != NULL || strstr(what, " is broken at ") != NULL ||
-                strstr(what, " is reached at ") != NULL || strstr(what, " `always` line is false at ") != NULL;
+                strstr(what, " is reached at ") != NULL || strstr(what, " `always` line is false at ") != NULL ||
+                begins(what, "# the run stops with an error ");
     bool proves = begins(proof, "# minimal: ") || begins(proof, "# may not be minimal: ");
     /* Findings of earlier versions have these words. */
     says = says || strstr(what, " says of always is false at ") != NULL;
@@ -43,6 +44,8 @@ static bool notes_begin(const struct scenario *s, uint32_t index)
 bool line_notes_finding(const struct scenario *s, uint32_t index)
 {
     const char *comment = comment_at(s, index, false);
+    if (strcmp(comment, "# " FOUND_NOTE) == 0)
+        return true;
     if (strcmp(comment, NOTE_OF_COLUMNS) == 0 || strcmp(comment, NOTE_OF_SHARED) == 0 ||
         strcmp(comment, NOTE_OF_STEPS) == 0 || notes_begin(s, index) || (index >= 1 && notes_begin(s, index - 1)))
         return true;
@@ -65,4 +68,33 @@ bool scenario_is_finding(const struct scenario *s)
         if (s->src.lines.row[i].n == 0 && line_notes_finding(s, i))
             return true;
     return false;
+}
+
+/* It reads only the tokens, so that a scenario with a mistake in it still counts as one. */
+enum authorship text_authorship(const char *text, size_t length)
+{
+    static struct diags ignored;
+    struct scenario s = {0};
+    bool is_scenario = false;
+    uint32_t cases = 0;
+    ignored = (struct diags){0};
+    source_read(&s.src, &s.arena, text, length, &ignored);
+    for (uint32_t i = 0; i < s.src.lines.n && !s.arena.failed; i++) {
+        const struct line *line = &s.src.lines.row[i];
+        if (line->n == 0 || line->indent > 0)
+            continue;
+        const struct token *t = line_token(&s, line, 0);
+        is_scenario |= token_is(t, "fencepost") && t[1].kind == T_NUMBER && t[2].kind == T_END;
+        is_scenario |= token_is(t, "protocol");
+        cases += token_is(t, "case");
+    }
+    enum authorship result = WRITTEN_BY_USER;
+    if (s.arena.failed)
+        result = AUTHOR_UNKNOWN;
+    else if (!is_scenario)
+        result = NO_SCENARIO;
+    else if (scenario_is_finding(&s) && cases <= 1) /* a search writes one case, so the user has added the others */
+        result = WRITTEN_BY_SEARCH;
+    arena_free(&s.arena);
+    return result;
 }
