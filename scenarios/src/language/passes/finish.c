@@ -277,12 +277,28 @@ static void set_tables(struct compile *c)
             m->columns_max = c->tables.row[i].columns;
 }
 
+/* A program ends where the next one begins. */
+static void set_program_ends(struct compile *c)
+{
+    for (struct client_plan *client = c->clients.row; client < LIST_END(&c->clients); client++) {
+        if (client > c->clients.row && client[-1].code == client->code) {
+            client->code_end = client[-1].code_end;
+            continue;
+        }
+        client->code_end = c->code.n;
+        for (const struct client_plan *other = c->clients.row; other < LIST_END(&c->clients); other++)
+            if (other->keeps_for == NONE16 && other->code > client->code && other->code < client->code_end)
+                client->code_end = other->code;
+    }
+}
+
 static void set_lists(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
     m->sim = &c->out->sim;
     m->n_services = c->services.n;
     m->services = c->services.row;
+    set_program_ends(c);
     m->n_clients = c->clients.n;
     m->clients = never_null(c->clients.row);
     m->has_custom = c->patience > 0 || m->leadership != 0 || m->served != NULL;
