@@ -90,6 +90,18 @@ remove_old_folders() {
     rmdir "$doc/.github" "$doc/fuzz" "$doc/reports" "$doc/sim" 2>/dev/null || : # files of others may be in them
 }
 
+# pkg-config searches only the system's folders, so it misses a library in a home folder.
+advise_pkg_config() {
+    folder=$(absolute "${pc%/*}")
+    found=$(pkg-config --variable=libdir fencepost 2>/dev/null) || found=
+    ours=$(PKG_CONFIG_PATH=$folder pkg-config --variable=libdir fencepost 2>/dev/null) || ours=
+    [ -z "$found" ] || [ "$found" != "$ours" ] || return 0
+    echo 'To build nodes in C, first tell pkg-config where the library is:'
+    # shellcheck disable=SC2016 # the user's shell expands it
+    printf '  export PKG_CONFIG_PATH=%s"${PKG_CONFIG_PATH:+:$PKG_CONFIG_PATH}"\n' \
+        "'$(printf %s "$folder" | sed "s/'/'\\\\''/g")'"
+}
+
 install_all() {
     scratch=$(mktemp -d)
     find_playground || page= # first, so that an interruption of the long build changes nothing
@@ -139,6 +151,7 @@ END
     printf 'Installed %s\n' "$bin/fencepost"
     if [ -n "$page" ]; then page=$doc/playground.html; else page="not installed: $no_page"; fi
     printf '  %-11s %s\n' library: "$data/fencepost/scenarios" manual: "$doc/scenarios/manual/README.md" playground: "$page"
+    [ -n "$TO_ROOT" ] || [ ! -f "$pc" ] || advise_pkg_config
 }
 
 # Prints the files that are in the places where install writes.
