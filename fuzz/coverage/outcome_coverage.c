@@ -18,6 +18,7 @@
 
 #include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/skew.h"
+#include "fuzz/workers/interrupt.h"
 #include "model/queries/sometimes.h"
 
 #define ROW_EVENTS (GLANCE_WORK / 16)
@@ -602,6 +603,9 @@ static int by_line(const void *a, const void *b)
     return x.line != y.line ? (int)x.line - (int)y.line : (int)x.outcome - (int)y.outcome;
 }
 
+/* After --time, the runs that were found are still replayed. After Ctrl-C they are not, and goes_on() notes that. */
+static bool is_interrupted(const struct design *d) { return interrupted() && !d->o->goes_on(d->o->context); }
+
 bool outcome_coverage_work_out(const struct design *d, const struct line_coverage *lines, struct outcome_coverage *out)
 {
     struct outcome_search s = {.d = d, .out = out};
@@ -616,7 +620,7 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
         s.calm_end = calm.end;
         try_single_faults(&s);
         try_harmful_runs(&s);
-        for (uint32_t i = 0; i < lines->n_runs; i++) {
+        for (uint32_t i = 0; i < lines->n_runs && !is_interrupted(d); i++) {
             struct check_cell faults = lines->run[i].faults;
             faults.unjudged |= RULES_FOR_SEARCH;
             if (lines->run[i].row != ROW_OWN_FAULTS)
