@@ -14,6 +14,7 @@
  */
 #include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/menu.h"
+#include "sim/base/shortcut.h"
 
 static bool has_length(const struct offer *o)
 {
@@ -38,7 +39,8 @@ struct keepalive_bounds keepalive_bounds(const struct space *written, enum row r
     ns awaited = longer(written->calm_end, longer(flow->patience, flow->last_date));
     for (uint32_t i = 0; i < written->c.model.n_own_lines; i++)
         awaited = longer(awaited, written->c.model.own_lines[i].within);
-    if (row == ROW_NONE || row >= ROW_OWN_FAULTS || awaited >= flow->far_keepalive || written->c.model.n_replicas > 0)
+    if (!shortcut_is_on(SHORTCUT_KEEPALIVE) || row == ROW_NONE || row >= ROW_OWN_FAULTS ||
+        awaited >= flow->far_keepalive || written->c.model.n_replicas > 0)
         return (struct keepalive_bounds){0};
     struct keepalive_bounds b = {.near = longer(SHORT_FAULTS, round_up(awaited + 3 * flow->near_longest))};
     for (uint32_t k = 0; k < written->first_order; k++) {

@@ -2,10 +2,10 @@
  *
  * first_rounds.c - see first_rounds.h.
  *
- * A period is a span after which the state is the same again, and which is followed by a second one with the same events
- * in the same order. Only versions and the counters of a protocol may differ (model/queries/quantities.h), because the
- * file's programs cannot read those. The steady state alone does not show this: it lets a variable change that only a
- * handler reads.
+ * A period is a span after which the state is the same again, and which is followed by a second one with the same
+ * events in the same order. Only versions and the counters of a protocol may differ (model/queries/quantities.h),
+ * because the file's programs cannot read those. The steady state alone does not show this: it lets a variable change
+ * that only a handler reads.
  */
 #include "fuzz/exhaust/first_rounds.h"
 

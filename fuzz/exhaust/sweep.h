@@ -46,7 +46,8 @@
  * What must stay true:
  *
  *  1. The simulation compares times only through sim/gauge.h. Any other comparison can hide a split.
- *  2. No shortcut hides or invents a violation. fuzz/tests/grid_test.c compares sweeps with plain runs.
+ *  2. No shortcut (sim/base/shortcut.h) hides or invents a violation. fuzz/tests/grid_test.c compares sweeps with plain
+ *     runs.
  *
  * Limits. A clock that drifts rounds its readings, and is linear only on a grid of values: see sweep_grid(). A program
  * that multiplies or divides by a clock-dependent number is not linear at all, and its stretch is undecided.

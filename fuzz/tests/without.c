@@ -14,27 +14,31 @@
 
 int fencepost_main(int argc, char **argv); /* main() of fencepost.c */
 
-static const char *const names[] = {
-#define X(name, word) [name] = (word),
+static const struct {
+    const char *word;
+    bool has_switch;
+} rows[] = {
+#define X(name, word, has_switch) [name] = {word, has_switch},
     SHORTCUT_TABLE(X)
 #undef X
-        [SWITCH_SAMPLES] = "samples"};
+        [SWITCH_SAMPLES] = {"samples", true}};
 
-/* False: no switch has this name. */
-static bool find_switches(const char *name, uint64_t *bits)
+/* Returns a bit for each switch that the word names. */
+static uint64_t switches_called(const char *word)
 {
-    *bits = strcmp(name, "all") == 0 ? (UINT64_C(1) << SHORTCUTS) - 1 : 0;
-    for (uint32_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (strcmp(name, names[i]) == 0)
-            *bits = UINT64_C(1) << i;
-    return *bits != 0 || strcmp(name, "none") == 0;
+    uint64_t bits = 0;
+    for (uint32_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (rows[i].has_switch && (strcmp(word, rows[i].word) == 0 || (strcmp(word, "all") == 0 && i < SHORTCUTS)))
+            bits |= UINT64_C(1) << i;
+    return bits;
 }
 
 int main(int argc, char **argv)
 {
     if (argc == 2 && strcmp(argv[1], "--list") == 0) {
         for (uint32_t i = 0; i < SHORTCUTS; i++)
-            (void)puts(names[i]);
+            if (rows[i].has_switch)
+                (void)puts(rows[i].word);
         return 0;
     }
     if (argc < 3) {
@@ -43,9 +47,10 @@ int main(int argc, char **argv)
     }
     for (const char *name = strtok(argv[1], ","); name != NULL; name = strtok(NULL, ",")) {
         const bool stays_on = name[0] == '-';
-        uint64_t bits;
-        if (!find_switches(name + stays_on, &bits)) {
-            (void)fprintf(stderr, "without: there is no shortcut '%s'. --list prints the names\n", name + stays_on);
+        const uint64_t bits = switches_called(name + stays_on);
+        if (bits == 0 && strcmp(name, "none") != 0) {
+            (void)fprintf(stderr, "without: no switch is called '%s'. --list prints those that exist\n",
+                          name + stays_on);
             return 2;
         }
         shortcuts_off = stays_on ? shortcuts_off & ~bits : shortcuts_off | bits;

@@ -1,38 +1,106 @@
 /* SPDX-License-Identifier: MIT
  *
- * shortcut.h - the table of the searches' shortcuts.
+ * shortcut.h - the table of the searches' shortcuts: what each leaves out, and when that is sound.
+ *
+ * A wrong shortcut gives a false SAFE, so these rules hold for each:
+ *
+ *  1. It lists where it applies. A step, clause or declaration that is not on that list gets no shortcut.
+ *  2. It asks shortcut_is_on(), also in reference runs. Tests switch it off with build/without, and
+ *     fuzz/tests/generated/ compares the searches with and without it. Users have no such option.
+ *  3. It decides some realistic design, or saves a third of the CPU time of one. `make bench-shortcuts` measures that.
  */
 #ifndef FENCEPOST_SIM_SHORTCUT_H
 #define FENCEPOST_SIM_SHORTCUT_H
 
 #include "sim/base/base.h"
 
+/* X(name, word, has_switch). The comment above a row says what is left out, when that is sound, and where. */
 // clang-format off
 #define SHORTCUT_TABLE(X) \
-    X(SHORTCUT_SYMMETRY, "symmetry") \
-    X(SHORTCUT_MERGE, "merge") \
-    X(SHORTCUT_LIVE, "live") \
-    X(SHORTCUT_UNIQUES, "uniques") \
-    X(SHORTCUT_LOCAL, "local") \
-    X(SHORTCUT_RELATIVE, "relative") \
-    X(SHORTCUT_FORWARD, "forward") \
-    X(SHORTCUT_LOOPS, "loops") \
-    X(SHORTCUT_SPENT, "spent") \
-    X(SHORTCUT_STEADY, "steady") \
-    X(SHORTCUT_FIRST_ROUNDS, "first-rounds") \
-    X(SHORTCUT_TIES, "ties") \
-    X(SHORTCUT_CUTS, "cuts") \
-    X(SHORTCUT_SLOW, "slow") \
-    X(SHORTCUT_STAND_IN, "stand-in") \
-    X(SHORTCUT_COINCIDENCE, "coincidence") \
-    X(SHORTCUT_UNCHANGED, "unchanged") \
-    X(SHORTCUT_KIN, "kin") \
-    X(SHORTCUT_PROOFS, "proofs") \
-    X(SHORTCUT_POLLS, "polls")
+    /* --- runs that stand for others --- */ \
+    /* The lengths of a fault between two that were played. Sound if both runs decided each comparison alike, and all \
+     * times are compared through sim/gauge.h (fuzz/exhaust/sweep.h). No switch: a minute has 6 * 10^10 lengths. \
+     * fuzz/tests/grid_test.c compares it with plain runs instead */ \
+    X(SHORTCUT_INTERPOLATION, "interpolation", false) \
+    /* The other orders of nodes that are alike. Sound if the case is the same with their names swapped, and nothing \
+     * orders the names (scenarios/src/analysis/symmetry.h) */ \
+    X(SHORTCUT_SYMMETRY, "symmetry", true) \
+    /* With another order of the nodes, each sweep that met no tie in the first order. Sound if the run without faults \
+     * has no tie either (fuzz/exhaust/ties.h) */ \
+    X(SHORTCUT_TIES, "ties", true) \
+    /* Another order of two events that coincide for only one length of a fault. Sound because the lengths on either \
+     * side give both orders (meets_by_chance() in fuzz/exhaust/sweep.c) */ \
+    X(SHORTCUT_COINCIDENCE, "coincidence", true) \
+    /* The cuts that begin while no message travels on their links. Sound because a shorter cut begins right before \
+     * the next message, and if nobody watches the link itself (cuts_can_wait() in fuzz/exhaust/explore_walk.c) */ \
+    X(SHORTCUT_CUTS, "cuts", true) \
+    /* The delays of a slow server that begin before its next event. Sound because it answers only in its own events, \
+     * and if no other fault follows (slows_too_early() in fuzz/exhaust/explore_walk.c) */ \
+    X(SHORTCUT_SLOW, "slow", true) \
+    /* A link that holds its messages for ever. Sound if the search also has that link drop them for ever, and the \
+     * file has no fault that could heal it (explore_stand_in() in fuzz/exhaust/explore.c) */ \
+    X(SHORTCUT_STAND_IN, "stand-in", true) \
+    /* --- states that were visited before --- */ \
+    /* The rest of a run whose state was visited. Sound if the state's digest has all that the future depends on \
+     * (model/digest.c, fuzz/exhaust/sweep_merge.c) */ \
+    X(SHORTCUT_MERGE, "merge", true) \
+    /* In that digest, the time of day. Sound if programs and rules use only the distances between clock readings \
+     * (`absolute` in model/plan/flow.h) */ \
+    X(SHORTCUT_RELATIVE, "relative", true) \
+    /* In that digest, how far a suspension has put a monotonic clock behind. Sound if programs read no other clock, \
+     * and no reading leaves its process (`local` in model/plan/flow.h) */ \
+    X(SHORTCUT_LOCAL, "local", true) \
+    /* In that digest, the values of `unique`. Sound if they are only compared for equality (`opaque` in \
+     * model/plan/flow.h) */ \
+    X(SHORTCUT_UNIQUES, "uniques", true) \
+    /* In that digest, the dead variables. Sound if no step or handler can read them before they are set again \
+     * (scenarios/src/runner/live.c) */ \
+    X(SHORTCUT_LIVE, "live", true) \
+    /* --- parts of one run --- */ \
+    /* The idle rounds of a loop. Sound while only times and counters change, evenly, and no comparison of them has \
+     * another outcome (scenarios/src/runner/idle.h). The switch acts only on runs with an end: the others would never \
+     * finish */ \
+    X(SHORTCUT_FORWARD, "forward", true) \
+    /* The rest of a run in which each loop alone is idle. Sound if threads affect each other only by changing data. \
+     * Later faults begin only around the moments that fuzz/exhaust/idle_rounds.h finds */ \
+    X(SHORTCUT_LOOPS, "loops", true) \
+    /* The rest of a run in which nothing has changed for twice as long as all its timers need. Sound if no timer is \
+     * longer than the file's constants say (has_gone_quiet() in scenarios/src/runner/idle.c). No switch: a run \
+     * without an end would never finish */ \
+    X(SHORTCUT_QUIET, "quiet", false) \
+    /* The rest of a run in which only retries are left, and a state comes again. Sound because the run is \
+     * deterministic (state_repeats() in sim/state.c). No switch: every replay ends so, and has that in its digest */ \
+    X(SHORTCUT_REPEAT, "repeat", false) \
+    /* The rest of a run once its work is done. Sound if no step that a program can still reach changes data, whatever \
+     * fails (model/queries/quiescence.c) */ \
+    X(SHORTCUT_SPENT, "spent", true) \
+    /* The rest of a run whose leader only repeats itself. Sound if only wrong data counts as harm, no fault follows, \
+     * and a lease that has been kept for the file's longest timer is kept for ever (model/queries/steady.h) */ \
+    X(SHORTCUT_STEADY, "steady", true) \
+    /* The faults that begin after the first period of such a leader. Sound if the run without faults comes back to \
+     * the same state, apart from versions that no program reads (fuzz/exhaust/first_rounds.h) */ \
+    X(SHORTCUT_FIRST_ROUNDS, "first-rounds", true) \
+    /* The file's rules after an event that changed nothing that they read. Sound if each change of a server calls \
+     * services_change(), which fuzz/tests/shortcut_test.c checks (model/queries/own_rule.c) */ \
+    X(SHORTCUT_UNCHANGED, "unchanged", true) \
+    /* --- whole searches --- */ \
+    /* The search of a design that differs from another only in some safeguards. Sound if no run of the other asked \
+     * for those (answers() in fuzz/check/table.c) */ \
+    X(SHORTCUT_KIN, "kin", true) \
+    /* The search of a design that an earlier command of `make coverage` has decided. Sound for the same file and the \
+     * same program (fuzz/check/proofs.c) */ \
+    X(SHORTCUT_PROOFS, "proofs", true) \
+    /* --- approximations. They can miss harm, so an answer that rests on one says so --- */ \
+    /* The exact moments of idle polls, and the faults in later rounds of an endless loop. The answer is "SAFE, if", \
+     * unless the file ignores `exact-polls` or `every-round` (fuzz/check/table_polls.c) */ \
+    X(SHORTCUT_POLLS, "polls", true) \
+    /* The lengths of a fault between the file's other timers and a keepalive of hours. The answer calls them not \
+     * tried (fuzz/check/keepalive.c) */ \
+    X(SHORTCUT_KEEPALIVE, "keepalive", true)
 // clang-format on
 
 enum shortcut {
-#define X(name, word) name,
+#define X(name, word, has_switch) name,
     SHORTCUT_TABLE(X)
 #undef X
         SHORTCUTS,

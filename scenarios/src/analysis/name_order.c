@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * name_order.c - see name_order.h. This is a taint analysis: it finds the places that may hold the name of a node, until
- * no place is added. Several places may share a bit, which only makes the analysis more cautious.
+ * name_order.c - see name_order.h. This is a taint analysis: it finds the places that may hold the name of a node,
+ * until no place is added. Several places may share a bit, which only makes the analysis more cautious.
  *
  * A name may be copied, compared for equality, and used as a key, an index or an address. The operators and steps that
  * do no more than that are listed here. Any other counts as ordering the nodes.

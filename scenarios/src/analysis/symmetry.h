@@ -3,7 +3,8 @@
  * symmetry.h - the one analysis of which nodes are alike. It reads the compiled case, so it sees the values of --set.
  *
  * Two nodes are *alike* if the case is the same with their names swapped. A search then need not try both orders of
- * them (fuzz/schedules/order.h). A wrong "alike" hides runs, and a wrong "they differ" only costs time. So nodes are alike only if each use of their names is known to treat them alike.
+ * them (fuzz/schedules/order.h). A wrong "alike" hides runs, and a wrong "they differ" only costs time. So nodes are
+ * alike only if each use of their names is known to treat them alike.
  *
  *     a, b:                       alike
  *       send others "ping"
