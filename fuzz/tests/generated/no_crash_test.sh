@@ -1,0 +1,16 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# no_crash_test.sh: no command crashes on a generated design, and each finding replays. See no_crash.py.
+# Slow: it gives each design to six commands.
+. sim/tests/outside.sh
+# shellcheck source=fuzz/tests/generated/generated.sh
+. "$tree/fuzz/tests/generated/generated.sh"
+
+if samples; then
+    generated no_crash
+else
+    generated no_crash --count 150
+    generated no_crash --family late-harm --count 22
+fi
+conclude
