@@ -108,7 +108,7 @@ bool mixer_open(struct mixer *x, struct player *p)
         x->kinds &= ~kinds_with(KIND_STEPS_WALL);
     collect_timers(x);
     p->note_points = true;
-    const bool played = player_play(p, NULL);
+    const bool played = player_play(p, NULL) || p->n_points == POINTS_MAX; /* the first points give good weights */
     p->note_points = noted;
     for (uint32_t i = 0; i < p->n_points; i++) {
         const struct choice_point *point = &p->points[i].p;

@@ -161,6 +161,8 @@ struct draws {
     uint32_t *log;
 };
 
+#define POINTS_MAX (UINT32_C(1) << 20) /* with note_points, a run that has more points fails */
+
 struct player {
     struct space *sp;
     struct run *run;
