@@ -14,6 +14,7 @@ from typing import NamedTuple
 CPU_SECONDS = int(os.environ.get("FENCEPOST_CPU_LIMIT", 60))
 
 ANSWERS = (0, 1, 4)  # the exit statuses for: nothing found, something found, undecided
+REPLAYS = (*ANSWERS, 2)  # a finding may be an error of the scenario, such as a limit that it reaches
 ALARMS = re.compile(r".*(fencepost: bug|runtime error:|Sanitizer|searched it died|did not start, or died).*")
 
 
@@ -51,7 +52,7 @@ def execute(folder, *words):
     return Result(shlex.join(words), done.returncode, done.stdout, done.stderr)
 
 
-def illness(result):
+def illness(result, answers=ANSWERS):
     """What went wrong with the command itself, or None."""
     alarm = ALARMS.search(result.err) or ALARMS.search(result.out)
     if alarm:
@@ -60,16 +61,16 @@ def illness(result):
         return f"ran out of its {CPU_SECONDS} s of CPU time"
     if result.status < 0:
         return f"died of {signal.Signals(-result.status).name}"
-    if result.status not in ANSWERS:
+    if result.status not in answers:
         complaints = [line for line in result.err.splitlines() if "error:" in line or line.startswith("fencepost:")]
         return f"ended with status {result.status}: {' '.join(complaints[:1]) or result.out[:200]}"
     return None
 
 
-def ask(folder, *words, after=()):
+def ask(folder, *words, after=(), answers=ANSWERS):
     """The result of a command that must end in good health. `after` has the commands that made its input."""
     result = execute(folder, *words)
-    what = illness(result)
+    what = illness(result, answers)
     if what:
         raise Trouble(f"the command {what}", *after, result.command)
     return result

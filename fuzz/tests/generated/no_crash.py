@@ -7,7 +7,7 @@ A slow build, such as build/asan/fencepost, may need more CPU seconds for a comm
 """
 from pathlib import Path
 
-from commands import Trouble, ask
+from commands import REPLAYS, Trouble, ask
 from generate import FILE
 from trials import conclude, expect, option_parser, seeds_of, try_family
 
@@ -38,11 +38,11 @@ def search_and_replay(folder, program, command, seen):
     finding = search.json().get("finding")
     if not finding:
         return
-    replay = ask(folder, program, "run", FOUND, "--json", after=[search.command])
+    replay = ask(folder, program, "run", FOUND, "--json", after=[search.command], answers=REPLAYS)
     if not shows(replay.json()["cases"][0], finding["invariant"]):
         raise Trouble(f"{command} finds `{finding['invariant']}`, which does not replay",
                       search.command, replay.command)
-    ask(folder, program, "explain", FOUND, "--commands", after=[search.command])
+    ask(folder, program, "explain", FOUND, "--commands", after=[search.command], answers=REPLAYS)
     seen[f"findings of {command}"] += 1
 
 
@@ -52,7 +52,7 @@ def replay_cell(folder, program, faults):
     only = "; ".join(line for line in faults if line not in links) or "none"
     Path(folder, FOUND).write_text(Path(folder, FILE).read_text() + "".join(line + "\n" for line in links))
     commands = [f"cp {FILE} {FOUND}"] + [f"echo '{line}' >>{FOUND}" for line in links]
-    replay = ask(folder, program, "run", FOUND, "--json", "--only", only, after=commands)
+    replay = ask(folder, program, "run", FOUND, "--json", "--only", only, after=commands, answers=REPLAYS)
     return replay, commands + [replay.command]
 
 
@@ -62,7 +62,8 @@ def check_and_replay(folder, program, seen):
         if cell["result"] not in ("harm", "half-done"):
             continue
         replay, commands = replay_cell(folder, program, cell["faults"])
-        severity = replay.json()["cases"][0]["severity"]
+        case = replay.json()["cases"][0]
+        severity = "harm" if cell.get("rule") == "error" and shows(case, "error") else case["severity"]
         if severity != cell["result"]:
             raise Trouble(f"check has `{cell['result']}` in the row {cell['row']}, but its replay has `{severity}`",
                           check.command, *commands)
