@@ -10,7 +10,7 @@
 #ifndef FENCEPOST_MODEL_FLOW_H
 #define FENCEPOST_MODEL_FLOW_H
 
-#include "sim/base/base.h"
+#include "sim/base/shortcut.h"
 
 /* What a variable, a column or a capture may hold. */
 enum sort {
@@ -30,6 +30,8 @@ struct flow {
     const uint8_t *counts;                    /* by instruction: it may be a step of counting */
     /* by process: it is restarted after a crash. Any other worker is a one-off request */
     const uint8_t *is_service;
+    /* The case has a step or an operand that nobody has checked against the shortcuts. */
+    bool has_unlisted;
     bool absolute; /* it may matter what time it is, and not just how long ago things were */
     bool opaque;   /* all that is asked of a `unique` is whether it equals another */
     bool scales;   /* something may grow faster or slower than the clocks */
@@ -47,6 +49,12 @@ struct flow {
     /* A keepalive that is far longer than every other timer, and two of the times above without it. 0: none is. */
     ns far_keepalive, near_longest, near_recovery;
 };
+
+/* For a shortcut that reasons about the steps of the programs. `flow` may be NULL, outside a search. */
+static inline bool flow_allows(const struct flow *flow, enum shortcut shortcut)
+{
+    return shortcut_is_on(shortcut) && (flow == NULL || !flow->has_unlisted);
+}
 
 /* No value of `unique` is smaller. */
 #define UNIQUE_LEAST INT64_C(1000000000)

@@ -278,6 +278,10 @@ enum op_phase {
       .phase = PHASE_MANAGES)
 // clang-format on
 
+/* A case with an opcode from this number on gets none of the shortcuts that reason about steps (flow_allows()). Raise
+ * it once you have checked the new opcode against each row of sim/base/shortcut.h. */
+#define FIRST_UNLISTED_OP 65
+
 enum op {
 #define X(op, number, ...) op = (number),
     OP_TABLE(X)

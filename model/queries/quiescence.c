@@ -22,7 +22,6 @@
 #include "model/queries/own_rule.h"
 #include "model/queries/quiescence_part.h"
 #include "model/world/call.h"
-#include "sim/base/shortcut.h"
 #include "sim/interpolate.h"
 
 /* The statement's row, or NONE16 if it may be any row. */
@@ -361,9 +360,9 @@ static bool may_end_early(struct sim *s, bool may_crash)
 
 bool query_spent(struct sim *s)
 {
-    return shortcut_is_on(SHORTCUT_SPENT) && may_end_early(s, true) && own_rules_are_spent(s);
+    return flow_allows(m_of(s)->p->flow, SHORTCUT_SPENT) && may_end_early(s, true) && own_rules_are_spent(s);
 }
 bool query_spent_after_faults(struct sim *s)
 {
-    return shortcut_is_on(SHORTCUT_SPENT) && may_end_early(s, false) && own_rules_are_spent(s);
+    return flow_allows(m_of(s)->p->flow, SHORTCUT_SPENT) && may_end_early(s, false) && own_rules_are_spent(s);
 }

@@ -4,10 +4,12 @@
  *
  * A wrong shortcut gives a false SAFE, so these rules hold for each:
  *
- *  1. It lists where it applies. A step, clause or declaration that is not on that list gets no shortcut.
+ *  1. It lists where it applies. A step, clause or declaration that is not on that list gets no shortcut. For a new
+ *     step see FIRST_UNLISTED_OP in model/plan/ops.h.
  *  2. It asks shortcut_is_on(), also in reference runs. Tests switch it off with build/without, and
  *     fuzz/tests/generated/ compares the searches with and without it. Users have no such option.
- *  3. It decides some realistic design, or saves a third of the CPU time of one. `make bench-shortcuts` measures that.
+ *  3. It decides some realistic design, or saves a third of the CPU time of one. `make bench-check PART=shortcuts`
+ *     measures that.
  */
 #ifndef FENCEPOST_SIM_SHORTCUT_H
 #define FENCEPOST_SIM_SHORTCUT_H

@@ -24,7 +24,6 @@
 #include "model/program/graph.h"
 #include "model/queries/scan.h"
 #include "scenarios/src/runner/result.h"
-#include "sim/base/shortcut.h"
 
 enum {
     SORT_TIMES = SORT_DURATION | SORT_READING,
@@ -133,7 +132,18 @@ static uint8_t of_operand(struct sorter *x, const struct expr_op *op)
     case EX_CELL: return read_from(x, cell_column(x, op->arg));
     case EX_COLUMN: return read_from(x, column_of(x, x->table, op->arg));
     case EX_CAPTURE: return x->statement == NULL ? 0 : x->captures[x->statement->captures.first + op->arg];
-    default: return 0;
+    case EX_VAR_TOKEN: /* these are neither times nor values of `unique` */
+    case EX_VAR_VERSION:
+    case EX_ME:
+    case EX_MARK:
+    case EX_LOCK_TOKEN:
+    case EX_HOLDS:
+    case EX_BELIEVES:
+    case EX_JOB:
+    case EX_FACT:
+    case EX_REPLICA:
+    case EX_IS_UP: return 0;
+    default: x->flow->has_unlisted = true; return 0;
     }
 }
 
@@ -615,9 +625,11 @@ static struct flow *find_flow(struct arena *arena, const struct compiled *c, boo
 {
     const struct model_plan *p = &c->model;
     uint32_t n_captures = 0;
+    bool has_unlisted = false;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
         struct ids captures = k->statement == NONE32 ? (struct ids){0, 0} : p->statements[k->statement].captures;
         n_captures = captures.first + captures.n > n_captures ? captures.first + captures.n : n_captures;
+        has_unlisted |= k->op >= FIRST_UNLISTED_OP;
     }
     struct sorter x = {.p = p,
                        .flow = arena_alloc(arena, sizeof *x.flow),
@@ -634,6 +646,7 @@ static struct flow *find_flow(struct arena *arena, const struct compiled *c, boo
                             .captures = x.captures,
                             .curves = x.curves,
                             .counts = x.counts,
+                            .has_unlisted = has_unlisted,
                             .opaque = true};
     sort_all(&x, c);
     sort_first_values(&x);
@@ -642,8 +655,8 @@ static struct flow *find_flow(struct arena *arena, const struct compiled *c, boo
     for (uint32_t i = 0; i < p->sim->n_processes * p->n_shared; i++)
         x.vars[p->n_vars - 1 - i] = *shared_of(&x, p->n_shared - 1 - i % p->n_shared);
     x.flow->absolute |= plan_is_opaque(p) || rules_name_a_time(p) || (x.has_reading && p->row_locks);
-    x.flow->opaque &= shortcut_is_on(SHORTCUT_UNIQUES) && x.has_unique && !rules_name_a_time(p);
-    x.flow->local = shortcut_is_on(SHORTCUT_LOCAL) && readings_are_local(&x, n_captures);
+    x.flow->opaque &= flow_allows(x.flow, SHORTCUT_UNIQUES) && x.has_unique && !rules_name_a_time(p);
+    x.flow->local = flow_allows(x.flow, SHORTCUT_LOCAL) && readings_are_local(&x, n_captures);
     x.flow->apart = loops_are_apart(p);
     note_times_of_rows(&x);
     find_times_with_dates(&x, rounds, is_frozen);

@@ -366,7 +366,7 @@ static bool only_loops_are_left(struct idler *i, struct run *const *runs, uint32
     struct sim *s = runs[0]->sim;
     uint64_t steps = sim_steps(s), stories[2] = {0, 0}, least = how == IDLE_ENDS ? WALKED_LEAST : SAVED_LEAST;
     ns each = sim_now(s) / (ns)(steps + sim_skipped(s)) + 1; /* the mean time per event so far */
-    if (!shortcut_is_on(SHORTCUT_LOOPS) || how == IDLE_COUNTED || steps < i->alone_from ||
+    if (!flow_allows(runs[0]->model.flow, SHORTCUT_LOOPS) || how == IDLE_COUNTED || steps < i->alone_from ||
         !runs[0]->model.flow->apart || (uint64_t)((sim_horizon(s) - sim_now(s)) / each) < least)
         return false;
     if (how == IDLE_ENDS &&

@@ -15,7 +15,6 @@
 #include "model/program/access.h"
 #include "model/program/graph.h"
 #include "scenarios/src/runner/flow.h"
-#include "sim/base/shortcut.h"
 
 struct liveness {
     const struct model_plan *p;
@@ -131,7 +130,7 @@ void flow_find_live(struct arena *arena, const struct model_plan *p, struct flow
         x.end = program_end(p, i);
         analyse_program(&x);
     }
-    if (!shortcut_is_on(SHORTCUT_LIVE) && !arena->failed)
+    if (!flow_allows(flow, SHORTCUT_LIVE) && !arena->failed)
         memset(x.rows, 0xff, (size_t)p->n_code * x.words * sizeof *x.rows);
     flow->live = x.rows;
     flow->live_words = x.words;
