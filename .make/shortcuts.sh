@@ -34,7 +34,8 @@ if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
     step "a state leaves out what lines see of nodes" is_noticed model/digest.c 's/digest_visible(m, h);/;/' "$nodes"
     step "nodes count as symmetric though a line reads one" is_noticed scenarios/src/analysis/symmetry.c \
         's/.variable, of_process(x, op->tag))/.variable)/' "$few"
-    step "nobody asks what a line does with a variable" is_noticed scenarios/src/runner/flow.c '/case EX_VISIBLE/d' "$nodes"
+    step "nobody asks what a line does with a variable" is_noticed scenarios/src/runner/flow.c \
+        's/case EX_VISIBLE: return .*/case EX_VISIBLE: return 0;/' "$nodes"
     step "clocks count as local though a line compares them" is_noticed scenarios/src/runner/flow.c 's/i < x->p->n_visible/false/' "$nodes"
     step "a run ends while its data can still change" is_noticed model/queries/quiescence.c \
         's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
