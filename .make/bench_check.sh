@@ -1,8 +1,8 @@
 #!/bin/sh
 # make bench-check OLD=FOLDER: CPU times beside those of another clone, which is built already. The two take turns.
-# PART chooses one of starters, loops, leaders, queues, fuzz, elections and findings.
+# PART chooses one of starters, loops, leaders, queues, fuzz, elections and findings. PART=shortcuts needs no other clone.
 set -eu
-old=${OLD:?name the other clone, as in OLD=../released}
+[ "${PART:-}" = shortcuts ] || old=${OLD:?name the other clone, as in OLD=../released}
 
 cpu() {
     (
@@ -141,6 +141,38 @@ findings() {
     echo "raft $(cpu "$old/build/fencepost" "$@") $(cpu "$BUILD/fencepost" "$@")" | table '30,000 schedules, seconds'
 }
 
+# "Other" is this program without one shortcut of sim/base/shortcut.h, on a design for which that shortcut pays.
+shortcuts() {
+    make -s BUILD="$BUILD" "$BUILD/without"
+    own=sim/bench/shortcuts
+    while read -r shortcut command file options; do
+        # shellcheck disable=SC2086 # several words
+        set -- "$command" "$file" $options -j 1 --time 30s
+        echo "$shortcut $(cpu "$BUILD/without" "$shortcut" "$@") $(cpu "$BUILD/without" none "$@") $command $file"
+    done <<END | table 'without and with a shortcut, seconds'
+symmetry check scenarios/start/queue.fence --case keyed
+ties check scenarios/start/idempotency-key.fence --case keyed
+coincidence check scenarios/systems/lock-server.fence --case cured
+cuts check $own/cut-links.fence
+slow check $own/slow-store.fence
+stand-in check sim/bench/designs/outbox.fence
+merge check scenarios/start/queue.fence --case keyed
+relative check $own/steady-leader.fence
+local check $own/suspended-leader.fence
+uniques check $own/polling-redis.fence
+live check $own/polling-redis.fence
+forward check scenarios/systems/sqs.fence --case cured
+loops exhaust fuzz/stories/drop-in-two-seconds-of-ten-hours.fence --faults 1
+spent check scenarios/start/sql-jobs.fence --case fenced
+steady check $own/steady-leader.fence
+first-rounds check $own/steady-leader.fence
+unchanged fuzz fuzz/deep/raft-log.fence --case any-log -n 20000
+kin check scenarios/start/fencing.fence
+polls check $own/polling-redis.fence
+keepalive check sim/bench/designs/advisory-leader.fence
+END
+}
+
 for part in ${PART:-starters loops leaders queues fuzz elections findings}; do
     case $part in
     starters) starters ;;
@@ -150,6 +182,7 @@ for part in ${PART:-starters loops leaders queues fuzz elections findings}; do
     fuzz) fuzz ;;
     elections) elections ;;
     findings) findings ;;
-    *) echo "PART is starters, loops, leaders, queues, fuzz, elections or findings, not '$part'" >&2 && exit 2 ;;
+    shortcuts) shortcuts ;;
+    *) echo "PART is starters, loops, leaders, queues, fuzz, elections, findings or shortcuts, not '$part'" >&2 && exit 2 ;;
     esac
 done
