@@ -34,6 +34,8 @@ design 'case today holds' 'lock "unfinished' >mine.fence
 refuses "a scenario with a mistake is kept" fuzz other.fence
 { printf '\357\273\277' && design 'case today holds' | awk '{ printf "%s\r\n", $0 }'; } >mine.fence
 refuses "so is one from Windows" fuzz other.fence
+design 'case today holds' | sed 1d >mine.fence
+refuses "and a draft without its first line" fuzz other.fence
 check "a finding" 1 fuzz other.fence -j 1 -o found.fence
 { cat found.fence && echo 'case fenced with store-token holds'; } >mine.fence
 refuses "and a finding to which the user has added a case" fuzz other.fence

@@ -70,7 +70,7 @@ bool scenario_is_finding(const struct scenario *s)
     return false;
 }
 
-/* It reads only the tokens, so that a scenario with a mistake in it still counts as one. */
+/* It reads only the tokens, so that a draft still counts as a scenario, even if it lacks its first line. */
 enum authorship text_authorship(const char *text, size_t length)
 {
     static struct diags ignored;
@@ -85,7 +85,8 @@ enum authorship text_authorship(const char *text, size_t length)
             continue;
         const struct token *t = line_token(&s, line, 0);
         is_scenario |= token_is(t, "fencepost") && t[1].kind == T_NUMBER && t[2].kind == T_END;
-        is_scenario |= token_is(t, "protocol");
+        is_scenario |= token_is(t, "scenario") && t[1].kind == T_STRING; /* in a shard, a hash follows this word */
+        is_scenario |= token_is(t, "protocol") || token_is(t, "node");
         cases += token_is(t, "case");
     }
     enum authorship result = WRITTEN_BY_USER;
