@@ -49,7 +49,8 @@ int main(int argc, char **argv)
         const bool stays_on = name[0] == '-';
         const uint64_t bits = switches_called(name + stays_on);
         if (bits == 0 && strcmp(name, "none") != 0) {
-            (void)fprintf(stderr, "without: no switch is called '%s'. --list prints those that exist\n",
+            (void)fprintf(stderr,
+                          "without: '%s' is no shortcut that can be switched off. --list prints those that can\n",
                           name + stays_on);
             return 2;
         }

@@ -4,12 +4,15 @@
  *
  * A wrong shortcut gives a false SAFE, so these rules hold for each:
  *
- *  1. It lists where it applies. A step, clause or declaration that is not on that list gets no shortcut. For a new
+ *  1. Its code lists the steps, clauses and declarations to which it applies, and leaves all others alone. For a new
  *     step see FIRST_UNLISTED_OP in model/plan/ops.h.
- *  2. It asks shortcut_is_on(), also in reference runs. Tests switch it off with build/without, and
- *     fuzz/tests/generated/ compares the searches with and without it. Users have no such option.
- *  3. It decides some realistic design, or saves a third of the CPU time of one. `make bench-check PART=shortcuts`
- *     measures that.
+ *  2. It asks shortcut_is_on(), also in reference runs, unless its row says why it has no switch. Tests switch it off
+ *     with build/without, and fuzz/tests/generated/ compares the searches with and without it. Users have no such
+ *     option.
+ *  3. Without it, some realistic design would be UNDECIDED, or would take 1.5 times the CPU time.
+ *     `make bench-check PART=shortcuts` measures that.
+ *
+ * A *sweep* is the search over all lengths of one fault that begins at one point (fuzz/exhaust/sweep.h).
  */
 #ifndef FENCEPOST_SIM_SHORTCUT_H
 #define FENCEPOST_SIM_SHORTCUT_H
@@ -27,17 +30,18 @@
     /* The other orders of nodes that are alike. Sound if the case is the same with their names swapped, and nothing \
      * orders the names (scenarios/src/analysis/symmetry.h) */ \
     X(SHORTCUT_SYMMETRY, "symmetry", true) \
-    /* With another order of the nodes, each sweep that met no tie in the first order. Sound if the run without faults \
-     * has no tie either (fuzz/exhaust/ties.h) */ \
+    /* The sweeps that met no tie, when the search is repeated with another order of the nodes. Sound if the run \
+     * without faults has no tie either (fuzz/exhaust/ties.h) */ \
     X(SHORTCUT_TIES, "ties", true) \
     /* Another order of two events that coincide for only one length of a fault. Sound because the lengths on either \
      * side give both orders (meets_by_chance() in fuzz/exhaust/sweep.c) */ \
     X(SHORTCUT_COINCIDENCE, "coincidence", true) \
-    /* The cuts that begin while no message travels on their links. Sound because a shorter cut begins right before \
-     * the next message, and if nobody watches the link itself (cuts_can_wait() in fuzz/exhaust/explore_walk.c) */ \
+    /* The cuts that begin while no message travels on their links. Each acts like a shorter cut that begins right \
+     * before the next message. Sound if only messages notice a cut \
+     * (cuts_can_wait() in fuzz/exhaust/explore_walk.c) */ \
     X(SHORTCUT_CUTS, "cuts", true) \
-    /* The delays of a slow server that begin before its next event. Sound because it answers only in its own events, \
-     * and if no other fault follows (slows_too_early() in fuzz/exhaust/explore_walk.c) */ \
+    /* The delays of a slow server that begin before its next event. The server answers only in its own events. \
+     * Sound if no other fault follows (slows_too_early() in fuzz/exhaust/explore_walk.c) */ \
     X(SHORTCUT_SLOW, "slow", true) \
     /* A link that holds its messages for ever. Sound if the search also has that link drop them for ever, and the \
      * file has no fault that could heal it (explore_stand_in() in fuzz/exhaust/explore.c) */ \
@@ -71,7 +75,8 @@
      * without an end would never finish */ \
     X(SHORTCUT_QUIET, "quiet", false) \
     /* The rest of a run in which only retries are left, and a state comes again. Sound because the run is \
-     * deterministic (state_repeats() in sim/state.c). No switch: every replay ends so, and has that in its digest */ \
+     * deterministic (state_repeats() in sim/state.c). No switch: plain replays end in this way too, so their \
+     * digests would change */ \
     X(SHORTCUT_REPEAT, "repeat", false) \
     /* The rest of a run once its work is done. Sound if no step that a program can still reach changes data, whatever \
      * fails (model/queries/quiescence.c) */ \
@@ -106,8 +111,8 @@ enum shortcut {
     SHORTCUT_TABLE(X)
 #undef X
         SHORTCUTS,
-    /* No shortcut, but tests switch it off in the same way: the samples of `check` can find what a shortcut has lost,
-     * and so hide the loss. */
+    /* The samples of `check` are not a shortcut, but tests switch them off in the same way. They can find what a
+     * shortcut has lost, and so hide the loss. */
     SWITCH_SAMPLES = SHORTCUTS
 };
 
