@@ -105,7 +105,7 @@ bool design_is_decided_with(const struct design *whole, const char *may_line)
     struct narrowing old_lines = {0};
     struct check_cell new_line = {0};
     struct design d = {.o = &o, .written = whole->written, .case_index = whole->case_index, .narrowing = &old_lines};
-    o.work /= SHARE_UNDECIDED;
+    o.work /= SHARE_ADVICE;
     o.lines = false;
     for (uint32_t i = 0; i < n_allowing(whole->c); i++)
         line_set_put(&old_lines.without_lines, whole->c->mays[i].line, true);
