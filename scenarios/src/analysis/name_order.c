@@ -406,8 +406,8 @@ static bool all_loops_commute(const struct model_plan *p)
             continue;
         if (flow.live == NULL)
             flow_find_live(&arena, p, &flow);
-        commute = !arena.failed &&
-                  rounds_commute(&(struct loop){p, k, &p->code[k->jump], &flow.live[(k - p->code) * flow.live_words]});
+        commute = !arena.failed && rounds_commute(&(struct loop){p, k, &p->code[k->jump],
+                                                                 &flow.live[(size_t)(k - p->code) * flow.live_words]});
     }
     arena_free(&arena);
     return commute;
