@@ -477,6 +477,18 @@ static void leave_node(struct writer *g, uint32_t index, const char *name)
         drop(g, index);
 }
 
+/* Whether the run is the same without this line. A `let` may also ask a server, or use up a random number. */
+static bool only_computes(const struct model_plan *p, uint32_t line)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        if (k->line != line)
+            continue;
+        if (!step_is(k, IS_SILENT) || expr_has_op(p, k->expr, EX_RANDOM) || expr_has_op(p, k->expr, EX_UNIQUE))
+            return false;
+    }
+    return true;
+}
+
 /* `as x` goes, and the whole of `let x = ...`. */
 static void leave_variable(struct writer *g, uint32_t index, const char *name)
 {
@@ -485,7 +497,8 @@ static void leave_variable(struct writer *g, uint32_t index, const char *name)
         t++;
     if (t->kind != T_END)
         take_out(g, t, 2);
-    else if (token_is(start, "let") && token_is(&start[1], name))
+    else if (token_is(start, "let") && token_is(&start[1], name) &&
+             only_computes(&g->c->model, g->s->src.lines.row[index].number))
         drop(g, index);
     else
         g->failed = true;
