@@ -10,7 +10,8 @@
  *  3. The cure adds a `save`. That shifts all later steps and may help by luck, so it is named only together with a
  *     value that a crash has lost.
  *
- * Without a cure, the patterns of decisive.h choose the step. Its evidence is then added to the slice.
+ * Without a cure, the patterns of decisive.h choose the step. Its evidence is then added to the slice. A lost local
+ * variable (explain_lost.c) is the cause unless the cure acts on another node, or before the crash.
  */
 #include "fuzz/explain/explain_part.h"
 
@@ -169,31 +170,60 @@ bool explain_is_evidence(const struct explanation *x, uint32_t record, uint32_t 
     return found;
 }
 
-void explain_cause(struct chain *k)
+static bool cure_follows_loss(const struct explanation *x, const struct decisive *loss)
+{
+    return x->cure.departure > loss->crash && node_at(&x->steps, x->cure.departure) == node_at(&x->steps, loss->record);
+}
+
+static void choose_decisive(struct chain *k, const struct violation *v, const struct decisive *local)
 {
     struct explanation *x = k->x;
-    if (!has_cause(x))
-        return;
-    const struct violation *v = x->what == EXPLAINED_RULE ? &x->run->violation[x->index] : NULL;
     if (x->saving_cure.line != 0 || x->cure.line == 0)
         x->decisive = decisive_lost_state(&k->slice, is_idle, x);
-    if (x->decisive.record != 0 && x->saving_cure.line == 0 && k->slice.of_step[x->decisive.assignment] == 0) {
-        /* No dependence leads to this loss, so a message that should not have counted is the better evidence. */
-        const struct decisive other = decisive_in_run(&k->slice, v);
-        if (other.kind == DECISIVE_STALE || other.kind == DECISIVE_TWICE || other.kind == DECISIVE_LOWERED)
+    const bool is_unproved = x->saving_cure.line == 0 && k->slice.of_step[x->decisive.assignment] == 0;
+    if (x->decisive.record != 0 && is_unproved) {
+        /* No dependence leads to this loss, so a lost local variable, or a message that should not have counted, is
+         * the better evidence. */
+        const struct decisive other = local->record != 0 ? *local : decisive_in_run(&k->slice, v);
+        if (other.kind == DECISIVE_LOST || other.kind == DECISIVE_STALE || other.kind == DECISIVE_TWICE ||
+            other.kind == DECISIVE_LOWERED)
             x->decisive = other;
     }
     if (x->decisive.record != 0)
         x->cure = x->saving_cure;
+    else if (local->record != 0 && (x->cure.line == 0 || cure_follows_loss(x, local)))
+        x->decisive = *local;
     else if (x->cure.line != 0)
         x->decisive = decisive_at(&k->slice, v, x->cure.departure);
     else
         x->decisive = decisive_in_run(&k->slice, v);
+}
+
+static void add_evidence(struct chain *k, const struct violation *v)
+{
+    const struct explanation *x = k->x;
     for (uint32_t i = 1; i <= k->slice.end; i++)
         if (explain_is_evidence(x, i, 0))
             (void)slice_add_record(&k->slice, i, LINK_CAUSE, i == x->decisive.record ? 0 : 3 * SLICE_HOP);
     struct slice_member *assignment = slice_add_step(&k->slice, x->decisive.assignment, 0, 2 * SLICE_HOP);
     if (x->decisive.kind == DECISIVE_LOST)
         assignment->crash = x->decisive.crash;
+    uint32_t vote[2 * QUORUM_MAX];
+    const uint32_t distance = x->decisive.record == 0 ? 0 : 3 * SLICE_HOP;
+    for (uint32_t i = 0, n = decisive_double_votes(&k->slice, v, vote); i < n; i++)
+        slice_add_record(&k->slice, vote[i], LINK_CAUSE, distance)->is_evidence = true;
+}
+
+void explain_cause(struct explaining *e, struct chain *k)
+{
+    struct explanation *x = k->x;
+    if (x->what != EXPLAINED_RULE && x->what != EXPLAINED_ALWAYS)
+        return;
+    const struct violation *v = x->what == EXPLAINED_RULE ? &x->run->violation[x->index] : NULL;
+    const struct decisive local = explain_lost_locals(e, k);
+    if (has_cause(x)) {
+        choose_decisive(k, v, &local);
+        add_evidence(k, v);
+    }
     slice_follow(&k->slice);
 }

@@ -371,7 +371,7 @@ void explain_chain(struct explaining *e)
         add_fatal_errors(&k);
     slice_follow(&k.slice);
     if (!x->arena.failed)
-        explain_cause(&k);
+        explain_cause(e, &k);
     if (!x->arena.failed)
         explain_between(&k);
     if (!x->arena.failed)

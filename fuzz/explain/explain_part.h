@@ -57,7 +57,11 @@ struct chain {
 
 uint32_t explain_chain_end(const struct explanation *x); /* how many records there were when the rule broke */
 void explain_cures(struct explaining *e);                /* after explain_gates() */
-void explain_cause(struct chain *k); /* finds the decisive step, and adds its evidence to the slice */
+/* Finds the decisive step, and adds its evidence to the slice. */
+void explain_cause(struct explaining *e, struct chain *k);
+/* explain_lost.c: adds the assignments to local variables whose loss in a crash let the rule break. Returns the
+ * last decisive step that such a loss led to, if there is one. */
+struct decisive explain_lost_locals(struct explaining *e, struct chain *k);
 bool explain_is_evidence(const struct explanation *x, uint32_t record, uint32_t step); /* the step, if record is 0 */
 void explain_between(struct chain *k);                                                 /* after explain_cause() */
 bool explain_requests(struct chain *k);        /* false: the finding is not about a served lock or store */

@@ -94,9 +94,11 @@ static void add_loss(struct telling *k, struct text *t, const struct decisive *d
     if (step_sets_entries(step->k) || !step_value(s, step, 0, &value))
         SAY(t, "a change of {}", variable_words(k, step->k));
     else
-        SAY(t, "{} = {}", s->p->sim, variable_words(k, step->k), value);
+        SAY(t, "{} = {}", variable_words(k, step->k), rounded_value(s->p->sim, value));
     SAY(t, ", which line {} had set", step->k->line);
-    if (slice_crash_takes_disk(s, record_at(k, d->crash)))
+    if (!step_sets(s->p, step->k).shared)
+        text_add(t, " in a local variable");
+    else if (slice_crash_takes_disk(s, record_at(k, d->crash)))
         text_add(t, ", together with its disk");
     else if (!page_hides_fix(k->file->scenario)) /* in a lesson, this would give away the fix */
         text_add(t, " and no `save` had kept");

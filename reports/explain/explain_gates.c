@@ -149,7 +149,7 @@ static void tell_save(struct telling *k)
     const struct record *records = sim_trace(x->run->sim, &n);
     for (uint32_t i = 0; i < x->n_links; i++) {
         const struct chain_link *link = &x->link[i];
-        if (link->crash == 0 || link->record != 0 ||
+        if (link->crash == 0 || link->record != 0 || !step_sets(x->steps.p, step_at(&x->steps, link->step)->k).shared ||
             (x->decisive.kind != DECISIVE_NONE && link->step != x->decisive.assignment))
             continue;
         const struct record *crash = &records[link->crash - 1];

@@ -150,6 +150,22 @@ struct decisive decisive_lost_state(const struct slice *k, fault_is_idle is_idle
     return best;
 }
 
+struct decisive decisive_lost_local(const struct slice *k, uint32_t assignment, uint32_t crash, uint32_t record)
+{
+    const struct steps *s = k->s;
+    if (record == 0 || record > k->end || !record_is_outward(step_record(s, record)))
+        return nothing;
+    const name_id node = step_node(s, assignment);
+    const uint32_t receive = receive_before(s, assignment), set_at = step_at(s, assignment)->end;
+    struct decisive d = {.kind = DECISIVE_LOST, .record = record, .assignment = assignment, .crash = crash};
+    d.earlier = next_outward(s, node, record, set_at, crash);
+    if (d.earlier == 0 && receive != 0) /* it may answer first, and note that afterwards */
+        d.earlier = next_outward(s, node, record, step_at(s, receive)->end, crash);
+    if (d.earlier == 0)
+        d.earlier = next_outward(s, node, 0, set_at, crash);
+    return d.earlier == 0 ? nothing : d;
+}
+
 /* --- messages that should not have counted --------------------------------------------------------------- */
 
 /* An answer is stale if it has a lower number in a field than the receiver's last message to its sender had. */
@@ -370,6 +386,33 @@ static struct decisive two_quorums(const struct steps *s, const struct quorum *o
         }
     }
     return d;
+}
+
+/* The quorum of a leader's last renewal that had one, or else of its beginning. */
+static struct quorum last_quorum(const struct slice *k, uint32_t side)
+{
+    const struct steps *s = k->s;
+    for (uint32_t i = k->end; i > side; i--)
+        if (step_record(s, i)->verb == V_RENEWS_LEAD && node_at(s, i) == node_at(s, side) && quorum_of(s, i).n > 0)
+            return quorum_of(s, i);
+    return quorum_behind(s, side);
+}
+
+uint32_t decisive_double_votes(const struct slice *k, const struct violation *v, uint32_t sent[2 * QUORUM_MAX])
+{
+    const struct sides two = sides_of(k, v);
+    if (two.earlier == 0 || two.exclusive) /* decisive_in_run() has the quorums of those */
+        return 0;
+    const struct quorum early = last_quorum(k, two.earlier), late = quorum_behind(k->s, two.later);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < late.n && early.record != late.record; i++)
+        for (uint32_t j = 0; j < early.n; j++)
+            if (node_at(k->s, late.sent[i]) == node_at(k->s, early.sent[j])) {
+                sent[n++] = early.sent[j];
+                sent[n++] = late.sent[i];
+                break;
+            }
+    return n;
 }
 
 /* --- all of it ------------------------------------------------------------------------------------------- */

@@ -45,10 +45,16 @@ uint32_t message_before(const struct steps *s, uint32_t step);
 /* Whether the rule also breaks without the fault of this record. */
 typedef bool (*fault_is_idle)(const void *context, uint32_t record);
 
+/* Looks at `my.` variables. */
 struct decisive decisive_lost_state(const struct slice *k, fault_is_idle is_idle, const void *context);
+/* DECISIVE_LOST for a local variable, if others can see the event `record` and one from before the crash. The caller
+ * has found that this event, which may be 0, changes if the variable survives. */
+struct decisive decisive_lost_local(const struct slice *k, uint32_t assignment, uint32_t crash, uint32_t record);
 /* Tries the patterns other than DECISIVE_LOST. v may be NULL. */
 struct decisive decisive_in_run(const struct slice *k, const struct violation *v);
 /* Describes an event that is already known to be decisive. */
 struct decisive decisive_at(const struct slice *k, const struct violation *v, uint32_t record);
+/* The `sends` of both votes of each node that two leaders with leases have both counted. Returns how many. */
+uint32_t decisive_double_votes(const struct slice *k, const struct violation *v, uint32_t sent[2 * QUORUM_MAX]);
 
 #endif
