@@ -76,6 +76,19 @@ const struct requirement *answer_first(const struct answer *a, enum requirement_
     return first;
 }
 
+const struct requirement *answer_next_broken(const struct answer *a, const struct requirement *after)
+{
+    const struct requirement *next = NULL;
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++) {
+        if (r->state != REQUIREMENT_BROKEN)
+            continue;
+        const bool is_later = comes_before(after, r, a->bugs) || (!comes_before(r, after, a->bugs) && r > after);
+        if (is_later && (next == NULL || comes_before(r, next, a->bugs)))
+            next = r;
+    }
+    return next;
+}
+
 rule_set answer_bugs_left(const struct answer *a)
 {
     rule_set broken = a->bugs_seen;

@@ -75,6 +75,8 @@ struct design;
 enum finding_kind answer_verdict(const struct answer *a);
 /* The most important requirement in this state; NULL: there is none. */
 const struct requirement *answer_first(const struct answer *a, enum requirement_state state);
+/* The next less important requirement that is broken; NULL: there is none. */
+const struct requirement *answer_next_broken(const struct answer *a, const struct requirement *after);
 /* What is known of one of the bugs to fix: broken, holds or undecided. */
 enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule);
 rule_set answer_bugs_left(const struct answer *a); /* those that are known to be broken */

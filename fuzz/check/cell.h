@@ -95,6 +95,13 @@ static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
         s->bits[line / 64] = in ? s->bits[line / 64] | bit : s->bits[line / 64] & ~bit;
 }
 
+/* A run that a search has passed on its way to another finding. Its lines are as those of a cell. */
+#define SIDE_EXAMPLE_LINES 4
+struct side_example {
+    uint32_t n_lines, n_timing; /* n_lines 0: there is none, or it has too many lines */
+    char line[SIDE_EXAMPLE_LINES][CELL_LINE_BYTES / 4];
+};
+
 /* The coverage of a search: what at least one of its runs has reached. It is no part of the simulated state. */
 struct search_reach {
     struct line_set branches; /* handlers and branches, by the line of their first step */
@@ -106,6 +113,7 @@ struct search_reach {
     struct endings endings;
     struct skipped_polls polls;
     struct skipped_rounds rounds;
+    struct side_example foreign_release; /* see MISHAP_FOREIGN_RELEASE */
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */

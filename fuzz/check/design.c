@@ -123,6 +123,8 @@ bool design_is_decided_with(const struct design *whole, const char *may_line)
 void design_close(struct design *d)
 {
     answer_free(d->answer);
+    free(d->failures);
+    d->failures = NULL;
     result_judge_free(d->judge);
     compiled_free(d->c);
     d->answer = NULL;

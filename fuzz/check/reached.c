@@ -146,6 +146,8 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     excused_join(&all->excused, &more->excused);
     if (all->assumed_start.broken == 0)
         all->assumed_start = more->assumed_start;
+    if (all->foreign_release.n_lines == 0)
+        all->foreign_release = more->foreign_release;
     all->open_starts |= more->open_starts;
     endings_join(&all->endings, &more->endings);
     if (!lock_is_assumed(all->left_out))

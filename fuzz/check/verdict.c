@@ -87,6 +87,9 @@ struct design_verdict design_verdict(const struct design *d, enum strictness str
         if (!v.cell.sample.is_real)
             v.cell.rule_bit = r->wanted;
     }
+    const struct named_failure *first = design_first_failure(d);
+    if (first != NULL && first->cell.kind == v.cell.kind)
+        v = (struct design_verdict){.row = first->row, .cell = first->cell, .broken = first->broken};
     v.fails = cell_fails(strict, &v.cell);
     v.kind = kind_of(d, &v);
     return v;

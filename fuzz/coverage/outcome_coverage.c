@@ -19,6 +19,7 @@
 #include "fuzz/check/cell_search.h"
 #include "fuzz/schedules/skew.h"
 #include "fuzz/workers/interrupt.h"
+#include "model/program/summary.h"
 #include "model/queries/sometimes.h"
 
 #define ROW_EVENTS (GLANCE_WORK / 16)
@@ -50,6 +51,7 @@ struct replayed {
     /* A requirement of the file that the run violates, or NULL; and the last change of the wrong result. */
     const struct requirement *stated;
     struct line_outcome also_blamed;
+    struct diagnosis is;
     bool is_rare;       /* see is_rare() */
     bool breaks_others; /* a rule breaks at another step too */
     ns end;             /* when the last step ends; NS_NEVER: a step never ends */
@@ -103,8 +105,21 @@ static const struct requirement *stated_requirement(const struct design *d, cons
 /* A suspend or a bad disk should not be the example if a pause or a cut does the same. */
 static bool is_rare(uint32_t kind) { return kind == FAULT_SUSPEND || kind_has(kind, KIND_DISK); }
 
-/* False: the faults do not fit the design. out->x is to be freed in any case. */
-static bool replay(struct outcome_search *s, const struct check_cell *faults, struct replayed *out)
+/* The line of a classic failure takes the place of the step that was blamed. A violated `expect` line stays. */
+static void blame_guilty_line(const struct outcome_search *s, struct replayed *run)
+{
+    const uint32_t line = run->is.line;
+    if (line == 0 || line >= LINES_MAX || line == run->blamed.line)
+        return;
+    const bool is_of_step = run->blamed.line == 0 || plan_has_line(&run->x.c->model, run->blamed.line);
+    struct line_outcome *blamed = is_of_step ? &run->blamed : &run->also_blamed;
+    *blamed = outcome_of_line(&run->outcomes, &s->calm, line);
+    run->outcomes.of_line[line] |= 1U << blamed->outcome;
+}
+
+/* known: the diagnosis of these faults, or NULL. False: they do not fit the design. Free out->x in any case. */
+static bool replay(struct outcome_search *s, const struct check_cell *faults, const struct diagnosis *known,
+                   struct replayed *out)
 {
     struct arena arena = {0};
     struct steps steps;
@@ -146,6 +161,10 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, st
         out->breaks_others |= line != out->blamed.line && line_set_has(&out->breaks, line);
     if (read && !line_does(steps.p, of_result, CHANGES_DATA))
         line_set_put(&out->breaks, of_result, true);
+    out->is = (struct diagnosis){.rule = NONE32};
+    if (read && (known != NULL || does_harm))
+        out->is = known != NULL ? *known : design_diagnose(s->d, faults);
+    blame_guilty_line(s, out);
     if (out->blamed.line != 0)
         out->outcomes.of_line[out->blamed.line] |= 1U << out->blamed.outcome;
     s->no_memory |= !read;
@@ -186,6 +205,8 @@ static bool is_better_example(const struct covered_outcome *one, const struct re
 {
     if (cell_run_kind(&run->x) != one->faults.kind)
         return cell_run_kind(&run->x) > one->faults.kind;
+    if (one->is.classic != CLASSIC_NONE && run->is.classic != one->is.classic)
+        return false;
     if ((one->stated != NULL) != (run->stated != NULL))
         return run->stated != NULL && (!run->is_rare || one->is_rare);
     if (one->is_rare != run->is_rare)
@@ -205,7 +226,8 @@ static void mark_harm(struct covered_outcome *one, const struct replayed *run, e
                       const struct check_cell *faults)
 {
     const struct cell_run *x = &run->x;
-    one->does_harm = true;
+    one->does_harm = cell_run_kind(x) == CELL_HARM || cell_run_kind(x) == CELL_HALF_DONE;
+    one->is = run->is;
     one->shares_run = run->breaks_others;
     one->is_rare = run->is_rare;
     one->stated = run->stated;
@@ -265,7 +287,7 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
 static void try_faults(struct outcome_search *s, enum row row, const struct check_cell *faults, bool is_test)
 {
     struct replayed run;
-    if (replay(s, faults, &run))
+    if (replay(s, faults, NULL, &run))
         take_run(s, &run, row, faults, is_test);
     cell_run_free(&run.x);
 }
@@ -403,7 +425,7 @@ static void try_test(struct outcome_search *s, const struct fault_line *lines, u
         check_syntax(s, &lines[i]);
     if (s->out->idle.n > known)
         return;
-    const bool played = replay(s, faults, &run);
+    const bool played = replay(s, faults, NULL, &run);
     for (uint32_t i = 0; played && i < faults->n_lines; i++) {
         const uint32_t fault = fault_of_line(&run.x, faults, i);
         if (fault != NONE32 && !strikes(&run.x, fault))
@@ -563,6 +585,25 @@ static void try_harmful_runs(struct outcome_search *s)
             try_faults(s, row, &d->cell[row], false);
 }
 
+/* The page begins with this failure, so the outcome at its line has to be an example of it. */
+static void try_first_failure(struct outcome_search *s)
+{
+    const struct named_failure *first = design_first_failure(s->d);
+    struct replayed run;
+    if (first == NULL || first->is.line == 0)
+        return;
+    const bool plays = replay(s, &first->cell, &first->is, &run);
+    if (plays)
+        take_run(s, &run, first->row, &first->cell, false);
+    for (struct covered_outcome *one = s->out->list.row; plays && one < LIST_END(&s->out->list); one++) {
+        const bool is_guilty = one->at.line == first->is.line &&
+                               (is_at(one->at, run.blamed) || is_at(one->at, run.also_blamed));
+        if (is_guilty && one->is.classic != first->is.classic && one->faults.kind <= first->cell.kind)
+            mark_harm(one, &run, first->row, &first->cell);
+    }
+    cell_run_free(&run.x);
+}
+
 static bool uses_ignored_store(const struct compiled *c, uint32_t line)
 {
     const struct model_plan *p = &c->model;
@@ -613,7 +654,7 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
     const enum finding_kind worst = design_worst(d);
     *out = (struct outcome_coverage){.misses_harm = (worst == CELL_HARM || worst == CELL_HALF_DONE) &&
                                                     d->cell[ROW_OWN_FAULTS].kind != worst && !design_has_error(d)};
-    const bool plays = replay(&s, &(struct check_cell){0}, &calm);
+    const bool plays = replay(&s, &(struct check_cell){0}, NULL, &calm);
     if (plays) {
         take_run(&s, &calm, ROW_NONE, &(struct check_cell){0}, true);
         s.calm = calm.outcomes;
@@ -626,6 +667,7 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
             if (lines->run[i].row != ROW_OWN_FAULTS)
                 try_faults(&s, lines->run[i].row, &faults, false);
         }
+        try_first_failure(&s);
         try_tests(&s);
         list_untested_sometimes(&s);
     }

@@ -18,6 +18,7 @@ struct covered_outcome {
     struct line_outcome at;
     uint32_t tests;                   /* the number of tests that reach this outcome */
     bool does_harm;                   /* then `faults` is a run in which it does, and names the rule */
+    struct diagnosis is;              /* of that run. A harmless one has a row only if the page begins with it */
     bool shares_run;                  /* other lines break a rule in that run too */
     bool is_rare;                     /* that run needs a suspend or a bad disk */
     const struct requirement *stated; /* of the file, which that run violates; or NULL */
@@ -25,6 +26,11 @@ struct covered_outcome {
     struct check_cell faults;         /* for design_replay() */
     struct check_cell harmful_test;   /* a test that does the same harm; kind CELL_ABSENT: none */
 };
+
+static inline bool outcome_is_blamed(const struct covered_outcome *one)
+{
+    return one->does_harm || one->is.classic != CLASSIC_NONE;
+}
 
 enum idle_because {
     IDLE_UNREADABLE, /* see `problem` */

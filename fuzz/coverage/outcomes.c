@@ -437,6 +437,12 @@ struct line_outcome outcome_of_last_change(const struct steps *s, const struct o
     return line == 0 ? (struct line_outcome){0} : gravest(got, NULL, line, OUTCOME_AFTER_LEASE);
 }
 
+struct line_outcome outcome_of_line(const struct outcomes *got, const struct outcomes *calm, uint32_t line)
+{
+    const struct line_outcome unusual = gravest(got, calm, line, OUTCOME_WAITS);
+    return unusual.line != 0 ? unusual : (struct line_outcome){line, OUTCOME_BREAKS};
+}
+
 struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,
                                      const struct violation *v, name_id wrong)
 {

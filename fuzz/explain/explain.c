@@ -207,6 +207,7 @@ struct explanation *explain_new(const struct scenario *s, uint32_t case_index, c
         explain_windows(&e);
     explain_pairs(&e);
     explain_chain(&e);
+    explain_diagnosis(&e);
     return e.no_memory || e.x->arena.failed ? give_up(&e, diags) : e.x;
 }
 

@@ -14,6 +14,7 @@
  * variable (explain_lost.c) is the cause unless the cure acts on another node, or before the crash.
  */
 #include "fuzz/explain/explain_part.h"
+#include "model/program/summary.h"
 
 static bool is_compared(const struct record *r) { return record_is_outward(r) || r->verb == V_SWITCHES_OFF; }
 

@@ -91,6 +91,20 @@ static const struct gate_fact *find_gate(const struct explanation *x, uint32_t g
     return NULL;
 }
 
+bool explain_is_cured_by(struct explaining *e, uint32_t gate)
+{
+    const struct explanation *x = e->x;
+    if (!is_broken(x) || !((x->c->model.removed | gates_only_assumed(&x->c->model)) >> gate & 1))
+        return false;
+    struct replayed replay;
+    const struct change change = change_gate(0, UINT32_C(1) << gate);
+    if (find_gate(x, gate) != NULL)
+        replay = find_gate(x, gate)->replay;
+    else
+        replay_change(e, &change, false, &replay);
+    return replay.end == REPLAY_HOLDS || replay.end == REPLAY_OTHER;
+}
+
 /* A case that broke has the gate: what taking it away breaks besides. Or it lacks it, and putting it back does not
  * help: the case that holds and in which taking it away breaks the same. */
 static void ask_decided(struct explaining *e, uint32_t gate)

@@ -31,7 +31,6 @@ struct switch_point {
     uint16_t client; /* the thread that then came to this line of the safeguard; NONE16: no such moment was found */
 };
 struct switch_point explain_last_switch(struct explaining *e, uint32_t gate, const struct model_plan *cured);
-bool plan_has_line(const struct model_plan *p, uint32_t line);
 
 /* One gate, as a change. */
 static inline struct change change_gate(uint32_t without, uint32_t put_back)
@@ -83,5 +82,8 @@ void explain_pairs(struct explaining *e);   /* of those that were not, the pairs
 void explain_windows(struct explaining *e); /* explain_windows.c: within what they break, and the nearest that passes */
 void explain_gates(struct explaining *e);   /* explain_gates.c */
 void explain_chain(struct explaining *e);   /* explain_chain.c: after explain_faults() */
+/* Whether the case lacks this safeguard, and the explained rule holds with it. */
+bool explain_is_cured_by(struct explaining *e, uint32_t gate);
+void explain_diagnosis(struct explaining *e); /* classic.c: at the very end */
 
 #endif

@@ -8,6 +8,7 @@
  * holds.
  */
 #include "fuzz/explain/explain_part.h"
+#include "model/program/summary.h"
 
 #include <string.h>
 
@@ -30,14 +31,6 @@ struct switching {
     uint32_t visits, on_from;
     struct switch_point turned_on;
 };
-
-bool plan_has_line(const struct model_plan *p, uint32_t line)
-{
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->line == line)
-            return true;
-    return false;
-}
 
 static bool omits_other_side(struct omission *self, uint32_t pc, uint16_t client, ns now)
 {

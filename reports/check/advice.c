@@ -102,7 +102,10 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     if (answered && k->fix.text == NULL && own_fix != NONE32) {
         SAY(t, "{}", what_own_fix_leaves(&as_read, o, own_fix, events_allowed(&c->model)));
         case_index = own_fix;
+    } else if (answered && k->fix.text == NULL) { /* `otherwise` has the advice for this very run */
+        SAY(t, "[{}\n\n]", no_fix_text(k, x->diagnosis.classic != CLASSIC_NONE));
     } else if (answered) {
+        checked_name_failures(k);
         checked_fix_text(t, k);
     }
     /* `check` searches single faults. So it is no help if it finds no harm, and this run needs several. */

@@ -4,7 +4,7 @@
  *
  *     cell_text()          LOST from 28.1s
  *     cell_words()         lost update from 28.1s
- *     checked_headline()   NOT SAFE: one pause of a worker can lose an update.
+ *     checked_headline()   NOT SAFE: lost update in line 8. One pause of a worker can lose an update.
  *
  * A new row needs an entry in row_words[], a new built-in rule in harm_words[], and a new OPEN_BY_ reason in
  * cell_why(). Loops up to k->n * ROWS visit every cell: i / ROWS is the design, and i % ROWS the row.
@@ -15,7 +15,9 @@
 
 #include <string.h>
 
+#include "reports/search/answer.h"
 #include "reports/text/template.h"
+#include "reports/verdict/diagnosis_words.h"
 
 const struct row_words row_words[ROWS] = {
     [ROW_NONE] = {"none", "none", "a run with no fault at all", {"no", "fault"}},
@@ -93,43 +95,43 @@ const char *checked_row_title(const struct checked *k, enum row row)
                                                                                 : row_words[row].title;
 }
 
-/* Three wordings for each rule: `word` for a cell of the text table, `harm` as a noun phrase, and `does` to follow
- * "can". The last row ends the table and stands for all other rules, such as the file's own. */
+/* Two wordings for each rule: `word` for a cell of the text table, and `does` to follow "can". name_of_violation() has
+ * its noun. The last row ends the table and stands for all other rules, such as the file's own. */
 static const struct harm_words {
     uint32_t rule;
-    const char *word, *harm, *does;
+    const char *word, *does;
 } harm_words[] = {
-    {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old holder overwrite newer data"},
-    {INV_NO_LOST_UPDATE, "LOST", "lost update", "lose an update"},
-    {INV_NO_LOST_ACK, "LOST", "lost write", "lose a write that was acknowledged"},
-    {INV_NO_LOST_JOB, "LOST", "lost job", "lose a job"},
-    {INV_OWNER_COMPLETES, "STALE", "job ended without a claim", "let somebody end a job without a current claim"},
-    {INV_FINAL_STAYS_FINAL, "STALE", "finished job changes", "change a job that was finished"},
-    {INV_EFFECT_ONCE, "TWICE", "repeated effect", "repeat a side effect"},
-    {INV_NO_LOCK_FOREVER, "STUCK", "stuck lock", "leave a lock taken for ever"},
-    {INV_TOKEN_ORDER, "OLD TOKEN", "old token",
+    {INV_NO_STALE_WRITE, "STALE", "let an old holder overwrite newer data"},
+    {INV_NO_LOST_UPDATE, "LOST", "lose an update"},
+    {INV_NO_LOST_ACK, "LOST", "lose a write that was acknowledged"},
+    {INV_NO_LOST_JOB, "LOST", "lose a job"},
+    {INV_OWNER_COMPLETES, "STALE", "let somebody end a job without a current claim"},
+    {INV_FINAL_STAYS_FINAL, "STALE", "change a job that was finished"},
+    {INV_EFFECT_ONCE, "TWICE", "repeat a side effect"},
+    {INV_NO_LOCK_FOREVER, "STUCK", "leave a lock taken for ever"},
+    {INV_TOKEN_ORDER, "OLD TOKEN",
      "give out an old token again, so that the store cannot tell who is late"},
-    {INV_SINGLE_GRANT, "SPLIT-BRAIN", "split-brain", "give the lock to two at once"},
-    {INV_NO_EARLY_REGRANT, "BROKEN", "early regrant", "give the lock to another before the holder's lease is over"},
-    {INV_SINGLE_HOLDER, "TWO HOLDERS", "two holders", "make two believe that they hold the lock"},
-    {INV_SINGLE_ACTOR, "TWO HOLDERS", "two holders", "let two work under the lock at once"},
-    {INV_SINGLE_PRIMARY, "TWO PRIMARIES", "two primaries", "let two primaries confirm writes"},
-    {INV_ONE_LEADER_PER_TERM, "TWO LEADERS", "two leaders in a term", "make two leaders in one term"},
-    {INV_AGREEMENT, "DISAGREE", "two decisions differ", "lead to two different decisions"},
-    {INV_ASSERTION, "BROKEN", "false `expect` step", "make an `expect` step false"},
-    {INV_OWNER_RELEASES, "BROKEN", "wrong release", "let an old holder release another's lock"},
-    {INV_OWNER_EXTENDS, "BROKEN", "wrong renewal", "let an old holder renew a lease that another holds"},
-    {INV_RIGHT_RESULT, "WRONG", "wrong result", "lead to a wrong result"},
-    {INV_WHOLE_WORK, "HALF DONE", "half-done work", "leave work half done"},
-    {RULE_ALWAYS, "BROKEN", "false `always` line", "make an `always` line false"},
-    {RULE_ERROR, "ERROR", "error", "stop a program with an error"},
-    {NONE32, "BROKEN", NULL, NULL},
+    {INV_SINGLE_GRANT, "SPLIT-BRAIN", "give the lock to two at once"},
+    {INV_NO_EARLY_REGRANT, "BROKEN", "give the lock to another before the holder's lease is over"},
+    {INV_SINGLE_HOLDER, "TWO HOLDERS", "make two believe that they hold the lock"},
+    {INV_SINGLE_ACTOR, "TWO HOLDERS", "let two work under the lock at once"},
+    {INV_SINGLE_PRIMARY, "TWO PRIMARIES", "let two primaries confirm writes"},
+    {INV_ONE_LEADER_PER_TERM, "TWO LEADERS", "make two leaders in one term"},
+    {INV_AGREEMENT, "DISAGREE", "lead to two different decisions"},
+    {INV_ASSERTION, "BROKEN", "make an `expect` step false"},
+    {INV_OWNER_RELEASES, "BROKEN", "let an old holder release another's lock"},
+    {INV_OWNER_EXTENDS, "BROKEN", "let an old holder renew a lease that another holds"},
+    {INV_RIGHT_RESULT, "WRONG", "lead to a wrong result"},
+    {INV_WHOLE_WORK, "HALF DONE", "leave work half done"},
+    {RULE_ALWAYS, "BROKEN", "make an `always` line false"},
+    {RULE_ERROR, "ERROR", "stop a program with an error"},
+    {NONE32, "BROKEN", NULL},
 };
 
 /* These replace rows of harm_words[] in a design with leaders. */
 static const struct harm_words leaders_words[] = {
-    {INV_SINGLE_PRIMARY, "TWO LEADERS", "two leaders", "make two leaders act at once"},
-    {INV_NO_STALE_WRITE, "STALE", "stale write", "let an old leader overwrite newer data"},
+    {INV_SINGLE_PRIMARY, "TWO LEADERS", "make two leaders act at once"},
+    {INV_NO_STALE_WRITE, "STALE", "let an old leader overwrite newer data"},
 };
 
 /* The verdicts, and the words of the table that harm_words[] does not have, each with its meaning. */
@@ -182,9 +184,8 @@ const char *cell_rule_name(const struct design *d, const struct check_cell *cell
 
 static const struct harm_words *words_of(const struct design *d, const struct check_cell *cell)
 {
-    static const struct harm_words stall = {INV_NO_LOCK_FOREVER, "NEVER WORKS AGAIN", "never works again", NULL};
-    static const struct harm_words permits = {INV_SINGLE_GRANT, "TWO HOLDERS", "two holders",
-                                              "give the lock to two at once"};
+    static const struct harm_words stall = {INV_NO_LOCK_FOREVER, "NEVER WORKS AGAIN", NULL};
+    static const struct harm_words permits = {INV_SINGLE_GRANT, "TWO HOLDERS", "give the lock to two at once"};
     if (cell->sample.is_real && cell->rule_bit == RULE_BIT(stall.rule))
         return &stall;
     if (d->cell[ROW_NONE].design.has_permits && cell->rule_bit == RULE_BIT(permits.rule))
@@ -196,6 +197,16 @@ static const struct harm_words *words_of(const struct design *d, const struct ch
     while (w->rule != NONE32 && cell->rule_bit != RULE_BIT(w->rule))
         w++;
     return w;
+}
+
+/* A noun phrase. NULL: there is only the rule's own name. */
+static const char *harm_noun(const struct design *d, const struct check_cell *cell)
+{
+    if (cell->sample.is_real && cell->rule_bit == RULE_BIT(INV_NO_LOCK_FOREVER))
+        return "never works again";
+    if (d->cell[ROW_NONE].design.has_permits && cell->rule_bit == RULE_BIT(INV_SINGLE_GRANT))
+        return "two holders";
+    return cell->rule_bit == 0 ? NULL : name_of_violation(lowest_bit(cell->rule_bit));
 }
 
 struct text cell_harm_phrase(const struct design *d, const struct check_cell *cell)
@@ -227,7 +238,7 @@ const char *harmless_words(const struct design *d, const struct check_cell *cell
         return "overlap";
     if (is_about_writers(d, cell))
         return "two writers";
-    return words_of(d, cell)->harm != NULL ? words_of(d, cell)->harm : "broken promise";
+    return harm_noun(d, cell) != NULL ? harm_noun(d, cell) : "broken promise";
 }
 
 static struct text with_article(const char *words)
@@ -372,7 +383,7 @@ struct text cell_brief_text(const struct design *d, enum row row, enum brevity b
 
 struct text cell_harm_words(const struct design *d, const struct check_cell *cell)
 {
-    return PHRASE("[{}|breaks {:shown}]", words_of(d, cell)->harm, cell_rule_name(d, cell));
+    return PHRASE("[{}|breaks {:shown}]", harm_noun(d, cell), cell_rule_name(d, cell));
 }
 
 struct text cell_words(const struct design *d, enum row row)
@@ -561,6 +572,33 @@ static const char *cause_of(enum row row, const struct check_cell *cell)
     return cell->faults == 1 ? "one fault" : row_words[ROW_NONE].cause;
 }
 
+static struct text shown_harm(const struct design *d, const struct design_verdict *v)
+{
+    if (v->broken != NULL && v->broken->topic == TOPIC_LINE)
+        return PHRASE("break this requirement: {}", requirement_text(d, v->broken));
+    return PHRASE("[{}|{}]", cell_exact_harm(d, &v->cell), cell_harm_phrase(d, &v->cell));
+}
+
+/* Puts the name of the first failure before the words about the harm of this cell, which may be another failure. */
+static struct text after_name(const struct design *d, const struct check_cell *harm, struct text words)
+{
+    const struct named_failure *first = design_first_failure(d);
+    struct text name = first != NULL ? diagnosis_with_line(first->is) : (struct text){0};
+    if (first == NULL || name.n == 0)
+        return PHRASE("{}{}.", name, words);
+    if (first->cell.kind != harm->kind)
+        return PHRASE("{}. Apart from that, {}.", name, words);
+    return PHRASE("{}. {}", name, as_sentence(words));
+}
+
+static bool names_foreign_release(const struct design *d)
+{
+    for (uint32_t i = 0; d->failures != NULL && i < d->failures->n; i++)
+        if (d->failures->row[i].is.classic == CLASSIC_FOREIGN_RELEASE)
+            return true;
+    return false;
+}
+
 struct text checked_headline(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
@@ -571,14 +609,11 @@ struct text checked_headline(const struct checked *k)
     if (example.kind == DESIGN_ERROR)
         SAY(&t, "ERROR: {}the run without faults stops with an error, so nothing was checked.", &where);
     else if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
-        SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, cause_of(row, cell),
-            cell_harm_phrase(d, cell));
-    else if (example.broken != NULL && example.broken->topic == TOPIC_LINE)
-        SAY(&t, "NOT SAFE: {}{} can break this requirement: {}.", &where, cause_of(row, cell),
-            requirement_text(d, example.broken));
+        SAY(&t, "NOT SAFE with any of these values of {:shown}: {}", k->o->vary,
+            after_name(d, cell, PHRASE("{}{} can {}", &where, cause_of(row, cell), cell_harm_phrase(d, cell))));
     else if (cell->kind == CELL_HARM)
-        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, cause_of(row, cell), cell_exact_harm(d, cell),
-            cell_harm_phrase(d, cell));
+        SAY(&t, "NOT SAFE: {}",
+            after_name(d, cell, PHRASE("{}{} can {}", &where, cause_of(row, cell), shown_harm(d, &example))));
     else if (example.kind == DESIGN_NOT_SAFE)
         SAY(&t, "NOT SAFE: {}{} can lead to {}. No data suffers.", &where, cause_of(row, cell),
             with_article(harmless_words(d, cell)));
@@ -589,10 +624,12 @@ struct text checked_headline(const struct checked *k)
         SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where,
             design_gap(d) != GAP_NONE ? checked_gap(d) : requirements_open(d));
     else if (example.kind == DESIGN_HALF_DONE)
-        SAY(&t, "HALF DONE: {}{} can leave work half done, and nobody finishes it.", &where, cause_of(row, cell));
+        SAY(&t, "HALF DONE: {}",
+            after_name(d, cell,
+                       PHRASE("{}{} can leave work half done, and nobody finishes it", &where, cause_of(row, cell))));
     else
         add_safe_line(&t, k, cell);
-    if (d->answer != NULL && d->answer->reached.mishaps & MISHAP_FOREIGN_RELEASE &&
+    if (d->answer != NULL && d->answer->reached.mishaps & MISHAP_FOREIGN_RELEASE && !names_foreign_release(d) &&
         (cell->kind != CELL_HARM || cell->rule_bit != RULE_BIT(INV_OWNER_RELEASES)))
         SAY(&t, " A worker can [?also |]release the lock that another holds.", cell->kind == CELL_HARM);
     SAY(&t, "[ {}]", repeat_without_faults(d));
@@ -642,6 +679,16 @@ struct text checked_choice(const struct checked *k)
                   names, n == 1, open > 0, partly, two);
 }
 
+struct text fix_price(const struct design *was, const struct design *fixed)
+{
+    struct text price = {0};
+    for (uint32_t row = ROW_OUTAGE_CRASH; row <= ROW_OUTAGE_HANG; row++)
+        if (fixed->cell[row].takeover.took / 2 > was->cell[row].takeover.took)
+            SAY(&price, "[?; ]{} [?for ]{}", price.n > 0, row_words[row].title,
+                fixed->cell[row].takeover.took != NS_NEVER, cell_text(fixed, row));
+    return PHRASE("[The price: {}.]", price);
+}
+
 struct text fix_outcome(const struct checked *k)
 {
     const struct design *d = &k->fix.design, *was = &k->design[k->shown];
@@ -653,10 +700,12 @@ struct text fix_outcome(const struct checked *k)
             "or do other harm: {}.",
             cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (harm.n > 0)
-        SAY(&t, "It stops the failure above, but these can still {}, or do other harm: {}.",
+        SAY(&t, "[?With it,|It stops the failure above, but] these can still {}, or do other harm: {}.",
+            k->fix.leaves_first_failure,
             cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (several->kind == CELL_HARM && several->faults < 2)
-        SAY(&t, "It stops the failure above, but {} can still {}.", cause_of(ROW_SEVERAL, several),
+        SAY(&t, "[?With it,|It stops the failure above, but] {} can still {}.", k->fix.leaves_first_failure,
+            cause_of(ROW_SEVERAL, several),
             cell_harm_phrase(d, several));
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.",
@@ -671,12 +720,7 @@ struct text fix_outcome(const struct checked *k)
     if (d->cell[ROW_AFTER_CUT].takeover.took > 0 &&
         d->cell[ROW_AFTER_CUT].takeover.took < was->cell[ROW_AFTER_CUT].takeover.took / 2)
         SAY(&t, " A takeover after a cut takes {}.", cell_text(d, ROW_AFTER_CUT));
-    struct text price = {0};
-    for (uint32_t row = ROW_OUTAGE_CRASH; row <= ROW_OUTAGE_HANG; row++)
-        if (d->cell[row].takeover.took / 2 > was->cell[row].takeover.took)
-            SAY(&price, "[?; ]{} {}", price.n > 0, row_words[row].title,
-                PHRASE("[?for ]{}", d->cell[row].takeover.took != NS_NEVER, cell_text(d, row)));
-    SAY(&t, "[ The price: {}.]", price);
+    SAY(&t, "[ {}]", fix_price(was, d));
     text_free(&harm);
     text_free(&open);
     return t;

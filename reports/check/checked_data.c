@@ -177,6 +177,7 @@ static void json_fix(struct text *t, const struct checked *k)
     const struct fix_told *told = &k->fix.told;
     json_open(t, "fix", '{');
     JSON_FIELDS(t, "design", &k->name[k->shown], "text", fix_outcome(k), "partial", checked_fix_is_partial(k));
+    JSON_FIELDS(t, "name", fix_title(k, checked_fix_parts(k), FIX_NAMES_ONLY));
     if (told->sql[0] != '\0')
         JSON_FIELDS(t, "sql", (const char *)told->sql);
     json_open(t, "changes", '[');
@@ -206,6 +207,7 @@ void checked_json(struct text *t, const struct checked *k)
         const struct design *d = &k->design[i];
         JSON_BEGIN(t, "name", &k->name[i], "case", scenario_case_name(d->written, d->case_index));
         text_key_bool(t, "predicts_failure", k->predicts_failure[i]);
+        failures_json(t, d);
         json_cells(t, k, d);
         if (d->answer != NULL)
             json_answer(t, d);

@@ -77,7 +77,7 @@ static void add_line(struct text *t, const struct listing *l, uint32_t line)
     for (const struct covered_outcome *one = l->c->outcomes.list.row; one < LIST_END(&l->c->outcomes.list); one++)
         if (one->at.line == line)
             add_choice(&choices, &panels, l,
-                       (struct choice){line, one->tests > 0, one->does_harm, one == l->worst,
+                       (struct choice){line, one->tests > 0, outcome_is_blamed(one), one == l->worst,
                                        .label = outcome_label(l->c, one),
                                        .panel = outcome_panel(l->page, l->c, one, one == l->worst)});
     if (is_step)
@@ -132,7 +132,7 @@ static struct line_set lines_to_show(const struct listing *l)
 void design_lines_html(struct text *t, struct design_page *p, const struct covered_design *c)
 {
     const struct checked *k = p->k;
-    const struct listing l = {k, c, &c->lines, p, worst_outcome(c)};
+    const struct listing l = {k, c, &c->lines, p, first_outcome(c)};
     const struct line_set shown = lines_to_show(&l);
     struct text rows = {0};
     uint32_t n_rows = 0;

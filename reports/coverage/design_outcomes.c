@@ -21,6 +21,7 @@
 #include "reports/coverage/design_report.h"
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
+#include "reports/verdict/diagnosis_words.h"
 
 #define HAS_CONSEQUENCE (CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE)
 
@@ -70,6 +71,8 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     }
     if (!outcome_is_of_step(c, one))
         return PHRASE("is violated");
+    if (one->is.line == one->at.line)
+        return PHRASE("has the mistake: {}", classic_table[one->is.classic].name);
     if (one->faults.rule_bit == RULE_BIT(INV_RIGHT_RESULT))
         return PHRASE("makes the last change to a wrong result");
     if (one->faults.rule_bit == RULE_BIT(INV_NO_LOST_ACK))
@@ -100,6 +103,8 @@ struct text outcome_label(const struct covered_design *c, const struct covered_o
                                                   [OUTCOME_REPEATS] = "happens again",
                                                   [OUTCOME_FORGOTTEN] = "lost in a crash"};
     const struct model_plan *p = &c->d->c->model;
+    if (one->at.outcome == OUTCOME_BREAKS && one->is.line == one->at.line)
+        return PHRASE("{}", classic_table[one->is.classic].name);
     if (one->at.outcome == OUTCOME_BREAKS && one->does_harm && outcome_is_of_step(c, one))
         return cell_harm_words(c->d, &one->faults);
     if (one->at.outcome == OUTCOME_AFTER_LEASE)
@@ -180,24 +185,32 @@ struct text outcome_hint(const struct covered_design *c, const struct covered_ou
                   fault_kinds_text(c->d, one->row, &one->faults));
 }
 
-/* Ranks harmful outcomes. Harm outranks half-done work. In a tie we prefer, in this order: an outcome whose harm a test
- * shows, one that violates a requirement of the file, and an ordinary fault. Last come the fault and the rule of the
- * verdict, because the fix is known to stop that failure. */
-static uint32_t weight_of(const struct covered_outcome *one, const struct design_verdict *verdict)
+/* Ranks harmful outcomes. The first failure of `check` comes first, at its own line. Then harm outranks half-done work.
+ * In a tie we prefer, in this order: an outcome whose harm a test shows, one that violates a requirement of the file,
+ * and an ordinary fault. Last come the fault and the rule of the verdict, because the fix is known to stop that. */
+static uint32_t weight_of(const struct covered_outcome *one, const struct design *d)
 {
-    return 32U * one->faults.kind + 16U * (one->harmful_test.kind != CELL_ABSENT) + 8U * (one->stated != NULL) +
-           4U * !one->is_rare + 2U * (one->row == verdict->row) + (one->faults.rule_bit == verdict->cell.rule_bit);
+    const struct design_verdict verdict = design_verdict(d, STRICT_NOT);
+    const struct named_failure *first = design_first_failure(d);
+    const bool is_first = first != NULL && diagnoses_agree(first->is, one->is);
+    return 1024U * is_first + 512U * (is_first && first->is.line == one->at.line) + 32U * one->faults.kind +
+           16U * (one->harmful_test.kind != CELL_ABSENT) + 8U * (one->stated != NULL) + 4U * !one->is_rare +
+           2U * (one->row == verdict.row) + (one->faults.rule_bit == verdict.cell.rule_bit);
 }
 
-const struct covered_outcome *worst_outcome(const struct covered_design *c)
+static const struct covered_outcome *first_outcome_of(const struct covered_design *c, bool needs_harm)
 {
-    const struct design_verdict verdict = design_verdict(c->d, STRICT_NOT);
-    const struct covered_outcome *worst = NULL;
+    const struct covered_outcome *first = NULL;
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
-        if (one->does_harm && (worst == NULL || weight_of(one, &verdict) > weight_of(worst, &verdict)))
-            worst = one;
-    return worst;
+        if ((needs_harm ? one->does_harm : outcome_is_blamed(one)) &&
+            (first == NULL || weight_of(one, c->d) > weight_of(first, c->d)))
+            first = one;
+    return first;
 }
+
+const struct covered_outcome *worst_outcome(const struct covered_design *c) { return first_outcome_of(c, true); }
+
+const struct covered_outcome *first_outcome(const struct covered_design *c) { return first_outcome_of(c, false); }
 
 struct text design_headline(const struct covered_design *c)
 {
@@ -261,6 +274,8 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     else
         SAY(t, "    \\[ \\] {:<37}  hint: {}\n", outcome_text(c, one), outcome_hint(c, one));
     text_style(t, STYLE_BAD);
+    const bool is_named = one == first_outcome(c) && one->is.line == one->at.line && one->at.outcome != OUTCOME_BREAKS;
+    SAY(t, "[?        MISTAKE: {}\n]", is_named, diagnosis_name(one->is));
     if (one->does_harm) /* for an untested outcome, the hint has already named the faults */
         SAY(t, "        HARM: it can {}[?{}]\n", outcome_harm(c, one), one->tests > 0, outcome_cause(c, one));
     text_style(t, STYLE_PLAIN);
@@ -270,7 +285,7 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
 static bool is_tested_and_harmless(const struct outcome_coverage *all, uint32_t line)
 {
     for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++)
-        if (one->at.line == line && (one->tests == 0 || one->does_harm))
+        if (one->at.line == line && (one->tests == 0 || outcome_is_blamed(one)))
             return false;
     return true;
 }

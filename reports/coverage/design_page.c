@@ -17,6 +17,7 @@
 #include "reports/page/timeline_svg.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
+#include "reports/verdict/diagnosis_words.h"
 
 #define FOLD "<details class=\"fold\"><summary><h2>{}</h2></summary>\n"
 
@@ -125,9 +126,12 @@ static void put_requirements(struct text *t, const struct design_page *p)
 static struct text verdict_html(const struct covered_design *c)
 {
     const enum design_verdict_kind kind = design_verdict(c->d, STRICT_NOT).kind;
+    const struct named_failure *first = design_first_failure(c->d);
     if (kind == DESIGN_NOT_SAFE || kind == DESIGN_HALF_DONE)
-        return PHRASE("<b class=\"bad\">[?Not safe|Work can stay half done],</b> and your tests [?miss|show] it.",
-                      kind == DESIGN_NOT_SAFE, c->outcomes.misses_harm);
+        return PHRASE("<b class=\"bad\">[?Not safe|Work can stay half done][: {:html}],</b> and your tests "
+                      "[?miss|show] it.",
+                      kind == DESIGN_NOT_SAFE, first != NULL ? diagnosis_name(first->is) : PHRASE(""),
+                      c->outcomes.misses_harm);
     if (kind == DESIGN_SAFE || kind == DESIGN_SAFE_IF)
         return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried[?, if {:html}].",
                       kind == DESIGN_SAFE_IF, doubts_text(c->d));

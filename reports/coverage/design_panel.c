@@ -38,7 +38,7 @@ static struct text link_to(const struct drawn_run *run)
 /* Adds the picture of a run, followed by the HTML `beside`. For the shown design it adds the fix, with a checkbox
  * that switches to a picture of the same faults with the fix. */
 static void add_run_and_fix(struct text *t, struct design_page *p, const struct covered_design *c,
-                            const struct check_cell *faults, struct text beside)
+                            const struct check_cell *faults, struct text beside, bool is_first)
 {
     const bool is_shown = c == &p->report->design[p->k->shown];
     const struct drawn_run *run = design_draw(p, c->d, faults);
@@ -51,6 +51,7 @@ static void add_run_and_fix(struct text *t, struct design_page *p, const struct 
             with_users_lines(p->k, run->d, PHRASE("{}", &run->picture)),
             with_users_lines(p->k, run->d, PHRASE("{}", &run->sentence)), link_to(run));
     SAY(t, "<div class=\"actions\">{}{}</div>\n", beside, link);
+    SAY(t, "[?[<p class=\"others\">{:html}</p>\n]]", is_first, other_failures(c->d));
     SAY(t,
         "[?[<div class=\"fix[? unknown][? partial]\">[?<label><input type=\"checkbox\"> Show it with the "
         "fix</label>]{}</div>\n]]",
@@ -71,7 +72,7 @@ static void add_run_on_request(struct text *t, struct design_page *p, const stru
         return;
     text_add(t, "<details class=\"run\"><summary>Show the run</summary>\n");
     if (does_harm)
-        add_run_and_fix(t, p, c, faults, PHRASE(""));
+        add_run_and_fix(t, p, c, faults, PHRASE(""), false);
     else
         SAY(t, "<figure>{}<figcaption>{}</figcaption></figure>\n", &run->picture, link_to(run));
     text_add(t, "</details>\n");
@@ -94,7 +95,7 @@ struct text outcome_panel(struct design_page *p, const struct covered_design *c,
     struct text t = heading(p->k, one->at.line, outcome_text(c, one));
     if (one->row == ROWS)
         return PHRASE("{}<p>No run is known that reaches it.</p>\n", t);
-    if (!one->does_harm && !faults->own_faults && faults->n_lines == 0)
+    if (!outcome_is_blamed(one) && !faults->own_faults && faults->n_lines == 0)
         return PHRASE("{}<p><b>Tested</b> by the run without faults. {}</p>\n", t,
                       link_to(design_draw(p, c->d, faults)));
     struct text state = is_open ? PHRASE("<p>[?Tested, but without its harm. ]<b>Hint:</b> {:html}.</p>\n{}",
@@ -105,7 +106,7 @@ struct text outcome_panel(struct design_page *p, const struct covered_design *c,
         if (one->stated != NULL && outcome_is_of_step(c, one))
             SAY(&t, "<p class=\"bad\">&#10007; That breaks your requirement: {:html}.</p>\n",
                 requirement_text(c->d, one->stated));
-        add_run_and_fix(&t, p, c, faults, state);
+        add_run_and_fix(&t, p, c, faults, state, true);
         return t;
     }
     SAY(&t, "[<p class=\"bad\">&#10007; That can {:html}.</p>\n]<div class=\"actions\">{}</div>\n",
@@ -127,6 +128,6 @@ struct text example_panel(struct design_page *p, const struct covered_design *c)
 {
     struct check_cell faults;
     struct text t = PHRASE("<header><h2>{:html}</h2></header>\n", design_example(p->k, c, &faults));
-    add_run_and_fix(&t, p, c, &faults, test_on_request(&faults));
+    add_run_and_fix(&t, p, c, &faults, test_on_request(&faults), true);
     return t;
 }

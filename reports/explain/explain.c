@@ -115,6 +115,12 @@ struct text *telling_sentence(struct telling *k, enum told_part part, const stru
 
 /* --- words ---------------------------------------------------------------------------------------- */
 
+struct diagnosis told_diagnosis(const struct explanation *x)
+{
+    const bool has_failed = x->run->judgement.severity >= SEVERITY_HALF_DONE;
+    return has_failed && x->diagnosis.rule != NONE32 ? x->diagnosis : (struct diagnosis){.rule = NONE32};
+}
+
 /* JSON has the syntax of the trace, which programs parse. */
 struct text told_event(const struct telling *k, const struct record *r)
 {

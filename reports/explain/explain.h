@@ -77,6 +77,8 @@ struct telling {
 void telling_make(struct telling *k, const struct explanation *x, const struct outcome_file *file,
                   const struct options *o, const char *program, bool is_brief);
 void telling_free(struct telling *k);
+/* The diagnosis of a run that does harm or leaves work half done. Any other run gets no name. */
+struct diagnosis told_diagnosis(const struct explanation *x);
 /* The heading of a part: of a case that holds it is another. */
 const char *telling_heading(const struct telling *k, enum told_part part);
 

@@ -7,6 +7,7 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/diagnosis_words.h"
 
 #define GATES_LISTED 4 /* where a case lacks more, those that do not help would bury those that do */
 
@@ -96,71 +97,35 @@ static bool is_listed(const struct explanation *x, const struct gate_fact *g)
     return p->n_locks + p->n_queues > (p->leadership != 0) && !(x->c->idle >> g->gate & 1);
 }
 
-/* Why the gate that is made for this rule is no cure here; "" if there is nothing to add. */
-static const char *why_no_cure(const struct explanation *x)
-{
-    const struct failover *f = &x->failover;
-    const struct replica_write *w = f->lost != NULL ? f->lost : f->missed.turn != NULL ? f->missed.write : NULL;
-    if (w != NULL && set_of_replica(f->p, w->by)->sync == 0 && write_never_on(&f->logs, w) != 0)
-        return " To make writes wait for a standby, give the server the option `sync`.";
-    if (x->invariant != INV_EFFECT_ONCE && x->invariant != INV_NO_STALE_WRITE)
-        return "";
-    uint32_t n;
-    const struct record *records = sim_trace(x->run->sim, &n);
-    const struct violation *v = &x->run->violation[x->index];
-    if (x->invariant == INV_NO_STALE_WRITE)
-        return writes_with_token(x) ? "" : " No write carries a fencing token, so there is none to compare.";
-    struct value key = line_field(&x->c->sim, &records[v->record - 1], "key");
-    if (key.tag == TAG_NONE)
-        return " The side effect has no key, so its receiver cannot see that it is a repeat.";
-    if (v->other > 0 && !value_equal(x->c->sim.names, key, line_field(&x->c->sim, &records[v->other - 1], "key")))
-        return " The two side effects have different keys. A key helps only if it stays the same after a retry or a "
-               "restart.";
-    return "";
-}
-
 static void tell_no_cure(struct telling *k)
 {
     const struct explanation *x = k->x;
     for (uint32_t i = 0; i < x->n_gates; i++)
         if (x->gate[i].replay.end != REPLAY_SAME)
             return;
+    if (told_diagnosis(x).classic != CLASSIC_NONE && lesson_case(x->scenario) < 0) /* the advice says more */
+        return;
     if (x->n_pairs > 0 || plan_is_opaque(&x->c->model)) /* there the fix belongs in the user's nodes */
         return;
     if (x->n_gates == 0)
-        SAY(add(k, NULL), "No built-in safeguard prevents this, so the program itself must change.{}", why_no_cure(x));
+        text_add(add(k, NULL), "No built-in safeguard prevents this, so the program itself must change.");
     else
-        SAY(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.{}", why_no_cure(x));
+        text_add(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.");
 }
 
-/* A safeguard that stops this one run, such as a renewal, must not be taken for a cure of every late write. */
-static void tell_token(struct telling *k)
-{
-    if (k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0)
-        text_add(add(k, NULL), "A worker can pause between any check and its write, so no check of its own stops "
-                               "every late write. A fencing token that the store compares does.");
-}
-
-/* No safeguard saves a variable. A crash that takes the disk too would defeat the step. */
-static void tell_save(struct telling *k)
+/* A safeguard that stops this one run, such as a renewal, is no cure of every late write. So only the textbook's own
+ * safeguard makes the advice needless. */
+static void tell_advice(struct telling *k)
 {
     const struct explanation *x = k->x;
-    uint32_t n;
-    const struct record *records = sim_trace(x->run->sim, &n);
-    for (uint32_t i = 0; i < x->n_links; i++) {
-        const struct chain_link *link = &x->link[i];
-        if (link->crash == 0 || link->record != 0 || !step_sets(x->steps.p, step_at(&x->steps, link->step)->k).shared ||
-            (x->decisive.kind != DECISIVE_NONE && link->step != x->decisive.assignment))
-            continue;
-        const struct record *crash = &records[link->crash - 1];
-        if (field_name(crash, CRASHES_LOSING) == x->c->sim.losing_name[LOSING_EVERYTHING])
-            continue;
-        SAY(telling_detail(k, TOLD_GATES, NULL, x->decisive.kind == DECISIVE_LOST),
-            "The crash at {:time} loses what line {} has set. To keep that variable, `save` it before the node acts on "
-            "it.",
-            crash->at, step_at(&x->steps, link->step)->k->line);
-        return;
-    }
+    for (uint32_t i = 0; i < x->n_gates; i++)
+        if (x->gate[i].gate == classic_table[x->diagnosis.classic].gate && x->gate[i].gate < GATES &&
+            x->gate[i].replay.end == REPLAY_HOLDS)
+            return;
+    struct text advice = diagnosis_advice(told_diagnosis(x), x->scenario, x->c, false);
+    if (advice.n > 0)
+        SAY(add(k, NULL), "{}", &advice);
+    text_done(&k->story, &advice);
 }
 
 static void tell_broken(struct telling *k)
@@ -173,8 +138,7 @@ static void tell_broken(struct telling *k)
                 tell_put_back(k, &x->gate[i]);
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);
-    tell_token(k);
-    tell_save(k);
+    tell_advice(k);
     tell_decided(k);
 }
 

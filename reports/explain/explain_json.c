@@ -25,6 +25,7 @@
 
 #include "reports/explain/explain_part.h"
 #include "reports/text/json.h"
+#include "reports/verdict/diagnosis_words.h"
 #include "reports/verdict/description.h"
 
 static const char *const outcome_word[] = {"unasked", "holds", "same", "other", "no end", "long", "impossible"};
@@ -142,6 +143,7 @@ void explain_json(struct text *t, const struct telling *k)
     if (x->c->model.n_replicas > 0)
         explain_json_lost(t, x);
     explain_json_cause(t, k);
+    diagnosis_json(t, told_diagnosis(x));
     add_chain(t, x);
     add_faults(t, x);
     add_gates(t, x);

@@ -10,6 +10,7 @@
 #include "reports/page/page.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
+#include "reports/verdict/diagnosis_words.h"
 
 static bool is_shown(const struct telling *k, const struct told *row)
 {
@@ -52,8 +53,8 @@ static void add_row(struct text *t, const struct told *row)
 void explain_page(struct text *t, const struct telling *k, uint32_t number)
 {
     uint32_t part = TOLD_PARTS, kind = TOLD_SENTENCE;
-    SAY(t, "<section data-case=\"{}\">\n<h2>Why case {:html} fails</h2>\n[<p>{:html}</p>\n]<p>{:html}</p>\n", number,
-        k->x->c->name, &k->cause, &k->story);
+    SAY(t, "<section data-case=\"{}\">\n<h2>Why case {:html} fails[: {:html}]</h2>\n[<p>{:html}</p>\n]<p>{:html}</p>\n",
+        number, k->x->c->name, diagnosis_with_line(told_diagnosis(k->x)), &k->cause, &k->story);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
         if (!is_shown(k, row))

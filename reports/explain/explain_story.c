@@ -15,6 +15,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/broadcast_words.h"
+#include "reports/verdict/diagnosis_words.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 
@@ -225,14 +226,14 @@ void tell_story(struct telling *k, struct reason *reason)
     SAY(&k->verdict, "Case {:shown} ", x->c->name);
     switch (x->what) {
     case EXPLAINED_RULE:
-        SAY(&k->verdict, "violates {}[?, which `run` only notes]:", rule_of(&x->c->model, x->invariant)->name,
-            x->signs != 0);
+        SAY(&k->verdict, "violates {}[?, which `run` only notes]:[ {}.]", rule_of(&x->c->model, x->invariant)->name,
+            x->signs != 0, diagnosis_with_line(told_diagnosis(x)));
         add_violation(t, x, &x->run->violation[x->index]);
         break;
     case EXPLAINED_ALWAYS:
     case EXPLAINED_EXPECTATION:
-        SAY(&k->verdict,
-            "[?violates an `always` line|holds, but is not what the file expects]:", x->what == EXPLAINED_ALWAYS);
+        SAY(&k->verdict, "[?violates an `always` line|holds, but is not what the file expects]:[ {}.]",
+            x->what == EXPLAINED_ALWAYS, diagnosis_with_line(told_diagnosis(x)));
         SAY(t, "At {:time} the expectation in line {} was false", x->run->misses[x->index].at,
             x->c->expectations[x->run->misses[x->index].expectation].line);
         break;

@@ -11,6 +11,7 @@
 #include "model/judge/rule.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/diagnosis_words.h"
 #include "reports/verdict/result_words.h"
 
 /* --- how it is shrunk ---------------------------------------------------------------------------------------- */
@@ -104,6 +105,14 @@ uint32_t finding_line(const struct target *target, struct culprit c)
             line = k->expectations[i].line;
     line = is_error(c) ? same_line(&target->sp->c.model, line, &k->model) : line;
     compiled_free(k);
+    return line;
+}
+
+uint32_t finding_users_line(const struct target *target, const struct model_plan *copy, uint32_t line)
+{
+    const struct compiled *written = target_as_written(target);
+    line = written != NULL && written->model.n_code == copy->n_code ? same_line(copy, line, &written->model) : 0;
+    compiled_free(written);
     return line;
 }
 
@@ -273,13 +282,14 @@ static void add_verdict(struct text *t, const struct finding_told *f)
         SAY(t, VERDICT "[?Overlap|SPLIT-BRAIN] in case {:shown}: ", f->is_overlap || found_no_split_brain(f),
             f->target->name);
         text_bytes(t, f->split_brain, strcspn(f->split_brain, end));
-        text_add(t, ".\n");
+        SAY(t, "[ ({}[?, line {}])].\n", classic_table[f->is.classic].name, f->is.line > 0, f->is.line);
     }
     SAY(t, VERDICT "[?It|Case {:shown}] {}, with ", is_split, f->target->name,
         finding_predicate(f->target, z->culprit));
-    SAY(t, "[?clock skew alone|[?{#fault|faults}|no fault][? besides those in the file]][, {}]:\n",
+    SAY(t, "[?clock skew alone|[?{#fault|faults}|no fault][? besides those in the file]][, {}]:",
         z->faults == 0 && sp->own == 0 && schedule_has_skew(sp, &z->schedule), z->faults > 0, z->faults, sp->own > 0,
         harm_words(f));
+    SAY(t, "[?[ {}.]]\n", !is_split, diagnosis_with_line(f->is));
 }
 
 static void add_size(struct text *t, const struct finding_told *f)
@@ -461,6 +471,7 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
     if (f->adds_up != NULL)
         text_key_text(t, "adds_up", f->adds_up);
     text_key_text(t, "severity", severity_name[f->severity]);
+    diagnosis_json(t, f->is);
     text_key_text(t, "scenario", text);
     text_char(t, '}');
     text_key_text(t, "severity", severity_name[finding_worst(f)]);

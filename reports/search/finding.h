@@ -5,6 +5,7 @@
 #ifndef FENCEPOST_REPORTS_FINDING_H
 #define FENCEPOST_REPORTS_FINDING_H
 
+#include "fuzz/explain/classic.h"
 #include "reports/search/looking.h"
 
 /* A short search for bugs_to_fix(), after a finding of another rule. */
@@ -36,6 +37,7 @@ struct finding_told {
     const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
     const char *death;       /* of the first node in C that dies, or NULL */
     enum severity severity;  /* of its run, once that has settled */
+    struct diagnosis is;     /* if that run fails; its line is of the user's file */
     uint64_t looked_on;      /* the schedules of that search */
     bool has_harm_beside;    /* it found some, which does not take this finding's place */
     bool one_fault_harms;    /* and that takes only one fault */
@@ -60,6 +62,8 @@ void finding_add_break(struct text *t, const struct space *sp, struct culprit c,
 /* The line of the user's file with the false `always` or the error, also where the search is of that file without its
  * faults; 0: it is none. */
 uint32_t finding_line(const struct target *target, struct culprit c);
+/* The line of the user's file for a line of a copy with the same steps. 0: the copy has other steps. */
+uint32_t finding_users_line(const struct target *target, const struct model_plan *copy, uint32_t line);
 /* " by w1"; nothing where nobody is to blame. */
 void finding_add_whom(struct text *t, const struct space *sp, struct culprit c);
 /* "minimal: no schedule with fewer faults ..." or why that is not said. */

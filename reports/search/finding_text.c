@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#include "fuzz/explain/explain.h"
 #include "reports/search/fault_sums.h"
 #include "reports/verdict/split_brain_words.h"
 
@@ -205,6 +206,40 @@ static int describe_sums(struct finding_made *m, const struct target *searched)
     return no_memory || m->adds_up.failed ? front_no_memory() : STATUS_GOOD;
 }
 
+/* The name comes from a run of the file itself, as it does for `explain`. A run without harm gets none. */
+static struct diagnosis diagnose_file(const struct finding_made *m)
+{
+    static struct diags diags;
+    const struct culprit culprit = m->of.z->culprit;
+    struct diagnosis found = {.rule = NONE32};
+    if (m->of.severity < SEVERITY_HALF_DONE || is_reached(culprit) || is_error(culprit) || looking_stopped())
+        return found;
+    if (m->of.target->sp->c.model.native != NULL) /* its code cannot be followed, and runs would print its output */
+        return (struct diagnosis){.rule = culprit.invariant, .is_split_brain = culprit_bit(culprit) & STRONG_RULES};
+    const struct change change = {.half_done = true, .about = culprit_bit(culprit), .depth = EXPLAIN_CHAIN};
+    struct scenario *s = scenario_parse(m->text, m->length, "found", NULL, 0, &diags);
+    struct explanation *x = s == NULL ? NULL : explain_new(s, 0, &change, &diags);
+    if (x != NULL)
+        found = x->diagnosis;
+    if (found.line != 0)
+        found.line = m->fewer == NULL ? finding_users_line(m->of.target, &x->c->model, found.line) : 0;
+    explain_free(x);
+    scenario_free(s);
+    return found;
+}
+
+/* A file with fewer programs has other lines, so the line stays that of the whole file. */
+static int take_fewer_with_name(struct finding_made *m)
+{
+    const struct diagnosis of_whole = m->of.is;
+    const int status = take_fewer(m);
+    if (status == STATUS_GOOD && m->fewer != NULL)
+        m->of.is = diagnose_file(m);
+    if (m->of.is.classic == of_whole.classic)
+        m->of.is.line = of_whole.line;
+    return status;
+}
+
 static int make_file(const struct finding_told *f, struct finding_made *out)
 {
     int status = STATUS_GOOD;
@@ -213,10 +248,11 @@ static int make_file(const struct finding_told *f, struct finding_made *out)
                                  &out->length, &status);
     if (status == STATUS_GOOD)
         status = judge_text(&out->of, f->target->sp, out->text, out->length);
+    out->of.is = status == STATUS_GOOD ? diagnose_file(out) : (struct diagnosis){.rule = NONE32};
     /* A rule of the file could break just because a program is gone, so its findings keep all parts. */
     if (status == STATUS_GOOD && !f->so->as_is && !shrink_is_late(f->so) && f->z->culprit.invariant < INVARIANTS &&
         !schedule_has_phase(f->target->sp, &f->z->schedule) && !schedule_varies_order(f->target->sp, &f->z->schedule))
-        status = take_fewer(out);
+        status = take_fewer_with_name(out);
     if (status == STATUS_GOOD && out->of.z->faults > 1)
         status = describe_sums(out, f->target);
     if (status == STATUS_GOOD && (asks_for_split_brain(f->o->look.find) || f->target->goal.two_leaders ||
