@@ -112,7 +112,8 @@ static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
         bool waits = step_is(step->k, SLEEPS);
         bool begins_protocol = step->next != NULL && step->next->step_end != 0 && step->next->line == step->k->line;
         bool inner = step->k->step_end != 0 || begins_protocol || is_in_library(k, step);
-        if (has_events(k, m->step) || !(waits || (!inner && (says_something(step->k) || m->is_last))))
+        if (has_events(k, m->step) ||
+            !(waits || step_is_reentrant(step) || (!inner && (says_something(step->k) || m->is_last))))
             return NEVER_TOLD;
         if (m->crash != 0)
             return k->x->decisive.kind == DECISIVE_NONE ? ALWAYS : 1u + m->distance + ROUTINE;

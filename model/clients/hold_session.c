@@ -12,6 +12,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/queries/query.h"
 #include "model/tables/session.h"
 #include "model/world/gate_note.h"
 #include "model/world/holding.h"
@@ -91,6 +92,21 @@ static struct session_handle *counting(const struct m *m, uint16_t client, uint1
             return m->p->opens[h->plan].ttl > 0 || session_time_left(m, h->number) != 0 ? h : NULL;
     }
     return NULL;
+}
+
+uint32_t query_times_held(struct sim *s, uint16_t client, uint16_t lock)
+{
+    const struct m *m = m_of(s);
+    const uint16_t owner = holding_owner(m, client, lock);
+    if (owner == NONE16 || !holding_of(m, owner, lock)->held)
+        return 0;
+    uint32_t n = 1U + holding_of(m, owner, lock)->again;
+    for (uint16_t i = 0; i < m->p->n_opens; i++) {
+        const struct session_handle *h = handle_of(m, owner, i);
+        if (m->p->opens[i].traits & OPEN_COUNTED && session_lock(m, owner, h->plan, h->number) == lock)
+            n += (uint32_t)h->again;
+    }
+    return n;
 }
 
 bool hold_counts_up(struct m *m, uint16_t client, const struct instr *k)

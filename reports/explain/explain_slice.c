@@ -30,6 +30,7 @@
 #include "reports/verdict/fault_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/lease_words.h"
+#include "scenarios/src/analysis/resent.h"
 
 #define COLUMNS_TOLD 3 /* of one statement */
 
@@ -335,6 +336,68 @@ static const struct record *crash_in(const struct telling *k, const struct execu
     return NULL;
 }
 
+static ns broke_at(const struct explanation *x)
+{
+    return x->what == EXPLAINED_RULE ? x->run->violation[x->index].at : x->run->misses[x->index].at;
+}
+
+/* Whether the thread was still in the protocol of this `acquire` when the rule broke. */
+static bool is_in_lock(const struct telling *k, uint32_t acquire)
+{
+    const struct steps *s = &k->x->steps;
+    const struct executed *last = NULL;
+    for (uint32_t i = acquire + 1; step_at(s, acquire)->k->op == OP_ACQUIRE && i <= s->list.n; i++)
+        last = step_at(s, i)->caller == acquire ? step_at(s, i) : last;
+    if (last == NULL)
+        return false;
+    const bool tries_again = last->next == step_at(s, acquire)->k && !step_at(s, acquire)->failed;
+    return tries_again || last->end == NONE32 || (last->end >= k->x->broke_after && last->ended >= broke_at(k->x));
+}
+
+/* What became of a thread that should have done something, after its last step. */
+static struct text last_step_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct model_plan *p = k->x->steps.p;
+    const struct executed *step = step_of(k, link);
+    const name_id thread = doer_name(p, step->client);
+    const struct record *crash = crash_in(k, step);
+    if (crash != NULL)
+        return PHRASE("{:name} [?is ended|crashes] in line {}", p->sim, thread, record_ends_deployment(crash),
+                      step->k->line);
+    const bool in_lock = is_in_lock(k, link->step);
+    const bool waits = step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK &&
+                       step->k->op != OP_STOP && slice_step_is_held_up(&k->x->steps, step, k->x->broke_after);
+    const bool has_ended = link->record == 0 && step->end != NONE32;
+    if (in_lock || (waits && !has_ended))
+        return PHRASE("{:name} is still waiting in line {}", p->sim, thread, step->k->line);
+    if (!waits || step->ended < broke_at(k->x))
+        return PHRASE("the last step of {:name}, in line {}", p->sim, thread, step->k->line);
+    if (step_is(step->k, SLEEPS)) /* its row has the time of its beginning */
+        return PHRASE("line {} ends only at {:time}, after the violation", step->k->line, step->ended);
+    return PHRASE("line {} ends only now, after the violation", step->k->line);
+}
+
+static bool is_handler_told(const struct telling *k, uint32_t failed)
+{
+    const struct steps *s = &k->x->steps;
+    for (uint32_t i = handler_step_after(s, failed, failed); i != 0; i = handler_step_after(s, failed, i))
+        for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++)
+            if (link->told && link->step == i && link->record == 0 && step_is(step_at(s, i)->k, COMPUTES))
+                return true;
+    return false;
+}
+
+/* What a thread does after a step has failed. */
+static const char *reaction(const struct telling *k, uint32_t failed)
+{
+    const struct instr *next = step_at(&k->x->steps, failed)->next;
+    if (next->op == OP_EXIT)
+        return "exits";
+    if (next->op == OP_STOP)
+        return "stops";
+    return is_handler_told(k, failed) ? "handles it" : "goes on";
+}
+
 /* What became of the thread after this step. */
 static struct text fate_words(const struct telling *k, const struct chain_link *link)
 {
@@ -344,29 +407,16 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     if (step == NULL || !is_last_told_of_step(k, link))
         return PHRASE("");
     name_id thread = doer_name(p, step->client);
-    bool in_lock = step->k->op == OP_ACQUIRE && step->next != NULL && step->next->flags & STEP_IN_SECTION &&
-                   !step->failed;
-    bool waits = in_lock || (step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK &&
-                             step->k->op != OP_STOP && slice_step_is_held_up(&k->x->steps, step, k->x->broke_after));
     if (link->record != 0 && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
-    const struct record *crash = link->is_last ? crash_in(k, step) : NULL;
-    if (crash != NULL)
-        return PHRASE("{:name} [?is ended|crashes] in line {}", p->sim, thread, record_ends_deployment(crash),
-                      step->k->line);
-    const bool is_told_at_its_end = r == NULL && step->end != NONE32;
-    if (link->is_last && waits && is_told_at_its_end && !in_lock)
-        return PHRASE("line {} ends only now, after the violation", step->k->line);
-    if (link->is_last && waits)
-        return PHRASE("{:name} is still waiting in line {}", p->sim, thread, step->k->line);
-    if (link->is_last)
-        return PHRASE("the last step of {:name}, in line {}", p->sim, thread, step->k->line);
+    if (link->is_last && step->caller == 0) /* or else the row of its `acquire` or `release` says it */
+        return last_step_words(k, link);
     if (r == NULL || !step->failed || step->next == NULL || r->verb == V_REQUIRES || step->k->op == OP_HOLD ||
         step->k->op == OP_RECEIVE)
         return PHRASE("");
     if (r->verb == V_FAILED && r->object == p->error_name[ERR_SIGTERM])
         return PHRASE("[?its `on sigterm` begins|this interrupts line {}]", step->k->op == OP_END, step->k->line);
-    const char *then = step->next->op == OP_EXIT ? "exits" : step->next->op == OP_STOP ? "stops" : "goes on";
+    const char *then = reaction(k, link->step);
     if (r->verb == V_FAILED || (r->verb == V_REFUSES && step->k->origin == 0 && step->k->op != OP_GET))
         return PHRASE("{:name} {}", p->sim, thread, then);
     if (step->k->flags & STEP_IN_SECTION && count_events(k, link->step, V_REFUSES) == 0)
@@ -380,6 +430,39 @@ static struct text polls_words(const struct telling *k, const struct chain_link 
     uint32_t n = record_of(k, link->record)->verb == V_ASKS && link->step != 0 ? count_events(k, link->step, V_ASKS)
                                                                                : 0;
     return PHRASE("[?it asks {:grouped} times]", n > 2, n);
+}
+
+static struct text count_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct executed *step = step_of(k, link);
+    if (step == NULL || !step_is_reentrant(step) || !is_last_told_of_step(k, link))
+        return PHRASE("");
+    const struct model_plan *p = k->x->steps.p;
+    return PHRASE("{:name} [?now|still] holds it [?once|[?twice|{} times]]", p->sim, node_of_client(p, step->client),
+                  step->held > step->held_before, step->held == 1, step->held == 2, step->held);
+}
+
+/* When a request is sent again. Each time is that at which the attempt is lost or arrives. */
+static struct text resent_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct resent resent = resent_of(&k->x->steps, link->step);
+    if (resent.n == 0 || !is_last_told_of_step(k, link))
+        return PHRASE("");
+    struct text t = PHRASE("the request is sent again[? with a growing gap], at ", resent.backs_off);
+    for (uint32_t i = 0; i + 1 < resent.n && i < RESENT_KEPT; i++)
+        SAY(&t, "[?, ][?{:time}|...]", i > 0, i + 1 < RESENT_KEPT || i + 2 == resent.n,
+            record_of(k, resent.first[i])->at);
+    SAY(&t, "[? and ]{:time}", resent.n > 1, record_of(k, resent.last)->at);
+    return t;
+}
+
+static struct text obstacle_words(const struct telling *k, const struct chain_link *link)
+{
+    if (link->stops == NONE16)
+        return PHRASE("");
+    return PHRASE(record_of(k, link->record)->verb == V_HEALS ? "{:name} still waits for its next retransmission"
+                                                              : "{:name} waits because of this",
+                  &k->x->c->sim, doer_name(k->x->steps.p, link->stops));
 }
 
 /* Where a message came from, or what a crash made of a variable. */
@@ -511,9 +594,9 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
     add_clause(&row->words, answer_words(k, link));
     add_clause(&row->words, polls_words(k, link));
     add_clause(&row->words, missed_words(k, link));
-    if (link->stops != NONE16)
-        add_clause(&row->words,
-                   PHRASE("{:name} waits because of this", &k->x->c->sim, doer_name(k->x->steps.p, link->stops)));
+    add_clause(&row->words, obstacle_words(k, link));
+    add_clause(&row->words, resent_words(k, link));
+    add_clause(&row->words, count_words(k, link));
     add_clause(&row->words, origin_words(k, link));
     add_clause(&row->words, fate_words(k, link));
     add_clause(&row->words, divergence_words(k, link));
@@ -570,6 +653,8 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
         SAY(&row->event, " [?true|false]", step->next == instr + 1);
     else if (step_sets_entries(instr) && step_value(&k->x->steps, step, 0, &value))
         SAY(&row->words, "it now has [{}|no entries]", entries_words(&k->x->steps, step));
+    else if (step_is_reentrant(step))
+        SAY(&row->words, "{}", count_words(k, link));
     else if (step_value(&k->x->steps, step, 0, &value))
         SAY(&row->words, "it is {}", rounded_value(&k->x->c->sim, value));
     for (uint32_t i = 0; i < step->compared.n; i += 2)

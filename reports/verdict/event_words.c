@@ -77,7 +77,7 @@ static const char *const templates[VERBS] = {
     [V_FINISHES] = "marks {of}[, held by {object},] as done" TOKEN BY,
     [V_RETURNS] = "takes {of} back[ from {object}]" TOKEN BY "[ (reason: {why})]",
     [V_DEAD_LETTERS] = "marks {of}[, held by {object},] as dead" TOKEN BY,
-    [V_REWRITES] = "rewrites {of}[, which {object} had finished]" TOKEN BY,
+    [V_REWRITES] = "rewrites {of}" TOKEN "[ for {by}| for {object}]",
     [V_LISTS] = "counts the expired jobs for {object}: {value}",
     [V_CHANGES] = "changes {of} for {object}",
     [V_SETS] = "sets {object} = {value}",
@@ -163,6 +163,8 @@ static const char *template_of(const struct run *run, const struct record *r)
         return REJECTS;
     if (r->verb == V_FREES && is_of_custom_lock(&run->c->model, r)) /* the server may never learn of it */
         return "is given up by {object}" TOKEN;
+    if (r->verb == V_FINISHES && r->tag[FINISHES_START] == TAG_NONE) /* nobody holds the job */
+        return "marks {of} as done" TOKEN "[ for {object}]";
     if (r->verb == V_ERASES && r->object == r->actor)
         return "deletes {of}, which has expired";
     if (record_is_clean_exit(r))
@@ -207,6 +209,22 @@ static bool strikes_one_part(const struct run *run, const struct record *r)
     return struck == 1 && parts_of_server(&run->c->model, server_struck(&run->c->model, r)) > 1;
 }
 
+/* The event names only the row's holder and the writer, and a third node may have finished the job. */
+static struct text finisher_words(const struct run *run, const struct record *rewrite)
+{
+    uint32_t n;
+    const struct record *first = sim_trace(run->sim, &n);
+    const int64_t job = rewrite->field[REWRITES_OF];
+    for (ptrdiff_t i = rewrite - first - 1; i >= 0; i--) {
+        const struct record *r = &first[i];
+        if (r->verb == V_ADDS && r->object == job)
+            break;
+        if (r->verb == V_FINISHES && r->actor == rewrite->actor && r->field[FINISHES_OF] == job)
+            return PHRASE(", after [{by}|{object}] had finished it", &run->c->sim, r);
+    }
+    return PHRASE(", after it was finished");
+}
+
 struct text event_words(const struct run *run, const struct record *r)
 {
     const struct sim_plan *plan = &run->c->sim;
@@ -220,6 +238,8 @@ struct text event_words(const struct run *run, const struct record *r)
     const name_id server = server_struck(&run->c->model, r);
     SAY(&t, "[{:name}|{actor}] ", plan, r, server);
     SAY(&t, words, plan, r);
+    if (r->verb == V_REWRITES)
+        SAY(&t, "{}", finisher_words(run, r));
     SAY(&t, "[?" ONLY_PART "]", server != NONE16 && strikes_one_part(run, r), PHRASE("{actor}", plan, r));
     if (r->on != 0)
         SAY(&t, " on {:name}", plan, plan->processes[r->on - 1].name);

@@ -10,6 +10,7 @@
 
 #include "model/plan/internal_events.h"
 #include "scenarios/src/analysis/quorum.h"
+#include "scenarios/src/analysis/resent.h"
 
 #define FOLLOWED_MAX 400 /* members that are followed; each may scan the whole trace */
 #define OUTCOMES_MAX 3   /* the last server events that are kept for one step */
@@ -145,6 +146,9 @@ static void add_events(struct slice *k, struct slice_member m)
     for (uint32_t i = 0; i < OUTCOMES_MAX; i++)
         add_own(k, outcome[i], &m);
     add_own(k, fault, &m);
+    const uint32_t heal = resent_of(s, m.step).heal;
+    if (heal <= k->end)
+        slice_add_record(k, heal, LINK_STATE, m.distance)->stops = step->client;
     if (last == NULL || last->verb != V_REFUSES || step->next == NULL)
         add_own(k, failure, &m);
     if (in_vain)
@@ -207,6 +211,7 @@ static void follow(struct slice *k, struct slice_member m)
         if (step_at(k->s, m.step)->k->op != OP_SEND || m.is_last) /* only some of its messages may matter */
             add_events(k, m);
         slice_follow_program(k, m);
+        slice_follow_handler(k, m);
         if (k->s->p->has_node_steps)
             slice_follow_node(k, m);
         return;

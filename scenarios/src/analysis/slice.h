@@ -32,6 +32,7 @@
  *     slice_program.c   data, control and time
  *     slice_state.c     state: grants, keys, rows and the roles of replicas
  *     slice_nodes.c     messages, timeouts, leadership and saved variables
+ *     resent.c          the retransmissions that a step waited for
  *     slice_native.c    estimates for nodes in C, whose steps cannot be seen
  *     slice_part.h      the functions by which these files call each other
  *     decisive.c        looks for well-known protocol mistakes in the finished slice, with quorum.c
@@ -68,8 +69,8 @@ struct slice_member {
     uint32_t until;        /* the trace length when its value was used; a read missed changes up to there */
     uint32_t missed_by;    /* the step that read too early to see this change; 0: none */
     uint32_t crash;        /* the crash record that lost this assignment, or that this `save` survived; or 0 */
-    uint16_t stops;        /* the client that still waits because of this change; NONE16: none */
-    uint8_t why;           /* enum link_why */
+    uint16_t stops; /* the client that still waits because of this change, or despite this `heals`; NONE16: none */
+    uint8_t why;    /* enum link_why */
     uint8_t distance;
     bool followed;
     bool is_evidence; /* an explanation must show it */

@@ -13,6 +13,8 @@ void slice_follow_state(struct slice *k, struct slice_member record); /* slice_s
 void slice_follow_waiting(struct slice *k, struct slice_member step);
 /* A lease ended because no renewal came after this one: adds what the thread that sent it did instead. */
 void slice_follow_silence(struct slice *k, uint32_t renewal, uint32_t expiry, uint32_t distance);
+/* If the step failed, adds each assignment of its handler that later holds a thread back, and where it does. */
+void slice_follow_handler(struct slice *k, struct slice_member failure);
 /* Whether an instruction uses a variable that another assigns. */
 bool slice_uses_result(const struct model_plan *p, const struct instr *user, const struct instr *assigner);
 

@@ -11,6 +11,7 @@
 #include "model/program/access.h"
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
+#include "scenarios/src/analysis/quorum.h"
 #include "scenarios/src/analysis/responsible.h"
 #include "scenarios/src/analysis/slice_part.h"
 
@@ -262,6 +263,20 @@ static void follow_grant(struct following *f)
     }
 }
 
+/* The count of a re-entrant lock rests on the node's previous `acquire` or `release` of it. */
+static void follow_count(struct slice *k, struct slice_member m)
+{
+    const struct executed *step = step_at(k->s, m.step);
+    for (uint32_t i = m.step - 1; i > 0; i--) {
+        const struct executed *earlier = step_at(k->s, i);
+        if (earlier->held != earlier->held_before && earlier->k->lock == step->k->lock &&
+            step_node(k->s, i) == step_node(k->s, m.step)) {
+            (void)slice_add_step(k, i, 0, m.distance + 1U);
+            return;
+        }
+    }
+}
+
 /* Adds the longest step since f->earliest, if it took at least SLICE_LONG and a quarter of the time in between. */
 static void follow_time(struct following *f)
 {
@@ -325,6 +340,8 @@ void slice_follow_program(struct slice *k, struct slice_member m)
     if (!follow_control(&f))
         (void)slice_add_record(k, fault_on(k, step, V_RESTARTS, 0, step->first), LINK_CAUSE, f.distance);
     follow_time(&f);
+    if (step_is_reentrant(step))
+        follow_count(k, m);
 }
 
 /* --- what did not happen --------------------------------------------------------------------------------- */
@@ -351,7 +368,8 @@ void slice_add_thread(struct slice *k, uint16_t client, const uint8_t *wanted)
 {
     const struct steps *s = k->s;
     uint32_t i = s->list.n;
-    ns end = k->end == s->n_records || k->end == 0 ? NS_NEVER : step_record(s, k->end)->at;
+    const bool has_moment = k->end != 0 && (k->end < s->n_records || step_record(s, k->end)->verb == V_BREAKS);
+    const ns end = has_moment ? step_record(s, k->end)->at : NS_NEVER;
     while (i > 0 && (step_at(s, i)->client != client || step_at(s, i)->first > k->end || step_at(s, i)->began > end))
         i--;
     bool has_last = false;
@@ -367,6 +385,62 @@ void slice_add_thread(struct slice *k, uint16_t client, const uint8_t *wanted)
             (void)slice_add_step(k, i, k->end, 1);
             return;
         }
+    }
+}
+
+/* Whether a finished `if` or a wait holds its thread back: it skips a request, leaves its block, or takes time. */
+static bool holds_back(const struct model_plan *p, const struct executed *step)
+{
+    if (!is_choice(p, step))
+        return step_is(step->k, SLEEPS);
+    const struct branches all = branches_of(p, step->k), skipped = skipped_by(p, step);
+    for (const struct instr *k = all.then; k < all.end; k++) {
+        const bool is_skipped = k >= skipped.then && k < skipped.end;
+        if (is_skipped ? step_is(k, IS_REQUEST | AFFECTS_PEERS) : leaves_block(p, k, all) || step_is(k, SLEEPS))
+            return true;
+    }
+    return false;
+}
+
+/* The first step that an assignment holds back; 0: none. If its line runs again before that, as it does to count
+ * failures, *last becomes the last of those steps. */
+static uint32_t first_held_back(const struct slice *k, uint32_t assignment, uint32_t *last)
+{
+    const struct steps *s = k->s;
+    const struct executed *setter = step_at(s, assignment);
+    const struct var_span v = step_sets(s->p, setter->k);
+    for (uint32_t i = assignment + 1; i <= s->list.n && step_at(s, i)->first < k->end; i++) {
+        const struct executed *step = step_at(s, i);
+        if (v.shared ? step_node(s, i) != step_node(s, assignment) : step->client != setter->client)
+            continue;
+        if (step_reads_variable(s, i, v) && holds_back(s->p, step))
+            return i;
+        if (step->k == setter->k)
+            *last = i;
+        else if (span_has(step_sets(s->p, step->k), (struct var_ref){v.first, v.shared}) || step->before == 0)
+            break;
+    }
+    return 0;
+}
+
+/* A handler can do harm by what no longer happens after it, and nothing depends on that. So this looks forward. */
+void slice_follow_handler(struct slice *k, struct slice_member failure)
+{
+    const struct steps *s = k->s;
+    const struct instr *failed = step_at(s, failure.step)->k;
+    if (failed->op == OP_RECEIVE || step_ends_thread(failed)) /* a timer or a signal, and no failure of its own */
+        return;
+    for (uint32_t i = handler_step_after(s, failure.step, failure.step); i != 0 && step_at(s, i)->first < k->end;
+         i = handler_step_after(s, failure.step, i)) {
+        const struct instr *instr = step_at(s, i)->k;
+        uint32_t last = i;
+        const uint32_t held_back = step_is(instr, COMPUTES) && instr->origin == 0 ? first_held_back(k, i, &last) : 0;
+        if (held_back == 0)
+            continue;
+        const bool is_near = failure.distance <= 2 * SLICE_HOP;
+        slice_add_step(k, i, 0, failure.distance + 1U)->is_evidence |= is_near;
+        slice_add_step(k, last, 0, failure.distance + 1U)->is_evidence |= is_near;
+        slice_add_step(k, held_back, 0, failure.distance + 1U)->is_evidence |= is_near;
     }
 }
 

@@ -13,6 +13,7 @@
 #include "model/judge/ledger_trace.h"
 #include "model/program/access.h"
 #include "model/tables/statement.h"
+#include "scenarios/src/analysis/quorum.h"
 #include "scenarios/src/analysis/slice_part.h"
 
 #define THINGS_MAX 12 /* cells and rows, in the statements that one request depends on */
@@ -76,6 +77,24 @@ static void add_expiry(struct slice *k, struct slice_member m)
             return;
         }
     }
+}
+
+/* Adds the holder's last `acquire` or `release` of this lock, if that has only changed its count. */
+static void add_reentry(struct slice *k, struct slice_member m)
+{
+    const struct steps *s = k->s;
+    const struct record *grant = step_record(s, m.record);
+    uint32_t last = 0;
+    for (uint32_t i = 1; i <= s->list.n && step_at(s, i)->first <= k->end; i++) {
+        const struct executed *step = step_at(s, i);
+        if (step->first < m.record || step->held_before == 0 || step_node(s, i) != grant->object ||
+            s->p->locks[step->k->lock].name != grant->actor)
+            continue;
+        if (step->held == 0 && step->end <= k->end)
+            return;
+        last = step_is_reentrant(step) && step->end <= k->end ? i : last;
+    }
+    (void)slice_add_step(k, last, 0, m.distance + 1U);
 }
 
 /* "leader.3" is a voter of "leader". */
@@ -429,8 +448,10 @@ void slice_follow_state(struct slice *k, struct slice_member m)
         add_losses(k, m);
     if (!is_by_server(s, r))
         return;
-    if (r->verb == V_GRANTS)
+    if (r->verb == V_GRANTS) {
         follow_votes(k, m);
+        add_reentry(k, m);
+    }
     if (r->verb == V_GRANTS && m.distance <= SLICE_HOP)
         add_expiry(k, m);
     if ((ledger_is_transfer(r->verb) && r->verb != V_ADDS) || (r->verb == V_REFUSES && !on_data) || r->verb == V_QUEUES)

@@ -33,6 +33,33 @@ bool step_value(const struct steps *s, const struct executed *step, uint32_t i, 
     return true;
 }
 
+/* Whether a jump of a handler that begins at `first` only leaves a branch or closes a loop of that handler. */
+static bool stays_in_handler(const struct model_plan *p, const struct instr *first, const struct instr *jump)
+{
+    const struct instr *target = &p->code[jump->jump];
+    for (const struct instr *k = first; k < jump; k++)
+        if (k == target || (step_is_if(k) && branches_of(p, k).end == target && target > jump))
+            return true;
+    return false;
+}
+
+uint32_t handler_step_after(const struct steps *s, uint32_t failed, uint32_t after)
+{
+    const struct instr *first = step_at(s, failed)->next;
+    if (!step_at(s, failed)->failed || first == NULL || first->flags & STEP_IN_SECTION ||
+        (after != failed && step_at(s, after)->failed))
+        return 0;
+    uint32_t i = after + 1;
+    while (i <= s->list.n && step_at(s, i)->client != step_at(s, failed)->client)
+        i++;
+    if (i > s->list.n || step_at(s, i)->before == 0)
+        return 0;
+    const struct instr *k = step_at(s, i)->k;
+    const bool leaves = op_of(k)->flow == FLOW_JUMP && !(k->flags & STEP_IN_SECTION) &&
+                        !stays_in_handler(s->p, first, k);
+    return leaves || k->op == OP_RESUME ? 0 : i;
+}
+
 /* The verbs of replication are the server's, although a replica's main program has the same name as the replica.
  * They are the rows of MODEL_VERB_TABLE from V_LOGS to just before V_TAKES_OVER. A new one must be named here. */
 uint16_t record_thread(const struct model_plan *p, const struct record *r)
@@ -203,11 +230,19 @@ static void keep_compared_times(struct recorder *w, struct executed *step)
     }
 }
 
+static uint32_t times_held(const struct recorder *w, const struct executed *step)
+{
+    const bool counts = step->k->op == OP_ACQUIRE || step->k->op == OP_RELEASE;
+    return counts ? query_times_held(w->sim, step->client, step->k->lock) : 0;
+}
+
 static void end_step(struct recorder *w, struct executed *step, struct program_place now)
 {
     step->next = now.pc == NONE32 ? NULL : &w->s->p->code[now.pc];
     step->ended = sim_now(w->sim);
     step->end = w->n_seen;
+    struct executed *outer = step->caller == 0 ? step : &w->s->list.row[step->caller - 1];
+    outer->held = times_held(w, outer);
     step->failed |= went_to_handler(w->s->p, step);
     if (step->next != NULL && !step->failed)
         keep_values(w, step);
@@ -230,7 +265,10 @@ static uint32_t begin_step(struct recorder *w, uint16_t client, uint32_t pc, uin
                                                       .end = NONE32,
                                                       .values = NONE32,
                                                       .client = client};
-    return w->arena->failed ? 0 : s->list.n;
+    if (w->arena->failed)
+        return 0;
+    s->list.row[s->list.n - 1].held_before = times_held(w, step_at(s, s->list.n));
+    return s->list.n;
 }
 
 static void look_at_thread(struct recorder *w, uint16_t client)

@@ -18,12 +18,13 @@ struct executed {
     const struct instr *k;
     const struct instr *next; /* where the thread went on; NULL: nowhere, or not yet */
     ns began, ended;
-    uint32_t before;     /* the thread's previous step since it started */
-    uint32_t caller;     /* inside a custom lock: the `acquire` or `release` that runs it */
-    uint32_t first, end; /* how many records there were when it began and ended; end NONE32: it never ended */
-    uint32_t acted;      /* how many steps had begun when it read its variables; 0: it never did */
-    uint32_t values;     /* index into steps.values of what it assigned */
-    struct ids compared; /* in steps.values too: both sides of each comparison of times in its condition */
+    uint32_t before;            /* the thread's previous step since it started */
+    uint32_t caller;            /* inside a custom lock: the `acquire` or `release` that runs it */
+    uint32_t first, end;        /* how many records there were when it began and ended; end NONE32: it never ended */
+    uint32_t acted;             /* how many steps had begun when it read its variables; 0: it never did */
+    uint32_t values;            /* index into steps.values of what it assigned */
+    struct ids compared;        /* in steps.values too: both sides of each comparison of times in its condition */
+    uint32_t held_before, held; /* of an `acquire` or `release`: how often the node held that lock before and after */
     uint16_t client;
     bool failed;
 };
@@ -46,6 +47,11 @@ static inline const struct record *step_record(const struct steps *s, uint32_t r
 {
     return &s->record[record - 1];
 }
+/* An inner `acquire` or `release` of a re-entrant lock. It only changes a count, and most locks make no event of it. */
+static inline bool step_is_reentrant(const struct executed *step)
+{
+    return step->held_before > 0 && step->held > 0 && step->held != step->held_before;
+}
 static inline bool record_is_fault(const struct record *r) { return r->verb < V_RECEIVES; }
 static inline bool moves_clock(uint16_t verb)
 {
@@ -63,5 +69,7 @@ uint16_t record_client(const struct model_plan *p, const struct record *r);
 /* What a step put into the i-th of the variables of step_sets(). The indexes of an indexed variable follow its
  * values, in the same order. False: it assigned nothing. */
 bool step_value(const struct steps *s, const struct executed *step, uint32_t i, struct value *out);
+/* The steps of the handler that a failed step went to. Begin with `after` = `failed`. 0: there are no more. */
+uint32_t handler_step_after(const struct steps *s, uint32_t failed, uint32_t after);
 
 #endif
