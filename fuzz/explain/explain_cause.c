@@ -210,9 +210,8 @@ static void add_evidence(struct chain *k, const struct violation *v)
     if (x->decisive.kind == DECISIVE_LOST)
         assignment->crash = x->decisive.crash;
     uint32_t vote[2 * QUORUM_MAX];
-    const uint32_t distance = x->decisive.record == 0 ? 0 : 3 * SLICE_HOP;
     for (uint32_t i = 0, n = decisive_double_votes(&k->slice, v, vote); i < n; i++)
-        slice_add_record(&k->slice, vote[i], LINK_CAUSE, distance)->is_evidence = true;
+        slice_add_record(&k->slice, vote[i], LINK_CAUSE, 3 * SLICE_HOP)->is_evidence = true;
 }
 
 void explain_cause(struct explaining *e, struct chain *k)

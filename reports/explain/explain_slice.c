@@ -409,7 +409,8 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     name_id thread = doer_name(p, step->client);
     if (link->record != 0 && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
-    if (link->is_last && step->caller == 0) /* or else the row of its `acquire` or `release` says it */
+    const bool is_in_protocol = step->caller != 0 && step->k->origin != 0; /* the row of its caller has the line */
+    if (link->is_last && !is_in_protocol)
         return last_step_words(k, link);
     if (r == NULL || !step->failed || step->next == NULL || r->verb == V_REQUIRES || step->k->op == OP_HOLD ||
         step->k->op == OP_RECEIVE)

@@ -267,11 +267,13 @@ static void follow_grant(struct following *f)
 static void follow_count(struct slice *k, struct slice_member m)
 {
     const struct executed *step = step_at(k->s, m.step);
+    const bool asks_server = k->s->p->locks[step->k->lock].counted == COUNTED_BY_SERVER;
     for (uint32_t i = m.step - 1; i > 0; i--) {
         const struct executed *earlier = step_at(k->s, i);
         if (earlier->held != earlier->held_before && earlier->k->lock == step->k->lock &&
             step_node(k->s, i) == step_node(k->s, m.step)) {
-            (void)slice_add_step(k, i, 0, m.distance + 1U);
+            if (step_is_reentrant(earlier) || !asks_server) /* or else the server's events lead to the grant */
+                (void)slice_add_step(k, i, 0, m.distance + 1U);
             return;
         }
     }
