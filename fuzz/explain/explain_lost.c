@@ -6,7 +6,8 @@
  * value, and most such losses are harmless. A re-run decides: in it, a thread gets its old values back when it returns
  * to the loop that had set them. If the rule then holds, each variable that it can do without is left out again.
  *
- * Only an assignment in a loop can be lost. A restart repeats the others.
+ * Only an assignment in a loop can be lost. A restart repeats the others. A `my.` variable counts as local if it gets a
+ * first value too, and is never saved. decisive_lost_state() finds the loss of any other.
  */
 #include <string.h>
 
@@ -20,7 +21,8 @@
 struct erased {
     uint32_t assignment;
     struct var_span variable;
-    struct ids loop; /* the instructions of the outermost loop around the assignment */
+    struct ids loop;          /* the instructions of the outermost loop around the assignment */
+    struct var_state *values; /* just before the crash */
     bool is_left_out, is_due;
 };
 
@@ -29,8 +31,7 @@ struct loss {
     uint32_t crash, n;
     uint16_t client;
     struct erased erased[VARIABLES_MAX];
-    struct var_state *values; /* all variables of the thread, just before the crash */
-    uint32_t departure;       /* see first_other_deed() */
+    uint32_t departure; /* see first_other_deed() */
 };
 
 static struct ids outermost_loop(const struct model_plan *p, uint32_t pc)
@@ -46,9 +47,25 @@ static struct ids outermost_loop(const struct model_plan *p, uint32_t pc)
 static bool is_listed(const struct loss *loss, struct var_span variable)
 {
     for (const struct erased *one = loss->erased; one < loss->erased + loss->n; one++)
-        if (one->variable.first == variable.first)
+        if (one->variable.first == variable.first && one->variable.shared == variable.shared)
             return true;
     return false;
+}
+
+static bool counts_as_local(const struct steps *s, uint32_t assignment, struct var_span variable)
+{
+    bool has_first_value = false;
+    for (uint32_t i = 1; variable.shared && i <= s->list.n; i++) {
+        const struct instr *k = step_at(s, i)->k;
+        if (step_node(s, i) != step_node(s, assignment))
+            continue;
+        if (slice_step_saves(s, i, variable.first))
+            return false;
+        has_first_value |= span_has(step_sets(s->p, k), (struct var_ref){variable.first, true}) &&
+                           receive_before(s, i) == 0 && !step_reads_variable(s, i, variable) &&
+                           loop_around(s->p, (uint32_t)(k - s->p->code)) == NONE32;
+    }
+    return !variable.shared || has_first_value;
 }
 
 /* The thread's last step that began before this record. 0: it has none, or has crashed since. */
@@ -70,12 +87,17 @@ static struct loss loss_in(const struct steps *s, uint32_t crash, uint16_t clien
         const struct executed *step = step_at(s, i);
         const struct var_span variable = step_sets(s->p, step->k);
         const bool is_users_let = step_is(step->k, COMPUTES) && step->k->origin == 0 && step->caller == 0;
-        if (!is_users_let || variable.shared || step->values == NONE32 || is_listed(&loss, variable))
+        if (!is_users_let || step->values == NONE32 || is_listed(&loss, variable))
             continue;
         const struct ids loop = outermost_loop(s->p, (uint32_t)(step->k - s->p->code));
         if (loop.n > 0)
             loss.erased[loss.n++] = (struct erased){.assignment = i, .variable = variable, .loop = loop};
     }
+    const uint32_t n = loss.n;
+    loss.n = 0;
+    for (uint32_t i = 0; i < n; i++)
+        if (counts_as_local(s, loss.erased[i].assignment, loss.erased[i].variable))
+            loss.erased[loss.n++] = loss.erased[i];
     return loss;
 }
 
@@ -83,22 +105,22 @@ static struct loss loss_in(const struct steps *s, uint32_t crash, uint16_t clien
 
 static void keep_or_restore(struct run *run, struct loss *loss)
 {
-    const struct client_plan *plan = &run->c->model.clients[loss->client];
-    struct var_state *variables = &m_of(run->sim)->vars[plan->first_var];
+    const struct m *m = m_of(run->sim);
+    const uint32_t pc = query_place(run->sim, loss->client).pc;
     uint32_t n_records;
     (void)sim_trace(run->sim, &n_records);
-    if (n_records < loss->crash) {
-        memcpy(loss->values, variables, plan->vars * sizeof *variables);
-        return;
-    }
-    const uint32_t pc = query_place(run->sim, loss->client).pc;
     for (struct erased *one = loss->erased; one < loss->erased + loss->n; one++) {
-        const struct var_state *old = &loss->values[one->variable.first];
-        if (!one->is_due || pc < one->loop.first || pc >= one->loop.first + one->loop.n)
-            continue;
-        one->is_due = false;
-        if (old->resource == 0) /* a job or row is of no use without its grant */
-            memcpy(&variables[one->variable.first], old, one->variable.n * sizeof *old);
+        const uint32_t base = one->variable.shared ? first_shared(m, loss->client)
+                                                   : m->p->clients[loss->client].first_var;
+        struct var_state *variable = &m->vars[base + one->variable.first];
+        const size_t bytes = one->variable.n * sizeof *variable;
+        if (n_records < loss->crash) {
+            memcpy(one->values, variable, bytes);
+        } else if (one->is_due && pc >= one->loop.first && pc < one->loop.first + one->loop.n) {
+            one->is_due = false;
+            if (one->values->resource == 0) /* a job or row is of no use without its grant */
+                memcpy(variable, one->values, bytes);
+        }
     }
 }
 
@@ -159,12 +181,13 @@ static struct decisive judge_loss(struct explaining *e, struct chain *k, struct 
 {
     struct explanation *x = e->x;
     struct decisive found = {.kind = DECISIVE_NONE};
-    loss->values = arena_alloc(&x->arena, x->c->model.clients[loss->client].vars * sizeof *loss->values);
+    for (struct erased *one = loss->erased; one < loss->erased + loss->n; one++)
+        one->values = arena_alloc(&x->arena, one->variable.n * sizeof *one->values);
     struct run *run = RUN_NEW(CASE_COMPILED(x->c),
                               .end = ENDS_BY_EVENT(EXPLAIN_EVENTS + EXPLAIN_TIMES * x->run->events),
                               .rules = {.is_changed = true, .signs = x->signs}, .reads.what = FOR_TRACE);
     e->no_memory |= run == NULL;
-    const bool matters = run != NULL && loss->values != NULL && holds_without_loss(e, run, loss);
+    const bool matters = run != NULL && !x->arena.failed && holds_without_loss(e, run, loss);
     for (struct erased *one = loss->erased; matters && one < loss->erased + loss->n; one++) {
         one->is_left_out = true;
         one->is_left_out = holds_without_loss(e, run, loss);
