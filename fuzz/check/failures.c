@@ -213,27 +213,11 @@ static bool still_has(const struct design *fixed, const struct named_failure *f)
     return design_diagnose(fixed, &f->cell).classic == f->is.classic;
 }
 
-static bool is_users_line(const struct model_plan *p, uint32_t line)
+void fix_compare_with_failures(struct found_fix *fix, const struct design *d)
 {
-    for (uint32_t client = 0; client < p->n_clients; client++) {
-        const struct ids program = client_is_users(p, client) ? program_code(p, client) : (struct ids){0, 0};
-        for (uint32_t pc = program.first; pc < program.first + program.n; pc++)
-            if (p->code[pc].line == line && step_has_line(&p->code[pc]))
-                return true;
-    }
-    return false;
-}
-
-void fix_compare_with_failures(struct found_fix *fix, struct design *d)
-{
+    const struct named_failure *first = design_first_failure(d);
     if (design_worst(&fix->design) == CELL_HARM)
         design_name_failures(&fix->design);
-    if (design_first_failure(d) == NULL || design_first_failure(d)->is.classic == CLASSIC_NONE)
-        return;
-    struct named_failure *first = d->failures->row;
-    fix->leaves_first_failure = still_has(&fix->design, first);
-    const bool changes_one_step = fix->told.n == 1 && fix->told.gates == 0 &&
-                                  is_users_line(&d->c->model, fix->told.change[0].line);
-    if (changes_one_step && !fix->leaves_first_failure && design_worst(&fix->design) != CELL_HARM)
-        first->is.line = fix->told.change[0].line;
+    if (first != NULL && first->is.classic != CLASSIC_NONE)
+        fix->leaves_first_failure = still_has(&fix->design, first);
 }
