@@ -55,6 +55,23 @@ bool fix_stops_shown_failure(const struct design *d, const struct design *fixed)
            !replay_breaks(fixed, example);
 }
 
+bool fix_stops_shown_run(const struct design *d, const struct design *fixed)
+{
+    enum row row;
+    struct check_cell example = *shown_failure(d, &row);
+    if (example.own_faults) { /* they belong to a case, so the fixed case gets them as lines */
+        struct design_tests own = design_tests(d, example.own_case);
+        const rule_set rule_bit = example.rule_bit;
+        example = own.n > 0 ? own.run[0].faults : (struct check_cell){0};
+        example.rule_bit = rule_bit;
+        arena_free(&own.lines.arena);
+    }
+    struct cell_run x = design_replay(fixed, &example);
+    const bool has_verdict = cell_run_kind(&x) != CELL_UNDECIDED;
+    cell_run_free(&x);
+    return has_verdict && replay_breaks(d, &example) && !replay_breaks(fixed, &example);
+}
+
 /* Whether random schedules without the file's faults violate the rule, as with `fuzz --rediscover all`. */
 static bool samples_find(const struct design *d, rule_set rule, uint64_t events)
 {
@@ -199,10 +216,14 @@ bool fix_deserves_table(struct fix_proof *x, struct found_fix *fixed)
     return makes_same_changes(x, fixed) && still_elects(x, fixed) && !adds_warning(x->d, fixed);
 }
 
+bool fix_is_partly_proved(const struct fix_proof *x, const struct found_fix *fixed)
+{
+    return fix_stops_shown_failure(x->d, &fixed->design) && still_takes_over(x->d, &fixed->design);
+}
+
 bool fix_is_proved(struct fix_proof *x, const struct found_fix *fixed)
 {
-    return fix_stops_shown_failure(x->d, &fixed->design) && still_takes_over(x->d, &fixed->design) &&
-           passes_samples(x, fixed);
+    return fix_is_partly_proved(x, fixed) && passes_samples(x, fixed);
 }
 
 void fix_proof_end(struct fix_proof *x) { work_done_free(x->work); }

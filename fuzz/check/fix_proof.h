@@ -24,6 +24,10 @@ struct fix_proof {
 
 bool fix_deserves_table(struct fix_proof *x, struct found_fix *fixed);  /* the cheap part of the proof */
 bool fix_is_proved(struct fix_proof *x, const struct found_fix *fixed); /* the rest, once it has its table */
+/* For a fix that admits further harm, so that it need not pass samples. */
+bool fix_is_partly_proved(const struct fix_proof *x, const struct found_fix *fixed);
+/* Whether the very run that the answer shows no longer breaks its rule, also if it has the file's own faults. */
+bool fix_stops_shown_run(const struct design *d, const struct design *fixed);
 void fix_proof_end(struct fix_proof *x);
 
 #endif
