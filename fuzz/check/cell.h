@@ -20,7 +20,7 @@ enum finding_kind {
     CELL_NOT_TRIED, /* no `may` line allows the row's faults */
     CELL_TAKEOVER,  /* a measurement, and no verdict: see `takeover` and `writes` */
     CELL_SAFE,
-    CELL_TWO_HOLDERS, /* two holders, or a service that broke its promise; no data suffered */
+    CELL_TWO_HOLDERS, /* two holders, or a service that broke one of its rules; no data suffered */
     CELL_HALF_DONE,   /* a worker stops part way, and nobody finishes its work */
     CELL_UNDECIDED,
     CELL_HARM
@@ -234,10 +234,11 @@ struct check_cell {
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
-    bool has_skew;     /* some of the lines set the clocks at the start */
-    bool breaks_tie;   /* some of them make a start or a message a few nanoseconds late */
-    bool timers_first; /* one of the lines makes timers fire first after a pause */
-    uint64_t unjudged; /* rules that break by the order of this timing's starts, as bits of player.h */
+    bool has_skew;         /* some of the lines set the clocks at the start */
+    bool breaks_tie;       /* some of them make a start or a message a few nanoseconds late */
+    bool is_stopped_clock; /* its violation of single-grant is an overlap: see holder_with_stopped_clock() */
+    bool timers_first;     /* one of the lines makes timers fire first after a pause */
+    uint64_t unjudged;     /* rules that break by the order of this timing's starts, as bits of player.h */
     struct leeway leeway;
 
     struct cell_progress search;
@@ -255,7 +256,7 @@ struct check_cell {
 /* Whether the finding does no harm, but could never happen with a correct lock or election. */
 static inline bool cell_is_split_brain(const struct check_cell *cell)
 {
-    return cell->kind == CELL_TWO_HOLDERS && cell->rule_bit & STRONG_RULES;
+    return cell->kind == CELL_TWO_HOLDERS && cell->rule_bit & STRONG_RULES && !cell->is_stopped_clock;
 }
 static inline bool cell_is_worse(const struct check_cell *a, const struct check_cell *b)
 {

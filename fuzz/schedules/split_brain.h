@@ -34,4 +34,10 @@ ns old_leader_harm(const struct run *r, bool ended, ns from);
  * `until`, and leaves the run as it was. */
 bool old_leader_stays(const struct space *sp, const struct run *r);
 
+/* The lease of a custom lock is what its holder counts, so single-grant also breaks if the lease has truly ended and
+ * only the holder's clock stood still. That is an overlap, and no split-brain. Returns the name of that holder, if it
+ * was suspended and the same run has no split-brain with safe-clock; otherwise NULL. r is a run of s with its trace,
+ * or NULL. */
+const char *holder_with_stopped_clock(const struct scenario *s, const struct run *r);
+
 #endif

@@ -227,7 +227,8 @@ static bool is_about_writers(const struct design *d, const struct check_cell *ce
 /* A stale write that harms no data also counts as an overlap: it only shows that an old holder still works. */
 bool cell_is_overlap(const struct design *d, const struct check_cell *cell)
 {
-    return !is_about_writers(d, cell) && cell->rule_bit & (OVERLAP_RULES | RULE_BIT(INV_NO_STALE_WRITE));
+    return cell->is_stopped_clock ||
+           (!is_about_writers(d, cell) && cell->rule_bit & (OVERLAP_RULES | RULE_BIT(INV_NO_STALE_WRITE)));
 }
 
 const char *harmless_words(const struct design *d, const struct check_cell *cell)
@@ -238,7 +239,7 @@ const char *harmless_words(const struct design *d, const struct check_cell *cell
         return "overlap";
     if (is_about_writers(d, cell))
         return "two writers";
-    return harm_noun(d, cell) != NULL ? harm_noun(d, cell) : "broken promise";
+    return harm_noun(d, cell) != NULL ? harm_noun(d, cell) : "rule violation";
 }
 
 static struct text with_article(const char *words)

@@ -42,6 +42,7 @@ static void again_command(struct text *t, const struct options *o, const char *p
 struct totals {
     uint64_t scenarios, cases;
     uint64_t unexpected, broken;      /* cases not as expected; with an error, which is status 2 */
+    uint64_t plain_failures;          /* of the first, those of outcome_is_plain_failure() */
     uint64_t changed;                 /* cases of lessons that only added faults keep from being as expected */
     uint64_t undecided, wrong;        /* files whose `decided-by` does not decide; with errors, which is status 2 */
     uint64_t harmful;                 /* cases that hold, but do harm */
@@ -160,7 +161,11 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     if (o->strict != STRICT_NOT && strictly == STRICTLY_FALSE)
         r->as_expected = false;
     struct text again = {0};
-    again_command(&again, o, l->file.path, c->name);
+    const bool is_plain_failure = outcome_is_plain_failure(&l->file, r);
+    if (is_plain_failure)
+        front_add_command(&again, o->program, "explain", o, NULL, l->file.path);
+    else
+        again_command(&again, o, l->file.path, c->name);
     struct outcome_file file = l->file;
     file.warnings = o->warnings;
     file.verbose = o->verbose;
@@ -187,6 +192,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     totals->unpredicted += outcome_verdict(r) != VERDICT_HOLDS && strictly == STRICTLY_FALSE;
     totals->not_judged += strictly == STRICTLY_NOT_JUDGED;
     totals->unexpected += status == STATUS_FAILED;
+    totals->plain_failures += status == STATUS_FAILED && is_plain_failure;
     totals->broken += status == STATUS_WRONG;
     run_free(r);
     return status;
@@ -447,7 +453,8 @@ static void summary(struct text *t, const struct options *o, const struct totals
 {
     SAY(t, VERDICT "{#scenario|scenarios}, {#case|cases}: ", totals->scenarios, totals->cases);
     size_t start = t->n;
-    summand(t, start, totals->unexpected, " not as expected", " not as expected");
+    summand(t, start, totals->plain_failures, " failed", " failed");
+    summand(t, start, totals->unexpected - totals->plain_failures, " not as expected", " not as expected");
     summand(t, start, totals->changed, " changed by added faults", " changed by added faults");
     summand(t, start, totals->undecided, " file not as expected", " files not as expected");
     summand(t, start, totals->broken, " with an error", " with errors");

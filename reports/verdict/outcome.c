@@ -16,6 +16,7 @@
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define INDENT 10
@@ -322,30 +323,37 @@ static struct text caveat_clause(const struct outcome_file *f, const struct run 
     return t;
 }
 
+bool outcome_is_plain_failure(const struct outcome_file *f, const struct run *r)
+{
+    return f->scenario != NULL && !scenario_has_case_line(f->scenario) && outcome_verdict(r) == VERDICT_VIOLATES;
+}
+
 /* "no-stale-write and effect-once", of those that the verdict names. roles has a bit for each. */
-static struct text violated_rules(const struct run *r, uint32_t roles)
+static struct text rules_named(const struct run *r, uint32_t roles, bool in_order_of_time)
 {
     struct text t = {0};
     uint32_t left = 0;
     for (uint32_t i = 0; i < r->n_violations; i++)
         left += outcome_names(r, i) && roles >> r->role[i] & 1;
     for (uint32_t rank = 0; left > 0; rank++) {
-        const uint32_t i = outcome_ranked(r, rank);
-        if (roles >> r->role[i] & 1)
+        const uint32_t i = in_order_of_time ? rank : outcome_ranked(r, rank);
+        if (outcome_names(r, i) && roles >> r->role[i] & 1)
             SAY(&t, "[?[?,| and] ]{}", t.n > 0, --left > 0, judged_rule_name(r->c, r->violation[i].invariant));
     }
     return t;
 }
 
+static struct text violated_rules(const struct run *r, uint32_t roles) { return rules_named(r, roles, false); }
+
 /* How the run differs from what its file says. */
-static struct text surprise_clause(const struct run *r)
+static struct text surprise_clause(const struct outcome_file *f, const struct run *r)
 {
     const struct compiled *c = r->c;
     struct text t = {0};
     for (uint32_t k = 0; c->violates && !r->mended && k < c->n_expected; k++)
         if (r->broken_by[k] == 0)
             SAY(&t, "[? and|the file expects it to violate] {}", t.n > 0, outcome_prediction(c, &c->expected[k]));
-    if (t.n == 0 && r->verdict == VERDICT_VIOLATES)
+    if (t.n == 0 && r->verdict == VERDICT_VIOLATES && !outcome_is_plain_failure(f, r))
         SAY(&t, "[?[the file does not expect {}]|the file expects it to hold]", c->violates,
             violated_rules(r, 1U << ROLE_UNEXPECTED));
     SAY(&t, "[?[?, and ]{#question has|questions have} no single answer]", r->n_unanswered > 0, t.n > 0,
@@ -360,7 +368,8 @@ static struct text verdict_clause(const struct outcome_file *f, const struct run
     if (r->verdict == VERDICT_ERROR)
         return PHRASE("stops at [?an error|a limit]", run_has_error(r));
     const bool violates = outcome_verdict(r) == VERDICT_VIOLATES;
-    struct text t = PHRASE("{}[ {}]", verdict_name[outcome_verdict(r)], violated_rules(r, UINT32_MAX));
+    struct text t = PHRASE("{}[ {}]", verdict_name[outcome_verdict(r)],
+                           rules_named(r, UINT32_MAX, outcome_is_plain_failure(f, r)));
     const bool names_more = outcome_headline(r) != NONE32 && r->role[outcome_headline(r)] == ROLE_AND_THEN;
     if (outcome_verdict(r) != r->verdict)
         SAY(&t, " the `always` of line {}", r->c->expectations[outcome_false_always(r)->expectation].line);
@@ -369,7 +378,7 @@ static struct text verdict_clause(const struct outcome_file *f, const struct run
         SAY(&t, "[?, and is [?fixed|yours to fix]|[?; the case predicts only {}|[?, as expected]]][, but {}]",
             r->c->to_mend, r->mended, names_more, violated_rules(r, 1U << ROLE_EXPECTED), violates, caveat);
     else
-        SAY(&t, "[, but {}][, and {}]", surprise_clause(r), caveat);
+        SAY(&t, "[, but {}][, and {}]", surprise_clause(f, r), caveat);
     return t;
 }
 
@@ -379,20 +388,60 @@ static void add_below(struct text *t, const struct outcome_file *f, struct text 
     SAY(t, "[" BELOW "{}\n]", f->verbose ? words : with_rounded_times(words));
 }
 
+static bool is_listed(const struct key_event *all, uint32_t n, struct key_event *e)
+{
+    for (uint32_t i = 0; i < n; i++)
+        if (all[i].at == e->at && all[i].words.n == e->words.n && !all[i].words.failed && !e->words.failed &&
+            memcmp(all[i].words.bytes, e->words.bytes, e->words.n) == 0)
+            return true;
+    return false;
+}
+
+/* The events of all violations that the verdict names, as one story. */
+static void add_all_events(struct text *t, const struct run *r)
+{
+    struct key_event *all = calloc((size_t)r->n_violations * KEY_EVENTS_MAX, sizeof *all), events[KEY_EVENTS_MAX];
+    uint32_t n = 0, named = 0;
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        named += outcome_names(r, i);
+    for (uint32_t i = 0; all != NULL && i < r->n_violations; i++) {
+        const uint32_t rule = r->violation[i].invariant;
+        const uint32_t n_events = outcome_names(r, i) ? key_events_of(r, rule, events) : 0;
+        for (uint32_t k = 0; k < n_events; k++) {
+            SAY(&events[k].words, "[? ({})]", named > 1 && k + 1 == n_events, judged_rule_name(r->c, rule));
+            if (is_listed(all, n, &events[k]))
+                text_free(&events[k].words);
+            else
+                all[n++] = events[k];
+        }
+    }
+    t->failed |= all == NULL;
+    key_events_add(t, all, n, INDENT);
+    free(all);
+}
+
 static void evidence_text(struct text *t, const struct outcome_file *f, const struct run *r)
 {
     static const char *const word[] = {"and", "not expected:", "and then", "warning"};
     const uint32_t head = r->verdict == VERDICT_ERROR ? NONE32 : outcome_headline(r);
     struct key_event events[KEY_EVENTS_MAX];
+    const bool is_plain = outcome_is_plain_failure(f, r);
     if (head != NONE32) {
-        key_events_add(t, events, key_events_of(r, r->violation[head].invariant, events), INDENT);
+        if (is_plain)
+            add_all_events(t, r);
+        else
+            key_events_add(t, events, key_events_of(r, r->violation[head].invariant, events), INDENT);
         add_below(t, f, PHRASE("[?{}]", f->verbose, outcome_violation(r, head)));
     } else if (r->verdict == VERDICT_HOLDS && r->n_misses == 0) {
         (void)add_stall(t, r, stall_of_run(r));
     }
     for (uint32_t rank = 0; rank < r->n_violations; rank++) {
         const uint32_t i = outcome_ranked(r, rank);
-        if (i != head && (f->warnings || (run_counts(r, i) && (f->verbose || f->tells_strict || !r->as_expected))))
+        if (i == head)
+            continue;
+        if (is_plain && outcome_names(r, i))
+            add_below(t, f, PHRASE("[?{}]", f->verbose, outcome_violation(r, i)));
+        else if (f->warnings || (run_counts(r, i) && (f->verbose || f->tells_strict || !r->as_expected)))
             add_below(t, f, PHRASE("{} {}", word[outcome_emphasis(r, i)], outcome_violation(r, i)));
     }
     for (uint32_t i = 0; i < r->n_undecided; i++) {
@@ -411,6 +460,7 @@ static void reason_text(struct text *t, const struct outcome_file *f, const stru
     const char *why = is_whole ? text_c(&reason.sentence) + strlen("holds, ") : text_c(&reason.proved);
     const bool follows_but = *caveat != '\0' || !r->as_expected;
     add_below(t, f, PHRASE("[?it holds ]{}", follows_but && strncmp(why, "because ", 8) == 0, why));
+    add_below(t, f, PHRASE("[note: {}]", &reason.calm_overlap));
     for (uint32_t i = f->verbose ? 0 : reason.n_details; i < reason.n_notes; i++) {
         const char *note = text_c(&reason.note[i]);
         const size_t n = strlen(caveat);
@@ -450,8 +500,11 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
     SAY(t, "[?FAIL|[?warn|ok]]", !r->as_expected, f->tells_strict);
     text_style(t, STYLE_PLAIN);
     SAY(t, "  [?  ]", r->as_expected && !f->tells_strict);
-    text_pad(t, r->c->name, f->name_width);
-    SAY(t, "  {}[? (seed {})]\n", with_rounded_times(verdict_clause(f, r, &caveat)), dead.n > 0, r->c->sim.seed);
+    if (!outcome_is_plain_failure(f, r)) {
+        text_pad(t, r->c->name, f->name_width);
+        text_add(t, "  ");
+    }
+    SAY(t, "{}[? (seed {})]\n", with_rounded_times(verdict_clause(f, r, &caveat)), dead.n > 0, r->c->sim.seed);
     if (r->verdict == VERDICT_ERROR) {
         struct text line = {0};
         outcome_error_line(&line, f, r, INDENT + 2);
@@ -469,7 +522,7 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
     if (dead.n == 0 || f->verbose)
         seeded_text(t, r);
     SAY(t, "[" PASTED BELOW "To keep them going, write: node {} restart after 1s\n]", dead);
-    SAY(t, "[?[" PASTED BELOW "again: {}\n]]", !r->as_expected, again);
+    SAY(t, "[?[" PASTED BELOW "[?Next|again]: {}\n]]", !r->as_expected, outcome_is_plain_failure(f, r), again);
     text_done(t, &caveat);
     arena_free(&arena);
 }

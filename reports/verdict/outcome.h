@@ -34,6 +34,9 @@ struct outcome_file {
     bool verbose;
 };
 
+/* The run violates a rule, and its file has no `case` line. Such a file predicts nothing, so the answer only says what
+ * broke, and offers `explain`. */
+bool outcome_is_plain_failure(const struct outcome_file *f, const struct run *r);
 /* One case and its evidence, for text_wrap(). again: the command that shows it again, NULL: none. */
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
 

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/split_brain.h"
 #include "model/tables/statement.h"
 #include "model/world/gate.h"
 #include "reports/text/json.h"
@@ -35,7 +36,7 @@ static const char *const gate_did[GATES] = {
     [GATE_ATOMIC_CHECK] = "the server checked the write of {who} at the moment of writing, and refused it",
     [GATE_LASTING_FENCE] = "the store remembered the highest token after a delete",
     [GATE_STRICT_MAJORITY] = "{who} got no majority of the voters",
-    [GATE_DURABLE_GRANT] = "the service kept its promises across a crash",
+    [GATE_DURABLE_GRANT] = "the service remembered its grants across a crash",
     [GATE_MONOTONIC_TOKEN] = "the token counter did not start again",
     [GATE_FRESH_IDENTITY] = "the service told {who} from another process of the same name",
     [GATE_RELEASE_TOKEN] = "the lock refused the late release or renewal of {who}",
@@ -332,9 +333,11 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     for (uint32_t g = 0; g < GATES_MAX; g++)
         if (stops->gate[g].did != NULL)
             refusing |= out->gates & ~RACE_GATES & UINT32_C(1) << g;
-    if (stops->decisive & ~RACE_GATES || (stops->decisive != 0 && stops->own.did == NULL)) {
+    /* Any two rivals need the RACE_GATES, whatever else saves the run. They are its reason only if the file asks. */
+    const bool is_about_race = stops->decisive & (scenario_gates_switched(f->scenario) | r->c->put_back);
+    if (stops->decisive & ~RACE_GATES || (is_about_race && stops->own.did == NULL)) {
         add_gates(out, f->scenario, &r->c->sim, stops, stops->decisive);
-    } else if (refusing != 0 && stops->decisive == 0) {
+    } else if (refusing != 0 && stops->decisive == 0 && out->calm_overlap.n == 0) {
         add_gates(out, f->scenario, &r->c->sim, stops, refusing);
     } else if (stops->own.did != NULL) {
         text_add(t, ", after ");
@@ -370,10 +373,17 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     if (holds || reason_checks_are_off(&r->model))
         find_stops(out, &stops, f->scenario, r);
     if (!holds) {
+        struct text overlap = stopped_clock_clause(holder_with_stopped_clock(f->scenario, r));
+        if (overlap.n > 0)
+            reason_add_note(out, overlap);
+        else
+            text_free(&overlap);
         reason_note_dead(out, r, false);
         return;
     }
     try_gates(out, &stops, f->scenario, r);
+    if (!(stops.decisive & scenario_gates_switched(f->scenario))) /* else the file shows a safeguard at work */
+        out->calm_overlap = reason_calm_overlap(out, r, stops.fault);
     /* If a safeguard acted, a program that was stopped or still waits at `until` is expected, and needs no note. */
     bool unexplained = out->gates == 0 && stops.own.did == NULL;
     if (unexplained || r->end == END_IDLE)
@@ -397,6 +407,7 @@ void reason_done(struct text *t, struct reason *reason)
     t->failed = t->failed || reason->failed;
     text_done(t, &reason->sentence);
     text_done(t, &reason->proved);
+    text_done(t, &reason->calm_overlap);
     for (uint32_t i = 0; i < reason->n_notes; i++)
         text_done(t, &reason->note[i]);
 }

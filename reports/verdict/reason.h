@@ -29,10 +29,11 @@ struct overlap {
 };
 
 struct reason {
-    struct text sentence; /* "holds, because ..."; empty for any other verdict */
-    struct text proved;   /* the part of it that a replay has shown, or what is undecided; it may be empty */
-    uint32_t n_details;   /* how many notes, at the start, are about overlaps */
-    uint32_t gates;       /* bit set of the gates that the verdict relies on */
+    struct text sentence;     /* "holds, because ..."; empty for any other verdict */
+    struct text proved;       /* the part of it that a replay has shown, or what is undecided; it may be empty */
+    struct text calm_overlap; /* see reason_calm_overlap() */
+    uint32_t n_details;       /* how many notes, at the start, are about overlaps */
+    uint32_t gates;           /* bit set of the gates that the verdict relies on */
     uint32_t n_overlaps, n_notes;
     struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
     struct text note[NOTES_MAX];
@@ -49,6 +50,9 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
 /* reason_notes.c: the overlaps and the notes, from the trace. */
 void reason_read_trace(struct reason *out, const struct run *r);
 void reason_add_overlap(struct text *t, const struct run *r, const struct overlap *o);
+/* An overlap that no fault has caused, in words; or empty. It does no harm in this run, but is seldom meant. `fault` is
+ * the first, or NULL. */
+struct text reason_calm_overlap(const struct reason *reason, const struct run *r, const struct record *fault);
 
 /* reason_harm.c: notes on harm that no rule counts, for a run that holds. */
 void reason_note_harm(struct reason *out, const struct run *r);

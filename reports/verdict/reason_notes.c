@@ -112,6 +112,48 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
     SAY(t, "[?at {:time}|from {:time} to {:time}]", o->from == o->to, o->from, o->from, o->to);
 }
 
+static bool is_about(const struct model_plan *p, const struct record *r, uint16_t resource)
+{
+    if (is_lock(p, resource))
+        return r->actor == resource_name(p, resource);
+    const struct value of = line_field(p->sim, r, "of");
+    if (is_job(p, resource))
+        return of.tag == TAG_TEXT && of.v == p->jobs[resource - p->n_locks].name;
+    return of.tag == TAG_NAME && of.v == resource_name(p, resource);
+}
+
+/* How long the earlier holder had its lease, if that ran out before the overlap began; otherwise 0. */
+static ns lease_before(const struct run *run, const struct overlap *o)
+{
+    uint32_t n;
+    const struct record *first = sim_trace(run->sim, &n);
+    ns granted = 0, lasted = 0;
+    for (const struct record *r = first; r < first + n && r->at <= o->from; r++) {
+        if ((r->verb != V_GRANTS && r->verb != V_LAPSES) || r->object != o->first ||
+            !is_about(&run->c->model, r, o->resource))
+            continue;
+        granted = r->verb == V_GRANTS ? r->at : granted;
+        lasted = r->at - granted;
+    }
+    return lasted;
+}
+
+struct text reason_calm_overlap(const struct reason *reason, const struct run *r, const struct record *fault)
+{
+    const bool has_no_faults = fault == NULL && r->c->sim.n_faults == 0 && r->c->n_random_lines == 0;
+    struct text t = {0};
+    for (const struct overlap *o = reason->overlap; t.n == 0 && o < reason->overlap + reason->n_overlaps; o++) {
+        const bool is_before_faults = has_no_faults || (fault != NULL && o->from < fault->at);
+        if (!is_before_faults || is_leadership(&r->model, o->resource))
+            continue;
+        const ns lease = lease_before(r, o);
+        reason_add_overlap(&t, r, o);
+        SAY(&t, "[?, without any fault][?: the lease of {:name} ran out after {:about}, before its work was done]",
+            &r->c->sim, has_no_faults, lease > 0, o->first, lease);
+    }
+    return t;
+}
+
 /* --- the trace -------------------------------------------------------------------------------------------- */
 
 /* Applies an event to every thread of a node. A grant begins a new interval of work, unless a step is under way. A

@@ -237,3 +237,10 @@ struct text two_leaders_clause(const struct run *r)
         return PHRASE("");
     return describe(r, false);
 }
+
+struct text stopped_clock_clause(const char *holder)
+{
+    return PHRASE("[this is an overlap: the lease of {:shown} had run out, but its clock stood still while it was "
+                  "suspended]",
+                  holder);
+}

@@ -15,5 +15,7 @@ struct text split_brain_sentence(const struct run *r);
 bool split_brain_comes_after(const struct run *r, uint32_t rule);
 /* The same for nodes that `lead`, without a word on harm. */
 struct text two_leaders_clause(const struct run *r);
+/* For the node that holder_with_stopped_clock() has returned. It is empty for NULL. */
+struct text stopped_clock_clause(const char *holder);
 
 #endif

@@ -265,7 +265,9 @@ const char *scenario_gate_text(const struct scenario *s, uint32_t gate);
 /* The gates that stand in brackets in the statement of this line, a bit each; line 0: anywhere in the file. */
 uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number);
 const char *scenario_rule_name(const struct scenario *s, uint32_t rule); /* built in, or the file's own */
+uint32_t scenario_gates_switched(const struct scenario *s); /* by the `with` or `without` of some case, a bit each */
 uint32_t scenario_cases(const struct scenario *s);
+bool scenario_has_case_line(const struct scenario *s); /* otherwise it has one case, `today`, and predicts nothing */
 const char *scenario_case_name(const struct scenario *s, uint32_t i);
 bool scenario_case_violates(const struct scenario *s, uint32_t i);                  /* its line says so */
 int32_t scenario_case_find(const struct scenario *s, const char *name);             /* -1: none */

@@ -236,6 +236,11 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
             *LIST_ADD(&s->arena, &s->unused) = unused;
         else if (strcmp(unused.what, "variable") == 0)
             diag_warn(&s->warnings, DIAG_WARNING, unused.place, "variable '%.60s' is never used", unused.name);
+        else if (strcmp(unused.what, "column") == 0) /* to delete it can make a stale write harmless */
+            diag_add(d, unused.place,
+                     "column '%.60s' is never used; if it is data, give it a first value in its 'row' or 'insert': "
+                     "%.60s none",
+                     unused.name, unused.name);
         else
             diag_add(d, unused.place, "%s '%.60s' is never used", unused.what, unused.name);
         diag_is_about_name(d, unused.place);
@@ -483,6 +488,16 @@ bool scenario_asks(const struct scenario *s)
 }
 
 uint32_t scenario_cases(const struct scenario *s) { return s->cases.n; }
+
+bool scenario_has_case_line(const struct scenario *s) { return !s->src.lines.row[s->cases.row[0].line].implied; }
+
+uint32_t scenario_gates_switched(const struct scenario *s)
+{
+    uint32_t gates = 0;
+    for (const struct case_row *row = s->cases.row; row < LIST_END(&s->cases); row++)
+        gates |= row->without_all ? UINT32_MAX : row->with | row->without;
+    return gates;
+}
 
 bool scenario_case_violates(const struct scenario *s, uint32_t i)
 {
