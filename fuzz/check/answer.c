@@ -108,7 +108,7 @@ bool answer_has_same_bug(const struct design *d, uint32_t rule)
         if (breaks && (row == ROW_NONE || row_kinds(row) & a->bug_kinds))
             return true;
     }
-    return a->bugs_replayed >> rule & 1 || a->bug_kinds == 0;
+    return a->bugs_replayed >> rule & 1;
 }
 
 enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule)

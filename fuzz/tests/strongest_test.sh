@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# --find split-brain shows the double grant of a broken lock, and never a strong rule for a correct one.
+# --find split-brain shows the double grant of a broken lock, and never a split-brain for a correct one.
 # Slow: it searches each of 102 generated locks.
 # shellcheck source=/dev/null disable=SC2154,SC2034,SC2086
 . sim/tests/outside.sh
@@ -15,7 +15,7 @@ write_lock() { # LOCK WORKERS SAFEGUARDS
     esac
 }
 is_strong() { grep -Eq '("invariant":"|Found a violation of )(single-grant|one-leader-per-term)' "$1"; }
-shows_strong() { if is_strong "$1"; then good; else bad "no strong rule comes first"; fi; }
+shows_strong() { if is_strong "$1"; then good; else bad "no split-brain comes first"; fi; }
 search='fuzz lock.fence -j 1 -n 5000 --json'
 
 locks=0 double_grants=0
@@ -78,7 +78,7 @@ echo 'before a writes db/x: pause a for 20s' >>correct.fence
 check "an overlap says so, and that it is harmless" 1 fuzz correct.fence --find split-brain -n 200 --with store-token
 complains 'Overlap in case c'
 complains 'and no harm was seen'
-complains '200 further schedules violated no strong rule (single-grant)'
+complains '200 further schedules had no split-brain (single-grant)'
 check "or that it is not" 1 fuzz correct.fence --find split-brain -n 200 --without store-token
 complains 'Overlap in case c'
 complains 'no-stale-write broke at'

@@ -133,7 +133,8 @@ int fuzz_complain_calm(const struct looked *k, struct culprit c)
     struct bug_search bugs = {0};
     struct harm_search h = {0};
     const bool good = ordinary_calm(k->cs.search->player, &c) &&
-                      (k->o->look.shards > 0 || search_for_bugs(&bugs, &h, &k->cs.target, k->o, c, NULL));
+                      (k->o->look.shards > 0 || (search_for_bugs(&bugs, &h, &k->cs.target, k->o, c, NULL) &&
+                                                 replay_for_patch(&bugs, &k->cs.target, k->o, c, NULL)));
     target_close(&h.target);
     if (!good)
         return front_no_memory();

@@ -13,6 +13,7 @@
 #include "reports/text/template.h"
 #include "reports/verdict/diagnosis_words.h"
 #include "reports/verdict/result_words.h"
+#include "reports/verdict/split_brain_words.h"
 
 /* --- how it is shrunk ---------------------------------------------------------------------------------------- */
 
@@ -243,15 +244,15 @@ static void add_overlap_notes(struct text *t, const struct finding_told *f)
     struct text names = {0};
     for (rule_set left = strong; left != 0; left &= left - 1)
         SAY(&names, "[?, ]{}", names.n > 0, invariant_table[lowest_bit(left)].name);
-    SAY(t, "[?{:grouped} further schedule[?s] violated no strong rule[ ({})].\n]", f->tried_strong > 0, f->tried_strong,
+    SAY(t, "[?{:grouped} further schedule[?s] had no split-brain[ ({})].\n]", f->tried_strong > 0, f->tried_strong,
         f->tried_strong > 1, names);
-    SAY(t, "This fails because `--find split-brain` also counts an overlap, which every lease allows; `{}` does not.\n",
-        rule_named(&f->target->sp->c.model, FIND_TWO_LEADERS) == NONE32
-            ? "--find " FIND_TWO_LEADERS
-            : "--find single-grant --find one-leader-per-term --find single-primary");
+    SAY(t,
+        "This fails because `--find split-brain` also counts an overlap, which every lease allows.[? `--find harm` "
+        "passes a harmless one.]\n",
+        rule_named(&f->target->sp->c.model, FIND_HARM) == NONE32);
 }
 
-/* A finding of libFuzzer or of a shard has had no further search for a strong rule. */
+/* A finding of libFuzzer or of a shard has had no further search for a split-brain. */
 static bool found_no_split_brain(const struct finding_told *f)
 {
     return is_only_overlap(f) ||
@@ -362,7 +363,9 @@ static void add_notes(struct text *t, const struct finding_told *f)
         (culprit_bit(f->z->culprit) & RULES_OF_RESULTS) != 0, as_sentence(result_note(r)), result_ignore_advice(r));
     SAY(t, "[?{}\n][?{}\n]{}[{}\n]", is_excused(f), as_sentence(PHRASE(HARMED_NO_DATA)),
         f->severity == SEVERITY_NOT_COMPARED, as_sentence(PHRASE(WHY_NOT_COMPARED)), stated_words(f), f->adds_up);
-    if (f->severity == SEVERITY_BROKEN_PROMISE && f->z->culprit.invariant < INVARIANTS && f->split_brain == NULL)
+    if (f->stopped_clock[0] != '\0')
+        SAY(t, "{}\n", as_sentence(stopped_clock_clause(f->stopped_clock)));
+    else if (f->severity == SEVERITY_BROKEN_PROMISE && f->z->culprit.invariant < INVARIANTS && f->split_brain == NULL)
         SAY(t, "The rule: {}.\n",
             invariant_table[f->z->culprit.invariant].holds_when); /* no damage shows what is wrong */
     add_endless(t, f);

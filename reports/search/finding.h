@@ -6,6 +6,7 @@
 #define FENCEPOST_REPORTS_FINDING_H
 
 #include "fuzz/explain/classic.h"
+#include "fuzz/search/patch.h"
 #include "reports/search/looking.h"
 
 /* A short search for bugs_to_fix(), after a finding of another rule. */
@@ -13,6 +14,10 @@ struct bug_search {
     rule_set rules; /* 0: there was no such search */
     rule_set found;
     uint64_t played;
+    kind_set found_with; /* the kinds of the faults that it has added to find a bug */
+    /* See replay_for_patch(). */
+    struct reported_failure reported;
+    enum unpatched unpatched;
 };
 
 /* All that is told of a finding. Nothing here is owned. */
@@ -32,6 +37,7 @@ struct finding_told {
     /* finding_make() sets the rest. */
     const char *split_brain; /* its sentence; NULL: it has none */
     bool is_overlap;         /* that sentence is about what every lease allows */
+    char stopped_clock[72];  /* see holder_with_stopped_clock(); empty: there is none */
     bool is_only_stall;      /* progress stops, and its split-brain is a mere overlap */
     bool is_split_later;     /* the split-brain began only after the violation, so it is not its cause */
     const char *adds_up;     /* see fault_sums_note(); NULL: nothing does */
@@ -108,7 +114,12 @@ int finding_put_searched(const struct finding_told *f, struct text *said);
  * no memory. */
 bool search_for_bugs(struct bug_search *out, struct harm_search *h, const struct target *t, const struct options *o,
                      struct culprit shown, const struct schedule *suspect);
-struct text bug_search_words(const struct target *t, const struct bug_search *b); /* a whole line, or empty */
+/* After that search: whether the reported failure is gone, and if so, whether the one that is shown also happens
+ * without the patch. That is `shown`, or with NULL the case's own run. t is the case as it was searched. False: no
+ * memory. */
+bool replay_for_patch(struct bug_search *b, const struct target *t, const struct options *o, struct culprit culprit,
+                      const struct finding_told *shown);
+struct text bug_search_words(const struct target *t, const struct bug_search *b); /* whole lines, or empty */
 void bug_search_json(struct text *t, const struct target *target, const struct bug_search *b);
 
 /* A search that follows a finding. Its events are limited for the sake of very long runs. */

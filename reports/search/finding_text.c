@@ -29,6 +29,12 @@ static int judge_text(struct finding_told *f, const struct space *searched, cons
     struct scenario *s = scenario_parse(text, length, "found", NULL, 0, &diags);
     bool no_memory = false;
     f->severity = found_severity(s, searched, NULL, &no_memory);
+    struct run *r = s != NULL && f->z->culprit.invariant == INV_SINGLE_GRANT && searched->c.model.has_custom
+                        ? REPLAY(CASE_AT(s, 0), .rules.is_changed = true, .no_memory = &no_memory)
+                        : NULL;
+    const char *holder = holder_with_stopped_clock(s, r);
+    (void)append_text(f->stopped_clock, sizeof f->stopped_clock, 0, holder != NULL ? holder : "");
+    run_free(r);
     scenario_free(s);
     return no_memory ? front_no_memory() : STATUS_GOOD;
 }
@@ -153,7 +159,7 @@ const char *finding_death(const struct run *r)
     return NULL;
 }
 
-static bool breaks_strong_rule(const struct run *r)
+static bool has_split_brain(const struct run *r)
 {
     for (uint32_t i = 0; i < r->n_violations; i++)
         if (STRONG_RULES >> r->violation[i].invariant & 1)
@@ -179,7 +185,7 @@ static int describe_split_brain(struct finding_made *m)
         text_add(&m->split_brain, ", but the old leader does not step down once the faults are over");
     if (m->split_brain.n > 0)
         m->of.split_brain = text_c(&m->split_brain);
-    m->of.is_overlap = r != NULL && m->split_brain.n > 0 && !breaks_strong_rule(r);
+    m->of.is_overlap = r != NULL && m->split_brain.n > 0 && (!has_split_brain(r) || m->of.stopped_clock[0] != '\0');
     m->of.is_only_stall = m->of.is_overlap && is_stall(&m->of, r);
     m->of.is_split_later = r != NULL && split_brain_comes_after(r, m->of.z->culprit.invariant);
     m->of.death = finding_death(r);
@@ -334,6 +340,8 @@ static int look_for_bugs(const struct finding_told *f, struct finding_made *out)
         finding_unmake(&bug);
     }
     target_close(&h.target);
+    if (status == STATUS_GOOD && !replay_for_patch(&out->of.bugs, f->target, f->o, out->of.z->culprit, &out->of))
+        status = front_no_memory();
     return status;
 }
 

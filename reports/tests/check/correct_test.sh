@@ -161,8 +161,8 @@ END
 check "a search that fails begins with what it has found" 1 fuzz -j 1 fenced.fence --find split-brain
 head -n 1 err >first
 holds first 'Overlap in case fenced: a and b both believed'
-complains '`--find two-leaders` does not'
-check "the option that it names passes" 0 fuzz -j 1 -n 2000 fenced.fence --find two-leaders
+complains '`--find harm` passes a harmless one'
+check "the option that it names passes" 0 fuzz -j 1 -n 2000 fenced.fence --find harm
 
 cat >cleaner.fence <<'END'
 fencepost 2

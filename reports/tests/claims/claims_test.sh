@@ -156,7 +156,8 @@ grep -o '<li class="broken">[a-z -]*' pages/and-then-comes-first.html >rules
 begins_with rules '<li class="broken">one-leader-per-term'
 check "an overlap is no split-brain" 1 fuzz correct-design-fails-split-brain.fence --find split-brain -j 1
 begins_with err 'Overlap in case'
-complains '`--find two-leaders` does not'
+complains '`--find harm` passes a harmless one'
+check "the option that it names passes" 0 fuzz correct-design-fails-split-brain.fence --find harm -n 500 -j 1
 check "a correct lease has no two leaders" 0 fuzz correct-design-fails-split-brain.fence --find two-leaders -n 3000 -j 1 --strict
 check "an even split has" 1 fuzz and-then-comes-first.fence --case half --find two-leaders -j 1
 begins_with err 'SPLIT-BRAIN'
@@ -228,7 +229,7 @@ END
 check "a bug is not gone if the fault that shows it has no row" 1 check restored.fence --case fixed -j 1
 says 'should fix (token-order) is still there'
 check '`fuzz` searches on for the bug' 1 fuzz mail.fence --case fenced -j 1
-begins_with err 'The bug that case fenced should fix (no-stale-write) was not found in 5,000 schedules'
+begins_with err 'The reported failure is gone: with the patch, the run of case today no longer violates no-stale-write. It was not found in 5,000'
 complains 'violates effect-once'
 check "and shows it if it is still there" 1 fuzz mail.fence --case checked -j 1
 begins_with err 'Case checked violates no-stale-write'
