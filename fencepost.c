@@ -108,8 +108,7 @@ static const struct command commands[] = {
      "run agrees. A folder means all .fence files below it. `replay` is another name for this command.",
      NATIVE(command_run), ON_RUN, 1},
     {"fuzz", "FILE", "try random combinations of several faults",
-     "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
-     "fencepost fuzz leader.fence --find split-brain > broken.fence",
+     "fencepost fuzz scenarios/seeds/f1-paused-leader.fence", "fencepost fuzz leader.fence --find harm > broken.fence",
      "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
      "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
      command_fuzz, ON_FUZZ, 1},
@@ -586,8 +585,8 @@ static const struct option_word options_table[] = {
     {"--merge", 0, NULL, "join the result files of --shard, in any order", ON_FUZZ, FLAG(look.merge),
      .traits = MERGE_TOO},
     {"--find", 0, "RULE",
-     "look only for this rule (repeatable); split-brain names five rules at once, two-leaders the three of them that a "
-     "correct lease keeps, and harm asks what `check` asks",
+     "look only for this rule (repeatable). `--find harm` passes what does no harm, as `check` does, and is the form "
+     "for CI",
      ON_FUZZ | ON_EXHAUST | ON_SHRINK, FIND_ACTION},
     {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", ON_GATES, FIND_ACTION},
     {"--reach", 0, "SITUATION",

@@ -6,7 +6,7 @@
 #   TARGET     language, or schedule (when there is a SCENARIO; any fuzz/libfuzzer/TARGET_fuzz.c)
 #   SCENARIO   the file that `schedule` plays
 #   CASE       its case; else the first that predicts `holds`, or the first
-#   FIND       what --find takes: harm, split-brain, two-leaders, or a rule. Commas separate several
+#   FIND       what --find takes: harm, which is the form for CI, or a rule. Commas separate several
 #   REDISCOVER what --rediscover takes: all, or kinds. The file's own faults are removed, and must be found again
 #   RUNS SEED  how many inputs, beginning with which random number: the same two, and the same corpus, are the same run
 #   FLAVOUR    sanitized: all instrumented, with address and undefined sanitizers; states: the target's own files alone
@@ -218,7 +218,7 @@ name_other_cases() {
 # This finding is expected, so only the parser decides between the statuses 0 and 1.
 show_election() {
     printf 'libFuzzer searches an election in which a node does not save its vote.\n\n'
-    set -- SCENARIO=scenarios/start/election.fence CASE=today FIND=split-brain REDISCOVER=all
+    set -- SCENARIO=scenarios/start/election.fence CASE=today REDISCOVER=all
     finding=$BUILD/fuzz/schedule-election-today-rediscover-all/finding.txt
     rm -f "$finding"
     env "$@" TARGET= FLAVOUR= RUNS= SEED= FRESH=yes sh .make/fuzz.sh
@@ -247,7 +247,7 @@ fi
 if [ -n "$broken" ]; then
     explain_own_run
     [ -n "$FENCEPOST_FIND" ] || exit 1
-    echo "The finding below is that run, unless further faults give a stronger split-brain."
+    echo "The finding below is that run, unless further faults give a more serious one."
     # As with --find, the file's own run is the finding. Its input is the empty one.
     input=$work/found/empty
     mkdir -p "$work/found" && : >"$input"

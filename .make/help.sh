@@ -3,7 +3,7 @@
 cat <<END
 make                  build $BUILD/fencepost
 make replay           build, tell one story, and replay the library of scenarios. Or: SCENARIO=FILE
-make fuzz             libFuzzer tries the parser, then finds a split-brain. Or: SCENARIO=FILE, CASE=NAME, FIND=split-brain, REDISCOVER=all
+make fuzz             libFuzzer tries the parser, then finds a split-brain. Or: SCENARIO=FILE, CASE=NAME, FIND=harm, REDISCOVER=all
 make coverage         a coverage report of SCENARIO=FILE, or of the lessons: $BUILD/coverage/index.html
 make report           a site with the lessons, real incidents and the playground: $BUILD/site/index.html
 make playground       all of Fencepost in one web page: $BUILD/playground.html

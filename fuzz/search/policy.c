@@ -4,7 +4,7 @@
  *
  * policy_search() plays rounds of random schedules (search.h). Now and then it adds a *sweep*: an exhaustive search of
  * single faults, which finds the narrow windows that samples miss. After a finding, the prefer_*() functions look for
- * one that loses fewer nodes, breaks a stronger rule, or has more ordinary faults. A constant named *_SHARE divides a
+ * one that loses fewer nodes, has a split-brain, or has more ordinary faults. A constant named *_SHARE divides a
  * budget.
  */
 #include "fuzz/search/policy.h"
@@ -23,7 +23,7 @@
 #define LATE_SEARCH (250 * NS_PER_MS) /* what a second search gets once --time has run out */
 #define BRIEF_SHARE 64
 #define STRONG_SCHEDULES 5000
-#define STRONG_WORK 4000000          /* the search for a strong rule after `exhaust`: about a second */
+#define STRONG_WORK 4000000          /* the search for a split-brain after `exhaust`: about a second */
 #define SWEEP_FIRST 2048             /* schedules before the first sweep */
 #define SWEEP_WITHOUT_POINTS 1000000 /* extra work for a run without decision points */
 #define SWEEP_GROWTH 16
@@ -92,7 +92,7 @@ static bool is_mere_overlap(const struct target *t, struct culprit c)
     return asks_for_split_brain(t->goal.rules) && culprit_bit(c) & OVERLAP_RULES;
 }
 
-/* An overlap is only noted in *what, for a later seed may break a strong rule. */
+/* An overlap is only noted in *what, for a later seed may have a split-brain. */
 static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culprit *what)
 {
     struct target *t = &k->target;
@@ -415,7 +415,7 @@ void policy_search(struct case_search *k)
     prefer_ordinary(k);
 }
 
-/* A strong rule comes before an overlap. If no harm is proved, a schedule that may do harm is the finding. */
+/* A split-brain comes before an overlap. If no harm is proved, a schedule that may do harm is the finding. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out)
 {
     struct space *sp = k->target.sp;

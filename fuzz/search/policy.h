@@ -8,7 +8,7 @@
  *
  * The first violation found is not always the best to show, so "choose" may search on for a better one (ranking.h). In
  * a search for split-brain, an *overlap* (OVERLAP_RULES) is two holders or leaders at once, which a correct lease can
- * have too. A *strong* rule (STRONG_RULES) never breaks in a correct lock or election, and so is preferred.
+ * have too. A split-brain (STRONG_RULES) never happens in a correct lock or election, and so is preferred.
  */
 #ifndef FENCEPOST_FUZZ_POLICY_H
 #define FENCEPOST_FUZZ_POLICY_H

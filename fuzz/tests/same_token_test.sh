@@ -40,7 +40,7 @@ says_not 'single-grant'
 check "exhaust agrees" 0 exhaust counts.fence --find harm --faults 1 -j 1
 
 design later.fence 'without monotonic-token' 'central ttl 10s' 'start b at 20s' 'at 10s: crash leader for 1s'
-check "an unchecked token that comes again after its lease is only a broken promise" 1 run later.fence --json
+check "an unchecked token that comes again after its lease does no harm" 1 run later.fence --json
 has_severity broken-promise
 design none.fence 'without durable-grant' 'central ttl 10s token none' 'start b at 3s' 'at 1s: crash leader for 1s'
 check "a lock without tokens repeats none" 1 run none.fence --json

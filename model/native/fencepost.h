@@ -3,7 +3,7 @@
  * fencepost.h - runs your own node, in C or C++, inside the simulator.
  *
  *     cc my_node.c $(pkg-config --cflags --libs fencepost) -o my-sim
- *     ./my-sim fuzz cluster.fence --find split-brain
+ *     ./my-sim fuzz cluster.fence
  *
  * You define fencepost_setup(). The library supplies main(), with the commands of `fencepost`.
  *

@@ -15,14 +15,14 @@ const struct circumstance_row circumstance_table[CIRCUMSTANCES] = {
     {"lock without data",
      "No node writes or has a side effect while it holds this lock, so keeping others out is all that the lock is for. "
      "Taking, renewing or releasing a lock in a table is no such write, even if it also notes the time. "
-     "`ignore rule single-holder` also accepts the broken promises of such a lock"},
+     "`ignore rule single-holder` also accepts that such a lock violates its other rules"},
     {"semaphore", "The lock has two permits or more. It is there to limit the work, whatever the data ends as"},
     {"leaders", "The rule broke between nodes that `lead`. Leaders of different terms may overlap"},
     {"checked token", "A store compares the tokens of this lock, so a wrong token lets a late write through"},
     {"same token",
      "The lock protects data, and its term is its token. So no store can tell two leaders of one term apart, and that "
      "is harm even if the data ends as it should"},
-    {"lesson", "The file is a lesson, which may be about the promise of a service"},
+    {"lesson", "The file is a lesson, which may be about a guarantee of a service"},
     {"language 2", "The file begins with `fencepost 2`"},
     {"required", "The case requires the rule, as in `holds and progress`"},
     {"only result",

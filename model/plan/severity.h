@@ -46,7 +46,7 @@ extern const struct circumstance_row circumstance_table[CIRCUMSTANCES]; /* in th
 struct severity_row {
     enum severity usual;
     uint32_t raised_by;  /* any of these circumstances makes it harm, */
-    uint32_t excused_by; /* unless one of these makes it a broken promise */
+    uint32_t excused_by; /* unless one of these makes it SEVERITY_BROKEN_PROMISE */
 };
 extern const struct severity_row severity_table[INVARIANTS];
 

@@ -32,7 +32,7 @@ static struct text missing_text(const struct shard *r)
                   samples > 0 && r->own_run != OWN_RUN_FAILS, count > 1, list, n, samples, r->samples, count == 1);
 }
 
-/* The strong rules of split-brain come first. */
+/* The rules against a split-brain come first. */
 static struct text rules_text(const struct shard *r)
 {
     struct text strong = {0}, others = {0};

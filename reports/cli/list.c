@@ -147,23 +147,28 @@ static void situations(struct text *t)
     }
 }
 
+static void add_rules(struct text *t, rule_set rules)
+{
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (rules >> i & 1)
+            SAY(t, "  {:<21}{}\n", invariant_table[i].name, invariant_table[i].holds_when);
+}
+
 static void split_brain(struct text *t)
 {
     text_style(t, STYLE_BOLD);
     text_add(t, "split-brain");
     text_style(t, STYLE_PLAIN);
-    text_add(t, " (for --find)\n");
-    problem_labelled(t, "what",
-                     "two nodes lead, are primaries, or hold one lock at the same time; or two lead in one term");
+    text_char(t, '\n');
+    problem_labelled(t, "what", "the system itself has chosen two leaders, primaries or holders of one lock");
     problem_labelled(t, "needs", "the step `lead`, a lock, a queue or replicas");
-    problem_labelled(t, "but", "leaders in different terms count only if they do harm, or outlast the faults");
-    problem_labelled(t, "example", "fencepost fuzz FILE --find split-brain");
+    problem_labelled(t, "example", "fencepost fuzz FILE");
     text_add(t, "\nIt is found when one of these rules breaks:\n");
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (SPLIT_BRAIN_RULES >> i & 1)
-            SAY(t, "  {:<21}{}\n", invariant_table[i].name, invariant_table[i].holds_when);
-    text_add(t, "\nsingle-holder and single-actor are about an overlap, which every lease allows if its holder pauses. "
-                "`--find two-leaders` looks only for the other three, so a correct lease passes it.\n");
+    add_rules(t, STRONG_RULES);
+    text_add(
+        t, "\nAn overlap is less: an old holder goes on after its time, which every lease allows. It is a warning:\n");
+    add_rules(t, OVERLAP_RULES);
+    text_add(t, "\nIn CI, use `fencepost fuzz FILE --find harm`, which a correctly fenced lease passes.\n");
     text_add(t, "\n`fencepost new heartbeat` prints a file to start from, as do `election`, `paxos` and `raft`.\n");
 }
 

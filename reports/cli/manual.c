@@ -141,9 +141,9 @@ static void put_gates(struct text *t)
 static void put_invariants(struct text *t)
 {
     text_add(t, ".Ss Rules\n");
-    roff_prose(t, "Every run is checked against these rules. A failure or a broken promise decides the verdict. "
-                  "A warning shows a risk, and counts only if the case or `--find` names it. `--find split-brain` "
-                  "means single-grant, one-leader-per-term, single-primary, single-holder and single-actor together.");
+    roff_prose(t,
+               "Every run is checked against these rules. Those of the kinds failure and protocol decide the verdict. "
+               "A warning shows a risk, and counts only if the case or `--find` names it.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < INVARIANTS; i++) {
         text_add(t, ".It Cm ");

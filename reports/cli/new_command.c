@@ -109,7 +109,7 @@ int command_new(const struct options *o)
     if (o->n_operands == 1 && strcmp(o->operand[0], "c-election") == 0)
         return write_project(o, election, sizeof election / sizeof *election,
                              "    make\n"
-                             "    ./my-sim fuzz election.fence --find split-brain -o found.fence\n");
+                             "    ./my-sim fuzz election.fence -o found.fence\n");
     if (o->n_operands == 1 && strcmp(o->operand[0], "c-lock-service") == 0)
         return write_project(o, course, sizeof course / sizeof *course, "    less README.md\n    make grade\n");
     const struct embedded_file *file = NULL;

@@ -44,8 +44,7 @@ static void add_invariants(struct word_list *to, unsigned bit)
     (void)bit;
     for (int i = 0; i < INVARIANTS; i++)
         word_list_add(to, invariant_table[i].name, invariant_table[i].holds_when);
-    word_list_add(to, "split-brain", "the rules against two holders or leaders at once");
-    word_list_add(to, "two-leaders", "the same, without the overlap that every lease allows");
+    word_list_add(to, "harm", "any violation that does harm");
 }
 
 static void add_formats(struct word_list *to, unsigned bit)

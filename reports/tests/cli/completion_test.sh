@@ -127,7 +127,7 @@ tables() {
         offers "$(options_of "$command")" fencepost "$command" --
     done
     offers "$(listed gates | words)" fencepost run --without ''
-    offers "$({ listed invariants; echo split-brain; echo two-leaders; } | words)" fencepost fuzz --find ''
+    offers "$({ listed invariants; echo harm; } | words)" fencepost fuzz --find ''
     for command in run trace; do
         offers "$(fencepost $command --help | sed -n '/^formats/,/^$/s/^  \([a-z]*\) .*/\1/p' | words)" \
             fencepost $command --format ''
@@ -144,7 +144,7 @@ places() {
     offers 'store-token' fencepost run --without store
     offers 'store-token' fencepost run paused.fence --without store
     offers '' fencepost run --without zz
-    offers 'split-brain' fencepost exhaust --find sp
+    offers 'harm' fencepost exhaust --find har
     offers 'guided' fencepost fuzz --strategy g
     offers 'kinds' fencepost fuzz --rediscover k
     offers 'digest' fencepost bench --workload d
