@@ -95,7 +95,7 @@ static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
         s->bits[line / 64] = in ? s->bits[line / 64] | bit : s->bits[line / 64] & ~bit;
 }
 
-/* A run that a search has passed on its way to another finding. Its lines are as those of a cell. */
+/* A run that a cell keeps beside its own example. Its lines are as those of a cell. */
 #define SIDE_EXAMPLE_LINES 4
 struct side_example {
     uint32_t n_lines, n_timing; /* n_lines 0: there is none, or it has too many lines */
@@ -113,7 +113,7 @@ struct search_reach {
     struct endings endings;
     struct skipped_polls polls;
     struct skipped_rounds rounds;
-    struct side_example foreign_release; /* see MISHAP_FOREIGN_RELEASE */
+    struct side_example foreign_release; /* see foreign_release.c */
     struct assumed_lock left_out; /* one example: see query_left_out() */
     uint64_t leaders;             /* bit i % 64: process i has led */
     uint64_t late;                /* bit i % 64: result_late_subject() has given i */

@@ -107,6 +107,7 @@ static void add_candidate(struct candidates *all, const struct design *d, struct
         if (is_same_run(&known->cell, &f.cell))
             return;
     f.is = design_diagnose(d, &f.cell);
+    f.is.is_split_brain &= f.cell.rule_bit != 0; /* the example of a release ends before what follows from it */
     *LIST_ADD(&all->arena, &all->list) = f;
 }
 
@@ -133,11 +134,10 @@ static bool may_show_mistake(const struct design *d, enum row row)
            (cell->kind == CELL_TWO_HOLDERS && !(cell->rule_bit & OVERLAP_RULES));
 }
 
-/* The search of a row ends at its first harm, so it keeps a release of another's lock beside that. */
 static void add_foreign_release(struct candidates *all, const struct design *d, enum row row)
 {
     const struct side_example *example = &d->cell[row].search.reached.foreign_release;
-    struct named_failure f = {.row = row, .cell = {.kind = CELL_TWO_HOLDERS, .faults = row != ROW_NONE}};
+    struct named_failure f = {.row = row, .cell = {.kind = CELL_TWO_HOLDERS, .faults = 1}};
     for (uint32_t i = 0; i < example->n_lines; i++)
         cell_add_line(&f.cell, example->line[i]);
     f.cell.n_timing = example->n_timing;

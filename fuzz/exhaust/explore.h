@@ -106,8 +106,7 @@ struct explored {
     bool idled;           /* some run never ended, and further faults were tried in its first rounds only */
     ns latest;            /* the end of the longest run */
     uint64_t needs;       /* while it runs: an estimate of its `work` at the end of the pass under way */
-    bool foreign_release; /* some run has released another's lock, whether that was wanted or not */
-    struct schedule first_foreign_release;
+    bool foreign_release; /* some run broke owner-releases, whether that was wanted or not */
     uint64_t broke;       /* bits INV_x of all that broke, with go_on */
     uint64_t per_bound[EXPLORE_FAULTS_MAX + 1]; /* schedules of each bound alone */
 };
@@ -116,9 +115,6 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
 /* A link that holds its messages for ever delivers none, like one that drops them. But retries pile up on it until a
  * limit ends the run. For such an offer this returns the one that drops, if there is one; else the offer itself. */
 uint32_t explore_stand_in(const struct space *sp, uint32_t offer);
-
-/* Whether a release has freed another's lock. For a custom lock, any run that shares the plan's `ran` counts. */
-bool has_foreign_release(const struct run *r);
 
 /* Half-done work is worse than a split-brain without harm, and that is worse than any other lesser finding. */
 static inline rule_set wanted_past_lesser(rule_set lesser, rule_set found)

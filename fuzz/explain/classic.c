@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "fuzz/explain/classic_part.h"
+#include "fuzz/schedules/split_brain.h"
 #include "scenarios/src/runner/judgement.h"
 
 const struct classic_row classic_table[CLASSICS] = {
@@ -118,13 +119,15 @@ static struct run_facts facts_of(struct explaining *e)
     return f;
 }
 
-/* A suspended holder's clock stands still, so it counts a lease that has truly ended. That is an overlap. A semaphore
- * is meant to have several holders. */
+/* A semaphore is meant to have several holders. */
 static bool is_split_brain(const struct run_facts *f)
 {
-    const rule_set strong = STRONG_RULES | RULE_BIT(INV_SINGLE_CLAIM);
-    const bool is_overlap = f->faults == KIND_BIT(FAULT_SUSPEND) || has_semaphore(f->p);
-    return (f->broken & (is_overlap ? strong & ~RULE_BIT(INV_SINGLE_GRANT) : strong)) != 0;
+    const struct explanation *x = f->x;
+    const rule_set strong = f->broken & (STRONG_RULES | RULE_BIT(INV_SINGLE_CLAIM));
+    if (strong != RULE_BIT(INV_SINGLE_GRANT))
+        return strong != 0;
+    return !has_semaphore(f->p) &&
+           holder_with_stopped_clock(x->revised != NULL ? x->revised : x->scenario, x->run) == NULL;
 }
 
 void explain_diagnosis(struct explaining *e)

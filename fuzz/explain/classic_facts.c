@@ -141,12 +141,6 @@ bool step_has_expr_op(const struct model_plan *p, const struct instr *k, enum ex
     return false;
 }
 
-bool where_reads(const struct model_plan *p, const struct instr *k, uint16_t column)
-{
-    return column != NONE16 && k->statement != NONE32 && p->statements[k->statement].where != NONE32 &&
-           expr_reads_column(p, p->statements[k->statement].where, column);
-}
-
 bool on_same_data(const struct instr *a, const struct instr *b)
 {
     if (step_is(a, ON_ROW) && step_is(b, ON_ROW))

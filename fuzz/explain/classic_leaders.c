@@ -268,16 +268,55 @@ struct blame blame_no_drift_margin(const struct run_facts *f)
 
 static bool reads_clock(const struct model_plan *p, const struct instr *k) { return step_has_expr_op(p, k, EX_CLOCK); }
 
-/* When the lease of a `lead until` step ends. NS_NEVER: it is not known. */
-static ns end_of_lease(const struct run_facts *f, uint32_t lead)
+/* What the thread had last put into a variable. It is TAG_NONE if that is not known. */
+static struct value value_before(const struct run_facts *f, uint32_t step, struct var_ref variable)
 {
-    const uint32_t renewal = record_of_step(f, lead, V_RENEWS_LEAD), grant = record_of_step(f, lead, V_GRANTS);
-    if (renewal != 0 && step_record(f->s, renewal)->tag[RENEWS_LEAD_UNTIL] == TAG_NS)
-        return step_record(f->s, renewal)->field[RENEWS_LEAD_UNTIL];
-    if (grant != 0 && step_record(f->s, grant)->tag[GRANTS_TTL] == TAG_NS &&
-        step_record(f->s, grant)->field[GRANTS_TTL] != NS_NEVER)
-        return step_record(f->s, grant)->at + step_record(f->s, grant)->field[GRANTS_TTL];
-    return NS_NEVER;
+    struct value value = {0};
+    for (uint32_t i = step_at(f->s, step)->before; i != 0; i = step_at(f->s, i)->before) {
+        const struct var_span set = step_sets(f->p, step_at(f->s, i)->k);
+        if (span_has(set, variable) && step_value(f->s, step_at(f->s, i), variable.number - set.first, &value))
+            break;
+    }
+    return value;
+}
+
+/* For a sum such as `boottime + ttl - margin`: by how much it exceeds the clock. The variables in `reading` hold an
+ * earlier reading plus `added`. NS_NEVER: the expression is no such sum. */
+static ns added_to_clock(const struct run_facts *f, uint32_t step, uint32_t expr, struct var_span reading, ns added)
+{
+    ns stack[EXPR_STACK] = {0};
+    uint32_t n = 0;
+    for (const struct expr_op *op = &f->p->exprs[expr]; op->code != EX_END; op++) {
+        const struct var_ref variable = {op->arg, op->code == EX_SHARED};
+        struct value value = {op->imm, op->tag};
+        if (op->code == EX_ADD || op->code == EX_SUB) {
+            n--;
+            if (expr_calculate(op->code, stack[n - 1], stack[n], &stack[n - 1]) != 0)
+                return NS_NEVER;
+            continue;
+        }
+        if (op->code == EX_CLOCK)
+            value = (struct value){0, TAG_NS};
+        else if (op->code == EX_VAR || op->code == EX_SHARED)
+            value = span_has(reading, variable) ? (struct value){added, TAG_NS} : value_before(f, step, variable);
+        else if (op->code != EX_CONST)
+            return NS_NEVER;
+        if (value.tag != TAG_NS)
+            return NS_NEVER;
+        stack[n++] = value.v;
+    }
+    return stack[0];
+}
+
+/* How long after its reading of the clock the lease of a `lead until` ends. NS_NEVER: it is not known. */
+static ns length_of_lease(const struct run_facts *f, uint32_t lead, uint32_t reading)
+{
+    const struct instr *let = step_at(f->s, reading)->k;
+    const uint32_t due = step_at(f->s, lead)->k->due_expr;
+    if (reading == lead)
+        return added_to_clock(f, lead, due, (struct var_span){0}, 0);
+    const ns added = step_is(let, ASSIGNS) ? added_to_clock(f, reading, let->expr, (struct var_span){0}, 0) : NS_NEVER;
+    return added == NS_NEVER ? NS_NEVER : added_to_clock(f, lead, due, step_sets(f->p, let), added);
 }
 
 /* When the thread had asked for the last answer that it got before this step. NS_NEVER: it got none, or has asked
@@ -306,12 +345,10 @@ static uint32_t late_reading(const struct run_facts *f, uint32_t which)
 {
     const uint32_t lead = lead_with_lease(f, which);
     const uint32_t reading = lead == 0 ? 0 : source_of_value(f, lead, reads_clock);
-    if (reading == 0 || end_of_lease(f, lead) == NS_NEVER || time_of_request(f, reading) == NS_NEVER)
+    if (reading == 0 || time_of_request(f, reading) == NS_NEVER)
         return 0;
-    const struct executed *read = step_at(f->s, reading);
-    const ns read_at = read->end == NONE32 ? read->began : read->ended;
-    const ns too_long_by = read_at - time_of_request(f, reading);
-    return end_of_lease(f, lead) - too_long_by <= step_record(f->s, f->side[1].record)->at ? reading : 0;
+    const ns until_conflict = step_record(f->s, f->side[1].record)->at - time_of_request(f, reading);
+    return length_of_lease(f, lead, reading) <= until_conflict ? reading : 0;
 }
 
 struct blame blame_lease_from_reply(const struct run_facts *f)

@@ -4,7 +4,6 @@
  *
  * A holder is *replaced* once its lock or job has been granted to another node.
  */
-#include "fuzz/exhaust/explore.h"
 #include "fuzz/explain/classic_part.h"
 #include "model/tables/statement.h"
 
@@ -24,13 +23,6 @@ static const struct table_plan *users_table(const struct run_facts *f, uint32_t 
     return &f->p->tables[step_at(f->s, step)->k->table];
 }
 
-static bool asks_for_owner(const struct run_facts *f, uint32_t step)
-{
-    const struct instr *k = step_at(f->s, step)->k;
-    const struct table_plan *table = &f->p->tables[k->table];
-    return where_reads(f->p, k, table->owner) || where_reads(f->p, k, table->token);
-}
-
 static bool has_failed(const struct run_facts *f) { return f->x->diagnosis.rule != NONE32; }
 
 /* --- waiting for ever -------------------------------------------------------------------------------------------- */
@@ -39,11 +31,9 @@ struct blame blame_deadlock(const struct run_facts *f)
 {
     for (uint32_t i = f->s->list.n; i > 0 && f->result->n_deadlocked > 0; i--) {
         const struct executed *step = step_at(f->s, i);
-        if (step->end != NONE32 || step->caller != 0)
-            continue;
         for (uint32_t k = 0; k < f->result->n_deadlocked && k < DEADLOCK_TOLD_MAX; k++)
             if (f->result->deadlocked[k].thread == doer_name(f->p, step->client))
-                return blame_step(f, i);
+                return blame_step(f, i); /* the last step of a thread in the cycle */
     }
     return NO_BLAME;
 }
@@ -90,19 +80,40 @@ struct blame blame_no_job_lease(const struct run_facts *f)
 
 /* --- releases ---------------------------------------------------------------------------------------------------- */
 
-/* No rule sees who holds the data of a custom lock, so the run only notes that a release has changed it. This finds a
- * change by a release that came after its node was replaced. */
+/* The cell, row or key that an event changes. NONE16: it changes none. */
+static name_id changed_by(const struct record *r)
+{
+    if (r->verb == V_SETS || r->verb == V_ADDS)
+        return r->object;
+    if (r->verb == V_COMMITS || r->verb == V_REMOVES)
+        return field_name(r, COMMITS_KEY);
+    return r->verb == V_ERASES ? field_name(r, ERASES_OF) : NONE16;
+}
+
+static bool is_part_of(const struct run_facts *f, uint32_t record, enum op op)
+{
+    const uint32_t step = step_of_record(f, record), caller = step == 0 ? 0 : step_at(f->s, step)->caller;
+    return caller != 0 && step_at(f->s, caller)->k->op == op &&
+           !has_several_holders(f->p, step_at(f->s, caller)->k->lock);
+}
+
+/* No rule sees who holds the data of a custom lock. This finds the step of a `release` that has removed what the
+ * `acquire` of a later holder had written. */
 static uint32_t late_custom_release(const struct run_facts *f)
 {
-    if (!has_foreign_release(f->x->run))
-        return 0;
     for (uint32_t i = 1; i <= f->end; i++) {
-        const uint16_t verb = step_record(f->s, i)->verb;
-        const bool is_change = verb == V_SETS || verb == V_ERASES || verb == V_COMMITS || verb == V_REMOVES;
-        const uint32_t step = is_change ? step_of_record(f, i) : 0;
-        const uint32_t caller = step == 0 ? 0 : step_at(f->s, step)->caller;
-        if (caller != 0 && step_at(f->s, caller)->k->op == OP_RELEASE && was_replaced(f, i))
-            return step;
+        const struct record *r = step_record(f->s, i);
+        const bool removes = r->verb == V_ERASES || r->verb == V_REMOVES ||
+                             (r->verb == V_SETS && r->tag[SETS_VALUE] == TAG_NONE) ||
+                             (r->verb == V_COMMITS && r->tag[COMMITS_VALUE] == TAG_NONE);
+        if (!removes || !is_part_of(f, i, OP_RELEASE) || !was_replaced(f, i))
+            continue;
+        uint32_t written = i - 1;
+        while (written > 0 && changed_by(step_record(f->s, written)) != changed_by(r))
+            written--;
+        if (is_part_of(f, written, OP_ACQUIRE) &&
+            step_node(f->s, step_of_record(f, written)) != step_node(f->s, step_of_record(f, i)))
+            return step_of_record(f, i);
     }
     return 0;
 }
@@ -114,8 +125,8 @@ struct blame blame_foreign_release(const struct run_facts *f)
     if (step == 0)
         return blame_step(f, late_custom_release(f));
     if (table != NULL && table->kind == TABLE_LOCK) {
-        const bool has_guard = asks_for_owner(f, step) || where_reads(f->p, step_at(f->s, step)->k, table->until);
-        return has_guard ? NO_BLAME : blame_step(f, step);
+        const struct instr *k = step_at(f->s, step)->k;
+        return statement_asks_for_holder(f->p, k) || where_reads(f->p, k, table->until) ? NO_BLAME : blame_step(f, step);
     }
     const bool lacks_check = step_at(f->s, step)->k->op == OP_RELEASE && f->p->removed >> GATE_RELEASE_TOKEN & 1;
     return lacks_check ? blame_step(f, step) : NO_BLAME;
@@ -191,7 +202,7 @@ static struct blame blame_zombie_for(const struct run_facts *f, uint32_t rule)
     if (step == 0 || !was_replaced(f, violation_of(f, rule)->record))
         return NO_BLAME;
     if (users_table(f, step) != NULL)
-        return asks_for_owner(f, step) ? NO_BLAME : blame_step(f, step);
+        return statement_asks_for_holder(f->p, step_at(f->s, step)->k) ? NO_BLAME : blame_step(f, step);
     return blame_if_cured(f, rule == INV_OWNER_EXTENDS ? GATE_HEARTBEAT_TOKEN : GATE_COMPLETE_TOKEN, step);
 }
 
@@ -224,10 +235,13 @@ static bool compares_token(const struct run_facts *f, uint32_t record)
 
 struct blame blame_no_fencing(const struct run_facts *f)
 {
-    const struct violation *v = violation_of(f, INV_NO_STALE_WRITE);
-    if (v == NULL || !was_replaced(f, v->record) || !step_is(step_at(f->s, step_of_record(f, v->record))->k, ON_DATA))
+    const uint32_t step = violating_step(f, INV_NO_STALE_WRITE);
+    if (step == 0 || !step_is(step_at(f->s, step)->k, ON_DATA))
         return NO_BLAME;
-    return compares_token(f, v->record) ? NO_BLAME : blame_step(f, step_of_record(f, v->record));
+    const uint32_t record = violation_of(f, INV_NO_STALE_WRITE)->record;
+    /* After a token has gone back, it is the new holder whose write looks old. */
+    const bool is_old_holder = was_replaced(f, record) || !(f->broken & RULE_BIT(INV_TOKEN_ORDER));
+    return is_old_holder && !compares_token(f, record) ? blame_step(f, step) : NO_BLAME;
 }
 
 /* --- races ------------------------------------------------------------------------------------------------------- */

@@ -78,7 +78,6 @@ bool has_changed_data(const struct run_facts *f, uint32_t step);
 typedef bool (*instr_test)(const struct model_plan *p, const struct instr *k);
 uint32_t source_of_value(const struct run_facts *f, uint32_t step, instr_test fits);
 bool step_has_expr_op(const struct model_plan *p, const struct instr *k, enum expr_code code);
-bool where_reads(const struct model_plan *p, const struct instr *k, uint16_t column); /* column may be NONE16 */
 bool is_computed_from_read(const struct run_facts *f, uint32_t write); /* a read of the same key or table */
 bool on_same_data(const struct instr *a, const struct instr *b);       /* one key, or one table */
 

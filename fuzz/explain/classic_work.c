@@ -30,6 +30,7 @@ static bool has_wrong_data(const struct run_facts *f)
 
 struct repeat {
     uint32_t first, again; /* records; 0: no side effect is known to have happened too often */
+    uint32_t count;
 };
 
 static struct repeat last_two_effects(const struct run_facts *f, name_id effect)
@@ -37,8 +38,25 @@ static struct repeat last_two_effects(const struct run_facts *f, name_id effect)
     struct repeat found = {0};
     for (uint32_t i = 1; i <= f->end; i++)
         if (step_record(f->s, i)->verb == V_EFFECTS && step_record(f->s, i)->field[EFFECTS_VALUE] == effect)
-            found = (struct repeat){found.again, i};
+            found = (struct repeat){found.again, i, found.count + 1};
     return found.first != 0 ? found : (struct repeat){0};
+}
+
+/* A line such as `expect effect "mail" at most once` has broken, and that side effect has happened more often. */
+static struct repeat repeat_against_own_rule(const struct run_facts *f, uint32_t rule)
+{
+    const struct own_line *line = f->x->run->evidence[rule - INVARIANTS].breach.line;
+    for (uint32_t i = 0; line != NULL && i < line->facts.n; i++) {
+        const struct fact *fact = &f->p->facts[line->facts.first + i];
+        for (uint32_t field = 0; fact->kind == FACT_EFFECTS && field < fact->pattern.n_fields; field++) {
+            if (fact->pattern.which[field] != EFFECTS_VALUE)
+                continue;
+            const struct repeat repeat = last_two_effects(f, (name_id)fact->pattern.value[field]);
+            if (repeat.count > fact->times.most)
+                return repeat;
+        }
+    }
+    return (struct repeat){0};
 }
 
 static struct repeat repeated_effect(const struct run_facts *f)
@@ -46,10 +64,12 @@ static struct repeat repeated_effect(const struct run_facts *f)
     const struct violation *v = violation_of(f, INV_EFFECT_ONCE);
     const struct result_pair *differs = &f->result->differs;
     if (v != NULL && v->other != 0)
-        return (struct repeat){v->other, v->record};
+        return (struct repeat){v->other, v->record, 2};
     if (f->result->kind == RESULT_WRONG && differs->place.kind == PLACE_EFFECT && differs->b.v > 0 &&
         differs->a.v > differs->b.v)
         return last_two_effects(f, differs->place.index);
+    if (f->x->what == EXPLAINED_RULE && f->x->invariant >= INVARIANTS)
+        return repeat_against_own_rule(f, f->x->invariant);
     return (struct repeat){0};
 }
 

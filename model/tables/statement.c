@@ -17,6 +17,12 @@ uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint3
     return NONE32;
 }
 
+bool where_reads(const struct model_plan *p, const struct instr *k, uint16_t column)
+{
+    return column != NONE16 && k->statement != NONE32 && p->statements[k->statement].where != NONE32 &&
+           expr_reads_column(p, p->statements[k->statement].where, column);
+}
+
 static bool is_pair(const struct expr_op *a, const struct expr_op *b, uint32_t column)
 {
     return a->code == EX_COLUMN && a->arg == column && (b->code == EX_CONST || b->code == EX_CAPTURE);
@@ -77,6 +83,11 @@ bool table_has_several_job_ends(const struct model_plan *p, uint32_t table)
 bool statement_gives_up(const struct model_plan *p, const struct instr *k)
 {
     return k->op == OP_ERASE || is_none(p, statement_sets(p, k, p->tables[k->table].owner)) || statement_finishes(p, k);
+}
+
+bool statement_asks_for_holder(const struct model_plan *p, const struct instr *k)
+{
+    return where_reads(p, k, p->tables[k->table].owner) || where_reads(p, k, p->tables[k->table].token);
 }
 
 /* `where owner = me`, with no `or` beside it. */

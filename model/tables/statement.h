@@ -17,6 +17,7 @@ struct m;
 
 /* The expression that the statement sets a column to; NONE32: it leaves the column alone. */
 uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint32_t column);
+bool where_reads(const struct model_plan *p, const struct instr *k, uint16_t column); /* column may be NONE16 */
 /* The next X of `COLUMN = X` in the WHERE, where X is a constant or a value of the client. NULL: there are no more.
  * *cursor is 0 at first. */
 const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
@@ -30,6 +31,8 @@ bool statement_ends_job_as(const struct model_plan *p, const struct instr *k, in
 bool table_has_several_job_ends(const struct model_plan *p, uint32_t table); /* such as "done" and "failed" */
 /* Whether the statement deletes the row, clears its owner or finishes its job. */
 bool statement_gives_up(const struct model_plan *p, const struct instr *k);
+/* Whether its WHERE reads the owner or the token of the row. */
+bool statement_asks_for_holder(const struct model_plan *p, const struct instr *k);
 /* The rows of a lock or queue table that the statement may touch, with one bit for each resource. */
 uint64_t statement_rows(const struct model_plan *p, const struct instr *k);
 /* The locks and lock rows that the step tries to take, with one bit for each resource. */

@@ -19,6 +19,7 @@
 #include "reports/search/fault_sums.h"
 #include "reports/text/template.h"
 #include "reports/verdict/broadcast_words.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
@@ -67,12 +68,36 @@ static bool event_shows(const struct cell_run *x, const struct check_cell *cell,
     return fault != NONE32 && !x->c->sim.faults[fault].overtaken && !cell->timers_first;
 }
 
+/* No rule sees who holds a custom lock, so a release of another's lock may break none. */
+static uint32_t events_of_foreign_release(const struct run *r, struct key_event *out)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(r->sim, &n), *grant = NULL;
+    for (const struct record *e = trace; e < trace + n; e++) {
+        if (e->verb == V_GRANTS)
+            grant = e;
+        const bool is_release = e->verb == V_RELEASES || e->verb == V_FREES;
+        const name_id by = e->verb == V_FREES ? field_name(e, FREES_BY) : record_node(&r->c->model, e);
+        if (!is_release || grant == NULL || by == NONE16 || by == grant->object)
+            continue;
+        out[0] = (struct key_event){.at = grant->at, .words = event_words(r, grant), .follows_faults = true};
+        out[1] = (struct key_event){.at = e->at, .follows_faults = true};
+        out[1].words = PHRASE("{:name} releases the lock, which {:name} now holds", &r->c->sim, by, grant->object);
+        return 2;
+    }
+    return 0;
+}
+
 static void add_events(struct text *t, const struct checked *k, const struct design *d, const struct check_cell *cell,
                        const struct cell_run *x)
 {
     struct key_event event[FAULTS_SHOWN + KEY_EVENTS_MAX];
     const uint32_t rule = rule_shown(cell, x), faults = key_events_of_faults(x->r, event, FAULTS_SHOWN);
-    const uint32_t n = faults + key_events_of(x->r, rule, event + faults);
+    const bool shows_release = cell->kind == CELL_TWO_HOLDERS && cell->rule_bit == 0;
+    uint32_t n = faults + (shows_release ? events_of_foreign_release(x->r, event + faults) : 0);
+    const bool shows_violation = n == faults;
+    if (shows_violation)
+        n += key_events_of(x->r, rule, event + faults);
     uint32_t records, told = faults;
     const struct record *trace = sim_trace(x->r->sim, &records);
     for (uint32_t i = 0; i < records; i++)
@@ -80,9 +105,9 @@ static void add_events(struct text *t, const struct checked *k, const struct des
     for (uint32_t i = 0; i < cell->n_lines; i++)
         if (k->o->verbose || told < x->c->sim.n_faults || !event_shows(x, cell, i))
             SAY(t, "  {:shown} (this line is added to the file)\n", (const char *)cell->line[i]);
-    if (n > faults && rule < RULES) {
+    if (shows_violation && n > faults && rule < RULES) {
         event[n - 1].words = PHRASE("violation of {}: {}", rule_of(&x->c->model, rule)->name, event[n - 1].words);
-    } else if (n > faults) { /* an `always` line or an error: cell_story() gives the line number */
+    } else if (shows_violation && n > faults) { /* an `always` line or an error: cell_story() gives the line number */
         text_done(t, &event[n - 1].words);
         event[n - 1].words = cell_story(k, d, cell);
     }

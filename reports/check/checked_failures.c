@@ -23,7 +23,9 @@ struct text other_failures(const struct design *d)
     struct text names = {0};
     uint32_t n = 0;
     for (uint32_t i = 1; d->failures != NULL && i < d->failures->n; i++) {
-        struct text name = diagnosis_with_line(d->failures->row[i].is);
+        struct diagnosis is = d->failures->row[i].is;
+        is.is_split_brain &= is.classic == CLASSIC_NONE || !d->failures->row[0].is.is_split_brain; /* said already */
+        struct text name = diagnosis_with_line(is);
         const bool has_name = name.n > 0;
         SAY(&names, "[?[?; ]{}]", has_name, n > 0, name);
         n += has_name;
@@ -155,15 +157,25 @@ static const struct named_failure *first_with_advice(const struct design *d)
     return NULL;
 }
 
+/* A design of the file that is known to do no harm. NONE32: there is none. */
+static uint32_t harmless_design(const struct checked *k)
+{
+    for (uint32_t i = k->n; i-- > 0;)
+        if (design_worst(&k->design[i]) < CELL_HALF_DONE && k->o->vary == NULL)
+            return i;
+    return NONE32;
+}
+
+/* What a tested fix leaves of a built-in service's weakness is in the list of its rows, and is not the user's mistake. */
 struct text standard_advice(const struct checked *k)
 {
     const struct design *shown = &k->design[k->shown];
     if (k->fix.text == NULL)
-        return advice_for(k, shown, first_with_advice(shown));
+        return advice_for(k, shown, harmless_design(k) == NONE32 ? first_with_advice(shown) : NULL);
     if (k->fix.leaves_first_failure)
         return advice_for(k, shown, design_first_failure(shown));
-    return checked_fix_is_partial(k) ? advice_for(k, &k->fix.design, first_with_advice(&k->fix.design))
-                                     : (struct text){0};
+    const struct named_failure *left = first_with_advice(&k->fix.design);
+    return advice_for(k, &k->fix.design, left != NULL && !left->is.is_of_service ? left : NULL);
 }
 
 static bool only_samples_do_harm(const struct design *d)
@@ -178,5 +190,7 @@ struct text no_fix_text(const struct checked *k, bool has_advice)
 {
     if (only_samples_do_harm(&k->design[k->shown]))
         return PHRASE("No fix was looked for, because only a sample found this harm.");
+    if (harmless_design(k) != NONE32 && k->stopped == NULL)
+        return PHRASE("No smaller fix was found than the design '{}'.", checked_design_title(k, harmless_design(k)));
     return PHRASE("[?No fix was found[ before {}].]", !has_advice || k->stopped != NULL, k->stopped);
 }

@@ -244,6 +244,8 @@ void tell_story(struct telling *k, struct reason *reason)
     case EXPLAINED_HOLDS:
         SAY(&k->verdict, "[violates no rule that it counts, but {}. It ]{}.", reason_uncounted(x->run),
             &reason->sentence);
+        SAY(&k->verdict, "[? But the release in line {} frees the lock while another node holds it.]",
+            x->diagnosis.classic == CLASSIC_FOREIGN_RELEASE, x->diagnosis.line);
         SAY(t, "[The case breaks no rule that it counts, but {}. It|The case] {}", reason_uncounted(k->x->run),
             &reason->sentence);
         break;
