@@ -105,6 +105,19 @@ static const struct requirement *stated_requirement(const struct design *d, cons
 /* A suspend or a bad disk should not be the example if a pause or a cut does the same. */
 static bool is_rare(uint32_t kind) { return kind == FAULT_SUSPEND || kind_has(kind, KIND_DISK); }
 
+/* A harmless run gets no name, unless it has the design's first failure. Tests must be able to reach that too. */
+static struct diagnosis diagnose(const struct design *d, const struct check_cell *faults, bool does_harm)
+{
+    const struct named_failure *first = design_first_failure(d);
+    const struct diagnosis none = {.rule = NONE32};
+    if (does_harm)
+        return design_diagnose(d, faults);
+    if (first == NULL || first->cell.kind != CELL_TWO_HOLDERS)
+        return none;
+    const struct diagnosis is = design_diagnose(d, faults);
+    return is.classic == first->is.classic ? is : none;
+}
+
 /* The line of a classic failure takes the place of the step that was blamed. A violated `expect` line stays. */
 static void blame_guilty_line(const struct outcome_search *s, struct replayed *run)
 {
@@ -162,8 +175,8 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, co
     if (read && !line_does(steps.p, of_result, CHANGES_DATA))
         line_set_put(&out->breaks, of_result, true);
     out->is = (struct diagnosis){.rule = NONE32};
-    if (read && (known != NULL || does_harm))
-        out->is = known != NULL ? *known : design_diagnose(s->d, faults);
+    if (read)
+        out->is = known != NULL ? *known : diagnose(s->d, faults, does_harm);
     blame_guilty_line(s, out);
     if (out->blamed.line != 0)
         out->outcomes.of_line[out->blamed.line] |= 1U << out->blamed.outcome;

@@ -71,12 +71,12 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
     }
     if (!outcome_is_of_step(c, one))
         return PHRASE("is violated");
-    if (one->is.line == one->at.line)
-        return PHRASE("has the mistake: {}", classic_table[one->is.classic].name);
-    if (one->faults.rule_bit == RULE_BIT(INV_RIGHT_RESULT))
-        return PHRASE("makes the last change to a wrong result");
     if (one->faults.rule_bit == RULE_BIT(INV_NO_LOST_ACK))
         return PHRASE("is acknowledged just before its server fails");
+    if (one->is.line == one->at.line)
+        return PHRASE("leads to the failure");
+    if (one->faults.rule_bit == RULE_BIT(INV_RIGHT_RESULT))
+        return PHRASE("makes the last change to a wrong result");
     return PHRASE("violates [{}|a requirement]", cell_rule_name(c->d, &one->faults));
 }
 
@@ -274,8 +274,8 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     else
         SAY(t, "    \\[ \\] {:<37}  hint: {}\n", outcome_text(c, one), outcome_hint(c, one));
     text_style(t, STYLE_BAD);
-    const bool is_named = one == first_outcome(c) && one->is.line == one->at.line && one->at.outcome != OUTCOME_BREAKS;
-    SAY(t, "[?        MISTAKE: {}\n]", is_named, diagnosis_name(one->is));
+    const bool is_named = one->is.line == one->at.line && (one == first_outcome(c) || one->at.outcome == OUTCOME_BREAKS);
+    SAY(t, "[?        FAILURE: {}\n]", is_named, diagnosis_name(one->is));
     if (one->does_harm) /* for an untested outcome, the hint has already named the faults */
         SAY(t, "        HARM: it can {}[?{}]\n", outcome_harm(c, one), one->tests > 0, outcome_cause(c, one));
     text_style(t, STYLE_PLAIN);
