@@ -35,7 +35,7 @@ enum classic_trait {
       GATES, "Synchronous replication", "Answer a write only when a standby has it", "failover") \
     X(CLASSIC_FOREIGN_RELEASE, blame_foreign_release, "foreign-release", "releasing another's lock", 0, \
       GATE_RELEASE_TOKEN, "Compare-and-delete", "Release the lock only if you still own it, in one atomic step", \
-      "scenarios/seeds/f5-late-release.fence") \
+      "scenarios/incidents/inc-120-sidekiq-unique-jobs-unlock.fence") \
     X(CLASSIC_COUNTED_TWICE, blame_counted_twice, "counted-twice", "vote counted twice", 0, GATES, \
       "A set of voters", "Count each voter once, however often its vote arrives", "election") \
     X(CLASSIC_STALE_REPLY, blame_stale_reply, "stale-reply", "stale reply", 0, GATES, \
@@ -66,11 +66,12 @@ enum classic_trait {
     X(CLASSIC_TOKEN_NOT_RAISED, blame_token_not_raised, "token-not-raised", "fencing token that is not raised", 0, \
       GATES, "A new token for each grant", "Raise the token in the statement that takes the lock", \
       "scenarios/classic/token-not-raised.fence") \
+    X(CLASSIC_ZOMBIE_WORKER, blame_zombie_worker, "zombie-worker", "zombie worker", 0, GATES, \
+      "An ownership check", "Name the attempt in the condition of every renewal and completion", \
+      "scenarios/classic/zombie-worker.fence") \
     X(CLASSIC_SHORT_LEASE, blame_short_lease, "short-lease", "lease shorter than the work", 0, GATES, \
       "Heartbeats", "Renew the lease or visibility timeout during the work, as `keep` does, or make it longer", \
       "scenarios/incidents/inc-92-hangfire-thirty-minutes.fence") \
-    X(CLASSIC_ZOMBIE_WORKER, blame_zombie_worker, "zombie-worker", "zombie worker", 0, GATES, \
-      "An ownership check", "Name the attempt in the condition of every renewal and completion", "sql-jobs") \
     X(CLASSIC_CHECK_THEN_ACT, blame_check_then_act, "check-then-act", "check-then-act race", 0, GATES, \
       "A conditional write", "Put the condition into the write itself, so that both are one atomic step", \
       "scenarios/seeds/j1-two-claim-one-job.fence") \

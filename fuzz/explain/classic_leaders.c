@@ -38,14 +38,29 @@ static uint32_t step_of_last_grant(const struct run_facts *f)
 
 /* --- replicas ---------------------------------------------------------------------------------------------------- */
 
+static struct failover failover_of(const struct run_facts *f, const struct violation *v)
+{
+    struct failover failover;
+    failover_read(&failover, f->x->run, v, &f->e->x->arena);
+    return failover;
+}
+
+/* A write counts as lost from the promotion on, so the second primary may first confirm one after that. */
+static const struct violation *two_primaries(const struct run_facts *f)
+{
+    const struct run *run = f->x->run;
+    for (const struct violation *v = run->violation; v < run->violation + run->n_violations; v++)
+        if (v->invariant == INV_SINGLE_PRIMARY && (v->record <= f->end || f->broken & RULE_BIT(INV_NO_LOST_ACK)))
+            return v;
+    return NULL;
+}
+
 struct blame blame_async_failover(const struct run_facts *f)
 {
-    struct failover failover = f->x->failover;
     const struct violation *lost = violation_of(f, INV_NO_LOST_ACK);
-    if (f->p->n_replicas == 0)
+    if (f->p->n_replicas == 0 || two_primaries(f) != NULL) /* then it is the split-brain that loses writes */
         return NO_BLAME;
-    if (lost != NULL)
-        failover_read(&failover, f->x->run, lost, &f->e->x->arena);
+    const struct failover failover = lost != NULL ? failover_of(f, lost) : f->x->failover;
     const struct replica_write *write = failover.lost;
     if (write == NULL && failover.missed.is_grant)
         write = failover.missed.write;
@@ -390,21 +405,23 @@ static bool follows_silence(const struct run_facts *f, uint32_t step)
     return false;
 }
 
-static uint32_t lead_after_silence(const struct run_facts *f, uint32_t which)
+static uint32_t lead_after_silence(const struct run_facts *f)
 {
-    const struct side *side = &f->side[which];
-    const bool has_consent = side->test != 0 || side->n_votes > 0;
-    const uint32_t began = step_of_record(f, side->record);
-    return !has_consent && lead_with_lease(f, 1 - which) == 0 && follows_silence(f, began) ? began : 0;
+    const struct side *late = &f->side[1];
+    const bool has_consent = late->test != 0 || late->n_votes > 0;
+    return !has_consent && lead_with_lease(f, 0) == 0 && follows_silence(f, late->step) ? late->step : 0;
 }
 
-/* The `promote` that made a second primary, if its thread had pinged in vain and has got no lock since. */
+/* The `promote` that made a second primary, if its thread had pinged in vain and has got no lock since. An old primary
+ * that was truly down, and restarts in its old role, is another mistake. */
 static uint32_t promotion_after_silence(const struct run_facts *f)
 {
-    const struct failover *failover = &f->x->failover;
-    if (failover->two.promotion == NULL)
+    if (f->p->n_replicas == 0 || two_primaries(f) == NULL)
         return 0;
-    const uint32_t promotion = step_of_record(f, (uint32_t)(failover->two.promotion - failover->first) + 1);
+    const struct failover failover = failover_of(f, two_primaries(f));
+    if (failover.two.promotion == NULL || failover.two.restart != NULL)
+        return 0;
+    const uint32_t promotion = step_of_record(f, (uint32_t)(failover.two.promotion - failover.first) + 1);
     for (uint32_t i = promotion; i != 0 && !is_granted_something(f, i); i = step_at(f->s, i)->before)
         if (step_at(f->s, i)->k->op == OP_PING && got_no_answer(f, i))
             return promotion;
@@ -413,9 +430,7 @@ static uint32_t promotion_after_silence(const struct run_facts *f)
 
 struct blame blame_timeout_takeover(const struct run_facts *f)
 {
-    if (has_two_leaders(f))
-        return blame_a_side(f, lead_after_silence);
-    return blame_step(f, promotion_after_silence(f));
+    return blame_step(f, has_two_leaders(f) ? lead_after_silence(f) : promotion_after_silence(f));
 }
 
 static uint32_t decision_after_timeout(const struct run_facts *f, uint32_t which)

@@ -132,6 +132,13 @@ struct blame blame_foreign_release(const struct run_facts *f)
     return lacks_check ? blame_step(f, step) : NO_BLAME;
 }
 
+/* The record at which the lease of a grant ran out, up to `to`. */
+static uint32_t expiry_of(const struct run_facts *f, uint32_t grant, uint32_t to)
+{
+    const uint32_t lapse = event_of_grant(f, grant, V_LAPSES, to);
+    return lapse != 0 ? lapse : event_of_grant(f, grant, V_EXPIRES, to);
+}
+
 /* The step by which the node of a write or side effect had itself given up its grant, before that step began. */
 static uint32_t release_before(const struct run_facts *f, uint32_t record)
 {
@@ -141,7 +148,8 @@ static uint32_t release_before(const struct run_facts *f, uint32_t record)
     if (ending == 0)
         ending = event_of_grant(f, grant, V_RETURNS, began);
     const uint32_t release = step_of_record(f, ending);
-    if (release == 0 || step_node(f->s, release) != step_node(f->s, step))
+    if (release == 0 || step_node(f->s, release) != step_node(f->s, step) || expiry_of(f, grant, ending) != 0 ||
+        !client_is_users(f->p, step_at(f->s, release)->client))
         return 0;
     return crash_between(f, step_node(f->s, step), ending, began) == 0 ? release : 0;
 }
@@ -185,11 +193,12 @@ static uint32_t work_during(const struct run_facts *f, uint32_t grant, uint32_t 
 
 struct blame blame_short_lease(const struct run_facts *f)
 {
-    for (uint32_t grant = 1; grant <= f->end && f->faults == 0 && has_failed(f); grant++) {
-        const uint32_t takeover = step_record(f->s, grant)->verb == V_GRANTS ? next_holders_grant(f, grant, f->end) : 0;
-        uint32_t expiry = event_of_grant(f, grant, V_LAPSES, takeover);
-        if (expiry == 0)
-            expiry = event_of_grant(f, grant, V_EXPIRES, takeover);
+    uint32_t calm = 0; /* the records before any fault. Even one that the failure does not need can end a lease */
+    while (calm < f->end && !record_is_fault(step_record(f->s, calm + 1)))
+        calm++;
+    for (uint32_t grant = 1; grant <= calm && f->faults == 0 && has_failed(f); grant++) {
+        const uint32_t takeover = step_record(f->s, grant)->verb == V_GRANTS ? next_holders_grant(f, grant, calm) : 0;
+        const uint32_t expiry = expiry_of(f, grant, takeover);
         if (expiry != 0 && event_of_grant(f, grant, V_EXTENDS, expiry) == 0 && work_during(f, grant, expiry) != 0)
             return blame_step(f, work_during(f, grant, expiry));
     }

@@ -54,12 +54,15 @@ static bool is_count(const struct model_plan *p, const struct instr *k)
 
 uint32_t counting_step(const struct run_facts *f, uint32_t receive)
 {
+    uint32_t count = 0;
     for (uint32_t i = step_after(f, receive); i != 0 && !hears_from_peer(step_at(f->s, i)->k); i = step_after(f, i)) {
         const struct instr *k = step_at(f->s, i)->k;
-        if (is_count(f->p, k) || k->op == OP_LEAD || k->op == OP_DECIDE)
-            return i;
+        if (k->op == OP_LEAD || k->op == OP_DECIDE)
+            return count != 0 ? count : i;
+        if (is_count(f->p, k) && (count == 0 || step_at(f->s, count)->k->op == OP_SET_ENTRY))
+            count = i; /* a set beside a counter only notes who has voted */
     }
-    return receive;
+    return count != 0 ? count : receive;
 }
 
 /* Whether some node has run this line after a silence, as it does to count missed heartbeats or rounds. */
