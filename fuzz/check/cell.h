@@ -114,11 +114,11 @@ struct search_reach {
     struct skipped_polls polls;
     struct skipped_rounds rounds;
     struct side_example foreign_release; /* see foreign_release.c */
-    struct assumed_lock left_out; /* one example: see query_left_out() */
-    uint64_t leaders;             /* bit i % 64: process i has led */
-    uint64_t late;                /* bit i % 64: result_late_subject() has given i */
-    uint64_t unordered;           /* a process_bit() for each node whose ties were not searched in every order */
-    uint64_t open_starts;         /* a process_bit() for each worker whose start times were not all tried */
+    struct assumed_lock left_out;        /* one example: see query_left_out() */
+    uint64_t leaders;                    /* bit i % 64: process i has led */
+    uint64_t late;                       /* bit i % 64: result_late_subject() has given i */
+    uint64_t unordered;                  /* a process_bit() for each node whose ties were not searched in every order */
+    uint64_t open_starts;                /* a process_bit() for each worker whose start times were not all tried */
     struct {
         rule_set broken;            /* 0: there is none */
         char line[CELL_LINE_BYTES]; /* for --only */

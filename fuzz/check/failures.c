@@ -3,8 +3,8 @@
  * failures.c - names the failures of a design (fuzz/explain/classic.h), and chooses the one that is shown first.
  *
  * A pause breaks every lock whose store compares no token. So if a design also releases its lock with a plain DEL, that
- * is the user's own mistake, and comes first. Each failing cell and requirement gets a diagnosis of its example, and the
- * best example of each name is kept. Nothing here changes a verdict.
+ * is the user's own mistake, and comes first. Each failing cell and requirement gets a diagnosis of its example, and
+ * the best example of each name is kept. Nothing here changes a verdict.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -203,12 +203,16 @@ void design_name_failures(struct design *d)
 
 /* --- the fix ----------------------------------------------------------------------------------------------------- */
 
-static bool still_has(const struct design *fixed, const struct named_failure *f)
+/* An idempotency key makes a lease that is too short harmless, but the job still runs twice. So a mistake that
+ * needs no fault counts as long as it happens, and so does one that did no harm in the first place. */
+static bool still_has(const struct design *d, const struct design *fixed, const struct named_failure *f)
 {
     struct cell_run x = design_replay(fixed, &f->cell);
     const bool is_milder = cell_run_kind(&x) < f->cell.kind;
     cell_run_free(&x);
-    if (f->cell.own_faults || (is_milder && f->cell.kind != CELL_TWO_HOLDERS))
+    const bool counts_without_harm = class_of(d, f) == CLASS_SPECIFIC &&
+                                     (f->row == ROW_NONE || f->cell.kind == CELL_TWO_HOLDERS);
+    if (f->cell.own_faults || (is_milder && !counts_without_harm))
         return false;
     return design_diagnose(fixed, &f->cell).classic == f->is.classic;
 }
@@ -219,5 +223,5 @@ void fix_compare_with_failures(struct found_fix *fix, const struct design *d)
     if (design_worst(&fix->design) == CELL_HARM)
         design_name_failures(&fix->design);
     if (first != NULL && first->is.classic != CLASSIC_NONE)
-        fix->leaves_first_failure = still_has(&fix->design, first);
+        fix->leaves_first_failure = still_has(d, &fix->design, first);
 }

@@ -2,9 +2,9 @@
  *
  * foreign_release.c - finds a run in which a late release frees the next holder's lock, as a plain DEL does.
  *
- * The search of a row ends at its first harm, which is usually the stale write of a paused holder. So a release that does
- * not ask for the owner is held up for as long as the row allows. That run shows when the next holder gets the lock, and
- * the fault is then made to end just after that. The example goes to failures.c, and changes no verdict.
+ * The search of a row ends at its first harm, which is usually the stale write of a paused holder. So a release that
+ * does not ask for the owner is held up for as long as the row allows. That run shows when the next holder gets the
+ * lock, and the fault is then made to end just after that. The example goes to failures.c, and changes no verdict.
  */
 #include <string.h>
 

@@ -118,16 +118,17 @@ static struct diagnosis diagnose(const struct design *d, const struct check_cell
     return is.classic == first->is.classic ? is : none;
 }
 
-/* The line of a classic failure takes the place of the step that was blamed. A violated `expect` line stays. */
-static void blame_guilty_line(const struct outcome_search *s, struct replayed *run)
+/* Where no step breaks a rule, as in a deadlock, the blame is only a guess. The line of a classic failure is better. */
+static void blame_guilty_line(const struct outcome_search *s, const struct steps *steps, struct replayed *run)
 {
-    const uint32_t line = run->is.line;
-    if (line == 0 || line >= LINES_MAX || line == run->blamed.line)
+    const struct cell_run *x = &run->x;
+    if (run->is.line == 0 || run->is.line >= LINES_MAX)
         return;
-    const bool is_of_step = run->blamed.line == 0 || plan_has_line(&run->x.c->model, run->blamed.line);
-    struct line_outcome *blamed = is_of_step ? &run->blamed : &run->also_blamed;
-    *blamed = outcome_of_line(&run->outcomes, &s->calm, line);
-    run->outcomes.of_line[line] |= 1U << blamed->outcome;
+    const struct line_outcome guilty = outcome_of_line(&run->outcomes, &s->calm, run->is.line);
+    const bool breaks_at_step = x->harm != NONE32 && line_of_violation(steps, &x->r->violation[x->harm]) != 0;
+    const bool is_requirement = run->blamed.line != 0 && !plan_has_line(steps->p, run->blamed.line);
+    if (guilty.line != 0 && guilty.line != run->blamed.line && !breaks_at_step && !is_requirement)
+        run->blamed = guilty;
 }
 
 /* known: the diagnosis of these faults, or NULL. False: they do not fit the design. Free out->x in any case. */
@@ -177,7 +178,8 @@ static bool replay(struct outcome_search *s, const struct check_cell *faults, co
     out->is = (struct diagnosis){.rule = NONE32};
     if (read)
         out->is = known != NULL ? *known : diagnose(s->d, faults, does_harm);
-    blame_guilty_line(s, out);
+    if (read && does_harm)
+        blame_guilty_line(s, &steps, out);
     if (out->blamed.line != 0)
         out->outcomes.of_line[out->blamed.line] |= 1U << out->blamed.outcome;
     s->no_memory |= !read;
@@ -268,6 +270,8 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
 {
     if (is_test)
         s->sometimes |= sometimes_reached(run->x.r->sim);
+    if (is_test && s->out->first_failure.at.line != 0 && run->is.classic == s->out->first_failure.is.classic)
+        s->out->first_failure.tests++;
     if (is_test && shows_harm(s->d, &run->x))
         s->out->misses_harm = false;
     if (row != ROW_NONE && (s->out->refusal.row == ROW_NONE || (is_test && s->out->refusal.row != ROW_OWN_FAULTS)) &&
@@ -598,21 +602,16 @@ static void try_harmful_runs(struct outcome_search *s)
             try_faults(s, row, &d->cell[row], false);
 }
 
-/* The page begins with this failure, so the outcome at its line has to be an example of it. */
 static void try_first_failure(struct outcome_search *s)
 {
     const struct named_failure *first = design_first_failure(s->d);
     struct replayed run;
-    if (first == NULL || first->is.line == 0)
+    if (first == NULL || first->is.line == 0 || first->is.line >= LINES_MAX)
         return;
-    const bool plays = replay(s, &first->cell, &first->is, &run);
-    if (plays)
-        take_run(s, &run, first->row, &first->cell, false);
-    for (struct covered_outcome *one = s->out->list.row; plays && one < LIST_END(&s->out->list); one++) {
-        const bool is_guilty = one->at.line == first->is.line &&
-                               (is_at(one->at, run.blamed) || is_at(one->at, run.also_blamed));
-        if (is_guilty && one->is.classic != first->is.classic && one->faults.kind <= first->cell.kind)
-            mark_harm(one, &run, first->row, &first->cell);
+    if (replay(s, &first->cell, &first->is, &run)) {
+        s->out->first_failure.at = (struct line_outcome){first->is.line, OUTCOME_BREAKS};
+        mark_harm(&s->out->first_failure, &run, first->row, &first->cell);
+        s->out->first_failure.tests = first->cell.n_lines == 0;
     }
     cell_run_free(&run.x);
 }

@@ -18,7 +18,7 @@ struct covered_outcome {
     struct line_outcome at;
     uint32_t tests;                   /* the number of tests that reach this outcome */
     bool does_harm;                   /* then `faults` is a run in which it does, and names the rule */
-    struct diagnosis is;              /* of that run. A harmless one has a row only if the page begins with it */
+    struct diagnosis is;              /* of that run */
     bool shares_run;                  /* other lines break a rule in that run too */
     bool is_rare;                     /* that run needs a suspend or a bad disk */
     const struct requirement *stated; /* of the file, which that run violates; or NULL */
@@ -26,11 +26,6 @@ struct covered_outcome {
     struct check_cell faults;         /* for design_replay() */
     struct check_cell harmful_test;   /* a test that does the same harm; kind CELL_ABSENT: none */
 };
-
-static inline bool outcome_is_blamed(const struct covered_outcome *one)
-{
-    return one->does_harm || one->is.classic != CLASSIC_NONE;
-}
 
 enum idle_because {
     IDLE_UNREADABLE, /* see `problem` */
@@ -67,6 +62,9 @@ struct reaching_faults {
 struct outcome_coverage {
     struct arena arena;
     LIST(struct covered_outcome) list; /* by line, and then by outcome */
+    /* The design's first failure at its line, which may have no outcome, as a reading of the clock has none. It is not
+     * counted. Line 0: no line is to blame. */
+    struct covered_outcome first_failure;
     LIST(struct idle_fault) idle;
     LIST(struct played_test) tests;
     struct reaching_faults refusal; /* a harmless run in which a late step is refused; of a test, if one has that */

@@ -439,8 +439,7 @@ struct line_outcome outcome_of_last_change(const struct steps *s, const struct o
 
 struct line_outcome outcome_of_line(const struct outcomes *got, const struct outcomes *calm, uint32_t line)
 {
-    const struct line_outcome unusual = gravest(got, calm, line, OUTCOME_WAITS);
-    return unusual.line != 0 ? unusual : (struct line_outcome){line, OUTCOME_BREAKS};
+    return gravest(got, calm, line, OUTCOME_WAITS);
 }
 
 struct line_outcome outcome_to_blame(const struct steps *s, const struct outcomes *got, const struct outcomes *calm,

@@ -63,7 +63,7 @@ uint32_t line_of_violation(const struct steps *s, const struct violation *v); /*
 uint32_t line_of_last_change(const struct steps *s, name_id subject); /* a side effect, store or table. 0: none */
 /* The outcome of the last change of this subject, if that came too late or once too often. */
 struct line_outcome outcome_of_last_change(const struct steps *s, const struct outcomes *got, name_id subject);
-/* The gravest outcome of this line that the run without faults lacks, or else OUTCOME_BREAKS. */
+/* The gravest outcome of this line that the run without faults lacks. Its line is 0 if there is none. */
 struct line_outcome outcome_of_line(const struct outcomes *got, const struct outcomes *calm, uint32_t line);
 /* Where a run with these outcomes went wrong. v may be NULL. calm: the outcomes of the run without faults.
  * wrong: the side effect, store or table that has a wrong result, or NONE16. */

@@ -138,7 +138,6 @@ void explain_diagnosis(struct explaining *e)
         return;
     const struct run_facts f = facts_of(e);
     x->diagnosis.is_split_brain = is_split_brain(&f);
-    x->diagnosis.needs_fault = f.faults != 0;
     if (f.p->native != NULL) /* the steps of a node in C cannot be seen */
         return;
     for (uint32_t row = CLASSIC_NONE + 1; row < CLASSICS; row++) {

@@ -3,8 +3,8 @@
  * classic.h - the table of classic failures: the textbook's name for what went wrong in a run, and the textbook's fix.
  *
  * Every explanation (explain.h) ends with a *diagnosis*: the first row whose test fits the run, and the line to blame.
- * `check`, `explain`, `fuzz` and the pages all print that. For example, if a standby begins to lead after a timeout while
- * the old leader has no lease, the diagnosis is CLASSIC_TIMEOUT_TAKEOVER, with the line of the standby's `lead`.
+ * `check`, `explain`, `fuzz` and the pages all print that. For example, if a standby begins to lead after a timeout
+ * while the old leader has no lease, the diagnosis is CLASSIC_TIMEOUT_TAKEOVER, with the line of the standby's `lead`.
  *
  * What must stay true:
  *
@@ -70,7 +70,7 @@ enum classic_trait {
       "An ownership check", "Name the attempt in the condition of every renewal and completion", \
       "scenarios/classic/zombie-worker.fence") \
     X(CLASSIC_SHORT_LEASE, blame_short_lease, "short-lease", "lease shorter than the work", 0, GATES, \
-      "Heartbeats", "Renew the lease or visibility timeout during the work, as `keep` does, or make it longer", \
+      "Heartbeats", "Renew the lease with `keep`. A pause can still end it, so also fence writes", \
       "scenarios/incidents/inc-92-hangfire-thirty-minutes.fence") \
     X(CLASSIC_CHECK_THEN_ACT, blame_check_then_act, "check-then-act", "check-then-act race", 0, GATES, \
       "A conditional write", "Put the condition into the write itself, so that both are one atomic step", \
@@ -127,7 +127,6 @@ struct diagnosis {
     uint32_t rule;       /* that is explained: see judged_rule_name(). NONE32: nothing broke */
     bool is_split_brain; /* two nodes had a role that only one may have */
     bool is_of_service;  /* a built-in service has this weakness, and the file has not asked for it */
-    bool needs_fault;
 };
 
 /* The name of a violation of this rule, such as "lost update". NULL: only the rule's own name is known. */

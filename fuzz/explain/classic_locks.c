@@ -126,7 +126,8 @@ struct blame blame_foreign_release(const struct run_facts *f)
         return blame_step(f, late_custom_release(f));
     if (table != NULL && table->kind == TABLE_LOCK) {
         const struct instr *k = step_at(f->s, step)->k;
-        return statement_asks_for_holder(f->p, k) || where_reads(f->p, k, table->until) ? NO_BLAME : blame_step(f, step);
+        return statement_asks_for_holder(f->p, k) || where_reads(f->p, k, table->until) ? NO_BLAME
+                                                                                        : blame_step(f, step);
     }
     const bool lacks_check = step_at(f->s, step)->k->op == OP_RELEASE && f->p->removed >> GATE_RELEASE_TOKEN & 1;
     return lacks_check ? blame_step(f, step) : NO_BLAME;
@@ -196,7 +197,7 @@ struct blame blame_short_lease(const struct run_facts *f)
     uint32_t calm = 0; /* the records before any fault. Even one that the failure does not need can end a lease */
     while (calm < f->end && !record_is_fault(step_record(f->s, calm + 1)))
         calm++;
-    for (uint32_t grant = 1; grant <= calm && f->faults == 0 && has_failed(f); grant++) {
+    for (uint32_t grant = 1; grant <= calm && f->faults == 0; grant++) {
         const uint32_t takeover = step_record(f->s, grant)->verb == V_GRANTS ? next_holders_grant(f, grant, calm) : 0;
         const uint32_t expiry = expiry_of(f, grant, takeover);
         if (expiry != 0 && event_of_grant(f, grant, V_EXTENDS, expiry) == 0 && work_during(f, grant, expiry) != 0)

@@ -68,7 +68,7 @@ bool breaks_stated_rule(const struct run_facts *f);
 
 uint32_t step_of_record(const struct run_facts *f, uint32_t record);
 uint32_t record_of_step(const struct run_facts *f, uint32_t step, uint16_t verb); /* its first of this verb */
-uint32_t step_after(const struct run_facts *f, uint32_t step);                     /* of its thread */
+uint32_t step_after(const struct run_facts *f, uint32_t step);                    /* of its thread */
 uint32_t crash_between(const struct run_facts *f, name_id node, uint32_t from, uint32_t to);
 bool got_no_answer(const struct run_facts *f, uint32_t step);
 bool is_users_step(const struct run_facts *f, uint32_t step); /* it stands in the file, and not in a protocol */
@@ -93,7 +93,7 @@ bool grants_the_same(const struct record *a, const struct record *b);
 /* --- classic_votes.c --- */
 
 void find_sides(struct run_facts *f);
-uint32_t request_of(const struct run_facts *f, uint32_t sent); /* the `sends` that a message answers; 0: none */
+uint32_t request_of(const struct run_facts *f, uint32_t sent);       /* the `sends` that a message answers; 0: none */
 uint32_t counting_step(const struct run_facts *f, uint32_t receive); /* or else the step that acts on its message */
 bool sends_same_values(const struct run_facts *f, uint32_t a, uint32_t b);
 

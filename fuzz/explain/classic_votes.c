@@ -102,8 +102,8 @@ static void add_vote(const struct run_facts *f, struct side *side, uint32_t step
     const uint32_t ping = record_of_step(f, step, V_PINGS), receipt = ping != 0 ? 0 : receipt_of(f->s, step);
     const uint32_t sent = receipt == 0 ? 0 : slice_sending_of(f->s, receipt);
     if (ping != 0 || sent != 0)
-        side->vote[side->n_votes++] =
-            (struct vote){ping != 0 ? step_record(f->s, ping)->object : node_at(f->s, sent), step, sent};
+        side->vote[side->n_votes++] = (struct vote){ping != 0 ? step_record(f->s, ping)->object : node_at(f->s, sent),
+                                                    step, sent};
 }
 
 /* The answers that were counted since the count was last reset. A node's own vote follows no answer of its own. */

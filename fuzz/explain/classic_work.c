@@ -136,6 +136,24 @@ static bool is_retry_of(const struct run_facts *f, uint32_t first, uint32_t agai
     return false;
 }
 
+static bool is_in_slice(const struct run_facts *f, uint32_t step)
+{
+    for (const struct chain_link *link = f->x->link; link < f->x->link + f->x->n_links; link++)
+        if (link->step == step)
+            return true;
+    return false;
+}
+
+/* A restart repeats a one-off program. In a loop, the second change may well be the next round's. */
+static bool is_rerun_of(const struct run_facts *f, uint32_t first, uint32_t again)
+{
+    const struct executed *a = step_at(f->s, first), *b = step_at(f->s, again);
+    const uint32_t loop = loop_around(f->p, (uint32_t)(b->k - f->p->code));
+    if (loop != NONE32 && (step_is_periodic(&f->p->code[loop]) || step_is_jump(&f->p->code[loop], JUMP_AGAIN)))
+        return false;
+    return a->k == b->k && crash_between(f, step_node(f->s, again), a->first, b->first) != 0 && is_in_slice(f, again);
+}
+
 static bool make_same_change(const struct instr *a, const struct instr *b)
 {
     return a->line == b->line || (on_same_data(a, b) && a->op == b->op && a->row == b->row);
@@ -155,7 +173,8 @@ struct blame blame_unsafe_retry(const struct run_facts *f)
             if (!has_changed_data(f, first) || !make_same_change(step_at(f->s, first)->k, k))
                 continue;
             const bool is_same_line = step_at(f->s, first)->k->line == k->line;
-            if ((is_same_line && are_for_one_job(f, first, again)) || is_retry_of(f, first, again))
+            if ((is_same_line && are_for_one_job(f, first, again)) || is_retry_of(f, first, again) ||
+                is_rerun_of(f, first, again))
                 return blame_step(f, again);
         }
     }
@@ -199,7 +218,8 @@ static bool lacks_work(const struct run_facts *f)
 /* Whether the thread has changed nothing more with this instruction, before it came back to the step or ended. */
 static bool never_follows(const struct run_facts *f, uint32_t step, const struct instr *k)
 {
-    for (uint32_t i = step_after(f, step); i != 0 && step_at(f->s, i)->k != step_at(f->s, step)->k; i = step_after(f, i))
+    for (uint32_t i = step_after(f, step); i != 0 && step_at(f->s, i)->k != step_at(f->s, step)->k;
+         i = step_after(f, i))
         if (step_at(f->s, i)->k == k && f->x->changes_data[i])
             return false;
     return true;
@@ -236,7 +256,8 @@ static bool removes_found_row(const struct run_facts *f, uint32_t step)
         return false;
     for (uint16_t column = 0; column < f->p->tables[k->table].columns; column++)
         if (statement_sets(f->p, k, column) != NONE32 && where_reads(f->p, step_at(f->s, search)->k, column))
-            return step_at(f->s, search)->k->line < k->line && !expr_has_op(f->p, statement_sets(f->p, k, column), EX_NOW);
+            return step_at(f->s, search)->k->line < k->line &&
+                   !expr_has_op(f->p, statement_sets(f->p, k, column), EX_NOW);
     return k->op == OP_ERASE;
 }
 
@@ -267,7 +288,7 @@ struct blame blame_dual_write(const struct run_facts *f)
         const struct instr *missing = has_changed_data(f, step) ? missing_change(f, step) : NULL;
         if (missing != NULL)
             return are_on_one_server(f->p, step_at(f->s, step)->k, missing) ? NO_BLAME
-                                                                           : (struct blame){.line = missing->line};
+                                                                            : (struct blame){.line = missing->line};
     }
     return NO_BLAME;
 }

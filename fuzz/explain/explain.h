@@ -187,7 +187,7 @@ struct explanation {
     struct steps steps;
     struct divergence divergence;
     struct decisive decisive;
-    struct diagnosis diagnosis; /* also of a run that does no harm, which the caller may have to leave out */
+    struct diagnosis diagnosis;    /* also of a run that does no harm, which the caller may have to leave out */
     struct cure cure, saving_cure; /* in the end, the first is the one that belongs to the decisive step */
     uint32_t broke_after;          /* so many records */
     bool *changes_data;            /* by the number of a step */

@@ -59,6 +59,17 @@ rule_set goal_unbreakable(const struct goal *g, const struct compiled *c)
     return rules;
 }
 
+/* The rules about whose lock a release or renewal hits need a service or table that knows the holder. */
+static bool knows_holders(const struct model_plan *p)
+{
+    bool knows = p->n_queues > 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        knows |= !is_custom(p, i);
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        knows |= p->tables[i].kind != TABLE_PLAIN;
+    return knows;
+}
+
 rule_set bugs_to_fix(const struct scenario *s, uint32_t case_index, const struct compiled *c)
 {
     rule_set rules = 0;
@@ -72,7 +83,7 @@ rule_set bugs_to_fix(const struct scenario *s, uint32_t case_index, const struct
     for (uint32_t rule = 0; rule < RULES; rule++)
         if (rule >= n_rules(&c->model) || !can_break(c, rule))
             rules &= ~RULE_BIT(rule);
-    return rules;
+    return knows_holders(&c->model) ? rules : rules & ~(RULE_BIT(INV_OWNER_RELEASES) | RULE_BIT(INV_OWNER_EXTENDS));
 }
 
 /* It frees the case. */

@@ -17,7 +17,7 @@ split='at 0s: partition a leader.1 leader.2 | b leader.3 leader.4 for 30s'
 
 design split.fence 'without strict-majority' 'quorum voters 4 ttl 10s' "$split" 'may crash'
 check "an even split in which both sides write is not safe" 1 check split.fence -j 1
-says 'NOT SAFE: the file'"'"'s own faults can give two holders the same token'
+says 'NOT SAFE: split-brain (quorums do not overlap) in line 7. The file'"'"'s own faults can give two holders the same token'
 says 'with strict-majority'
 check "a search for harm finds it" 1 fuzz split.fence --find harm -n 50 -j 1 -o found.fence
 check "a search for split-brain does not call it harmless" 1 fuzz split.fence --find split-brain -n 50 -j 1

@@ -109,8 +109,7 @@ static const struct harm_words {
     {INV_FINAL_STAYS_FINAL, "STALE", "change a job that was finished"},
     {INV_EFFECT_ONCE, "TWICE", "repeat a side effect"},
     {INV_NO_LOCK_FOREVER, "STUCK", "leave a lock taken for ever"},
-    {INV_TOKEN_ORDER, "OLD TOKEN",
-     "give out an old token again, so that the store cannot tell who is late"},
+    {INV_TOKEN_ORDER, "OLD TOKEN", "give out an old token again, so that the store cannot tell who is late"},
     {INV_SINGLE_GRANT, "SPLIT-BRAIN", "give the lock to two at once"},
     {INV_NO_EARLY_REGRANT, "BROKEN", "give the lock to another before the holder's lease is over"},
     {INV_SINGLE_HOLDER, "TWO HOLDERS", "make two believe that they hold the lock"},
@@ -702,12 +701,10 @@ struct text fix_outcome(const struct checked *k)
             cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (harm.n > 0)
         SAY(&t, "[?With it,|It stops the failure above, but] these can still {}, or do other harm: {}.",
-            k->fix.leaves_first_failure,
-            cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
+            k->fix.leaves_first_failure, cell_harm_phrase(d, &d->cell[design_worst_row(d)]), &harm);
     else if (several->kind == CELL_HARM && several->faults < 2)
         SAY(&t, "[?With it,|It stops the failure above, but] {} can still {}.", k->fix.leaves_first_failure,
-            cause_of(ROW_SEVERAL, several),
-            cell_harm_phrase(d, several));
+            cause_of(ROW_SEVERAL, several), cell_harm_phrase(d, several));
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.",
             is_limited_by_may_lines(d), open.n > 0 || design_gap(d) != GAP_NONE);

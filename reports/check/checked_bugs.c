@@ -4,8 +4,8 @@
  * other failure also happens without the patch. fuzz/search/patch.h has the terms, and checked.h the rest.
  */
 #include "reports/check/checked.h"
+#include "reports/search/patch_words.h"
 #include "reports/text/template.h"
-#include "reports/verdict/patch_words.h"
 
 static struct patch patch_of(const struct design *d)
 {

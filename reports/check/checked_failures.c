@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_failures.c - what `check`, `explain` and the pages say about a design's failures, and what their fix is called.
+ * checked_failures.c - what `check`, `explain` and the pages call a design's failures, and their fixes.
  *
  *     Other failures: stale write (no fencing token) in line 10.
  *     Fix: Fencing tokens (`with store-token`)
@@ -8,7 +8,6 @@
  *
  * A tested fix wins over advice. So advice is only about a failure that no tested fix removes.
  */
-#include <ctype.h>
 #include <string.h>
 
 #include "reports/check/checked.h"
@@ -31,6 +30,28 @@ struct text other_failures(const struct design *d)
         n += has_name;
     }
     return PHRASE("[[?Other failures|Another failure]: {}.]", n > 1, names);
+}
+
+struct text short_failure_name(const struct design *d, const struct check_cell *harm)
+{
+    const struct named_failure *first = design_first_failure(d);
+    if (first == NULL || first->cell.kind != harm->kind || first->is.classic == CLASSIC_NONE)
+        return cell_harm_words(d, harm);
+    struct text name = diagnosis_name(first->is), t = {0};
+    const char *bracket = strstr(text_c(&name), " (");
+    text_bytes(&t, text_c(&name), bracket != NULL ? (size_t)(bracket - text_c(&name)) : name.n);
+    text_done(&t, &name);
+    return t;
+}
+
+bool describe_classic(struct text *t, const char *word)
+{
+    for (const struct classic_row *row = classic_table + 1; row < classic_table + CLASSICS; row++)
+        if (strcmp(row->id, word) == 0 || strcmp(row->name, word) == 0) {
+            SAY(t, "\"{}\" is a classic failure. The textbook's fix: {}\n", row->name, classic_fix_words(row, NULL));
+            return true;
+        }
+    return false;
 }
 
 void failures_json(struct text *t, const struct design *d)
@@ -65,8 +86,9 @@ static const struct fix_name {
     {EDIT_BIT(EDIT_KEY), GATE_BIT(GATE_EFFECT_KEY), CLASSIC_DUPLICATE_EFFECT, NULL},
     {EDIT_BIT(EDIT_UNCHANGED), 0, CLASSIC_LOST_UPDATE, NULL},
     {EDIT_BIT(EDIT_RECHECK), GATE_BIT(GATE_ATOMIC_CHECK) | GATE_BIT(GATE_ATOMIC_CLAIM), CLASSIC_CHECK_THEN_ACT, NULL},
-    {EDIT_BIT(EDIT_OWN_CLAIM), GATE_BIT(GATE_COMPLETE_TOKEN) | GATE_BIT(GATE_HEARTBEAT_TOKEN) |
-     GATE_BIT(GATE_VERDICT_TOKEN), CLASSIC_ZOMBIE_WORKER, NULL},
+    {EDIT_BIT(EDIT_OWN_CLAIM),
+     GATE_BIT(GATE_COMPLETE_TOKEN) | GATE_BIT(GATE_HEARTBEAT_TOKEN) | GATE_BIT(GATE_VERDICT_TOKEN),
+     CLASSIC_ZOMBIE_WORKER, NULL},
     {0, GATE_BIT(GATE_RELEASE_TOKEN), CLASSIC_FOREIGN_RELEASE, NULL},
     {EDIT_BIT(EDIT_QUORUM), GATE_BIT(GATE_STRICT_MAJORITY), CLASSIC_SMALL_QUORUM, NULL},
     {SAVE_EDITS, GATE_BIT(GATE_DURABLE_GRANT), CLASSIC_FORGOTTEN_PROMISE, NULL},
@@ -91,8 +113,8 @@ static void add_fix_name(struct text *t, const char *name)
 {
     const size_t begins = t->n + (t->n > 0 ? strlen(", and ") : 0);
     SAY(t, "[?, and ]{}", t->n > 0, name);
-    if (begins > 0 && !t->failed)
-        t->bytes[begins] = (char)tolower((unsigned char)t->bytes[begins]);
+    if (begins > 0 && !t->failed) /* each name begins with a capital letter */
+        t->bytes[begins] = (char)(name[0] - 'A' + 'a');
 }
 
 static struct text with_words(const struct scenario *s, uint32_t gates)
@@ -148,6 +170,16 @@ static struct text advice_for(const struct checked *k, const struct design *d, c
     return diagnosis_advice(is, d->written, d->c, !is_first || k->fix.text != NULL);
 }
 
+/* A mistake whose harm the tested fix has ended gets only one line. */
+static struct text advice_beside_fix(const struct checked *k, const struct named_failure *first)
+{
+    const struct design *shown = &k->design[k->shown];
+    if (first->cell.kind != CELL_HARM || design_worst(&k->fix.design) == CELL_HARM || lesson_case(shown->written) >= 0)
+        return advice_for(k, shown, first);
+    return PHRASE("The mistake in line {} stays. Its usual fix, not tested here: {}.", first->is.line,
+                  classic_table[first->is.classic].fix);
+}
+
 /* The first failure that has a row, among those that do harm if the first of all does. */
 static const struct named_failure *first_with_advice(const struct design *d)
 {
@@ -166,14 +198,14 @@ static uint32_t harmless_design(const struct checked *k)
     return NONE32;
 }
 
-/* What a tested fix leaves of a built-in service's weakness is in the list of its rows, and is not the user's mistake. */
+/* A weakness of a built-in service that a tested fix leaves is not the user's mistake, so it gets no advice. */
 struct text standard_advice(const struct checked *k)
 {
     const struct design *shown = &k->design[k->shown];
     if (k->fix.text == NULL)
         return advice_for(k, shown, harmless_design(k) == NONE32 ? first_with_advice(shown) : NULL);
     if (k->fix.leaves_first_failure)
-        return advice_for(k, shown, design_first_failure(shown));
+        return advice_beside_fix(k, design_first_failure(shown));
     const struct named_failure *left = first_with_advice(&k->fix.design);
     return advice_for(k, &k->fix.design, left != NULL && !left->is.is_of_service ? left : NULL);
 }

@@ -496,7 +496,7 @@ static bool pair_named(struct text *t, const char *first, const char *second)
 {
     char name[64];
     return snprintf(name, sizeof name, "%s %s", first, second) < (int)sizeof name &&
-           (all_named(t, name, by_name) || describe_cell_word(t, name));
+           (all_named(t, name, by_name) || describe_cell_word(t, name) || describe_classic(t, name));
 }
 
 int command_list(const struct options *o)
@@ -513,7 +513,8 @@ int command_list(const struct options *o)
         }
         /* A cell comes first, because list_words() also finds a word such as LOST in the titles of starters. */
         if (describe_cell_word(&t, o->operand[i]) ||
-            list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near))
+            list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near) ||
+            describe_classic(&t, o->operand[i]))
             continue;
         if (near != NULL)
             front_complain("unknown word '%s'; did you mean '%s'?", o->operand[i], near);

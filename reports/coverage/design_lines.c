@@ -34,7 +34,7 @@ static size_t indent_of(struct text *code) { return strspn(text_c(code), " \t");
 struct choice {
     uint32_t line;
     bool is_tested, does_harm, is_first;
-    bool is_line; /* it stands for a line that needs a fault to run, and is no outcome */
+    bool is_line; /* it is no outcome: its line needs a fault to run, or is to blame for the first failure */
     struct text label, panel;
 };
 
@@ -77,9 +77,14 @@ static void add_line(struct text *t, const struct listing *l, uint32_t line)
     for (const struct covered_outcome *one = l->c->outcomes.list.row; one < LIST_END(&l->c->outcomes.list); one++)
         if (one->at.line == line)
             add_choice(&choices, &panels, l,
-                       (struct choice){line, one->tests > 0, outcome_is_blamed(one), one == l->worst,
+                       (struct choice){line, one->tests > 0, one->does_harm, one == l->worst,
                                        .label = outcome_label(l->c, one),
                                        .panel = outcome_panel(l->page, l->c, one, one == l->worst)});
+    if (l->worst == &l->c->outcomes.first_failure && l->worst->at.line == line)
+        add_choice(&choices, &panels, l,
+                   (struct choice){line, l->worst->tests > 0, .does_harm = true, .is_first = true, .is_line = true,
+                                   .label = outcome_label(l->c, l->worst),
+                                   .panel = outcome_panel(l->page, l->c, l->worst, true)});
     if (is_step)
         add_reach(&choices, &panels, l, line);
     SAY(t,
@@ -126,6 +131,7 @@ static struct line_set lines_to_show(const struct listing *l)
     }
     for (uint32_t i = 0; i < l->c->outcomes.list.n; i++) /* a `sometimes` or `expect` line is no step */
         line_set_put(&shown, l->c->outcomes.list.row[i].at.line, true);
+    line_set_put(&shown, l->c->outcomes.first_failure.at.line, true);
     return shown;
 }
 

@@ -21,7 +21,6 @@
 #include "reports/coverage/design_report.h"
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
-#include "reports/verdict/diagnosis_words.h"
 
 #define HAS_CONSEQUENCE (CHANGES_DATA | ENDS_GRANT | CHANGES_ROLE)
 
@@ -198,19 +197,22 @@ static uint32_t weight_of(const struct covered_outcome *one, const struct design
            2U * (one->row == verdict.row) + (one->faults.rule_bit == verdict.cell.rule_bit);
 }
 
-static const struct covered_outcome *first_outcome_of(const struct covered_design *c, bool needs_harm)
+const struct covered_outcome *worst_outcome(const struct covered_design *c)
 {
-    const struct covered_outcome *first = NULL;
+    const struct covered_outcome *worst = NULL;
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
-        if ((needs_harm ? one->does_harm : outcome_is_blamed(one)) &&
-            (first == NULL || weight_of(one, c->d) > weight_of(first, c->d)))
-            first = one;
-    return first;
+        if (one->does_harm && (worst == NULL || weight_of(one, c->d) > weight_of(worst, c->d)))
+            worst = one;
+    return worst;
 }
 
-const struct covered_outcome *worst_outcome(const struct covered_design *c) { return first_outcome_of(c, true); }
-
-const struct covered_outcome *first_outcome(const struct covered_design *c) { return first_outcome_of(c, false); }
+const struct covered_outcome *first_outcome(const struct covered_design *c)
+{
+    const struct covered_outcome *listed = worst_outcome(c), *failure = &c->outcomes.first_failure;
+    const bool shows_it = listed != NULL && listed->at.line == failure->at.line &&
+                          listed->is.classic == failure->is.classic;
+    return shows_it || failure->at.line == 0 ? listed : failure;
+}
 
 struct text design_headline(const struct covered_design *c)
 {
@@ -274,8 +276,6 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
     else
         SAY(t, "    \\[ \\] {:<37}  hint: {}\n", outcome_text(c, one), outcome_hint(c, one));
     text_style(t, STYLE_BAD);
-    const bool is_named = one->is.line == one->at.line && (one == first_outcome(c) || one->at.outcome == OUTCOME_BREAKS);
-    SAY(t, "[?        FAILURE: {}\n]", is_named, diagnosis_name(one->is));
     if (one->does_harm) /* for an untested outcome, the hint has already named the faults */
         SAY(t, "        HARM: it can {}[?{}]\n", outcome_harm(c, one), one->tests > 0, outcome_cause(c, one));
     text_style(t, STYLE_PLAIN);
@@ -285,7 +285,7 @@ static void add_outcome(struct text *t, const struct checked *k, const struct co
 static bool is_tested_and_harmless(const struct outcome_coverage *all, uint32_t line)
 {
     for (const struct covered_outcome *one = all->list.row; one < LIST_END(&all->list); one++)
-        if (one->at.line == line && (one->tests == 0 || outcome_is_blamed(one)))
+        if (one->at.line == line && (one->tests == 0 || one->does_harm))
             return false;
     return true;
 }

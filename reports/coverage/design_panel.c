@@ -95,7 +95,7 @@ struct text outcome_panel(struct design_page *p, const struct covered_design *c,
     struct text t = heading(p->k, one->at.line, outcome_text(c, one));
     if (one->row == ROWS)
         return PHRASE("{}<p>No run is known that reaches it.</p>\n", t);
-    if (!outcome_is_blamed(one) && !faults->own_faults && faults->n_lines == 0)
+    if (!one->does_harm && !is_first && !faults->own_faults && faults->n_lines == 0)
         return PHRASE("{}<p><b>Tested</b> by the run without faults. {}</p>\n", t,
                       link_to(design_draw(p, c->d, faults)));
     struct text state = is_open ? PHRASE("<p>[?Tested, but without its harm. ]<b>Hint:</b> {:html}.</p>\n{}",

@@ -79,7 +79,7 @@ struct text outcome_harm(const struct covered_design *c, const struct covered_ou
 struct text outcome_cause(const struct covered_design *c, const struct covered_outcome *one);
 struct text test_lines(const struct check_cell *faults, const char *indent); /* to paste into the file */
 const struct covered_outcome *worst_outcome(const struct covered_design *c); /* NULL: none does harm */
-/* The same, or an outcome that shows the design's first failure without doing harm itself. */
+/* What the page shows first: the design's first failure at its line, or else the worst outcome. */
 const struct covered_outcome *first_outcome(const struct covered_design *c);
 static inline bool outcome_is_of_step(const struct covered_design *c, const struct covered_outcome *one)
 {

@@ -113,14 +113,13 @@ static void tell_no_cure(struct telling *k)
         text_add(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.");
 }
 
-/* A safeguard that stops this one run, such as a renewal, is no cure of every late write. So only the textbook's own
- * safeguard makes the advice needless. */
+/* A safeguard that stops this one run, such as a renewal, is no cure of every late write. So the advice is
+ * needless only beside the textbook's own safeguard, or beside one that the file declares. */
 static void tell_advice(struct telling *k)
 {
     const struct explanation *x = k->x;
-    for (uint32_t i = 0; i < x->n_gates; i++)
-        if (x->gate[i].gate == classic_table[x->diagnosis.classic].gate && x->gate[i].gate < GATES &&
-            x->gate[i].replay.end == REPLAY_HOLDS)
+    for (const struct gate_fact *g = x->gate; g < x->gate + x->n_gates; g++)
+        if (g->replay.end == REPLAY_HOLDS && (g->gate >= GATES || g->gate == classic_table[x->diagnosis.classic].gate))
             return;
     struct text advice = diagnosis_advice(told_diagnosis(x), x->scenario, x->c, false);
     if (advice.n > 0)

@@ -25,8 +25,8 @@
 
 #include "reports/explain/explain_part.h"
 #include "reports/text/json.h"
-#include "reports/verdict/diagnosis_words.h"
 #include "reports/verdict/description.h"
+#include "reports/verdict/diagnosis_words.h"
 
 static const char *const outcome_word[] = {"unasked", "holds", "same", "other", "no end", "long", "impossible"};
 static const char *const explains_word[] = {"rule", "always", "expectation", "end", "nothing"};

@@ -7,9 +7,9 @@
  * and then the replays of fuzz/search/patch.h.
  */
 #include "reports/search/finding.h"
+#include "reports/search/patch_words.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
-#include "reports/verdict/patch_words.h"
 #include "scenarios/src/language/rewrite/design.h"
 
 static uint32_t written_case(const struct target *t) { return (uint32_t)scenario_case_find(t->written, t->name); }

@@ -130,10 +130,10 @@ check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/ac
     "$fencepost" run --json --without store-token hour.fence | grep -c '"failed_expectations":\[{'
 ) >"$work/actual" 2>&1
 cat >"$work/expected" <<'END'
-Case today violates no-stale-write:
+Case today violates no-stale-write: stale wri
 Nothing found. This is a sample, and no proof
 Case today: Your tests reach 8 of 14 outcomes
-NOT SAFE: in the design 'today', one pause of
+NOT SAFE: stale write (no fencing token) in l
 SAFE: no single fault does harm, though there
 1 scenario, 1 case: all as expected
 1
@@ -143,7 +143,8 @@ check README.md "each command answers for its first file, and the invariant of t
 sed -n 's|^    \(fencepost .*mine\.fence[^#]*\).*|build/\1|p' README.md >"$work/commands"
 (cd "$work/README.md" && sh -e "$work/commands" || echo failed) 2>&1 |
     sed -n '/^failed/p; /^NOT SAFE/p; /^Case .* violates/p' >"$work/actual"
-printf '%s\n' 'NOT SAFE: one pause of a worker can lose an update.' 'Case today violates no-lost-update:' >"$work/expected"
+printf '%s\n' 'NOT SAFE: lost update in line 28. One pause of a worker can lose an update.' \
+    'Case today violates no-lost-update: lost update in line 28.' >"$work/expected"
 check README.md "its commands for your own design" "$work/expected" "$work/actual"
 
 sed -n 's/^!.Coverage report: \(.*\)].*/\1/p' README.md >"$work/expected"

@@ -118,7 +118,7 @@ says 'because a condition refused a step of worker-1 in line 24 (store-token)'
 check "an export shows no token of a lock without tokens" 0 trace --format perfetto redis-lock.fence:today
 says '"redis of worker-1"'
 check "explain names the cure that lasts" 0 explain --json redis-lock.fence
-says 'A fencing token that the store compares'
+says 'A pause can still end it, so also fence writes'
 for clause in 'without store-token with store-token' 'with token none' 'without all store-token'; do
     sed "s/^case today/& $clause/" own.fence >clause.fence
     check "a case cannot say $clause" 2 run clause.fence

@@ -31,15 +31,20 @@ static struct text example_words(const char *example)
     return PHRASE("{:shown}", file_on_disk(example, place));
 }
 
+struct text classic_fix_words(const struct classic_row *row, const char *safeguard)
+{
+    return PHRASE("{}[ (`with {}`)]. {}. For an example, see {}.", row->fix, safeguard, row->advice,
+                  example_words(row->example));
+}
+
 struct text diagnosis_advice(struct diagnosis d, const struct scenario *s, const struct compiled *c, bool says_which)
 {
     const struct classic_row *row = &classic_table[d.classic];
     if (d.classic == CLASSIC_NONE || lesson_case(s) >= 0)
         return (struct text){0};
     const bool can_switch_on = row->gate < GATES && (c->model.removed & ~c->idle) >> row->gate & 1;
-    return PHRASE("The textbook's fix[? for the {}], not tested here: {}[ (`with {}`)]. {}. For an example, see {}.",
-                  says_which, PHRASE("mistake in line {}", d.line), row->fix,
-                  can_switch_on ? gate_table[row->gate].name : NULL, row->advice, example_words(row->example));
+    return PHRASE("The textbook's fix[? for the mistake in line {}], not tested here: {}", says_which, d.line,
+                  classic_fix_words(row, can_switch_on ? gate_table[row->gate].name : NULL));
 }
 
 void diagnosis_json(struct text *t, struct diagnosis d)

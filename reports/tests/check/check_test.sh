@@ -33,7 +33,7 @@ begins 'UNDECIDED: no harm was found, but no fault can be injected anywhere'
 row_is 'a message is late' '1m undecided'
 
 check "a token does not cure a read before a write" 1 check balance.fence --fix fixed.fence
-begins 'NOT SAFE: one pause of a worker can lose an update.'
+begins 'NOT SAFE: lost update in line 10. One pause of a worker can lose an update.'
 row_is 'a worker pauses' '1m LOST 28s to 30s'
 row_is 'a worker crashes' '1m30s safe'
 row_is 'a link is cut' 'not tried'
@@ -201,7 +201,7 @@ says 'update x/1 set owner me where owner = seen.owner'
 
 sed 's/work 2s/work 40s/; /^\[today\]/d' balance.fence | sed 's/ with store-token//' >slow.fence
 check "a design that fails with no fault" 1 check slow.fence
-begins 'NOT SAFE: a run with no fault at all can'
+begins 'NOT SAFE: lease shorter than the work in line 9. A run with no fault at all can'
 says '--only none'
 printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  release l' >one.fence
 check "one node is no contest" 4 check one.fence

@@ -44,7 +44,9 @@ sed 's/write db.task "running"/if t = "new": &/' keyed.fence >branch.fence
 sed 's/"new"/0/; s/"running"/1/; s/"done"/2/' branch.fence >numbers.fence
 for file in branch.fence numbers.fence; do
     check_long "an edit after which the task of $file is never done is no fix" 1 check -j 1 $file
-    says 'No fix'
+    says 'not tested here'
+    says_not 'Fix:'
+    says_not 'Partial fix'
 done
 
 cat >poll.fence <<'END'
@@ -103,7 +105,8 @@ says 'those up to line 10'
 says_not 'those up to line 13'
 sed_lines 's/^  row bob/table others at far\n&/; s/accounts.bob/others\/bob/' transfer.fence >apart.fence
 check_long "two databases share no transaction" 0 check -j 1 apart.fence
-says_not 'transaction'
+says_not 'Fix:'
+says_not 'one transaction'
 
 cat >store.fence <<'END'
 fencepost 2
@@ -261,7 +264,9 @@ END
 cures "all attempts of a retry get one key" 1 retry.fence 'effect "charge card" key me'
 sed_lines 's/    effect.*/&\n&/' retry.fence >twice.fence
 check_long "a key that drops an intended second charge is no fix" 1 check -j 1 twice.fence
-says 'No fix'
+says 'not tested here'
+says_not 'Fix:'
+says_not 'Partial fix'
 cat >vote.fence <<'END'
 fencepost 2
 scenario "Two candidates need two of three votes"

@@ -99,7 +99,7 @@ check "and for a step before its own" 1 check two-keys.fence --fix two-keys-fixe
 holds two-keys-fixed.fence '    [fixed] fence db'
 check "which cures it" 0 check two-keys-fixed.fence --case fixed
 
-fix() { sed -n '/^Fix:/,/^$/p; /^No fix/p' out; }
+fix() { sed -n '/^Fix:/,/^$/p; /^No fix/p; /^The textbook/p' out; }
 { cat inline.fence && echo 'after a reads db/n: pause a for 15s'; } >own.fence
 sed 's/^store db/& no conditional writes/' own.fence >hopeless.fence
 for file in own.fence hopeless.fence; do

@@ -10,7 +10,7 @@ cp "$tree"/reports/tests/check/graceful/*.fence .
 
 while IFS='|' read -r design harm cause; do
     check "check of $design" 1 check "$design.fence" -j 1
-    says "in the design 'today', $harm"
+    says "the design 'today', $harm"
     says "SAFE under single faults"
     check "fuzz finds the bug of $design" 1 fuzz "$design.fence" --case today --find harm -n 2000 -o "$design.found.fence"
     complains "with 1 fault"
@@ -46,7 +46,7 @@ says "such as b, were not deployed"
 says "had 30s from"
 echo 'may also deploy b' >>one.fence
 check "a line can ask for that" 1 check one.fence
-says "one deployment"
+says "One deployment"
 
 cat >dead.fence <<'END'
 fencepost 2

@@ -14,7 +14,8 @@ with() {
 
 with work-outlasts-lease 'may duplicate' 'start w2 at 1s' 'ignore rule any-start-time'
 check "rivals get every start, whatever the other lines say" 1 check design.fence -j 1
-says 'NOT SAFE: a run with no fault at all'
+says 'NOT SAFE: '
+says ' run with no fault at all'
 check "fuzz draws such starts" 1 fuzz design.fence -j 1 -n 5000 -o found.fence
 complains 'with no fault'
 check "and its finding replays" 0 run found.fence

@@ -62,7 +62,7 @@ def each_first_screen_has_the_verdict_the_whole_picture_and_the_fix(tab, file, o
     if folder := os.getenv("SCREENSHOTS"):
         picture = base64.b64decode(tab.call("Page.captureScreenshot")["data"])
         pathlib.Path(folder, file.stem + ".png").write_bytes(picture)
-    assert tab.text("h1").startswith("Safe " if file == SAFE else "Not safe,")
+    assert tab.text("h1").startswith("Safe " if file == SAFE else ("Not safe,", "Not safe: "))
     for selector in ("h1", ".reach") if file == SAFE else ("h1", ".reach", ".panel svg", ".panel .fix"):
         assert [each["bottom"] <= 720 for each in shown(tab, selector)] == [True], (selector, shown(tab, selector))
     if file == SAFE:

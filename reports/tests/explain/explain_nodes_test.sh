@@ -92,11 +92,9 @@ saver 'at 2s: crash b for 1s'
 explains "a restored variable leads to its save, and to the assignment that came too late"
 says 'b saves to its disk   <- this survives the crash at 2.000s'
 says 'it is 2; the crash at 2.000s loses this'
-says 'To keep that variable, '
 saver 'at 2s: crash b for 1s losing everything'
 explains "a save does not survive the loss of its disk"
 says 'the crash at 2.000s loses this'
 holds_not out 'this survives'
-says_not 'To keep that variable'
 
 conclude

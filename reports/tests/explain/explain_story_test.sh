@@ -61,7 +61,7 @@ says 'owner of q/7 from 0.003s to 35.011s'
 story "a refusal of the rightful owner ends no belief" early
 says 'owner of q/7 from 0.003s to 60.006s'
 story "gates that a table cannot use are not offered" bare
-says 'No safeguard that is off would stop it'
+says 'not tested here: An ownership check.'
 says_not 'would have changed nothing'
 
 scenario <<'END'
@@ -140,7 +140,7 @@ END
 story "the renewal of another job does not date the loss" c
 says 'on "x" (token 1) <- no renewal came after 2.005s'
 check "effect-key is not offered for an effect without a key" 0 explain -v --without effect-key story.fence
-says 'The side effect has no key'
+says 'not tested here: An idempotency key. Send one with the side effect'
 says_not 'effect-key would'
 
 scenario <<'END'
@@ -155,7 +155,7 @@ a:
 after a effects: crash a for 1s
 END
 story "a key that is new after a restart is no cure" c
-says 'The two side effects have different keys.'
+says 'idempotency key that changes in line 9'
 says_not 'effect-key would have stopped'
 
 scenario <<'END'

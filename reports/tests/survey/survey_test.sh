@@ -157,7 +157,7 @@ says "| \`<i>dee\` | has errors |"
 says '|---|---|'
 check "--verbose adds what each kind of fault does" 0 check class/ada class/cy --verbose
 row_is 'ada not safe'
-says 'NOT SAFE: one pause of a worker can lose an update.'
+says 'One pause of a worker can lose an update.'
 says 'a worker pauses: lost update from 28s'
 says 'a worker pauses: overlap (only pause tried)'
 check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
@@ -203,8 +203,8 @@ check "nor among many" 4 check fewer
 row_is 'blind undecided the runs prove too little'
 printf 'fencepost 2\nstore db = 0\nnode w1..w200\nw1..w200:\n  read db as n\n  write db n + 1\n' >crowd.fence
 check "a design that is too large to search is judged without faults" 1 check crowd.fence
-says 'NOT SAFE: a run with no fault at all can lose an update.'
-says 'No fix'
+says 'NOT SAFE: lost update in line 6. A run with no fault at all can lose an update.'
+says 'not tested here: Compare-and-set'
 mkdir mine
 echo 'my page' >mine/index.html
 check "another page is not written over" 2 check deposit.fence -o mine

@@ -361,6 +361,19 @@ static bool is_on_side(const struct steps *s, const struct quorum *q, name_id no
     return found;
 }
 
+/* Two answers without fields always look alike, although they may be for different terms. */
+static bool same_vote(const struct steps *s, uint32_t a, uint32_t b)
+{
+    if (!same_message(s, step_record(s, a), step_record(s, b)))
+        return false;
+    const uint32_t one = message_before(s, s->step_of[a - 1]), other = message_before(s, s->step_of[b - 1]);
+    if (s->p->sends[step_record(s, a)->field[SENDS_SEND]].n > 0 || one == 0 || other == 0)
+        return true;
+    const struct record *x = step_record(s, one), *y = step_record(s, other);
+    const bool have_fields = s->p->sends[x->field[SENDS_SEND]].n > 0 && s->p->sends[y->field[SENDS_SEND]].n > 0;
+    return !have_fields || sent_value(x, 0).tag != TAG_INT || same_value(sent_value(x, 0), sent_value(y, 0));
+}
+
 static struct decisive two_quorums(const struct steps *s, const struct quorum *own, const struct quorum *other)
 {
     struct decisive d = {.kind = DECISIVE_QUORUMS, .record = own->record, .own = *own, .other = *other};
@@ -375,7 +388,7 @@ static struct decisive two_quorums(const struct steps *s, const struct quorum *o
         }
         for (uint32_t j = 0; j < other->n; j++) {
             const struct record *a = step_record(s, own->sent[i]), *b = step_record(s, other->sent[j]);
-            if (a->actor != b->actor || a->object == b->object || !same_message(s, a, b))
+            if (a->actor != b->actor || a->object == b->object || !same_vote(s, own->sent[i], other->sent[j]))
                 continue;
             d.kind = DECISIVE_BOTH;
             d.message = 0;

@@ -51,7 +51,7 @@ for search in 'fuzz -n 500' 'exhaust --faults 1'; do
     check "and its file replays" 0 run found.fence
 done
 check "check names both values" 1 check credit.fence
-begins 'NOT SAFE: one crash of a worker can lead to a wrong result.'
+begins 'NOT SAFE: retry that is not idempotent in line 10. One crash of a worker can lead to a wrong result.'
 says_not 'add the line `ignore accounts.balance`' # it is the only data
 
 for place in accounts accounts.balance accounts/ann accounts/ann.balance; do

@@ -2,7 +2,7 @@
  *
  * patch_words.c - see patch_words.h.
  */
-#include "reports/verdict/patch_words.h"
+#include "reports/search/patch_words.h"
 
 #include "reports/text/template.h"
 #include "scenarios/src/runner/judgement.h"
