@@ -71,7 +71,10 @@ static enum concern concern_of(const struct ranking *r, const struct named_failu
         return CONCERN_BUG;
     if (f->broken != NULL && is_single && f->broken->source == SOURCE_STATED)
         return CONCERN_STATED;
-    return r->own != NULL && diagnoses_agree(r->own->is, f->is) ? CONCERN_OWN_FAULTS : CONCERN_NONE;
+    if (r->own == NULL || !diagnoses_agree(r->own->is, f->is))
+        return CONCERN_NONE;
+    /* A file whose faults show a specific mistake is about that mistake, whatever else it requires. */
+    return class_of(r->d, f) == CLASS_SPECIFIC ? CONCERN_STATED : CONCERN_OWN_FAULTS;
 }
 
 /* In a tie, the order of the candidates decides. */
