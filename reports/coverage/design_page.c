@@ -127,11 +127,12 @@ static struct text verdict_html(const struct covered_design *c)
 {
     const enum design_verdict_kind kind = design_verdict(c->d, STRICT_NOT).kind;
     const struct named_failure *first = design_first_failure(c->d);
+    const bool name_is_untested = c->outcomes.first_failure.at.line != 0 && c->outcomes.first_failure.tests == 0;
     if (kind == DESIGN_NOT_SAFE || kind == DESIGN_HALF_DONE)
         return PHRASE("<b class=\"bad\">[?Not safe|Work can stay half done][: {:html}],</b> and your tests "
                       "[?miss|show] it.",
                       kind == DESIGN_NOT_SAFE, first != NULL ? diagnosis_name(first->is) : PHRASE(""),
-                      c->outcomes.misses_harm);
+                      c->outcomes.misses_harm || name_is_untested);
     if (kind == DESIGN_SAFE || kind == DESIGN_SAFE_IF)
         return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried[?, if {:html}].",
                       kind == DESIGN_SAFE_IF, doubts_text(c->d));

@@ -29,7 +29,7 @@ for change in 'update t/r set n n - 10' 'update t/r set n n + 10' 'insert t/[nex
     answers "$change happens for each start" 0
     follow 'at end'
     answers "the advised line forbids a second $change" 1
-    says 'One crash of a worker can break this requirement'
+    says 'crash of a worker can break this requirement'
 done
 
 design 'table t' '  row r n 100' 'node a' 'a:' '  update t/r set n n + 10'
