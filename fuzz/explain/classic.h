@@ -96,8 +96,8 @@ enum classic_trait {
       CLASSIC_IS_GENERIC, GATE_EFFECT_KEY, "An idempotency key", "Send one with the side effect, and let the " \
       "receiver drop repeats", "queue") \
     X(CLASSIC_NO_FENCING, blame_no_fencing, "no-fencing", "stale write (no fencing token)", CLASSIC_IS_GENERIC, \
-      GATE_STORE_TOKEN, "Fencing tokens", "Send the lock's token with each write, and let the store refuse older " \
-      "ones", "fencing") \
+      GATE_STORE_TOKEN, "Fencing tokens", "Use a lock that gives a token, and let the store refuse " \
+      "writes with older ones", "fencing") \
     X(CLASSIC_LOST_UPDATE, blame_lost_update, "lost-update", "lost update", CLASSIC_IS_GENERIC, GATES, \
       "Compare-and-set", "Write only if the value is unchanged since your read", "balance") \
     X(CLASSIC_DUAL_WRITE, blame_dual_write, "dual-write", "dual write", CLASSIC_IS_GENERIC, GATES, \

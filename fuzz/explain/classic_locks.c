@@ -172,9 +172,31 @@ struct blame blame_early_release(const struct run_facts *f)
 
 /* --- holders that were replaced ---------------------------------------------------------------------------------- */
 
+static bool is_update(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_UPDATE && step_gives_row(p, k);
+}
+
+/* A custom lock's `hold ... token row.COLUMN`, where the update that gave the row has left that column alone.
+ * If a fault is needed, another statement may have raised the token, and the fault has undone that. */
+static struct blame blame_token_of_hold(const struct run_facts *f, uint32_t hold)
+{
+    const uint32_t expr = step_at(f->s, hold)->k->token_expr, update = source_of_value(f, hold, is_update);
+    if (f->faults != 0 || expr == NONE32 || !is_users_step(f, update))
+        return NO_BLAME;
+    const struct expr_op *token = &f->p->exprs[expr];
+    const struct instr *k = step_at(f->s, update)->k;
+    const uint32_t column = (uint32_t)token->arg - k->var - 1; /* the columns follow the row's own variable */
+    if (token[0].code != EX_VAR || token[1].code != EX_END || column >= f->p->tables[k->table].columns)
+        return NO_BLAME;
+    return statement_sets(f->p, k, column) == NONE32 ? (struct blame){.line = k->line} : NO_BLAME;
+}
+
 struct blame blame_token_not_raised(const struct run_facts *f)
 {
     const uint32_t step = violating_step(f, INV_TOKEN_ORDER);
+    if (step != 0 && step_at(f->s, step)->k->op == OP_HOLD)
+        return blame_token_of_hold(f, step);
     const struct table_plan *table = users_table(f, step);
     if (table == NULL || table->token == NONE16 || step_at(f->s, step)->k->op != OP_UPDATE)
         return NO_BLAME;
