@@ -100,7 +100,7 @@ led='main and spare both led from 7.001s to the end of the run at 15.000s'
 finds "two leaders without terms" "$led, and both wrote disk/data" fuzz beat.fence
 check "a store that refuses the old term still leaves an overlap" 1 fuzz terms.fence --with store-token --find single-holder
 complains 'main and spare both led from 7.001s to 8.003s, in terms 1 and 2; no data was harmed in this run'
-finds "two leaders in one term" 'a and b both led in term 1.' \
+finds "two leaders in one term" 'a and b both led in term 1 (promise forgotten in a crash, line 36).' \
     fuzz --case happened "$tree"/scenarios/lessons/13-*.fence
 
 check "a run that holds tells of its two leaders" 0 run -v terms.fence --with store-token

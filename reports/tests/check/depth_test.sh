@@ -8,7 +8,7 @@
 { cat "$tree/sim/bench/designs/advisory-leader.fence" && echo 'may crash postgres'; } >restart.fence
 name='a short restart is found with little work, whatever the keepalive'
 "$fencepost" check restart.fence --work 1% -j 1 >out 2>err
-says 'NOT SAFE: one crash of a server'
+says 'NOT SAFE: stale write (no fencing token) in line 12. One crash of a server'
 
 { cat "$tree/sim/bench/designs/outbox.fence" && echo 'may suspend r1 r2 up to 6h'; } >pause.fence
 name='a search that runs out of work names the length that it has finished'
