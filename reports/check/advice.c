@@ -42,7 +42,7 @@ static bool finds_answer(struct checked *k, uint32_t case_index, uint64_t events
     k->design->quick = !with_fix;
     check_table(k->design, k->n);
     if (with_fix && is_within_cap(k)) /* a fix must pass in every order of the workers, and harm needs only one */
-        meter.limit += 2 * events;
+        meter.limit += 3 * events;
     if (with_fix)
         check_fix(k->design, k->n, k->shown, &k->fix);
     bool complete = is_within_cap(k);

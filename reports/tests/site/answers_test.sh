@@ -194,7 +194,7 @@ says 'violates owner-extends by a'
 wider 09 "[yours] may delay w1 -> db"
 check "the fix of lesson 9 does not cover a completion that is minutes late" 1 \
     check -j 1 --strict=safe --case yours wider.fence
-says 'NOT SAFE: one late message'
+says 'NOT SAFE: acknowledged before the work in line 26. One late message'
 
 sed '/^ask/,$d' 09-*.fence >late.fence
 echo "at 1s: pause w2 for 20m" >>late.fence
