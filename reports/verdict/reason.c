@@ -377,7 +377,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
         if (overlap.n > 0)
             reason_add_note(out, overlap);
         else
-            text_free(&overlap);
+            text_done(&out->sentence, &overlap);
         reason_note_dead(out, r, false);
         return;
     }
