@@ -143,7 +143,7 @@ def test_the_first_screen_does_not_approve_a_lease_of_500ms(tab):
     assert tab.js("engine.verdicts", FIRST, "plain", "expiry", ["500ms"])[0]["verdict"] == "holds"
     assert "? not known yet 500ms" in tab.text(".slider")
     said = full_strip(tab)
-    assert "\u2717 not safe 500ms\u201330s" in said and "one pause of a worker" in said and "\u2713" not in said, said
+    assert "\u2717 not safe 500ms\u201330s" in said and "One pause of a worker" in said and "\u2713" not in said, said
 
 
 def test_a_strip_turns_safe_where_the_native_check_does(tab):
