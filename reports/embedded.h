@@ -20,6 +20,8 @@ EMBED_PAGE(embedded_check_css, "check/check.css");
 EMBED_PAGE(embedded_index_js, "site/index.js");
 EMBED_PAGE(embedded_lesson_css, "site/lesson.css");
 EMBED_PAGE(embedded_survey_css, "survey/survey.css");
+EMBED_PAGE(embedded_gallery_css, "survey/gallery.css");
+EMBED_PAGE(embedded_gallery_js, "survey/gallery.js");
 EMBED_PAGE(embedded_design_css, "coverage/design.css");
 EMBED_PAGE(embedded_coverage_css, "counts/coverage.css");
 EMBED_PAGE(embedded_covered_lines_js, "counts/covered_lines.js");

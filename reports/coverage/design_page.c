@@ -21,8 +21,7 @@
 
 #define FOLD "<details class=\"fold\"><summary><h2>{}</h2></summary>\n"
 
-/* `more` goes into the <head>, and is freed. */
-static void begin_page(struct text *t, const char *title, struct text more)
+void survey_begin_page_with(struct text *t, const char *title, struct text more)
 {
     html_head(t, title);
     text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
@@ -32,7 +31,7 @@ static void begin_page(struct text *t, const char *title, struct text more)
     SAY(t, "</style>\n{}</head>\n" SURVEY_BODY "\n<main>\n", more);
 }
 
-void survey_begin_page(struct text *t, const char *title) { begin_page(t, title, PHRASE("")); }
+void survey_begin_page(struct text *t, const char *title) { survey_begin_page_with(t, title, PHRASE("")); }
 
 void survey_end_page(struct text *t) { text_add(t, "</main>\n</body>\n</html>\n"); }
 
@@ -123,16 +122,20 @@ static void put_requirements(struct text *t, const struct design_page *p)
     text_add(t, "</div>\n</details>\n");
 }
 
+struct text design_failure_name(const struct design *d)
+{
+    const struct named_failure *first = design_first_failure(d);
+    return first != NULL ? diagnosis_name(first->is) : PHRASE("");
+}
+
 static struct text verdict_html(const struct covered_design *c)
 {
     const enum design_verdict_kind kind = design_verdict(c->d, STRICT_NOT).kind;
-    const struct named_failure *first = design_first_failure(c->d);
     const bool name_is_untested = c->outcomes.first_failure.at.line != 0 && c->outcomes.first_failure.tests == 0;
     if (kind == DESIGN_NOT_SAFE || kind == DESIGN_HALF_DONE)
         return PHRASE("<b class=\"bad\">[?Not safe|Work can stay half done][: {:html}],</b> and your tests "
                       "[?miss|show] it.",
-                      kind == DESIGN_NOT_SAFE, first != NULL ? diagnosis_name(first->is) : PHRASE(""),
-                      c->outcomes.misses_harm || name_is_untested);
+                      kind == DESIGN_NOT_SAFE, design_failure_name(c->d), c->outcomes.misses_harm || name_is_untested);
     if (kind == DESIGN_SAFE || kind == DESIGN_SAFE_IF)
         return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried[?, if {:html}].",
                       kind == DESIGN_SAFE_IF, doubts_text(c->d));
@@ -205,7 +208,8 @@ static void put_page(struct text *t, struct design_page *p, const char *back)
         SAY(&body, FOLD "{}</details>\n", "More coverage", p->footer);
     for (uint32_t i = 1; i <= p->n_choices; i++)
         SAY(&styles, "[?,].step:has(#c{}:checked)~#p{}", i > 1, i, i);
-    begin_page(t, title, PHRASE("{}[<style>{}\\{display:block\\}</style>\n]", (const char *)timeline_styles, styles));
+    survey_begin_page_with(t, title,
+                           PHRASE("{}[<style>{}\\{display:block\\}</style>\n]", (const char *)timeline_styles, styles));
     SAY(t, "<div class=\"report\">\n{}</div>\n", body);
     survey_end_page(t);
 }
@@ -245,9 +249,10 @@ int design_report_write(const struct design_report *r, const char *name, const s
 }
 
 /* The coverage comes first here too, because the overview has already given the answer of `check`. */
-int design_report_write_row(const struct design_report *r, const char *name, const char *back)
+int design_report_write_row(const struct design_report *r, const char *name, const char *back,
+                            struct text *card_picture)
 {
-    return write_page((struct design_page){.k = r->k, .report = r}, name, back);
+    return write_page((struct design_page){.k = r->k, .report = r, .card_picture = card_picture}, name, back);
 }
 
 int design_page_write(const struct checked *k, const char *name)

@@ -25,7 +25,8 @@ struct design_page {
     const struct design_report *report;
     bool table_first;
     const struct text *footer;
-    struct text folder, back; /* the folder of the runs, below --output; the link from there to the page */
+    struct text *card_picture; /* gets the first picture in small, for the overview; may be NULL */
+    struct text folder, back;  /* the folder of the runs, below --output; the link from there to the page */
     struct table_links links;
     struct arena arena;
     LIST(struct drawn_run) drawn;
@@ -41,6 +42,7 @@ const struct drawn_run *design_draw(struct design_page *p, const struct design *
 /* Draws the cure under faults of the shown design. NULL also if there is no cure, if some fault is not injected, or
  * if the run still does harm. */
 const struct drawn_run *design_draw_fixed(struct design_page *p, const struct check_cell *faults);
+void design_draw_card(struct design_page *p, const struct design *d, const struct check_cell *faults);
 /* The run to show if no outcome does harm. Returns its heading. */
 struct text design_example(const struct checked *k, const struct covered_design *c, struct check_cell *faults);
 

@@ -45,6 +45,8 @@ static void add_run_and_fix(struct text *t, struct design_page *p, const struct 
     struct text link = link_to(run);
     if (run != NULL)
         SAY(t, "<div class=\"before\"><figure>{}</figure></div>\n", &run->picture);
+    if (run != NULL && is_shown && is_first)
+        design_draw_card(p, c->d, faults);
     run = is_shown ? design_draw_fixed(p, faults) : NULL;
     if (run != NULL)
         SAY(t, "<div class=\"after\"><figure>{}<figcaption><b>With the fix:</b> {} {}</figcaption></figure></div>\n",

@@ -95,8 +95,11 @@ void design_outcomes_text(struct text *t, const struct checked *k, const struct 
 
 /* design_page.c. As design_page_write(), but the page begins with the coverage. footer: HTML; NULL: none. */
 int design_report_write(const struct design_report *r, const char *name, const struct text *footer);
-/* The same for one of many files. back: a link to their table. */
-int design_report_write_row(const struct design_report *r, const char *name, const char *back);
+/* The same for one of many files. back: a link to their overview. Unless card_picture is NULL, it gets a small SVG of
+ * the run that the page shows first, without its styles. It stays empty if the page opens without a picture. */
+int design_report_write_row(const struct design_report *r, const char *name, const char *back,
+                            struct text *card_picture);
+struct text design_failure_name(const struct design *d); /* as in the heading of its page; may be empty */
 
 /* design_lcov.c. They add nothing if no tracefile can name the file. */
 void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c);
@@ -109,6 +112,7 @@ void design_harm_tracefile(struct text *t, const struct checked *k, uint32_t i);
 /* design_page.c. Writes the page `name` and its runs below k->o->output. k needs `lines`. Returns a status. */
 int design_page_write(const struct checked *k, const char *name);
 void survey_begin_page(struct text *t, const char *title);
+void survey_begin_page_with(struct text *t, const char *title, struct text more); /* it frees `more`, for the <head> */
 void survey_end_page(struct text *t);
 
 /* design_lcov.c */

@@ -17,6 +17,7 @@
 #include "reports/verdict/reason.h"
 
 #define PICTURE_WIDTH 640 /* as in design.css */
+#define CARD_WIDTH 220    /* as in gallery.css */
 
 static bool all_struck(const struct run *r)
 {
@@ -217,6 +218,16 @@ const struct drawn_run *design_draw(struct design_page *p, const struct design *
     struct drawn_run *run = LIST_ADD(&p->arena, &p->drawn);
     *run = (struct drawn_run){.d = d, .faults = *faults};
     return !p->arena.failed && write_run(p, d, faults, PHRASE("run-{}.html", p->drawn.n), run) ? run : NULL;
+}
+
+void design_draw_card(struct design_page *p, const struct design *d, const struct check_cell *faults)
+{
+    if (p->card_picture == NULL)
+        return;
+    struct cell_run x = design_replay(d, faults);
+    if (x.r != NULL)
+        add_picture(p->card_picture, x.r, faults->rule_bit, CARD_WIDTH);
+    cell_run_free(&x);
 }
 
 const struct drawn_run *design_draw_fixed(struct design_page *p, const struct check_cell *faults)

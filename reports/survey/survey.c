@@ -72,6 +72,8 @@ void survey_free(struct survey *s)
         text_free(&f->why);
         text_free(&f->fix);
         text_free(&f->lines);
+        text_free(&f->opening.failure);
+        text_free(&f->opening.picture);
         text_free(&f->harm_step);
         text_free(&f->harm_outcome);
         text_free(&f->harm_note);
@@ -196,11 +198,19 @@ static void keep_outcomes(struct survey_file *f, const struct checked *k, const 
     f->outcomes = (struct outcome_counts){.all = c->outcomes.list.n, .tested = c->outcomes.tested};
     for (const struct covered_outcome *one = c->outcomes.list.row; one < LIST_END(&c->outcomes.list); one++)
         f->outcomes.untested_harm += one->tests == 0 && one->does_harm;
+    f->may_have_more_outcomes = c->unfinished != NULL || plan_is_opaque(&c->d->c->model);
     if (harm == NULL)
         return;
     f->harm_step = step_words(k, harm->at.line);
     f->harm_outcome = outcome_text(c, harm);
     f->harm_note = PHRASE("{}{}", cell_harm_words(c->d, &harm->faults), outcome_cause(c, harm));
+}
+
+static void keep_failure(struct survey_file *f, const struct checked *k)
+{
+    const enum design_verdict_kind kind = checked_verdict(k).kind;
+    f->opening.shows_failure = kind == DESIGN_NOT_SAFE || kind == DESIGN_HALF_DONE;
+    f->opening.failure = design_failure_name(&k->design[k->shown]);
 }
 
 /* Counts the outcomes, and with --output writes their page. */
@@ -210,12 +220,15 @@ static int cover_file(struct survey *s, struct survey_file *f, const struct chec
     report_link(&back, text_c(&name), f->fix.n > 0 ? "answers/index.html" : "index.html");
     struct design_report *r = name.failed || back.failed ? NULL : design_report_new(k);
     int status = r == NULL ? front_no_memory() : STATUS_GOOD;
+    const bool has_card = s->ends_only && f->fix.n == 0;
     if (r != NULL && s->o->output != NULL) {
         show_file(s, "writing the pages of");
-        status = design_report_write_row(r, text_c(&name), text_c(&back));
+        status = design_report_write_row(r, text_c(&name), text_c(&back), has_card ? &f->opening.picture : NULL);
     }
-    if (r != NULL && f->fix.n == 0 && s->ends_only)
+    if (r != NULL && has_card) {
         keep_outcomes(f, k, &r->design[k->shown]);
+        keep_failure(f, k);
+    }
     if (r != NULL && f->fix.n == 0)
         f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, checked_design_title(k, k->shown),
                           design_headline(&r->design[k->shown]), design_exercise(&r->design[k->shown]));

@@ -54,6 +54,13 @@ struct outcome_counts {
     uint32_t all, tested, untested_harm;
 };
 
+/* What the file's own page opens with. It is of one design, which need not be the worst. */
+struct survey_opening {
+    bool shows_failure;
+    struct text failure; /* its name; may be empty */
+    struct text picture; /* as HTML; may be empty */
+};
+
 struct survey_file {
     char *path;
     const char *page; /* below designs/ */
@@ -65,6 +72,8 @@ struct survey_file {
     struct survey_design design[2];
     struct text lines;                              /* the headline of its report; only with --output */
     struct outcome_counts outcomes;                 /* only for `coverage` */
+    bool may_have_more_outcomes;                    /* their search ended early, or only sampled */
+    struct survey_opening opening;                  /* only for `coverage` */
     struct text harm_step, harm_outcome, harm_note; /* of one outcome that does harm; empty: none does */
     bool missing;
     bool refused; /* it is missing, or has errors */

@@ -270,6 +270,26 @@ void overview_free(struct overview *v)
     free(v->files.row);
 }
 
+static const struct overview_cell *find_cell(const struct overview_table *table, const struct survey_file *f)
+{
+    for (uint32_t i = 0; i < table->n_rows; i++)
+        for (const struct overview_cell *cell = table->row[i].cell; cell < table->row[i].cell + table->row[i].n; cell++)
+            if (cell->file == f || cell->again == f)
+                return cell;
+    return NULL;
+}
+
+struct overview_cell overview_cell_of(const struct overview *v, const struct survey_file *f)
+{
+    const struct overview_cell *cell = find_cell(&v->students, f);
+    if (cell == NULL)
+        cell = find_cell(&v->files, f);
+    if (cell != NULL)
+        return *cell;
+    /* A student's empty folder has no cell, and a cell names only two of the files for one lesson. */
+    return (struct overview_cell){.file = f, .standing = f->task == NULL ? STANDING_MISSING : STANDING_TWICE};
+}
+
 /* --- words ---------------------------------------------------------------------------------------------------- */
 
 struct tally_of_cells {
@@ -357,6 +377,15 @@ struct text overview_legend(const struct overview *v, const struct survey *s)
     SAY(&t, "[?fixed: `fencepost run --grade` passes it, but `check` tries more faults.\n]", sum.only_fixed);
     SAY(&t, "[The searches ended early, because {}.\n]", s->stopped);
     return t;
+}
+
+bool survey_is_known_by_title(const struct survey *s, const struct survey_file *f)
+{
+    for (const struct survey_file *other = s->file; other < s->file + s->n; other++)
+        if (other != f && other->title.n == f->title.n &&
+            (f->title.n == 0 || memcmp(other->title.bytes, f->title.bytes, f->title.n) == 0))
+            return false;
+    return f->title.n > 0;
 }
 
 struct text survey_file_facts(const struct survey_file *f)

@@ -2,6 +2,9 @@
  *
  * survey_page.c - the overview of many files as a page. A cell opens the details of its file, without a script.
  *
+ * The page of `coverage` opens on the gallery (survey_gallery.c), and the link "#table" shows the tables in its place.
+ * The pages of `check` and for the teacher have only the tables.
+ *
  * The page for students shows what a lesson's fix achieves. Only that for the teacher shows the fix, and links to it.
  *
  * The tables come from overview_make() (survey_part.h). Each cell is a button for the HTML popover "file-N", which
@@ -11,6 +14,8 @@
 #include <string.h>
 
 #include "reports/coverage/design_report.h"
+#include "reports/embedded.h"
+#include "reports/page/timeline_svg.h"
 #include "reports/survey/survey_part.h"
 #include "reports/text/html_table.h"
 #include "reports/text/template.h"
@@ -20,6 +25,8 @@
 #define NAME_PIXELS 100
 #define LESSON_PIXELS 72
 #define ANSWER_PIXELS 240
+
+#define FIND_WORDS "Find a file or a failure"
 
 struct overview_page {
     struct text *t;
@@ -78,49 +85,11 @@ static void add_cell(const struct overview_page *p, const struct overview_table 
     text_add(p->t, "</button></td>");
 }
 
-/* Whether the file has a unique title. Solutions to one task share a title, so they are listed by file name. */
-static bool is_known_by_title(const struct survey *s, const struct survey_file *f)
-{
-    for (const struct survey_file *other = s->file; other < s->file + s->n; other++)
-        if (other != f && other->title.n == f->title.n &&
-            (f->title.n == 0 || memcmp(other->title.bytes, f->title.bytes, f->title.n) == 0))
-            return false;
-    return f->title.n > 0;
-}
-
 static void add_file_name(const struct overview_page *p, const struct survey_file *f)
 {
-    const bool titled = is_known_by_title(p->s, f);
+    const bool titled = survey_is_known_by_title(p->s, f);
     SAY(p->t, "[?<a href=\"{:link}\">]{:html}[?</a>][ <small>{:html}</small>]", f->n > 0, report_of(p, f, false),
         titled ? &f->title : &f->label, f->n > 0, titled ? &f->label : &f->title);
-}
-
-/* Adds a stacked bar with the caption below it, or with a legend if the caption is empty. Frees the caption. */
-static void add_bar(struct text *t, struct outcome_counts n, struct text caption)
-{
-    static const char *const class[] = {"tested", "untested", "harmful"};
-    static const char *const words[] = {"tested", "untested", "untested with harm"};
-    const uint32_t count[] = {n.tested, n.all - n.tested - n.untested_harm, n.untested_harm};
-    struct text bar = {0}, legend = {0};
-    for (uint32_t i = 0; i < sizeof count / sizeof *count; i++) {
-        SAY(&bar, "[?<i class=\"{}\" style=\"flex:{}\"></i>]", count[i] > 0, class[i], count[i]);
-        SAY(&legend, "[?<span class=\"{}\">{} {}</span> ]", count[i] > 0, class[i], count[i], words[i]);
-    }
-    SAY(t, "[<div class=\"outcome-bar\"><div>{}</div>{}</div>]", bar, PHRASE("[{}|{}]", caption, legend));
-}
-
-static void add_totals(const struct overview_page *p)
-{
-    const struct outcome_counts sum = overview_totals(p->s);
-    SAY(p->t,
-        "<p class=\"totals\"><b>The tests reach {} of {#outcome|outcomes}.</b> An outcome is one way in which a line "
-        "can end, such as a write that times out.</p>\n",
-        sum.tested, sum.all);
-    add_bar(p->t, sum, PHRASE(""));
-    for (const struct see_also *see = p->s->o->link; see < p->s->o->link + p->s->o->n_links; see++)
-        if (strcmp(see->link, LCOV_DESIGNS) == 0)
-            SAY(p->t, "<p class=\"lcov\"><a href=\"[?../]{}\">{:html}</a></p>\n", p->for_teacher, see->link,
-                see->words);
 }
 
 static void add_row(const struct overview_page *p, const struct overview_table *table, const struct overview_row *row)
@@ -133,11 +102,9 @@ static void add_row(const struct overview_page *p, const struct overview_table *
         add_file_name(p, row->file);
     }
     text_add(p->t, "</th>");
-    if (has_bars(table)) {
-        text_add(p->t, "<td data-column=\"" TESTED "\">");
-        add_bar(p->t, row->file->outcomes, overview_tested(row, false));
-        text_add(p->t, "</td>");
-    }
+    if (has_bars(table))
+        SAY(p->t, "<td data-column=\"" TESTED "\">{}</td>",
+            outcome_bar(row->file->outcomes, overview_tested(row, false)));
     for (uint32_t column = 0; column < table->n_columns; column++)
         if (column < row->n)
             add_cell(p, table, column, &row->cell[column]);
@@ -201,22 +168,78 @@ static void add_details(const struct overview_page *p, uint32_t i)
 
 /* --- the page --------------------------------------------------------------------------------------------------- */
 
-static void add_overview(const struct overview_page *p, const struct overview *v)
+static void add_tables(const struct overview_page *p, const struct overview *v)
 {
-    const bool is_class = v->students.n_rows > 0;
-    const char *title = is_class ? "Which solutions are safe?" : "Which designs are safe?";
-    const bool is_coverage = !is_class && v->files.counts_outcomes;
-    if (is_coverage)
-        title = "What do the tests cover?";
-    survey_begin_page(p->t, title);
-    SAY(p->t, "<p class=\"place\">Fencepost[? &middot; for the teacher, with the fixes]</p>\n<h1>{}</h1>\n",
-        p->for_teacher, title);
-    if (is_coverage)
-        add_totals(p);
     text_add(p->t, "<p class=\"place hint\">Click a cell to see what each kind of fault does.</p>\n");
     add_table(p, &v->students);
-    SAY(p->t, "[?<h2>Other files</h2>\n]", is_class && v->files.n_rows > 0);
+    SAY(p->t, "[?<h2>Other files</h2>\n]", v->students.n_rows > 0 && v->files.n_rows > 0);
     add_table(p, &v->files);
+}
+
+static void add_check(const struct overview_page *p, const struct overview *v)
+{
+    const char *title = v->students.n_rows > 0 ? "Which solutions are safe?" : "Which designs are safe?";
+    survey_begin_page(p->t, title);
+    SAY(p->t, "<p class=\"place\">Fencepost</p>\n<h1>{}</h1>\n", title);
+    add_tables(p, v);
+}
+
+static struct text lcov_link(const struct overview_page *p)
+{
+    for (const struct see_also *see = p->s->o->link; see < p->s->o->link + p->s->o->n_links; see++)
+        if (strcmp(see->link, LCOV_DESIGNS) == 0)
+            return PHRASE("<a href=\"[?../]{}\" title=\"{:html}\">lcov</a>", p->for_teacher, see->link, see->words);
+    return PHRASE("");
+}
+
+/* `beside` and `before` are HTML, for the place beside the heading and before the totals. */
+static void begin_coverage(const struct overview_page *p, struct text beside, struct text before)
+{
+    const char *title = "What do the tests cover?";
+    const struct outcome_counts sum = overview_totals(p->s);
+    survey_begin_page_with(p->t, title,
+                           PHRASE("<style>\n{}</style>\n[?{}]", (const char *)embedded_gallery_css, !p->for_teacher,
+                                  (const char *)timeline_styles));
+    SAY(p->t, "<header class=\"top\">\n<h1>{}</h1>\n<div class=\"views\">{}{}</div>\n", title, beside, lcov_link(p));
+    SAY(p->t, "<p>{}<b>The tests reach {} of {#outcome|outcomes}</b> (the ways in which a line can end).</p>\n", before,
+        sum.tested, sum.all);
+    SAY(p->t, "{}</header>\n", outcome_bar(sum, outcome_bar_legend(sum)));
+}
+
+/* The table is in the same file, so that a teacher need only hand out index.html and designs/. */
+static void add_coverage(const struct overview_page *p, const struct overview *v)
+{
+    struct text summary = {0};
+    if (v->students.n_rows > 0)
+        SAY(&summary, "{} [?Other files: ]", overview_summary(&v->students), v->files.n_rows > 0);
+    if (v->files.n_rows > 0)
+        SAY(&summary, "{} ", overview_summary(&v->files));
+    begin_coverage(p,
+                   PHRASE("<input class=\"with-gallery\" type=\"search\" placeholder=\"{}\" "
+                          "aria-label=\"{}\" hidden><a class=\"with-gallery\" href=\"#table\">Table</a>"
+                          "<a class=\"with-table\" href=\"#gallery\">Gallery</a>",
+                          FIND_WORDS, FIND_WORDS),
+                   PHRASE("<span class=\"with-gallery\">{:html}</span>", summary));
+    survey_gallery(p->t, p->s, v);
+    text_add(p->t, "<div class=\"with-table\" id=\"table\">\n");
+    add_tables(p, v);
+    SAY(p->t, "</div>\n<script>\n{}</script>\n", (const char *)embedded_gallery_js);
+}
+
+static void add_answers(const struct overview_page *p, const struct overview *v)
+{
+    begin_coverage(p, PHRASE("<span>For the teacher, with the fixes</span>"), PHRASE(""));
+    add_tables(p, v);
+}
+
+static void add_overview(const struct overview_page *p, const struct overview *v)
+{
+    if (p->for_teacher)
+        add_answers(p, v);
+    else if (p->s->ends_only)
+        add_coverage(p, v);
+    else
+        add_check(p, v);
     add_list(p->t, "notes", overview_legend(v, p->s));
     for (uint32_t i = 0; i < p->s->n; i++)
         add_details(p, i);

@@ -56,6 +56,7 @@ void survey_design_free(struct survey_design *d);
 /* survey_overview.c. The caller frees each text. */
 bool overview_make(struct overview *v, const struct survey *s); /* false: no memory. To be freed in any case */
 void overview_free(struct overview *v);
+struct overview_cell overview_cell_of(const struct overview *v, const struct survey_file *f); /* before its fix */
 struct text overview_summary(const struct overview_table *table);
 struct text overview_head(const struct overview_table *table, uint32_t column);
 struct text overview_words(const struct overview_cell *cell);
@@ -66,6 +67,16 @@ bool overview_shows_harm(const struct overview_cell *cell);           /* whether
 struct outcome_counts overview_totals(const struct survey *s);
 struct text overview_remarks(const struct overview_table *table); /* of a class: a line for each irregular file */
 struct text overview_legend(const struct overview *v, const struct survey *s); /* a line for each word that it uses */
+
+/* Whether the file has a unique title. Solutions to one task share a title, so they are listed by file name. */
+bool survey_is_known_by_title(const struct survey *s, const struct survey_file *f);
+
+/* survey_bar.c: the tested and untested outcomes, as HTML. */
+struct text outcome_bar(struct outcome_counts n, struct text caption); /* it frees the caption, which is HTML */
+struct text outcome_bar_legend(struct outcome_counts n);
+
+/* survey_gallery.c: a card for each file or failure, as HTML. Its links are for index.html. */
+void survey_gallery(struct text *t, const struct survey *s, const struct overview *v);
 
 /* The details of a file. */
 struct text survey_file_facts(const struct survey_file *f);                                  /* a line each */

@@ -32,6 +32,7 @@ row_says none '>not submitted<'
 row_says slow '>undecided<'
 details_say slow 'there are too many runs'
 holds_not row 'never run'
+if [ "$(grep -c 'class="card unknown"' pages/index.html)" = 4 ]; then good; else bad 'they have no cards'; fi
 if [ "$(grep -c 'broken/lock.fence:2:1' err)" = 1 ]; then good; else bad 'does not tell the error once'; fi
 check "the page comes although no file can be read" 2 coverage -o nothing class/broken class/empty
 holds nothing/index.html '2 students, 1 task: 2 with errors.'

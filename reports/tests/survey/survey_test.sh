@@ -256,10 +256,10 @@ row_is '06-release-is-a-write not safe safe 15 of 28 wrong release without any f
 holds taught/index.html '>Lesson 6: A slow worker releases its lock</a>'
 holds taught/index.html '<code>update keys/job set owner none</code> runs after the lease has ended'
 holds taught/index.html '</div>15 of 28</div>'
-holds taught/index.html "$(grep '^The tests reach' out || echo no total)"
+holds taught/index.html "$(grep -o '^The tests reach [^.]*' out || echo no total)"
 holds taught/index.html '<small>tried: its own faults, a worker crashes, and '
 holds_not taught/index.html '<small>not tried'
-holds_not taught/index.html 'primary'
+holds_not taught/index.html 'the primary'
 name='only the pages for the teacher have the fix'
 fix='set owner none where owner = me'
 holds taught/answers/index.html "$fix"
@@ -271,13 +271,22 @@ check "a key in a student's folder is not their solution" 0 coverage two/*/06-*.
 row_is 'ada not safe 15 of 28'
 says_not 'fter the fix'
 
-check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
+sed 's/work 9.4s/work 9.3s/' two/bob/06-*.fence >changed.fence
+check "coverage has a table and a gallery" 0 coverage deposit.fence unsafe.fence -o cov
 row_is 'unsafe not safe undecided 9 of 10 lost update when a worker pauses'
 says_not 'what the safeguards decided'
 holds cov/index.html '<h1>What do the tests cover?</h1>'
 holds cov/index.html '<b>The tests reach '
 holds cov/index.html '<div class="outcome-bar"><div><i class="tested"'
 holds cov/index.html 'href="protocol.html"'
+holds cov/index.html '<b>lost update</b>'
+holds_not cov/index.html '<script>x'
+check "what the grader fails has no safe card" 0 coverage -o cards two/bob/04-*.fence changed.fence
+if [ "$(grep -c 'class="card safe"' cards/index.html)" = 1 ]; then good; else bad 'has not exactly one'; fi
+holds cards/index.html '<div class="picture"><p>the grader says: wrong line changed'
+check "nor has a solution that leaves out the fault that breaks a classmate" 0 coverage -o cards class/ada/lock.fence class/gus/lock.fence
+holds_not cards/index.html 'class="card safe"'
+holds cards/index.html '<div class="picture"><p>lock.fence does not try what breaks other solutions'
 check "its counts are one option away, without their empty rows" 0 coverage deposit.fence --counts
 says 'what the safeguards decided'
 says 'No case came to these safeguards: '
