@@ -21,7 +21,10 @@
 
 #define MORE_COVERAGE "<h2 id=\"counts\">More coverage</h2>\n"
 #define OVERVIEW_LINKS_MAX 4
-#define SURVEY_FILES_MAX 50 /* each takes seconds, and the counts take milliseconds */
+/* The overview takes seconds for each file, and the counts take milliseconds. Pages are worth the wait for a whole
+ * class, but not for the whole library. */
+#define SURVEY_FILES_MAX 50
+#define GALLERY_FILES_MAX 200
 
 /* --- the kinds -------------------------------------------------------------------------------------------- */
 
@@ -144,6 +147,8 @@ static int write_index(const struct covered *c, const struct survey *s)
     return status;
 }
 
+static uint32_t files_max(const struct options *o) { return o->output != NULL ? GALLERY_FILES_MAX : SURVEY_FILES_MAX; }
+
 static int put_survey(const struct covered *c, const struct survey *s, const struct options *o)
 {
     int status = c->folder != NULL ? write_index(c, s) : STATUS_GOOD;
@@ -158,7 +163,7 @@ static int put_survey(const struct covered *c, const struct survey *s, const str
         SAY(&t, "[\nThe report: {:shown}/index.html\n]", c->folder);
     } else {
         SAY(&t, "[?The overview is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
-            !o->counts && c->n_files > 1, SURVEY_FILES_MAX);
+            !o->counts && c->n_files > 1, files_max(o));
         protocol_summary(&t, c);
         situation_summary(&t, c);
         text_char(&t, '\n');
@@ -283,9 +288,9 @@ static int choose_designs(struct survey *s, const struct options *o)
     for (uint32_t i = 0; i < (o->designs != NULL ? 1 : o->n_operands) && status != STATUS_BROKEN; i++)
         if (o->designs != NULL || strcmp(o->operand[i], "-") != 0) /* only the counts can read that */
             status = front_worse(status, survey_add(s, o->designs != NULL ? o->designs : o->operand[i]));
-    if (status == STATUS_WRONG && s->n > 1 && s->n <= SURVEY_FILES_MAX)
+    if (status == STATUS_WRONG && s->n > 1 && s->n <= files_max(o))
         status = STATUS_GOOD;
-    if (status != STATUS_GOOD || s->n == 0 || (o->designs == NULL && s->n > SURVEY_FILES_MAX)) {
+    if (status != STATUS_GOOD || s->n == 0 || (o->designs == NULL && s->n > files_max(o))) {
         survey_free(s);
         *s = (struct survey){0};
     }

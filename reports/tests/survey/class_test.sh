@@ -37,6 +37,12 @@ if [ "$(grep -c 'broken/lock.fence:2:1' err)" = 1 ]; then good; else bad 'does n
 check "the page comes although no file can be read" 2 coverage -o nothing class/broken class/empty
 holds nothing/index.html '2 students, 1 task: 2 with errors.'
 
+mkdir hundred
+for n in $(seq 100); do printf 'fencepost 2\nstore db = 0\nnode a b\na, b:\n  read db as n\n  write db n + 1\n' >"hundred/$n.fence"; done
+check "a class of 100 files gets a card for its failure" 0 coverage --work 1% -o grouped hundred
+holds grouped/index.html '<b>lost update</b> <small>100 files</small>'
+holds grouped/index.html '<summary>and 96 more</summary>'
+
 check "the pictures have the file's own fault, and other designs that of the headline" 0 \
     coverage -o keys "$tree/scenarios/start/idempotency-key.fence"
 holds keys/index.html 'one crash of a worker can'
