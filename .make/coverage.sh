@@ -72,11 +72,19 @@ END
 }
 
 # prolog HEADLINE REST: the top of a page. A green 100 % would otherwise look like a verdict.
+# The rest has a line for each untested outcome. It is folded, so that the source stays on the first screen.
 prolog() {
     echo '<html lang="en"><head><meta charset="utf-8"><title>@pagetitle@</title>'
-    echo '<link rel="stylesheet" href="@basedir@gcov.css"></head><body><p style="font: 22px/1.4 sans-serif">'
-    printf '<b>%s</b></p>\n<p style="font: 16px/1.4 sans-serif; white-space: pre-line">' "$1"
-    printf 'A branch is an outcome of its line. Red is what only other faults reach. Even 100 %% does not mean safe.\n%s</p>\n' "$2"
+    echo '<link rel="stylesheet" href="@basedir@gcov.css"></head><body><div style="font: 16px/1.4 sans-serif">'
+    printf '<b style="font-size: 20px">%s</b><br>\n' "$1"
+    echo 'A branch is an outcome of its line. Red is what only other faults reach. Even 100 % does not mean safe.'
+    printf '<details><summary>What is left to test?</summary><p style="white-space: pre-line">%s</p></details></div>\n' "$2"
+}
+
+# source_page FOLDER: a link from there to lcov's page of the source, which is two clicks behind its index.
+source_page() {
+    (cd "$1" && find . -name '*.gcov.html' && echo ./index.html) |
+        sed 's|^\./||; s/%/%25/g; s/ /%20/g; s/"/%22/g; s/#/%23/g; s/&/%26/g; s/</%3c/g; s/>/%3e/g; s/?/%3f/g; s/\\/%5c/g; q'
 }
 
 # Each design gets its own pages, because genhtml would add up the designs of one file. The fixes of lessons get none.
@@ -94,7 +102,7 @@ pages_by_design() {
             headline=$(head -n 1 "$work/words")
             prolog "$headline" "$(sed 1d "$work/words")" >"$work/prolog"
             lcov_pages --html-prolog "$work/prolog" -t "$name" -o "$stage/lcov-designs/$n" "$stage/$info" || exit 1
-            printf '<li><a href="%s/index.html">%s</a>: %s\n' $n "$name" "$headline"
+            printf '<li><a href="%s/%s">%s</a>: %s\n' $n "$(source_page "$stage/lcov-designs/$n")" "$name" "$headline"
         done
         echo '</ol><p><a href="../index.html">Back to the report</a>'
     } >"$stage/lcov-designs/index.html"

@@ -74,10 +74,14 @@ if command -v genhtml >/dev/null; then
     rm -r class/slow
     make_coverage class all 2
     holds all/index.html 'href="lcov-designs/index.html"'
-    holds all/lcov-designs/index.html '<a href="1/index.html">ann/lock, yours'
+    holds all/lcov-designs/index.html '/lock.fence.gcov.html">ann/lock, yours'
+    is_there "all/lcov-designs/$(sed -n 's/^<li><a href="\([^"]*\)".*/\1/p' all/lcov-designs/index.html)"
     for page in all/lcov-designs/1/index.html all/lcov-designs/1/*/lock.fence.gcov.html; do
         holds "$page" 'A branch is an outcome of its line.'
         holds "$page" ' violated'
+        sed '/<details>/,/<\/details>/d' "$page" >unfolded
+        holds "$page" 'Not tested: line'
+        holds_not unfolded 'Not tested: line'
     done
     holds_not err 'genhtml'
 else
