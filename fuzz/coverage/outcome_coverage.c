@@ -17,6 +17,7 @@
 #include <string.h>
 
 #include "fuzz/check/cell_search.h"
+#include "fuzz/coverage/best_example.h"
 #include "fuzz/schedules/skew.h"
 #include "fuzz/workers/interrupt.h"
 #include "model/program/summary.h"
@@ -216,7 +217,8 @@ static rule_set blamed_rule(const struct replayed *run, struct line_outcome at)
 }
 
 /* A picture marks only one failure, so the best example of an outcome's harm has no other. */
-static bool is_better_example(const struct covered_outcome *one, const struct replayed *run, enum row row)
+static bool is_better_example(const struct covered_outcome *one, const struct replayed *run, enum row row,
+                              const struct check_cell *faults)
 {
     if (cell_run_kind(&run->x) != one->faults.kind)
         return cell_run_kind(&run->x) > one->faults.kind;
@@ -228,7 +230,9 @@ static bool is_better_example(const struct covered_outcome *one, const struct re
         return one->is_rare;
     if (run->stated != NULL && run->stated == one->stated && row != one->row)
         return row == run->stated->row;
-    return one->shares_run && !run->breaks_others && blamed_rule(run, one->at) == one->faults.rule_bit;
+    if (one->shares_run != run->breaks_others)
+        return one->shares_run && blamed_rule(run, one->at) == one->faults.rule_bit;
+    return diagnoses_agree(one->is, run->is) && teaches_better(example_rank(&run->x, run->is, row, faults), one->rank);
 }
 
 static bool shows_harm(const struct design *d, const struct cell_run *x)
@@ -246,6 +250,7 @@ static void mark_harm(struct covered_outcome *one, const struct replayed *run, e
     one->shares_run = run->breaks_others;
     one->is_rare = run->is_rare;
     one->stated = run->stated;
+    one->rank = example_rank(x, run->is, row, faults);
     one->row = row;
     one->faults = *faults;
     one->faults.kind = cell_run_kind(x);
@@ -265,6 +270,14 @@ static bool shows_refusal(const struct outcome_search *s, const struct replayed 
     return false;
 }
 
+static bool is_better_first_failure(const struct covered_outcome *first, const struct replayed *run, enum row row,
+                                    const struct check_cell *faults)
+{
+    return first->at.line != 0 && first->row != ROW_OWN_FAULTS && run->is.classic == first->is.classic &&
+           run->is.line == first->at.line && cell_run_kind(&run->x) == first->faults.kind &&
+           run->is_rare <= first->is_rare && teaches_better(example_rank(&run->x, run->is, row, faults), first->rank);
+}
+
 static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,
                      bool is_test)
 {
@@ -272,6 +285,8 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
         s->sometimes |= sometimes_reached(run->x.r->sim);
     if (is_test && s->out->first_failure.at.line != 0 && run->is.classic == s->out->first_failure.is.classic)
         s->out->first_failure.tests++;
+    if (row < ROW_OWN_FAULTS && is_better_first_failure(&s->out->first_failure, run, row, faults))
+        mark_harm(&s->out->first_failure, run, row, faults);
     if (is_test && shows_harm(s->d, &run->x))
         s->out->misses_harm = false;
     if (row != ROW_NONE && (s->out->refusal.row == ROW_NONE || (is_test && s->out->refusal.row != ROW_OWN_FAULTS)) &&
@@ -291,7 +306,8 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
                 *one = (struct covered_outcome){.at = one->at, .row = row, .faults = *faults};
             if (!is_at(one->at, run->blamed) && !is_at(one->at, run->also_blamed))
                 continue;
-            if (!one->does_harm || (row < ROW_OWN_FAULTS && one->tests == 0 && is_better_example(one, run, row)))
+            if (!one->does_harm ||
+                (row < ROW_OWN_FAULTS && one->tests == 0 && is_better_example(one, run, row, faults)))
                 mark_harm(one, run, row, faults);
             if (is_test && one->harmful_test.kind == CELL_ABSENT && blamed_rule(run, one->at) == one->faults.rule_bit) {
                 one->harmful_test = *faults;
@@ -671,6 +687,7 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
         take_run(&s, &calm, ROW_NONE, &(struct check_cell){0}, true);
         s.calm = calm.outcomes;
         s.calm_end = calm.end;
+        try_first_failure(&s);
         try_single_faults(&s);
         try_harmful_runs(&s);
         for (uint32_t i = 0; i < lines->n_runs && !is_interrupted(d); i++) {
@@ -679,7 +696,6 @@ bool outcome_coverage_work_out(const struct design *d, const struct line_coverag
             if (lines->run[i].row != ROW_OWN_FAULTS)
                 try_faults(&s, lines->run[i].row, &faults, false);
         }
-        try_first_failure(&s);
         try_tests(&s);
         list_untested_sometimes(&s);
     }

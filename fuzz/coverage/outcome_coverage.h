@@ -11,6 +11,7 @@
 #ifndef FENCEPOST_FUZZ_OUTCOME_COVERAGE_H
 #define FENCEPOST_FUZZ_OUTCOME_COVERAGE_H
 
+#include "fuzz/coverage/best_example.h"
 #include "fuzz/coverage/line_coverage.h"
 #include "fuzz/coverage/outcomes.h"
 
@@ -21,6 +22,7 @@ struct covered_outcome {
     struct diagnosis is;              /* of that run */
     bool shares_run;                  /* other lines break a rule in that run too */
     bool is_rare;                     /* that run needs a suspend or a bad disk */
+    struct example_rank rank;         /* of that run */
     const struct requirement *stated; /* of the file, which that run violates; or NULL */
     enum row row;                     /* ROWS: no run is known that has it */
     struct check_cell faults;         /* for design_replay() */

@@ -140,12 +140,15 @@ void explain_diagnosis(struct explaining *e)
     x->diagnosis.is_split_brain = is_split_brain(&f);
     if (f.p->native != NULL) /* the steps of a node in C cannot be seen */
         return;
+    if (f.has_sides)
+        memcpy(x->side, f.side, sizeof x->side);
     for (uint32_t row = CLASSIC_NONE + 1; row < CLASSICS; row++) {
         const struct blame blame = test_of_row[row](&f);
         if (blame.line == 0)
             continue;
         x->diagnosis.classic = (enum classic)row;
         x->diagnosis.line = blame.line;
+        x->blamed_step = blame.step;
         x->diagnosis.is_of_service = blame.is_of_service;
         x->diagnosis.is_split_brain |= (classic_table[row].traits & CLASSIC_IS_SPLIT_BRAIN) != 0;
         return;

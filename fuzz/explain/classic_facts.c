@@ -16,7 +16,7 @@ struct blame blame_step(const struct run_facts *f, uint32_t step)
     if (step_at(f->s, step)->caller != 0)
         step = step_at(f->s, step)->caller;
     const struct instr *k = step_at(f->s, step)->k;
-    return (struct blame){.line = step_has_line(k) ? k->line : 0};
+    return (struct blame){.line = step_has_line(k) ? k->line : 0, .step = step};
 }
 
 struct blame blame_if_cured(const struct run_facts *f, enum gate gate, uint32_t step)

@@ -266,7 +266,7 @@ struct blame blame_wall_clock(const struct run_facts *f)
     if (blame.line == 0)
         blame = blame_if_cured(f, GATE_ONE_CLOCK, grant);
     if (blame.line == 0 && f->faults == KIND_BIT(FAULT_WALL_JUMP) && !f->has_sides) /* the server's own clock */
-        blame = (struct blame){blame_step(f, grant).line, true};
+        blame = (struct blame){blame_step(f, grant).line, true, grant};
     return blame;
 }
 

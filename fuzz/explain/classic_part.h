@@ -19,21 +19,6 @@
 /* Two nodes have one lock, job or role. */
 #define TWO_HOLDER_RULES (SPLIT_BRAIN_RULES | RULE_BIT(INV_SINGLE_CLAIM) | RULE_BIT(INV_NO_EARLY_REGRANT))
 
-struct vote {
-    name_id voter;
-    uint32_t step; /* the `receive` or `ping` that got it */
-    uint32_t sent; /* its `sends` record; 0: it is the answer to a `ping` */
-};
-
-/* One of two nodes that lead at once, or that have decided differently. */
-struct side {
-    uint32_t record; /* at which it began to lead, or decided */
-    uint32_t step;   /* its `decide`, or its last `lead` before the conflict */
-    uint32_t test;   /* the step that found it had enough votes; 0: it counted none */
-    uint32_t n_votes;
-    struct vote vote[QUORUM_MAX]; /* without a test: the one answer that it acted on, if any */
-};
-
 struct run_facts {
     struct explaining *e;
     const struct explanation *x;
@@ -51,8 +36,9 @@ struct run_facts {
 struct blame {
     uint32_t line; /* 0: the row does not fit */
     bool is_of_service;
+    uint32_t step; /* 0: only its line is known */
 };
-#define NO_BLAME ((struct blame){0, false})
+#define NO_BLAME ((struct blame){0})
 
 #define X(id, test, ...) struct blame test(const struct run_facts *f);
 CLASSIC_TABLE(X)

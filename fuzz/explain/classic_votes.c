@@ -7,17 +7,6 @@
  */
 #include "fuzz/explain/classic_part.h"
 
-static bool hears_from_peer(const struct instr *k) { return k->op == OP_RECEIVE || k->op == OP_PING; }
-
-/* The thread's last `receive` or `ping` before this step. 0: there is none. */
-static uint32_t last_hearing(const struct run_facts *f, uint32_t step)
-{
-    uint32_t i = step_at(f->s, step)->before;
-    while (i != 0 && !hears_from_peer(step_at(f->s, i)->k))
-        i = step_at(f->s, i)->before;
-    return i;
-}
-
 uint32_t request_of(const struct run_facts *f, uint32_t sent)
 {
     const uint32_t request = step_of_record(f, sent) == 0 ? 0 : message_before(f->s, step_of_record(f, sent));
@@ -69,7 +58,7 @@ uint32_t counting_step(const struct run_facts *f, uint32_t receive)
 static bool counts_silence(const struct run_facts *f, uint32_t line)
 {
     for (uint32_t i = 1; i <= f->s->list.n; i++) {
-        const uint32_t hearing = step_at(f->s, i)->k->line == line ? last_hearing(f, i) : NONE32;
+        const uint32_t hearing = step_at(f->s, i)->k->line == line ? hearing_before(f->s, i) : NONE32;
         if (hearing != NONE32 && (hearing == 0 || step_at(f->s, hearing)->failed))
             return true;
     }
@@ -88,7 +77,7 @@ static struct var_span tested_count(const struct run_facts *f, uint32_t test)
 
 static uint32_t test_of_count(const struct run_facts *f, uint32_t step)
 {
-    const uint32_t hearing = last_hearing(f, step);
+    const uint32_t hearing = hearing_before(f->s, step);
     for (uint32_t i = step_at(f->s, step)->before; i > hearing; i = step_at(f->s, i)->before)
         if (step_is(step_at(f->s, i)->k, TESTS) && tested_count(f, i).n > 0)
             return i;
@@ -117,7 +106,7 @@ static void add_counted_votes(const struct run_facts *f, struct side *side)
         if (!is_count(f->p, k))
             break;
         if (!counts_silence(f, k->line))
-            add_vote(f, side, last_hearing(f, i));
+            add_vote(f, side, hearing_before(f->s, i));
     }
 }
 
@@ -138,6 +127,11 @@ static struct side side_at(const struct run_facts *f, uint32_t record, uint32_t 
     if (message != 0 && request_of(f, message) != 0)
         add_vote(f, &side, receive_before(f->s, step));
     return side;
+}
+
+struct side side_of_step(const struct steps *s, uint32_t record, uint32_t step)
+{
+    return side_at(&(struct run_facts){.p = s->p, .s = s}, record, step);
 }
 
 /* --- the two sides ----------------------------------------------------------------------------------------------- */

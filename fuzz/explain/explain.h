@@ -169,6 +169,26 @@ struct cure {
     bool is_latest;     /* `departure` is instead the last record at which turning it on still helps */
 };
 
+/* --- two nodes in conflict ------------------------------------------------------------------------ */
+
+struct vote {
+    name_id voter;
+    uint32_t step; /* the `receive` or `ping` that got it */
+    uint32_t sent; /* its `sends` record; 0: it is the answer to a `ping` */
+};
+
+/* One of two nodes that lead at once, or that have decided differently. */
+struct side {
+    uint32_t record; /* at which it began to lead, or decided */
+    uint32_t step;   /* its `decide`, or its last `lead` before the conflict */
+    uint32_t test;   /* the step that found it had enough votes; 0: it counted none */
+    uint32_t n_votes;
+    struct vote vote[QUORUM_MAX]; /* without a test: the one answer that it acted on, if any */
+};
+
+/* The side of a `lead` or `decide` that this step made. It needs no failure. */
+struct side side_of_step(const struct steps *s, uint32_t record, uint32_t step);
+
 /* --- all of it ------------------------------------------------------------------------------------ */
 
 struct explanation {
@@ -188,6 +208,8 @@ struct explanation {
     struct divergence divergence;
     struct decisive decisive;
     struct diagnosis diagnosis;    /* also of a run that does no harm, which the caller may have to leave out */
+    uint32_t blamed_step;          /* of that line; 0: none is known */
+    struct side side[2];           /* the earlier one first; their records are 0 if the failure has no sides */
     struct cure cure, saving_cure; /* in the end, the first is the one that belongs to the decisive step */
     uint32_t broke_after;          /* so many records */
     bool *changes_data;            /* by the number of a step */

@@ -14,14 +14,14 @@
 
 #define SWITCH_EVENTS 2000000 /* of all runs together: a few tenths of a second */
 
-enum side { ON_BOTH_SIDES, ONLY_FAILING, ONLY_CURED };
+enum occurrence { ON_BOTH_SIDES, ONLY_FAILING, ONLY_CURED };
 
 /* A visit is a thread's passing the lines of the safeguard at one time, between two `receive` steps. Visits are
  * numbered from 1, and each takes only one side. */
 struct switching {
     struct omission omission; /* must be first: omits_other_side() casts its pointer to this struct */
     const struct model_plan *plan;
-    uint8_t *side; /* an enum side for each instruction */
+    uint8_t *side; /* an enum occurrence for each instruction */
     struct visitor {
         uint32_t receives, visit; /* visit 0: none since its last `receive` */
         ns visited_at;

@@ -203,7 +203,8 @@ void tell_cause(struct telling *k)
     case DECISIVE_TIMEOUT:
         SAY(t, ", {}, [?although|and then] {}", timeout_words(k), d->earlier < d->record,
             event_sentence(k, d->earlier, d->earlier < d->record));
-        SAY(t, "[? and still led]", k->x->invariant != INV_AGREEMENT && k->x->invariant != INV_ONE_LEADER_PER_TERM);
+        if (d->earlier < d->record && k->x->invariant != INV_AGREEMENT && k->x->invariant != INV_ONE_LEADER_PER_TERM)
+            text_add(t, " and still led");
         break;
     case DECISIVE_BOTH:
         SAY(t, ", although it {}. Both counted it", deed_words(k, d->earlier, true));

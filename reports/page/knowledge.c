@@ -130,11 +130,13 @@ static bool from_explanation(struct knowledge *k, const struct timeline *t)
     k->arena.failed |= diags->no_memory;
     if (fits)
         read_explanation(k, x);
-    fits = fits && t->h.plan->n_sends > 0;
-    if (fits)
+    const bool has_variables = fits && t->h.plan->n_sends > 0;
+    if (has_variables)
         knowledge_variables(k, t, &x->steps, x);
+    if (fits && !k->arena.failed)
+        causes_find(k, t, &x->steps, x);
     explain_free(x);
-    return fits;
+    return has_variables;
 }
 
 static void from_steps(struct knowledge *k, const struct timeline *t)
@@ -142,10 +144,13 @@ static void from_steps(struct knowledge *k, const struct timeline *t)
     const struct run_options options = {.plain = t->h.run->plain};
     struct run *again = REPLAY(CASE_COMPILED(t->h.run->c), .rules.is_changed = !options.plain);
     struct steps steps;
-    if (again == NULL || !steps_record(&steps, again, &options, &k->arena))
+    if (again == NULL || !steps_record(&steps, again, &options, &k->arena)) {
         k->arena.failed = true;
-    else if (is_same_run(t, again))
+    } else if (is_same_run(t, again)) {
         knowledge_variables(k, t, &steps, NULL);
+        if (outcome_verdict(t->h.run) == VERDICT_HOLDS && most_serious_failure(t->h.run) == NULL)
+            causes_find(k, t, &steps, NULL);
+    }
     run_free(again);
 }
 
@@ -162,7 +167,8 @@ void knowledge_make(struct knowledge *k, const struct timeline *t)
 {
     *k = (struct knowledge){.made = true, .asked = k->asked};
     bool explains = most_serious_failure(t->h.run) != NULL || outcome_verdict(t->h.run) == VERDICT_VIOLATES;
-    if (!(explains && from_explanation(k, t)) && sets_my_variable(t->h.plan))
+    const bool needs_steps = sets_my_variable(t->h.plan) || (!explains && has_two_leaders_in_turn(t));
+    if (!(explains && from_explanation(k, t)) && needs_steps)
         from_steps(k, t);
     knowledge_native(k, t);
     knowledge_clocks(k, t);

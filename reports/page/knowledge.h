@@ -21,7 +21,7 @@
 #ifndef FENCEPOST_REPORTS_KNOWLEDGE_H
 #define FENCEPOST_REPORTS_KNOWLEDGE_H
 
-#include "reports/page/timeline.h"
+#include "reports/page/causes.h"
 
 /* One box of a log. */
 struct known_entry {
@@ -63,6 +63,7 @@ struct knowledge {
     uint32_t decisive;               /* the record that `explain` names; 0: it names none */
     const char *reason;              /* that step in words, which never give away a fix */
     const char *overwrite;           /* a sentence about the first decided entry that is overwritten; or NULL */
+    struct causes causes;
     bool made;
 };
 
@@ -85,8 +86,6 @@ void known_add(struct arena *arena, struct known_row *row, struct known value);
 void knowledge_native(struct knowledge *k, const struct timeline *t);
 void knowledge_clocks(struct knowledge *k, const struct timeline *t);
 
-struct explanation;
-struct steps;
 /* x: NULL, or the explanation whose steps these are. */
 void knowledge_variables(struct knowledge *k, const struct timeline *t, const struct steps *s,
                          const struct explanation *x);

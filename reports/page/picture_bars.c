@@ -53,8 +53,6 @@ static ns end_of_bar(const struct picture *p, const struct span *b)
 static bool is_drawn(const struct picture *p, const struct span *b)
 {
     const bool is_brief = b->to - b->from < SHORT_NS && !is_open(p, b);
-    if (b->kind == SPAN_MARK || b->kind == SPAN_ACTS || picture_hides(p, b->lane) || b->from > p->until)
-        return false;
     if (b->kind == SPAN_WAITS) /* it would distract from an event that the picture is about */
         return b->to - b->from >= NS_PER_S && (picture_main_pin(p) == NULL || picture_main_pin(p)->record == NULL);
     if (b->kind == SPAN_VALUE && picture_lane_is(p, b->lane, LANE_REPLICA) &&
@@ -77,8 +75,15 @@ static int precedence(const struct picture *p, const struct span *b)
         [SPAN_WAITS] = -3, [SPAN_LOG] = -3,   [SPAN_WAITING] = -1, [SPAN_HOLDS] = 1,  [SPAN_ATTEMPT] = 1,
         [SPAN_WORKS] = 8,  [SPAN_LEADS] = 16, [SPAN_PRIMARY] = 16, [SPAN_RIVAL] = 16, [SPAN_STANDBY] = 16};
     const bool is_subject = p->failure != NULL && b->of != NONE16 && b->of == p->failure->resource;
+    static const int by_reason[] = {[REASON_SILENCE] = 15,
+                                    [REASON_PROMISE] = 15,
+                                    [REASON_DECISION] = 21,
+                                    [REASON_HOLD] = 21,
+                                    [REASON_BLOCKED] = 24};
     if (bar_is_fault(b))
         return b->kind == SPAN_DOWN ? 33 : 32;
+    if (b->kind == SPAN_REASON)
+        return by_reason[picture_reason(p, b)->kind];
     if (is_subject || picture_in_conflict(p, b->first) || begins_at_pin(p, b, PIN_FAILURE) ||
         begins_at_pin(p, b, PIN_EARLIER))
         return by_kind[b->kind] + 4;
@@ -91,7 +96,7 @@ static bool is_mentioned_with(const struct span *top, const struct span *b)
         return b->kind == SPAN_LOG || b->kind == SPAN_VALUE;
     if (is_grant(top))
         return is_grant(b) && b->who != top->who;
-    return top->lane == NONE16 || (top->kind == SPAN_VALUE && b->kind == SPAN_VALUE && b->from == top->from);
+    return top->kind == SPAN_VALUE && b->kind == SPAN_VALUE && b->from == top->from;
 }
 
 /* The bars that the sweep is inside of, in the order in which they began. */
@@ -115,6 +120,21 @@ static const struct span *top_bar(const struct open_bars *open, const struct spa
     return best == NULL ? NULL : best->bar;
 }
 
+static bool is_reason(const struct picture *p, const struct span *b, enum reason_kind kind)
+{
+    return b->kind == SPAN_REASON && picture_reason(p, b)->kind == kind;
+}
+
+/* A pause does not end a leadership, so it is drawn inside of that bar. */
+static const struct span *frame_of(const struct picture *p, const struct open_bars *open)
+{
+    const struct span *frame = NULL;
+    for (const struct open_bar *o = open->all.row; o < LIST_END(&open->all); o++)
+        if (o->bar->kind == SPAN_LEADS || is_reason(p, o->bar, REASON_HOLD) || is_reason(p, o->bar, REASON_DECISION))
+            frame = o->bar;
+    return frame;
+}
+
 /* Sets whether the belief is wrong as the segment begins, and ends the segment where that changes. */
 static void judge_belief(const struct span *belief, struct segment *s)
 {
@@ -133,7 +153,8 @@ static void judge_belief(const struct span *belief, struct segment *s)
 static bool continues(const struct picture *p, const struct segment *last, const struct segment *s)
 {
     const struct span *a = last->bar, *b = s->bar;
-    if (a->lane != b->lane || a->kind != b->kind || last->mistaken != s->mistaken || s->from - last->to >= SHORT_NS)
+    if (a->lane != b->lane || a->kind != b->kind || last->mistaken != s->mistaken || last->frame != s->frame ||
+        s->from - last->to >= SHORT_NS)
         return false;
     if (b->kind == SPAN_WORKS)
         return true;
@@ -183,6 +204,7 @@ static void sweep_lane(struct picture *p, const struct span *first, const struct
         open.all.n = n;
         s.bar = top_bar(&open, NULL);
         if (s.bar != NULL) {
+            s.frame = frame_of(p, &open);
             s.also = s.bar->kind == SPAN_WORKS ? belief_behind(p, s.bar, first) : top_bar(&open, s.bar);
             if (is_belief(s.bar) || (s.also != NULL && is_belief(s.also)))
                 judge_belief(is_belief(s.bar) ? s.bar : s.also, &s);
@@ -204,10 +226,15 @@ void picture_find_segments(struct picture *p)
 /* --- words ------------------------------------------------------------------------------------------------- */
 
 /* What a fault's bar says, in fewer words each time. */
-static struct text fault_words(const struct picture *p, const struct span *b, int brevity)
+struct text picture_fault_words(const struct picture *p, const struct span *b, int brevity)
 {
+    const struct causes *c = picture_causes(p);
+    for (const struct crash_words *crash = c->crashes.row; crash < LIST_END(&c->crashes); crash++)
+        if (crash->record == b->first)
+            return PHRASE("{}", crash->words[brevity]);
     const struct sim_plan *sim = p->line.h.plan->sim;
     const struct record *r = history_record(&p->line.h, b->first);
+    const ns length = picture_rounded(b->to - r->at);
     bool forgets = b->kind == SPAN_DOWN && (field_name(r, CRASHES_LOSING) == sim->losing_name[LOSING_EVERYTHING] ||
                                             (field_name(r, CRASHES_LOSING) == sim->losing_name[LOSING_MEMORY] &&
                                              gates_only_assumed(p->line.h.plan) != 0));
@@ -222,9 +249,9 @@ static struct text fault_words(const struct picture *p, const struct span *b, in
         return PHRASE("[?answers {} late|slow]", sim, brevity < 2, b->value);
     if (b->lane == NONE16)
         return PHRASE("{}[? {:name}][? for {:duration}]", sim, kind, brevity < 2 && b->kind == SPAN_CUT, b->of, ends,
-                      b->to - b->from);
+                      length);
     return PHRASE("[?{:name} ]{}[? for {:duration}][?, data lost]", sim, b->of != NONE16 && brevity < 2, b->of, kind,
-                  ends, b->to - b->from, forgets && brevity < 2);
+                  ends, length, forgets && brevity < 2);
 }
 
 static struct text key_of(const struct picture *p, const struct span *b)
@@ -252,6 +279,14 @@ static const char *thing_held(const struct picture *p, const struct span *belief
     return is_job ? "job" : "lock";
 }
 
+/* The picture stops at the failure, so only words can say when a lease would have ended. */
+static struct text lease_words(const struct picture *p, const struct span *b)
+{
+    const struct conflict_end *first = &picture_causes(p)->end[0];
+    const bool has_lease = b->kind == SPAN_LEADS && b->lane == first->lane && first->lease_end > p->until;
+    return PHRASE("[?{:duration}]", has_lease, picture_rounded(first->lease_end));
+}
+
 static struct text bar_words(const struct picture *p, const struct span *b, int brevity)
 {
     static const char *const wordings[SPANS_DRAWN][WORDINGS] = {
@@ -264,24 +299,24 @@ static struct text bar_words(const struct picture *p, const struct span *b, int 
         [SPAN_PRIMARY] = {"primary", "primary", "primary"},
         [SPAN_RIVAL] = {"primary, as is {who}", "also primary", "primary"},
         [SPAN_STANDBY] = {"standby", "standby", "standby"},
-        [SPAN_LEADS] = {"leads[ in term {token}]", "leads[, term {token}]", "leads"},
-        [SPAN_LEADERS] = {"", "{value} leaders", "{value}"},
+        [SPAN_LEADS] = {"leads[ in term {token}][ until {until}]", "[term {token}|leads[ until {until}]]", "leads"},
         [SPAN_WORKS] = {"works", "works", "works"}};
     if (bar_is_fault(b))
-        return fault_words(p, b, brevity);
+        return picture_fault_words(p, b, brevity);
+    if (b->kind == SPAN_REASON)
+        return PHRASE("{}", picture_reason(p, b)->words[brevity]);
     if (b->lapsed)
         return PHRASE("[?lease ]expired", brevity == 0);
     if (is_belief(b))
         return PHRASE("has [?the {}|it]", brevity < 2, thing_held(p, b));
     if (b->kind == SPAN_WAITS)
         return PHRASE("waits[? {}]", brevity == 0 && b->last != 0, picture_time_words(p, b->to - b->from));
-    if (b->kind == SPAN_LEADERS && brevity == 0)
-        return PHRASE("{} lead at once", timeline_leaders(&p->line, b));
     if (b->kind == SPAN_LOG)
         return PHRASE("has {}", page_writes(&p->line, b, brevity == 0 ? WRITES_NAMED : 0));
     return PHRASE(wordings[is_grant(b) ? SPAN_HOLDS : b->kind][brevity], p->line.h.plan->sim,
                   NAMED("who", b->who == NONE16 ? "" : picture_lane_name(p, b->who)), NAMED("value", b->value),
                   NAMED("token", b->token), NAMED("key", key_of(p, b)), NAMED("end", page_end_word(&p->line, b)),
+                  NAMED("until", lease_words(p, b)),
                   NAMED("of", has_other_subject(p, b) ? key_of(p, b) : (struct text){0}));
 }
 
@@ -292,8 +327,8 @@ static struct text segment_words(const struct picture *p, const struct segment *
     const struct span *b = s->bar, *also = s->also;
     if (s->mistaken)
         return PHRASE((also == NULL ? thinks : works)[brevity], NAMED("thing", thing_held(p, also == NULL ? b : also)));
-    if (b->kind == SPAN_LEADS && s->from > b->from)
-        return PHRASE("still {}", bar_words(p, b, brevity));
+    if (b == s->frame && s > p->segments.row && s[-1].frame == b)
+        return b->kind == SPAN_LEADS ? PHRASE("[?still ]leads", brevity < 2) : bar_words(p, b, brevity);
     if (also != NULL && is_grant(b) && also->of == b->of)
         return PHRASE("[?held by ]{} and {}", brevity == 0, bar_words(p, also, 2), bar_words(p, b, 2));
     if (also == NULL || is_belief(also) || brevity > bar_is_role(b) || (also->kind == SPAN_LOG && also->key == 0))
@@ -307,7 +342,7 @@ static bool is_failure(const struct picture *p, const struct segment *s)
 {
     const struct pin *pin = picture_main_pin(p);
     return pin != NULL && pin->kind == PIN_FAILURE && pin->record != NULL && s->from == pin->at &&
-           (s->bar->kind == SPAN_LEADERS || (s->bar->kind != SPAN_WORKS && begins_at_pin(p, s->bar, PIN_FAILURE)));
+           s->bar->kind != SPAN_WORKS && begins_at_pin(p, s->bar, PIN_FAILURE);
 }
 
 static enum priority priority_of(const struct picture *p, const struct segment *s)
@@ -317,8 +352,8 @@ static enum priority priority_of(const struct picture *p, const struct segment *
         return s->from == b->from && picture_tells(p, b->first) ? ESSENTIAL : ORDINARY;
     if (is_failure(p, s) || (s->from == b->from && begins_at_pin(p, b, PIN_EARLIER)))
         return ESSENTIAL;
-    if (b->kind == SPAN_LEADS || b->kind == SPAN_LEADERS)
-        return IMPORTANT;
+    if (b->kind == SPAN_LEADS || b->kind == SPAN_REASON)
+        return picture_causes(p)->is_focused && s->from == b->from ? ESSENTIAL : IMPORTANT;
     if (s->to - s->from < SHORT_NS && (picture_is_server(p, b->lane) || b->kind >= SPAN_PRIMARY))
         return OPTIONAL;
     if (s->mistaken || (is_grant(b) && picture_tells(p, b->first)))
@@ -328,6 +363,8 @@ static enum priority priority_of(const struct picture *p, const struct segment *
 
 static const char *text_class(const struct picture *p, const struct segment *s)
 {
+    if (is_reason(p, s->bar, REASON_BLOCKED))
+        return "alarm";
     return bar_is_fault(s->bar) && !bar_is_power_off(&p->line, s->bar) ? "fault name" : "";
 }
 
@@ -341,19 +378,19 @@ static int padding_at(const struct picture *p, ns at, uint16_t lane)
 void picture_bar_needs(struct picture *p)
 {
     for (const struct segment *s = p->segments.row; s < LIST_END(&p->segments); s++)
-        for (int i = 0; i < WORDINGS && picture_shows(p, s->from, s->to); i++) {
+        for (int i = p->is_small ? 1 : 0; i < WORDINGS && picture_shows(p, s->from, s->to); i++) {
             const int padding = padding_at(p, s->from, s->bar->lane) + padding_at(p, s->to, s->bar->lane) + 2;
             const int width = picture_width(picture_shortened(p, segment_words(p, s, i)), text_class(p, s));
             if (priority_of(p, s) != OPTIONAL || s->to - s->from >= SHORT_NS)
                 picture_need(p, (struct interval){s->from, s->to}, width + padding, priority_of(p, s),
-                             most(i, bar_is_fault(s->bar)));
+                             most(i, bar_is_fault(s->bar) && s->frame == NULL));
         }
 }
 
 /* Empty if the segment is not drawn. */
 static struct box box_of(const struct picture *p, const struct segment *s)
 {
-    const int x = picture_x(p, s->from), y = p->lane_y[picture_lane_of(p, s)];
+    const int x = picture_x(p, s->from), y = p->lane_y[s->bar->lane];
     const int end = most(picture_x(p, s->to), bar_is_fault(s->bar) ? x + 4 : x);
     if (y == 0 || end - x < 4 || !picture_shows(p, s->from, s->to))
         return (struct box){0};
@@ -368,31 +405,62 @@ bool picture_has_bar_at(const struct picture *p, uint32_t lane, int x)
     return false;
 }
 
+static struct text frame_class(const struct picture *p, const struct span *b)
+{
+    if (is_reason(p, b, REASON_DECISION) && begins_at_pin(p, b, PIN_FAILURE))
+        return PHRASE("alarm");
+    return PHRASE("[?primary ]{}", !is_reason(p, b, REASON_DECISION), picture_hue(p, b->lane));
+}
+
 static struct text bar_class(const struct picture *p, const struct segment *s)
 {
     const struct span *b = s->bar;
     if (bar_is_fault(b))
-        return PHRASE("[?soft|fault]", bar_is_power_off(&p->line, b));
-    if (is_failure(p, s))
+        return PHRASE("[?soft|fault][? down]", bar_is_power_off(&p->line, b), b->kind == SPAN_DOWN && b->of == NONE16);
+    if (is_failure(p, s) || is_reason(p, b, REASON_BLOCKED))
         return PHRASE("alarm");
-    if (bar_is_role(b) || b->kind == SPAN_LEADERS || b->kind == SPAN_WAITS)
+    if (b->kind == SPAN_REASON)
+        return PHRASE("[?dashed ]soft", is_reason(p, b, REASON_SILENCE));
+    if (bar_is_role(b) || b->kind == SPAN_WAITS)
         return PHRASE("[?hollow ]soft", b->kind == SPAN_STANDBY || b->kind == SPAN_WAITS);
     return PHRASE("[?dashed |[?hollow ]]{}", s->mistaken || b->lapsed, b->kind >= SPAN_BELIEVES,
                   picture_hue(p, b->kind == SPAN_WORKS ? b->lane : b->who));
 }
 
-void picture_put_bars(struct picture *p)
+static void put_bar(struct picture *p, struct box at, struct text look)
 {
     static const char place[] = " x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"4\"/>\n";
+    const int numbers[] = {at.left, at.top, at.right - at.left, at.bottom - at.top};
+    text_add(p->t, "<rect class=\"ground\"");
+    picture_put(p->t, place, numbers);
+    SAY(p->t, "<rect class=\"bar {}\"", look);
+    picture_put(p->t, place, numbers);
+}
+
+static void put_frame(struct picture *p, const struct segment *first)
+{
+    struct segment whole = {.from = first->from, .bar = first->frame};
+    for (const struct segment *s = first; s < LIST_END(&p->segments) && s->frame == first->frame; s++)
+        whole.to = s->to;
+    if (box_of(p, &whole).by != 0)
+        put_bar(p, box_of(p, &whole), frame_class(p, first->frame));
+}
+
+void picture_put_bars(struct picture *p)
+{
+    enum { INSET = 3 };
     for (const struct segment *s = p->segments.row; s < LIST_END(&p->segments); s++) {
-        const struct box at = box_of(p, s);
+        struct box at = box_of(p, s);
+        if (s->frame != NULL && (s == p->segments.row || s[-1].frame != s->frame))
+            put_frame(p, s);
         if (at.by == 0)
             continue;
-        text_add(p->t, "<rect class=\"ground\"");
-        picture_put(p->t, place, (int[]){at.left, at.top, at.right - at.left, BAR});
-        SAY(p->t, "<rect class=\"bar {}\"", bar_class(p, s));
-        picture_put(p->t, place, (int[]){at.left, at.top, at.right - at.left, BAR});
         picture_take(p, at);
+        if (s->frame != NULL)
+            at = (struct box){at.left, at.top + INSET, most(at.left + 1, least(at.right, p->right - INSET)),
+                              at.bottom - INSET, at.by};
+        if (s->bar != s->frame)
+            put_bar(p, at, bar_class(p, s));
     }
 }
 
@@ -408,11 +476,11 @@ static void name_segment(struct picture *p, const struct segment *s, struct box 
     for (size_t i = 0; i < sizeof tries / sizeof *tries; i++) {
         const struct box inside = {at.left + padding_at(p, s->from, s->bar->lane), 0, at.right - 3, y + 5,
                                    tries[i].is_crossed ? BY_WORDS : BY_WORDS | BY_ARROW};
-        words = picture_shortened(p, segment_words(p, s, tries[i].brevity));
+        words = picture_shortened(p, segment_words(p, s, most(tries[i].brevity, p->is_small)));
         if (picture_label(p, inside, tries[i].is_crossed ? halo : text_class(p, s), words))
             return;
     }
-    if (priority_of(p, s) == ESSENTIAL)
+    if (priority_of(p, s) == ESSENTIAL && !p->is_small)
         (void)picture_beside(p, at.right, y, halo, words, bar_is_fault(s->bar));
 }
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * picture_layout.c - which lanes the overview picture has, in which order, and how high each is.
+ * picture_layout.c - which lanes the overview picture has, and how high each is.
  *
- * Locks and queues stand above the workers, and stores below. If there is a partition, the lanes of each side stand
- * together, and the network's lane lies between the sides. The picture must fit on one screen, so a tall one loses the
- * rows of its least important variables, and then some of the space between its lanes.
+ * The picture must fit on one screen, so a tall one loses the rows of its least important variables, and then some of
+ * the space between its lanes.
  */
 #include "reports/page/picture_part.h"
 
@@ -13,7 +12,8 @@
 
 #include <string.h>
 
-enum { HUES = 4, WIDE_GAP = 28, TIGHT_GAP = 4 };
+enum { HUES = 4, WIDE_GAP = 28, TIGHT_GAP = 4, WALL_GAP = 2 * LINE + 4 };
+enum { MESSAGE_ROOM = 150, MESSAGE_GAP = 70 }; /* between all lanes of nodes together, and between two at most */
 enum { WIDE_HEIGHT = 560, COLUMN_HEIGHT = 430, NARROW_HEIGHT = 500 }; /* what a screen of 720 pixels leaves */
 
 /* One of the servers of a lock. These stand close together. */
@@ -33,10 +33,6 @@ bool picture_is_storage(const struct picture *p, uint32_t lane)
 const char *picture_lane_name(const struct picture *p, uint32_t lane)
 {
     const struct history *h = &p->line.h;
-    if (lane >= h->n_lanes)
-        return "network";
-    if (lane_is_of_leaders(&p->line, &h->lanes[lane]))
-        return LEADERS_LANE;
     bool alone = picture_lane_is(p, lane, LANE_TABLE) && h->plan->tables[h->lanes[lane].index].kind == TABLE_PLAIN &&
                  timeline_is_protocols(&p->line, lane);
     for (uint32_t i = 0; alone && i < h->n_lanes; i++)
@@ -50,63 +46,43 @@ const char *picture_hue(const struct picture *p, uint16_t lane)
     uint32_t before = 0;
     if (!picture_lane_is(p, lane, LANE_CLIENT))
         return "soft";
+    const struct causes *c = picture_causes(p);
+    if (c->has_ends && (lane == c->end[0].lane || lane == c->end[1].lane))
+        return hues[lane != c->end[0].lane];
+    if (c->has_ends)
+        return "soft";
     for (uint32_t i = 0; i < lane; i++)
         before += picture_lane_is(p, i, LANE_CLIENT);
     return hues[before % HUES];
 }
 
-/* --- the order of the lanes -------------------------------------------------------------------------------- */
-
-static const struct span *first_partition(const struct picture *p)
+/* Wrong clocks and logs have rows. Other variables get one only if the messages do not tell the story: in a failure without two ends, and in a program
+ * that sends none. */
+static bool has_row(const struct picture *p, const struct known_row *row)
 {
-    for (const struct segment *s = p->segments.row; s < LIST_END(&p->segments); s++)
-        if (s->bar->kind == SPAN_PARTITION)
-            return s->bar;
-    return NULL;
+    const struct model_plan *plan = p->line.h.plan;
+    const bool needs_variables = picture_main_pin(p) != NULL || plan->n_sends == 0 || plan->native != NULL;
+    bool is_wanted = needs_variables;
+    for (const struct known *v = row->values.row; v < LIST_END(&row->values); v++)
+        is_wanted |= v->entries.n > 0;
+    is_wanted = row->is_clock || (is_wanted && !picture_causes(p)->is_focused);
+    return is_wanted && !p->is_small && row->values.n > 0 && row->values.row[0].from <= p->until;
 }
 
-/* Lanes are sorted by this number. */
-static uint32_t place_of(const struct picture *p, uint32_t lane, const struct span *partition)
-{
-    const struct history *h = &p->line.h;
-    if (lane == h->n_lanes)
-        return partition != NULL ? 5 : 0;
-    const bool is_above = h->lanes[lane].kind < LANE_CLIENT || picture_is_server(p, lane) ||
-                          (picture_lane_is(p, lane, LANE_TABLE) &&
-                           (h->plan->tables[h->lanes[lane].index].kind != TABLE_PLAIN ||
-                            timeline_is_protocols(&p->line, lane)));
-    const uint32_t side = partition == NULL ? 0 : timeline_side(&p->line, partition, lane);
-    return side != 0 ? 3 * side + !is_above : is_above ? 1 : UINT32_MAX;
-}
-
-/* A failure is shown without its empty lanes, except those that make up a quorum or a side of the partition. */
+/* A failure is shown without its empty lanes, except the servers of a lock, among which one counts a majority. */
 static void choose_lanes(struct picture *p)
 {
-    struct history *h = &p->line.h;
-    const struct span *partition = first_partition(p);
+    const bool is_focused = picture_causes(p)->is_focused;
     for (const struct segment *s = p->segments.row; s < LIST_END(&p->segments); s++)
-        p->lane_y[picture_lane_of(p, s)] = 1;
-    for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++)
-        p->lane_y[a->flight->from] = p->lane_y[a->flight->to] = 1;
-    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
-        p->lane_y[pin->lane] = 1;
-    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
-        p->lane_y[c->lane] = 1;
+        p->lane_y[s->bar->lane] = 1;
     for (const struct known_row *row = p->knowledge->rows.row; row < LIST_END(&p->knowledge->rows); row++)
-        p->lane_y[row->lane] |= !picture_hides(p, row->lane);
-    for (uint32_t lane = 0; lane <= h->n_lanes; lane++) {
-        const bool takes_part = lane < h->n_lanes && !picture_hides(p, lane) &&
-                                ((picture_lane_is(p, lane, LANE_CLIENT) && p->failure == NULL) ||
-                                 picture_is_server(p, lane) ||
-                                 (partition != NULL && timeline_side(&p->line, partition, lane) != 0));
-        if (p->lane_y[lane] == 0 && !takes_part)
-            continue;
-        *LIST_ADD(&h->arena, &p->lanes) = lane;
-        for (uint32_t i = p->lanes.n;
-             i-- > 1 && place_of(p, p->lanes.row[i - 1], partition) > place_of(p, lane, partition);) {
-            p->lanes.row[i] = p->lanes.row[i - 1];
-            p->lanes.row[i - 1] = lane;
-        }
+        p->lane_y[row->lane] |= !is_focused && has_row(p, row) && !picture_hides(p, row->lane);
+    for (uint32_t lane = 0; lane < p->line.h.n_lanes; lane++) {
+        const bool is_idle_client = picture_lane_is(p, lane, LANE_CLIENT) && p->failure == NULL;
+        const bool takes_part = !is_focused && !picture_hides(p, lane) &&
+                                (is_idle_client || picture_is_server(p, lane));
+        if (p->lane_y[lane] != 0 || takes_part)
+            *LIST_ADD(&p->line.h.arena, &p->lanes) = lane;
     }
 }
 
@@ -114,11 +90,12 @@ static void choose_lanes(struct picture *p)
 
 static bool has_labels_below(const struct picture *p, uint32_t lane)
 {
-    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
-        if (c->lane == lane)
-            return true;
+    enum { FEW_ARROWS = 8 };
+    if (lane == p->lanes.row[p->lanes.n - 1] && p->arrows.n > FEW_ARROWS && p->line.h.plan->n_sends > 0 && !p->is_small)
+        return true;
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
-        if (pin->lane == lane && (pin->kind > PIN_EARLIER || picture_lane_is(p, lane, LANE_CLIENT)))
+        if (pin->lane == lane && !p->is_small &&
+            (pin->kind > PIN_EARLIER || (picture_lane_is(p, lane, LANE_CLIENT) && !picture_causes(p)->is_focused)))
             return true;
     return false;
 }
@@ -126,23 +103,15 @@ static bool has_labels_below(const struct picture *p, uint32_t lane)
 static bool has_request_to(const struct picture *p, uint32_t lane)
 {
     for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++)
-        if (a->flight->to == lane && !flight_is_of_nodes(&p->line, a->flight))
+        if (a->flight->to == lane)
             return true;
     return false;
-}
-
-static uint32_t position_of(const struct picture *p, uint32_t lane)
-{
-    uint32_t i = 0;
-    while (i < p->lanes.n && p->lanes.row[i] != lane)
-        i++;
-    return i;
 }
 
 static bool is_crossed_above(const struct picture *p, uint32_t position)
 {
     for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++)
-        if ((position_of(p, a->flight->from) < position) != (position_of(p, a->flight->to) < position))
+        if ((picture_position(p, a->flight->from) < position) != (picture_position(p, a->flight->to) < position))
             return true;
     return false;
 }
@@ -150,11 +119,11 @@ static bool is_crossed_above(const struct picture *p, uint32_t position)
 /* How many lanes stand above the sentence. It takes the gap nearest to its pin that no arrow crosses. */
 static uint32_t sentence_position(const struct picture *p)
 {
-    if (picture_main_pin(p) == NULL)
+    if (picture_main_pin(p) == NULL || picture_causes(p)->is_focused)
         return p->lanes.n;
-    const uint32_t own = position_of(p, picture_main_pin(p)->lane);
+    const uint32_t own = picture_position(p, picture_main_pin(p)->lane);
     for (uint32_t far = 0;; far++) {
-        if (!is_crossed_above(p, own + 1 + far) && (first_partition(p) == NULL || own + 1 + far >= p->lanes.n))
+        if (!is_crossed_above(p, own + 1 + far) && (p->walls.n + p->bands.n == 0 || own + 1 + far >= p->lanes.n))
             return own + 1 + far;
         if (far == own)
             return 0;
@@ -171,29 +140,39 @@ static int lay_lane(struct picture *p, uint32_t lane, int top)
             p->row_y[i] = y;
             y += KNOWN;
         }
-    return y;
+    return p->lane_end[lane] = y;
+}
+
+/* The room between the bars of the lane at this position and those of the lane above. */
+static int room_above(const struct picture *p, uint32_t position, int gap)
+{
+    const uint32_t lane = p->lanes.row[position], above = p->lanes.row[position - 1];
+    for (const struct wall *w = p->walls.row; w < LIST_END(&p->walls) && !p->is_small; w++)
+        if (picture_has_wall_above(p, w, position))
+            return most(gap, p->lane_end[above] - p->lane_y[above] - BAR / 2 + WALL_GAP);
+    if (picture_is_server(p, lane) && picture_is_server(p, above))
+        return least(gap, TIGHT_GAP);
+    bool has_label = has_request_to(p, lane) || has_request_to(p, above);
+    for (const struct band *b = p->bands.row; b < LIST_END(&p->bands); b++)
+        has_label |= b->lane[0] == lane || b->lane[1] == lane;
+    return has_label && !p->is_small ? most(gap, LINE) : gap;
 }
 
 /* Returns the height of the picture. */
 static int lay_lanes(struct picture *p, int gap)
 {
     const uint32_t sentence = sentence_position(p);
-    int y = AXIS;
+    int y = p->top;
     for (uint32_t i = 0; i <= p->lanes.n; i++) {
-        if (i == sentence) {
-            p->sentence_y = y + (i > 0 ? TIGHT_GAP : 0);
+        if (i == sentence && !p->is_small) {
+            p->sentence_y = y + (i > 0 ? TIGHT_GAP : 0) + (p->bands.n > 0 ? TIGHT_GAP : 0);
             y = p->sentence_y + picture_put_sentence(p, 0) + TIGHT_GAP;
         }
         if (i == p->lanes.n)
             break;
-        const uint32_t lane = p->lanes.row[i], above = p->lanes.row[i - (i > 0)];
-        const bool are_servers = picture_is_server(p, lane) && picture_is_server(p, above);
-        const int room = are_servers                                           ? TIGHT_GAP
-                         : has_request_to(p, lane) || has_request_to(p, above) ? most(gap, LINE)
-                                                                               : gap;
         if (i > 0)
-            y = most(y + gap / 4, p->lane_y[above] + BAR / 2 + room);
-        p->bottom = y = lay_lane(p, lane, y);
+            y = most(y + gap / 4, p->lane_y[p->lanes.row[i - 1]] + BAR / 2 + room_above(p, i, gap));
+        p->bottom = y = lay_lane(p, p->lanes.row[i], y);
     }
     p->footer_y = y + 2;
     return p->height = p->footer_y + picture_put_footer(p, 0) + TIGHT_GAP;
@@ -234,30 +213,53 @@ static void lay_names(struct picture *p)
     p->right = most(p->right, 2 * p->left);
 }
 
+static int height_for(int width)
+{
+    if (width >= SVG_WIDE)
+        return WIDE_HEIGHT;
+    return width > SVG_NARROW ? COLUMN_HEIGHT : NARROW_HEIGHT;
+}
+
+/* Slanted arrows and their labels need more room than the vertical arrows of requests. */
+static int widest_gap(const struct picture *p)
+{
+    bool has_messages = p->is_small || picture_causes(p)->is_focused;
+    for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++)
+        has_messages |= flight_is_of_nodes(&p->line, a->flight);
+    const int share = MESSAGE_ROOM / most(1, (int)p->lanes.n - 1);
+    return has_messages ? most(WIDE_GAP, least(share, MESSAGE_GAP)) / 2 * 2 : WIDE_GAP;
+}
+
 void picture_lay(struct picture *p, int width)
 {
     struct history *h = &p->line.h;
-    const int height = width >= SVG_WIDE ? WIDE_HEIGHT : width > SVG_NARROW ? COLUMN_HEIGHT : NARROW_HEIGHT;
     timeline_join_logs(&p->line, true);
+    p->is_small = width < SVG_SMALL_BELOW;
     p->lane_y = arena_alloc(&h->arena, (h->n_lanes + 1) * sizeof *p->lane_y);
+    p->lane_end = arena_alloc(&h->arena, (h->n_lanes + 1) * sizeof *p->lane_end);
     p->row_y = arena_alloc(&h->arena, (p->knowledge->rows.n + 1) * sizeof *p->row_y);
-    p->right = width - MARGIN;
-    picture_choose(p);
-    picture_find_segments(p);
-    picture_find_captions(p);
-    if (!h->arena.failed)
-        choose_lanes(p);
+    p->right = (p->is_small ? SMALL_WIDTH : width) - MARGIN;
+    p->top = p->is_small ? 2 * TIGHT_GAP : AXIS;
     if (h->arena.failed)
         return;
+    picture_choose(p);
+    picture_find_areas(p);
+    picture_choose_bars(p);
+    picture_find_segments(p);
+    choose_lanes(p);
+    if (h->arena.failed)
+        return;
+    picture_sort_lanes(p);
+    picture_place_walls(p);
     for (uint32_t i = 0; i < p->knowledge->rows.n; i++) {
         const struct known_row *row = &p->knowledge->rows.row[i];
-        p->row_y[i] = position_of(p, row->lane) < p->lanes.n && row->values.n > 0 &&
-                      row->values.row[0].from <= p->until;
+        p->row_y[i] = picture_position(p, row->lane) < p->lanes.n && has_row(p, row);
     }
+    const int height = p->is_small ? SMALL_HEIGHT : height_for(width);
     while (lay_lanes(p, 2 * TIGHT_GAP) > height && drop_variable(p))
         continue;
     lay_names(p);
     picture_lay_time(p);
-    for (int gap = WIDE_GAP; lay_lanes(p, gap) > height && gap > 0;)
+    for (int gap = widest_gap(p); lay_lanes(p, gap) > height && gap > 0;)
         gap -= 2;
 }

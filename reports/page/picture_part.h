@@ -11,11 +11,15 @@
  *
  * Each process has a lane, with one row of bars. A message is an arrow, and any other event is a pin on its lane.
  *
+ * If two leaders or two decisions conflict, the picture is *focused* on them and their causes (causes.h). Then a *band*
+ * joins the two lanes, and a partition is a *wall* between its sides.
+ *
  *  1. picture_content.c chooses the failure, the arrows and the pins.
- *  2. picture_bars.c reduces the overlapping bars of each lane to one row of segments.
- *  3. picture_time.c gives each instant an x, so that the most important labels have room.
- *  4. picture_layout.c gives each lane a y.
- *  5. timeline_svg.c has the shapes drawn, and then the labels, which picture_words.c keeps from overlapping.
+ *  2. picture_focus.c chooses the bars, and picture_bars.c reduces those of each lane to one row of segments.
+ *  3. picture_order.c sorts the lanes, and picture_areas.c finds the walls that fit between them.
+ *  4. picture_time.c gives each instant an x, so that the most important labels have room.
+ *  5. picture_layout.c gives each lane a y.
+ *  6. timeline_svg.c has the shapes drawn, and then the labels, which picture_words.c keeps from overlapping.
  *
  * All positions are integers, so every machine writes the same bytes.
  */
@@ -26,8 +30,9 @@
 
 /* Pixels. LINE is the height of a line of text, and KNOWN that of the row of a variable. */
 enum { BAR = 24, LINE = 19, KNOWN = 20, MARGIN = 10, AXIS = 28, STRIPE = 10, ROW_INDENT = 8 };
+enum { SMALL_WIDTH = 300, SMALL_HEIGHT = 164 }; /* a small picture is laid out at this size, and then scaled down */
 enum { INSTANTS = 512, BOXES = 2048 };
-enum { WORDINGS = 3 }; /* of one label. A `brevity` of 0 is the longest */
+enum { SPAN_REASON = SPANS_DRAWN }; /* a struct reason_bar; the span's `key` is its index */
 
 /* When room is short, labels get it in this order. */
 enum priority { ESSENTIAL, IMPORTANT, ORDINARY, OPTIONAL };
@@ -56,22 +61,31 @@ struct arrow {
     ns from, to;  /* they are equal for a quick request, which is drawn straight up or down */
     bool is_main; /* it leads to the main pin */
     bool is_earlier, is_refused;
+    uint16_t colour_of; /* a lane */
+    const char *words;  /* NULL: those of its flight */
 };
 
 /* A stretch of a lane in which one bar is on top. */
 struct segment {
     ns from, to; /* NS_NEVER: it reaches the right edge */
     const struct span *bar;
-    const struct span *also; /* a covered bar that the label mentions too, such as a second holder; or NULL */
-    bool mistaken;           /* the node has lost its lock or job, and does not know it */
+    const struct span *also;  /* a covered bar that the label mentions too, such as a second holder; or NULL */
+    const struct span *frame; /* the leadership, hold or decision that this lies inside of, or is; or NULL */
+    bool mistaken;            /* the node has lost its lock or job, and does not know it */
 };
 
-/* A step of a node that is named below its lane. */
-struct caption {
-    ns at;
-    uint32_t record;
-    uint16_t lane;
-    uint8_t part; /* enum record_part; the decisive step is one above the highest */
+/* Two nodes lead, hold one lock, or wait for each other. */
+struct band {
+    ns from, to;
+    uint16_t lane[2];
+    const char *words;
+    bool does_harm;
+};
+
+/* A partition or a cut. */
+struct wall {
+    struct span span;
+    bool is_drawn; /* between each two neighbouring lanes that it separates */
 };
 
 /* A label asks for so many pixels between two instants, which are indexes. A lower rank is served first. */
@@ -90,7 +104,7 @@ struct instant {
 };
 
 /* What a box is taken by, a bit each. Words never cover words, and the others only if they must. */
-enum taker { BY_WORDS = 1, BY_BAR = 2, BY_ARROW = 4, BY_ANY = 7 };
+enum taker { BY_WORDS = 1, BY_BAR = 2, BY_ARROW = 4, BY_ANY = 7, BY_LANE = 8 };
 struct box {
     int left, top, right, bottom;
     unsigned by;
@@ -105,20 +119,25 @@ struct picture {
     LIST(struct pin) pins;
     LIST(struct arrow) arrows;
     LIST(struct segment) segments; /* by lane, and then by time */
-    LIST(struct caption) captions; /* in the order of time */
+    LIST(struct band) bands;
+    LIST(struct wall) walls;
+    LIST(uint32_t) undrawn; /* the records of the faults that only the footer names */
     LIST(struct need) needs;
-    LIST(uint32_t) lanes;                 /* those that are drawn, from top to bottom. The network is n_lanes */
+    LIST(uint32_t) lanes;                 /* those that are drawn, from top to bottom */
     struct instant instant[INSTANTS + 1]; /* the last is the right edge */
     uint32_t n_instants, n_taken;
     struct box taken[BOXES];
-    int *lane_y; /* the middle of each lane's bars; 0: not drawn */
-    int *row_y;  /* the top of each row of the knowledge; likewise */
-    ns until;    /* nothing later is drawn */
-    int left, right, height;
+    int *lane_y;   /* the middle of each lane's bars; 0: not drawn */
+    int *lane_end; /* below its bars, labels and rows */
+    int *row_y;    /* the top of each row of the knowledge; likewise */
+    ns until;      /* nothing later is drawn */
+    int left, right, top, height;
+    int lead_in;    /* the room before the first instant, for the label of the first message */
     int sentence_y; /* the top of the main pin's sentence */
     int bottom;     /* of the lanes */
     int footer_y;
-    bool partial; /* a stretch of time is left out */
+    bool partial;  /* a stretch of time is left out */
+    bool is_small; /* for a card: it has no axis and no sentence, and only bars have labels */
 };
 
 static inline int least(int a, int b) { return a < b ? a : b; }
@@ -131,9 +150,11 @@ static inline bool picture_hides(const struct picture *p, uint32_t lane)
 {
     return lane < p->line.h.n_lanes && p->line.role[lane] == SHOWN_NOT;
 }
-static inline uint32_t picture_lane_of(const struct picture *p, const struct segment *s)
+static inline const struct causes *picture_causes(const struct picture *p) { return &p->knowledge->causes; }
+/* NULL: the bar is one of the history. */
+static inline const struct reason_bar *picture_reason(const struct picture *p, const struct span *b)
 {
-    return s->bar->lane == NONE16 ? p->line.h.n_lanes : s->bar->lane;
+    return b->kind == SPAN_REASON ? &picture_causes(p)->bars.row[b->key] : NULL;
 }
 static inline bool picture_in_conflict(const struct picture *p, uint32_t record)
 {
@@ -150,17 +171,42 @@ void picture_choose(struct picture *p);
 bool picture_tells(const struct picture *p, uint32_t record); /* `explain` tells it, or there is no explanation */
 bool picture_has_pin(const struct picture *p, enum pin_kind kind, ns at, uint16_t lane);
 
+/* picture_focus.c */
+void picture_choose_bars(struct picture *p);
+/* Whether a fault that lasts until `to` is drawn. If not, it is noted for the footer. */
+bool picture_draws_fault(struct picture *p, uint32_t record, uint16_t lane, ns to);
+
+/* picture_areas.c */
+void picture_find_areas(struct picture *p);
+void picture_place_walls(struct picture *p);                                         /* after the lanes are sorted */
+uint32_t picture_side(const struct picture *p, const struct wall *w, uint32_t lane); /* from 1; 0: it is on none */
+bool picture_has_wall_above(const struct picture *p, const struct wall *w, uint32_t position);
+int picture_wall_y(const struct picture *p, uint32_t position);
+void picture_area_needs(struct picture *p);
+void picture_put_areas(struct picture *p);
+void picture_name_areas(struct picture *p);
+
+/* picture_order.c */
+void picture_sort_lanes(struct picture *p);
+uint32_t picture_position(const struct picture *p, uint32_t lane); /* lanes.n: it is not drawn */
+
+/* picture_arrows.c */
+void picture_arrow_needs(struct picture *p);
+void picture_put_arrows(struct picture *p);
+void picture_name_arrows(struct picture *p, enum priority priority);
+
 /* picture_bars.c */
+struct text picture_fault_words(const struct picture *p, const struct span *b, int brevity);
 void picture_find_segments(struct picture *p);
 void picture_bar_needs(struct picture *p);
 void picture_put_bars(struct picture *p);
 void picture_name_bars(struct picture *p, enum priority priority);
 bool picture_has_bar_at(const struct picture *p, uint32_t lane, int x);
 
-/* picture_events.c */
-void picture_event_needs(struct picture *p);
-void picture_put_events(struct picture *p);
-void picture_name_events(struct picture *p, enum priority priority);
+/* picture_pins.c */
+void picture_pin_needs(struct picture *p);
+void picture_put_pins(struct picture *p);
+void picture_name_pins(struct picture *p, enum priority priority);
 struct text picture_pin_words(const struct picture *p, const struct pin *pin, bool full);
 
 /* picture_sentence.c. These return their height. With a `top` of 0, they only measure it. */
@@ -183,17 +229,16 @@ bool picture_is_storage(const struct picture *p, uint32_t lane);
 const char *picture_hue(const struct picture *p, uint16_t lane);
 
 /* picture_knowledge.c */
-void picture_find_captions(struct picture *p);
 void picture_knowledge_needs(struct picture *p);
 void picture_put_rows(struct picture *p);
 void picture_put_logs(struct picture *p);
-void picture_put_steps(struct picture *p);
-void picture_put_captions(struct picture *p);
 int picture_put_legend(struct picture *p, int top); /* as picture_put_footer() */
 
 /* picture_words.c. `kind` is the CSS class of the words. */
 /* Adds markup with the next number in the place of each '%'. */
 void picture_put(struct text *t, const char *markup, const int *numbers);
+ns picture_rounded(ns time);
+/* Rounds the times in the words, and cuts long numbers short. It frees the words. */
 const char *picture_shortened(struct picture *p, struct text words);
 int picture_width(const char *words, const char *kind);
 void picture_take(struct picture *p, struct box b);

@@ -13,6 +13,8 @@ static struct text failure_sentence(const struct picture *p)
     const struct history *h = &p->line.h;
     const struct violation *v = p->failure;
     struct text t = {0};
+    if (picture_causes(p)->caption != NULL)
+        return PHRASE("{}.", picture_causes(p)->caption);
     if (v == NULL) {
         outcome_found(&t, h->run, outcome_false_always(h->run));
         return t;
@@ -42,9 +44,12 @@ int picture_put_sentence(struct picture *p, int top)
 {
     const struct pin *pin = picture_main_pin(p);
     struct box within = {.left = MARGIN, .top = top, .right = p->right};
-    if (pin == NULL)
+    if (p->is_small)
         return 0;
-    const int x = top == 0 ? 0 : picture_x(p, pin->at);
+    if (pin == NULL)
+        return picture_paragraph(p, within, 0, "sentence prevented name",
+                                 picture_shortened(p, PHRASE("[{}.]", picture_causes(p)->caption)));
+    const int x = top == 0 || picture_causes(p)->is_focused ? 0 : picture_x(p, pin->at);
     if (top != 0) /* no other label shares its lines */
         picture_take(p, (struct box){0, top + 2, p->right, top + LINE * (pin->kind == PIN_FAILURE ? 2 : 1), BY_WORDS});
     if (pin->kind == PIN_PREVENTED)
@@ -72,11 +77,47 @@ static struct text other_violations(const struct picture *p)
     return t;
 }
 
+static struct text undrawn_faults(const struct picture *p)
+{
+    enum { NAMED_MAX = 2 };
+    const struct sim_plan *sim = p->line.h.plan->sim;
+    struct text t = {0};
+    for (uint32_t i = 0; i < p->undrawn.n && i < NAMED_MAX; i++) {
+        const struct record *r = history_record(&p->line.h, p->undrawn.row[i]);
+        const bool closes_links = r->verb == V_PARTITIONS || r->verb == V_CUTS;
+        SAY(&t, "[?; ][?[?partition|cut] {:name}|{actor} {}] at {:duration}", sim, r, i > 0, closes_links,
+            r->verb == V_PARTITIONS, field_name(r, CUTS_VALUE), sim->verbs[r->verb].name,
+            picture_rounded((r->at + SHORT_NS / 2) / SHORT_NS * SHORT_NS));
+    }
+    if (p->undrawn.n > NAMED_MAX)
+        SAY(&t, "; {} more", p->undrawn.n - NAMED_MAX);
+    return PHRASE("[Not drawn: {}.]", t);
+}
+
+/* A reader who counts votes must know of the other nodes. */
+static struct text undrawn_nodes(const struct picture *p)
+{
+    enum { NAMED_MAX = 4 };
+    struct text t = {0};
+    uint32_t n = 0;
+    for (uint32_t lane = 0; lane < p->line.h.n_lanes && picture_causes(p)->has_ends; lane++)
+        if (picture_lane_is(p, lane, LANE_CLIENT) && picture_position(p, lane) == p->lanes.n && n++ < NAMED_MAX)
+            SAY(&t, "[?, ]{}", n > 1, picture_lane_name(p, lane));
+    if (n > NAMED_MAX)
+        SAY(&t, " and {} more", n - NAMED_MAX);
+    return t;
+}
+
 int picture_put_footer(struct picture *p, int top)
 {
-    const int legend = picture_put_legend(p, top);
-    const struct box within = {.left = MARGIN, .top = top == 0 ? 0 : top + legend, .right = p->right};
-    struct text note = PHRASE("[Also violated: {}. ][?This is a part of the run. ]Time is not to scale.",
-                              other_violations(p), p->partial);
-    return legend + picture_paragraph(p, within, 0, "soft", picture_shortened(p, note));
+    if (p->is_small)
+        return 0;
+    int height = picture_put_legend(p, top);
+    struct box within = {.left = MARGIN, .top = top == 0 ? 0 : top + height, .right = p->right};
+    height += picture_paragraph(p, within, 0, "fault", picture_shortened(p, undrawn_faults(p)));
+    within.top = top == 0 ? 0 : top + height;
+    struct text note = PHRASE("[Also violated: {}. ][Left out: {}. ][?Earlier messages are left out. ]"
+                              "[?This is a part of the run. ]Time is not to scale.",
+                              other_violations(p), undrawn_nodes(p), picture_causes(p)->has_more_messages, p->partial);
+    return height + picture_paragraph(p, within, 0, "soft", picture_shortened(p, note));
 }

@@ -18,7 +18,7 @@
 
 enum { KEYS = 12, NEEDS = 600, RANKS = 2 * OPTIONAL + 3 * WORDINGS };
 /* The least room before an instant, in pixels. */
-enum { EVENT_STEP = 9, LONG_STEP = 10, STRIPE_STEP = STRIPE + 12 };
+enum { EVENT_STEP = 9, LONG_STEP = 10, STRIPE_STEP = STRIPE + 12, FOCUSED_ROOM = 800 };
 
 /* --- which instants are kept ------------------------------------------------------------------------------- */
 
@@ -53,15 +53,20 @@ static void find_moments(struct moments *m)
 {
     const struct picture *p = m->p;
     bool lost = false;
-    for (const struct caption *c = p->captions.row; c < LIST_END(&p->captions); c++)
-        add_moment(m, (struct instant){.at = c->at, .key = c->record == p->knowledge->decisive, .has_event = true});
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
         add_moment(
             m, (struct instant){.at = pin->at, .key = pin->kind != PIN_NOTE && m->keys < KEYS / 2, .has_event = true});
     for (const struct segment *s = p->segments.row; s < LIST_END(&p->segments); s++) {
-        add_moment(m, (struct instant){.at = s->from, .key = bar_is_fault(s->bar) && picture_tells(p, s->bar->first)});
-        add_moment(m, (struct instant){.at = s->to});
+        const bool is_key = bar_is_fault(s->bar) && picture_tells(p, s->bar->first);
+        const bool is_crash = s->bar->kind == SPAN_DOWN;
+        add_moment(m, (struct instant){.at = s->from, .key = is_key, .has_event = is_crash});
+        add_moment(m, (struct instant){.at = s->to, .has_event = is_crash});
     }
+    for (const struct wall *w = p->walls.row; w < LIST_END(&p->walls); w++)
+        if (w->is_drawn) {
+            add_moment(m, (struct instant){.at = w->span.from, .key = picture_tells(p, w->span.first)});
+            add_moment(m, (struct instant){.at = w->span.to});
+        }
     for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++) {
         add_moment(m, (struct instant){.at = a->from, .has_event = true});
         add_moment(m,
@@ -71,7 +76,7 @@ static void find_moments(struct moments *m)
     for (uint32_t i = 0; i < p->knowledge->rows.n; i++)
         for (uint32_t k = 0; p->row_y[i] != 0 && k < p->knowledge->rows.row[i].values.n; k++)
             add_moment(m, (struct instant){.at = p->knowledge->rows.row[i].values.row[k].from});
-    add_moment(m, (struct instant){.key = m->keys == 0});
+    add_moment(m, (struct instant){.at = picture_causes(p)->since, .key = m->keys == 0});
 }
 
 static void merge_moments(struct moments *m)
@@ -148,7 +153,9 @@ static void find_instants(struct picture *p)
         return;
     merge_moments(&m);
     join_first_events(&m);
-    choose_moments(&m, least(p->right - p->left, 2 * (INSTANTS - 2 * KEYS)));
+    /* All of a focused picture is needed, so it is squeezed rather than cut. */
+    const int room = picture_causes(p)->is_focused ? FOCUSED_ROOM : p->right - p->left;
+    choose_moments(&m, least(room, 2 * (INSTANTS - 2 * KEYS)));
     for (uint32_t i = 0; i < m.all.n; i++) {
         m.all.row[i].instant.after_stripe = p->n_instants > 0 && !m.all.row[i - 1].kept;
         p->partial |= !m.all.row[i].kept;
@@ -217,7 +224,7 @@ static int step_before(const struct instant *one, int stretch)
 static bool place(struct picture *p, int stretch)
 {
     const struct need *n = p->needs.row;
-    p->instant[0].x = p->left;
+    p->instant[0].x = p->left + p->lead_in;
     for (uint32_t i = 1; i <= p->n_instants; i++) {
         p->instant[i].x = p->instant[i - 1].x + step_before(&p->instant[i], stretch);
         for (; n < LIST_END(&p->needs) && n->to == i; n++) {
@@ -239,7 +246,9 @@ void picture_lay_time(struct picture *p)
     find_instants(p);
     if (p->line.h.arena.failed)
         return;
-    picture_event_needs(p);
+    picture_arrow_needs(p);
+    picture_pin_needs(p);
+    picture_area_needs(p);
     picture_bar_needs(p);
     picture_knowledge_needs(p);
     if (p->needs.n > 0)
@@ -262,18 +271,12 @@ void picture_lay_time(struct picture *p)
 
 /* --- the axis ---------------------------------------------------------------------------------------------- */
 
-/* To a tenth of a second, and to a second after ten minutes. A short run keeps its milliseconds. */
+/* Only a picture that is over within a tenth of a second keeps its milliseconds. */
 struct text picture_time_words(const struct picture *p, ns at)
 {
-    ns unit = at >= 600 * NS_PER_S ? NS_PER_S : p->instant[p->n_instants - 1].at > 2 * NS_PER_S ? NS_PER_S / 10 : 1;
-    if (p->line.h.plan->n_sends > 0 && unit > NS_PER_MS) /* each message has room of its own */
-        unit = NS_PER_MS;
-    struct text t = PHRASE("{:duration}", (at + unit / 2) / unit * unit);
-    if (t.n > 5 && t.bytes[t.n - 5] == '.' && memcmp(t.bytes + t.n - 3, "00s", 3) == 0) {
-        t.n -= 3;
-        text_char(&t, 's');
-    }
-    return t;
+    if (p->instant[p->n_instants - 1].at >= SHORT_NS)
+        at = (at + SHORT_NS / 2) / SHORT_NS * SHORT_NS;
+    return PHRASE("{:duration}", picture_rounded(at));
 }
 
 /* The times of faults and failures come first. Instants that round to the same time share one label. */

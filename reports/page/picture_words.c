@@ -7,7 +7,11 @@
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 
+#include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define DIGITS "0123456789"
 
 enum { LONG_NUMBER = 10, DIGITS_KEPT = 4, PARAGRAPH_LINES = 4 };
 
@@ -21,15 +25,65 @@ void picture_put(struct text *t, const char *markup, const int *numbers)
     }
 }
 
-/* The numbers of `unique` are long, and their first digits tell them apart. It frees the words. */
+/* To a second from 100s on, to a tenth of a second from 1s on, and else to a millisecond. */
+ns picture_rounded(ns time)
+{
+    ns unit = time >= NS_PER_S ? SHORT_NS : NS_PER_MS;
+    if (time >= 100 * NS_PER_S)
+        unit = NS_PER_S;
+    return time < unit / 2 || time > NS_MAX ? time : (time + unit / 2) / unit * unit;
+}
+
+/* Reads a time with a fraction, such as 12.008s or 11m45.22s. Returns its length in bytes; 0: the text is none. */
+static size_t read_time(const char *text, ns *time)
+{
+    enum { DIGITS_MAX = 6 }; /* of hours, minutes or seconds: more could overflow */
+    const char *at = text;
+    *time = 0;
+    for (const char *unit = "hm."; *unit != '\0'; unit++) {
+        const size_t digits = strspn(at, DIGITS);
+        if (digits == 0 || digits > DIGITS_MAX || (at[digits] != *unit && *unit == '.'))
+            return 0;
+        *time *= 60;
+        if (at[digits] == *unit) {
+            *time += strtol(at, NULL, 10);
+            at += digits + 1;
+        }
+    }
+    *time *= NS_PER_S;
+    for (ns place = NS_PER_S / 10; *at >= '0' && *at <= '9'; place /= 10)
+        *time += (*at++ - '0') * place;
+    return *at == 's' && at[-1] != '.' && !isalnum((unsigned char)at[1]) ? (size_t)(at + 1 - text) : 0;
+}
+
+/* 12s or 12.5s, where the program's other texts have 12.500s. */
+static void add_time(struct text *t, ns time)
+{
+    struct text words = PHRASE("{:duration}", picture_rounded(time));
+    const char *zeros = strchr(text_c(&words), '.') == NULL ? NULL : strstr(text_c(&words), "00s");
+    text_bytes(t, text_c(&words), zeros == NULL ? words.n : words.n - strlen("00s"));
+    text_add(t, zeros == NULL ? "" : "s");
+    text_done(t, &words);
+}
+
+/* The numbers of `unique` are long, and their first digits tell them apart. A time in quotes is the user's text. */
 const char *picture_shortened(struct picture *p, struct text words)
 {
     struct text t = {0};
-    for (const char *at = text_c(&words); *at != '\0';) {
-        size_t digits = strspn(at, "0123456789"), n = digits > 0 ? digits : 1;
-        text_bytes(&t, at, digits >= LONG_NUMBER ? DIGITS_KEPT : n);
-        text_add(&t, digits >= LONG_NUMBER ? "..." : "");
-        at += n;
+    bool is_quoted = false;
+    for (const char *first = text_c(&words), *at = first; *at != '\0';) {
+        const size_t digits = strspn(at, DIGITS), n = digits > 0 ? digits : 1;
+        const bool begins_word = at == first || at[-1] == ' ' || at[-1] == '(' || at[-1] == '+' || at[-1] == '=';
+        ns time = 0;
+        const size_t length = digits > 0 && begins_word && !is_quoted ? read_time(at, &time) : 0;
+        is_quoted ^= *at == '"' || *at == '`';
+        if (length > 0) {
+            add_time(&t, time);
+        } else {
+            text_bytes(&t, at, digits >= LONG_NUMBER ? DIGITS_KEPT : n);
+            text_add(&t, digits >= LONG_NUMBER ? "..." : "");
+        }
+        at += length > 0 ? length : n;
     }
     text_done(&t, &words);
     return text_to_arena(&t, &p->line.h.arena);
@@ -105,7 +159,7 @@ static bool label_around(struct picture *p, int x, int y, const char *kind, cons
 {
     enum { NEAR = 7, FAR = 14 };
     const int width = picture_width(words, kind), centred = most(2, least(p->right - width, x - width / 2));
-    return y > AXIS + 8 && y < p->footer_y &&
+    return y > p->top + 8 && y < p->footer_y &&
            (picture_label(p, (struct box){centred, y, centred + width, y, by}, kind, words) ||
             picture_label(p, (struct box){x + NEAR, y, x + FAR + width, y, by}, kind, words) ||
             picture_label(p, (struct box){x - FAR - width, y, x + NEAR + width, y, by}, kind, words));

@@ -51,6 +51,8 @@ static int bar_order(const void *left, const void *right)
     return a->kind != b->kind ? a->kind - b->kind : (a->id > b->id) - (a->id < b->id);
 }
 
+void timeline_sort_bars(struct timeline *t) { qsort(t->bars, t->n_bars, sizeof *t->bars, bar_order); }
+
 static void make_bars(struct timeline *t)
 {
     t->bars = arena_alloc(&t->h.arena, t->h.n_spans * sizeof *t->bars);
@@ -77,7 +79,7 @@ static void make_bars(struct timeline *t)
             b->last = b->first;
         }
     }
-    qsort(t->bars, t->n_bars, sizeof *t->bars, bar_order);
+    timeline_sort_bars(t);
 }
 
 static void make_marks(struct timeline *t)
@@ -136,15 +138,33 @@ struct text timeline_leaders(const struct timeline *t, const struct span *b)
     return PHRASE("{:name} and {:name}", t->h.plan->sim, t->h.lanes[b->who].name, t->h.lanes[b->key].name);
 }
 
+static bool has_machine(const struct sim_plan *sim, struct ids processes, uint16_t machine)
+{
+    for (uint32_t i = processes.first; i < processes.first + processes.n; i++)
+        if (sim->processes[sim->ids[i]].machine == machine)
+            return true;
+    return false;
+}
+
 uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t lane)
 {
     const struct sim_plan *sim = t->h.plan->sim;
-    if (b->kind != SPAN_PARTITION || t->h.lanes[lane].machine == NONE16)
-        return 0;
-    for (uint32_t i = 0; i < sim->n_faults; i++)
-        if (kind_has(sim->faults[i].kind, KIND_SIDES) && sim->faults[i].text == b->of)
-            return sim->ids[sim->faults[i].a.first + t->h.lanes[lane].machine];
+    const uint16_t machine = t->h.lanes[lane].machine;
+    for (const struct fault_plan *f = sim->faults; f < sim->faults + sim->n_faults && machine != NONE16; f++) {
+        if (b->kind == SPAN_PARTITION && kind_has(f->kind, KIND_SIDES) && f->text == b->of)
+            return sim->ids[f->a.first + machine];
+        if (b->kind == SPAN_CUT && f->kind == FAULT_CUT && f->text == b->of)
+            return has_machine(sim, f->a, machine) ? 1U : 2U * has_machine(sim, f->b, machine);
+    }
     return 0;
+}
+
+bool timeline_stops(const struct timeline *t, const struct span *closed, const struct flight *f)
+{
+    if (f->fate == FATE_ARRIVES || f->at < closed->from || f->at > closed->to)
+        return false;
+    const uint32_t from = timeline_side(t, closed, f->from), to = timeline_side(t, closed, f->to);
+    return from != 0 && to != 0 && from != to;
 }
 
 bool record_begins_fault(const struct record *r) { return fault_of_verb(r->verb) != NULL; }
@@ -254,10 +274,13 @@ void timeline_story(struct timeline *t, const struct run *r, uint32_t least)
     t->role = arena_alloc(&t->h.arena, t->h.n_lanes + 1);
     t->folded = arena_alloc(&t->h.arena, t->h.n_records + 1);
     t->polls = arena_alloc(&t->h.arena, t->h.n_records + 1);
+    t->all_flights = arena_alloc(&t->h.arena, (t->n_flights + 1) * sizeof *t->all_flights);
+    for (; t->all_flights != NULL && t->n_all_flights < t->n_flights; t->n_all_flights++)
+        t->all_flights[t->n_all_flights] = t->flights[t->n_all_flights];
     if (!t->h.arena.failed)
         timeline_holders(t);
     if (!t->h.arena.failed) {
-        qsort(t->bars, t->n_bars, sizeof *t->bars, bar_order);
+        timeline_sort_bars(t);
         if (t->h.plan->n_replicas > 0)
             timeline_fold_protocols(t);
         for (uint32_t i = 0; i < t->h.n_lanes; i++)

@@ -80,6 +80,8 @@ struct timeline {
     struct loss *losses;
     struct pieces *clocks; /* [machine * CLOCKS + enum clock_kind] */
     /* From timeline_story() on: */
+    struct flight *all_flights; /* `flights`, with those of folded rounds too */
+    uint32_t n_all_flights;
     uint8_t *role;   /* [lane]: enum lane_role */
     uint8_t *folded; /* [record] */
     uint8_t *polls;  /* [record]: it belongs to a round of polls, folded or the first */
@@ -117,8 +119,10 @@ static inline bool lane_is_of_leaders(const struct timeline *t, const struct lan
 }
 /* "main and spare", of a SPAN_LEADERS. */
 struct text timeline_leaders(const struct timeline *t, const struct span *b);
-/* The side of a partition that a lane is on, from 1. 0: none, or the bar is no partition. */
+/* The side of a partition or a cut that a lane is on, from 1. 0: none, or the bar is neither. */
 uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t lane);
+/* Whether this partition or cut has lost the message, or holds it. */
+bool timeline_stops(const struct timeline *t, const struct span *closed, const struct flight *f);
 /* A fault begins. A message that is lost is only the result of one. */
 bool record_begins_fault(const struct record *r);
 
@@ -135,6 +139,7 @@ struct text timeline_word(const struct timeline *t, const struct flight *f);
 
 /* --- the parts of timeline_make() and timeline_story() ------------------------------------------------- */
 
+void timeline_sort_bars(struct timeline *t);
 void timeline_messages(struct timeline *t);
 /* Puts bars of holders in the place of the values in protocols' tables, out of order. */
 void timeline_holders(struct timeline *t);

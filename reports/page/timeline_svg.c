@@ -24,9 +24,9 @@ const char timeline_styles[] =
     ".timeline .rule{stroke-width:1;opacity:.25}.timeline .grid{opacity:.1}.timeline .pointer{stroke-dasharray:2 3}\n"
     ".timeline .bar{fill:currentColor;fill-opacity:.18;stroke:currentColor;stroke-width:1.3}\n"
     ".timeline .dashed{fill:none;stroke-dasharray:4 3}.timeline .hollow{fill:none}.timeline .solid{fill:currentColor}\n"
-    ".timeline .primary{fill-opacity:.4;stroke-width:2.4}\n"
-    ".timeline .thick{stroke-width:3.5}.timeline .thin{stroke-width:1.4}.timeline .star{stroke-width:1}\n"
-    ".timeline .side{fill:currentColor;fill-opacity:.06;stroke:currentColor;stroke-opacity:.6;stroke-dasharray:5 4}\n"
+    ".timeline .primary{fill-opacity:.3;stroke-width:2}\n"
+    ".timeline .thick{stroke-width:3.5}.timeline .thin{stroke-width:1.6}\n"
+    ".timeline .band{fill:currentColor;fill-opacity:.13}.timeline .wall{stroke-width:3;stroke-dasharray:8 4}\n"
     ".timeline .known{fill:currentColor;fill-opacity:.07;stroke:currentColor;stroke-opacity:.6}\n"
     ".timeline .soft{color:#56616c}.timeline .alarm{color:#b3134f;font-weight:700}\n"
     ".timeline .fault{color:#6d3d9c;font-weight:700}\n"
@@ -48,65 +48,23 @@ static void put_lanes(struct picture *p)
 {
     for (const uint32_t *lane = p->lanes.row; lane < LIST_END(&p->lanes); lane++) {
         picture_text(p, MARGIN, p->lane_y[*lane] + 5, "name", picture_lane_name(p, *lane));
-        if (*lane < p->line.h.n_lanes)
-            picture_put(p->t, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[*lane], p->right});
+        picture_put(p->t, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[*lane], p->right});
+        picture_take(p, (struct box){p->left, p->lane_y[*lane] - 1, p->right, p->lane_y[*lane] + 1, BY_LANE});
     }
 }
 
 static void put_stripes(struct picture *p)
 {
     for (const struct instant *one = p->instant + 1; one <= p->instant + p->n_instants; one++) {
-        int x = (one[-1].x + one->x - STRIPE) / 2, height = p->bottom - AXIS + 2;
+        int x = (one[-1].x + one->x - STRIPE) / 2, height = p->bottom - p->top + 2;
         if (!one->after_stripe)
             continue;
         picture_put(p->t, "<rect class=\"ground\" x=\"%\" y=\"%\" width=\"%\" height=\"%\"/>\n",
-                    (int[]){x, AXIS - 2, STRIPE, height});
+                    (int[]){x, p->top - 2, STRIPE, height});
         picture_put(p->t, "<path class=\"rule dashed\" d=\"M% %v%m% 0v-%\"/>\n",
-                    (int[]){x, AXIS - 2, height, STRIPE, height});
-        picture_take(p, (struct box){x, AXIS, x + STRIPE, p->bottom, BY_ARROW});
+                    (int[]){x, p->top - 2, height, STRIPE, height});
+        picture_take(p, (struct box){x, p->top, x + STRIPE, p->bottom, BY_ARROW});
     }
-}
-
-static uint32_t side_at(const struct picture *p, const struct span *partition, uint32_t position)
-{
-    const bool is_machine = position < p->lanes.n && p->lanes.row[position] < p->line.h.n_lanes;
-    return is_machine ? timeline_side(&p->line, partition, p->lanes.row[position]) : 0;
-}
-
-static void name_side(struct picture *p, struct box area, uint32_t side)
-{
-    const char *words = picture_shortened(p, PHRASE("side {}", side));
-    for (int y = area.top + LINE; y < area.bottom - 3; y += 2)
-        if (picture_label(p, (struct box){area.left + 6, y, area.right - 3, y, BY_ANY}, "fault halo", words))
-            return;
-}
-
-/* While a partition lasts, a shaded area encloses the neighbouring lanes of each side. */
-static void put_sides(struct picture *p, const struct segment *s, bool with_words)
-{
-    for (uint32_t first = 0, end = 1; first < p->lanes.n; first = end++) {
-        const uint32_t side = side_at(p, s->bar, first);
-        if (side == 0)
-            continue;
-        while (side_at(p, s->bar, end) == side)
-            end++;
-        const int lowest = p->lane_y[p->lanes.row[end - 1]] + BAR / 2 + 2;
-        const struct box area = {
-            picture_x(p, s->from), p->lane_y[p->lanes.row[first]] - BAR / 2 - 3, picture_x(p, s->to),
-            most(lowest, end < p->lanes.n ? p->lane_y[p->lanes.row[end]] - BAR / 2 - 7 : p->bottom), 0};
-        if (with_words)
-            name_side(p, area, side);
-        else
-            picture_put(p->t, "<rect class=\"side fault\" x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"6\"/>\n",
-                        (int[]){area.left, area.top, area.right - area.left, area.bottom - area.top});
-    }
-}
-
-static void put_partitions(struct picture *p, bool with_words)
-{
-    for (const struct segment *s = p->segments.row; s < LIST_END(&p->segments); s++)
-        if (s->bar->kind == SPAN_PARTITION && picture_shows(p, s->from, s->to))
-            put_sides(p, s, with_words);
 }
 
 /* A dotted line joins the main pin to its sentence. */
@@ -120,38 +78,39 @@ static void put_pointer(struct picture *p, const struct pin *pin)
 static void put_shapes(struct picture *p)
 {
     put_lanes(p);
-    picture_put_axis(p);
-    put_partitions(p, false);
-    if (picture_main_pin(p) != NULL)
+    if (!p->is_small)
+        picture_put_axis(p);
+    picture_put_areas(p);
+    if (picture_main_pin(p) != NULL && !picture_causes(p)->is_focused && !p->is_small)
         put_pointer(p, picture_main_pin(p));
     picture_put_bars(p);
     picture_put_rows(p);
     put_stripes(p);
-    picture_put_events(p);
+    picture_put_arrows(p);
+    picture_put_pins(p);
     picture_put_logs(p); /* on top of the arrows, which would hide a small box */
-    picture_put_steps(p);
 }
 
 static void put_words(struct picture *p)
 {
     (void)picture_put_sentence(p, p->sentence_y);
     (void)picture_put_footer(p, p->footer_y);
+    picture_name_areas(p);
     for (int priority = ESSENTIAL; priority <= OPTIONAL; priority++) {
         picture_name_bars(p, (enum priority)priority);
-        picture_name_events(p, (enum priority)priority);
-        if (priority == ESSENTIAL)
-            picture_put_captions(p);
+        picture_name_arrows(p, (enum priority)priority);
+        picture_name_pins(p, (enum priority)priority);
     }
-    put_partitions(p, true);
 }
 
-static void put_picture(struct picture *p, bool with_styles)
+static void put_picture(struct picture *p, int asked_width, bool with_styles)
 {
-    int width = p->right + MARGIN;
-    picture_put(p->t,
-                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"timeline\" role=\"img\" width=\"%\" height=\"%\" "
-                "viewBox=\"0 0 % %\">\n<title>",
-                (int[]){width, p->height, width, p->height});
+    const int width = p->right + MARGIN;
+    picture_put(
+        p->t,
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"timeline\" role=\"img\" width=\"%\" height=\"%\" "
+        "viewBox=\"0 0 % %\">\n<title>",
+        (int[]){p->is_small ? asked_width : width, p->is_small ? asked_width * 6 / 11 : p->height, width, p->height});
     timeline_caption(p->t, p->line.h.run);
     SAY(p->t, "</title>\n{}", with_styles ? timeline_styles : "");
     picture_put(p->t, "<rect class=\"ground\" width=\"%\" height=\"%\" rx=\"10\"/>\n", (int[]){width, p->height});
@@ -189,7 +148,7 @@ static void draw(struct text *t, const struct run *r, struct knowledge *k, int w
     if (!p->line.failed)
         picture_lay(p, width);
     if (!p->line.failed && !p->line.h.arena.failed)
-        put_picture(p, with_styles);
+        put_picture(p, width, with_styles);
     t->failed |= p->line.failed || p->line.h.arena.failed || k->arena.failed;
     text_done(t, &p->words);
     timeline_free(&p->line);

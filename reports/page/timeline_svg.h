@@ -13,6 +13,7 @@
 #include "scenarios/src/runner/run.h"
 
 enum { SVG_WIDE = 960, SVG_NARROW = 360 };
+enum { SVG_SMALL_BELOW = 300 }; /* a narrower picture is for a card. Its sides are as 11 to 6, and it has few words */
 
 extern const char timeline_styles[]; /* a <style> element */
 

@@ -18,12 +18,12 @@ row_is() {
 
 check "the election shows the vote that a crash lost, and the term that it kept" 0 \
     report -o e --case today "$start/election.fence"
-row_is e/election.svg n3 voted 'n1 | the crash lost voted = n1 | n2'
-row_is e/election.svg n3 term '0 | 1'
-row_is e/election.svg n1 votes '0 | 1 | 2'
-row_is e/election.svg n1 patience ''
+holds e/election.svg '>voted = n1<'
+holds e/election.html '"text":"term = 1"'
+holds e/election.html '"text":"votes = 2"'
+holds_not e/election.html '"text":"patience = '
 row_is e/election.svg n3 'wall clock' ''
-holds e/election.svg '>n3 sends &quot;vote&quot; (term=1) to n2, after its crash lost my.voted.'
+holds e/election.html 'n3 sends \"vote\" (term=1) to n2, after its crash lost my.voted'
 holds e/election.html '"kind":"forgot","of":"voted","who":3,"token":"","from":1100000000,"to":1502000000'
 
 name="the viewer's decisive event is the one that explain names"
@@ -40,8 +40,9 @@ holds_not s/a-deposed-primary-answers-reads.svg '>db<'
 
 check "a run that holds shows its my. variables, and a saved vote outlasts the crash" 0 \
     report -o h --case raft --only 'at 1100ms: crash n3 for 200ms' "$start/election.fence"
-row_is h/election.svg n3 voted 'n1'
-row_is h/election.svg n1 votes ''
+holds h/election.html '"text":"voted = n1"'
+holds_not h/election.html '"kind":"forgot"'
+holds_not h/election.html '"text":"votes = '
 holds_not h/election.svg 'decisive'
 
 check "a crash that takes the disk loses a saved vote too" 0 \
@@ -52,12 +53,12 @@ holds_not d/election.html 'the crash lost'
 
 sed 's/my\.voted/my.zz/g' "$start/election.fence" >renamed.fence
 check "names play no part in the choice" 0 report -o r --case today renamed.fence
-row_is r/renamed.svg n3 zz 'n1 | the crash lost zz = n1 | n2'
+holds r/renamed.svg '>zz = n1<'
 
 check "Paxos shows a promise that is lost in the instant in which it is made" 0 \
     report -o p --case today "$start/paxos.fence"
-row_is p/paxos.svg a1 promised '3 | the crash lost promised = 3 | 2 | 5'
-row_is p/paxos.svg p2 proposal '4437... | 2313... | 4437...'
+holds p/paxos.svg '>promised = 3<'
+holds p/paxos.svg '>crashes, forgets it<'
 holds p/paxos.svg '>decides 7875...<'
 holds p/paxos.svg '>decides 4437...<'
 
@@ -82,7 +83,7 @@ holds_not g/15-*.svg '>first<'
 holds g/12-*.svg '>disk<'
 
 check "a lesson shows the loss, and does not name its fix" 0 report -o l --case happened "$lessons"/13-*.fence
-holds l/13-*.svg '>the crash lost voted = 1<'
+holds l/13-*.svg '>voted = 1<'
 holds_not l/13-*.svg 'save'
 # shellcheck disable=SC2016
 holds_not l/13-*.html '`save`'

@@ -88,7 +88,7 @@ for case in jumped restarted; do
     holds $case/redlock.html '"about":"redlock, lease 30s"'
 done
 bars_of jumped/redlock.svg r3 'h0-h1'
-bars_of restarted/redlock.svg r3 'h0 fault-h1'
+bars_of restarted/redlock.svg r3 'h0 fault down-h1'
 holds jumped/redlock.html '"from":8000000,"to":3000000000,"text":"w1 holds r3/lock"'
 
 check "SQS receives and deletes" 0 report -o sqs --case slow "$systems/sqs.fence"
@@ -191,7 +191,8 @@ check "also after a failure" 0 report -o late --case by-name "$tree/scenarios/se
 holds late/f5-late-release.svg '>refused: token 2 is older than 3<'
 
 check "a partition lies between its two sides" 0 report -o split --case half "$tree/scenarios/seeds/f2-even-split.fence"
-times_in split/f2-even-split.svg 'class="side ' 2
+times_in split/f2-even-split.svg 'class="wall ' 1
+holds split/f2-even-split.svg '>2 holders<'
 sed -n 's/^<text class="name" x="10"[^>]*>\(.*\)<.*/\1/p' split/f2-even-split.svg | tr '\n' ' ' >lanes
-holds lanes 'leader.1 leader.2 w1 network leader.3 leader.4 w2'
+holds lanes 'leader.1 leader.2 w1 leader.3 leader.4 w2'
 conclude

@@ -339,6 +339,42 @@ static struct decisive on_timeout(const struct steps *s, uint32_t record, uint32
         .kind = DECISIVE_TIMEOUT, .record = record, .earlier = against, .timeout = timeout_before(s, record)};
 }
 
+/* How much a node had counted on its rival when it timed out: 2 if a fault stopped a message between them, 1 if it had
+ * asked the rival or the rival sends what it waited for, and else 0. The highest node of a bully election times out in
+ * every run, and is right to lead then. */
+static int reliance_on(const struct steps *s, struct decisive d)
+{
+    const struct executed *wait = step_at(s, d.timeout);
+    const name_id node = node_at(s, d.record), rival = node_at(s, d.earlier);
+    int reliance = 0;
+    for (uint32_t i = 1; i <= wait->end; i++) {
+        const struct record *r = step_record(s, i);
+        const bool is_stopped = r->verb == V_LOSES || r->verb == V_HOLDS || r->verb == V_DELAYS;
+        const uint32_t sent = is_stopped ? r->cause : i;
+        if (sent == 0 || step_record(s, sent)->verb != V_SENDS)
+            continue;
+        const struct record *message = step_record(s, sent);
+        const bool is_awaited = wait->k->text == NONE16 || wait->k->text == message->field[SENDS_KIND];
+        const bool is_answer = node_at(s, sent) == rival && message->object == node && is_awaited;
+        const uint32_t request = message_before(s, s->step_of[sent - 1]);
+        const bool is_reply = request != 0 && node_at(s, request) == rival;
+        const bool is_request = node_at(s, sent) == node && message->object == rival && !is_reply;
+        if ((is_answer || is_request) && reliance < 1 + is_stopped)
+            reliance = 1 + is_stopped;
+    }
+    return reliance;
+}
+
+/* If both sides acted on a timeout, the mistake is that of the one that missed the other. */
+static struct decisive side_on_timeout(const struct steps *s, struct sides two)
+{
+    const struct decisive later = on_timeout(s, two.later, two.earlier);
+    const struct decisive earlier = on_timeout(s, two.earlier, two.later);
+    if (later.record == 0)
+        return two.exclusive ? earlier : nothing;
+    return earlier.record != 0 && reliance_on(s, earlier) > reliance_on(s, later) ? earlier : later;
+}
+
 /* The quorum of an event, or of the node whose message it follows. */
 static struct quorum quorum_behind(const struct steps *s, uint32_t record)
 {
@@ -470,9 +506,7 @@ struct decisive decisive_in_run(const struct slice *k, const struct violation *v
     if (d.record == 0)
         d = nearest_in_slice(k, true);
     if (d.record == 0)
-        d = on_timeout(s, two.later, two.earlier);
-    if (d.record == 0 && two.exclusive)
-        d = on_timeout(s, two.earlier, two.later);
+        d = side_on_timeout(s, two);
     if (d.record == 0 && two.exclusive)
         d = two_quorums(s, &q[q[LATE_FIRST].n > 0 ? LATE_FIRST : LATE], &q[EARLY]);
     return d.record != 0 ? d : nearest_in_slice(k, false);

@@ -38,6 +38,14 @@ bool step_reads_variable(const struct steps *s, uint32_t step, struct var_span v
     return reading.found;
 }
 
+uint32_t hearing_before(const struct steps *s, uint32_t step)
+{
+    uint32_t i = step_at(s, step)->before;
+    while (i != 0 && !hears_from_peer(step_at(s, i)->k))
+        i = step_at(s, i)->before;
+    return i;
+}
+
 uint32_t receive_before(const struct steps *s, uint32_t step)
 {
     uint32_t i = step == 0 ? 0 : step_at(s, step)->before;

@@ -31,6 +31,8 @@ name_id record_node(const struct model_plan *p, const struct record *r);
 name_id step_node(const struct steps *s, uint32_t step);
 bool step_reads_variable(const struct steps *s, uint32_t step, struct var_span variable);
 
+static inline bool hears_from_peer(const struct instr *k) { return k->op == OP_RECEIVE || k->op == OP_PING; }
+uint32_t hearing_before(const struct steps *s, uint32_t step); /* the thread's last such step; 0: none */
 uint32_t receive_before(const struct steps *s, uint32_t step); /* the thread's last `receive`; 0: none */
 uint32_t receipt_of(const struct steps *s, uint32_t receive);  /* its `received` record; 0: it got no message */
 

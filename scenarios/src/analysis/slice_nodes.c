@@ -32,6 +32,18 @@ static bool is_for(const struct steps *s, uint32_t record, name_id node, name_id
            (kind == NONE16 || step_record(s, sent)->field[SENDS_KIND] == kind);
 }
 
+/* A node that starts late throws away what arrives before that. */
+static ns start_of_node(const struct steps *s, uint16_t client)
+{
+    const uint16_t process = process_of_client(s->p, client);
+    if (s->p->sim->begins == NULL)
+        return 0;
+    for (const struct executed *step = s->list.row; step < LIST_END(&s->list); step++)
+        if (process_of_client(s->p, step->client) == process)
+            return step->began < s->p->sim->begins[process] ? step->began : s->p->sim->begins[process];
+    return 0;
+}
+
 /* Returns the `receives` record for a `received`, or 0. A node takes the messages of one kind in the order of
  * arrival, and a crash empties its mailbox. So the nth message taken since the crash is the nth that arrived and
  * found room. */
@@ -44,9 +56,10 @@ static uint32_t arrival_of(const struct steps *s, uint32_t received)
         const struct record *q = step_record(s, i);
         taken += q->verb == V_RECEIVED && q->field[RECEIVED_KIND] == kind && record_node(s->p, q) == node;
     }
+    const ns start = node == NONE16 ? 0 : start_of_node(s, record_thread(s->p, r));
     while (++i < received)
-        if (step_record(s, i)->verb == V_RECEIVES && step_record(s, i + 1)->verb != V_OVERFLOWS &&
-            is_for(s, i, node, kind) && --taken == 0)
+        if (step_record(s, i)->verb == V_RECEIVES && step_record(s, i)->at >= start &&
+            step_record(s, i + 1)->verb != V_OVERFLOWS && is_for(s, i, node, kind) && --taken == 0)
             return i;
     return 0;
 }

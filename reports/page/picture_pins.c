@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * picture_events.c - draws and labels the arrows and the pins of the overview picture.
+ * picture_pins.c - draws and labels the pins of the overview picture.
  */
 #include "reports/page/picture_part.h"
 
 #include "reports/page/conflict.h"
 #include "reports/page/page.h"
 #include "reports/text/template.h"
-
-#include <stdlib.h>
 
 enum { MAIN_RADIUS = 9, LABEL_GAP = 8 };
 
@@ -58,6 +56,8 @@ struct text picture_pin_words(const struct picture *p, const struct pin *pin, bo
         return page_loss(&p->line, pin->loss, pin->kind == PIN_GONE, full);
     switch (r->verb) {
     case V_DELAYS: return PHRASE("[?{} ]delayed[ {by}]", sim, r, full, message_word(p, r));
+    case V_PARTITIONS: return PHRASE("partition[? {:name}[ for {for}]]", sim, r, full, field_name(r, PARTITIONS_VALUE));
+    case V_CUTS: return PHRASE("cut {:name}[?[ for {for}]]", sim, r, field_name(r, CUTS_VALUE), full);
     case V_DUPLICATES: return PHRASE("{} duplicated", message_word(p, r));
     case V_REORDERS: return PHRASE("{} overtaken", message_word(p, r));
     case V_JUMPS: return PHRASE("clock [?jumps ][?+]{by}", sim, r, full, r->field[JUMPS_BY] > 0);
@@ -77,6 +77,9 @@ struct text picture_pin_words(const struct picture *p, const struct pin *pin, bo
     case V_RENEWS_LEAD:
         return PHRASE("[?[?shortens|extends] ]lease [?to {}|for ever]", full, r->field[RENEWS_LEAD_SHORTER] != 0,
                       r->tag[RENEWS_LEAD_UNTIL] != TAG_NONE, picture_time_words(p, r->field[RENEWS_LEAD_UNTIL]));
+    case V_SWITCHES_OFF: return PHRASE("switches {object} off", sim, r);
+    case V_EFFECTS:
+        return PHRASE("{value}[? again]", sim, r, pin->kind == PIN_FAILURE && p->failure->invariant == INV_EFFECT_ONCE);
     case V_REPEATS: return PHRASE("[?the repeated {value} is|repeat] ignored", sim, r, full);
     default: break;
     }
@@ -85,127 +88,9 @@ struct text picture_pin_words(const struct picture *p, const struct pin *pin, bo
     return conflict_label(&p->line, (uint32_t)(r - p->line.h.records) + 1);
 }
 
-/* A statement on the user's own table of jobs or locks is named by what it does, whatever it is in SQL. */
-static struct text request_word(const struct picture *p, const struct flight *f)
-{
-    const struct history *h = &p->line.h;
-    const struct record *r = history_record(h, f->b);
-    bool to_jobs = h->lanes[f->to].kind == LANE_TABLE && h->plan->tables[h->lanes[f->to].index].kind == TABLE_QUEUE;
-    r += r->verb == V_LOCKS && f->b < h->n_records;
-    if (to_jobs && r->verb == V_GRANTS && timeline_protocol(&p->line, f->to) == NULL)
-        return PHRASE("claim");
-    if (h->lanes[f->to].kind == LANE_TABLE && timeline_protocol(&p->line, f->to) == NULL &&
-        (r->verb == V_FREES || r->verb == V_EXTENDS))
-        return PHRASE("[?release|renewal]", r->verb == V_FREES);
-    return timeline_word(&p->line, f);
-}
-
-/* The message of a node has a caption already. */
-static const char *arrow_words(struct picture *p, const struct arrow *a)
-{
-    const struct flight *f = a->flight;
-    const bool held = f->fault != 0 && history_record(&p->line.h, f->fault)->verb == V_HOLDS;
-    const char *fate = f->fate != FATE_ARRIVES || held ? fate_name[held ? FATE_HELD : f->fate] : "";
-    return picture_shortened(p, flight_is_of_nodes(&p->line, f) ? PHRASE("{}", fate)
-                                                                : PHRASE("{}[ ({})]", request_word(p, f), fate));
-}
-
-/* --- arrows ------------------------------------------------------------------------------------------------ */
-
-static const char *arrow_colour(const struct picture *p, const struct arrow *a)
-{
-    if (a->is_main)
-        return p->pins.row[0].kind == PIN_FAILURE ? "alarm" : "prevented name";
-    return a->flight->fate != FATE_ARRIVES || a->flight->fault != 0 ? "fault" : picture_hue(p, a->flight->from);
-}
-
-static bool shows_arrow(const struct picture *p, const struct arrow *a)
-{
-    const ns at = a->to > p->until ? a->from : a->to;
-    return picture_shows(p, at, at);
-}
-
-/* The first lost message may be the only sign of its fault. */
-static enum priority arrow_priority(const struct picture *p, const struct arrow *a)
-{
-    if (a->flight->fate == FATE_ARRIVES)
-        return a->is_main || a->is_earlier ? ESSENTIAL : IMPORTANT;
-    for (const struct arrow *before = p->arrows.row; before < a; before++)
-        if (before->flight->fate != FATE_ARRIVES && shows_arrow(p, before))
-            return OPTIONAL;
-    return ESSENTIAL;
-}
-
-/* From (left, top) to (right, bottom). A lost message ends at its receiver too, so it cannot seem to be another's. */
-static struct box line_of(const struct picture *p, const struct arrow *a)
-{
-    const struct flight *f = a->flight;
-    struct box l = {picture_x(p, a->from), p->lane_y[f->from], picture_x(p, a->to), p->lane_y[f->to], BY_ARROW};
-    const int down = l.bottom > l.top ? 1 : -1;
-    for (const struct arrow *next = a + 1; next < LIST_END(&p->arrows) && next->to == a->to; next++)
-        if (a->from == a->to && next->flight->from != f->from && l.left > p->left) /* they would cover each other */
-            l.right = l.left -= 9;
-    l.top += picture_has_bar_at(p, f->from, l.left) ? down * BAR / 2 : 0;
-    l.bottom -= down * (a->is_main || a->is_refused || picture_has_bar_at(p, f->to, l.right) ? BAR / 2 + 1 : 1);
-    l.bottom = f->fate != FATE_ARRIVES ? p->lane_y[f->to] - down * (BAR / 2 - 2) : l.bottom;
-    if (a->to > p->until) /* it is still on its way */
-        l.bottom = l.top + down * LINE / 2;
-    return l;
-}
-
-/* The point so many eighths along an arrow. */
-static struct box point_on(struct box a, int eighths)
-{
-    int x = a.left + (a.right - a.left) * eighths / 8, y = a.top + (a.bottom - a.top) * eighths / 8;
-    return (struct box){x - 3, y, x + 3, y, BY_ARROW};
-}
-
-static void put_arrow(struct picture *p, const struct arrow *a)
-{
-    const struct box l = line_of(p, a);
-    const int dx = l.right - l.left, dy = l.bottom - l.top;
-    const int length = most(1, most(abs(dx), abs(dy)) + least(abs(dx), abs(dy)) / 3);
-    const int back_x = 8 * dx / length, back_y = 8 * dy / length;
-    SAY(p->t, "<path class=\"message [?thick ][?thin ]{}\"", a->is_main, flight_is_of_nodes(&p->line, a->flight),
-        arrow_colour(p, a));
-    picture_put(p->t, " d=\"M% %L% %", (int[]){l.left, l.top, l.right, l.bottom});
-    if (a->flight->fate != FATE_ARRIVES)
-        text_add(p->t, "m-4 -4l8 8m0 -8l-8 8\"/>\n");
-    else
-        picture_put(p->t, "m% %L% %l% %\"/>\n",
-                    (int[]){-back_x - back_y / 2, -back_y + back_x / 2, l.right, l.bottom, -back_x + back_y / 2,
-                            -back_y - back_x / 2});
-    SAY(p->t, "<circle class=\"solid {}\" cx=\"{}\" cy=\"{}\" r=\"1.5\"/>\n", arrow_colour(p, a), l.left, l.top);
-    picture_take(p, (struct box){l.right - 4, l.bottom - 4, l.right + 4, l.bottom + 4, BY_WORDS});
-    for (int i = 0, step = dx > 12 ? 1 : 8; i < 8; i += step) {
-        struct box from = point_on(l, i), to = point_on(l, i + step);
-        picture_take(p, (struct box){from.left, least(from.top, to.top), to.right, most(from.top, to.top), BY_ARROW});
-    }
-}
-
-/* To the left if there is room, and as near to the head as possible. */
-static void name_arrow(struct picture *p, const struct arrow *a)
-{
-    const struct box l = line_of(p, a);
-    const char *kind = picture_shortened(p, PHRASE("{} halo", arrow_colour(p, a))), *words = arrow_words(p, a);
-    const int width = picture_width(words, kind), height = abs(l.bottom - l.top);
-    const int gap = LABEL_GAP + (l.right - l.left) * 10 / most(1, height); /* more beside a slanted line */
-    const int tries = arrow_priority(p, a) == ESSENTIAL ? 4 : 2;           /* the last two may cross other arrows */
-    for (int i = 0; i < tries; i++)
-        for (int along = height - 9; along > 0; along--) {
-            const int y = l.top + (l.bottom - l.top) * along / height + 4;
-            const int x = l.left + (l.right - l.left) * along / height + (i % 2 ? gap : -gap - width);
-            if (x >= p->left &&
-                picture_label(p, (struct box){x, y, x + width, y, i < 2 ? BY_ANY : BY_WORDS | BY_BAR}, kind, words))
-                return;
-        }
-    if (arrow_priority(p, a) == ESSENTIAL)
-        (void)picture_beside(p, l.right, l.bottom, kind, words, true);
-}
-
 /* --- pins -------------------------------------------------------------------------------------------------- */
 
-/* Whether an arrow, a bar, a caption or the sentence already says what happened at the pin. */
+/* Whether an arrow, a bar or the sentence already says what happened at the pin. */
 static bool is_named_elsewhere(const struct picture *p, const struct pin *pin)
 {
     if (pin->kind > PIN_EARLIER)
@@ -259,7 +144,7 @@ static void put_pin(struct picture *p, const struct pin *pin)
 
 static bool has_label(const struct picture *p, const struct pin *pin)
 {
-    return picture_shows(p, pin->at, pin->at) && !is_named_elsewhere(p, pin);
+    return !p->is_small && picture_shows(p, pin->at, pin->at) && !is_named_elsewhere(p, pin);
 }
 
 static void name_pin(struct picture *p, const struct pin *pin, bool must)
@@ -271,18 +156,9 @@ static void name_pin(struct picture *p, const struct pin *pin, bool must)
 
 /* --- all of them ------------------------------------------------------------------------------------------- */
 
-/* An arrow's label needs room since the previous arrow to that lane. A pin's needs room until the lane's next pin. */
-void picture_event_needs(struct picture *p)
+/* A pin's label needs room until the lane's next pin. */
+void picture_pin_needs(struct picture *p)
 {
-    for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++) {
-        struct interval room = {0, a->to};
-        if (!shows_arrow(p, a) || flight_is_of_nodes(&p->line, a->flight))
-            continue;
-        for (const struct arrow *before = p->arrows.row; before < a; before++)
-            room.from = before->flight->to == a->flight->to ? before->to : room.from;
-        picture_need(p, room, picture_width(arrow_words(p, a), arrow_colour(p, a)) + 2 * LABEL_GAP,
-                     arrow_priority(p, a), 1);
-    }
     for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++) {
         struct interval room = {pin->at, NS_NEVER};
         if (!has_label(p, pin))
@@ -294,22 +170,16 @@ void picture_event_needs(struct picture *p)
     }
 }
 
-void picture_put_events(struct picture *p)
+void picture_put_pins(struct picture *p)
 {
-    for (const struct arrow *a = p->arrows.row; a < LIST_END(&p->arrows); a++)
-        if (shows_arrow(p, a))
-            put_arrow(p, a);
     for (uint32_t i = p->pins.n; i-- > 0;)
         if (picture_shows(p, p->pins.row[i].at, p->pins.row[i].at))
             put_pin(p, &p->pins.row[i]);
 }
 
-void picture_name_events(struct picture *p, enum priority priority)
+void picture_name_pins(struct picture *p, enum priority priority)
 {
     enum { ALWAYS_NAMED = 2 }; /* pins of one kind. More labels far from their pins could not be told apart */
-    for (uint32_t i = p->arrows.n; i-- > 0;)
-        if (shows_arrow(p, &p->arrows.row[i]) && arrow_priority(p, &p->arrows.row[i]) == priority)
-            name_arrow(p, &p->arrows.row[i]);
     for (int kind = PIN_FAILURE; kind <= PIN_NOTE; kind++) {
         uint32_t named = 0;
         for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
