@@ -10,3 +10,7 @@ FENCEPOST_BLESS=1 FENCEPOST=$BUILD/fencepost sh reports/tests/answers_test.sh
 sed -n '/^```fence lock.fence/,/^```$/p' README.md | grep -v '^```' >"$work/lock.fence"
 "$BUILD/fencepost" report -o "$stage" --case today "$work/lock.fence"
 cp "$stage/lock.svg" scenarios/manual/timeline.svg
+"$BUILD/fencepost" fuzz scenarios/start/election.fence --case today --rediscover all -o "$work/found.fence" \
+    >/dev/null 2>&1 || [ $? -eq 1 ]
+"$BUILD/fencepost" report -o "$stage" "$work/found.fence"
+cp "$stage/found.svg" scenarios/manual/split-brain.svg

@@ -320,7 +320,8 @@ void picture_name_arrows(struct picture *p, enum priority priority)
         const bool is_named = is_between_nodes(p, a) ? name_fan(p, a, look) : name_request(p, a, look);
         const struct box l = line_of(p, a);
         if (!is_named && priority == ESSENTIAL)
-            (void)picture_beside(p, l.right, l.bottom, look, arrow_words(p, a, WORDINGS - 1), true);
+            (void)picture_beside(p, l.right, l.bottom, picture_shortened(p, PHRASE("{} halo", arrow_colour(p, a))),
+                                 arrow_words(p, a, WORDINGS - 1), true);
     }
 }
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """browser_test.py PROGRAM AXE [FILE...]: coverage pages in a headless Chromium. AXE is the script of axe-core.
 
-It takes all lessons and starters, a sample of them with FENCEPOST_SHALLOW, or the files that are named.
+It takes all lessons, starters and textbook designs, a sample of them with FENCEPOST_SHALLOW, or the files that are named.
 If SCREENSHOTS names a folder, the first screen of each page is saved there.
 """
 import base64
@@ -22,7 +22,9 @@ from tab import Tab  # noqa: E402
 
 PROGRAM, AXE, *NAMED = (pathlib.Path(each).resolve() for each in sys.argv[1:])
 LAYOUT = (HERE.parent / "survey/layout_flaws.js").read_text("utf-8") + ";layoutFlaws()"
+PICTURES = (HERE.parent / "page/picture_flaws.js").read_text("utf-8") + ";pictureFlaws()"
 SAMPLE = ("skew", "01-a-lock-that-stops-nobody", "13-one-term-two-leaders", "fencing")
+TEXTBOOK_SAMPLE = ("Two-node cluster", "Two locks", "Acknowledge first", "Two-phase commit")
 EXAMPLE = HERE / "designs/heartbeats.fence"
 SAFE = HERE / "designs/fenced-write.fence"  # all other designs have a bug
 
@@ -38,6 +40,16 @@ def designs():
     files = [file for folder in (HERE / "designs", ROOT / "scenarios/lessons", ROOT / "scenarios/start")
              for file in sorted(folder.glob("*.fence")) if file != EXAMPLE]
     return NAMED or [EXAMPLE, *(file for file in files if file.stem in SAMPLE or not os.getenv("FENCEPOST_SHALLOW"))]
+
+
+def textbook_designs(folder):
+    stories = (HERE.parent / "check/classics/textbook.stories").read_text("utf-8")
+    for i, story in enumerate(re.split(r"(?m)^(?=fencepost 2)", stories)[1:]):
+        is_sampled = any(f'scenario "{title}' in story for title in TEXTBOOK_SAMPLE)
+        if not NAMED and (is_sampled or not os.getenv("FENCEPOST_SHALLOW")):
+            file = pathlib.Path(folder, f"textbook-{i}.fence")
+            file.write_text(re.sub(r"(?m)^#>.*\n", "", story), "utf-8")
+            yield file
 
 
 def cover(file, work, *words):
@@ -77,7 +89,7 @@ def each_label_is_readable_on_a_laptop_and_a_phone_also_with_the_fix(tab, file, 
     for width in (1280, 390):
         tab.resize(width, 720)
         for _ in ("as it is", "with the fix"):
-            flaws = tab.js(SMALL_LABELS) + tab.js(LAYOUT)
+            flaws = tab.js(SMALL_LABELS) + tab.js(LAYOUT) + tab.js(PICTURES)
             assert flaws == [], (width, flaws)
             tab.js("document.querySelector('.first .fix input')?.click()")
 
@@ -159,6 +171,17 @@ def test_axe_finds_nothing_in_light_or_dark(tab):
     assert len(grounds) == 2
 
 
+def test_a_picture_with_flaws_is_noticed(tab):
+    tab.js("""[...document.querySelectorAll('svg.timeline')].find(e => e.checkVisibility()).innerHTML =
+      '<rect class="down" x="9" y="9" width="50" height="24"/><path class="message" d="M20 33L20 90"/>' +
+      '<text x="10" y="70">1.004s</text><text x="40" y="70">near</text>'""")
+    assert len(tab.js(PICTURES)) == 4, tab.js(PICTURES)
+
+
+def the_page_asks_for_nothing_but_itself(tab):
+    assert tab.js("performance.getEntriesByType('resource').length") == 0 and tab.take_complaints() == []
+
+
 def passes(tab, test, *arguments):
     try:
         tab.resize(1280, 720)
@@ -184,6 +207,13 @@ def main():
             results += [passes(tab, test, file, out) for name, test in globals().items() if name.startswith("each_")]
             if file == EXAMPLE:
                 results += [passes(tab, test) for name, test in globals().items() if name.startswith("test_")]
+        for file in textbook_designs(folder):
+            out = pathlib.Path(folder, file.stem)
+            cover(file, "20%", "-o", out)
+            tab.url = (out / "index.html").as_uri()
+            results += [passes(tab, each_label_is_readable_on_a_laptop_and_a_phone_also_with_the_fix, file, out),
+                        passes(tab, test_axe_finds_nothing_in_light_or_dark),
+                        passes(tab, the_page_asks_for_nothing_but_itself)]
     print(f"{results.count(True)} passed, {results.count(False)} failed")
     return not all(results)
 

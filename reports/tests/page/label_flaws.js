@@ -50,6 +50,7 @@ function* overviewFlaws(svg, failures) {
   if (svg.getBoundingClientRect().bottom + scrollY > innerHeight) yield "it is not on the first screen";
   for (const e of texts)
     if (parseFloat(getComputedStyle(e).fontSize) * scale < 14) yield `"${e.textContent}" is under 14 px`;
+  yield* pictureFlaws();
   if (!failures.length) return;
   if (svg.querySelectorAll("circle.alarm[r='8']").length !== 1) yield "it does not mark exactly one failure";
   if (!svg.querySelector(".sentence.alarm")) yield "no sentence says what went wrong";

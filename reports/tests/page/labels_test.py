@@ -12,7 +12,8 @@ sys.path.append(str(ROOT / "reports/tests/playground"))
 from tab import Tab  # noqa: E402
 
 PROGRAM = pathlib.Path(sys.argv[1]).resolve()
-FLAWS = pathlib.Path(__file__).with_name("label_flaws.js").read_text("utf-8") + ";labelFlaws()"
+SCRIPTS = [pathlib.Path(__file__).with_name(name) for name in ("picture_flaws.js", "label_flaws.js")]
+FLAWS = "".join(script.read_text("utf-8") for script in SCRIPTS) + ";labelFlaws()"
 FILES = sorted([*ROOT.glob("scenarios/lessons/*.fence"), *ROOT.glob("scenarios/start/*.fence")])
 SHOWN = """setCase(0); setProjector(true); whole();
 [panels[0].messages.map(each => each.m.what), page.legend.innerText.split("\\n")]"""
