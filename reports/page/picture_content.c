@@ -387,6 +387,8 @@ static void find_arrows(struct picture *p)
             a.to = cause->taken;
             a.colour_of = cause->serves != NONE16 ? cause->serves : f->from;
         }
+        if (f->what == p->line.h.plan->error_name[ERR_UNREACHABLE] && !flight_is_of_nodes(&p->line, f))
+            continue; /* it comes from a node that is down, and the lost request says the same */
         const bool is_wanted = cause != NULL || a.is_main || a.is_earlier ||
                                (a.is_refused && a.to >= picture_causes(p)->since) || is_worth_an_arrow(p, f);
         if (f->from != f->to && !picture_hides(p, f->from) && !picture_hides(p, f->to) && a.from <= p->until &&

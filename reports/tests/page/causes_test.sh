@@ -118,6 +118,10 @@ holds pages/design.svg 'class="band soft"'
 holds pages/design.svg 'Each term has one leader.<'
 holds_not pages/design.svg 'class="alarm'
 
+check "a replica that is down sends no answer" 0 report -o pages --case clean "$tree/scenarios/faults/unclean-election.fence"
+holds pages/unclean-election.svg '>ping (lost)<'
+holds_not pages/unclean-election.svg '>unreachable<'
+
 printf '%s\n' 'fencepost 2' 'node a b' 'a:' '  decide "1.234s <&>"' 'b:' '  wait 1234ms' '  decide 2' >design.fence
 draw "times are rounded, but not in a user's text" none
 has 'decides &quot;1.234s &lt;&amp;&gt;&quot;' 1.2s
