@@ -270,12 +270,20 @@ static bool shows_refusal(const struct outcome_search *s, const struct replayed 
     return false;
 }
 
-static bool is_better_first_failure(const struct covered_outcome *first, const struct replayed *run, enum row row,
-                                    const struct check_cell *faults)
+/* A test of the user's that has the first failure is shown in place of any run that we have found. */
+static void offer_first_failure(struct covered_outcome *first, const struct replayed *run, enum row row,
+                                const struct check_cell *faults)
 {
-    return first->at.line != 0 && first->row != ROW_OWN_FAULTS && run->is.classic == first->is.classic &&
-           run->is.line == first->at.line && cell_run_kind(&run->x) == first->faults.kind &&
-           run->is_rare <= first->is_rare && teaches_better(example_rank(&run->x, run->is, row, faults), first->rank);
+    if (first->at.line == 0 || first->row == ROW_OWN_FAULTS || run->is.classic != first->is.classic ||
+        run->is.line != first->at.line || cell_run_kind(&run->x) != first->faults.kind)
+        return;
+    if (row == ROW_OWN_FAULTS && first->harmful_test.kind == CELL_ABSENT && first->faults.n_lines > 0) {
+        first->harmful_test = *faults;
+        first->harmful_test.kind = first->faults.kind;
+    }
+    if (row < ROW_OWN_FAULTS && run->is_rare <= first->is_rare &&
+        teaches_better(example_rank(&run->x, run->is, row, faults), first->rank))
+        mark_harm(first, run, row, faults);
 }
 
 static void take_run(struct outcome_search *s, struct replayed *run, enum row row, const struct check_cell *faults,
@@ -285,8 +293,7 @@ static void take_run(struct outcome_search *s, struct replayed *run, enum row ro
         s->sometimes |= sometimes_reached(run->x.r->sim);
     if (is_test && s->out->first_failure.at.line != 0 && run->is.classic == s->out->first_failure.is.classic)
         s->out->first_failure.tests++;
-    if (row < ROW_OWN_FAULTS && is_better_first_failure(&s->out->first_failure, run, row, faults))
-        mark_harm(&s->out->first_failure, run, row, faults);
+    offer_first_failure(&s->out->first_failure, run, row, faults);
     if (is_test && shows_harm(s->d, &run->x))
         s->out->misses_harm = false;
     if (row != ROW_NONE && (s->out->refusal.row == ROW_NONE || (is_test && s->out->refusal.row != ROW_OWN_FAULTS)) &&

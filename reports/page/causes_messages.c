@@ -130,20 +130,25 @@ static void add_earlier_levels(struct cause_search *w)
     }
 }
 
-/* The messages that the decisive step is about, such as both votes of one node. */
-static void add_evidence(struct cause_search *w)
+static bool has_part_of_broadcast(const struct cause_search *w, const struct flight *f)
 {
-    const struct decisive *d = &w->x->decisive;
-    const uint32_t sent[] = {d->record, d->earlier, d->message};
+    for (const struct cause_message *m = w->out->messages.row; m < LIST_END(&w->out->messages); m++) {
+        const struct flight *known = &w->t->all_flights[m->flight];
+        if (known->from == f->from && known->what == f->what && known->sent == f->sent)
+            return true;
+    }
+    return false;
+}
+
+/* Adds a message that the decisive step is about, such as one of the two votes of a node. */
+static void add_evidence(struct cause_search *w, uint32_t sent)
+{
     for (uint32_t i = 0; i < w->t->n_all_flights; i++) {
         const struct flight *f = &w->t->all_flights[i];
         const bool serves_an_end = f->to == w->out->end[0].lane || f->to == w->out->end[1].lane;
-        for (size_t k = 0; k < sizeof sent / sizeof *sent; k++)
-            if (f->a == sent[k] && flight_is_of_nodes(w->t, f) && f->at <= time_of(w, w->last))
-                add_flight(w, i, f->at, serves_an_end ? f->to : f->from);
+        if (f->a == sent && flight_is_of_nodes(w->t, f) && f->at <= time_of(w, w->last) && !has_part_of_broadcast(w, f))
+            add_flight(w, i, f->at, serves_an_end ? f->to : f->from);
     }
-    for (uint32_t i = 0; i < d->own.n; i++)
-        add_taken(w, w->s->step_of[d->own.receipt[i] - 1], lane_of_node(w, node_at(w->s, d->own.record)));
 }
 
 /* --- silence ----------------------------------------------------------------------------------------------- */
@@ -277,12 +282,23 @@ void find_cause_messages(struct cause_search *w)
 {
     for (int i = 0; i < 2; i++)
         add_reasons_of_end(w, i);
-    if (w->x != NULL)
-        add_evidence(w);
+    if (w->x == NULL) {
+        add_earlier_levels(w);
+        return;
+    }
+    const struct decisive *d = &w->x->decisive;
+    for (uint32_t i = 0; i < d->own.n; i++)
+        add_taken(w, w->s->step_of[d->own.receipt[i] - 1], lane_of_node(w, node_at(w->s, d->own.record)));
+    add_evidence(w, d->message);
+    if (d->kind == DECISIVE_LOST || d->kind == DECISIVE_BOTH) { /* these answers need their requests */
+        add_evidence(w, d->earlier);
+        add_evidence(w, d->record);
+    }
     add_earlier_levels(w);
-    if (w->x != NULL)
-        add_messages_of_faults(w);
-    for (int i = 0; i < 2 && w->x != NULL && w->x->diagnosis.classic == CLASSIC_STALE_REPLY; i++)
+    add_evidence(w, d->earlier);
+    add_evidence(w, d->record);
+    add_messages_of_faults(w);
+    for (int i = 0; i < 2 && w->x->diagnosis.classic == CLASSIC_STALE_REPLY; i++)
         for (const struct vote *vote = w->side[i].vote; vote < w->side[i].vote + w->side[i].n_votes; vote++)
             add_newer_request(w, i, vote);
 }

@@ -108,7 +108,8 @@ static bool has_event_at_start(const struct picture *p, const struct span *fault
             return true;
     for (const struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++)
         if (b->lane == fault->lane && b->from == fault->from && b->first < fault->first &&
-            (b->kind == SPAN_LEADS || (b->kind == SPAN_REASON && picture_reason(p, b)->kind != REASON_SILENCE)))
+            (b->kind == SPAN_LEADS || b->kind == SPAN_VOTES ||
+             (b->kind == SPAN_REASON && picture_reason(p, b)->kind != REASON_SILENCE)))
             return true;
     return false;
 }
@@ -123,7 +124,8 @@ static void give_column(struct picture *p, struct span *fault)
     if (last < fault->from || last + 1 >= fault->to)
         return;
     for (struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++)
-        if (b->lane == fault->lane && b->to == fault->from && (b->kind == SPAN_LEADS || b->kind == SPAN_REASON))
+        if (b->lane == fault->lane && b->to == fault->from &&
+            (b->kind == SPAN_LEADS || b->kind == SPAN_VOTES || b->kind == SPAN_REASON))
             b->to = last + 1;
     fault->from = last + 1;
     p->until = p->until == last ? last + 1 : p->until;
