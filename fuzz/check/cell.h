@@ -122,6 +122,7 @@ struct search_reach {
     struct {
         rule_set broken;            /* 0: there is none */
         char line[CELL_LINE_BYTES]; /* for --only */
+        bool has_fault;             /* that line also has faults */
     } assumed_start;                /* one start that does harm by the order of the workers: see start_times.c */
     bool counts;                    /* a number that is compared has had three values or more */
     bool skips_phases;              /* the work ran out before all phases were searched */

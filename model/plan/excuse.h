@@ -56,9 +56,6 @@ enum defect {
       "survivor has a step that would do the work")                                                                   \
     X(EXCUSE_PEERS, "peers", DEFECT_MISSING, "or with fewer updates",                                                 \
       "A counter lacks updates of nodes that coordinate only by messages. No reference run tells how many are due")   \
-    X(EXCUSE_MARKED_FAILED, "marked-failed", DEFECT_MISSING, "or is marked as failed",                                \
-      "A value such as \"failed\", which only an error handler writes, stands where the work is not done. All other " \
-      "data is as if that work had not begun")                                                                        \
     X(EXCUSE_CLOCK_STEP, "clock-step", DEFECT_LATE, NULL,                                                             \
       "A dead holder's lock is freed late, and the search has stepped a wall clock in that part of the system")       \
     X(EXCUSE_CLOCK_BACK, "clock-back", DEFECT_WAITING, "once a clock that was set back has caught up",                \

@@ -25,9 +25,7 @@ static const struct result_entry *repeated_place(const struct design *d, uint32_
 {
     const struct result *calm = result_without_faults(d->judge);
     const struct result_entry *found = NULL;
-    struct subject subject;
-    result_subject(d->judge, i, &subject);
-    for (uint32_t k = calm->n; k-- > 0 && subject_is_doubtful(d, &subject);) {
+    for (uint32_t k = calm->n; k-- > 0 && result_repeat_is_doubtful(d->judge, i);) {
         const struct result_entry *e = &calm->entry[k];
         if (result_subject_of(d->judge, e->place) == i &&
             (found == NULL || e->value.v != result_at_start(d->judge, e->place).v))
@@ -42,7 +40,7 @@ static struct text repeats_text(const struct design *d)
     struct subject subject;
     for (uint32_t i = result_subjects(d->judge); i-- > 0;) { /* backwards, to name side effects first */
         result_subject(d->judge, i, &subject);
-        if (!subject_is_doubtful(d, &subject))
+        if (!result_repeat_is_doubtful(d->judge, i))
             continue;
         int64_t times = result_effects(result_without_faults(d->judge), subject.owner);
         SAY(&t, "[?, and ]", t.n > 0);
@@ -51,6 +49,39 @@ static struct text repeats_text(const struct design *d)
                 times > 1, times);
         else
             SAY(&t, "each start of a worker may change {:shown} again", (const char *)subject.text);
+    }
+    return t;
+}
+
+static struct text entry_text(const struct model_plan *p, const struct result_entry *e)
+{
+    const struct text place = result_place_text(p, e->place), value = result_value_text(p, e->place, e->value);
+    const struct value key = {e->place.key, e->place.tag};
+    if (e->place.kind == PLACE_EFFECT)
+        return PHRASE("{:quoted} done {}[? for {}]", p->sim->names->text[e->place.index], value,
+                      e->place.tag != TAG_NONE, p->sim, key);
+    if (e->place.kind == PLACE_KEY || e->place.kind == PLACE_CELL)
+        return PHRASE("{} = {}", place, value);
+    if (e->place.kind == PLACE_ROW || (e->place.kind == PLACE_JOB && e->place.tag != TAG_NONE))
+        return PHRASE("{} {}", place, value);
+    return PHRASE("{} in {}", value, place);
+}
+
+/* A condition that is true of this ending. It is empty if the language has no short one. */
+static struct text condition_of_ending(const struct design *d, const struct other_ending *ending)
+{
+    const struct model_plan *p = &d->c->model;
+    struct text t = {0};
+    for (const struct result_entry *e = ending->entry; e < ending->entry + ending->n; e++) {
+        const bool is_time = e->value.tag == TAG_NS;
+        if (e->place.kind == PLACE_EFFECT && e->value.v == result_value(result_without_faults(d->judge), e->place).v)
+            continue;
+        if ((e->place.kind != PLACE_KEY && e->place.kind != PLACE_CELL) || is_time) {
+            text_free(&t);
+            return (struct text){0};
+        }
+        SAY(&t, "[? and ]{} = [?none|{}]", t.n > 0, result_place_text(p, e->place), e->value.tag == TAG_NONE,
+            result_value_text(p, e->place, e->value));
     }
     return t;
 }
@@ -65,11 +96,7 @@ static struct text endings_text(const struct design *d)
         for (uint32_t k = 0; k < all->ending[i].n; k++) {
             const struct result_entry *e = &all->ending[i].entry[k];
             SAY(&t, "[?[? and|,]] ", k > 0, k + 1 == all->ending[i].n);
-            if (e->place.kind == PLACE_EFFECT)
-                SAY(&t, "{:quoted} done {}", p->sim->names->text[e->place.index],
-                    result_value_text(p, e->place, e->value));
-            else
-                SAY(&t, "{} = {}", result_place_text(p, e->place), result_value_text(p, e->place, e->value));
+            SAY(&t, "{}", entry_text(p, e));
         }
     }
     SAY(&t, "[?, or in further ways]", all->more);
@@ -232,6 +259,8 @@ struct text doubt_text(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_TOGETHER)
         return PHRASE("the [?nodes start together|workers start when the file says]",
                       d->answer->reached.needs_common_start);
+    if (doubt == DOUBT_ROLLING)
+        return PHRASE("the old process ends before the new one starts");
     if (doubt == DOUBT_STARTS)
         return PHRASE("no other start time of {} does harm",
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OPEN_STARTS)));
@@ -342,17 +371,24 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
             "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
     if (doubt == DOUBT_TOGETHER && !d->answer->reached.needs_common_start)
         return PHRASE(
-            "With `{:shown}`, the run violates {:shown} without any fault. If that can happen, make one worker "
+            "With `{:shown}`, the run violates {:shown}[? without any fault]. If that can happen, make one worker "
             "wait for the other.",
             (const char *)d->answer->reached.assumed_start.line,
-            judged_rule_name(d->c, lowest_bit(d->answer->reached.assumed_start.broken)));
+            judged_rule_name(d->c, lowest_bit(d->answer->reached.assumed_start.broken)),
+            !d->answer->reached.assumed_start.has_fault);
     if (doubt == DOUBT_TOGETHER)
         return PHRASE(
             "With other start times, a rule breaks without any fault. `{fencepost} fuzz --strict` shows how.");
     if (doubt == DOUBT_POLLS || doubt == DOUBT_ROUNDS)
         return method_of(d, doubt);
     if (doubt == DOUBT_ENDING)
-        return PHRASE("If such an ending is wrong, forbid it with a line `at end: expect not (...)`.");
+        return PHRASE("No run without faults ends like that. If it is wrong, forbid it with [the line `at end: expect not "
+                      "({})`|an `at end` line], and `check` shows how it happens.",
+                      condition_of_ending(d, &d->answer->reached.endings.ending[0]));
+    if (doubt == DOUBT_ROLLING)
+        return PHRASE("A rolling update, which is the default in Kubernetes, runs both for a while. To check that, give "
+                      "{} a second node with the same program.",
+                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_DEPLOY_ORDER)));
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
 }
 
@@ -367,7 +403,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
                                                        [DOUBT_EXCUSED] = "it need not",
                                                        [DOUBT_TOGETHER] = "they always start as in the file",
                                                        [DOUBT_POLLS] = "the moment does not matter",
-                                                       [DOUBT_ROUNDS] = "the round does not matter"};
+                                                       [DOUBT_ROUNDS] = "the round does not matter",
+                                                       [DOUBT_ROLLING] = "the old process always ends first"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)

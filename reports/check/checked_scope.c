@@ -59,11 +59,10 @@ struct text checked_gap(const struct design *d)
     return (struct text){0};
 }
 
-enum { EXPIRING = LEFT_REASONS, JOB_ENDS, REASONS, AFTER_TAKEOVER = REASONS, IN_FIRST_LINE, LISTS };
+enum { EXPIRING = LEFT_REASONS, JOB_ENDS, REASONS, IN_FIRST_LINE = REASONS, LISTS };
 
 /* Comma-separated names of what the comparison of results leaves out. Below REASONS there is a list for each reason:
- * the LEFT_ values and two more. AFTER_TAKEOVER has what a takeover changes, and IN_FIRST_LINE what the headline
- * must name. */
+ * the LEFT_ values and two more. IN_FIRST_LINE has what the headline must name. */
 struct names_left {
     struct text list[LISTS];
     uint32_t n[LISTS];
@@ -111,9 +110,7 @@ static void add_design(struct names_left *left, const struct design *d)
         return;
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &subject);
-        if (subject.by_takeover && !subject.repeats)
-            add_name(left, AFTER_TAKEOVER, subject.text);
-        else if (subject.left_out >= LEFT_LEASE)
+        if (subject.left_out >= LEFT_LEASE)
             add_name(left, subject.left_out, subject.text);
         else if (subject.unseen != UNSEEN_NONE)
             add_name(left, reason_of[subject.unseen], subject.text);
@@ -155,8 +152,7 @@ struct text checked_unjudged_data(const struct checked *k)
     struct text rest = {0};
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         add_design(&left, d);
-    SAY(&rest, "[ The file ignores {}.][ But a takeover changes {}, which is not judged.]", &left.list[LEFT_IGNORED],
-        &left.list[AFTER_TAKEOVER]);
+    SAY(&rest, "[ The file ignores {}.]", &left.list[LEFT_IGNORED]);
     const struct design *shown = &k->design[k->shown];
     SAY(&left.list[IN_FIRST_LINE], "[[?, and ]the order of {}]", left.n[IN_FIRST_LINE] > 0, unordered(shown));
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
@@ -290,10 +286,6 @@ void checked_scope_notes(const struct checked *k, struct text note[NOTES])
     SAY(&note[NOTE_ONE_TIMING], "[?The \"safe\" rows were not searched in full, because harm was already found.]",
         one_timing);
     SAY(&note[NOTE_NOT_COMPARED], "[Not compared with a run without faults: {}.]", places);
-    SAY(&note[NOTE_NOT_JUDGED],
-        "[[? ]Not judged: after a takeover, {} can end as in no run without faults. To forbid it, write an `at end` "
-        "line.]",
-        note[NOTE_NOT_JUDGED].n > 0, left.list[AFTER_TAKEOVER]);
     SAY(&note[NOTE_NOT_JUDGED],
         "[?[? ]Not judged: whether the work goes on while a fault lasts for good. To check that, write a rule with "
         "`always within`.]",

@@ -119,6 +119,7 @@ enum doubt {
     DOUBT_TOGETHER, /* a rule breaks without any fault, unless the nodes start as the file says */
     DOUBT_POLLS,    /* a search has skipped idle polls, so their exact moments were only sampled */
     DOUBT_ROUNDS,   /* a search has left out faults that begin or end in later rounds of an endless loop */
+    DOUBT_ROLLING,  /* see CAVEAT_DEPLOY_ORDER */
     DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
     DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
     DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */

@@ -95,12 +95,19 @@ static void find_step_kinds(struct result_judge *j)
     }
 }
 
+static const struct references *references_of_all_workers(struct result_judge *j)
+{
+    struct start_set all = {.n = (uint8_t)j->scope.workers};
+    for (uint8_t i = 0; i < all.n; i++)
+        all.start[i].worker = i;
+    return references_of(j, &all, SERIAL_WHOLE);
+}
+
 /* Leaves out what only failure handlers write. `on refused: insert ...` is a usual way to write a missing row, so a
  * handler counts only if no serial order of the workers reaches it without faults. */
 static void find_failure_handlers(struct result_judge *j)
 {
     struct subjects *x = &j->subjects;
-    struct start_set all = {.n = (uint8_t)j->scope.workers};
     uint8_t *ran = arena_alloc(&j->arena, ran_bytes(x->p));
     const uint8_t *may_be_late = find_late_effects(&j->arena, x, NULL);
     bool any = false, may_give_up = false;
@@ -110,10 +117,8 @@ static void find_failure_handlers(struct result_judge *j)
     }
     if (!(any || may_give_up) || ran == NULL || j->scope.workers > RESULT_WORKERS_MAX)
         return;
-    for (uint8_t i = 0; i < all.n; i++)
-        all.start[i] = (struct start){.worker = i};
     j->plain.r->model.ran = ran;
-    (void)references_of(j, &all, SERIAL_WHOLE);
+    (void)references_of_all_workers(j);
     j->plain.r->model.ran = NULL;
     x->ran = ran;
     if (!any)
@@ -259,6 +264,8 @@ static void prepare(struct result_judge *j)
         probe_calm(j);
     }
     find_scope(j);
+    if (j->subjects.failure_value.n > 0 && j->scope.compares)
+        j->finished = references_of_all_workers(j);
 }
 
 struct result_judge *result_judge_new(const struct compiled *c)
@@ -318,15 +325,12 @@ void result_subject(const struct result_judge *j, uint32_t i, struct subject *ou
     out->unseen = why_unseen(j, i);
     out->expires = subject_expires(x, i);
     out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
-    out->repeats = x->traits[i] & TRAIT_REPEATS;
-    out->bounded = x->traits[i] & TRAIT_BOUNDED;
     out->stated = x->traits[i] & TRAIT_STATED;
     out->unwatched = x->traits[i] & TRAIT_UNWATCHED;
     out->is_effect = i >= x->effects;
     out->is_queue = i >= x->tables && i < x->effects &&
                     (i >= x->queues || x->p->tables[i - x->tables].kind == TABLE_QUEUE);
     out->owner = subject_owner(x, i);
-    out->by_takeover = x->traits[i] & TRAIT_TAKEOVER;
     subject_text(x, i, out->text);
 }
 
@@ -337,9 +341,6 @@ struct value result_at_start(const struct result_judge *j, struct result_place p
 
 const struct result *result_reference(struct result_judge *j, uint32_t i)
 {
-    struct start_set starts = {.n = j->scope.compares ? (uint8_t)j->scope.workers : 0};
-    for (uint8_t k = 0; k < starts.n; k++)
-        starts.start[k].worker = k;
-    const struct references *all = starts.n == 0 ? NULL : references_of(j, &starts, SERIAL_WHOLE);
+    const struct references *all = j->scope.compares && j->scope.workers > 0 ? references_of_all_workers(j) : NULL;
     return all != NULL && i < all->n_whole ? &all->list.row[i].result : NULL;
 }

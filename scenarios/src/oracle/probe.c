@@ -6,7 +6,6 @@
  *                             faults, and leaves out what still changes in the second half.
  *     probe_calm()            What is the result of the calm run?
  *     result_try_restarts()   What is done a second time if each worker restarts after it has finished?
- *     result_try_takeovers()  What differs if one worker takes over from another?
  *     probe_future()          Is a run *stuck*: after the faults, does a worker ask for a lock or a primary for ever?
  *
  * Each probe is bounded both in simulated time and in events. Probes overwrite j->scratch.
@@ -188,6 +187,9 @@ void result_try_restarts(struct result_judge *j)
     struct subjects *x = &j->subjects;
     struct sim *s = j->plain.r->sim;
     struct result *again = &j->scratch[1];
+    if (j->has_tried_restarts)
+        return;
+    j->has_tried_restarts = true;
     start_workers(j, NONE32);
     if (!j->scope.compares || !settle(j, again))
         return;
@@ -260,58 +262,6 @@ struct subject_change result_change_of(struct result_judge *j, uint32_t subject)
         change.n += pair.place.kind == PLACE_EFFECT ? pair.a.v : 1;
     }
     return change;
-}
-
-static bool some_result_has(const struct references *all, struct result_pair pair)
-{
-    for (uint32_t i = 0; i < all->n_whole; i++) {
-        pair.b = result_value(&all->list.row[i].result, pair.place);
-        if (!result_pair_differs(&pair))
-            return true;
-    }
-    return false;
-}
-
-/* Returns the locks that this worker asks for; with by_others, those that all other processes ask for. */
-static uint64_t locks_asked(const struct result_judge *j, uint32_t worker, bool by_others)
-{
-    const struct model_plan *p = &j->c->model;
-    uint64_t locks = 0;
-    for (uint32_t i = 0; i < p->n_clients; i++) {
-        const bool is_other = process_of_client(p, i) != j->worker[worker];
-        if (p->clients[i].keeps_for != NONE16 || is_other != by_others)
-            continue;
-        for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++)
-            locks |= j->asks_of_step[pc];
-    }
-    return locks;
-}
-
-/* Gives TRAIT_TAKEOVER to the subjects with a value that occurs only if worker `leader` may be stopped. */
-static void try_takeover(struct result_judge *j, struct start_set starts, uint32_t leader)
-{
-    struct result_pair pair;
-    const struct references *staying = references_of(j, &starts, SERIAL_WHOLE);
-    starts.start[leader].optional = true;
-    const struct references *leaving = references_of(j, &starts, SERIAL_WHOLE);
-    for (uint32_t n = 0; staying != NULL && leaving != NULL && n < leaving->n_whole; n++) {
-        const struct reference *r = &leaving->list.row[n];
-        for (uint32_t i = 0, k = 0; r->starts == starts.n && result_next_pair(&r->result, &j->calm, &i, &k, &pair);)
-            if (result_pair_differs(&pair) && pair.place.kind != PLACE_JOB && !some_result_has(staying, pair))
-                j->subjects.traits[subject_of_place(&j->subjects, pair.place)] |= TRAIT_TAKEOVER;
-    }
-}
-
-/* A leader that never ends must be stopped before the next can work, and such a reference run counts as right. So the
- * comparison does not see what a takeover alone does. This function marks the subjects concerned. */
-void result_try_takeovers(struct result_judge *j)
-{
-    struct start_set all = {.n = j->scope.compares ? (uint8_t)j->scope.workers : 0};
-    for (uint8_t i = 0; i < all.n; i++)
-        all.start[i].worker = i;
-    for (uint32_t i = 0; i < all.n; i++)
-        if (locks_asked(j, i, false) & locks_asked(j, i, true))
-            try_takeover(j, all, i);
 }
 
 /* --- what would come of a run ---------------------------------------------------------------------------------- */

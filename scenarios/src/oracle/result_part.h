@@ -46,6 +46,7 @@
  *     deadlock.c       finds workers that wait for each other
  *     two_leaders.c    finds a split-brain that outlasts the faults
  *     stated.c         lets the file's requirements judge in place of the comparison
+ *     endings.c        finds the results that are no harm, but that only a fault leads to
  *     peers.c          leaves out nodes that talk to each other, and so cannot run serially
  *     lost_replicas.c  excuses the steps that a lost replica could not take
  *     uncompared.c     lists the writes and side effects that no comparison judges
@@ -69,14 +70,13 @@
 
 /* --- subjects.c, taint.c, roles.c, batch_effects.c --- */
 
-/* The traits from TRAIT_GROWS to TRAIT_UNWATCHED become the fields of `struct subject`, which result.h explains. */
+/* result.h explains the traits that are fields of `struct subject`. */
 enum subject_trait {
     TRAIT_KEYS_VARY = 1, /* of a table or an effect: its keys differ from run to run */
     TRAIT_GROWS = 2,
-    TRAIT_REPEATS = 4,
-    TRAIT_TAKEOVER = 8,
+    TRAIT_REPEATS = 4, /* a worker that restarts has this effect, or changes this value, again */
     TRAIT_STATED = 16,
-    TRAIT_BOUNDED = 32,
+    TRAIT_BOUNDED = 32, /* a requirement of the file forbids what such a restart does */
     TRAIT_UNWATCHED = 64,
     TRAIT_MARKED = 128 /* a temporary mark for the subjects that a line reads (stated.c) */
 };
@@ -140,8 +140,10 @@ bool mark_always_read(struct result_judge *j);
 void find_demanded(struct result_judge *j, struct sim *at_start);
 void find_bounded(struct result_judge *j, struct sim *restarted);
 bool result_breaks_always_line(const struct result_judge *j, struct sim *s); /* s: a reference run that has ended */
-/* Whether the requirements of the file judge j->got in place of the comparison. If so, it joins j->endings. */
-bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler);
+/* Whether the requirements of the file judge j->got in place of the comparison. */
+bool requirements_judge_ending(struct result_judge *j, const struct result *nearest, bool by_handler);
+/* Whether a requirement decides if the run s may end with pair->a, where a run without faults has pair->b. */
+bool requirement_covers(struct result_judge *j, struct sim *s, const struct result_pair *pair);
 bool effect_has_upper_bound(const struct result_judge *j, name_id effect); /* in a requirement of the file */
 bool effect_has_lower_bound(const struct result_judge *j, name_id effect);
 bool requirements_mention(const struct result_judge *j, struct ids words); /* whether any has one of these values */
@@ -241,6 +243,7 @@ bool worker_claims_jobs(const struct model_plan *p, uint16_t process);
 struct start_set {
     uint8_t n;
     uint8_t may_be_down; /* one bit for each worker that was down, or did not answer */
+    uint8_t runs_to_end; /* an optional start may only be left out: see endings.c */
     struct start {
         uint8_t worker;
         uint8_t optional; /* it may be left out, or end between two rounds */
@@ -288,6 +291,15 @@ bool effort_is_low(struct result_judge *j); /* it may play runs to find out */
 bool all_references_break_rules(const struct references *all);
 /* Whether r has some side effect more often than SERIAL_WHOLE allows. SERIAL_ALL need not be searched then. */
 bool exceeds_every_reference(const struct result_judge *j, const struct references *whole, const struct result *r);
+
+/* --- endings.c --- */
+
+enum ending_detail { ENDING_DIFFERENCES, ENDING_ALL_CHANGES };
+void note_other_ending(struct result_judge *j, const struct result *r, enum ending_detail detail);
+/* Whether the user need not be asked about r, the result of the run s, which had the starts `judged`. */
+bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged);
+/* Whether pair->a only repeats a side effect, and the file allows that (verdict.c). */
+bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair);
 
 /* --- lost_replicas.c --- */
 
@@ -346,6 +358,8 @@ struct result_judge {
     bool ends_too_soon;                  /* its verdict has to wait until it is */
     struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;
+    bool looks_for_endings, has_tried_restarts;
+    const struct references *finished; /* of all workers, each with one start. NULL: there is no failure_value */
     bool has_leaders;
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */
     bool calm_breaks_line;

@@ -13,7 +13,7 @@
  *  1. The next start begins as soon as the others only wait. So a client can get its answer before it gives up.
  *  2. Between two rounds of a loop, a start that holds no lock is suspended (*parked*), and another goes on. So two
  *     workers can share the jobs.
- *  3. An optional start ends between two rounds. That run still counts as whole.
+ *  3. An optional start ends between two rounds. That run still counts as whole, but see endings.c.
  *  4. A start that stopped midway in the judged run ends after one of its changes. That run is not whole.
  *  5. While a start holds a lock, another is refused by its first step, `acquire try`, and does the rest later.
  *
@@ -313,6 +313,12 @@ static void begin(struct serial *x, struct node n, uint32_t i)
     go_on(x, n);
 }
 
+static bool starts_again(const struct serial *x, uint32_t i)
+{
+    const struct start_set *all = &x->out->starts;
+    return i + 1 < all->n && all->start[i + 1].worker == all->start[i].worker;
+}
+
 /* Whether switching this worker off is allowed and can matter: it still runs or holds a grant, or it is pinged. */
 static bool may_take_down(const struct serial *x, const struct node *n, uint32_t worker)
 {
@@ -321,6 +327,8 @@ static bool may_take_down(const struct serial *x, const struct node *n, uint32_t
     bool pinged = x->j->pinged >> worker & 1;
     if (i == NONE32)
         return pinged && x->out->starts.may_be_down >> worker & 1 && !(n->begun >> worker & 1);
+    if (x->out->starts.runs_to_end && !starts_again(x, i))
+        return false;
     return n->start[i].phase == PHASE_RUNNING && x->out->starts.start[i].optional &&
            (pinged || query_starts(x->o->r->sim, process).goes_on || holds_something(x, process));
 }
@@ -567,7 +575,7 @@ static bool after_round(struct serial *x, struct node *n, uint32_t i)
     n->start[i].rounds += loop_has_memory(x->j, pc);
     if (!is_new(x, n, NONE16 + 1 + pc * STARTS_MAX + i))
         return false;
-    if (x->out->starts.start[i].optional)
+    if (x->out->starts.start[i].optional && !x->out->starts.runs_to_end)
         try_ending(x, *n, i, false);
     try_parking(x, *n, i, client);
     return true;

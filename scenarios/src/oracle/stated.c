@@ -3,8 +3,7 @@
  * stated.c - relates the file's requirements to the comparison of results. result_part.h defines the words.
  *
  * A saga that cancels its order ends as no run without faults does. If the file states what must be true of the order,
- * that requirement judges the run in place of the comparison. Such a result is an *other ending*. The requirement may
- * be too weak, so these endings are collected for the report.
+ * that requirement judges the run in place of the comparison. Such a result is an *other ending* (endings.c).
  *
  * The file also classifies the subjects by the requirements that read them:
  *
@@ -15,6 +14,7 @@
  * TRAIT_MARKED is scratch space: a function marks what a line reads, looks at the marks, and calls clear_marks(). Only
  * mark_always_read() leaves its marks to the caller.
  */
+#include "model/queries/own_rule.h"
 #include "model/queries/scan.h"
 #include "scenarios/src/oracle/result_part.h"
 
@@ -298,42 +298,6 @@ bool effect_has_lower_bound(const struct result_judge *j, name_id effect)
 
 /* --- other endings -------------------------------------------------------------------------------------------- */
 
-static void add_ending(struct endings *all, const struct other_ending *ending)
-{
-    for (uint32_t i = 0; i < all->n; i++)
-        if (all->ending[i].hash == ending->hash)
-            return;
-    if (all->n < ENDINGS_MAX)
-        all->ending[all->n++] = *ending;
-    else
-        all->more = true;
-}
-
-void endings_join(struct endings *all, const struct endings *more)
-{
-    all->more |= more->more;
-    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
-        add_skipped(all, more->skipped[i], &more->skipped_example);
-    for (uint32_t i = 0; i < more->n; i++)
-        add_ending(all, &more->ending[i]);
-}
-
-const struct endings *result_endings(const struct result_judge *j) { return &j->endings; }
-
-/* Summarises j->got by the places that differ from the calm run or from the start. The existence of rows is omitted,
- * because their values show it. */
-static struct other_ending ending_of(const struct result_judge *j)
-{
-    struct other_ending ending = {.hash = j->got.hash};
-    struct result_pair pair;
-    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &j->calm, &i, &k, &pair);) {
-        bool matters = result_pair_differs(&pair) || pair.a.v != result_at_start(j, pair.place).v;
-        if (matters && pair.place.kind != PLACE_ROW && pair.place.kind != PLACE_ROWS && ending.n < ENDING_PLACES_MAX)
-            ending.entry[ending.n++] = (struct result_entry){pair.place, pair.a};
-    }
-    return ending;
-}
-
 /* Whether requirements read the places that differ from `nearest`, and at least one of them. A place that still has its
  * initial value needs no requirement: a cancelled order is never shipped. */
 static bool all_changes_are_stated(const struct result_judge *j, const struct result *nearest)
@@ -407,12 +371,53 @@ static bool one_line_covers_ending(struct result_judge *j, const struct result *
     return covers;
 }
 
-bool take_other_ending(struct result_judge *j, const struct result *nearest, bool by_handler)
+bool requirements_judge_ending(struct result_judge *j, const struct result *nearest, bool by_handler)
 {
-    const bool judged = by_handler ? all_changes_are_stated(j, nearest) : one_line_covers_ending(j, nearest);
-    if (judged) {
-        const struct other_ending ending = ending_of(j);
-        add_ending(&j->endings, &ending);
+    return by_handler ? all_changes_are_stated(j, nearest) : one_line_covers_ending(j, nearest);
+}
+
+/* Whether the condition reads the row of this place, by its name or in a scan. pair->a is the place's value in s. */
+static bool reads_row(const struct model_plan *p, struct sim *s, uint32_t expr, const struct result_pair *pair)
+{
+    const struct value key = {pair->place.key, pair->place.tag};
+    const bool is_missing = pair->place.kind == PLACE_ROW ? pair->a.v == 0 : pair->a.tag == TAG_NONE;
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++) {
+        if ((op->code == EX_SCAN || op->code == EX_CELL_AT) && op->arg == pair->place.index)
+            return true;
+        if (op->code != EX_CELL || table_of_cell(p, op->arg) != pair->place.index)
+            continue;
+        const struct table_plan *t = &p->tables[pair->place.index];
+        const struct value read = query_row_key(s, t->first_row + (uint32_t)(op->arg - t->first_cell) / t->columns);
+        if (read.tag == TAG_NONE ? is_missing : read.v == key.v && value_is_word(read) == value_is_word(key))
+            return true;
     }
-    return judged;
+    return false;
+}
+
+static bool line_reads_place(struct result_judge *j, struct sim *s, const struct own_line *l,
+                             const struct result_pair *pair)
+{
+    const struct model_plan *p = j->subjects.p;
+    if (pair->place.kind == PLACE_EFFECT)
+        return influence_on(p, l->expr, pair->place.index) & MAKES_TRUE;
+    mark_read(&j->subjects, l->expr, TRAIT_MARKED);
+    const bool reads_subject = is_marked(j, pair->place);
+    clear_marks(&j->subjects);
+    const bool is_in_a_row = pair->place.kind == PLACE_CELL || pair->place.kind == PLACE_ROW;
+    return reads_subject && (!is_in_a_row || reads_row(p, s, l->expr, pair));
+}
+
+/* A line such as `always: expect balance >= 0` does not say how a run must end. An `at end` line that is false has
+ * decided nothing either, because the run passes only by an excuse. */
+bool requirement_covers(struct result_judge *j, struct sim *s, const struct result_pair *pair)
+{
+    const struct model_plan *p = j->subjects.p;
+    if (pair->place.kind == PLACE_EFFECT && pair->a.v > pair->b.v)
+        return effect_has_upper_bound(j, pair->place.index);
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+        const struct own_line *l = &p->own_lines[i];
+        if (l->when == OWN_END && line_reads_place(j, s, l, pair) && own_end_line_holds(s, l))
+            return true;
+    }
+    return false;
 }

@@ -12,7 +12,8 @@
  *  5. Some place has a value that no reference run ends with, or no start has stopped and no job waits: wrong.
  *  6. Else it is half done.
  *
- * The requirements of the file may judge the ending of 5 or 6 instead (stated.c).
+ * The requirements of the file may judge the ending of 5 or 6 instead (stated.c). A right result that only a fault
+ * leads to is noted for the report (endings.c).
  *
  * Whatever the data says, a run is stuck if the faults are over and a worker asks in vain for ever, or if
  * workers are deadlocked. Two leaders that both go on working long after the faults are wrong too (two_leaders.c).
@@ -113,20 +114,33 @@ static bool same_value(struct value a, struct value b) { return a.tag == b.tag &
 
 static bool ignores(const struct result_judge *j, enum invariant rule) { return j->c->ignored_rules >> rule & 1; }
 
-static bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair)
+bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair)
 {
     return ignores(j, INV_EFFECT_ONCE) && pair->place.kind == PLACE_EFFECT && pair->b.v > 0 && pair->a.v > pair->b.v;
 }
 
+/* Whether pair->b is a value that the place gets when all workers finish, in some order. */
+static bool is_finished_work(const struct result_judge *j, const struct result_pair *pair)
+{
+    if (same_value(pair->b, result_value(&j->calm, pair->place)))
+        return true;
+    if (same_value(pair->b, result_at_start(j, pair->place)))
+        return false;
+    for (uint32_t i = 0; j->finished != NULL && i < j->finished->n_whole; i++)
+        if (same_value(pair->b, result_value(&j->finished->list.row[i].result, pair->place)))
+            return true;
+    return false;
+}
+
 /* Whether the run's value, pair->a, matches the reference's, pair->b. A value such as "failed", which only a handler
- * writes, says that the work was not done. So it matches any value but that of the calm run. */
+ * writes, says that the work was not done. So it is no harm where the reference has not done that work either. */
 static bool fits(const struct result_judge *j, const struct result_pair *pair)
 {
     if (!result_pair_differs(pair) || is_accepted_repeat(j, pair))
         return true;
     if (j->subjects.failure_value.n == 0 || !is_failure_value(&j->subjects, pair->place, pair->a))
         return false;
-    return pair->place.kind == PLACE_COUNT || !same_value(pair->b, result_value(&j->calm, pair->place));
+    return pair->place.kind == PLACE_COUNT || !is_finished_work(j, pair);
 }
 
 static uint32_t differences(const struct result_judge *j, const struct result *reference)
@@ -155,42 +169,22 @@ static bool differs_only_in(const struct result_judge *j, const struct result *r
     return components != 0;
 }
 
-/* Returns the whole run among the first n references that j->got matches, or NULL. An exact match comes first. */
-static const struct result *whole_match(const struct result_judge *j, const struct references *all, uint32_t n)
+/* Whether j->got matches a whole run among the first n references. */
+static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
 {
     const bool may_differ = j->subjects.failure_value.n > 0 || ignores(j, INV_EFFECT_ONCE);
-    const struct result *match = NULL;
     for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + n; r++) {
         if (!r->whole && n > all->n_whole)
             continue;
-        if (r->result.hash == j->got.hash)
-            return &r->result;
-        if (match == NULL && may_differ && differences(j, &r->result) == 0)
-            match = &r->result;
+        if (r->result.hash == j->got.hash || (may_differ && differences(j, &r->result) == 0))
+            return true;
     }
-    return match;
-}
-
-static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
-{
-    return whole_match(j, all, n) != NULL;
+    return false;
 }
 
 static bool excuse_place(const struct result_judge *j, enum excuse e, enum defect defect, struct result_place place)
 {
     return excuse(j->excused, e, defect, for_subject(subject_of_place(&j->subjects, place)));
-}
-
-/* As is_whole_result(), for the judged run: each failure value that the match needs has to be excused. */
-static bool is_right(const struct result_judge *j, const struct references *all, uint32_t n)
-{
-    const struct result *match = all == NULL ? NULL : whole_match(j, all, n);
-    struct result_pair pair;
-    bool good = match != NULL;
-    for (uint32_t i = 0, k = 0; good && match->hash != j->got.hash && result_next_pair(&j->got, match, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && is_failure_value(&j->subjects, pair.place, pair.a))
-            good = excuse_place(j, EXCUSE_MARKED_FAILED, DEFECT_MISSING, pair.place);
-    return good;
 }
 
 /* Whether some reference has the value pair.a at this place. */
@@ -356,12 +350,22 @@ static bool has_recovered(const struct result_judge *j, const struct references 
     return false;
 }
 
-/* `known` has references of the run's own starts, which mostly suffice, or is NULL. */
-static enum outlook try_to_finish(struct result_judge *j, struct sim *s, const struct references *known)
+/* After try_recovery(): returns whether its result is a fault-free ending, and notes it if it is not. */
+static bool judge_recovered_ending(struct result_judge *j)
 {
-    const enum outlook outlook = try_recovery(j, s);
-    if (outlook != WORK_GETS_DONE || j->recovered.hash == j->calm.hash || (known != NULL && has_recovered(j, known)))
-        return outlook;
+    struct sim *copy = j->later.r->sim;
+    const struct cast cast = collect_starts(j, copy, false, 0, UINT64_MAX);
+    const bool is_fault_free = is_fault_free_ending(j, copy, &j->recovered, &cast.starts);
+    if (!is_fault_free)
+        note_other_ending(j, &j->recovered, ENDING_DIFFERENCES);
+    return is_fault_free;
+}
+
+/* Whether j->recovered is right. `known` has references of the run's own starts, which mostly suffice, or is NULL. */
+static enum outlook compare_recovered(struct result_judge *j, const struct references *known)
+{
+    if (j->recovered.hash == j->calm.hash || (known != NULL && has_recovered(j, known)))
+        return WORK_GETS_DONE;
     const struct cast cast = collect_starts(j, j->later.r->sim, false, 0, ~j->subjects.hidden);
     for (enum serial_depth depth = SERIAL_WHOLE; depth <= SERIAL_ALL; depth++) {
         const struct references *all = cast.too_many ? NULL : references_of(j, &cast.starts, depth);
@@ -371,6 +375,16 @@ static enum outlook try_to_finish(struct result_judge *j, struct sim *s, const s
             return WORK_UNKNOWN;
     }
     return WORK_STAYS_MISSING;
+}
+
+static enum outlook try_to_finish(struct result_judge *j, struct sim *s, const struct references *known)
+{
+    enum outlook outlook = try_recovery(j, s);
+    if (outlook == WORK_GETS_DONE)
+        outlook = compare_recovered(j, known);
+    if (outlook == WORK_GETS_DONE && j->looks_for_endings && j->subjects.hidden == 0)
+        (void)judge_recovered_ending(j);
+    return outlook;
 }
 
 static uint64_t services_gone(const struct result_judge *j, struct sim *s)
@@ -490,7 +504,7 @@ static bool is_result_of_single_starts(struct result_judge *j, const struct star
             (with_optional || !starts->start[i].optional))
             single.start[single.n++].worker = starts->start[i].worker;
     const struct references *all = references_of(j, &single, SERIAL_WHOLE);
-    return all != NULL && is_right(j, all, all->n_whole);
+    return all != NULL && is_whole_result(j, all, all->n_whole);
 }
 
 /* The reference runs in which the programs of lost replicas may stop early. NULL: no step is excused for that. */
@@ -515,7 +529,7 @@ static enum result_kind compare_with(struct result_judge *j, struct sim *s, cons
                                      struct result_verdict *v)
 {
     const struct references *all = cast->too_many ? NULL : references_of(j, &cast->starts, SERIAL_WHOLE);
-    if (all != NULL && is_right(j, all, all->n_whole))
+    if (all != NULL && is_whole_result(j, all, all->n_whole))
         return judge_waiting_jobs(j, s, cast, fault_lasts, v);
     if (must_settle_first(j))
         return RESULT_NOT_COMPARED;
@@ -527,7 +541,7 @@ static enum result_kind compare_with(struct result_judge *j, struct sim *s, cons
         return cast->partial ? RESULT_NOT_COMPARED : classify_unmatched(j, s, cast, &whole, fault_lasts, v);
     }
     all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
-    if (all != NULL && is_right(j, all, all->list.n))
+    if (all != NULL && is_whole_result(j, all, all->list.n))
         return judge_waiting_jobs(j, s, cast, fault_lasts, v);
     v->lacks_reference = all != NULL && all_references_break_rules(all);
     j->scope.lacks_reference |= v->lacks_reference;
@@ -553,9 +567,11 @@ static enum result_kind compare_with(struct result_judge *j, struct sim *s, cons
         return RESULT_NOT_COMPARED;
     v->by_handler = cast->compensated && !too_often &&
                     (kind == RESULT_WRONG || (kind == RESULT_HALF_DONE && !cast->down_for_good));
-    if ((v->by_handler || (kind == RESULT_WRONG && !too_often)) && take_other_ending(j, v->nearest, v->by_handler))
-        return RESULT_OTHER_ENDING;
-    return kind;
+    const bool may_be_stated = v->by_handler || (kind == RESULT_WRONG && !too_often);
+    if (!may_be_stated || !requirements_judge_ending(j, v->nearest, v->by_handler))
+        return kind;
+    note_other_ending(j, &j->got, ENDING_ALL_CHANGES);
+    return RESULT_OTHER_ENDING;
 }
 
 /* The cast with at most `most` optional starts of each worker. Those that stopped midway come first, because they can
@@ -830,6 +846,30 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
             note_skipped_work(j, pair);
 }
 
+/* Notes the ending of a right run, if only a fault leads to it (endings.c). The run may have ended too soon, or during
+ * an outage. What counts then is how a copy ends that goes on, and whose outage ends. */
+static void find_other_ending(struct result_judge *j, struct sim *s, const struct cast *cast)
+{
+    if (is_fault_free_ending(j, s, &j->got, &cast->starts))
+        return;
+    if (!play_until_settled(j, s, &j->later, &(ns){0})) {
+        note_other_ending(j, &j->got, ENDING_DIFFERENCES);
+        return;
+    }
+    struct sim *copy = j->later.r->sim;
+    const bool fault_lasts = faults_last(j, copy, false);
+    const struct cast settled = collect_starts(j, copy, fault_lasts, 0, UINT64_MAX);
+    result_read(&j->subjects, copy, &j->recovered);
+    if (is_fault_free_ending(j, copy, &j->recovered, &settled.starts))
+        return;
+    if (!is_in_outage(j, copy, &settled, fault_lasts))
+        note_other_ending(j, &j->recovered, ENDING_DIFFERENCES);
+    else if (try_recovery(j, copy) == WORK_UNKNOWN)
+        note_other_ending(j, &j->got, ENDING_DIFFERENCES);
+    else if (judge_recovered_ending(j))
+        (void)excuse(j->excused, EXCUSE_OUTAGE, DEFECT_WAITING, for_rule(INV_WHOLE_WORK));
+}
+
 /* Judges the components that are not hidden: first their data, then liveness, two leaders and late side effects. */
 static void find_kind(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                       struct result_verdict *v)
@@ -893,6 +933,8 @@ static void judge_ending(struct result_judge *j, struct sim *s, struct result_ve
         find_excuse(j, s, cast, fault_lasts, v);
     if (v->kind == RESULT_RIGHT && !fault_lasts)
         find_skipped_work(j, s);
+    if (v->kind == RESULT_RIGHT && j->looks_for_endings)
+        find_other_ending(j, s, &cast);
     if (v->kind == RESULT_NOT_COMPARED && ignores(j, INV_RIGHT_RESULT))
         v->kind = RESULT_UNJUDGED;
     if (v->kind == RESULT_NOT_COMPARED && may_be_excused(j, s))
@@ -936,7 +978,9 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
     result_read(&j->subjects, s, &j->got);
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
     j->excused = ((const struct model_plan *)sim_model_plan(s))->excused;
-    if (all == NULL || a_job_waits(j) || !is_right(j, all, all->n_whole))
+    if (all == NULL || a_job_waits(j) || !is_whole_result(j, all, all->n_whole))
+        return false;
+    if (j->looks_for_endings && !is_fault_free_ending(j, s, &j->got, &cast.starts))
         return false;
     if (!fault_lasts)
         find_skipped_work(j, s);

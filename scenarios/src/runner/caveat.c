@@ -54,6 +54,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
          "{what} without the safeguard drain-first, which delays or stops such steps (try `without drain-first`)",
          .doubt = DOUBTS},
     [CAVEAT_START_ORDER] = {"start-order", "other orders of the workers, as with `{what}`", .doubt = DOUBT_TOGETHER},
+    [CAVEAT_DEPLOY_ORDER] = {"deploy-order", "a deployment that starts the new process of {what} first",
+                             .doubt = DOUBT_ROLLING},
     [CAVEAT_OPEN_STARTS] = {"open-starts", "some start times of {what}", .doubt = DOUBT_STARTS},
     [CAVEAT_NEVER_COMPLETED] = {"never-completed", "the jobs of {what} that are never completed",
                                 .doubt = DOUBT_UNDONE},

@@ -59,6 +59,7 @@ enum caveat_kind {
     CAVEAT_ALWAYS_REFUSED,  /* its name is a place, of which no write succeeds in any run */
     CAVEAT_HISTORY,    /* `linearizable` needs the whole history of a run, which the sweeps of `check` do not keep */
     CAVEAT_TOO_COSTLY, /* see EFFORT_LOW */
+    CAVEAT_DEPLOY_ORDER, /* its name is a deployed worker without a rival, which could stand for its new process */
     CAVEAT_KINDS
 };
 

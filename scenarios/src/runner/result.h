@@ -174,7 +174,8 @@ bool result_is_worker(const struct result_judge *j, uint32_t process);
 /* By process. A service never ends without faults, claims jobs, or has `restart after`. */
 const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 
-/* The different results with RESULT_OTHER_ENDING. It has no pointers, so that a process can tell it to another. */
+/* The different results that are no harm, but that only a fault leads to (scenarios/src/oracle/endings.c). It has no
+ * pointers, so that a process can tell it to another. */
 #define ENDINGS_MAX 4
 #define ENDING_PLACES_MAX 6
 #define SKIPPED_SUBJECTS_MAX 4
@@ -190,7 +191,11 @@ struct endings {
         struct result_entry entry[ENDING_PLACES_MAX];
     } ending[ENDINGS_MAX];
 };
+/* Right results are examined only while this is on, because that takes further runs. j may be NULL. */
+void result_look_for_endings(struct result_judge *j, bool is_wanted);
 const struct endings *result_endings(const struct result_judge *j); /* of its verdicts so far */
+/* Adds the ending of the run s to `all`, if only a fault leads to it. `names` are those of the case that `all` is for. */
+void result_add_ending(struct result_judge *j, struct sim *s, const struct names *names, struct endings *all);
 bool each_start_is_a_request(const struct compiled *c);
 void endings_join(struct endings *all, const struct endings *more);
 
@@ -211,9 +216,6 @@ struct subject {
     enum unseen_because unseen;
     bool expires;     /* its rows are gone when a run ends, unless a fault has left one without a time */
     bool grows;       /* endless: a number that grows, or an effect without a key */
-    bool repeats;     /* a worker that restarts has this effect, or changes this value, again: result_try_restarts() */
-    bool by_takeover; /* a takeover alone gives it a value that no run without faults has: result_try_takeovers() */
-    bool bounded;     /* a requirement of the file forbids what such a restart does */
     bool stated;      /* a requirement of the file reads it */
     bool unwatched;   /* peers share it, and no requirement is about it */
     bool is_effect, is_queue;
@@ -233,7 +235,8 @@ struct value result_at_start(const struct result_judge *j, struct result_place p
 struct value result_value(const struct result *r, struct result_place place);
 int64_t result_effects(const struct result *r, name_id effect); /* how often it happened, with any key */
 void result_try_restarts(struct result_judge *j);
-void result_try_takeovers(struct result_judge *j);
+/* After result_try_restarts(): a restart changes the subject again, and the file neither forbids nor accepts that. */
+bool result_repeat_is_doubtful(const struct result_judge *j, uint32_t subject);
 
 enum uncompared_kind {
     UNCOMPARED_STEP,

@@ -154,7 +154,8 @@ const char *const doubt_rule_name[NAMED_DOUBTS] = {
     [DOUBT_DEADLOCK] = "no-deadlock",      [DOUBT_ORDER] = "in-order",
     [DOUBT_SKIPPED] = "no-skipped-work",   [DOUBT_LATE] = "no-late-effect",
     [DOUBT_EXCUSED] = "no-endless-outage", [DOUBT_TOGETHER] = "any-start-time",
-    [DOUBT_POLLS] = "exact-polls",         [DOUBT_ROUNDS] = "every-round"};
+    [DOUBT_POLLS] = "exact-polls",         [DOUBT_ROUNDS] = "every-round",
+    [DOUBT_ROLLING] = "rolling-update"};
 
 static void take_ignored_rule(struct compile *c)
 {

@@ -424,6 +424,9 @@
       "confirms that it does not matter in which round of a loop a fault begins or ends, if `check` has to leave out " \
       "later rounds",                                                                                                  \
       "ignore rule every-round")                                                                                       \
+    X("rolling-update", WORDS_EXPECTATIONS, 1, "ignore rule rolling-update",                                           \
+      "confirms that a deployment ends the old process before it starts the new one",                                  \
+      "ignore rule rolling-update")                                                                                    \
     X("lacks", WORDS_DECLARATIONS, 1, "lacks SAFEGUARD...",                                                            \
       "in a protocol, names the safeguards that the real system does not have by default",                             \
       "protocol forgetful \"It has no disk\"\n  lacks durable-grant\n  to acquire: hold for 10s")                      \

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * endings.c - collects the *other endings*: results that are no harm, but that only a fault leads to. `check` shows
+ * them to the user, as "SAFE, if a run may end with ...". result_part.h defines the words.
+ *
+ * The reference runs of a verdict repeat the restarts of the judged run, and let its failed workers stop between two
+ * rounds. That avoids false alarms, but it also accepts whatever those faults do. Example: a worker keeps its next
+ * invoice number in memory. If it restarts, two orders get invoice 1, and so they do in the reference run.
+ *
+ * So a right result is compared a second time, with *fault-free* references. In those, each worker runs to its end, or
+ * does not run at all if it has failed in the judged run. If none of them has the result, it is an other ending.
+ *
+ * Three things let the user decide otherwise:
+ *  1. An `at end` line reads the data that differs. That line then judges it (stated.c).
+ *  2. The program does its work again at each start. That has an "if" of its own, so here a worker may restart once it
+ *     has finished.
+ *  3. The file ignores whole-work. A worker may then stop between two rounds.
+ *
+ * Nothing here changes a verdict, so `check` still agrees with the replay of its examples.
+ */
+#include <string.h>
+
+#include "scenarios/src/oracle/result_part.h"
+
+static void add_ending(struct endings *all, const struct other_ending *ending)
+{
+    for (uint32_t i = 0; i < all->n; i++)
+        if (all->ending[i].hash == ending->hash)
+            return;
+    if (all->n < ENDINGS_MAX)
+        all->ending[all->n++] = *ending;
+    else
+        all->more = true;
+}
+
+void endings_join(struct endings *all, const struct endings *more)
+{
+    all->more |= more->more;
+    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
+        add_skipped(all, more->skipped[i], &more->skipped_example);
+    for (uint32_t i = 0; i < more->n; i++)
+        add_ending(all, &more->ending[i]);
+}
+
+const struct endings *result_endings(const struct result_judge *j) { return &j->endings; }
+
+/* --- what the answer shows ---------------------------------------------------------------------------------------- */
+
+static bool subject_differs(const struct result_judge *j, const struct result *r, uint32_t subject)
+{
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; result_next_pair(r, &j->calm, &i, &k, &pair);)
+        if (result_pair_differs(&pair) && subject_of_place(&j->subjects, pair.place) == subject)
+            return true;
+    return false;
+}
+
+static bool is_existence(struct result_place place) { return place.kind == PLACE_ROW || place.kind == PLACE_ROWS; }
+
+/* Whether a place that ends as in the calm run helps to read the ending, as the first of two equal invoice numbers. */
+static bool is_context(const struct result_judge *j, const struct result *r, const struct result_pair *pair,
+                       enum ending_detail detail)
+{
+    if (pair->a.v == result_at_start(j, pair->place).v)
+        return false;
+    return detail == ENDING_ALL_CHANGES || pair->place.kind == PLACE_EFFECT ||
+           subject_differs(j, r, subject_of_place(&j->subjects, pair->place));
+}
+
+/* Summarises r by the places that differ from the calm run, and by as much context as fits beside them. The existence
+ * of rows is omitted if their values show it. */
+static struct other_ending ending_of(const struct result_judge *j, const struct result *r, enum ending_detail detail)
+{
+    struct other_ending ending = {.hash = r->hash};
+    struct result_pair pair;
+    uint32_t n_values = 0;
+    for (uint32_t i = 0, k = 0; result_next_pair(r, &j->calm, &i, &k, &pair);)
+        n_values += result_pair_differs(&pair) && !is_existence(pair.place);
+    uint32_t room = n_values < ENDING_PLACES_MAX ? ENDING_PLACES_MAX - n_values : 0;
+    for (uint32_t i = 0, k = 0; ending.n < ENDING_PLACES_MAX && result_next_pair(r, &j->calm, &i, &k, &pair);) {
+        const bool differs = result_pair_differs(&pair);
+        if (is_existence(pair.place) && !(differs && n_values == 0))
+            continue;
+        if (!differs && (room == 0 || !is_context(j, r, &pair, detail)))
+            continue;
+        room -= !differs;
+        ending.entry[ending.n++] = (struct result_entry){pair.place, pair.a};
+    }
+    return ending;
+}
+
+void note_other_ending(struct result_judge *j, const struct result *r, enum ending_detail detail)
+{
+    const struct other_ending ending = ending_of(j, r, detail);
+    add_ending(&j->endings, &ending);
+}
+
+/* --- the second comparison ---------------------------------------------------------------------------------------- */
+
+void result_look_for_endings(struct result_judge *j, bool is_wanted)
+{
+    if (j != NULL)
+        j->looks_for_endings = is_wanted && j->scope.compares && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
+}
+
+/* Each compiled case numbers its names anew. Returns false if `to` lacks this one. */
+static bool translate(const struct names *from, const struct names *to, int64_t *name)
+{
+    for (uint32_t i = 0; i < to->n; i++)
+        if (strcmp(to->text[i], from->text[*name]) == 0) {
+            *name = i;
+            return true;
+        }
+    return false;
+}
+
+static bool translate_entry(const struct names *from, const struct names *to, struct result_entry *e)
+{
+    int64_t effect = e->place.index;
+    if (e->place.kind == PLACE_EFFECT && !translate(from, to, &effect))
+        return false;
+    e->place.index = (uint16_t)effect;
+    return (e->place.tag != TAG_TEXT || translate(from, to, &e->place.key)) &&
+           (e->value.tag != TAG_TEXT || translate(from, to, &e->value.v));
+}
+
+void result_add_ending(struct result_judge *j, struct sim *s, const struct names *names, struct endings *all)
+{
+    result_look_for_endings(j, true);
+    (void)result_judge(j, s, &(struct result_verdict){0});
+    result_look_for_endings(j, false);
+    for (uint32_t i = 0; i < j->endings.n; i++) {
+        struct other_ending ending = {.hash = j->endings.ending[i].hash};
+        for (uint32_t k = 0; k < j->endings.ending[i].n; k++) {
+            ending.entry[ending.n] = j->endings.ending[i].entry[k];
+            ending.n += translate_entry(j->c->sim.names, names, &ending.entry[ending.n]);
+        }
+        add_ending(all, &ending);
+    }
+}
+
+bool result_repeat_is_doubtful(const struct result_judge *j, uint32_t subject)
+{
+    const bool is_accepted = subject >= j->subjects.effects && j->c->ignored_rules >> INV_EFFECT_ONCE & 1;
+    return (j->subjects.traits[subject] & (TRAIT_REPEATS | TRAIT_BOUNDED)) == TRAIT_REPEATS && !is_accepted;
+}
+
+/* See 2 at the top of this file. */
+static bool restarts_are_named(struct result_judge *j)
+{
+    if (each_start_is_a_request(j->c))
+        return true;
+    result_try_restarts(j);
+    for (uint32_t subject = 0; subject < j->subjects.n; subject++)
+        if (result_repeat_is_doubtful(j, subject))
+            return true;
+    return false;
+}
+
+/* All workers, with one start each or with all that they had. A worker may be left out if its last start has failed. */
+static struct start_set fault_free_starts(const struct result_judge *j, const struct start_set *judged,
+                                          bool with_restarts)
+{
+    const bool may_stop_early = j->c->ignored_rules >> INV_WHOLE_WORK & 1;
+    struct start_set all = {.may_be_down = judged->may_be_down, .runs_to_end = !may_stop_early};
+    uint32_t i = 0;
+    for (uint8_t worker = 0; worker < j->scope.workers; worker++) {
+        bool has_failed = true;
+        for (uint32_t n = 0; i < judged->n && judged->start[i].worker == worker; i++, n++) {
+            const bool fits = all.n + j->scope.workers - worker < STARTS_MAX;
+            if (with_restarts && n > 0 && fits)
+                all.start[all.n++] = (struct start){.worker = worker, .optional = true};
+            has_failed = judged->start[i].optional;
+        }
+        all.start[all.n++] = (struct start){.worker = worker, .optional = has_failed};
+    }
+    return all;
+}
+
+static bool is_accepted(struct result_judge *j, struct sim *s, const struct result *r, const struct result *reference)
+{
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; r->hash != reference->hash && result_next_pair(r, reference, &i, &k, &pair);)
+        if (result_pair_differs(&pair) && !is_accepted_repeat(j, &pair) && !requirement_covers(j, s, &pair))
+            return false;
+    return true;
+}
+
+static bool some_reference_has(struct result_judge *j, struct sim *s, const struct result *r,
+                               const struct start_set *starts, enum serial_depth depth)
+{
+    const struct references *all = references_of(j, starts, depth);
+    if (all == NULL)
+        return false;
+    for (uint32_t i = 0; i < all->list.n; i++)
+        if (is_accepted(j, s, r, &all->list.row[i].result))
+            return true;
+    /* A sample proves nothing in any case, so it need not report what it could not afford to compare. */
+    return depth == SERIAL_ALL && all->incomplete[depth] && effort_is_low(j);
+}
+
+bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged)
+{
+    ASSERT(j->subjects.hidden == 0);
+    const struct start_set once = fault_free_starts(j, judged, false), again = fault_free_starts(j, judged, true);
+    if (is_accepted(j, s, r, &j->calm) || some_reference_has(j, s, r, &once, SERIAL_WHOLE) ||
+        some_reference_has(j, s, r, &once, SERIAL_ALL))
+        return true;
+    if (again.n == once.n || !restarts_are_named(j))
+        return false;
+    return some_reference_has(j, s, r, &again, SERIAL_WHOLE) || some_reference_has(j, s, r, &again, SERIAL_ALL);
+}
