@@ -141,8 +141,12 @@ struct blame blame_counted_twice(const struct run_facts *f)
     return blame.line != 0 || f->side[1].n_votes > 0 ? blame : blame_miscounted_quorum(f, DECISIVE_TWICE);
 }
 
+/* A single grant whose lease is timed from the reply lasts too long even if it answers the newest request. */
 struct blame blame_stale_reply(const struct run_facts *f)
 {
+    const bool has_single_grants = f->side[0].n_votes <= 1 && f->side[1].n_votes <= 1;
+    if (has_single_grants && blame_lease_from_reply(f).line != 0)
+        return NO_BLAME;
     const struct blame blame = blame_a_side(f, count_of_stale_vote);
     return blame.line != 0 ? blame : blame_miscounted_quorum(f, DECISIVE_STALE);
 }

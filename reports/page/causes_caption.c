@@ -69,7 +69,7 @@ static struct text voters_of(const struct cause_search *w, const struct side *si
 
 static struct text small_quorum_caption(const struct cause_search *w)
 {
-    return PHRASE("{} counted only {}, and {} only {}: the two groups share no node", node_of(w, w->side[0].record),
+    return PHRASE("{} needed only {}, and {} only {}: the two groups share no node", node_of(w, w->side[0].record),
                   voters_of(w, &w->side[0]), node_of(w, w->side[1].record), voters_of(w, &w->side[1]));
 }
 

@@ -132,6 +132,8 @@ static void put_pin(struct picture *p, const struct pin *pin)
             "<circle class=\"[?alarm|prevented] solid\" cx=\"{}\" cy=\"{}\" r=\"8\"/>\n"
             "<path class=\"inverse\" d=\"M{} {}[?m-4 -4l8 8m0 -8l-8 8|m-5 0h10]\"/>\n",
             pin->kind == PIN_FAILURE, x, y, x, y, pin->kind == PIN_FAILURE);
+    else if (pin->kind == PIN_FAULT && y != p->lane_y[pin->lane])
+        picture_put(p->t, "<path class=\"fault\" d=\"M% %l-4 5h5l-4 5\"/>\n", (int[]){x + 2, y - 5});
     else if (pin->kind == PIN_FAULT)
         picture_put(p->t, "<path class=\"fault\" d=\"M% %l-6 7h7l-6 7\"/>\n", (int[]){x + 3, y - 9});
     else if (pin->kind == PIN_REFUSAL)

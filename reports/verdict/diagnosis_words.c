@@ -15,7 +15,13 @@ struct text diagnosis_name(struct diagnosis d)
     const char *name = classic_table[d.classic].name;
     if (d.classic == CLASSIC_NONE)
         return PHRASE("[{}]", fallback_name(d));
-    return PHRASE("[?split-brain ({})|{}]", d.is_split_brain, name, name);
+    if (!d.is_split_brain)
+        return PHRASE("{}", name);
+    const char *remark = strstr(name, " (");
+    struct text t = PHRASE("split-brain (");
+    text_bytes(&t, name, remark == NULL ? strlen(name) : (size_t)(remark - name));
+    SAY(&t, "[?, {}|)]", remark != NULL, remark == NULL ? "" : remark + strlen(" ("));
+    return t;
 }
 
 struct text diagnosis_with_line(struct diagnosis d)

@@ -54,7 +54,7 @@ draw "of fourteen terms only the one with two leaders is drawn" 'at 0s: stretch 
 count_is '>leads in term 14<' 2
 count_is 'class="message ' 4
 count_is 'class="known' 0
-has 'n1 counted only n2, and n3 only n4: the two groups share no node.'
+has 'n1 needed only n2, and n3 only n4: the two groups share no node.'
 
 textbook 'Quorum lease'
 draw "a deadline is converted to the axis, and random ids are left out" \
