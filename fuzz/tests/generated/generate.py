@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Callable, NamedTuple
 
 import late_harm
+import small_jobs
 import unlike_nodes
 from commands import execute, illness, program_path
 from random_designs import NATURAL, SMALL, random_design
@@ -28,6 +29,7 @@ FAMILIES = {
     "small": Family(lambda seed: random_design(seed, SMALL), 40),
     "unlike-nodes": Family(unlike_nodes.design, unlike_nodes.PATTERNS, has_planted_harm=True),
     "late-harm": Family(late_harm.design, late_harm.PATTERNS, has_planted_harm=True),
+    "small-jobs": Family(small_jobs.design, len(small_jobs.PATTERNS)),
 }
 
 
