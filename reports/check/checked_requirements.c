@@ -222,7 +222,9 @@ static const char *other_accepted_results(const struct design *d, enum requireme
     const struct model_plan *p = &d->c->model;
     if (state == REQUIREMENT_BROKEN)
         return NULL;
-    if (state == REQUIREMENT_HOLDS && (design_worst(d) == CELL_HALF_DONE || endings->n > 0 || endings->skipped[0] != 0))
+    if (state == REQUIREMENT_HOLDS && endings->n > 0)
+        return "except in the endings that only a fault leads to";
+    if (state == REQUIREMENT_HOLDS && (design_worst(d) == CELL_HALF_DONE || endings->skipped[0] != 0))
         return "where the work is finished";
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
         if (step_claims_job(p, k))
