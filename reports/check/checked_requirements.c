@@ -224,6 +224,8 @@ static const char *other_accepted_results(const struct design *d, enum requireme
         return NULL;
     if (state == REQUIREMENT_HOLDS && endings->n > 0)
         return "except in the endings that only a fault leads to";
+    if (state == REQUIREMENT_HOLDS && endings->by_requirement)
+        return "or as your requirements allow";
     if (state == REQUIREMENT_HOLDS && (design_worst(d) == CELL_HALF_DONE || endings->skipped[0] != 0))
         return "where the work is finished";
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)

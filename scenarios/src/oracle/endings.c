@@ -36,6 +36,7 @@ static void add_ending(struct endings *all, const struct other_ending *ending)
 void endings_join(struct endings *all, const struct endings *more)
 {
     all->more |= more->more;
+    all->by_requirement |= more->by_requirement;
     for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
         add_skipped(all, more->skipped[i], &more->skipped_example);
     for (uint32_t i = 0; i < more->n; i++)
@@ -129,6 +130,7 @@ void result_add_ending(struct result_judge *j, struct sim *s, const struct names
     result_look_for_endings(j, true);
     (void)result_judge(j, s, &(struct result_verdict){0});
     result_look_for_endings(j, false);
+    all->by_requirement |= j->endings.by_requirement;
     for (uint32_t i = 0; i < j->endings.n; i++) {
         struct other_ending ending = {.hash = j->endings.ending[i].hash};
         for (uint32_t k = 0; k < j->endings.ending[i].n; k++) {
@@ -177,36 +179,55 @@ static struct start_set fault_free_starts(const struct result_judge *j, const st
     return all;
 }
 
-static bool is_accepted(struct result_judge *j, struct sim *s, const struct result *r, const struct result *reference)
+/* A result that is compared with the fault-free references. */
+struct comparison {
+    struct sim *s;
+    const struct result *got;
+    const struct start_set *judged;
+    bool asks_requirements; /* a difference is accepted if a requirement covers it */
+};
+
+static bool matches(struct result_judge *j, const struct comparison *c, const struct result *reference)
 {
     struct result_pair pair;
-    for (uint32_t i = 0, k = 0; r->hash != reference->hash && result_next_pair(r, reference, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && !is_accepted_repeat(j, &pair) && !requirement_covers(j, s, &pair))
+    for (uint32_t i = 0, k = 0; c->got->hash != reference->hash && result_next_pair(c->got, reference, &i, &k, &pair);) {
+        if (!result_pair_differs(&pair) || is_accepted_repeat(j, &pair))
+            continue;
+        if (!c->asks_requirements || !requirement_covers(j, c->s, &pair))
             return false;
+    }
     return true;
 }
 
-static bool some_reference_has(struct result_judge *j, struct sim *s, const struct result *r,
-                               const struct start_set *starts, enum serial_depth depth)
+static bool some_order_matches(struct result_judge *j, const struct comparison *c, const struct start_set *starts)
 {
-    const struct references *all = references_of(j, starts, depth);
-    if (all == NULL)
-        return false;
-    for (uint32_t i = 0; i < all->list.n; i++)
-        if (is_accepted(j, s, r, &all->list.row[i].result))
-            return true;
+    const struct references *all = NULL;
+    for (enum serial_depth depth = SERIAL_WHOLE; depth <= SERIAL_ALL; depth++) {
+        all = references_of(j, starts, depth);
+        for (uint32_t i = 0; all != NULL && i < all->list.n; i++)
+            if (matches(j, c, &all->list.row[i].result))
+                return true;
+    }
     /* A sample proves nothing in any case, so it need not report what it could not afford to compare. */
-    return depth == SERIAL_ALL && all->incomplete[depth] && effort_is_low(j);
+    return all != NULL && all->incomplete[SERIAL_ALL] && effort_is_low(j);
+}
+
+static bool some_reference_matches(struct result_judge *j, const struct comparison *c)
+{
+    const struct start_set once = fault_free_starts(j, c->judged, false), again = fault_free_starts(j, c->judged, true);
+    if (matches(j, c, &j->calm) || some_order_matches(j, c, &once))
+        return true;
+    return again.n > once.n && restarts_are_named(j) && some_order_matches(j, c, &again);
 }
 
 bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged)
 {
     ASSERT(j->subjects.hidden == 0);
-    const struct start_set once = fault_free_starts(j, judged, false), again = fault_free_starts(j, judged, true);
-    if (is_accepted(j, s, r, &j->calm) || some_reference_has(j, s, r, &once, SERIAL_WHOLE) ||
-        some_reference_has(j, s, r, &once, SERIAL_ALL))
+    struct comparison c = {s, r, judged, .asks_requirements = false};
+    if (some_reference_matches(j, &c))
         return true;
-    if (again.n == once.n || !restarts_are_named(j))
-        return false;
-    return some_reference_has(j, s, r, &again, SERIAL_WHOLE) || some_reference_has(j, s, r, &again, SERIAL_ALL);
+    c.asks_requirements = true;
+    const bool is_covered = some_reference_matches(j, &c);
+    j->endings.by_requirement |= is_covered;
+    return is_covered;
 }

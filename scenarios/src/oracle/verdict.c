@@ -850,7 +850,8 @@ static void find_skipped_work(struct result_judge *j, struct sim *s)
  * an outage. What counts then is how a copy ends that goes on, and whose outage ends. */
 static void find_other_ending(struct result_judge *j, struct sim *s, const struct cast *cast)
 {
-    if (is_fault_free_ending(j, s, &j->got, &cast->starts))
+    const bool was_finished_in_a_copy = a_job_waits(j) && !ignores(j, INV_NO_LOST_JOB); /* by judge_waiting_jobs() */
+    if (was_finished_in_a_copy || is_fault_free_ending(j, s, &j->got, &cast->starts))
         return;
     if (!play_until_settled(j, s, &j->later, &(ns){0})) {
         note_other_ending(j, &j->got, ENDING_DIFFERENCES);

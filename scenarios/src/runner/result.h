@@ -181,7 +181,8 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 #define SKIPPED_SUBJECTS_MAX 4
 struct endings {
     uint32_t n;
-    bool more; /* there are more than ENDINGS_MAX */
+    bool more;           /* there are more than ENDINGS_MAX */
+    bool by_requirement; /* a requirement has accepted another one, which is not listed */
     /* 1 + a subject whose change a worker has skipped in a right run (skipped_work.c), highest first; 0: no more */
     uint32_t skipped[SKIPPED_SUBJECTS_MAX];
     struct result_entry skipped_example; /* a place of the first such subject, and what it ended as */

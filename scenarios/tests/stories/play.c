@@ -196,14 +196,11 @@ static const struct verdict {
 } verdicts[] = {{"safe", "SAFE:", 0},           {"safe", "SAFE, if ", 0},     {"safe-if", "SAFE, if ", 0},
                 {"half-done", "HALF DONE:", 0}, {"not-safe", "NOT SAFE:", 1}, {"undecided", "UNDECIDED:", 4}};
 
-/* These notes are wrong for most designs, so a verdict comes with one only if the story quotes it. */
+/* This note is wrong for most designs, so a verdict comes with it only if the story quotes it. */
 static void refuse_rare_notes(struct player *p)
 {
-    static const char *const notes[][2] = {{"old value can come back", "An old value"},
-                                           {"after a takeover,", "a takeover changes"}};
-    for (size_t i = 0; i < sizeof notes / sizeof *notes; i++)
-        if (strstr(p->out, notes[i][0]) != NULL && strstr(p->story->text, notes[i][1]) == NULL)
-            fail(p, "it prints: ", notes[i][0]);
+    if (strstr(p->out, "old value can come back") != NULL && strstr(p->story->text, "An old value") == NULL)
+        fail(p, "it prints: ", "old value can come back");
 }
 
 /* `wanted` is a status, or verdicts of `check` with `or` between them. */

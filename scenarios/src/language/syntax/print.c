@@ -160,7 +160,7 @@ static bool only_confirms(const struct scenario *s, const struct line *line)
     return line->depth == 0 && token_is(word, "ignore") && token_is(word + 1, "rule") &&
            (token_is(word + 2, "no-skipped-work") || token_is(word + 2, "no-late-effect") ||
             token_is(word + 2, "no-endless-outage") || token_is(word + 2, "exact-polls") ||
-            token_is(word + 2, "every-round"));
+            token_is(word + 2, "every-round") || token_is(word + 2, "rolling-update"));
 }
 
 static uint64_t hash_lines(const struct scenario *s, uint64_t h)
