@@ -160,7 +160,7 @@ static bool reads_only_server_clock(const struct expr_op *op)
     return reads_clock && op->code == EX_END;
 }
 
-bool column_is_timestamp(const struct model_plan *p, uint32_t table, uint32_t column)
+static bool is_timestamp(const struct model_plan *p, uint32_t table, uint32_t column)
 {
     uint32_t first = NONE32;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
@@ -171,6 +171,24 @@ bool column_is_timestamp(const struct model_plan *p, uint32_t table, uint32_t co
             return false;
     }
     return first != NONE32 && reads_only_server_clock(&p->exprs[first]);
+}
+
+/* A row that is deleted and inserted again can get any value. */
+static bool may_lose_rows(const struct model_plan *p, uint32_t table)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->table == table && (k->op == OP_ERASE || (k->op == OP_INSERT && k->token_expr != NONE32)))
+            return true;
+    return p->tables[table].expiry != 0;
+}
+
+bool column_moves_forward(const struct model_plan *p, uint32_t table, uint32_t column)
+{
+    uint32_t ways = may_lose_rows(p, table) ? 0 : ONLY_RAISES | ONLY_LOWERS;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_UPDATE && k->table == table && statement_sets(p, k, column) != NONE32)
+            ways &= statement_direction(p, k, column);
+    return ways != 0 || is_timestamp(p, table, column);
 }
 
 bool column_is_claim_time(const struct model_plan *p, uint32_t table, uint32_t column)

@@ -15,9 +15,9 @@ bool column_holds_data_beside_grant(const struct model_plan *p, uint32_t table, 
 /* As in `set last now where last + 1h < now`, beside a lease of its own: only claims set this time, and it keeps the
  * next claim out even if the row is free. So it records that the work of a period is done. */
 bool column_is_claim_time(const struct model_plan *p, uint32_t table, uint32_t column);
-/* As in `set seen now`: all updates set the column from the server's clock, and in the same way. So its value moves
- * forward, whoever has sent the update. */
-bool column_is_timestamp(const struct model_plan *p, uint32_t table, uint32_t column);
+/* Whether the value moves in one direction, whoever has sent the update. Either all updates set it from the server's
+ * clock in the same way, as `set seen now` does, or all keep a maximum or minimum, as `set n x where n < x` does. */
+bool column_moves_forward(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether no holder undoes a change of the column: nothing deletes rows, and its updates are alike or all claims. */
 bool column_is_never_set_back(const struct model_plan *p, uint32_t table, uint32_t column);
 /* Whether a statement that writes rows is a step of the lock or queue: it takes, renews or gives up a grant, or adds a

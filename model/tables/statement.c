@@ -45,6 +45,70 @@ const struct expr_op *statement_compares(const struct model_plan *p, const struc
     return NULL;
 }
 
+/* The first op of the subexpression that ends with `last`. */
+static const struct expr_op *first_op(const struct expr_op *last)
+{
+    for (uint32_t missing = expr_operands(last); missing > 0; missing = missing - 1 + expr_operands(last))
+        last--;
+    return last;
+}
+
+/* Whether two ops of one statement give the same value. */
+static bool same_op(const struct model_plan *p, const struct instr *k, const struct expr_op *a, const struct expr_op *b)
+{
+    if (a->code == EX_CAPTURE && b->code == EX_CAPTURE) {
+        const uint32_t *captures = &p->captures[p->statements[k->statement].captures.first];
+        return same_expr(p, captures[a->arg], captures[b->arg]) && !expr_has_op(p, captures[a->arg], EX_UNIQUE);
+    }
+    return a->code != EX_UNIQUE && a->code == b->code && a->arg == b->arg && a->tag == b->tag && a->imm == b->imm;
+}
+
+/* Whether the subexpression that ends with `last` is what the update sets the column to. */
+static bool is_new_value(const struct model_plan *p, const struct instr *k, uint32_t column, const struct expr_op *last)
+{
+    const struct expr_op *value = &p->exprs[statement_sets(p, k, column)];
+    for (const struct expr_op *op = first_op(last); op <= last; op++, value++)
+        if (!same_op(p, k, op, value))
+            return false;
+    return value->code == EX_END;
+}
+
+static bool is_column(const struct expr_op *op, uint32_t column) { return op->code == EX_COLUMN && op->arg == column; }
+
+/* statement_direction() for the part of the WHERE that ends with `last`. */
+static uint32_t direction_of(const struct model_plan *p, const struct instr *k, uint32_t column,
+                             const struct expr_op *last)
+{
+    if (expr_operands(last) != 2)
+        return 0;
+    const struct expr_op *right = last - 1, *left = first_op(right) - 1;
+    if (last->code == EX_AND)
+        return direction_of(p, k, column, left) | direction_of(p, k, column, right);
+    if (last->code == EX_OR)
+        return direction_of(p, k, column, left) & direction_of(p, k, column, right);
+    if (last->code == EX_EQ && is_column(left, column) && right->code == EX_CONST && right->tag == TAG_NONE)
+        return ONLY_RAISES | ONLY_LOWERS; /* the first value */
+    const bool is_less = last->code == EX_LT || last->code == EX_LE;
+    if (!is_less && last->code != EX_GT && last->code != EX_GE)
+        return 0;
+    if (is_column(left, column) && is_new_value(p, k, column, right))
+        return is_less ? ONLY_RAISES : ONLY_LOWERS;
+    if (is_column(right, column) && is_new_value(p, k, column, left))
+        return is_less ? ONLY_LOWERS : ONLY_RAISES;
+    return 0;
+}
+
+uint32_t statement_direction(const struct model_plan *p, const struct instr *k, uint32_t column)
+{
+    uint32_t end = p->statements[k->statement].where;
+    if (end == NONE32)
+        return 0;
+    while (p->exprs[end].code != EX_END)
+        end++;
+    const uint32_t ways = direction_of(p, k, column, &p->exprs[end - 1]);
+    return ways == (ONLY_RAISES | ONLY_LOWERS) ? 0 : ways; /* `where n = none` alone compares no values */
+}
+
 static bool is_none(const struct model_plan *p, uint32_t expr)
 {
     return expr_is_constant(p, expr) && p->exprs[expr].tag == TAG_NONE;

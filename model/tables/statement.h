@@ -22,6 +22,10 @@ bool where_reads(const struct model_plan *p, const struct instr *k, uint16_t col
  * *cursor is 0 at first. */
 const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
                                          uint32_t *cursor);
+/* What the WHERE guarantees about the new value of a column that the update sets: `set n x where n < x` only raises it.
+ * 0: nothing. */
+enum { ONLY_RAISES = 1, ONLY_LOWERS = 2 };
+uint32_t statement_direction(const struct model_plan *p, const struct instr *k, uint32_t column);
 /* Whether the statement tries to take a row: it sets the owner, does not give the row up, and does not require `owner =
  * me`. */
 bool statement_claims(const struct model_plan *p, const struct instr *k);

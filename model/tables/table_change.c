@@ -387,7 +387,7 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         bool from_itself = expr_reads_column(t->m->p, t->m->p->sets[statement->sets.first + i].expr, column);
         bool builds_on = from_itself || (statement->where != NONE32 && after[column].version == c->version);
         uint32_t looked = from_itself || after[column].version != 0 ? 0 : looked_at(t, call, column);
-        bool moves_forward = k->kind == REQ_UPDATE && t->m->p->columns[t->plan->first_column + column].is_timestamp;
+        bool moves_forward = k->kind == REQ_UPDATE && t->m->p->columns[t->plan->first_column + column].moves_forward;
         if (!column_has_meaning(t->plan, column))
             write_record_grants(t->m, k, t->m->p->cells[cell].name, looked, !builds_on && !idle && !moves_forward);
     }

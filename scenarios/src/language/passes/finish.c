@@ -336,7 +336,7 @@ static void find_data_beside_grants(struct compile *c)
     for (uint32_t i = 0; i < m->n_columns && !c->arena->failed; i++) {
         struct column_plan *k = &c->column_plans.row[i];
         const uint32_t column = i - m->tables[k->table].first_column;
-        k->is_timestamp = column_is_timestamp(m, k->table, column);
+        k->moves_forward = column_moves_forward(m, k->table, column);
         k->is_claim_time = column_is_claim_time(m, k->table, column);
         k->data_beside_grant = k->is_claim_time || column_holds_data_beside_grant(m, k->table, column);
         k->marks_progress = k->data_beside_grant && column_is_never_set_back(m, k->table, column);
