@@ -163,6 +163,22 @@ static void changes(struct judge *j, const struct record *r, uint32_t number)
     }
 }
 
+/* A quorum's voters may vote for the last holder again, after the lock was free. If that holder has released the lock,
+ * it is only a candidate now. If it has crashed, this is like a late grant. */
+static void votes(struct judge *j, const struct record *r, uint32_t number)
+{
+    const uint16_t lock = judge_resource(j, r);
+    const struct inv_lock *l = &j->m.locks[lock];
+    struct watch *w = watch_of(j, lock);
+    (void)number;
+    if (!same_who(record_grantee(r, VOTES_START), l->holder) || is_blocked(j, lock))
+        return;
+    if (l->ended == INV_RELEASED)
+        *w = (struct watch){.state = FREE};
+    else if (w->state == ORPHANED)
+        w->since = r->at;
+}
+
 static bool is_from_dead_holder(const struct judge *j, const struct record *r, uint32_t row)
 {
     const struct who sender = {judge_process(j, r->actor), (uint16_t)r->field[SPEAKS_START]};
@@ -241,7 +257,7 @@ const struct rule rule_no_lock_forever = {
     .takes_time = true,
     .hears = HEARS({V_CRASHES, crashes}, {V_GRANTS, changes}, {V_LAPSES, changes}, {V_EXPIRES, changes},
                    {V_FREES, changes}, {V_FORCES, changes}, {V_ERASES, changes}, {V_SPEAKS, speaks},
-                   {V_REFUSES, refuses}, {V_REVERTS, reverts}),
+                   {V_REFUSES, refuses}, {V_REVERTS, reverts}, {V_VOTES, votes}),
     .bytes = bytes,
     .digest = digest,
     .at_end = at_end,
