@@ -178,12 +178,45 @@ void statement_gives_row(struct m *m, uint16_t client, const struct instr *k, ui
     }
 }
 
-/* If the answer to a grant was lost, the next claim only extends that grant. Later writes speak for it all the same. */
+void statement_unanswered(struct m *m, uint16_t client, const struct instr *k)
+{
+    const uint16_t call = m->clients[client].call;
+    for (const struct instr *part = k; call != NONE16 && part < step_parts_end(m->p, k); part++) {
+        if (!statement_claims(m->p, part))
+            continue;
+        const uint16_t row = part == k ? m->calls[call].reg : part->row;
+        struct holding *g = row == NONE16 ? NULL : holding_of(m, client, row_resource(m->p, row));
+        if (g != NULL && g->grant != 0)
+            g->in_doubt = 1;
+    }
+}
+
+/* The thread learns that the row is its own, by a grant whose answer it has missed. Later writes belong to that grant.
+ * But an old claim that arrives late can also win the row back, while the thread still works on what it read under its
+ * earlier grant (the ABA problem). So the thread must have claimed the row anew. */
+static void learn_of_grant(struct holding *g, bool has_claimed)
+{
+    if (g->given == 0 || !(has_claimed || g->in_doubt || g->grant == 0))
+        return;
+    g->grant = g->given;
+    g->in_doubt = 0;
+}
+
 void statement_succeeded(struct m *m, uint16_t client, const struct instr *k, uint32_t row)
 {
+    const bool claims = statement_claims(m->p, k);
     struct holding *g = holding_of(m, client, row_resource(m->p, row));
-    if (g->given != 0 && statement_claims(m->p, k))
-        g->grant = g->given;
+    if (g->given != 0 && (claims || statement_insists_on_own(m->p, k)))
+        learn_of_grant(g, claims);
+}
+
+static bool shows_own_name(const struct m *m, uint16_t client, const struct instr *k, uint16_t call)
+{
+    const uint16_t column = m->p->tables[k->table].owner;
+    if (column == NONE16)
+        return false;
+    const struct cell_value owner = carried_row(m, call)[column];
+    return value_same(m->s, m->p, (struct value){owner.v, owner.tag}, client_identity(m, client));
 }
 
 /* What the statement did to the grant of its row, as this thread sees it from now on. */
@@ -225,7 +258,7 @@ void statement_answered(struct m *m, uint16_t client, uint16_t call, const struc
         value_answered(m, client, k, msg);
         return;
     }
-    const struct holding *g = holding_of(m, client, row_resource(m->p, row));
+    struct holding *g = holding_of(m, client, row_resource(m->p, row));
     if (g->handed && msg->arg[REPLY_CHANGE] != CHANGE_GRANT)
         holding_acquired(m, client, row_resource(m->p, row), g->epoch, c->first_sent, 0);
     struct value none = value_none();
@@ -233,6 +266,8 @@ void statement_answered(struct m *m, uint16_t client, uint16_t call, const struc
         client_record(m, client, V_GETS, m->p->rows[row].name, &none, 1);
     else
         take_change(m, client, c, row, msg);
+    if (k->op == OP_GET && g->given != 0 && shows_own_name(m, client, k, call))
+        learn_of_grant(g, false);
     if (k->op == OP_GET && k->step_end != 0 && k->var != NONE16 && g->held)
         m->clients[client].last_job = (uint16_t)(row_resource(m->p, row) + 1); /* a protocol picks one of its jobs */
     if (k->var != NONE16)

@@ -154,8 +154,7 @@ bool statement_asks_for_holder(const struct model_plan *p, const struct instr *k
     return where_reads(p, k, p->tables[k->table].owner) || where_reads(p, k, p->tables[k->table].token);
 }
 
-/* `where owner = me`, with no `or` beside it. */
-static bool insists_on_own(const struct model_plan *p, const struct instr *k)
+bool statement_insists_on_own(const struct model_plan *p, const struct instr *k)
 {
     const struct statement_plan *statement = &p->statements[k->statement];
     uint32_t cursor = 0;
@@ -171,7 +170,7 @@ static bool insists_on_own(const struct model_plan *p, const struct instr *k)
 bool statement_claims(const struct model_plan *p, const struct instr *k)
 {
     return k->table != NONE16 && statement_sets(p, k, p->tables[k->table].owner) != NONE32 &&
-           !statement_gives_up(p, k) && !insists_on_own(p, k);
+           !statement_gives_up(p, k) && !statement_insists_on_own(p, k);
 }
 
 uint64_t statement_rows(const struct model_plan *p, const struct instr *k)

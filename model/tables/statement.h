@@ -35,6 +35,8 @@ bool statement_ends_job_as(const struct model_plan *p, const struct instr *k, in
 bool table_has_several_job_ends(const struct model_plan *p, uint32_t table); /* such as "done" and "failed" */
 /* Whether the statement deletes the row, clears its owner or finishes its job. */
 bool statement_gives_up(const struct model_plan *p, const struct instr *k);
+/* Whether its WHERE has `owner = me`, with no `or` beside it. */
+bool statement_insists_on_own(const struct model_plan *p, const struct instr *k);
 /* Whether its WHERE reads the owner or the token of the row. */
 bool statement_asks_for_holder(const struct model_plan *p, const struct instr *k);
 /* The rows of a lock or queue table that the statement may touch, with one bit for each resource. */

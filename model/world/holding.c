@@ -99,7 +99,7 @@ void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t t
     g->held = 1;
     g->ever = 1;
     g->grant = g->given != 0 ? g->given : m->grants[resource]; /* a namesake is told of the grant that stands */
-    g->given = g->handed = 0;
+    g->given = g->handed = g->in_doubt = 0;
     m->clients[client].lost &= ~(UINT64_C(1) << resource);
     g->lost = g->draining = g->again = 0;
     g->undrained = 0;
