@@ -54,10 +54,11 @@ ns longest_slowness(const struct build *b);
 void menu_make(struct build *b); /* the frozen part */
 void menu_add_swept(struct build *b);
 void menu_add_timing(struct build *b);
-void menu_crash_whole_servers(struct build *b); /* after the key of the frozen part has been taken */
+void menu_strike_whole_servers(struct build *b); /* after the key of the frozen part has been taken */
 /* The menu is made with the `longest` of released versions, so that its offers keep their places. This sets today's. */
 void menu_set_longest(struct build *b, ns longest);
 void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16_t victim, uint16_t peer);
+void menu_add_as_is(struct build *b, struct fault_plan f, struct offer o);
 struct fault_plan menu_blank(enum fault_kind kind);
 /* The process, and others of its name: a fault on a name strikes all of them. */
 struct ids menu_process(struct build *b, uint16_t process);

@@ -12,12 +12,6 @@
 #include "fuzz/schedules/phases.h"
 #include "model/program/broadcast.h"
 
-static void add_as_is(struct build *b, struct fault_plan f, struct offer o)
-{
-    *LIST_ADD(b->arena, &b->faults) = f;
-    *LIST_ADD(b->arena, &b->offers) = o;
-}
-
 /* --- broadcasts --------------------------------------------------------------------------------------------------- */
 
 /* Returns a bit for each other worker that comes before some receiver of this `send`. */
@@ -62,7 +56,7 @@ static void add_subsets(struct build *b, uint32_t offer, uint32_t receivers)
             continue;
         struct fault_plan f = b->faults.row[b->sp->own + offer];
         f.unsent = (uint16_t)unsent;
-        add_as_is(b, f, b->offers.row[offer]);
+        menu_add_as_is(b, f, b->offers.row[offer]);
     }
 }
 
@@ -118,16 +112,17 @@ void menu_late_nodes(struct build *b)
         const ns latest = is_free ? time_sum(written, sp->start_bound) : 0;
         f.a = menu_one(b, p);
         f.amount = written + 1;
-        add_as_is(b, f,
-                  (struct offer){.most = latest > written + LAG_MAX ? latest : written + LAG_MAX,
-                                 .kind = FAULT_PHASE,
-                                 .victim = p,
-                                 .machine = b->c->sim.processes[p].machine,
-                                 .peer = NONE16});
+        menu_add_as_is(b, f,
+                       (struct offer){.most = latest > written + LAG_MAX ? latest : written + LAG_MAX,
+                                      .kind = FAULT_PHASE,
+                                      .victim = p,
+                                      .machine = b->c->sim.processes[p].machine,
+                                      .peer = NONE16});
     }
     struct fault_plan f = menu_blank(FAULT_STRETCH_MESSAGE);
     f.amount = b->c->sim.link_default.delay_min + 1;
-    add_as_is(b, f,
-              (struct offer){
-                  .kind = FAULT_STRETCH_MESSAGE, .at_message = 1, .victim = NONE16, .machine = NONE16, .peer = NONE16});
+    menu_add_as_is(
+        b, f,
+        (struct offer){
+            .kind = FAULT_STRETCH_MESSAGE, .at_message = 1, .victim = NONE16, .machine = NONE16, .peer = NONE16});
 }

@@ -88,6 +88,7 @@ struct space {
     uint32_t first_added;      /* from this one to the next mark: delays that are overtaken */
     uint32_t n_sampled;        /* the first so many. Those up to the next mark interrupt a broadcast: see order.h */
     uint32_t first_brief;      /* from this one to the next mark: brief slowness, only swept as the last fault */
+    uint32_t first_single;     /* from this one to the next mark: faults of one table, only for stored searches */
     uint32_t first_skew;       /* from this offer on: for each clock of `may skew`, a start ahead and one behind */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
     uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
@@ -104,6 +105,7 @@ struct space {
         uint16_t victim, peer;
     } * families;
     LIST(uint32_t) long_splits; /* the partitions that released versions left out for their long text: see stored.c */
+    LIST(uint32_t) widened;     /* for each offer from `first_single` on, the one that strikes its whole server */
     LIST(ns) lengths;           /* of the offers with KIND_HOLDS_UP, each once */
     kind_set kinds;             /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */

@@ -11,6 +11,8 @@
  *     so that names change no search. In a file they come after all parts.
  *  3. Size 0 of a swept fault means its greatest size. In a file, that is the greatest size of released versions. If
  *     today's differs, it is stored as NS_MAX.
+ *  4. Released versions paused or slowed one table of a server. Those offers now strike the whole server, so in a file
+ *     they change places with their copies from `first_single` on.
  */
 #include "fuzz/schedules/player.h"
 
@@ -22,17 +24,29 @@ static uint32_t moved(const struct space *sp, uint32_t place, bool to_stored)
     } parts[] = {{0, sp->first_extra},
                  {sp->first_order, sp->first_phase},
                  {sp->first_added, sp->n_sampled},
-                 {sp->first_brief, sp->first_order},
+                 {sp->first_brief, sp->first_single},
+                 {sp->first_skew, sp->first_order},
                  {sp->first_extra, sp->first_added},
                  {sp->first_phase, sp->first_late},
                  {sp->n_sampled, sp->first_brief},
-                 {sp->first_late, sp->n_offers}};
+                 {sp->first_late, sp->n_offers},
+                 {sp->first_single, sp->first_skew}};
     for (uint32_t i = 0, stored = 0; i < sizeof parts / sizeof *parts; i++) {
         const uint32_t n = parts[i].end - parts[i].first, from = to_stored ? parts[i].first : stored;
         if (place >= from && place - from < n)
             return place - from + (to_stored ? stored : parts[i].first);
         stored += n;
     }
+    return place;
+}
+
+static uint32_t swapped(const struct space *sp, uint32_t place)
+{
+    if (place >= sp->first_single && place < sp->first_skew)
+        return sp->widened.row[place - sp->first_single];
+    for (uint32_t i = 0; i < sp->widened.n; i++)
+        if (sp->widened.row[i] == place)
+            return sp->first_single + i;
     return place;
 }
 
@@ -78,7 +92,7 @@ struct step step_to_stored(const struct space *sp, struct step step)
         return step;
     if (step.size == 0 && released_size(sp, step.fault) > 0)
         step.size = NS_MAX;
-    step.fault = sp->own + place_to_stored(sp, step.fault - sp->own);
+    step.fault = sp->own + place_to_stored(sp, swapped(sp, step.fault - sp->own));
     return step;
 }
 
@@ -86,7 +100,7 @@ struct step step_from_stored(const struct space *sp, struct step step)
 {
     if (!is_on_menu(sp, step))
         return step;
-    step.fault = sp->own + place_from_stored(sp, step.fault - sp->own);
+    step.fault = sp->own + swapped(sp, place_from_stored(sp, step.fault - sp->own));
     if (released_size(sp, step.fault) > 0)
         step.size = step.size == 0 ? released_size(sp, step.fault) : step.size == NS_MAX ? 0 : step.size;
     return step;

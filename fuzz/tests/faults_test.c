@@ -231,6 +231,27 @@ TEST("every step comes back from its stored form as it was")
     searched_free(&s);
 }
 
+TEST("a search pauses and slows a whole server, and a stored fault still strikes one table")
+{
+    struct searched s = searched(HEAD "table t at db\n  row r n 0\ntable u at db\n  row r n 0\nnode a\na:\n  read t/r\n"
+                                      "  read u/r\nmay pause t u\nmay slow u\n",
+                                 NULL);
+    const struct space *sp = s.space;
+    CHECK(sp->first_single > 0 && sp->first_skew == 2 * sp->first_single);
+    for (uint32_t i = 0; i < sp->first_single; i++) {
+        CHECK_EQ(sp->faults[sp->own + i].a.n, 2);
+        CHECK(!sp->offers[sp->first_single + i].last);
+    }
+    for (uint32_t i = 0; i < sp->n_frozen; i++) {
+        const struct step step = step_from_stored(sp, (struct step){1, sp->own + i, 0, 0});
+        const struct fault_plan f = step_fault(sp, step);
+        CHECK(f.kind == sp->offers[i].kind && f.a.n == 1 && sp->ids[f.a.first] == sp->offers[i].victim);
+    }
+    for (uint32_t fault = sp->own; fault < sp->room; fault++)
+        CHECK_EQ(step_from_stored(sp, step_to_stored(sp, (struct step){1, fault, 0, 0})).fault, fault);
+    searched_free(&s);
+}
+
 TEST("`may reset` reaches a power switch that it names as its second end")
 {
     struct searched s = searched(HEAD "server db replicas 2\ntable t at db\n  row r n 0\nnode a\na:\n  read t/r\n"
