@@ -62,28 +62,28 @@ static struct text entry_text(const struct model_plan *p, const struct result_en
                       e->place.tag != TAG_NONE, p->sim, key);
     if (e->place.kind == PLACE_KEY || e->place.kind == PLACE_CELL)
         return PHRASE("{} = {}", place, value);
+    if (e->place.kind == PLACE_JOB && e->value.v == RESULT_DEAD_JOB.v)
+        return PHRASE("{} out of attempts", place);
     if (e->place.kind == PLACE_ROW || (e->place.kind == PLACE_JOB && e->place.tag != TAG_NONE))
         return PHRASE("{} {}", place, value);
     return PHRASE("{} in {}", value, place);
 }
 
-/* A condition that is true of this ending. It is empty if the language has no short one. */
+/* A condition on keys and cells that is true of this ending, and false of the run without faults. It may be empty. */
 static struct text condition_of_ending(const struct design *d, const struct other_ending *ending)
 {
     const struct model_plan *p = &d->c->model;
     struct text t = {0};
+    bool differs = false;
     for (const struct result_entry *e = ending->entry; e < ending->entry + ending->n; e++) {
-        const bool is_time = e->value.tag == TAG_NS;
-        if (e->place.kind == PLACE_EFFECT && e->value.v == result_value(result_without_faults(d->judge), e->place).v)
+        const struct result_pair x = {e->place, e->value, result_value(result_without_faults(d->judge), e->place)};
+        if ((e->place.kind != PLACE_KEY && e->place.kind != PLACE_CELL) || e->value.tag == TAG_NS)
             continue;
-        if ((e->place.kind != PLACE_KEY && e->place.kind != PLACE_CELL) || is_time) {
-            text_free(&t);
-            return (struct text){0};
-        }
+        differs |= result_pair_differs(&x);
         SAY(&t, "[? and ]{} = [?none|{}]", t.n > 0, result_place_text(p, e->place), e->value.tag == TAG_NONE,
             result_value_text(p, e->place, e->value));
     }
-    return t;
+    return PHRASE("[?{}]", differs, t);
 }
 
 static struct text endings_text(const struct design *d)

@@ -21,14 +21,20 @@ static size_t width_of(const char *at, const char *end)
     return width;
 }
 
-/* Short code in backticks counts as one word. So does a remark "<- ..." up to the end of the line, if it fits. */
+static bool is_requirement(const char *code)
+{
+    return strncmp(code, "`at end: ", strlen("`at end: ")) == 0 || strncmp(code, "`always: ", strlen("`always: ")) == 0;
+}
+
+/* Short code in backticks counts as one word, and so does a requirement of any length, which is there to be pasted. So
+ * does a remark "<- ..." up to the end of the line, if it fits. */
 static const char *word_end(const char *word, size_t room)
 {
     if (strncmp(word, "<- ", 3) == 0 && strcspn(word, "\n") <= room)
         return word + strcspn(word, "\n");
     word += strncmp(word, "<- ", 3) == 0 ? 3 : 0; /* no line ends with the arrow */
     const size_t code = *word == '`' ? 1 + strcspn(word + 1, "`\n") : 0;
-    word += word[code] == '`' && code < room / 2 ? code : 0;
+    word += word[code] == '`' && (code < room / 2 || is_requirement(word)) ? code : 0;
     return word + strcspn(word, " \n");
 }
 

@@ -11,7 +11,7 @@
  * does not run at all if it has failed in the judged run. If none of them has the result, it is an other ending.
  *
  * Three things let the user decide otherwise:
- *  1. An `at end` line reads the data that differs. That line then judges it (stated.c).
+ *  1. An `at end` line says what is right for the data that differs. That line then judges it (stated.c).
  *  2. The program does its work again at each start. That has an "if" of its own, so here a worker may restart once it
  *     has finished.
  *  3. The file ignores whole-work. A worker may then stop between two rounds.
@@ -96,6 +96,20 @@ void note_other_ending(struct result_judge *j, const struct result *r, enum endi
     add_ending(&j->endings, &ending);
 }
 
+/* A result says only whether a job is open, so a job that has run out of attempts looks like one that is done. */
+static void note_dead_jobs(struct result_judge *j, struct sim *s)
+{
+    const struct subjects *x = &j->subjects;
+    for (uint16_t i = 0; i < (uint16_t)x->p->n_jobs; i++) {
+        const uint32_t queue = x->queues + x->p->jobs[i].queue;
+        if (x->left_out[queue] != LEFT_IN || x->traits[queue] & TRAIT_DECIDED || j->dead_in_calm[i] ||
+            !query_job(s, i, JOB_DEAD, NONE16))
+            continue;
+        const struct result_place job = {PLACE_JOB, x->p->jobs[i].queue, 0, TAG_TEXT, x->p->jobs[i].name};
+        add_ending(&j->endings, &(struct other_ending){.hash = i, .n = 1, .entry = {{job, RESULT_DEAD_JOB}}});
+    }
+}
+
 /* --- the second comparison ---------------------------------------------------------------------------------------- */
 
 void result_look_for_endings(struct result_judge *j, bool is_wanted)
@@ -159,8 +173,16 @@ static bool restarts_are_named(struct result_judge *j)
     return false;
 }
 
+/* A program that should run for ever, and that an error has ended. Its process is up, so nobody restarts it. */
+static bool has_abandoned_its_work(const struct result_judge *j, struct sim *s, uint16_t process)
+{
+    const struct worker_starts w = query_starts(s, process);
+    return j->flow->is_service[process] && !worker_claims_jobs(&j->c->model, process) && sim_process_up(s, process) &&
+           w.gave_up && !w.goes_on;
+}
+
 /* All workers, with one start each or with all that they had. A worker may be left out if its last start has failed. */
-static struct start_set fault_free_starts(const struct result_judge *j, const struct start_set *judged,
+static struct start_set fault_free_starts(const struct result_judge *j, struct sim *s, const struct start_set *judged,
                                           bool with_restarts)
 {
     const bool may_stop_early = j->c->ignored_rules >> INV_WHOLE_WORK & 1;
@@ -174,7 +196,8 @@ static struct start_set fault_free_starts(const struct result_judge *j, const st
                 all.start[all.n++] = (struct start){.worker = worker, .optional = true};
             has_failed = judged->start[i].optional;
         }
-        all.start[all.n++] = (struct start){.worker = worker, .optional = has_failed};
+        const bool may_be_left_out = has_failed && !has_abandoned_its_work(j, s, j->worker[worker]);
+        all.start[all.n++] = (struct start){.worker = worker, .optional = may_be_left_out};
     }
     return all;
 }
@@ -214,7 +237,8 @@ static bool some_order_matches(struct result_judge *j, const struct comparison *
 
 static bool some_reference_matches(struct result_judge *j, const struct comparison *c)
 {
-    const struct start_set once = fault_free_starts(j, c->judged, false), again = fault_free_starts(j, c->judged, true);
+    const struct start_set once = fault_free_starts(j, c->s, c->judged, false);
+    const struct start_set again = fault_free_starts(j, c->s, c->judged, true);
     if (matches(j, c, &j->calm) || some_order_matches(j, c, &once))
         return true;
     return again.n > once.n && restarts_are_named(j) && some_order_matches(j, c, &again);
@@ -223,6 +247,7 @@ static bool some_reference_matches(struct result_judge *j, const struct comparis
 bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged)
 {
     ASSERT(j->subjects.hidden == 0);
+    note_dead_jobs(j, s);
     struct comparison c = {s, r, judged, .asks_requirements = false};
     if (some_reference_matches(j, &c))
         return true;

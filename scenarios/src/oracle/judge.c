@@ -229,6 +229,8 @@ static void prepare(struct result_judge *j)
     j->worked = arena_alloc(arena, c->sim.n_processes + 1);
     j->asks_of_step = arena_alloc(arena, (c->model.n_code + 1) * sizeof *j->asks_of_step);
     j->step_kind = arena_alloc(arena, c->model.n_code + 1);
+    j->says_ending = arena_alloc(arena, c->model.n_own_lines + 1);
+    j->dead_in_calm = arena_alloc(arena, c->model.n_jobs + 1);
     if (arena->failed)
         return;
     subjects_find(arena, c, &j->subjects);
@@ -326,6 +328,7 @@ void result_subject(const struct result_judge *j, uint32_t i, struct subject *ou
     out->expires = subject_expires(x, i);
     out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
     out->stated = x->traits[i] & TRAIT_STATED;
+    out->decided = x->traits[i] & TRAIT_DECIDED;
     out->unwatched = x->traits[i] & TRAIT_UNWATCHED;
     out->is_effect = i >= x->effects;
     out->is_queue = i >= x->tables && i < x->effects &&

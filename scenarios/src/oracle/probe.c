@@ -163,6 +163,8 @@ void probe_calm(struct result_judge *j)
     find_demanded(j, j->plain.r->sim);
     j->scope.settles = settle(j, &j->scratch[1]) || sim_fail_code(j->plain.r->sim) != 0;
     j->calm = result_kept(&j->arena, &j->scratch[1]);
+    for (uint16_t i = 0; i < (uint16_t)j->c->model.n_jobs; i++)
+        j->dead_in_calm[i] = query_job(j->plain.r->sim, i, JOB_DEAD, NONE16);
     j->calm_breaks_line = result_breaks_always_line(j, j->plain.r->sim);
 }
 
@@ -319,16 +321,31 @@ bool place_is_down(const struct result_judge *j, struct sim *s, struct result_pl
     return !sim_process_up(s, p->sim->threads[p->services[service].thread].process);
 }
 
+/* Whether a server's protocol chooses the standbys that a write waits for, as synchronous Patroni and Kafka do. It
+ * promotes no other, because that one may lack acknowledged writes. */
+static bool protocol_chooses_standbys(const struct model_plan *p, uint32_t set)
+{
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const uint16_t replica = replica_on_machine(p, p->sim->processes[process_of_client(p, i)].machine);
+        if (replica == NONE16 || p->replicas[replica].set != set)
+            continue;
+        for (uint32_t pc = p->clients[i].code; pc < program_end(p, i); pc++)
+            if (p->code[pc].op == OP_CONFIGURE && p->code[pc].origin != 0)
+                return true;
+    }
+    return false;
+}
+
 /* Whether the server has no primary although it should. If all replicas are up, one must accept writes. If at least
- * half are up and the plan promotes, one must have the role. That primary may be unable to confirm writes: this is the
- * price of waiting for standbys, and `check` shows it as an outage. */
+ * half are up and the plan promotes, one must have the role. Waiting for standbys has a price, which `check` shows as
+ * an outage: that primary may be unable to confirm writes, or no survivor may be eligible. */
 static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t set)
 {
     const struct model_plan *p = &j->c->model;
     uint32_t up, n = p->replica_sets[set].n, primaries = running_primaries(p, s, &p->replica_sets[set], &up);
     if (up == n)
         return query_writer(s, set) == NONE16;
-    return primaries == 0 && 2 * up >= n && plan_promotes(p);
+    return primaries == 0 && 2 * up >= n && plan_promotes(p) && !protocol_chooses_standbys(p, set);
 }
 
 /* Whether the program has asked for the lock, and has gone on into a loop that does not ask again. */

@@ -75,6 +75,7 @@ enum subject_trait {
     TRAIT_KEYS_VARY = 1, /* of a table or an effect: its keys differ from run to run */
     TRAIT_GROWS = 2,
     TRAIT_REPEATS = 4, /* a worker that restarts has this effect, or changes this value, again */
+    TRAIT_DECIDED = 8,
     TRAIT_STATED = 16,
     TRAIT_BOUNDED = 32, /* a requirement of the file forbids what such a restart does */
     TRAIT_UNWATCHED = 64,
@@ -359,6 +360,8 @@ struct result_judge {
     struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;
     bool looks_for_endings, has_tried_restarts;
+    uint8_t *says_ending;  /* by line of the file's rules: see says_how_a_run_ends() */
+    uint8_t *dead_in_calm; /* by job: it runs out of attempts even without faults */
     const struct references *finished; /* of all workers, each with one start. NULL: there is no failure_value */
     bool has_leaders;
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */

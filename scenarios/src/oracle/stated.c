@@ -9,6 +9,7 @@
  *
  *     stated     some requirement reads the subject
  *     demanded   that requirement does not hold just because nobody does anything
+ *     decided    that requirement is an `at end` line which says what is right
  *     bounded    that requirement forbids the repetition that a restart causes
  *
  * TRAIT_MARKED is scratch space: a function marks what a line reads, looks at the marks, and calls clear_marks(). Only
@@ -162,14 +163,33 @@ static bool reads_an_event(const struct model_plan *p, const struct own_line *l)
     return false;
 }
 
-/* A line that is true from the start, such as `balance >= 0`, also holds if nobody does anything. */
+/* Whether the condition lists values, as `state = "new" or state = "paid"` and `a + b = 200` do. */
+static bool names_values(const struct model_plan *p, uint32_t expr)
+{
+    for (const struct expr_op *op = &p->exprs[expr]; op->code != EX_END; op++)
+        if ((op->code >= EX_NE && op->code <= EX_GE) || op->code == EX_NOT || op->code == EX_SCAN)
+            return false;
+    return true;
+}
+
+/* An `at end` line says what is right if it asks for work, or lists values. `balance >= 0` only rules some out. */
+static bool says_how_a_run_ends(const struct model_plan *p, const struct own_line *l, struct sim *at_start)
+{
+    return l->when == OWN_END && (!own_line_holds(at_start, l) || names_values(p, l->expr));
+}
+
+/* A line that is true from the start, such as `balance >= 0`, also holds if nobody does anything. So does an `after`
+ * line whose event never comes. Only with a deadline is it meant to ask for work. */
 void find_demanded(struct result_judge *j, struct sim *at_start)
 {
     struct subjects *x = &j->subjects;
     for (uint32_t i = 0; i < x->p->n_own_lines; i++) {
         const struct own_line *l = &x->p->own_lines[i];
-        if (l->when == OWN_AFTER || l->when == OWN_EVERY || !own_line_holds(at_start, l))
+        if (l->when == OWN_AFTER ? l->within > 0 : l->when == OWN_EVERY || !own_line_holds(at_start, l))
             mark_read(x, l->expr, TRAIT_MARKED);
+        j->says_ending[i] = says_how_a_run_ends(x->p, l, at_start);
+        if (j->says_ending[i])
+            mark_read(x, l->expr, TRAIT_DECIDED);
     }
     for (uint32_t subject = 0; subject < x->n; subject++)
         x->demanded[subject] = (x->traits[subject] & TRAIT_MARKED) != 0;
@@ -407,8 +427,7 @@ static bool line_reads_place(struct result_judge *j, struct sim *s, const struct
     return reads_subject && (!is_in_a_row || reads_row(p, s, l->expr, pair));
 }
 
-/* A line such as `always: expect balance >= 0` does not say how a run must end. An `at end` line that is false has
- * decided nothing either, because the run passes only by an excuse. */
+/* A line that is false has decided nothing, because the run passes only by an excuse. */
 bool requirement_covers(struct result_judge *j, struct sim *s, const struct result_pair *pair)
 {
     const struct model_plan *p = j->subjects.p;
@@ -416,7 +435,7 @@ bool requirement_covers(struct result_judge *j, struct sim *s, const struct resu
         return effect_has_upper_bound(j, pair->place.index);
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
         const struct own_line *l = &p->own_lines[i];
-        if (l->when == OWN_END && line_reads_place(j, s, l, pair) && own_end_line_holds(s, l))
+        if (j->says_ending[i] && line_reads_place(j, s, l, pair) && own_end_line_holds(s, l))
             return true;
     }
     return false;

@@ -86,13 +86,57 @@ static bool is_step_of_grant(const struct subjects *x, const struct instr *k)
     return k->origin != 0 || (statement_serves_grant(x->p, k) && !adds_job_that_leaves_no_trace(x, k));
 }
 
+/* Whether the programs use the rows of this table as markers: one reads them, or several insert them. Otherwise the
+ * rows are there for somebody outside the file, and a missed `delete` matters. */
+static bool rows_are_markers(const struct model_plan *p, uint32_t table)
+{
+    uint32_t inserts = 0;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const struct ids code = program_code(p, i);
+        for (const struct instr *k = &p->code[code.first]; k < &p->code[code.first + code.n]; k++) {
+            if (!step_is(k, ON_ROW) || k->table != table)
+                continue;
+            if (k->op == OP_GET)
+                return true;
+            inserts += k->op == OP_INSERT;
+        }
+    }
+    return inserts > 1 || p->tables[table].kind != TABLE_PLAIN;
+}
+
+static bool is_time(const struct result_judge *j, uint32_t subject)
+{
+    return j->flow->columns[subject - j->subjects.columns] & SORT_READING;
+}
+
+/* A counter that grows beside a deadline is left out as a part of a lease (taint.c). But if that lease has no owner,
+ * and no step uses the counter, it may be data, such as the number of orders that were billed. */
+static bool may_be_data(const struct result_judge *j, uint32_t subject)
+{
+    const struct subjects *x = &j->subjects;
+    const struct model_plan *p = x->p;
+    if (subject < x->columns || subject >= x->tables || x->left_out[subject] != LEFT_LEASE || is_time(j, subject))
+        return false;
+    const uint32_t table = table_of_subject(x, subject), first = x->columns + p->tables[table].first_column;
+    for (uint32_t other = first; other < first + p->tables[table].columns; other++)
+        if (x->left_out[other] == LEFT_LEASE && !is_time(j, other) && !adds_to_itself(x, other))
+            return false;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (step_is(k, ON_ROW) && k->table == table &&
+            (k->var != NONE16 || expr_reads_column(p, p->statements[k->statement].where, subject - first)))
+            return false;
+    return p->tables[table].kind == TABLE_PLAIN && !x->ignored[subject] && !(x->traits[subject] & TRAIT_STATED);
+}
+
 static bool needs_no_judge(const struct result_judge *j, const struct instr *k, uint32_t subject)
 {
     const struct subjects *x = &j->subjects;
     if (x->ignored[subject] || (subject >= x->queues && subject < x->effects))
         return true;
-    if (subject_expires(x, subject) && (subject >= x->tables || x->read_midway[subject]))
+    if (subject_expires(x, subject) && x->read_midway[subject])
         return true;
+    if (subject_expires(x, subject) && subject >= x->tables)
+        return k->op != OP_ERASE || k->origin != 0 || rows_are_markers(x->p, k->table);
     if (!belongs_to_grant(x, subject))
         return is_state_of_protocol(j, subject);
     /* A report names an update by a column, and an insert or delete by its table. */
@@ -156,7 +200,14 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
     const struct instr *k = &x->p->code[pc];
     uint32_t cursor = 0, value, subject;
     *out = (struct uncompared){.subject = NONE32};
-    while (x->of_user[pc] && (subject = step_target(x, k, &cursor, &value)) != NONE32) {
+    if (j->c->ignored_rules >> INV_RIGHT_RESULT & 1)
+        return false;
+    while (x->of_user[pc] && (subject = step_target(x, k, &cursor, &value)) != NONE32)
+        if (value != NONE32 && expr_adds(x->p, value) && may_be_data(j, subject)) {
+            *out = (struct uncompared){.subject = subject, .may_repeat = true, .kind = UNCOMPARED_STEP};
+            return true;
+        }
+    for (cursor = 0; x->of_user[pc] && (subject = step_target(x, k, &cursor, &value)) != NONE32;) {
         if (!step_can_write(x->p, pc, subject))
             continue;
         if (is_compared(j, k, subject))
@@ -168,7 +219,7 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
                                        .may_repeat = may_repeat(j, k, subject, value),
                                        .kind = kind_of(x, subject)};
     }
-    return out->subject != NONE32 && !(j->c->ignored_rules >> INV_RIGHT_RESULT & 1);
+    return out->subject != NONE32;
 }
 
 bool result_step_writes(const struct result_judge *j, uint32_t pc, uint32_t subject)

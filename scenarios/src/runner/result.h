@@ -50,6 +50,9 @@ struct result_entry {
 /* Stands for any time that a claim has written into a column with `is_claim_time`. */
 #define RESULT_NEW_TIME ((struct value){NS_NEVER, TAG_NS})
 
+/* Only in `struct other_ending`: a job that has run out of attempts. */
+#define RESULT_DEAD_JOB ((struct value){-1, TAG_INT})
+
 /* Sorted by place. A place that is not listed is none, or 0 if it counts something. */
 struct result {
     uint32_t n;
@@ -218,6 +221,7 @@ struct subject {
     bool expires;     /* its rows are gone when a run ends, unless a fault has left one without a time */
     bool grows;       /* endless: a number that grows, or an effect without a key */
     bool stated;      /* a requirement of the file reads it */
+    bool decided;     /* an `at end` line says which of its values are right */
     bool unwatched;   /* peers share it, and no requirement is about it */
     bool is_effect, is_queue;
     name_id owner;               /* its store, table, queue or effect */
