@@ -10,6 +10,7 @@
 #include "fuzz/check/cell_search.h"
 #include "model/judge/rule.h"
 #include "model/program/summary.h"
+#include "model/queries/own_rule.h"
 #include "model/tables/statement.h"
 
 bool requirements_are_same(const struct requirement *a, const struct requirement *b)
@@ -254,4 +255,66 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
         any_new |= requirement_break(listed(a, no_error), row, cell);
     cell_run_free(&x);
     return any_new;
+}
+
+/* --- runs that no search for a single requirement plays ---------------------------------------------------------- */
+
+/* A run records one violation of each rule, and all `at end` lines are one rule. */
+static bool violates_line(const struct cell_run *x, const struct own_line *l)
+{
+    if (!(x->harms >> l->rule & 1))
+        return false;
+    return x->r->evidence[l->rule - INVARIANTS].breach.line->line == l->line ||
+           (l->when == OWN_END && !own_end_line_holds(x->r->sim, l));
+}
+
+/* A search may have an excuse for a deadline or an `at end` line that the replay of its faults does not know. Then the
+ * requirement is undecided. */
+static void mark_lines(struct answer *a, const struct design *d, enum row row, const struct check_cell *cell)
+{
+    struct cell_run x = design_replay(d, cell);
+    for (uint32_t i = 0; x.r != NULL && i < x.r->model.n_own_lines; i++) {
+        const struct own_line *l = &x.r->model.own_lines[i];
+        if (!violates_line(&x, l))
+            continue;
+        struct requirement *r = listed(a, of_own_line(&x.r->model, l));
+        if (r->state == REQUIREMENT_BROKEN)
+            continue;
+        if (cell->own_faults || (l->when != OWN_END && l->within == 0))
+            (void)requirement_break(r, row, cell);
+        else
+            r->state = REQUIREMENT_UNDECIDED;
+    }
+    cell_run_free(&x);
+}
+
+static void mark_example(struct answer *a, const struct design *d, enum row row, const struct check_cell *cell)
+{
+    struct check_cell *kept = cell->kind == CELL_HARM ? arena_alloc(&a->arena, sizeof *kept) : NULL;
+    if (kept == NULL || a->arena.failed)
+        return;
+    *kept = *cell;
+    (void)mark_broken(a, d, row, kept);
+    mark_lines(a, d, row, kept);
+}
+
+static bool all_stated_are_broken(const struct answer *a)
+{
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
+        if (r->source == SOURCE_STATED && r->state != REQUIREMENT_BROKEN)
+            return false;
+    return true;
+}
+
+void mark_broken_by_other_runs(struct answer *a, const struct design *d)
+{
+    if (all_stated_are_broken(a))
+        return;
+    for (uint64_t left = d->cell[ROW_OWN_FAULTS].kind == CELL_HARM ? d->cases : 0; left != 0; left &= left - 1) {
+        struct check_cell cell = {.own_faults = true, .own_case = lowest_bit(left)};
+        judge_cell(d, &cell);
+        if (cell.faults > 0)
+            mark_example(a, d, ROW_OWN_FAULTS, &cell);
+    }
+    mark_example(a, d, ROW_SEVERAL, &d->cell[ROW_SEVERAL]);
 }
