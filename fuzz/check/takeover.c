@@ -4,7 +4,8 @@
  *
  * find_moments() lists the times of the fault-free run at which a worker holds a resource: right after each event, up
  * to MOMENTS_MAX for each holder and resource. For each time, one run crashes, pauses or cuts off that holder. The cell
- * (check.h) gets the longest wait. A run in which nobody wants the resource afterwards does not count.
+ * (check.h) gets the longest wait. A run in which nobody wants the resource afterwards does not count. Nor does
+ * a time at which the holder is giving it back already: the next worker would then get a free resource.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +14,7 @@
 #include "fuzz/schedules/player.h"
 #include "model/program/summary.h"
 #include "model/queries/query.h"
+#include "model/tables/statement.h"
 
 #define MOMENTS_MAX 48
 #define TRIALS_MAX 400
@@ -59,6 +61,24 @@ static void add_moment(struct timing *t, struct moment new)
         t->moment[t->n++] = new;
 }
 
+static bool step_gives_back(const struct model_plan *p, const struct instr *k, uint16_t resource)
+{
+    if (is_lock(p, resource))
+        return k->op == OP_RELEASE && k->lock == resource;
+    return is_row(p, resource) && step_writes_rows(k) && statement_rows(p, k) == UINT64_C(1) << resource &&
+           (k->op == OP_ERASE || statement_gives_up(p, k));
+}
+
+static bool is_giving_back(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t holder)
+{
+    for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++) {
+        const uint32_t pc = process_of_client(p, i) == holder ? query_step(s, i) : NONE32;
+        if (pc != NONE32 && step_gives_back(p, &p->code[pc], resource))
+            return true;
+    }
+    return false;
+}
+
 static void find_moments(struct timing *t)
 {
     const struct model_plan *p = &t->sp->c.model;
@@ -66,7 +86,7 @@ static void find_moments(struct timing *t)
     while (t->n < TRIALS_MAX && run_step(t->r))
         for (const uint16_t *process = t->worker; process < t->worker + t->n_workers; process++)
             for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
-                if (worker_has(t->r->sim, p, i, *process))
+                if (worker_has(t->r->sim, p, i, *process) && !is_giving_back(t->r->sim, p, i, *process))
                     add_moment(t, (struct moment){sim_now(t->r->sim) + 1, i, *process});
 }
 
@@ -136,6 +156,16 @@ static bool another_waits(const struct timing *t, const struct moment *m)
     return false;
 }
 
+/* A statement that claims a row does not wait: it is refused at once. */
+static bool another_asks(const struct timing *t, const struct moment *m)
+{
+    const struct model_plan *p = &t->sp->c.model;
+    for (const uint16_t *other = t->worker; is_row(p, m->resource) && other < t->worker + t->n_workers; other++)
+        if (*other != m->holder && granters_asked(p, t->r->sim, *other) & granter_bit(granter_of(p, m->resource)))
+            return true;
+    return another_waits(t, m);
+}
+
 /* Returns the time to the takeover, NS_NEVER if none comes, or 0 if the run does not count. Sets *open if the run
  * ended first, so that the result is a lower bound. */
 static ns play(struct timing *t, const struct moment *m, bool *open)
@@ -148,7 +178,7 @@ static ns play(struct timing *t, const struct moment *m, bool *open)
         more = run_step(r);
         if (sim_now(r->sim) >= m->at && is_replaced(r->sim, &t->sp->c.model, m->resource, m->holder))
             return sim_now(r->sim) - m->at;
-        waited = waited || (sim_now(r->sim) >= m->at && another_waits(t, m));
+        waited = waited || (sim_now(r->sim) >= m->at && another_asks(t, m));
     }
     /* A custom lock's grant ends with its holder, though its row may stay. Workers wait also when a job is done. */
     bool waits = another_waits(t, m), held = query_holds(r->sim, m->resource, m->holder);
