@@ -254,7 +254,9 @@ static struct text sentence_of(const struct design *d, const struct requirement 
     case TOPIC_RULE: break;
     }
     if (requirement_excuses(d, r) & EXCUSE_BIT(EXCUSE_ONLY_RESULT))
-        return PHRASE("{} can break, but then the final values are still those without faults", r->rule);
+        return PHRASE("{} can break, but then the final values are still those without faults[?, or as if a refused "
+                      "worker had not run]",
+                      r->rule, rule == INV_TOKEN_ORDER);
     if (rule < INVARIANTS && d->c->model.leadership != 0 && leaders_sentence[rule] != NULL)
         return PHRASE("{} ({})", leaders_sentence[rule], r->rule);
     if (rule == INV_SINGLE_GRANT && has_semaphore(&d->c->model))

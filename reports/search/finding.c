@@ -361,8 +361,10 @@ static void add_notes(struct text *t, const struct finding_told *f)
         add_error(t, f);
     SAY(t, "[The C code died {:shown}\n][?|[{}\n]][{}\n]", f->death,
         (culprit_bit(f->z->culprit) & RULES_OF_RESULTS) != 0, as_sentence(result_note(r)), result_ignore_advice(r));
-    SAY(t, "[?{}\n][?{}\n]{}[{}\n]", is_excused(f), as_sentence(PHRASE(HARMED_NO_DATA)),
-        f->severity == SEVERITY_NOT_COMPARED, as_sentence(PHRASE(WHY_NOT_COMPARED)), stated_words(f), f->adds_up);
+    if (is_excused(f))
+        SAY(t, "{}\n", as_sentence(result_excuse_note(r)));
+    SAY(t, "[?{}\n]{}[{}\n]", f->severity == SEVERITY_NOT_COMPARED, as_sentence(PHRASE(WHY_NOT_COMPARED)),
+        stated_words(f), f->adds_up);
     if (f->stopped_clock[0] != '\0')
         SAY(t, "{}\n", as_sentence(stopped_clock_clause(f->stopped_clock)));
     else if (f->severity == SEVERITY_BROKEN_PROMISE && f->z->culprit.invariant < INVARIANTS && f->split_brain == NULL)
@@ -462,7 +464,7 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
     if (good && f->player->run->result.kind >= RESULT_HALF_DONE)
         JSON_FIELDS(t, "result", result_note(f->player->run));
     if (good && is_excused(f))
-        text_key_bool(t, "harmed_no_data", true);
+        text_key_bool(t, "harmed_no_data", result_is_as_without_faults(f->player->run));
     if (misses_deadline_for_good(f))
         text_key_bool(t, "needs_endless_faults", true);
     if (is_only_overlap(f))

@@ -260,5 +260,5 @@ void reason_note_result(struct reason *out, const struct run *r)
     if (j->severity == SEVERITY_NOT_COMPARED)
         reason_add_note(out, PHRASE("{}", WHY_NOT_COMPARED));
     if (judged->result.excused != 0)
-        reason_add_note(out, PHRASE("{}", HARMED_NO_DATA));
+        reason_add_note(out, result_excuse_note(judged));
 }

@@ -171,6 +171,45 @@ static const struct record *first_dead_job(const struct run *r)
 
 /* `ignore` is not offered if it would hide a real problem: another rule shows harm, the file has a requirement on
  * the subject, no other data would be compared, or half-done work left a value missing. */
+/* The run without faults is left unjudged, because a search shares its judge, which keeps only the last result. */
+static bool differs_from_calm(const struct run *r, struct result_pair *out)
+{
+    struct run *calm = RUN_NEW(CASE_COMPILED(r->c), .faults = NO_FAULTS, .reads.what = FOR_STATES);
+    if (calm == NULL)
+        return false;
+    run_begin(calm, &(struct run_options){0});
+    while (run_step(calm))
+        continue;
+    const bool differs = result_find_difference(r->judge, r->sim, calm->sim, out);
+    run_free(calm);
+    return differs;
+}
+
+bool result_is_as_without_faults(const struct run *r) { return !differs_from_calm(r, &(struct result_pair){0}); }
+
+/* The last write that the store or table of this place refused for its token. Empty if there is none. */
+static struct text refused_write(const struct run *r, struct result_place place)
+{
+    struct subject subject;
+    uint32_t n;
+    const struct record *trace = sim_trace(r->sim, &n);
+    result_subject(r->judge, result_subject_of(r->judge, place), &subject);
+    while (n-- > 0)
+        if (trace[n].verb == V_REFUSES && trace[n].actor == subject.owner &&
+            trace[n].field[REFUSES_VALUE] == r->model.error_name[ERR_STALE_TOKEN])
+            return PHRASE("{actor} refused the write of {object} at {at}", &r->c->sim, &trace[n]);
+    return (struct text){0};
+}
+
+struct text result_excuse_note(const struct run *r)
+{
+    struct result_pair pair;
+    if (!differs_from_calm(r, &pair))
+        return PHRASE("this harmed no data: what it changed ends with the same value as in every run without faults");
+    return PHRASE("this does not count as harm, though the result is not that without faults: [{}, and ]{}",
+                  refused_write(r, pair.place), difference(&r->c->model, &pair));
+}
+
 struct text result_ignore_advice(const struct run *r)
 {
     const struct result_verdict *v = &r->result;

@@ -20,7 +20,10 @@ struct text result_value_text(const struct model_plan *p, struct result_place pl
 struct text result_sentence(const struct run *r);
 /* The same, with "the result is wrong" before it. */
 struct text result_note(const struct run *r);
-#define HARMED_NO_DATA "this harmed no data: what it changed ends with the same value as in every run without faults"
+/* For a run whose broken rules are excused by its result (EXCUSE_ONLY_RESULT). That result may still differ from the
+ * one without faults, because a worker that failed may be left out. The note then gives the difference. */
+bool result_is_as_without_faults(const struct run *r);
+struct text result_excuse_note(const struct run *r);
 /* Offers the line `ignore PLACE`, if that would make this run right. Else it is empty. */
 struct text result_ignore_advice(const struct run *r);
 

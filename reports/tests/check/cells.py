@@ -26,6 +26,10 @@ def is_wrong(run: Any) -> bool:
     return has_note(run, "the result is wrong") or has_note(run, "does not end as it should")
 
 
+def is_excused(run: Any) -> bool:
+    return has_note(run, "harmed no data") or has_note(run, "does not count as harm")
+
+
 def breaks(file: str, case: str, faults: list[str], cell: Any) -> bool | None:
     """None: another rule broke, so `run` has no note on the result."""
     only = [word for line in faults for word in ("--only", line)]
@@ -35,8 +39,8 @@ def breaks(file: str, case: str, faults: list[str], cell: Any) -> bool | None:
         noted = is_wrong(run) if cell["rule"] == "right-result" else has_note(run, "half done")
         return noted or (False if run["verdict"] == "holds" else None)
     if cell["result"] == "two-holders":
-        return broken and (None if cell["rule"] in EXCUSABLE and not has_note(run, "harmed no data") else True)
-    return broken and not (cell["rule"] in EXCUSABLE and has_note(run, "harmed no data"))
+        return broken and (None if cell["rule"] in EXCUSABLE and not is_excused(run) else True)
+    return broken and not (cell["rule"] in EXCUSABLE and is_excused(run))
 
 
 def with_length(faults: list[str], length: int) -> list[str]:

@@ -236,6 +236,16 @@ static void read_subject(struct subjects *x, struct sim *s, uint32_t subject, st
     out->n = n;
 }
 
+bool result_find_difference(struct result_judge *j, struct sim *a, struct sim *b, struct result_pair *out)
+{
+    result_read(&j->subjects, a, &j->scratch[0]);
+    result_read(&j->subjects, b, &j->scratch[1]);
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->scratch[0], &j->scratch[1], &i, &k, out);)
+        if (result_pair_differs(out))
+            return true;
+    return false;
+}
+
 uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t subject)
 {
     uint64_t h = 0;

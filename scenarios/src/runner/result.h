@@ -279,6 +279,8 @@ struct subject_change {
     int64_t n;                /* the places that changed, or how often the side effect happened; 0: none */
 };
 struct subject_change result_change_of(struct result_judge *j, uint32_t subject);
+/* The first place in which the results of two runs of the case differ. False: there is none. */
+bool result_find_difference(struct result_judge *j, struct sim *a, struct sim *b, struct result_pair *out);
 /* A hash of what this subject is in a run of the case. */
 uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t subject);
 
