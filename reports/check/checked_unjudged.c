@@ -21,11 +21,22 @@
 
 #define ADVISED_MAX 3
 
+/* Whether a requirement limits the values of data that never stops changing, but does not demand that it goes on. */
+static bool lacks_only_progress(const struct uncompared *u, const struct subject *s)
+{
+    return s->stated && !s->is_effect && s->left_out == LEFT_UNSETTLED && u->kind == UNCOMPARED_STEP && !u->may_repeat;
+}
+
 struct text unjudged_text(const struct design *d)
 {
     const struct answer *a = d->answer;
     struct text t = {0};
     struct subject s;
+    if (a->unjudged.n == 1) {
+        result_subject(d->judge, a->unjudged.row->subject, &s);
+        if (lacks_only_progress(a->unjudged.row, &s))
+            return PHRASE("writes of {:shown} may be missing", (const char *)s.text);
+    }
     for (uint32_t i = 0; i < a->unjudged.n; i++) {
         const struct uncompared *u = &a->unjudged.row[i];
         result_subject(d->judge, u->subject, &s);
@@ -207,8 +218,12 @@ void unjudged_advice(struct text *t, const struct checked *k, line_fn each)
     for (uint32_t i = 0; d->answer != NULL && i < d->answer->unjudged.n && i < ADVISED_MAX; i++) {
         const struct uncompared *u = &d->answer->unjudged.row[i];
         result_subject(d->judge, u->subject, &s);
-        each(t, k, how_to_judge(d, u, &s));
         each(t, k,
-             PHRASE("If it does not matter, confirm that with the line `ignore {:shown}`.", (const char *)s.text));
+             PHRASE("[?Your requirements held even when [?every|a] write of {:shown} was left out. ]{}",
+                    lacks_only_progress(u, &s), u->may_be_missing, (const char *)s.text, how_to_judge(d, u, &s)));
+        each(t, k,
+             PHRASE("If it does not matter, confirm that with the line `ignore {:shown}`.[? Your requirements about it "
+                    "are still checked.]",
+                    (const char *)s.text, s.stated));
     }
 }
