@@ -122,7 +122,7 @@ static bool worker_harms_rivals(struct start_search *s, const struct space *writ
 {
     const ns start = written_start(&written->c.sim, process), period = period_among_periodic(&written->c, process);
     if (written->role[process] == NONE16 || is_covered_by_earlier_worker(written, process) ||
-        (period > 0 && !phases_are_harmless(s, process, period)))
+        keeps_stated_start(&written->c, process) || (period > 0 && !phases_are_harmless(s, process, period)))
         return false;
     return harms_rivals(s, process, start + LAG_MAX + 1 + period, time_sum(start, written->start_bound)) ||
            (period == 0 && harms_rivals(s, process, 1, start - 1));

@@ -109,7 +109,7 @@ void menu_late_nodes(struct build *b)
         const ns written = written_start(&b->c->sim, p);
         const bool is_free = period_among_periodic(b->c, p) == 0 ||
                              (!(b->c->fixed_starts & process_bit(p)) && has_different_rival(sp, p));
-        const ns latest = is_free ? time_sum(written, sp->start_bound) : 0;
+        const ns latest = is_free && !keeps_stated_start(b->c, p) ? time_sum(written, sp->start_bound) : 0;
         f.a = menu_one(b, p);
         f.amount = written + 1;
         menu_add_as_is(b, f,

@@ -55,6 +55,8 @@ void caveats_add_orders(struct arena *arena, struct caveats *all, const struct s
  *
  * To tell the two apart we play a control run, in which all rivals start equally late. Their own timing is then that of
  * the file. If the harm stays, as it does here, it is due to the *order*, and the answer names that as an assumption.
+ *
+ * Nodes that coordinate only by messages may need a common start, and the file can state it: see keeps_stated_start().
  */
 
 bool are_rivals(const struct model_plan *p, uint16_t a, uint16_t b);

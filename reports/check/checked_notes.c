@@ -100,6 +100,13 @@ static void explain_cells(const struct checked *k, uint32_t whys, enum brevity b
         half, k->o->strict == STRICT_NOT);
 }
 
+static struct text nodes_with_stated_start(const struct design *d)
+{
+    if (d->answer == NULL)
+        return (struct text){0};
+    return caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_STATED_START));
+}
+
 static void collect(const struct checked *k, uint32_t whys, enum brevity brevity, struct text note[NOTES])
 {
     checked_scope_notes(k, note);
@@ -110,9 +117,9 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
     note[NOTE_COST] = checked_cost(k);
     const ns start_bound = k->design[k->shown].cell[ROW_NONE].design.start_bound;
     SAY(&note[NOTE_STARTS],
-        "[?Without faults, each worker in turn had every start time, up to {} later than in the file. With a fault, a "
-        "few start times were searched, and others sampled.]",
-        start_bound > 0, length_text(start_bound));
+        "[?Without faults, each worker in turn[ but {}] had every start time, up to {} later than in the file. With a "
+        "fault, a few start times were searched, and others sampled.]",
+        start_bound > 0, nodes_with_stated_start(&k->design[k->shown]), length_text(start_bound));
     scenario_simplified(k->l->scenario, k->o->verbose ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
     SAY(&note[NOTE_SIMPLIFIED], "[?[? ]{}]", k->o->verbose, note[NOTE_SIMPLIFIED].n > 0, MODEL_ASSUMPTIONS);
     SAY(&note[NOTE_NOBODY_ASKS],

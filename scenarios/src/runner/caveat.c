@@ -4,6 +4,7 @@
  */
 #include "scenarios/src/runner/caveat.h"
 #include "model/program/graph.h"
+#include "model/program/summary.h"
 
 #include <string.h>
 
@@ -56,6 +57,7 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_START_ORDER] = {"start-order", "other orders of the workers, as with `{what}`", .doubt = DOUBT_TOGETHER},
     [CAVEAT_DEPLOY_ORDER] = {"deploy-order", "a deployment that starts the new process of {what} first",
                              .doubt = DOUBT_ROLLING},
+    [CAVEAT_STATED_START] = {"stated-start", "late starts of {what}, which the file rules out", .doubt = DOUBTS},
     [CAVEAT_OPEN_STARTS] = {"open-starts", "some start times of {what}", .doubt = DOUBT_STARTS},
     [CAVEAT_NEVER_COMPLETED] = {"never-completed", "the jobs of {what} that are never completed",
                                 .doubt = DOUBT_UNDONE},
@@ -153,6 +155,11 @@ bool values_pass_through_c(const struct model_plan *p)
     return false;
 }
 
+bool keeps_stated_start(const struct compiled *c, uint32_t process)
+{
+    return c->confirmed >> DOUBT_TOGETHER & 1 && process_coordinates_by_messages(&c->model, process);
+}
+
 void caveats_add_case(struct arena *arena, struct caveats *all, const struct compiled *c)
 {
     if (values_pass_through_c(&c->model))
@@ -168,6 +175,10 @@ void caveats_add_case(struct arena *arena, struct caveats *all, const struct com
     for (uint32_t i = 0; i < NAMED_DOUBTS; i++)
         if (c->confirmed >> i & 1)
             caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_RULE, .name = doubt_rule_name[i]});
+    for (uint32_t i = 0; i < c->sim.n_processes; i++)
+        if (keeps_stated_start(c, i))
+            caveats_add(arena, all,
+                        (struct caveat){CAVEAT_STATED_START, .name = c->sim.names->text[c->sim.processes[i].name]});
     for (uint32_t i = 0; i < c->n_ignored; i++)
         caveats_add(arena, all, (struct caveat){.kind = CAVEAT_IGNORED_PLACE, .name = c->ignored[i]});
     for (uint32_t i = 0; i < c->n_random_lines; i++)

@@ -57,8 +57,9 @@ enum caveat_kind {
     CAVEAT_OPEN_STARTS,     /* its name is a worker */
     CAVEAT_NEVER_COMPLETED, /* its name is a queue, of which a job stays open even without faults */
     CAVEAT_ALWAYS_REFUSED,  /* its name is a place, of which no write succeeds in any run */
-    CAVEAT_HISTORY,    /* `linearizable` needs the whole history of a run, which the sweeps of `check` do not keep */
-    CAVEAT_TOO_COSTLY, /* see EFFORT_LOW */
+    CAVEAT_HISTORY,      /* `linearizable` needs the whole history of a run, which the sweeps of `check` do not keep */
+    CAVEAT_TOO_COSTLY,   /* see EFFORT_LOW */
+    CAVEAT_STATED_START, /* its name is a node: see keeps_stated_start() */
     CAVEAT_DEPLOY_ORDER, /* its name is a deployed worker without a rival, which could stand for its new process */
     CAVEAT_KINDS
 };
@@ -97,6 +98,9 @@ struct text caveats_reasons(const struct caveats *all, caveat_set kinds);
 
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
 bool values_pass_through_c(const struct model_plan *p);
+
+/* The file has `ignore rule any-start-time`, and this node coordinates only by messages. No search starts it late. */
+bool keeps_stated_start(const struct compiled *c, uint32_t process);
 
 /* The rules that the case or `asked` names, and that the clients of its served locks and stores cannot judge. */
 rule_set rules_hidden_by_servers(const struct compiled *c, rule_set asked, const uint8_t *ran);

@@ -415,7 +415,7 @@
       "confirms that a deadline need not be met when a fault stops the work for good",                                 \
       "ignore rule no-endless-outage")                                                                                 \
     X("any-start-time", WORDS_EXPECTATIONS, 1, "ignore rule any-start-time",                                           \
-      "confirms that periodic nodes start together, so that no search varies their phases",                            \
+      "confirms the written starts of periodic nodes, and of nodes that coordinate only by messages",                  \
       "ignore rule any-start-time")                                                                                    \
     X("exact-polls", WORDS_EXPECTATIONS, 1, "ignore rule exact-polls",                                                 \
       "confirms that the exact moment of a poll does not matter, if `check` has to skip idle polls",                   \
