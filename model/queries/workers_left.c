@@ -78,6 +78,15 @@ bool no_worker_is_left(const struct m *m, const struct judge *j, uint64_t cone)
     return a_job_is_free(m, j, cone);
 }
 
+bool error_ended_a_worker(const struct m *m, uint64_t cone)
+{
+    for (uint16_t i = 0; i < m->p->n_clients; i++)
+        if (client_is_among(m->p, i, cone) && takes_jobs(m->p, i) && query_died_at(m->s, i) != NULL &&
+            sim_process_up(m->s, client_process(m, i)))
+            return true;
+    return false;
+}
+
 /* --- workers that reach their servers ------------------------------------------------------------- */
 
 static bool changes_something(const struct instr *k)

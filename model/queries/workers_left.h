@@ -13,6 +13,8 @@
 /* A job is free for the next worker, and nobody has asked for it in vain. But every program that could take it
  * over has ended or crashed for good. is_work() lists the steps that make a program count. */
 bool no_worker_is_left(const struct m *m, const struct judge *j, uint64_t cone);
+/* An unhandled error has ended one of those programs, although its process is up. */
+bool error_ended_a_worker(const struct m *m, uint64_t cone);
 
 /* A fault has taken a worker away, or its servers, and no other worker that reaches its servers can stand in. So no
  * design gets anything done now. any_server: a worker needs only one of the servers that it uses. */

@@ -211,6 +211,9 @@ void checked_json(struct text *t, const struct checked *k)
         json_cells(t, k, d);
         if (d->answer != NULL)
             json_answer(t, d);
+        json_open(t, "notes", '[');
+        checked_remarks(t, k, d, json_sentence);
+        text_char(t, ']');
         text_char(t, '}');
     }
     text_char(t, ']');

@@ -215,6 +215,7 @@ void checked_legend_html(struct text *t, const struct checked *k, bool with_note
     for (uint32_t i = 0; i < warnings->n; i++)
         SAY(t, "<li>Line {}: {:html}</li>\n", warnings->row[i].line, (const char *)warnings->row[i].text);
     if (with_notes) {
+        checked_remarks(t, k, &k->design[k->shown], checked_items_html);
         doubts_advice(t, k, checked_items_html);
         checked_notes(t, k, checked_items_html);
     }

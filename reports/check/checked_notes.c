@@ -128,6 +128,41 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
         checked_lacks_takeover(k) && !k->design->has_leaders);
 }
 
+static struct text untested_handler_text(const struct design *d, enum fault_kind kind)
+{
+    const struct untested_handler h = design_untested_handler(d, kind);
+    if (h.line == 0)
+        return (struct text){0};
+    struct text t = PHRASE("The handler for [?SIGTERM|exceptions] at line {} never ran. To test it, add `may {}",
+                           kind == FAULT_DEPLOY, h.line, fault_table[kind].may);
+    SAY(&t, "[ {:shown}]`.", h.node == NONE16 ? NULL : d->c->sim.names->text[h.node]);
+    return t;
+}
+
+static struct text unfinished_work_text(const struct design *d, enum fault_kind kind)
+{
+    const uint32_t line = design_unfinished_work(d, kind);
+    return PHRASE("[?A job was completed after [?SIGTERM|an exception] had interrupted its `work` in line {}. If that "
+                  "work must be done, let the handler give the job back.]",
+                  line != 0, kind == FAULT_DEPLOY, line);
+}
+
+void checked_remarks(struct text *t, const struct checked *k, const struct design *d, line_fn each)
+{
+    if (d->answer == NULL || design_worst(d) >= CELL_HALF_DONE)
+        return;
+    each(t, k, untested_handler_text(d, FAULT_DEPLOY));
+    if (d->answer->never_threw == 0) /* else doubts_advice() names that `work` */
+        each(t, k, untested_handler_text(d, FAULT_THROW));
+    each(t, k, unfinished_work_text(d, FAULT_DEPLOY));
+    each(t, k, unfinished_work_text(d, FAULT_THROW));
+    if (d->answer->reached.mishaps & MISHAP_WORKERS_DIED)
+        each(
+            t, k,
+            PHRASE("In some runs, unhandled errors ended the workers, and then a deadline passed. To restart them, add "
+                   "`restart after 1s` to their `node` line."));
+}
+
 void checked_notes(struct text *t, const struct checked *k, line_fn each)
 {
     struct text note[NOTES] = {{0}};
