@@ -366,6 +366,8 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
         return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
                       "token: model "
                       "it as a `write` to a store.");
+    if (doubt == DOUBT_EXCUSED && d->answer->reached.mishaps & MISHAP_WORKERS_DIED)
+        return PHRASE("If the deadline must survive such errors, the workers must restart, or handle them.");
     if (doubt == DOUBT_EXCUSED)
         return PHRASE(
             "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
