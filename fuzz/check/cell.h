@@ -124,6 +124,7 @@ struct search_reach {
         char line[CELL_LINE_BYTES]; /* for --only */
         bool has_fault;             /* that line also has faults */
     } assumed_start;                /* one start that does harm by the order of the workers: see start_times.c */
+    rule_set broken_by_order;       /* the rules that any such start has broken */
     bool counts;                    /* a number that is compared has had three values or more */
     bool skips_phases;              /* the work ran out before all phases were searched */
     bool needs_common_start;        /* a phase does harm without any fault */

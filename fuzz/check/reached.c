@@ -148,6 +148,7 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
         all->assumed_start = more->assumed_start;
     if (all->foreign_release.n_lines == 0)
         all->foreign_release = more->foreign_release;
+    all->broken_by_order |= more->broken_by_order;
     all->open_starts |= more->open_starts;
     endings_join(&all->endings, &more->endings);
     if (!lock_is_assumed(all->left_out))

@@ -32,6 +32,7 @@ struct start_search {
 void note_assumed_start(struct search_reach *reached, const struct space *sp, struct step start, rule_set broken)
 {
     char date[48];
+    reached->broken_by_order |= broken;
     if (sp->c.confirmed >> DOUBT_TOGETHER & 1 || reached->assumed_start.broken != 0)
         return;
     (void)date_text(start.size, date, sizeof date);

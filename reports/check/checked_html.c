@@ -193,7 +193,7 @@ void checked_requirements_html(struct text *t, const struct design *d)
             SAY(t,
                 "<li><b class=\"[?harm|[?safe|open]]\">{}</b> <span>{:html}[? (an assumed requirement)][. {:html}]"
                 "</span></li>\n",
-                r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_state_word(r->state),
+                r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_word(d, r),
                 requirement_text(d, r), r->source == SOURCE_ASSUMED, requirement_cause(d, r));
     SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
 }

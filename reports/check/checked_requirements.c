@@ -37,6 +37,18 @@ const char *requirement_state_word(enum requirement_state state)
     return state == REQUIREMENT_NOT_BROKEN ? "not violated" : requirement_state_name[state];
 }
 
+/* Some run has violated it, but only with start times that the answer names as an assumption. */
+static bool depends_on_order(const struct design *d, const struct requirement *r)
+{
+    return r->state == REQUIREMENT_HOLDS && r->wanted & d->answer->reached.broken_by_order &&
+           !(d->c->confirmed >> DOUBT_TOGETHER & 1);
+}
+
+const char *requirement_word(const struct design *d, const struct requirement *r)
+{
+    return depends_on_order(d, r) ? "depends" : requirement_state_word(r->state);
+}
+
 /* A rule without an entry uses its sentence from `fencepost list rules`. */
 static const char *const rule_sentence[INVARIANTS] = {
     [INV_NO_STALE_WRITE] = "no old holder[ of {name:shown}] overwrites newer data",
@@ -272,6 +284,7 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     for (uint32_t e = 0; e < EXCUSES; e++)
         if (requirement_excuses(d, r) >> e & 1)
             SAY(&t, "[, {}]", excuse_table[e].words);
+    SAY(&t, "[?, if the workers start when the file says]", depends_on_order(d, r));
     return t;
 }
 
