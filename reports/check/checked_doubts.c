@@ -384,12 +384,12 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     if (doubt == DOUBT_POLLS || doubt == DOUBT_ROUNDS)
         return method_of(d, doubt);
     if (doubt == DOUBT_ENDING)
-        return PHRASE("No run without faults ends like that. If it is wrong, forbid it with [the line `at end: expect not "
-                      "({})`|an `at end` line], and `check` shows how it happens.",
+        return PHRASE("No run without faults ends like that. If it is wrong, forbid it with [the line `at end: expect "
+                      "not ({})`|an `at end` line], and `check` shows how it happens.",
                       condition_of_ending(d, &d->answer->reached.endings.ending[0]));
     if (doubt == DOUBT_ROLLING)
-        return PHRASE("A rolling update, which is the default in Kubernetes, runs both for a while. To check that, give "
-                      "{} a second node with the same program.",
+        return PHRASE("A rolling update, which is the default in Kubernetes, runs both for a while. To check that, "
+                      "give {} a second node with the same program.",
                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_DEPLOY_ORDER)));
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
 }

@@ -8,12 +8,13 @@
  *
  * A run that has such a conflict is *focused*: its overview picture draws these causes and the faults, and nothing
  * else. Two leaders, two decisions and a deadlock are such conflicts. In a run that holds, the ends are the first two
- * leaders that overlap, or else the first takeover, from the first fault on. The facts are those of `explain`, so both tell the same story.
+ * leaders that overlap, or else the first takeover, from the first fault on. The facts are those of `explain`, so both
+ * tell the same story.
  *
- *     causes.c           the ends
- *     causes_messages.c  their messages, and the silence before a timeout
- *     causes_bars.c      what a voter had promised, what a crash prevented, two holders, and a deadlock
- *     causes_caption.c   the sentence that gives the cause
+ *     causes/ends.c      the ends
+ *     causes/messages.c  their messages, and the silence before a timeout
+ *     causes/bars.c      what a voter had promised, what a crash prevented, two holders, and a deadlock
+ *     causes/caption.c   the sentence that gives the cause
  *
  * Records and steps are numbered from 1, and 0 is none.
  */

@@ -206,8 +206,8 @@ static void pin_losses(struct picture *p)
 static bool is_noted(const struct picture *p, const struct record *r)
 {
     const struct history *h = &p->line.h;
-    if (is_last_lead_renewal(r, h->records + h->n_records))
-        return !picture_causes(p)->is_focused;
+    if (is_last_lead_renewal(r, h->records + h->n_records)) /* a caption names a better cause */
+        return !picture_causes(p)->is_focused || (p->failure != NULL && picture_causes(p)->caption == NULL);
     if (picture_causes(p)->is_focused && (r->verb == V_FAILED || r->verb == V_DECIDES)) /* bars say both */
         return false;
     if (picture_hides(p, history_lane(h, r)) || timeline_folds(&p->line, number_of(p, r)) ||

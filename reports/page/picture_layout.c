@@ -56,8 +56,8 @@ const char *picture_hue(const struct picture *p, uint16_t lane)
     return hues[before % HUES];
 }
 
-/* Wrong clocks and logs have rows. Other variables get one only if the messages do not tell the story: in a failure without two ends, and in a program
- * that sends none. */
+/* Wrong clocks and logs have rows. Other variables get one only if the messages do not tell the story: in a failure
+ * without two ends, and in a program that sends none. */
 static bool has_row(const struct picture *p, const struct known_row *row)
 {
     const struct model_plan *plan = p->line.h.plan;

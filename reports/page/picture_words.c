@@ -7,8 +7,6 @@
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 
-#include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define DIGITS "0123456789"
@@ -45,15 +43,21 @@ static size_t read_time(const char *text, ns *time)
         if (digits == 0 || digits > DIGITS_MAX || (at[digits] != *unit && *unit == '.'))
             return 0;
         *time *= 60;
-        if (at[digits] == *unit) {
-            *time += strtol(at, NULL, 10);
-            at += digits + 1;
-        }
+        if (at[digits] != *unit)
+            continue;
+        ns number = 0;
+        while (*at != *unit)
+            number = 10 * number + (*at++ - '0');
+        *time += number;
+        at++;
     }
     *time *= NS_PER_S;
     for (ns place = NS_PER_S / 10; *at >= '0' && *at <= '9'; place /= 10)
         *time += (*at++ - '0') * place;
-    return *at == 's' && at[-1] != '.' && !isalnum((unsigned char)at[1]) ? (size_t)(at + 1 - text) : 0;
+    if (*at != 's' || at[-1] == '.')
+        return 0;
+    const bool word_goes_on = strspn(at + 1, DIGITS "abcdefghijklmnopqrstuvwxyz") > 0;
+    return word_goes_on ? 0 : (size_t)(at + 1 - text);
 }
 
 /* 12s or 12.5s, where the program's other texts have 12.500s. */

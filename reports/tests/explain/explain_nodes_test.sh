@@ -24,7 +24,7 @@ says 'a and b led at once from 7.001s to the end of the run.'
 for word in lease leadership service token; do holds_not out "$word"; done
 
 draws "a timeline has the messages, the terms, the sides and the two leaders"
-for words in 'beat: term 1' 'leads in term 1' 'side 1' 'side 2' 'a and b lead at once'; do
+for words in 'beat, term 1' 'leads in term 1' 'partition' '2 leaders'; do
     holds drawn/s.svg ">$words<"
 done
 holds drawn/s.html '"from":7001000000,"to":12000000000,"text":"a and b lead at once"'

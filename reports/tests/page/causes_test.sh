@@ -7,7 +7,7 @@
 # textbook TITLE: saves the design of textbook.stories whose title begins like this as design.fence.
 textbook() {
     awk -v title="scenario \"$1" '/^fencepost 2/ { on = 0 } index($0, title) == 1 { on = 1; print "fencepost 2" }
-        on && !/^#>/' "$tree/reports/tests/check/classics/textbook.stories" >design.fence
+        on && !/^#>/' "$tree/reports/tests/check/classics/${2:-textbook}.stories" >design.fence
 }
 # draw NAME FAULTS: the picture of design.fence, which must fail under these faults, becomes picture.svg.
 draw() {
@@ -68,9 +68,14 @@ holds_not picture.svg '>21.6s<'
 textbook 'A hand-written lease server'
 draw "the caption blames the node that timed its lease late, also if it leads second" 'after a received #2: pause a for 7s'
 holds picture.svg '>a timed its lease from the reply, so it began to lead after the lease had gone to b.<'
-draw "a stale reply shows the newer request" 'at 0s: delay srv -> a by 1s'
+draw "a late grant for an older request is still a mistake of the lease" 'at 0s: delay srv -> a by 1s'
 has 'granted (1s late)' 'free-at = 5s' 'leads until 6s'
-count_is '>get<' 3
+holds picture.svg '>a timed its lease from the reply'
+
+textbook 'A client takes the grant for its earlier request' stale-reply
+draw "a stale reply shows the newer request" 'at 0s: delay server -> a by 2500ms'
+holds picture.svg '>a had asked again, and took an old'
+count_is '>ask<' 3
 
 cat >design.fence <<'END'
 fencepost 2

@@ -65,7 +65,8 @@ holds p/paxos.svg '>decides 4437...<'
 check "Figure 8 shows the three logs, and the committed entry that is replaced" 0 \
     report -o f --case today "$start/raft.fence"
 row_is f/raft.svg n1 log '1 | 1 | 4 | 1 | 4'
-row_is f/raft.svg n2 log '1 | 1 | 2 | 2 | n3 overwrote 1'
+row_is f/raft.svg n2 log '1 | 1 | 2 | 2'
+holds f/raft.svg 'Then n3 overwrote it with 2 at n2.<'
 row_is f/raft.svg n3 log '2 | 2 | 6 | 2 | 6'
 holds f/raft.svg '>n1 decides 1 for index 1, after counting'
 holds_not f/raft.svg 'lost'

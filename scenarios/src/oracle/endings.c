@@ -64,7 +64,7 @@ static bool is_context(const struct result_judge *j, const struct result *r, con
 {
     if (pair->a.v == result_at_start(j, pair->place).v)
         return false;
-    return detail == ENDING_ALL_CHANGES || pair->place.kind == PLACE_EFFECT ||
+    return detail == SHOW_ALL_CHANGES || pair->place.kind == PLACE_EFFECT ||
            subject_differs(j, r, subject_of_place(&j->subjects, pair->place));
 }
 
@@ -213,7 +213,8 @@ struct comparison {
 static bool matches(struct result_judge *j, const struct comparison *c, const struct result *reference)
 {
     struct result_pair pair;
-    for (uint32_t i = 0, k = 0; c->got->hash != reference->hash && result_next_pair(c->got, reference, &i, &k, &pair);) {
+    for (uint32_t i = 0, k = 0;
+         c->got->hash != reference->hash && result_next_pair(c->got, reference, &i, &k, &pair);) {
         if (!result_pair_differs(&pair) || is_accepted_repeat(j, &pair))
             continue;
         if (!c->asks_requirements || !requirement_covers(j, c->s, &pair))

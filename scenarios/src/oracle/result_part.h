@@ -295,10 +295,11 @@ bool exceeds_every_reference(const struct result_judge *j, const struct referenc
 
 /* --- endings.c --- */
 
-enum ending_detail { ENDING_DIFFERENCES, ENDING_ALL_CHANGES };
+enum ending_detail { SHOW_DIFFERENCES, SHOW_ALL_CHANGES };
 void note_other_ending(struct result_judge *j, const struct result *r, enum ending_detail detail);
 /* Whether the user need not be asked about r, the result of the run s, which had the starts `judged`. */
-bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged);
+bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r,
+                          const struct start_set *judged);
 /* Whether pair->a only repeats a side effect, and the file allows that (verdict.c). */
 bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair);
 
@@ -360,8 +361,8 @@ struct result_judge {
     struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;
     bool looks_for_endings, has_tried_restarts;
-    uint8_t *says_ending;  /* by line of the file's rules: see says_how_a_run_ends() */
-    uint8_t *dead_in_calm; /* by job: it runs out of attempts even without faults */
+    uint8_t *says_ending;              /* by line of the file's rules: see says_how_a_run_ends() */
+    uint8_t *dead_in_calm;             /* by job: it runs out of attempts even without faults */
     const struct references *finished; /* of all workers, each with one start. NULL: there is no failure_value */
     bool has_leaders;
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */

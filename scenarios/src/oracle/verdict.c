@@ -357,7 +357,7 @@ static bool judge_recovered_ending(struct result_judge *j)
     const struct cast cast = collect_starts(j, copy, false, 0, UINT64_MAX);
     const bool is_fault_free = is_fault_free_ending(j, copy, &j->recovered, &cast.starts);
     if (!is_fault_free)
-        note_other_ending(j, &j->recovered, ENDING_DIFFERENCES);
+        note_other_ending(j, &j->recovered, SHOW_DIFFERENCES);
     return is_fault_free;
 }
 
@@ -570,7 +570,7 @@ static enum result_kind compare_with(struct result_judge *j, struct sim *s, cons
     const bool may_be_stated = v->by_handler || (kind == RESULT_WRONG && !too_often);
     if (!may_be_stated || !requirements_judge_ending(j, v->nearest, v->by_handler))
         return kind;
-    note_other_ending(j, &j->got, ENDING_ALL_CHANGES);
+    note_other_ending(j, &j->got, SHOW_ALL_CHANGES);
     return RESULT_OTHER_ENDING;
 }
 
@@ -854,7 +854,7 @@ static void find_other_ending(struct result_judge *j, struct sim *s, const struc
     if (was_finished_in_a_copy || is_fault_free_ending(j, s, &j->got, &cast->starts))
         return;
     if (!play_until_settled(j, s, &j->later, &(ns){0})) {
-        note_other_ending(j, &j->got, ENDING_DIFFERENCES);
+        note_other_ending(j, &j->got, SHOW_DIFFERENCES);
         return;
     }
     struct sim *copy = j->later.r->sim;
@@ -864,9 +864,9 @@ static void find_other_ending(struct result_judge *j, struct sim *s, const struc
     if (is_fault_free_ending(j, copy, &j->recovered, &settled.starts))
         return;
     if (!is_in_outage(j, copy, &settled, fault_lasts))
-        note_other_ending(j, &j->recovered, ENDING_DIFFERENCES);
+        note_other_ending(j, &j->recovered, SHOW_DIFFERENCES);
     else if (try_recovery(j, copy) == WORK_UNKNOWN)
-        note_other_ending(j, &j->got, ENDING_DIFFERENCES);
+        note_other_ending(j, &j->got, SHOW_DIFFERENCES);
     else if (judge_recovered_ending(j))
         (void)excuse(j->excused, EXCUSE_OUTAGE, DEFECT_WAITING, for_rule(INV_WHOLE_WORK));
 }

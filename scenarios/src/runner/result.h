@@ -198,7 +198,7 @@ struct endings {
 /* Right results are examined only while this is on, because that takes further runs. j may be NULL. */
 void result_look_for_endings(struct result_judge *j, bool is_wanted);
 const struct endings *result_endings(const struct result_judge *j); /* of its verdicts so far */
-/* Adds the ending of the run s to `all`, if only a fault leads to it. `names` are those of the case that `all` is for. */
+/* Adds the ending of the run s to `all`, if only a fault leads to it. `all` is for the case with these `names`. */
 void result_add_ending(struct result_judge *j, struct sim *s, const struct names *names, struct endings *all);
 bool each_start_is_a_request(const struct compiled *c);
 void endings_join(struct endings *all, const struct endings *more);
@@ -218,11 +218,11 @@ enum unseen_because {
 struct subject {
     enum left_out left_out;
     enum unseen_because unseen;
-    bool expires;     /* its rows are gone when a run ends, unless a fault has left one without a time */
-    bool grows;       /* endless: a number that grows, or an effect without a key */
-    bool stated;      /* a requirement of the file reads it */
-    bool decided;     /* an `at end` line says which of its values are right */
-    bool unwatched;   /* peers share it, and no requirement is about it */
+    bool expires;   /* its rows are gone when a run ends, unless a fault has left one without a time */
+    bool grows;     /* endless: a number that grows, or an effect without a key */
+    bool stated;    /* a requirement of the file reads it */
+    bool decided;   /* an `at end` line says which of its values are right */
+    bool unwatched; /* peers share it, and no requirement is about it */
     bool is_effect, is_queue;
     name_id owner;               /* its store, table, queue or effect */
     char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */

@@ -34,13 +34,13 @@ static inline const char *kept_words(const struct cause_search *w, struct text w
     return text_to_arena(&words, w->arena);
 }
 
-/* causes.c */
+/* ends.c */
 void add_reason_bar(struct cause_search *w, struct reason_bar bar);
 
-/* causes_messages.c */
+/* messages.c */
 void find_cause_messages(struct cause_search *w);
 
-/* causes_bars.c */
+/* bars.c */
 void find_decision_bars(struct cause_search *w);
 void find_promise_bars(struct cause_search *w);
 void find_prevented_steps(struct cause_search *w);
@@ -50,7 +50,7 @@ const char *variable_of(const struct cause_search *w, uint32_t assignment); /* w
 /* The first word of a step as the file writes it, with the side effect or the data that it names. */
 const char *brief_step(const struct cause_search *w, const struct instr *k);
 
-/* causes_caption.c. Empty: no cause is known. */
+/* caption.c. Empty: no cause is known. */
 struct text cause_caption(const struct cause_search *w);
 
 #endif

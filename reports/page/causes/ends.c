@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * causes.c - finds the two ends of a conflict, and has their causes collected: see causes.h.
+ * ends.c - finds the two ends of a conflict, and has their causes collected: see causes.h.
  */
-#include "reports/page/causes_part.h"
+#include "reports/page/causes/causes_part.h"
 
 #include "model/plan/internal_events.h"
 

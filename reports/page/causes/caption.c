@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * causes_caption.c - the one sentence below a picture that gives the cause of its conflict: see causes.h.
+ * caption.c - the one sentence below a picture that gives the cause of its conflict: see causes.h.
  *
  * Each sentence rests on the diagnosis or the decisive step of `explain`, and blames the node that those name. The
  * template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
-#include "reports/page/causes_part.h"
+#include "reports/page/causes/causes_part.h"
 
 #include "reports/text/line.h"
 #include "reports/text/template.h"

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * causes_messages.c - the messages that the two ends of a conflict acted on, and those that they missed: see causes.h.
+ * messages.c - the messages that the two ends of a conflict acted on, and those that they missed: see causes.h.
  *
  * The search is breadth-first. It takes the messages that each end acted on, then those that their senders acted on,
  * and so on. A level is taken whole or not at all, so that the two sides of the picture can be compared.
  */
-#include "reports/page/causes_part.h"
+#include "reports/page/causes/causes_part.h"
 
 #include "reports/text/template.h"
 

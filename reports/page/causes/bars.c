@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * causes_bars.c - the reason bars other than a silence, and the labels of crashes: see causes.h.
+ * bars.c - the reason bars other than a silence, and the labels of crashes: see causes.h.
  */
-#include "reports/page/causes_part.h"
+#include "reports/page/causes/causes_part.h"
 
 #include "reports/text/template.h"
 
