@@ -139,7 +139,8 @@ static bool has_data(const struct picture *p, uint16_t lane)
 static bool is_refusal(const struct picture *p, const struct record *r)
 {
     const struct causes *c = picture_causes(p);
-    if (c->bars.n > 0 && c->bars.row[0].kind == REASON_HOLD) /* the picture is about the requests that were granted */
+    const bool is_about_grants = c->bars.n > 0 && c->bars.row[0].kind == REASON_HOLD;
+    if (is_about_grants && !(r->verb == V_REFUSES && has_error(p, r, ERR_STALE_TOKEN)))
         return false;
     if (picture_lane_is(p, history_lane(&p->line.h, r), LANE_QUEUE) && !picture_tells(p, number_of(p, r)))
         return false;

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 """browser_test.py PROGRAM AXE [FILE...]: coverage pages in a headless Chromium. AXE is the script of axe-core.
 
-It takes all lessons, starters and textbook designs, a sample of them with FENCEPOST_SHALLOW, or the files that are named.
+It takes all lessons, starters and textbook designs, a sample of them with FENCEPOST_SHALLOW,
+or the files that are named.
 If SCREENSHOTS names a folder, the first screen of each page is saved there.
 """
 import base64

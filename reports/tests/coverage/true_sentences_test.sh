@@ -86,6 +86,10 @@ says 'HARM: it can let an old holder overwrite newer data'
 holds two-tickets/index.html 'That breaks your requirement'
 holds two-tickets/index.html 'violates at-end'
 holds_not two-tickets/index.html 'violated and'
+cover "a repeated side effect is shown by a crash, as in the textbook" pause-is-enough
+says ': crash a for'
+says_not 'suspend'
+printf '%s\n' 'may suspend' 'may pause' >>pause-is-enough.fence
 cover "a pause is shown if it does the harm of a suspend" pause-is-enough
 says ': pause a for'
 says_not 'suspend'
