@@ -7,13 +7,7 @@
 #define FENCEPOST_REPORTS_GRADE_COMMAND_H
 
 #include "reports/site/grade.h"
-
-/* The playground has one file and no folders, and its size has a limit. So it leaves out the pages and the grader. */
-#ifdef __wasi__
-#define HAS_FOLDERS false
-#else
-#define HAS_FOLDERS true
-#endif
+#include "scenarios/src/embedded.h"
 
 /* Sets *lesson to the name of the lesson that the file solves, or to NULL, and grades it as grade_lesson() does. If
  * l is NULL, only the file's name is used, and there is no grade. Returns an exit status. */

@@ -27,7 +27,7 @@ void word_list_add(struct word_list *to, const char *name, const char *sentence)
 static void add_kinds(struct word_list *to, unsigned bit)
 {
     (void)bit;
-    for (uint32_t i = 0; i < starters_n; i++)
+    for (uint32_t i = 0; HAS_FOLDERS && i < starters_n; i++)
         word_list_add(to, starters[i].name, "a starter scenario");
 }
 

@@ -10,6 +10,14 @@
 
 #include "sim/base/base.h"
 
+/* The playground has one file and no folders, and its size has a limit. So it leaves out the pages, the grader, the
+ * starters of `new`, and the protocols that only saved searches need. */
+#ifdef __wasi__
+#define HAS_FOLDERS false
+#else
+#define HAS_FOLDERS true
+#endif
+
 struct embedded_file {
     const char *name; /* without its ending */
     const char *text; /* n bytes and a NUL */

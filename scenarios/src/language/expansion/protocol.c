@@ -300,6 +300,8 @@ void protocols_read(struct scenario *s, file_reader reader, struct diags *d)
 
 void protocols_read_released(struct scenario *s, struct diags *d)
 {
+    if (!HAS_FOLDERS)
+        return;
     for (const struct embedded_file *f = released_protocols; f < released_protocols + released_protocols_n; f++)
         if (protocol_known(s, f->name) == NULL)
             protocol_file_read(s, f->name, f->text, f->n, 0, d);
