@@ -76,6 +76,7 @@ static bool is_new_value(const struct model_plan *p, const struct instr *k, uint
 static bool is_column(const struct expr_op *op, uint32_t column) { return op->code == EX_COLUMN && op->arg == column; }
 
 /* statement_direction() for the part of the WHERE that ends with `last`. */
+/* NOLINTNEXTLINE(misc-no-recursion): it goes as deep as the expression, whose size is limited */
 static uint32_t direction_of(const struct model_plan *p, const struct instr *k, uint32_t column,
                              const struct expr_op *last)
 {

@@ -41,7 +41,8 @@ WORKERS = [["w1"], ["w1", "w2"]]
 # What a worker does before its loop, and its handler.
 STARTS = [
     [],
-    ["work 1s", "on exception:", '  update totals/day set state "failed"', "  stop", 'update totals/day set state "open"'],
+    ["work 1s", "on exception:", '  update totals/day set state "failed"', "  stop",
+     'update totals/day set state "open"'],
     ['update totals/day set state "open"'],
 ]
 

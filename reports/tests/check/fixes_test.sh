@@ -186,9 +186,13 @@ ann, bob:
 may crash ann
 at most 1 faults
 END
-name="the first line names the fault after which no takeover was seen"
+name="a worker that comes after the release has not taken over"
 "$fencepost" check guests.fence >out 2>err
-says 'But no takeover was seen after a cut.'
+says 'But nobody takes over from a holder that is gone.'
+name="the first line names the fault after which no takeover was seen"
+sed 's/^lock pen .*/lock pen advisory/' guests.fence >closes.fence
+"$fencepost" check closes.fence >out 2>err
+says 'But no takeover was seen after a cut or a hang.'
 
 cat >pair.fence <<'END'
 fencepost 2
