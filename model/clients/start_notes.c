@@ -91,7 +91,6 @@ void notes_step_done(struct m *m, uint16_t client)
         return;
     }
     if (role & STEP_CHANGES) {
-        n->flags &= (uint8_t)~START_SKIPPED;
         n->flags |= START_WROTE | (!again && n->marks & ROUND_IS_NEW ? START_STOPPED : 0);
         n->changed_at = noted(m, client, c->pc);
     }

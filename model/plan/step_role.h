@@ -33,7 +33,7 @@ enum start_flag {
     START_LATE_EFFECT = 16, /* it had a side effect with neither key nor job, under a lock that had gone to another */
     START_BEGUN = 32,
     START_COMPENSATED = 64, /* it has sent a step with STEP_COMPENSATES */
-    START_SKIPPED = 128     /* it was turned away, or went on after another failure, and has made no change since */
+    START_SKIPPED = 128     /* it was turned away, or went on after another failure */
 };
 #define EARLIER_STARTS_MAX 5 /* of one process */
 
