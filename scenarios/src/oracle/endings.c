@@ -245,15 +245,18 @@ static bool some_reference_matches(struct result_judge *j, const struct comparis
     return again.n > once.n && restarts_are_named(j) && some_order_matches(j, c, &again);
 }
 
+/* These references are played once, and are not charged to the search. A short search for likely harm would otherwise
+ * spend all its work on them. */
 bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged)
 {
     ASSERT(j->subjects.hidden == 0);
+    const uint64_t charged = j->plain.events;
     note_dead_jobs(j, s);
     struct comparison c = {s, r, judged, .asks_requirements = false};
-    if (some_reference_matches(j, &c))
-        return true;
+    const bool is_equal = some_reference_matches(j, &c);
     c.asks_requirements = true;
-    const bool is_covered = some_reference_matches(j, &c);
+    const bool is_covered = !is_equal && some_reference_matches(j, &c);
     j->endings.by_requirement |= is_covered;
-    return is_covered;
+    j->plain.events = charged;
+    return is_equal || is_covered;
 }
