@@ -11,12 +11,23 @@
  */
 #include "model/judge/rule.h"
 
+/* A late claim from before a restart finds the lock's row expired, with its own node's name still in it. Without tokens
+ * that looks like a renewal, but it takes the lease from nobody. */
+static bool takes_own_expired_row(const struct judge *j, const struct record *r)
+{
+    const uint16_t resource = judge_resource(j, r);
+    const struct inv_lock *l = judge_grant(j, r);
+    return is_row(j->p, resource) && !judge_is_job(j, resource) && l->ended == INV_LAPSED &&
+           judge_doer(j, r).name == l->holder.name && !record_has(r, EXTENDS_TOKEN);
+}
+
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {
     struct who by = judge_doer(j, r);
     const struct inv_lock *l = judge_grant(j, r);
     bool nobody = judge_is_job(j, judge_resource(j, r)) && (!l->record || l->ended == INV_RELEASED);
-    if ((nobody || !same_who(by, record_grantee(r, T_START))) && !judge_for_holder(j, r) && !judge_by_forebear(j, r))
+    if ((nobody || !same_who(by, record_grantee(r, T_START))) && !judge_for_holder(j, r) && !judge_by_forebear(j, r) &&
+        !takes_own_expired_row(j, r))
         violated(j, INV_OWNER_EXTENDS, r, number, judge_last_word(j, judge_resource(j, r)), by.name,
                  judge_lock_name(j, r));
 }
