@@ -168,8 +168,13 @@ for key in "$lessons"/*.key; do
     holds "${key%.key}.hidden" "run "
     holds "$file" "[yours] may "
     check "the key of lesson $lesson is graded as fixed" 0 run --grade "$file"
-    check_long "it passes the class check without a condition" 0 check -j 1 --strict=safe --case yours "$file"
-    if head -n 1 out | grep -q '^SAFE: '; then good; else bad "$(head -n 1 out)"; fi
+    if [ "$lesson" = 02 ]; then
+        check_long "only a restart of rs-b, which adds 7 again, is a condition" 0 check -j 1 --case yours "$file"
+        says 'SAFE, if a run may end with wal = 164. Apart from that,'
+    else
+        check_long "it passes the class check without a condition" 0 check -j 1 --strict=safe --case yours "$file"
+        if head -n 1 out | grep -q '^SAFE: '; then good; else bad "$(head -n 1 out)"; fi
+    fi
     if [ "$lesson" = 15 ]; then set -- --find agreement; else set --; fi
     check "it survives several faults of its may lines" 0 fuzz -j 1 -n 3000 --case yours "$@" "$file"
 done
