@@ -44,7 +44,8 @@ design 'table here' '  row ann n 100' 'table there' '  row bob n 0' 'node a' 'a:
     '  update there/bob set n n + 10' '  on failure: update here/ann set n n + 10' 'may drop a - there' \
     'at end: expect here/ann.n >= 0 and there/bob.n >= 0' 'ignore rule one-request'
 answers "an ending that a weak requirement allows is shown" 0
-says 'SAFE, if a run may end with here/ann.n = 100 and there/bob.n = 10'
+says 'SAFE, if a write of there.n may be skipped for good'
+says 'and if a run may end with here/ann.n = 100 and there/bob.n = 10'
 follow ignore
 answers "such an ending can be confirmed" 0 --strict=safe
 sed '/on failure/s/+ 10/+ 20/' design.fence >twice.fence
