@@ -194,8 +194,8 @@ wider 03 "[yours] may step wall db"
 check "the same search finds the limit of a fix" 1 fuzz -j 1 -n 3000 --case yours wider.fence
 wider 06 "[yours] may crash a"
 check "a late request from before a crash has the same owner, and the fix of lesson 6 does not cover it" 1 \
-    fuzz -j 1 -n 50000 --steps 1 --case yours wider.fence
-says 'violates owner-extends by a'
+    fuzz -j 1 -n 300000 --case yours wider.fence
+says 'violates owner-releases by a'
 wider 09 "[yours] may delay w1 -> db"
 check "the fix of lesson 9 does not cover a completion that is minutes late" 1 \
     check -j 1 --strict=safe --case yours wider.fence
