@@ -32,7 +32,7 @@ static bool writes_are_accepted(const struct steady_round *first, const struct s
 static enum steadiness watch_at_rest(struct steady_watch *w, struct sim *a, struct sim *b)
 {
     const struct model_plan *plan = sim_model_plan(a);
-    const ns longest = plan->flow->longest;
+    const ns longest = plan->flow->far_limit > 0 ? plan->flow->far_limit : plan->flow->longest;
     struct steady_round round;
     if (!steady_locks_are_held(a) || (b != a && !steady_locks_are_held(b))) {
         w->locks.is_on = false;

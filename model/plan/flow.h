@@ -48,6 +48,9 @@ struct flow {
     ns recovery;  /* the same, without a keepalive that is not among the `longest` */
     /* A keepalive that is far longer than every other timer, and two of the times above without it. 0: none is. */
     ns far_keepalive, near_longest, near_recovery;
+    /* The greatest default of a protocol's LIMIT, if they are all far beyond the other timers. Only `greatest` and
+     * `ripe` then count it. 0: there is none. */
+    ns far_limit;
 };
 
 /* For a shortcut that reasons about the steps of the programs. `flow` may be NULL, outside a search. */

@@ -14,6 +14,7 @@
 
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
+#include "scenarios/src/runner/flow.h"
 
 static void add_simplified(void *context, const char *protocol, const char *text)
 {
@@ -107,6 +108,18 @@ static struct text nodes_with_stated_start(const struct design *d)
     return caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_STATED_START));
 }
 
+static struct text far_limit_of(const struct design *d)
+{
+    struct arena arena = {0};
+    const struct flow *flow = d->c == NULL ? NULL : flow_new(&arena, d->c);
+    const ns value = flow == NULL ? 0 : flow->far_limit;
+    const struct protocol_limit limit = scenario_limit(d->written, value);
+    arena_free(&arena);
+    return PHRASE("[?The limit `{:shown} {:duration}` of {:shown} is far beyond all other timers, so it did not set "
+                  "the longest fault.]",
+                  value > 0, limit.parameter, value, limit.protocol);
+}
+
 static void collect(const struct checked *k, uint32_t whys, enum brevity brevity, struct text note[NOTES])
 {
     checked_scope_notes(k, note);
@@ -120,6 +133,8 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
         "[?Without faults, each worker in turn[ but {}] had every start time, up to {} later than in the file. With a "
         "fault, a few start times were searched, and others sampled.]",
         start_bound > 0, nodes_with_stated_start(&k->design[k->shown]), length_text(start_bound));
+    if (k->o->verbose)
+        note[NOTE_SIMPLIFIED] = far_limit_of(&k->design[k->shown]);
     scenario_simplified(k->l->scenario, k->o->verbose ? add_simplified : name_simplified, &note[NOTE_SIMPLIFIED]);
     SAY(&note[NOTE_SIMPLIFIED], "[?[? ]{}]", k->o->verbose, note[NOTE_SIMPLIFIED].n > 0, MODEL_ASSUMPTIONS);
     SAY(&note[NOTE_NOBODY_ASKS],

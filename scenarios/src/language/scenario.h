@@ -287,6 +287,12 @@ bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h);
 typedef void (*simplified_fn)(void *context, const char *protocol, const char *text);
 void scenario_simplified(const struct scenario *s, simplified_fn each, void *context);
 
+/* The LIMIT parameter that has this default. NULL twice: there is none. */
+struct protocol_limit {
+    const char *protocol, *parameter;
+};
+struct protocol_limit scenario_limit(const struct scenario *s, ns value);
+
 /* Where in a protocol an expanded word stands. */
 struct protocol_place {
     const struct protocol *protocol; /* NULL: the user wrote the word */

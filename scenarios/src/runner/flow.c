@@ -41,6 +41,7 @@ struct sorter {
     bool grew, has_unique, has_reading; /* `grew`: this pass has added a flag, so another pass is needed */
     bool date_is_duration;              /* some SORT_DATE is used as a duration */
     ns time_of_day;                     /* the greatest SORT_TIME_OF_DAY; 0: there is none */
+    ns least_limit, greatest_limit;     /* of the constants with CONST_IS_LIMIT; 0: there is none */
     bool meets_wall, time_of_day_is_duration; /* such a constant is compared with a wall clock; is used as a duration */
     /* The context of the current expression. If `expects` is set, its constants do not count as timers. */
     bool expects;
@@ -114,12 +115,19 @@ static uint8_t of_literal(struct sorter *x, uint32_t tag, int64_t v)
     return SORT_DURATION | SORT_TIME_OF_DAY;
 }
 
+static uint8_t of_limit(struct sorter *x, ns v)
+{
+    x->least_limit = x->greatest_limit == 0 || v < x->least_limit ? v : x->least_limit;
+    note_time(&x->greatest_limit, v);
+    return SORT_DURATION;
+}
+
 static uint8_t of_operand(struct sorter *x, const struct expr_op *op)
 {
     x->has_unique |= op->code == EX_UNIQUE;
     x->has_reading |= op->code == EX_CLOCK || op->code == EX_NOW;
     switch (op->code) {
-    case EX_CONST: return of_literal(x, op->tag, op->imm);
+    case EX_CONST: return op->arg == CONST_IS_LIMIT ? of_limit(x, op->imm) : of_literal(x, op->tag, op->imm);
     case EX_VAR: return read_from(x, &x->vars[x->first_var + op->arg]);
     case EX_SHARED: return read_from(x, shared_of(x, op->arg));
     case EX_VISIBLE: return read_from(x, shared_of(x, x->p->visible[op->arg].variable));
@@ -580,19 +588,38 @@ static void find_times(const struct model_plan *p, const int64_t *rounds, struct
 
 /* A time of day is a date, and not a timer. But the digests and the keys of saved searches depend on `greatest` and
  * `ripe`, so these two count it as a timer. */
-static void find_times_with_dates(const struct sorter *x, const int64_t *rounds, bool is_frozen)
+static void find_times_with_dates(const struct sorter *x, const int64_t *rounds, bool is_frozen, struct flow *flow)
 {
-    struct flow dated = *x->flow;
-    note_time(&x->flow->longest, x->time_of_day);
-    find_times(x->p, rounds, x->flow);
+    struct flow dated = *flow;
+    note_time(&flow->longest, x->time_of_day);
+    find_times(x->p, rounds, flow);
     if (is_frozen || !x->meets_wall || x->time_of_day_is_duration)
         return;
     note_time(&dated.last_date, x->time_of_day - first_reading(x->p->sim));
     find_times(x->p, rounds, &dated);
-    dated.greatest = x->flow->greatest;
-    dated.ripe = x->flow->ripe;
-    dated.settle = x->flow->settle;
-    *x->flow = dated;
+    dated.greatest = flow->greatest;
+    dated.ripe = flow->ripe;
+    dated.settle = flow->settle;
+    *flow = dated;
+}
+
+/* A protocol's limit is a timer like any other, unless it is far beyond all that the case does and waits for. Even then
+ * a run can reach it, so `ripe` counts it: the shortcuts that end a quiet run rely on that. */
+static void find_times_with_limits(const struct sorter *x, const int64_t *rounds, bool is_frozen)
+{
+    const ns far = 8;
+    struct flow near = *x->flow;
+    note_time(&x->flow->longest, x->greatest_limit);
+    find_times_with_dates(x, rounds, is_frozen, x->flow);
+    if (is_frozen || x->greatest_limit == 0)
+        return;
+    find_times_with_dates(x, rounds, is_frozen, &near);
+    if (near.settle > x->least_limit / far)
+        return;
+    near.far_limit = x->greatest_limit;
+    near.greatest = x->flow->greatest;
+    near.ripe = x->flow->ripe;
+    *x->flow = near;
 }
 
 /* Whether threads can affect each other only by changing data. Replicas, keepers (threads that renew a lease),
@@ -659,7 +686,7 @@ static struct flow *find_flow(struct arena *arena, const struct compiled *c, boo
     x.flow->local = flow_allows(x.flow, SHORTCUT_LOCAL) && readings_are_local(&x, n_captures);
     x.flow->apart = loops_are_apart(p);
     note_times_of_rows(&x);
-    find_times_with_dates(&x, rounds, is_frozen);
+    find_times_with_limits(&x, rounds, is_frozen);
     flow_find_live(arena, p, x.flow);
     x.flow->is_service = find_services(arena, p);
     return arena->failed ? NULL : x.flow;

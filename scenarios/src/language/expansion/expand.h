@@ -64,6 +64,7 @@ struct parameter {
     const struct token *fallback; /* the default value, behind '='; NULL: there is none */
     LIST(const char *) choices;
     bool optional; /* it may stay without a value */
+    bool is_limit; /* a LIMIT: a duration whose default does not set the longest fault */
 };
 
 struct protocol {

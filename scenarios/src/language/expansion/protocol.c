@@ -120,7 +120,8 @@ static void read_parameter(struct scenario *s, struct protocol *p, const struct 
     if (p->parameters.n == PARAMETERS_MAX)
         diag_add(d, token_place(t), "a protocol can have at most %u parameters", PARAMETERS_MAX);
     t++;
-    while (row.kind < BIND_CHOICE && !token_is(t, kind_names[row.kind]))
+    row.is_limit = token_is(t, "LIMIT") && t[1].kind != T_BAR;
+    while (!row.is_limit && row.kind < BIND_CHOICE && !token_is(t, kind_names[row.kind]))
         row.kind++;
     if (row.kind == BIND_CHOICE) {
         if (t[1].kind != T_BAR)
@@ -136,6 +137,8 @@ static void read_parameter(struct scenario *s, struct protocol *p, const struct 
         row.fallback = &t[2];
     else if (t[1].kind != T_END)
         diag_add(d, token_place(&t[1]), "expected '=' and a default, or the end of the line");
+    if (row.is_limit && (row.fallback == NULL || row.fallback->kind != T_DURATION))
+        diag_add(d, token_place(t), "a LIMIT needs a duration as its default, as in %s LIMIT = 12h", row.name);
     *LIST_ADD(&s->arena, &p->parameters) = row;
 }
 
@@ -443,6 +446,15 @@ static bool is_used(const struct scenario *written, const struct protocol *p)
             return true;
     }
     return false;
+}
+
+struct protocol_limit scenario_limit(const struct scenario *s, ns value)
+{
+    for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
+        for (uint32_t i = 0; i < p->parameters.n; i++)
+            if (p->parameters.row[i].is_limit && p->parameters.row[i].fallback->value == value)
+                return (struct protocol_limit){p->name, p->parameters.row[i].name};
+    return (struct protocol_limit){0};
 }
 
 void scenario_simplified(const struct scenario *s, simplified_fn each, void *context)

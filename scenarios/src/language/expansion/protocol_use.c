@@ -137,6 +137,16 @@ static void take_arguments(struct expander *x, struct instance *of, const struct
     }
 }
 
+static void mark_limit(struct expander *x, struct instance *of, const struct parameter *p)
+{
+    struct token *t = arena_alloc(x->arena, sizeof *t);
+    if (t == NULL)
+        return;
+    *t = *p->fallback;
+    t->is_limit = true;
+    bind_tokens(x, &of->scope, p->name, p->kind, (struct tokens){t, 1});
+}
+
 static void take_default(struct expander *x, struct instance *of, const struct parameter *p)
 {
     if (p->optional || binding_find(of->scope, p->name) != NULL)
@@ -146,6 +156,8 @@ static void take_default(struct expander *x, struct instance *of, const struct p
                  p->name, parameter_example(p));
     else if (take_value(x, of, p, of->scope, p->fallback)->kind != T_END)
         diag_add(x->diags, scope_place(x, of->scope, p->fallback), "a default is one value, or a parameter above");
+    else if (p->is_limit)
+        mark_limit(x, of, p);
 }
 
 /* --- inner names ------------------------------------------------------------------------------------ */

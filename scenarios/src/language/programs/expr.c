@@ -586,6 +586,8 @@ static struct expr primary_literal(struct compile *c, const struct token *litera
     c->t++;
     if (literal->kind == T_STRING)
         return push_const(c, TAG_TEXT, name_of(c, literal->text), TYPE_TEXT);
+    if (literal->is_limit)
+        return push(c, (struct expr_op){EX_CONST, CONST_IS_LIMIT, TAG_NS, literal->value}, TYPE_NS);
     bool number = literal->kind == T_NUMBER;
     return push_const(c, number ? TAG_INT : TAG_NS, literal->value, number ? TYPE_INT : TYPE_NS);
 }

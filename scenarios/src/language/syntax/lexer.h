@@ -51,6 +51,7 @@ struct token {
     bool of_protocol : 1; /* a protocol wrote it, so a column of this name hides the user's param */
     bool sealed : 1;      /* it means none of the user's names */
     bool is_job : 1;      /* the user's variable that a protocol calls `job`, so it is no column */
+    bool is_limit : 1;    /* the default of a protocol's LIMIT parameter */
     uint16_t length;      /* in the file */
     uint32_t line, column;
     uint32_t origin;  /* see scenario_origin() */
