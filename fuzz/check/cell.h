@@ -220,10 +220,19 @@ struct cell_writes {
     uint32_t lost, acknowledged;
 };
 
+/* For OPEN_BY_LIMIT, OPEN_BY_ENDLESS and OPEN_BY_CURVE: what the runs ran into. */
+struct cell_stop {
+    uint64_t limits;             /* see run_stop(); 0: not known */
+    char fault[CELL_LINE_BYTES]; /* the fault of the first such run; "": it has none */
+    ns until;                    /* the end that the search gave those runs; 0: the file's own */
+    uint32_t curve;              /* the line that multiplies or divides by a measured time; 0: none does */
+};
+
 /* A cell must contain no pointers, because job.c sends it through a pipe. */
 struct check_cell {
     enum finding_kind kind;
     enum open_because why;
+    struct cell_stop stop;
     rule_set rule_bit;      /* the one rule that the cell reports; 0: none */
     uint32_t faults;        /* the number of faults in the example */
     uint64_t harmless_runs; /* each stands for an interval of lengths or of starts */

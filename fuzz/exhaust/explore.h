@@ -97,6 +97,7 @@ struct explored {
     uint64_t bytes;               /* of the states */
     uint64_t broken_off;          /* schedules that ended at a limit, or with an error: they show nothing */
     uint64_t stops;               /* which limits and errors those were: see run_stop() */
+    struct schedule first_stop;   /* the first of them */
     uint64_t undecided;           /* stretches of which only a few values were played */
     uint32_t undecided_line;      /* of the first that has one: see struct stretch */
     uint64_t capped;              /* schedules that ran until the file's `until` */

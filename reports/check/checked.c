@@ -6,8 +6,8 @@
  *     cell_words()         lost update from 28.1s
  *     checked_headline()   NOT SAFE: lost update in line 8. One pause of a worker can lose an update.
  *
- * A new row needs an entry in row_words[], a new built-in rule in harm_words[], and a new OPEN_BY_ reason in
- * cell_why(). Loops up to k->n * ROWS visit every cell: i / ROWS is the design, and i % ROWS the row.
+ * A new row needs an entry in row_words[], and a new built-in rule in harm_words[]. Loops up to k->n * ROWS visit every
+ * cell: i / ROWS is the design, and i % ROWS the row.
  *
  * checked.h defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
@@ -403,49 +403,6 @@ struct text cell_words(const struct design *d, enum row row)
     }
 }
 
-const char *cell_why(const struct checked *k, const struct check_cell *cell)
-{
-    static const char *const why[] = {
-        [OPEN_BY_WORK] = "there are too many runs to try",
-        [OPEN_BY_LIMIT] =
-            ("some runs stopped at a limit. If workers retry for ever, add a line such as `until 5m`. "
-             "Otherwise `fencepost exhaust --faults 1` names the limit, unless it finds a broken rule first"),
-        [OPEN_BY_CURVE] = "a program multiplies or divides by a measured time, or the runs differ in too many ways",
-        [OPEN_BY_SIZE] = "there are too many possible faults; use fewer nodes, or name some in `may` lines",
-        [OPEN_BY_ENDLESS] = "the run without faults does not end; add a line such as `until 5m`",
-        [OPEN_BY_NOTHING] = "no fault can be injected anywhere; check the `may` lines",
-        [OPEN_BY_WORKERS] = "the data was not compared, because there are more than five workers; model fewer",
-        [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
-        [OPEN_BY_ORDERS] =
-            ("some results were not compared: the runs without faults to compare them with are too many "
-             "or too long; model fewer workers, jobs or rounds, or let a worker that fails again and again "
-             "`retry` instead of restart"),
-        [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
-        [OPEN_BY_REFERENCES] = ("the result was not judged, because " NO_REFERENCE_RUN),
-        [OPEN_BY_CHANGES] = ("some runs were played on after their end, and their results did not settle; let the "
-                             "workers finish, poll less often, or `ignore` data that changes for ever"),
-        [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
-        [OPEN_BY_COUNTER] =
-            ("a fault moves a counter towards its limit, and needs too long to get there; use a smaller "
-             "limit, or bound the faults with `may ... up to`"),
-        [OPEN_BY_TIE] = ("a run fails if another node wins each tie, but no short list of lines repeats that run; "
-                         "swap the names in the `node` line, and check again"),
-        [OPEN_BY_POLL] = ("a run fails if an idle worker polls right after a change, and the runs with its real timing "
-                          "are too many to try; let it poll less often, or raise --work"),
-        [OPEN_BY_SERVED] = "nodes that serve a lock or store are only sampled, which is no proof",
-        [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
-        [OPEN_BY_STATES] = "there are too many states to keep; bound the faults with `may ... up to`",
-        [OPEN_BY_MEMORY] = "memory ran out",
-        [OPEN_BY_DEATH] = "the process that searched it died",
-    };
-    for (const struct design *d = k->design; d < k->design + k->n && cell->why == OPEN_BY_ENDLESS; d++)
-        if (d->cell[ROW_NONE].rule_bit == ERRORS_WANTED)
-            return "the run without faults ends with an error";
-    if (cell->why == OPEN_BY_WORK && k->o->work != 100) /* --work is stored in percent */
-        return "there are too many runs to try with this --work";
-    return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
-}
-
 struct text cell_story(const struct checked *k, const struct design *d, const struct check_cell *cell)
 {
     struct text t = {0};
@@ -619,7 +576,7 @@ struct text checked_headline(const struct checked *k)
             with_article(harmless_words(d, cell)));
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm [?from faults of up to {}|was found], but {}.", &where, harmless_up_to(d) > 0,
-            length_text(harmless_up_to(d)), cell_why(k, cell));
+            length_text(harmless_up_to(d)), cell_why(k, d, cell));
     else if (example.kind == DESIGN_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where,
             design_gap(d) != GAP_NONE ? checked_gap(d) : requirements_open(d));

@@ -47,7 +47,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     const struct check_cell *cell = &d->cell[row];
     JSON_BEGIN(t, "row", row_words[row].id, "result", result_name[cell->kind], "text", cell_text(d, row));
     if (cell->kind == CELL_UNDECIDED)
-        JSON_FIELDS(t, "why", cell_why(k, cell), "harmless_runs", cell->harmless_runs, "harmless_up_to_ns",
+        JSON_FIELDS(t, "why", cell_why(k, d, cell), "harmless_runs", cell->harmless_runs, "harmless_up_to_ns",
                     cell->lengths.harmless_up_to);
     if (cell->kind == CELL_HARM || cell_is_lesser(cell->kind))
         JSON_FIELDS(t, "rule", cell_rule_name(d, cell), "severity", severity_name[cell_severity(d, cell)]);
@@ -240,7 +240,7 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
     struct text test = PHRASE("{}: {}", &k->name[i], row_words[row].title);
     struct text message = status == STATUS_FAILED ? cell_story(k, d, cell)
                           : gap                   ? checked_gap(d)
-                                                  : PHRASE("[?{}]", status == STATUS_WRONG, cell_why(k, cell));
+                                                  : PHRASE("[?{}]", status == STATUS_WRONG, cell_why(k, d, cell));
     struct text again = status == STATUS_FAILED ? cell_command(k, d, cell) : (struct text){0};
     struct text detail = PHRASE("{}\n[{}\n][?{}\n]", cell_text(d, row), &message, cell_has_shortest_cut(d, row),
                                 (const char *)real_cut_note);

@@ -56,7 +56,7 @@ static void explain_cells(const struct checked *k, uint32_t whys, enum brevity b
         const struct design *d = &k->design[i / ROWS];
         const struct check_cell *cell = &d->cell[i % ROWS];
         if (cell->kind == CELL_UNDECIDED && !(whys >> cell->why & 1)) {
-            SAY(&note[NOTE_UNDECIDED], "[? ]Undecided: {}.", note[NOTE_UNDECIDED].n > 0, cell_why(k, cell));
+            SAY(&note[NOTE_UNDECIDED], "[? ]Undecided: {}.", note[NOTE_UNDECIDED].n > 0, cell_why(k, d, cell));
             whys |= UINT32_C(1) << cell->why;
         }
         if (cell->kind == CELL_HARM && note[NOTE_LENGTH].n == 0 && !cell_is_redundant(d, i % ROWS))

@@ -1,5 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
+# shellcheck disable=SC2016 # backquotes are text here
 #
 # far_limit_test.sh: a protocol's LIMIT acts in every run, but sets the longest fault only if it is near or was set.
 # Slow: it checks several designs.
