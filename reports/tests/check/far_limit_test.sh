@@ -25,6 +25,9 @@ check_long "the 12h of sqs does not set the longest fault" 0 check -v far.fence
 longest_crash 1m30s
 says 'The limit `max-hidden 12h` of sqs is far beyond all other timers'
 
+sed 's/^may crash w1/may slow/' far.fence >slow.fence
+check_long "no server stays slow for hours because of it" 0 check slow.fence
+
 design 'sqs retry 10s max-hidden 1m' "$works" >set.fence
 check_long "a limit that the file sets is a timer" 0 check -v set.fence
 longest_crash 3m
