@@ -44,6 +44,7 @@ make shortcuts        break each shortcut of the search, and check that the test
 make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)
 make bench-instructions  count instructions with callgrind; bench-fuzz: the speed of libFuzzer
 make bench-check      check and fuzz beside another clone: OLD=FOLDER
+make bench-release    run, fuzz and check of each starter beside the last release; fails if one is 1.3 times slower
 make bench-native     nodes in C, beside a plain random loop
 make bench-real       a run of real programs, beside the same programs outside the engine; and in a large project
 make bench-peers      install ns-3, SystemC and Spin with apt, and compare their speed with ours; ONLY=paxos: five bugs, beside Spin

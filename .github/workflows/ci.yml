@@ -98,6 +98,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The part `speed` builds the last release, so it needs the history.
+          fetch-depth: ${{ matrix.part == 'speed' && '0' || '1' }}
       - name: Let git read the checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install micromamba, which installs actionlint, zig and the newest compilers
