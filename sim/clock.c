@@ -77,7 +77,7 @@ void machine_reset(struct machine *m, uint64_t name_hash, ns wall_offset, int64_
     m->slew_ppb = 0;
     m->ppb = ppb;
     m->suspended = 0;
-    m->spare = 0;
+    m->has_jumped = 0;
 }
 
 static bool stands(const struct machine *m, enum clock_kind kind)
@@ -131,6 +131,7 @@ void machine_step_wall(struct machine *m, ns by)
     ASSERT(by <= NS_MAX);
     ns read = c->read + by;
     c->read = read > CLOCK_REACH ? CLOCK_REACH : read < -CLOCK_REACH ? -CLOCK_REACH : read;
+    m->has_jumped = 1;
 }
 
 void machine_suspend(struct machine *m, ns now)

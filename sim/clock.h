@@ -24,11 +24,11 @@ struct clock {
 
 struct machine {
     struct clock clock[CLOCKS];
-    int64_t drift_ppb;  /* set at the start and by drift */
-    int64_t slew_ppb;   /* sum of the slews that run now */
-    int64_t ppb;        /* the rate: both, within PPB_MAX */
-    uint32_t suspended; /* suspensions that have not ended; monotonic stands still */
-    uint32_t spare;
+    int64_t drift_ppb;   /* set at the start and by drift */
+    int64_t slew_ppb;    /* sum of the slews that run now */
+    int64_t ppb;         /* the rate: both, within PPB_MAX */
+    uint32_t suspended;  /* suspensions that have not ended; monotonic stands still */
+    uint32_t has_jumped; /* its wall clock, even if it has jumped back since. No run depends on it */
 };
 _Static_assert(sizeof(struct machine) == 80, "struct machine has no padding");
 

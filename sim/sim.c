@@ -400,6 +400,8 @@ ns clock_now(const struct sim *s, uint16_t machine, enum clock_kind clock)
     return machine_read(&s->machines[machine], clock, s->world->now);
 }
 
+bool sim_wall_has_jumped(const struct sim *s, uint16_t machine) { return s->machines[machine].has_jumped; }
+
 ns thread_clock(const struct sim *s, uint16_t thread, enum clock_kind clock)
 {
     return clock_now(s, s->thread_machines[thread], clock);

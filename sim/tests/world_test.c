@@ -255,7 +255,9 @@ static bool is_exempt(const struct sim *s, const unsigned char *byte)
     const struct world *w = s->world;
     const struct member_bytes exempt[] = {
         /* Unused. */
-        MEMBER(s->machines->spare), MEMBER(s->processes->spare), MEMBER(w->spare),
+        MEMBER(s->processes->spare), MEMBER(w->spare),
+        /* It only tells how long to watch a run, and changes nothing in it. */
+        MEMBER(s->machines->has_jumped),
         /* Derived from state that is in the digest. */
         MEMBER(s->machines->ppb), MEMBER(s->processes->runs), MEMBER(s->processes->start), MEMBER(s->threads->runs),
         MEMBER(s->conns->held), MEMBER(w->closed), MEMBER(w->reordered), MEMBER(w->waiting), MEMBER(w->pending),

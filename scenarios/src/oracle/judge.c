@@ -244,6 +244,7 @@ static void prepare(struct result_judge *j)
     for (const struct fault_plan *f = c->sim.faults; f != NULL && f < c->sim.faults + c->sim.n_faults; f++)
         if (fault_table[f->kind].traits & KIND_STEPS_WALL && fault_size(f) > j->longest_jump)
             j->longest_jump = fault_size(f);
+    find_wall_users(j);
     find_workers(j);
     for (uint32_t i = 0; i < c->model.n_clients; i++)
         if (processes_in(&c->model, ~component_of_client(&c->model, i)) != 0)

@@ -54,6 +54,14 @@ static bool line_holds(const struct observer *o, const struct own_line *line)
     return line != NULL && own_end_line_holds(o->r->sim, line);
 }
 
+/* When to ask again whether the run still awaits something. */
+static ns next_look(const struct result_judge *j, const struct observer *o, ns least)
+{
+    const ns next = sim_next_at(o->r->sim), soon = observer_later(o, j->flow->longest);
+    const ns at = least > soon && least < NS_MAX ? least : soon;
+    return next > at && next != NS_NEVER ? next : at;
+}
+
 /* Plays until the result has not changed for the time to recover, and not before `least`. With a line, it stops as soon
  * as that is true. *changed_at gets the time of each change. False: the run met a limit first. */
 static bool play_until_quiet(struct result_judge *j, struct observer *o, ns least, const struct own_line *line,
@@ -66,12 +74,10 @@ static bool play_until_quiet(struct result_judge *j, struct observer *o, ns leas
     least = query_faults_end(s) > least ? query_faults_end(s) : least;
     result_read(&j->subjects, s, now);
     for (bool is_quiet = false; !is_quiet;) {
-        uint64_t hash = now->hash;
-        ns until = observer_later(o, time_to_recover(j, s));
+        const uint64_t hash = now->hash;
         is_quiet = !awaits_something(j, s) && sim_now(s) >= least;
-        if (!is_quiet && sim_next_at(s) > until && sim_next_at(s) != NS_NEVER)
-            until = sim_next_at(s);
-        for (bool more = true; more; hash = now->hash) {
+        const ns until = is_quiet ? observer_later(o, time_to_recover(j, s)) : next_look(j, o, least);
+        for (bool more = true; more && now->hash == hash;) {
             if (line_holds(o, line))
                 return true;
             more = observer_step(o, until);
@@ -79,9 +85,9 @@ static bool play_until_quiet(struct result_judge *j, struct observer *o, ns leas
                 return false;
             if (!more || o->client != NONE16)
                 result_read(&j->subjects, s, now);
-            *changed_at = now->hash != hash ? sim_now(s) : *changed_at;
-            is_quiet &= now->hash == hash;
         }
+        *changed_at = now->hash != hash ? sim_now(s) : *changed_at;
+        is_quiet &= now->hash == hash;
     }
     return true;
 }

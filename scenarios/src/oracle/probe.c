@@ -467,17 +467,54 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
     }
 }
 
-/* A wall clock that has jumped makes a lease in a table last that much longer. */
-ns time_to_recover(const struct result_judge *j, struct sim *s)
+/* Whether programs may act on the wall clock of their own machine. Requests for locks and jobs carry its reading. */
+static bool programs_use_wall(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_exprs; i++)
+        if (p->exprs[i].code == EX_CLOCK && p->exprs[i].arg == CLOCK_WALL)
+            return true;
+    return plan_is_opaque(p) || p->n_locks + p->n_queues > 0 || p->lease_clock == CLOCK_WALL;
+}
+
+/* Whether a server may act on its wall clock: for `now`, for rows that expire, or to end a lease on a replica. */
+static bool servers_use_wall(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_tables && p->n_replicas > 0; i++)
+        if (p->tables[i].kind != TABLE_PLAIN)
+            return true;
+    return p->sim->clocks_are_read >> CLOCK_WALL & 1;
+}
+
+static bool runs_a_server(const struct model_plan *p, uint16_t machine)
+{
+    for (uint32_t i = 0; i < p->n_services; i++)
+        if (p->sim->processes[p->sim->threads[p->services[i].thread].process].machine == machine)
+            return true;
+    return replica_on_machine(p, machine) != NONE16;
+}
+
+void find_wall_users(struct result_judge *j)
 {
     const struct model_plan *p = &j->c->model;
-    const bool uses_wall = p->sim->clocks_are_read >> CLOCK_WALL & 1 || p->n_locks + p->n_queues + p->n_replicas > 0;
-    ns off = 0;
-    for (uint16_t thread = 0; uses_wall && thread < (uint16_t)j->c->sim.n_threads; thread++) {
+    const bool programs = programs_use_wall(p), servers = servers_use_wall(p);
+    for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
+        if (programs || (servers && runs_a_server(p, p->sim->processes[i].machine)))
+            j->uses_wall |= process_bit(i);
+}
+
+/* A wall clock that has jumped makes a lease in a table last that much longer, also if the clock has jumped back
+ * since. A clock that nobody reads delays nothing. */
+ns time_to_recover(const struct result_judge *j, struct sim *s)
+{
+    ns off = 0, jump = 0;
+    for (uint16_t thread = 0; thread < (uint16_t)j->c->sim.n_threads; thread++) {
+        if (!(j->uses_wall & process_bit(j->c->sim.threads[thread].process)))
+            continue;
         ns by = llabs(thread_clock(s, thread, CLOCK_WALL) - WALL_START - sim_now(s));
         off = sim_condition(s, thread) & CONDITION_STEPPED && by > off ? by : off;
+        jump = sim_wall_has_jumped(s, thread_machine(s, thread)) ? j->longest_jump : jump;
     }
-    return j->scope.settle + (off == 0 ? 0 : off + j->longest_jump);
+    return j->scope.settle + off + jump;
 }
 
 /* Plays on in two phases: the first lets the run recover, and the second notes who is still asking. */

@@ -207,6 +207,7 @@ ns observer_later(const struct observer *o, ns by); /* a time that far ahead, or
 #define PROBE_SETTLES 6    /* a probe watches for changes for this many times scope.settle, */
 #define PROBE_EVENTS 60000 /* or for this many events */
 
+void find_wall_users(struct result_judge *j); /* sets j->uses_wall */
 void probe_endless(struct result_judge *j);
 void probe_calm(struct result_judge *j);
 
@@ -351,6 +352,7 @@ struct result_judge {
     uint64_t judged;                     /* the processes of the components that are not hidden */
     uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */
+    uint64_t uses_wall;                  /* the processes on whose machines the wall clock can affect a run */
     ns longest_jump;                     /* the largest jump of a wall clock among the case's faults */
     struct observer plain;               /* it plays runs without faults */
     struct observer settled, later;      /* the judged run once its result is final; a probe that continues either */
