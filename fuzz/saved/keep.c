@@ -339,6 +339,7 @@ static void say_counts(struct text *l, const struct search *s)
     say_each(l, "played-by", s->played_by);
     say_each(l, "next", s->next);
     lines_number(l, "steps", s->steps);
+    lines_number(l, "played-on", s->played_on);
     lines_number(l, "errors", s->errors);
     lines_number(l, "reached-at", s->reached_at);
 }
@@ -449,7 +450,7 @@ enum keep_result keep_save(struct keep *k, const struct search *s, const struct 
 struct kept {
     const struct search *s;
     struct culprit (*read_culprit)(struct reading *r, const struct space *sp);
-    uint64_t round, played, steps, errors, reached_at, played_by[ARMS], next[ARMS];
+    uint64_t round, played, steps, played_on, errors, reached_at, played_by[ARMS], next[ARMS];
     struct entry *entries;
     struct cell *cells; /* ABSTRACT_SLOTS */
     uint16_t *reached;  /* ABSTRACT_SLOTS */
@@ -513,6 +514,8 @@ static void read_counts(struct reading *r, struct kept *t)
     read_each(r, "played-by", t->played_by);
     read_each(r, "next", t->next);
     t->steps = reading_number(r, "steps");
+    t->played_on = reading_next_is(r, "played-on") ? reading_number(r, "played-on") : 0;
+    r->bad |= t->played_on > t->steps;
     t->errors = reading_number(r, "errors");
     t->reached_at = reading_number(r, "reached-at");
 }
@@ -692,6 +695,7 @@ static void put_state(struct search *s, struct kept *t)
     s->round = t->round;
     s->played = t->played;
     s->steps = t->steps;
+    s->played_on = t->played_on;
     s->errors = t->errors;
     s->reached_at = t->reached_at;
     memcpy(s->played_by, t->played_by, sizeof s->played_by);

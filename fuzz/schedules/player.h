@@ -202,7 +202,10 @@ struct player {
     uint32_t n_slots;
     struct slot_time *slot_time;
     uint8_t *slot_seen;
-    uint64_t steps_played;      /* events of all runs so far, each from where it went on from a copy, or as if it did */
+    /* Events of all runs so far, and of what their judge has played on. A run counts from where it went on from a copy,
+     * or as if it did. */
+    uint64_t steps_played;
+    uint64_t played_on;         /* the judge's part of them */
     uint64_t steps_with_deaths; /* those of the runs in which a node in C died */
 
     /* with from_event > 0: plays as if on from a copy that was kept then. Before, nothing is drawn and no state noted;

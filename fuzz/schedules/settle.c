@@ -131,7 +131,7 @@ static struct settler *settler_of(struct player *p)
 uint64_t player_events(const struct player *p)
 {
     return p->steps_played + p->run->rehearsed + (p->settler != NULL ? p->settler->player->steps_played : 0) +
-           (p->run->judge != NULL ? result_judge_events(p->run->judge) : 0);
+           (p->run->judge != NULL ? result_reference_events(p->run->judge) : 0);
 }
 
 void settler_free(struct settler *s)

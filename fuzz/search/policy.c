@@ -220,7 +220,7 @@ static void sweep_each_kind(const struct search *s, struct explore_options o, st
 }
 
 /* A sample hardly ever hits a narrow window, so single faults are swept too. That gets a part of the events that the
- * samples have had: when those have grown sixteenfold, and at the end. */
+ * samples have had: when those have grown sixteenfold, and at the end. Copies that were played on earn it nothing. */
 static void sweep_singles(struct case_search *k, uint64_t played_before)
 {
     struct search *s = k->search;
@@ -231,11 +231,11 @@ static void sweep_singles(struct case_search *k, uint64_t played_before)
     bool is_due = k->end == ROUND_MORE && ((s->played >= due && !ends_soon) || s->played == s->o.schedules);
     if (!is_due || k->swept_all || s->o.arms != PORTFOLIO || s->o.reach != NULL || plan_is_opaque(&s->sp->c.model))
         return;
+    const uint64_t share = s->sp->c.model.n_sends > 0 ? SWEEP_SHARE_OF_NODES : SWEEP_SHARE;
     struct explore_options o = {.faults = 1,
                                 .wanted = s->player->wanted,
                                 .memory = k->how.memory,
-                                .work = s->steps / (s->sp->c.model.n_sends > 0 ? SWEEP_SHARE_OF_NODES : SWEEP_SHARE) +
-                                        1,
+                                .work = (s->steps - s->played_on) / share + 1,
                                 .tick = has_time,
                                 .context = k};
     struct explored x;

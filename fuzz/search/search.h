@@ -97,6 +97,7 @@ struct search {
     uint64_t played_by[ARMS];
     uint64_t next[ARMS]; /* number of the next schedule of each arm */
     uint64_t steps;      /* events of all runs of rounds, as player.h counts them, so that costs can be told */
+    uint64_t played_on;  /* those of them that the judge has played on copies */
     uint64_t errors;     /* of those played: how many came to no end of their own */
     uint64_t *endless;   /* with note_all: the numbers of swarm samples among these errors, in their order */
     uint32_t n_endless, endless_max;

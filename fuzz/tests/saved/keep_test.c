@@ -143,6 +143,7 @@ static void check_same(const struct search *a, const struct findings *fa, const 
     CHECK_EQ(a->round, b->round);
     CHECK_EQ(a->played, b->played);
     CHECK_EQ(a->steps, b->steps);
+    CHECK_EQ(a->played_on, b->played_on);
     CHECK_EQ(a->errors, b->errors);
     CHECK_EQ(a->reached_at, b->reached_at);
     CHECK(memcmp(a->played_by, b->played_by, sizeof a->played_by) == 0);

@@ -298,10 +298,12 @@ void result_judge_free(struct result_judge *j)
 }
 
 const uint16_t *result_roles(const struct result_judge *j) { return j->subjects.roles; }
-uint64_t result_judge_events(const struct result_judge *j)
+static uint64_t events_of_copy(const struct observer *o) { return o->r == NULL ? 0 : o->events + o->r->rehearsed; }
+uint64_t result_copy_events(const struct result_judge *j)
 {
-    return j->plain.events + j->settled.events + j->later.events;
+    return events_of_copy(&j->settled) + events_of_copy(&j->later);
 }
+uint64_t result_reference_events(const struct result_judge *j) { return j->plain.events; }
 
 void result_set_effort(struct result_judge *j, enum effort effort)
 {

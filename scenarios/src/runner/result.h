@@ -122,7 +122,14 @@ static inline uint32_t result_rule(enum result_kind kind)
  * memory. */
 struct result_judge *result_judge_new(const struct compiled *c);
 void result_judge_free(struct result_judge *j);
-uint64_t result_judge_events(const struct result_judge *j); /* of all runs that it has played itself */
+/* The events that it has played itself. Reference runs are cached, so their cost depends on what was judged before. The
+ * cost of a run's copies depends only on that run. */
+uint64_t result_reference_events(const struct result_judge *j);
+uint64_t result_copy_events(const struct result_judge *j);
+static inline uint64_t result_judge_events(const struct result_judge *j)
+{
+    return result_reference_events(j) + result_copy_events(j);
+}
 
 /* How many reference runs a verdict may take. A result that too few of them cannot explain is "not compared". Each
  * effort has a cache of its own, so that the work of a sweep does not depend on which process has played samples. */

@@ -386,8 +386,10 @@ bool run_judge_result(struct run *r)
     r->result = (struct result_verdict){.kind = RESULT_UNJUDGED};
     if (r->judge == NULL || !is_whole(r) || sim_fail_code(r->sim) != 0)
         return true;
+    const uint64_t before = result_copy_events(r->judge);
     if (!result_judge(r->judge, r->sim, &r->result))
         return false;
+    r->played_on += result_copy_events(r->judge) - before;
     uint32_t rule = result_rule(r->result.kind);
     if (rule != NONE32 && r->c->signs >> rule & 1)
         query_add_violation(r->sim, (enum invariant)rule, r->result.about);

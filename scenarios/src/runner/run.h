@@ -95,6 +95,7 @@ struct run {
     struct idler idler;
     struct idle_room *room;
     uint64_t rehearsed; /* events, in all runs so far */
+    uint64_t played_on; /* events of the copies that its judge has played on; whoever counts them resets it */
     /* the outcome of the last run */
     enum verdict verdict;
     bool as_expected;

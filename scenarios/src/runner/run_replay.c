@@ -167,7 +167,12 @@ static bool line_comes_true(void *run, const struct own_line *l, enum remedy how
     if (r->judge == NULL && r->prober == NULL)
         r->prober = result_judge_new(r->c);
     struct result_judge *j = r->judge != NULL ? r->judge : r->prober;
-    return j != NULL && result_line_comes_true(j, r->sim, l, how);
+    if (j == NULL)
+        return false;
+    const uint64_t before = result_copy_events(j);
+    const bool comes_true = result_line_comes_true(j, r->sim, l, how);
+    r->played_on += result_copy_events(j) - before;
+    return comes_true;
 }
 
 /* Allocates a run with these SIM_x options, in which the `unjudged` rules are off. NULL: no memory. */
