@@ -36,13 +36,23 @@ static bool is_same_key(const struct m *m, struct value its, struct value normal
     return its.tag != TAG_NONE && value_same(m->s, m->p, value_is_word(normal) ? its : normal_key(m, its), normal);
 }
 
+/* The first row from this one on that has a key, or else the end of the table. Most spare rows never get one. Both the
+ * crowd rows and the other spare rows get their first keys in order, so a row without a key ends its group. */
+static uint32_t next_keyed_row(const struct m *m, const struct table_plan *t, uint32_t row)
+{
+    const uint32_t end = (uint32_t)t->first_row + t->rows, first_crowd = end - t->crowd_rows;
+    while (row >= end - t->spare_rows && row < end && m->keys[row].tag == TAG_NONE)
+        row = row < first_crowd ? first_crowd : end;
+    return row;
+}
+
 FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
 {
     ASSERT(table < m->p->n_tables);
     const struct table_plan *t = &m->p->tables[table];
     const uint32_t end = (uint32_t)t->first_row + t->rows, first_spare = end - t->spare_rows;
     key = normal_key(m, key);
-    for (uint32_t row = t->first_row; row < end && key.tag != TAG_NONE; row++)
+    for (uint32_t row = t->first_row; key.tag != TAG_NONE && (row = next_keyed_row(m, t, row)) < end; row++)
         if (is_same_key(m, row < first_spare ? value_text(m->p->rows[row].key) : m->keys[row], key))
             return (uint16_t)row;
     return NONE16;
@@ -52,7 +62,7 @@ FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
 static bool move_to(const struct m *m, struct scan *scan, const struct table_plan *table, uint32_t row)
 {
     ASSERT(scan->depth > 0 && scan->depth <= SCANS_MAX);
-    for (; row < (uint32_t)table->first_row + table->rows; row++)
+    for (; (row = next_keyed_row(m, table, row)) < (uint32_t)table->first_row + table->rows; row++)
         if (m->rows[row].exists) {
             scan->row[scan->depth - 1] = (uint16_t)row;
             return true;
