@@ -22,6 +22,9 @@ enum {
     WATCH_EVENTS = 256,     /* of the first watch; later ones are longer */
     MISSES_MAX = 4,         /* how often the length of a watch can double */
     FAST_FORWARD_LEAST = 3, /* the fewest rounds that are worth skipping */
+    WORTHWHILE_ROUNDS = 8,  /* with fewer, skipping saves about as much as the rehearsal has cost */
+    IN_VAIN_FREE = 8,       /* after so many such rehearsals in a row, the pause between two of them doubles, */
+    IN_VAIN_MAX = 14,       /* up to this one */
     LAST_ROUNDS = 8, /* rounds that are still played before a horizon, so that the kernel can see the state repeat */
     EVENT_MARGINS = 1024, /* the most comparisons that one rehearsed event may make */
     ALONE_EVENTS = 64,    /* the most events in one round of a single loop */
@@ -482,9 +485,13 @@ APART static bool look(struct idler *i, struct run *const *runs, uint32_t n, enu
         uint64_t events = steps - i->marked;
         if (query_progress(s) + 1 != i->progress)
             return rest(i, runs, n, awaited, 1);
+        const uint64_t skipped = sim_skipped(s);
         uint64_t left = try_rounds(runs, n, events, how, awaited, &changed);
         if (left > 0) {
+            const bool has_paid = left + (sim_skipped(s) - skipped) / events > WORTHWHILE_ROUNDS;
+            i->in_vain = has_paid ? 0 : i->in_vain + (i->in_vain < IN_VAIN_MAX);
             i->misses = 0;
+            left += i->in_vain > IN_VAIN_FREE ? (uint64_t)WORTHWHILE_ROUNDS << (i->in_vain - IN_VAIN_FREE) : 0;
             return rest(i, runs, n, awaited, (left < watch ? left : watch) * events) || changed;
         }
         i->rehearsed += events;

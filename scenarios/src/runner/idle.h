@@ -53,6 +53,7 @@ struct idler {
     uint64_t rehearsed;              /* the events of failed rehearsals in this watch */
     uint32_t rests, span;            /* quiescent moments since the mark, and after how many the mark moves */
     uint32_t misses, halves;         /* watches that found no round; completed periods without activity (point 3) */
+    uint64_t in_vain;                /* rounds that were found in a row, but repeated too seldom to pay for that */
     uint64_t activity, sequence;     /* 1 + query_activity(), and sim_sequence(), at `quiet_from` */
     uint64_t alone_from, alone_wait; /* the event count for the next rehearsal of single loops, and its backoff */
     ns quiet_from;                   /* when the current period without activity began */
