@@ -169,6 +169,7 @@ first-rounds check $own/steady-leader.fence
 unchanged fuzz fuzz/deep/raft-log.fence --case any-log -n 20000
 kin check scenarios/start/fencing.fence
 polls check $own/polling-redis.fence
+reduced check reports/tests/check/loops/shard-leases.fence
 keepalive check sim/bench/designs/advisory-leader.fence
 END
 }

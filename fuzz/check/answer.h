@@ -23,7 +23,7 @@ enum requirement_state {
     REQUIREMENT_UNDECIDED,
     REQUIREMENT_NOT_TESTED, /* no run reached the situation that the requirement is about */
     REQUIREMENT_HOLDS,
-    REQUIREMENT_NOT_BROKEN, /* no sampled run broke it. Real programs are only sampled */
+    REQUIREMENT_NOT_BROKEN, /* no run of a sample or of a reduced search broke it */
     REQUIREMENT_BROKEN,
     REQUIREMENT_IGNORED
 };
@@ -73,6 +73,10 @@ struct design;
 
 /* CELL_SAFE, CELL_HALF_DONE, CELL_UNDECIDED or CELL_HARM, from the states alone. */
 enum finding_kind answer_verdict(const struct answer *a);
+static inline bool requirement_is_intact(enum requirement_state state)
+{
+    return state == REQUIREMENT_HOLDS || state == REQUIREMENT_NOT_BROKEN;
+}
 /* The most important requirement in this state; NULL: there is none. */
 const struct requirement *answer_first(const struct answer *a, enum requirement_state state);
 /* The next less important requirement that is broken; NULL: there is none. */

@@ -125,6 +125,7 @@ struct search_reach {
         bool has_fault;             /* that line also has faults */
     } assumed_start;                /* one start that does harm by the order of the workers: see start_times.c */
     rule_set broken_by_order;       /* the rules that any such start has broken */
+    bool is_reduced;                /* some search has tried each situation only once, which is no proof */
     bool counts;                    /* a number that is compared has had three values or more */
     bool skips_phases;              /* the work ran out before all phases were searched */
     bool needs_common_start;        /* a phase does harm without any fault */
@@ -161,6 +162,7 @@ struct cell_progress {
     uint64_t work;         /* the work used so far */
     uint64_t least_needed; /* cell_work_needed() of the search with more approximations; 0: there was none */
     uint64_t needs;      /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
+    uint64_t saved_work; /* of a reduced search: see struct reduction */
     uint32_t asked;      /* a bit for each gate that some run consulted */
     bool has_open_links; /* the search with a slow replica did not finish */
     struct search_reach reached;
@@ -263,6 +265,12 @@ struct check_cell {
     struct cell_writes writes;
     struct old_value old_value; /* ROW_WORKER_PAUSES */
 };
+
+/* Whether it shows no harm, but proves nothing, because its search was reduced (fuzz/exhaust/reduction.h). */
+static inline bool cell_is_reduced(const struct check_cell *cell)
+{
+    return cell->search.reached.is_reduced && cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED;
+}
 
 /* Whether the finding does no harm, but could never happen with a correct lock or election. */
 static inline bool cell_is_split_brain(const struct check_cell *cell)

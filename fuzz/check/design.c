@@ -106,7 +106,7 @@ bool design_is_decided_with(const struct design *whole, const char *may_line)
     struct check_cell new_line = {0};
     struct design d = {.o = &o, .written = whole->written, .case_index = whole->case_index, .narrowing = &old_lines};
     o.work /= SHARE_ADVICE;
-    o.lines = false;
+    o.lines = o.may_reduce = false;
     for (uint32_t i = 0; i < n_allowing(whole->c); i++)
         line_set_put(&old_lines.without_lines, whole->c->mays[i].line, true);
     cell_add_line(&new_line, may_line);
@@ -188,6 +188,8 @@ struct design_kin design_kin(const struct design *d)
                                   c->model.off_for_some, design_harms(d, c), design_lesser(d, c)};
     if (kin.hash != 0 && gates_only_assumed(&c->model) != 0) /* with the same safeguards, it has more faults */
         kin.hash = hash_step(kin.hash, LOSING_MEMORY);
+    if (kin.hash != 0 && d->judge != NULL) /* the gates that this has asked for are not among those of a cell */
+        kin.hash = hash_step(kin.hash, result_hash_of_unsettled(d->judge));
     return kin;
 }
 

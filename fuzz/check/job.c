@@ -80,6 +80,7 @@ void job_run(struct pool *all, struct job *j, struct allowance allowed)
     j->allowed.last = allowed.last > j->allowed.last ? allowed.last : j->allowed.last;
     j->allowed.work = allowed.work > j->allowed.work ? allowed.work : j->allowed.work;
     j->allowed.details |= allowed.details;
+    j->allowed.reduces |= allowed.reduces;
     if (j->has_process && !worker_tell(&(struct worker){.fd = j->orders[1]}, &j->allowed, sizeof j->allowed))
         job_end(all, j);
     if (j->has_process || start_process(j)) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * polls.c - the search of a row with idle polls skipped (model/clients/idle_polls.h). See table_polls.c for its use.
+ * polls.c - the search of a row with idle polls skipped (model/clients/idle_polls.h). See second_search.c for its use.
  *
  * The search may also leave out the later rounds of a leader's loop (fuzz/exhaust/first_rounds.h), which changes no
  * run. Only the sweeps skip polls. Their runs are not those of the file, so:
@@ -54,7 +54,7 @@ static enum polling polling_of(const struct model_plan *p)
     return most >= MANY_POLLS ? POLLING_OFTEN : most > 0 ? POLLING_SELDOM : POLLING_NONE;
 }
 
-bool design_may_skip_polls(const struct design *d)
+static bool may_skip_polls(const struct design *d)
 {
     const struct model_plan *p = &d->c->model;
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
@@ -65,32 +65,57 @@ bool design_may_skip_polls(const struct design *d)
 
 /* The exact search of a leader that writes in every round is likely to run out of work. One that writes only if
  * something has changed is mostly idle, so its states merge, and work_without_skipping() estimates too much. */
-static enum fallback fallback_for_rounds(const struct model_plan *p)
+static enum second_time time_to_skip_rounds(const struct model_plan *p)
 {
     if (!steady_is_possible(p) || !steady_rounds_are_alike(p))
-        return FALLBACK_NEVER;
+        return SECOND_NEVER;
     for (uint32_t pc = 0; pc < p->n_code; pc++)
         if (p->code[pc].op == OP_WRITE && p->code[pc].condition == 0 && loop_around(p, pc) != NONE32)
-            return FALLBACK_SOON;
-    return FALLBACK_OUT_OF_WORK;
+            return SECOND_SOON;
+    return SECOND_OUT_OF_WORK;
+}
+
+bool design_may_reduce(const struct design *d)
+{
+    return shortcut_is_on(SHORTCUT_REDUCED) && d->o->may_reduce && !d->quick && !d->thorough;
+}
+
+/* An `ignore` line can make the answer of an approximation a plain SAFE, so a file gets those that it names. */
+static struct second_search choose_approximation(const struct design *d, enum second_time for_rounds)
+{
+    const bool has_polls = may_skip_polls(d), has_rounds = for_rounds != SECOND_NEVER;
+    const bool ignores_polls = has_polls && d->c->confirmed >> DOUBT_POLLS & 1;
+    const bool ignores_rounds = has_rounds && d->c->confirmed >> DOUBT_ROUNDS & 1;
+    const bool gains_much = d->polling == POLLING_OFTEN || for_rounds == SECOND_SOON;
+    if (design_may_reduce(d) && !gains_much && !ignores_polls && !ignores_rounds)
+        return (struct second_search){SECOND_IF_LONG, .skips_polls = has_polls, .reduces = true};
+    if (!has_polls && !has_rounds)
+        return (struct second_search){SECOND_NEVER};
+    const bool needs_rounds = !has_polls || ignores_rounds || (for_rounds == SECOND_SOON && !ignores_polls);
+    return (struct second_search){gains_much ? SECOND_SOON : SECOND_OUT_OF_WORK, .skips_polls = true,
+                                  .skips_rounds = has_rounds && needs_rounds};
 }
 
 void design_find_loops(struct design *d)
 {
     struct arena arena = {0};
-    d->polling = POLLING_NONE;
-    d->fallback = FALLBACK_NEVER;
-    if (!shortcut_is_on(SHORTCUT_POLLS) || d->is_brief || d->c == NULL || d->c->model.n_replicas > 0 ||
-        plan_is_opaque(&d->c->model))
+    if (is_second_search(d)) /* it has the fields of its original */
         return;
+    d->polling = POLLING_NONE;
+    d->second = (struct second_search){SECOND_NEVER};
+    if (d->is_brief || d->c == NULL || plan_is_opaque(&d->c->model))
+        return;
+    if (!shortcut_is_on(SHORTCUT_POLLS) || d->c->model.n_replicas > 0) {
+        if (design_may_reduce(d))
+            d->second = (struct second_search){SECOND_IF_LONG, .reduces = true};
+        return;
+    }
     struct model_plan p = d->c->model;
     p.flow = flow_new(&arena, d->c);
     if (p.flow != NULL) {
         d->polling = polling_of(&p);
-        d->fallback = d->skips_rounds ? FALLBACK_NEVER : fallback_for_rounds(&p);
+        d->second = choose_approximation(d, time_to_skip_rounds(&p));
     }
-    if (!d->skips_polls && design_may_skip_polls(d) && d->fallback != FALLBACK_SOON)
-        d->fallback = d->polling == POLLING_OFTEN ? FALLBACK_SOON : FALLBACK_OUT_OF_WORK;
     arena_free(&arena);
 }
 
@@ -115,16 +140,16 @@ static uint64_t work_with_all_polls(const struct check_cell *skipping)
     const uint64_t by_rounds = rounds * between(rounds, 16, 40) / 32;
     const uint64_t tenths = between(10 + polls->rounds * EVENTS_IN_ROUND * 10 / work, 10, 1000); /* N, in tenths */
     const uint64_t by_events = tenths * tenths * tenths / 1000;
-    return work * between(by_rounds, 1, by_events);
+    return (work + skipping->search.saved_work) * between(by_rounds, 1, by_events);
 }
 
 /* The work grows with the time in which faults begin, and with their lengths. */
-uint64_t work_without_skipping(const struct design *d, const struct check_cell *skipping)
+uint64_t work_without_skipping(const struct check_cell *second)
 {
-    const struct skipped_rounds *r = &skipping->search.reached.rounds;
+    const struct skipped_rounds *r = &second->search.reached.rounds;
     const uint64_t starts = r->faults_until == 0 ? 0 : (uint64_t)(r->written_until / (r->faults_until / 10 + 1));
     const uint64_t lengths = 10 * r->all_ms / (r->tried_ms + 1); /* both in tenths */
-    const uint64_t work = d->skips_polls ? skipping->search.work : work_with_all_polls(skipping);
+    const uint64_t work = work_with_all_polls(second);
     return work * between(starts, 10, 1000) / 10 * between(lengths, 10, 1000) / 10;
 }
 

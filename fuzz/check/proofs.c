@@ -20,8 +20,8 @@
 /* False: this design is not shared. A cell has line numbers, so the name depends on the file too. */
 static bool find_path(const struct design *d, char path[PLACE_BYTES])
 {
-    if (!shortcut_is_on(SHORTCUT_PROOFS) || d->o->proofs == NULL || d->quick || d->skips_polls ||
-        d->narrowing != NULL || d->kin.hash == 0)
+    if (!shortcut_is_on(SHORTCUT_PROOFS) || d->o->proofs == NULL || d->quick || is_second_search(d) ||
+        d->o->may_reduce || d->narrowing != NULL || d->kin.hash == 0)
         return false;
     uint64_t hash = hash_step(design_hash(d), JUDGE_VERSION);
     for (const char *c = d->o->file; *c != '\0'; c++)

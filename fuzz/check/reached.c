@@ -170,6 +170,7 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     all->unordered |= more->unordered;
     all->skips_phases |= more->skips_phases;
     all->needs_common_start |= more->needs_common_start;
+    all->is_reduced |= more->is_reduced;
     all->counts |= more->counts;
     all->mishaps |= more->mishaps;
 }

@@ -187,7 +187,7 @@ excuse_set requirement_excuses(const struct design *d, const struct requirement 
     const uint32_t rule = lowest_bit(r->wanted);
     excuse_set set = 0;
     struct subject s;
-    if (r->state != REQUIREMENT_HOLDS)
+    if (!requirement_is_intact(r->state))
         return 0;
     if (r->topic == TOPIC_LINE)
         return of[for_line(r->line)];

@@ -4,7 +4,7 @@
  * status.
  *
  * The worst result wins, in the order of enum finding_kind. A gap makes a design undecided at best, and a doubt turns
- * SAFE into "SAFE, if". With --strict, lesser findings can fail too.
+ * SAFE into "SAFE, if". A reduced search turns either into NO HARM FOUND. With --strict, lesser findings can fail too.
  */
 #include "fuzz/check/check.h"
 
@@ -25,6 +25,14 @@ enum finding_kind design_worst(const struct design *d)
 enum finding_kind design_worst_single(const struct design *d)
 {
     return worst_before(d, ROW_AFTER_CRASH) < design_worst(d) ? design_worst(d) : worst_before(d, ROW_OWN_FAULTS);
+}
+
+row_set reduced_rows(const struct design *d)
+{
+    row_set rows = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        rows |= cell_is_reduced(&d->cell[row]) ? ROW_BIT(row) : 0;
+    return rows;
 }
 
 bool design_has_error(const struct design *d)
@@ -73,8 +81,11 @@ static enum design_verdict_kind kind_of(const struct design *d, const struct des
     case CELL_HARM: return DESIGN_NOT_SAFE;
     case CELL_UNDECIDED: return DESIGN_UNDECIDED;
     case CELL_HALF_DONE: return DESIGN_HALF_DONE;
-    default: return design_doubts(d) != 0 ? DESIGN_SAFE_IF : DESIGN_SAFE;
+    default: break;
     }
+    if (reduced_rows(d) != 0)
+        return DESIGN_NO_HARM_FOUND;
+    return design_doubts(d) != 0 ? DESIGN_SAFE_IF : DESIGN_SAFE;
 }
 
 struct design_verdict design_verdict(const struct design *d, enum strictness strict)

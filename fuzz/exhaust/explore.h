@@ -26,6 +26,7 @@
 #define EXPLORE_FAULTS_MAX 8
 #define EXPLORE_WORK UINT64_C(100000000) /* about 20 seconds */
 
+struct reduction;
 struct ties;
 
 struct explore_options {
@@ -38,6 +39,7 @@ struct explore_options {
     bool glances;        /* before each bound, it tries the frozen menu alone, which is quick */
     bool plain;          /* no states, nothing left out */
     bool traces;         /* with `plain`: each stretch is played again, to judge `linearizable` */
+    bool skips_ranges;   /* it sweeps no single use of a range, because a search without faults does that */
     bool go_on;          /* past what is found: every culprit at this bound is counted */
     bool harm_first; /* past a finding that harms no data, for a while: harm takes its place, even with more faults */
     /* Bits of OFFERS_MAX offers, the only ones that are tried: a look around, which proves
@@ -54,6 +56,7 @@ struct explore_options {
     uint64_t lesser;   /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
     struct ties *ties; /* it adds those of its runs; NULL: nobody asks */
     const struct ties *only_tied; /* it plays only the sweeps that met one of these; NULL: all */
+    struct reduction *reduction;  /* with one fault, it leaves runs out while this is on; NULL: never */
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
     /* Called when `work` is used up. It returns a greater limit, with which the search goes on, or else 0. */

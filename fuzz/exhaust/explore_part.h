@@ -67,6 +67,9 @@ struct explorer {
     bool starts_late;     /* the run has no point at 0s at which a clock could begin to drift */
     ns last_start;        /* in this walk, no fault begins later */
     uint64_t next_report;
+    struct reduction *reduction; /* of this walk; NULL: it is exact */
+    uint64_t walk_scope;         /* its own scope in that reduction */
+    uint64_t struck;             /* with a reduction: the situation in which faults are being tried */
     uint32_t bound, passes, passes_done;
     struct pass pass;
     uint32_t n_lasts;                    /* the length of `lasts` */
@@ -81,6 +84,9 @@ struct explorer {
     struct copy {
         void *run;
         size_t size;
+        /* With a reduction: the two situations around the next event, and whether it is the first between them. */
+        uint64_t transition;
+        bool is_first;
     } * copy;
     uint32_t n_copies, copies_max;
 };

@@ -34,6 +34,7 @@
  *     explore_walk.c     chooses where each fault begins, and starts a sweep for the last fault
  *     idle_rounds.c      chooses the rounds of an idle loop in which faults begin
  *     first_rounds.c     does so for a leader that loops for ever
+ *     reduction.c        an approximation for any loop: tries each situation once, and not once in each round
  *     sweep.c            plays subranges and splits them. sweep_part.h has the data of all sweep*.c files
  *     sweep_ends.c       plays, saves and restores the two runs of a subrange
  *     sweep_merge.c      drops the values whose states were visited before
@@ -56,6 +57,7 @@
 #define FENCEPOST_FUZZ_SWEEP_H
 
 #include "fuzz/exhaust/idle_rounds.h"
+#include "fuzz/exhaust/reduction.h"
 #include "fuzz/exhaust/ties.h"
 #include "fuzz/exhaust/visited_ranges.h"
 #include "fuzz/schedules/player.h"
@@ -63,7 +65,7 @@
 enum stretch_end {
     STRETCH_ENDED,     /* the runs ended by themselves, or at their time limit */
     STRETCH_KNOWN,     /* the runs reached visited states, or can change nothing any more */
-    STRETCH_LEFT_OUT,  /* by the approximation of sweep_rounds.c */
+    STRETCH_LEFT_OUT,  /* by the approximation of sweep_rounds.c, or that of reduction.h */
     STRETCH_BROKE,     /* a rule broke. The runs go on if tell() removes that rule from `wanted` */
     STRETCH_CUT,       /* the runs stopped at a limit, or at an error that is not wanted */
     STRETCH_UNDECIDED, /* only a few of its values are played */
@@ -88,6 +90,10 @@ struct sweep {
     bool is_last;      /* no further fault follows, so a run may end where it is spent: see query_spent() */
     bool orders;       /* after a pause, also try timers first and messages first */
     bool skips_result; /* do not judge the final data of a run */
+
+    struct reduction *reduction; /* NULL: the sweep is exact. The next two are only for a reduced sweep */
+    uint64_t scope;              /* sweeps with the same scope play each split once between them */
+    ns began;                    /* when the fault begins, at the latest */
 };
 
 enum sweep_stop { SWEEP_GOES_ON, SWEEP_STOPPED, SWEEP_NO_ROOM, SWEEP_NO_MEMORY };

@@ -181,7 +181,8 @@ struct fault_times {
     ns patience;   /* the longest fault outlasts this too, beside all that the text of the programs shows */
     /* The roles of the file, if the scenario is that file with `start` lines of a search. NULL: its own. */
     const uint16_t *role;
-    bool may_skip_polls; /* see space_skip_polls() */
+    bool may_skip_polls;             /* see space_skip_polls() */
+    const struct result_judge *like; /* see result_judge_like() */
 };
 /* The same, with other times for its faults. */
 enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, rule_set signs,

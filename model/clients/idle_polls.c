@@ -271,10 +271,19 @@ static struct polled_data data_of_servers(const struct m *m, bool has_readers)
     return data;
 }
 
+static uint64_t hash_of_shared_without_times(const struct m *m)
+{
+    uint64_t h = 0;
+    for (uint32_t i = m->p->n_vars - m->p->sim->n_processes * m->p->n_shared; i < m->p->n_vars; i++)
+        h = hash_step(hash_step(h, m->vars[i].tag), m->vars[i].tag == TAG_NS ? 0 : (uint64_t)m->vars[i].v);
+    return h;
+}
+
 /* A step changes a server only if it calls services_change(). */
 static struct polled_data data_of_nodes(const struct m *m)
 {
-    struct polled_data data = {.hash = query_shared(m->s), .is_watched = true};
+    struct polled_data data = {.is_watched = true};
+    data.hash = m->p->skipped->ignores_times ? hash_of_shared_without_times(m) : query_shared(m->s);
     for (uint32_t i = 0; i < m->p->effects && m->effects[i].name != 0; i++)
         data.hash += m->effects[i].count;
     return data;

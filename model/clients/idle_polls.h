@@ -16,6 +16,9 @@
  *  4. a comparison of times in the round would come out otherwise: see model/queries/poll_round.h;
  *  5. a little more than the longest timer has passed, in any case.
  *
+ * A reduced search also skips rounds that note the time in a `my.` variable, as a Kafka consumer does for `max-poll`.
+ * Such a thread then polls eight times within the longest timer, so that the noted time stays recent.
+ *
  * A candidate's lost elections are such rounds too, if it cannot win while the leader keeps its votes. It sleeps until
  * those votes change, and else as in 2 and 3.
  *

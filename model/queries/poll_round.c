@@ -4,6 +4,9 @@
  */
 #include "model/queries/poll_round.h"
 
+#include "model/plan/poll_period.h"
+#include "model/program/access.h"
+
 enum { SLOPE_UNKNOWN = 100 }; /* of a random time, and of one that grows faster than a clock */
 
 struct slopes {
@@ -104,4 +107,7 @@ void round_note_assignment(struct m *m, uint16_t client, const struct instr *k)
 {
     if (op_of(k)->var == VAR_VALUE)
         m->poll_variables[m->p->clients[client].first_var + k->var].slope = (int32_t)m->polls[client].slope;
+    struct poll_round *round = &m->polls[client];
+    if (m->p->skipped->ignores_times && round->slope != 0 && step_sets(m->p, k).shared)
+        round->same_for = time_earlier(m->s, round->same_for, longest_poll_period(m->p->flow));
 }

@@ -136,12 +136,14 @@ static const struct harm_words leaders_words[] = {
 /* The verdicts, and the words of the table that harm_words[] does not have, each with its meaning. */
 static const char *const other_answer_words[][2] = {
     {"SAFE", "no single fault does harm, within the bounds of the search"},
+    {"NO HARM FOUND", "a reduced search has finished without harm, which is no proof"},
     {"NOT SAFE", "some run does harm; the lines below the verdict show one"},
     {"HALF DONE", "a fault can leave work unfinished, but does nothing worse"},
     {"UNDECIDED", "no harm was found, but the design was not proved safe either; the answer says why"},
     {"takeover", "another worker gets the lock or job of a failed holder; the cell has the longest wait for that"},
     {"no harm: split-brain", "the system chose two holders at once, but the data ends right"},
     {"safe", "this kind of fault does no harm"},
+    {"no harm found", "faults of this kind were tried at every step, but not in every round of a loop"},
     {"overlap", "an old holder still works after another has taken over, but does no harm"},
     {"no harm", "no run that was tried did harm; the cell also says how far the search got, or what else it saw"},
     {"half done", "a worker stops between two changes, and nobody finishes its work"},
@@ -370,7 +372,7 @@ struct text cell_brief_text(const struct design *d, enum row row, enum brevity b
                    : PHRASE("[?over ]{}", cell->takeover.is_open, length_text(cell->takeover.took));
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->sample.played)
-                                  : PHRASE("safe{}", only_text(cell));
+                                  : PHRASE("[?no harm found|safe]{}", cell_is_reduced(cell), only_text(cell));
     case CELL_TWO_HOLDERS: return PHRASE("{}[?{}]", harmless_words(d, cell), brevity == CELLS_IN_FULL, only_text(cell));
     case CELL_HALF_DONE: return PHRASE("half done[?{}]", brevity == CELLS_IN_FULL, only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
@@ -395,9 +397,10 @@ struct text cell_words(const struct design *d, enum row row)
     case CELL_ABSENT: return PHRASE("cannot happen");
     case CELL_SKIPPED:
         return PHRASE("[?it breaks without these|one fault is enough]", d->cell[ROW_NONE].kind == CELL_HARM);
-    case CELL_SAFE:
-        return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("safe{}", only_text(cell));
-    case CELL_TWO_HOLDERS: return PHRASE("{}, data safe{}", harmless_words(d, cell), only_text(cell));
+    case CELL_SAFE: return PHRASE("{}[? runs]", cell_text(d, row), row == ROW_SEVERAL);
+    case CELL_TWO_HOLDERS:
+        return PHRASE("{}, [?no harm found|data safe]{}", harmless_words(d, cell), cell_is_reduced(cell),
+                      only_text(cell));
     case CELL_HARM: return harm_text(cell_harm_words(d, cell), cell, CELLS_IN_FULL);
     default: return cell_text(d, row);
     }
@@ -505,8 +508,14 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
         partly |= is_limited_by_may_lines(d);
         compared &= d->cell[ROW_NONE].design.compared;
     }
-    SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
-    SAY(t, "no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
+    if (checked_verdict(k).kind == DESIGN_NO_HARM_FOUND) {
+        SAY(t, "NO HARM FOUND[ in '{}'][, if {}]. This is no proof: ",
+            k->n > 1 ? checked_design_title(k, k->shown) : (struct text){0}, doubts_text(&k->design[k->shown]));
+        SAY(t, "no single fault that was tried [?does harm|breaks a rule]", compared);
+    } else {
+        SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
+        SAY(t, "no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
+    }
     SAY(t, "[?, though there can be {}].{}", worst->kind == CELL_TWO_HOLDERS,
         with_article(harmless_words(&k->design[k->shown], worst)), checked_unjudged_data(k));
     const struct answer *a = k->design[k->shown].answer;
@@ -613,19 +622,25 @@ struct text rows_of(const struct design *d, enum finding_kind kind)
     return rows_text(rows);
 }
 
+static bool is_safe_from_single_faults(const struct design *d)
+{
+    return design_worst_single(d) < CELL_HALF_DONE && reduced_rows(d) == 0;
+}
+
 struct text checked_choice(const struct checked *k)
 {
     struct text names = {0};
     uint32_t n = 0, open = 0, named = 0;
     bool partly = false, two = false;
     for (uint32_t i = 0; i < k->n; i++) {
-        n += design_worst_single(&k->design[i]) < CELL_HALF_DONE;
-        open += design_worst_single(&k->design[i]) == CELL_UNDECIDED;
+        n += is_safe_from_single_faults(&k->design[i]);
+        open += design_worst_single(&k->design[i]) == CELL_UNDECIDED ||
+                design_verdict(&k->design[i], STRICT_NOT).kind == DESIGN_NO_HARM_FOUND;
     }
     if (n == 0 || n == k->n)
         return PHRASE("[?No design is [?known to be ]safe under every single fault.]", n == 0 && k->n > 1, open > 0);
     for (uint32_t i = 0; i < k->n; i++)
-        if (design_worst_single(&k->design[i]) < CELL_HALF_DONE) {
+        if (is_safe_from_single_faults(&k->design[i])) {
             SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, checked_design_title(k, i));
             partly |= is_limited_by_may_lines(&k->design[i]);
             two |= design_worst_single(&k->design[i]) == CELL_TWO_HOLDERS;

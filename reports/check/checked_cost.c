@@ -202,20 +202,26 @@ void checked_try_fewer_faults(struct checked *k)
     arena_free(&arena);
 }
 
-/* A round value of --work, by the estimates of the open cells. A cell gets half of the budget at most. Those
- * estimates tend to be low, so they count twice. */
-static uint64_t work_needed(const struct checked *k, const struct design *d)
+/* A round value of --work for so many times the present budget, and at least four times. */
+static struct text work_option(const struct checked *k, uint64_t times)
 {
-    uint64_t all = 0, most = 0, percent = 1;
+    uint64_t percent = 1;
+    for (uint32_t i = 0; percent < k->o->work * (times < 4 ? 4 : times); i++)
+        percent = i % 3 == 1 ? percent / 2 * 5 : percent * 2; /* 1, 2, 5, 10, 20, .. */
+    return PHRASE("--work {}[?%]", percent < 100 ? percent : percent / 100, percent < 100);
+}
+
+/* The option --work, by the estimates of the open cells. A cell gets half of the budget at most. Those
+ * estimates tend to be low, so they count twice. */
+static struct text work_needed(const struct checked *k, const struct design *d)
+{
+    uint64_t all = 0, most = 0;
     for (const struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++) {
         const uint64_t needs = cell->kind == CELL_UNDECIDED ? cell_work_needed(cell) : cell->search.work;
         all += needs;
         most = needs > most ? needs : most;
     }
-    const uint64_t times = 2 * (all > 2 * most ? all : 2 * most) / (d->work + 1) + 1;
-    for (uint32_t i = 0; percent < k->o->work * (times < 4 ? 4 : times); i++)
-        percent = i % 3 == 1 ? percent / 2 * 5 : percent * 2; /* 1, 2, 5, 10, 20, .. */
-    return percent;
+    return work_option(k, 2 * (all > 2 * most ? all : 2 * most) / (d->work + 1) + 1);
 }
 
 struct text checked_cost(const struct checked *k)
@@ -237,11 +243,44 @@ struct text checked_cost(const struct checked *k)
     }
     if (k->fewer_faults[0] != '\0')
         SAY(&t, "With `{}` as the only `may` line, the design is decided. ", (const char *)k->fewer_faults);
-    const uint64_t percent = work_needed(k, d);
     if (design_worst(d) == CELL_UNDECIDED)
-        SAY(&t, "By a rough estimate, the whole search needs `--work {}[?%]`. ",
-            percent < 100 ? percent : percent / 100, percent < 100);
+        SAY(&t, "By a rough estimate, the whole search needs `{}`. ", work_needed(k, d));
     t.n -= t.n > 0;
     text_done(&t, &value);
     return t;
+}
+
+struct text checked_reduction(const struct checked *k, const struct design *d)
+{
+    uint32_t reduced = 0, proved = 0;
+    uint64_t samples = 0;
+    for (const struct check_cell *cell = &d->cell[ROW_NONE + 1]; cell < d->cell + ROW_OWN_FAULTS; cell++) {
+        const bool is_harmless = cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED;
+        reduced += cell_is_reduced(cell);
+        proved += is_harmless && !cell_is_reduced(cell) && approximations_of(&cell->search.reached) == 0;
+        samples += cell_is_reduced(cell) ? cell->sample.played : 0;
+    }
+    if (reduced == 0)
+        return (struct text){0};
+    const bool is_brief = design_worst(d) >= CELL_UNDECIDED && !k->o->verbose;
+    const struct loop loop = busiest_loop(d);
+    struct text t = PHRASE(
+        "[?In '{}', faults|Faults] of {#kind|kinds}[ ({})] began and ended at every step, but not in "
+        "every round of [?a loop, such as that of line {}|a loop].",
+        k->n > 1, checked_design_title(k, (uint32_t)(d - k->design)), reduced,
+        k->o->verbose ? rows_text(reduced_rows(d)) : (struct text){0}, loop.line > 0, loop.line);
+    SAY(&t, "[? {:grouped} random runs found no harm either.]", !is_brief && samples > 1, samples);
+    SAY(&t, "[? The search of {#other kind|other kinds} was complete.]", !is_brief && proved > 0, proved);
+    return t;
+}
+
+/* The estimates that end a proof tend to be low, so they count four times. */
+struct text checked_way_to_proof(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    if (checked_verdict(k).kind != DESIGN_NO_HARM_FOUND)
+        return (struct text){0};
+    if (d->work_for_proof == 0)
+        return PHRASE("the proof ended because {}; let it run longer", k->stopped != NULL ? k->stopped : "it failed");
+    return PHRASE("for a proof, add {} (a rough estimate)", work_option(k, 4 * d->work_for_proof / (d->work + 1) + 1));
 }

@@ -17,6 +17,12 @@ static const char *const result_name[] = {
     [CELL_TAKEOVER] = "measured",   [CELL_SAFE] = "safe",           [CELL_TWO_HOLDERS] = "two-holders",
     [CELL_HALF_DONE] = "half-done", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
 
+/* "safe" and "two-holders" both promise that there is no harm, which a reduced search cannot. */
+static const char *result_of(enum finding_kind kind, bool is_reduced)
+{
+    return result_name[is_reduced && kind < CELL_HALF_DONE ? CELL_UNDECIDED : kind];
+}
+
 static void json_lengths(struct text *t, const char *key, struct lengths lengths)
 {
     if (lengths.most == 0)
@@ -45,7 +51,13 @@ static void json_approximations(struct text *t, const struct search_reach *r)
 static void json_cell(struct text *t, const struct checked *k, const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    JSON_BEGIN(t, "row", row_words[row].id, "result", result_name[cell->kind], "text", cell_text(d, row));
+    JSON_BEGIN(t, "row", row_words[row].id, "result", result_of(cell->kind, cell_is_reduced(cell)), "text",
+               cell_text(d, row));
+    if (cell_is_reduced(cell)) {
+        text_key_bool(t, "reduced", true);
+        JSON_FIELDS(t, "why", "the search was reduced, which is no proof", "harmless_runs", cell->harmless_runs,
+                    "harmless_up_to_ns", cell->lengths.harmless_up_to);
+    }
     if (cell->kind == CELL_UNDECIDED)
         JSON_FIELDS(t, "why", cell_why(k, d, cell), "harmless_runs", cell->harmless_runs, "harmless_up_to_ns",
                     cell->lengths.harmless_up_to);
@@ -84,7 +96,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     if (cell->lengths.bound > 0)
         JSON_FIELDS(t, "bound_ns", cell->lengths.bound);
     json_approximations(t, &cell->search.reached);
-    if (row == ROW_SEVERAL || cell->kind == CELL_UNDECIDED || approximations_of(&cell->search.reached) != 0)
+    if (row == ROW_SEVERAL || cell->kind == CELL_UNDECIDED || cell_is_reduced(cell) ||
+        approximations_of(&cell->search.reached) != 0)
         JSON_FIELDS(t, "samples", cell->sample.played);
     if (cell->kind == CELL_TAKEOVER && row == ROW_WRITES_LOST) {
         JSON_FIELDS(t, "lost", cell->writes.lost, "acknowledged", cell->writes.acknowledged);
@@ -154,7 +167,10 @@ static void json_answer(struct text *t, const struct design *d)
 
 static void json_cells(struct text *t, const struct checked *k, const struct design *d)
 {
-    JSON_FIELDS(t, "result", result_name[design_worst(d)], "severity", severity_name[design_severity(d)]);
+    JSON_FIELDS(t, "result", result_of(design_worst(d), reduced_rows(d) != 0), "severity",
+                severity_name[design_severity(d)]);
+    if (design_verdict(d, STRICT_NOT).kind == DESIGN_NO_HARM_FOUND)
+        text_key_bool(t, "reduced", true);
     if (design_gap(d) != GAP_NONE)
         JSON_FIELDS(t, "why", checked_gap(d));
     json_open(t, "cells", '[');

@@ -38,6 +38,8 @@ static struct text shown_cell(const struct design *d, enum row row, enum brevity
         return PHRASE("");
     if (in_full && cell->kind == CELL_UNDECIDED && proved > 0 && proved < cell->lengths.bound)
         return PHRASE("undecided (no harm up to {})", length_text(proved));
+    if (cell->kind == CELL_TWO_HOLDERS && cell_is_reduced(cell))
+        return PHRASE("no harm found: {}", cell_brief_text(d, row, brevity));
     /* Capitals alone would not tell HALF DONE from `half done`, nor SPLIT-BRAIN from `split-brain`. */
     return PHRASE("[?no harm: ][?harm: ]{}[? with {}]",
                   cell->kind == CELL_TWO_HOLDERS && !cell->sample.is_real && !cell_is_overlap(d, cell),
@@ -131,7 +133,7 @@ static bool is_safe_everywhere(const struct checked *k, enum row row)
 {
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         if (d->cell[row].kind != CELL_SAFE || cell_is_narrow(&d->cell[row]) || d->cell[row].sample.is_real ||
-            cell_is_redundant(d, row))
+            cell_is_reduced(&d->cell[row]) || cell_is_redundant(d, row))
             return false;
     return true;
 }

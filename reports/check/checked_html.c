@@ -25,9 +25,12 @@ const struct cell_look cell_looks[] = {[CELL_ABSENT] = {"none", "&ndash;"},    [
                                        [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},
                                        [CELL_HARM] = {"harm", "&#10007;"}};
 
-/* A row that was skipped because the design breaks without faults is shown as harm. */
+/* A row that was skipped because the design breaks without faults is shown as harm. One without a proof does not
+ * look safe. */
 enum finding_kind cell_shown_as(const struct design *d, enum row row)
 {
+    if (cell_is_reduced(&d->cell[row]) && d->cell[row].kind == CELL_SAFE)
+        return CELL_UNDECIDED;
     return d->cell[row].kind == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->cell[row].kind;
 }
 
@@ -59,7 +62,11 @@ static void add_strip(struct text *t, const struct check_cell *cell, enum findin
 {
     struct lengths lengths = kind == CELL_HARM ? cell->lengths.all : cell->lengths.window;
     bool window = (kind == CELL_HARM || cell_is_lesser(kind)) && lengths.most > 0 && whole > 0;
-    SAY(t, "<span class=\"strip {}\">", cell_looks[window ? CELL_SAFE : kind].class);
+    SAY(t, "<span class=\"strip {}\">",
+        cell_looks[!window                 ? kind
+                   : cell_is_reduced(cell) ? CELL_UNDECIDED
+                                           : CELL_SAFE]
+            .class);
     if (window && kind == CELL_HARM) {
         add_part(t, "open", 0, cell->lengths.least_proved ? 0 : lengths.least, whole);
         add_part(t, "open", lengths.most, cell->lengths.most_proved ? 0 : cell->lengths.bound, whole);

@@ -126,6 +126,9 @@ static void collect(const struct checked *k, uint32_t whys, enum brevity brevity
     explain_cells(k, whys, brevity, note);
     note[NOTE_PROGRESS] = harmless_runs(&k->design[k->shown]);
     note[NOTE_SKIPPED_POLLS] = checked_approximations(k);
+    for (const struct design *d = k->design; d < k->design + k->n; d++)
+        if (d != &k->design[k->shown]) /* that one has it among its remarks */
+            SAY(&note[NOTE_SKIPPED_POLLS], "[[? ]{}]", note[NOTE_SKIPPED_POLLS].n > 0, checked_reduction(k, d));
     note[NOTE_OLD_VALUE] = checked_old_value(k);
     note[NOTE_COST] = checked_cost(k);
     const ns start_bound = k->design[k->shown].cell[ROW_NONE].design.start_bound;
@@ -164,6 +167,7 @@ static struct text unfinished_work_text(const struct design *d, enum fault_kind 
 
 void checked_remarks(struct text *t, const struct checked *k, const struct design *d, line_fn each)
 {
+    each(t, k, checked_reduction(k, d));
     if (d->answer == NULL || design_worst(d) >= CELL_HALF_DONE)
         return;
     each(t, k, untested_handler_text(d, FAULT_DEPLOY));

@@ -40,7 +40,7 @@ const char *requirement_state_word(enum requirement_state state)
 /* Some run has violated it, but only with start times that the answer names as an assumption. */
 static bool depends_on_order(const struct design *d, const struct requirement *r)
 {
-    return r->state == REQUIREMENT_HOLDS && r->wanted & d->answer->reached.broken_by_order &&
+    return requirement_is_intact(r->state) && r->wanted & d->answer->reached.broken_by_order &&
            !(d->c->confirmed >> DOUBT_TOGETHER & 1);
 }
 
@@ -234,11 +234,11 @@ static const char *other_accepted_results(const struct design *d, enum requireme
     const struct model_plan *p = &d->c->model;
     if (state == REQUIREMENT_BROKEN)
         return NULL;
-    if (state == REQUIREMENT_HOLDS && endings->n > 0)
+    if (requirement_is_intact(state) && endings->n > 0)
         return "except in the endings that only a fault leads to";
-    if (state == REQUIREMENT_HOLDS && endings->by_requirement)
+    if (requirement_is_intact(state) && endings->by_requirement)
         return "or as your requirements allow";
-    if (state == REQUIREMENT_HOLDS && (design_worst(d) == CELL_HALF_DONE || endings->skipped[0] != 0))
+    if (requirement_is_intact(state) && (design_worst(d) == CELL_HALF_DONE || endings->skipped[0] != 0))
         return "where the work is finished";
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
         if (step_claims_job(p, k))

@@ -138,8 +138,10 @@ static int answer(struct checked *k)
 {
     const struct options *o = k->o;
     struct showing showing = {0};
-    for (uint32_t i = 0; i < k->n; i++)
+    for (uint32_t i = 0; i < k->n; i++) {
         k->how[i].lines = o->output != NULL;
+        k->how[i].may_reduce = true;
+    }
     k->progress = show_rows;
     k->context = &showing;
     checked_work_out(k, o->vary == NULL);

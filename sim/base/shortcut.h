@@ -99,8 +99,11 @@
     X(SHORTCUT_PROOFS, "proofs", true) \
     /* --- approximations. They can miss harm, so an answer that rests on one says so --- */ \
     /* The exact moments of idle polls, and the faults in later rounds of an endless loop. The answer is "SAFE, if", \
-     * unless the file ignores `exact-polls` or `every-round` (fuzz/check/table_polls.c) */ \
+     * unless the file ignores `exact-polls` or `every-round` (fuzz/check/second_search.c) */ \
     X(SHORTCUT_POLLS, "polls", true) \
+    /* In any loop, the faults that begin or end in a situation that was tried in another round. The answer is NO HARM \
+     * FOUND, which no line of the file changes (fuzz/exhaust/reduction.h) */ \
+    X(SHORTCUT_REDUCED, "reduced", true) \
     /* The lengths of a fault between the file's other timers and a keepalive of hours. The answer calls them not \
      * tried (fuzz/check/keepalive.c) */ \
     X(SHORTCUT_KEEPALIVE, "keepalive", true)

@@ -245,7 +245,7 @@ static bool some_reference_matches(struct result_judge *j, const struct comparis
     return again.n > once.n && restarts_are_named(j) && some_order_matches(j, c, &again);
 }
 
-/* These references are played once, and are not charged to the search. A short search for likely harm would otherwise
+/* These references are played once, and their events are counted apart. A short search for likely harm would otherwise
  * spend all its work on them. */
 bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r, const struct start_set *judged)
 {
@@ -257,6 +257,7 @@ bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct re
     c.asks_requirements = true;
     const bool is_covered = !is_equal && some_reference_matches(j, &c);
     j->endings.by_requirement |= is_covered;
+    j->events_for_endings += j->plain.events - charged;
     j->plain.events = charged;
     return is_equal || is_covered;
 }

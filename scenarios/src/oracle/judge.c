@@ -220,7 +220,7 @@ static void find_scope(struct result_judge *j)
     find_left_out_data(j);
 }
 
-static void prepare(struct result_judge *j)
+static void prepare(struct result_judge *j, const struct result_judge *like)
 {
     const struct compiled *c = j->c;
     struct arena *arena = &j->arena;
@@ -254,7 +254,7 @@ static void prepare(struct result_judge *j)
     j->scope.loops_change = loops_change(j);
     if (!observer_begin(&j->plain, j, true))
         return;
-    probe_endless(j);
+    probe_endless(j, like);
     find_roles(&j->subjects);
     find_stated(j);
     leave_out_for_peers(j);
@@ -271,19 +271,21 @@ static void prepare(struct result_judge *j)
         j->finished = references_of_all_workers(j);
 }
 
-struct result_judge *result_judge_new(const struct compiled *c)
+struct result_judge *result_judge_like(const struct compiled *c, const struct result_judge *like)
 {
     struct result_judge *j = calloc(1, sizeof *j);
     if (j == NULL)
         return NULL;
     j->c = c;
     j->judged = ALL_PROCESSES;
-    prepare(j);
+    prepare(j, like);
     if (!j->arena.failed)
         return j;
     result_judge_free(j);
     return NULL;
 }
+
+struct result_judge *result_judge_new(const struct compiled *c) { return result_judge_like(c, NULL); }
 
 void result_judge_free(struct result_judge *j)
 {
@@ -304,6 +306,8 @@ uint64_t result_copy_events(const struct result_judge *j)
     return events_of_copy(&j->settled) + events_of_copy(&j->later);
 }
 uint64_t result_reference_events(const struct result_judge *j) { return j->plain.events; }
+
+uint64_t result_events_for_endings(const struct result_judge *j) { return j == NULL ? 0 : j->events_for_endings; }
 
 void result_set_effort(struct result_judge *j, enum effort effort)
 {

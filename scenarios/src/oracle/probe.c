@@ -31,6 +31,8 @@ static void start_workers(struct result_judge *j, uint32_t only)
 
 /* --- places that never stop changing --------------------------------------------------------------------------- */
 
+enum { NEVER_SETTLES = 1, KEEPS_GROWING = 2 }; /* bits of result_judge.never_settles */
+
 struct history {
     ns changed, grew;    /* when the subject last changed, and last left the range below */
     int64_t least, most; /* the range of its numbers so far */
@@ -117,9 +119,9 @@ static bool settles_before_keepalive(struct result_judge *j, struct history *all
 }
 
 /* A standby changes nothing while its leader runs, so each worker also runs alone. */
-void probe_endless(struct result_judge *j)
+static void watch_for_endless(struct result_judge *j)
 {
-    struct subjects *x = &j->subjects;
+    const struct subjects *x = &j->subjects;
     struct history *all = arena_alloc(&j->arena, (x->n + 1) * sizeof *all);
     if (all == NULL || !may_be_endless(x, NONE32))
         return;
@@ -133,8 +135,31 @@ void probe_endless(struct result_judge *j)
         ns half = sim_now(j->plain.r->sim) / 2;
         for (uint32_t subject = 0; subject < x->n; subject++)
             if (all[subject].changed > half && (subject >= x->columns || may_be_endless(x, subject)))
-                mark_endless(x, subject, all[subject].grew > half);
+                j->never_settles[subject] |= NEVER_SETTLES | (all[subject].grew > half ? KEEPS_GROWING : 0);
     }
+}
+
+void probe_endless(struct result_judge *j, const struct result_judge *like)
+{
+    struct subjects *x = &j->subjects;
+    j->never_settles = arena_alloc(&j->arena, x->n + 1);
+    if (j->never_settles == NULL)
+        return;
+    if (like != NULL && like->subjects.n == x->n)
+        memcpy(j->never_settles, like->never_settles, x->n);
+    else
+        watch_for_endless(j);
+    for (uint32_t subject = 0; subject < x->n; subject++)
+        if (j->never_settles[subject] != 0)
+            mark_endless(x, subject, j->never_settles[subject] & KEEPS_GROWING);
+}
+
+uint64_t result_hash_of_unsettled(const struct result_judge *j)
+{
+    uint64_t hash = 0;
+    for (uint32_t subject = 0; subject < j->subjects.n; subject++)
+        hash = hash_step(hash, j->never_settles[subject]);
+    return hash;
 }
 
 /* --- the run without faults ------------------------------------------------------------------------------------ */

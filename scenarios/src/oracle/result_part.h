@@ -207,8 +207,8 @@ ns observer_later(const struct observer *o, ns by); /* a time that far ahead, or
 #define PROBE_SETTLES 6    /* a probe watches for changes for this many times scope.settle, */
 #define PROBE_EVENTS 60000 /* or for this many events */
 
-void find_wall_users(struct result_judge *j); /* sets j->uses_wall */
-void probe_endless(struct result_judge *j);
+void find_wall_users(struct result_judge *j);                                /* sets j->uses_wall */
+void probe_endless(struct result_judge *j, const struct result_judge *like); /* see result_judge_like() */
 void probe_calm(struct result_judge *j);
 
 /* What would come of a run if it went on without faults. */
@@ -351,6 +351,7 @@ struct result_judge {
     uint64_t components;                 /* the components with a program; 0 if the file has only one */
     uint64_t judged;                     /* the processes of the components that are not hidden */
     uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
+    uint8_t *never_settles;              /* by subject: what probe_endless() has seen, as in probe.c */
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */
     uint64_t uses_wall;                  /* the processes on whose machines the wall clock can affect a run */
     ns longest_jump;                     /* the largest jump of a wall clock among the case's faults */
@@ -362,6 +363,7 @@ struct result_judge {
     bool ends_too_soon;                  /* its verdict has to wait until it is */
     struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;
+    uint64_t events_for_endings;
     bool looks_for_endings, has_tried_restarts;
     uint8_t *says_ending;              /* by line of the file's rules: see says_how_a_run_ends() */
     uint8_t *dead_in_calm;             /* by job: it runs out of attempts even without faults */

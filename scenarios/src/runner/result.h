@@ -121,7 +121,13 @@ static inline uint32_t result_rule(enum result_kind kind)
 /* The judge plays a few runs of the case now, and more as verdicts need them. The case must outlive it. NULL: no
  * memory. */
 struct result_judge *result_judge_new(const struct compiled *c);
+/* The same for a case that differs from that of `like` only in its faults, start times and end. It takes over which
+ * data never settles, because finding that out can take seconds. `like` may be NULL. */
+struct result_judge *result_judge_like(const struct compiled *c, const struct result_judge *like);
+uint64_t result_hash_of_unsettled(const struct result_judge *j); /* of all that result_judge_like() takes over */
 void result_judge_free(struct result_judge *j);
+/* The events of the references for endings, which result_judge_events() leaves out. `j` may be NULL. */
+uint64_t result_events_for_endings(const struct result_judge *j);
 /* The events that it has played itself. Reference runs are cached, so their cost depends on what was judged before. The
  * cost of a run's copies depends only on that run. */
 uint64_t result_reference_events(const struct result_judge *j);

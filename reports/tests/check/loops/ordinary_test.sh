@@ -1,0 +1,28 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# ordinary_test.sh: correct designs with loops, in their natural size, get an answer, and their twins are not safe. A
+# twin has the name of its design and a letter. All labels are model-labelled.
+# Nightly: the proofs and the Kafka design take minutes.
+. sim/tests/outside.sh
+loops=$tree/reports/tests/check/loops
+
+passes() { # NAME ANSWER
+    check "$1 gets its answer" 0 check "$loops/$1.fence"
+    says "$2"
+}
+passes etcd-batch 'SAFE: '
+passes sql-lease-leader 'SAFE: '
+passes quorum-scheduler 'SAFE, if it does not matter in which round'
+for name in advisory-cron kafka-consumer lease-counter shard-leases skip-locked-reaper sqs-extend; do
+    passes "$name" 'NO HARM FOUND'
+done
+check "a cron job without a requirement about its reports is not judged" 4 check "$loops/cron-run-table.fence"
+says 'grows for ever'
+
+for twin in "$loops"/*-[abc].fence; do
+    check "$(basename "$twin" .fence) is not safe" 1 check "$twin" --work 20%
+    says 'NOT SAFE'
+done
+
+conclude

@@ -1,0 +1,52 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# reduced_test.sh: a design whose loops are too long for a proof gets NO HARM FOUND, and that never passes for SAFE.
+# Slow: it works out a dozen tables.
+. sim/tests/outside.sh
+loops=$tree/reports/tests/check/loops
+
+{ cat "$loops/shard-leases.fence" && echo 'may pause w1 w2' && echo 'may duplicate'; } >shards.fence
+check "a loop that counts gets an answer without a proof" 0 check shards.fence --work 25%
+says 'NO HARM FOUND. This is no proof'
+says 'but not in every round of a loop'
+says 'no harm found'
+says 'not violated'
+says 'Next: for a proof, add --work '
+says_not 'SAFE'
+says_not '  holds '
+check "--strict=safe fails it" 1 check shards.fence --work 25% --strict=safe
+
+check "JSON marks the reduced search" 0 check shards.fence --work 25% --json -j 1
+says '"result":"undecided","severity":"none","reduced":true'
+says '"row":"worker-pauses","result":"undecided","text":"no harm found (only pause tried)","reduced":true'
+says '"row":"message-twice","result":"safe"'
+says '"safe_if":[]'
+says_not '"state":"holds"'
+cp out one
+check "the number of processes changes nothing" 0 check shards.fence --work 25% --json -j 2
+same one out
+
+{ cat shards.fence && echo 'ignore rule exact-polls' && echo 'ignore rule every-round'; } >ignoring.fence
+check "no ignore line excuses the reduced search" 1 check ignoring.fence --work 25% --strict=safe
+says 'NO HARM FOUND'
+
+check "a reduced search that has not finished is no answer" 4 check shards.fence --work 1% --time 1ms
+says 'UNDECIDED'
+says_not 'NO HARM FOUND'
+
+{ cat "$loops/lease-counter.fence" && echo 'may pause'; } >counter.fence
+check "a search without later rounds goes on as a reduced one, and keeps its condition" 0 check counter.fence --work 5%
+says 'NO HARM FOUND, if writes of db/counter may be missing'
+says_not 'every-round'
+
+{ cat "$loops/etcd-batch.fence" && echo 'may crash w1 w2 w3'; } >batch.fence
+check "a proof that fits goes on after the reduced search" 0 check batch.fence --work 5% --strict=safe
+says 'SAFE: '
+check "with less work, the same design gets no proof" 1 check batch.fence --work 1% --strict=safe
+says 'NO HARM FOUND'
+
+check "harm that needs one certain round is still found" 1 check "$loops/reduced-search-misses-this.fence" --work 20%
+says 'NOT SAFE: lost update'
+
+conclude
