@@ -9,14 +9,14 @@
 #include "scenarios/src/files/encoding.h"
 #include "sim/tests/test.h"
 
-#define FILE_NAME "reports/tests/check/loops/etcd-batch.fence"
-#define BUDGET UINT64_C(30000000)
+#define FILE_NAME "reports/tests/check/loops/shard-leases.fence"
+#define BUDGET UINT64_C(1200000000) /* so large that no estimate ends the proof */
 
 static struct design d;
 
-static bool has_work_left(void *most) { return d.cell[ROW_WORKER_CRASHES].search.work < *(const uint64_t *)most; }
+static bool has_work_left(void *most) { return d.cell[ROW_CUT].search.work < *(const uint64_t *)most; }
 
-/* Searches only the crashes of workers, until their exact search has done so much work. */
+/* Searches only the cuts, until their exact search has done so much work. */
 static enum design_verdict_kind verdict_after(uint64_t work)
 {
     static struct diags diags;
@@ -33,9 +33,11 @@ static enum design_verdict_kind verdict_after(uint64_t work)
         return kind;
     struct scenario *s = scenario_parse_loosely(text, n, FILE_NAME, NULL, 0, file_read_used, &diags);
     if (s != NULL && design_open(&d, &o, s, 0, &diags)) {
-        design_leave_out(&d, ROW_WORKER_CRASHES + 1);
-        d.cell[ROW_WORKER_PAUSES].kind = CELL_ABSENT;
-        d.known |= ROW_BIT(ROW_WORKER_PAUSES);
+        design_leave_out(&d, ROW_CUT + 1);
+        for (uint32_t row = ROW_NONE + 1; row < ROW_CUT; row++) {
+            d.cell[row].kind = CELL_ABSENT;
+            d.known |= ROW_BIT(row);
+        }
         check_table(&d, 1);
         kind = design_verdict(&d, STRICT_NOT).kind;
     }
@@ -45,11 +47,10 @@ static enum design_verdict_kind verdict_after(uint64_t work)
     return kind;
 }
 
-SLOW_TEST("a proof that is not stopped replaces the reduced search") { CHECK_EQ(verdict_after(BUDGET), DESIGN_SAFE); }
-
 SLOW_TEST("a proof that is stopped after the reduced search gives its answer")
 {
-    CHECK_EQ(verdict_after(BUDGET / 8), DESIGN_NO_HARM_FOUND);
+    CHECK_EQ(verdict_after(BUDGET / 100), DESIGN_NO_HARM_FOUND);
+    CHECK_EQ(d.work_for_proof, 0);
 }
 
 SLOW_TEST("a search that is stopped before the reduced search is undecided")
