@@ -180,8 +180,6 @@ void reduce_if_too_long(struct column *c, bool is_stuck)
     c->reducing = SINGLE_ROWS;
     d->work_for_proof = estimate > d->work ? estimate : d->work;
     d->work += work_spent(d);
-    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        d->cell[row].search.needs = 0;
 }
 
 /* --- which search counts ----------------------------------------------------------------------------------------- */

@@ -9,7 +9,8 @@
  *
  *  1. Starts. A fault begins only at the first and the last event that leads from one situation to another. A cut
  *     begins only while a message travels on its links, unless there are replicas.
- *  2. Lengths. Where a sweep splits its range, it plays both parts only if their two situations are a new pair.
+ *  2. Lengths. Where a sweep splits its range, it plays both parts only if their two situations are a new pair. If a
+ *     fault can last much longer than LONG_FAULT, it does so only the first time that it strikes in a situation.
  *  3. Tails. A long time after the fault, one length stands for all that are left. Its run ends when it reaches a state
  *     that a finished run had, apart from the times. It also ends if its data is right and has not changed for a long
  *     time, and a finished run with that fault had done as much.
@@ -29,6 +30,8 @@
 
 #include "model/plan/flow.h"
 #include "sim/sim.h"
+
+#define LONG_FAULT (120 * NS_PER_S)
 
 enum { REDUCTION_KEYS = 1 << 19, TAIL_STATES_MAX = 4096 };
 
