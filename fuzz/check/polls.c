@@ -90,7 +90,7 @@ static struct second_search choose_approximation(const struct design *d, enum se
     if (design_may_reduce(d) && !gains_much && !ignores_polls && !ignores_rounds)
         return (struct second_search){SECOND_IF_LONG, .skips_polls = has_polls, .reduces = true};
     if (!has_polls && !has_rounds)
-        return (struct second_search){SECOND_NEVER};
+        return (struct second_search){.when = SECOND_NEVER};
     const bool needs_rounds = !has_polls || ignores_rounds || (for_rounds == SECOND_SOON && !ignores_polls);
     return (struct second_search){gains_much ? SECOND_SOON : SECOND_OUT_OF_WORK, .skips_polls = true,
                                   .skips_rounds = has_rounds && needs_rounds};
@@ -102,7 +102,7 @@ void design_find_loops(struct design *d)
     if (is_second_search(d)) /* it has the fields of its original */
         return;
     d->polling = POLLING_NONE;
-    d->second = (struct second_search){SECOND_NEVER};
+    d->second = (struct second_search){.when = SECOND_NEVER};
     if (d->is_brief || d->c == NULL || plan_is_opaque(&d->c->model))
         return;
     if (!shortcut_is_on(SHORTCUT_POLLS) || d->c->model.n_replicas > 0) {

@@ -373,7 +373,9 @@ struct text cell_brief_text(const struct design *d, enum row row, enum brevity b
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->sample.played)
                                   : PHRASE("[?no harm found|safe]{}", cell_is_reduced(cell), only_text(cell));
-    case CELL_TWO_HOLDERS: return PHRASE("{}[?{}]", harmless_words(d, cell), brevity == CELLS_IN_FULL, only_text(cell));
+    case CELL_TWO_HOLDERS:
+        return PHRASE("[?no harm found: ]{}[?{}]", cell_is_reduced(cell), harmless_words(d, cell),
+                      brevity == CELLS_IN_FULL, only_text(cell));
     case CELL_HALF_DONE: return PHRASE("half done[?{}]", brevity == CELLS_IN_FULL, only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
     case CELL_HARM: break;

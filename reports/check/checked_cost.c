@@ -228,6 +228,8 @@ struct text checked_cost(const struct checked *k)
 {
     enum row row;
     const struct design *d = first_out_of_work(k, &row);
+    if (d == NULL && k->o->verbose && checked_verdict(k).kind == DESIGN_NO_HARM_FOUND)
+        d = &k->design[k->shown];
     if (d == NULL)
         return (struct text){0};
     const struct loop loop = busiest_loop(d);
@@ -250,6 +252,21 @@ struct text checked_cost(const struct checked *k)
     return t;
 }
 
+/* The line of the file's own `repeat` that has this line in it, or else of its first. 0: it has none. */
+static uint32_t line_of_loop(const struct model_plan *p, uint32_t line)
+{
+    uint32_t first = 0;
+    for (uint32_t pc = 0; pc < p->n_code; pc++) {
+        const uint32_t end = p->code[pc].origin == 0 ? loop_around(p, pc) : NONE32;
+        if (end == NONE32 || p->code[end].origin != 0)
+            continue;
+        if (p->code[pc].line == line)
+            return p->code[end].line;
+        first = first == 0 ? p->code[end].line : first;
+    }
+    return first;
+}
+
 struct text checked_reduction(const struct checked *k, const struct design *d)
 {
     uint32_t reduced = 0, proved = 0;
@@ -262,13 +279,13 @@ struct text checked_reduction(const struct checked *k, const struct design *d)
     }
     if (reduced == 0)
         return (struct text){0};
-    const bool is_brief = design_worst(d) >= CELL_UNDECIDED && !k->o->verbose;
-    const struct loop loop = busiest_loop(d);
+    const bool is_brief = design_worst(d) >= CELL_HALF_DONE;
+    const uint32_t line = line_of_loop(&d->c->model, busiest_loop(d).line);
     struct text t = PHRASE(
-        "[?In '{}', faults|Faults] of {#kind|kinds}[ ({})] began and ended at every step, but not in "
-        "every round of [?a loop, such as that of line {}|a loop].",
+        "[?In '{}', faults|Faults] of {#kind|kinds}[ ({})] were tried step by step, but not in every "
+        "round of a loop[?, such as that of line {}].",
         k->n > 1, checked_design_title(k, (uint32_t)(d - k->design)), reduced,
-        k->o->verbose ? rows_text(reduced_rows(d)) : (struct text){0}, loop.line > 0, loop.line);
+        k->o->verbose ? rows_text(reduced_rows(d)) : (struct text){0}, line > 0, line);
     SAY(&t, "[? {:grouped} random runs found no harm either.]", !is_brief && samples > 1, samples);
     SAY(&t, "[? The search of {#other kind|other kinds} was complete.]", !is_brief && proved > 0, proved);
     return t;

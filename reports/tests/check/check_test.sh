@@ -236,26 +236,27 @@ printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 
 check "a cell that uses up its work is searched again without its idle polls" 0 check polls.fence --work 1%
 begins 'SAFE, if the exact moment of a poll does not matter'
 sed 's/a b$/a b c d/; s/^a, b/&, c, d/' polls.fence >four.fence
-check "a cell that uses up its work names the loop, and the lines that would help" 4 check four.fence --work 1%
+check "a cell that is too long for a proof names the loop, and the lines that would help" 0 check four.fence --work 1% -v
+begins 'NO HARM FOUND'
 says 'Most events come from line 6, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
-says 'the whole search needs `--work '
-says_not "as the only \`may\` line" # it would end undecided again
+says 'for a proof, add --work '
 sed '/^may /d; s/redis-nx ttl 30s/central ttl 30s/; s/a b$/a b c/; s/^a, b/&, c/' polls.fence >all.fence
 check "it names a may line only if the design is decided with that" 4 check all.fence --work 1%
+says 'the whole search needs `--work '
 # shellcheck disable=SC2016 # the backticks are those of the answer
 advised=$(tr '\n' ' ' <out | sed -n 's/.*With `\(may [^`]*\)` as the only.*/\1/p')
 printf '%s\n' "${advised:-no line was named}" >>all.fence
 check "the same search is decided with that line" 0 check all.fence --work 1%
 sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
   work 100s/; s/may pause/may cut/' polls.fence >waits.fence
-check "it does not ask for a slower acquire where no option makes one" 4 check waits.fence --work 1%
+check "it does not ask for a slower acquire where no option makes one" 0 check waits.fence --work 1% -v
 says 'Most events come from line 6, which repeats every 5s'
 says_not 'would make the search much shorter'
 sed 's/ttl 30s/& retry 5s/; s/^a, b:/&\
   repeat 6:/; s/^  [a-z]/  &/; s/release l/&\
     wait 30s/' polls.fence >rounds.fence
-check "it names the file's own loop around an acquire" 4 check rounds.fence --work 1%
+check "it names the file's own loop around an acquire" 0 check rounds.fence --work 1% -v
 says "Fewer rounds of the \`repeat\` in line 6"
 check "--work takes a number" 2 check polls.fence --work 0.5%
 complains "or a percentage such as 50%, not '0.5%'"

@@ -9,7 +9,7 @@ loops=$tree/reports/tests/check/loops
 { cat "$loops/shard-leases.fence" && echo 'may pause w1 w2' && echo 'may duplicate'; } >shards.fence
 check "a loop that counts gets an answer without a proof" 0 check shards.fence --work 25%
 says 'NO HARM FOUND. This is no proof'
-says 'but not in every round of a loop'
+says 'but not in every round of a loop, such as that of line 18.'
 says 'no harm found'
 says 'not violated'
 says 'Next: for a proof, add --work '
@@ -38,6 +38,7 @@ says_not 'NO HARM FOUND'
 { cat "$loops/lease-counter.fence" && echo 'may pause'; } >counter.fence
 check "a search without later rounds goes on as a reduced one, and keeps its condition" 0 check counter.fence --work 5%
 says 'NO HARM FOUND, if writes of db/counter may be missing'
+says 'today: NO HARM FOUND (no proof), if writes of db/counter may be missing'
 says_not 'every-round'
 
 { cat "$loops/etcd-batch.fence" && echo 'may crash w1 w2 w3'; } >batch.fence
