@@ -163,6 +163,7 @@ struct cell_progress {
     uint64_t least_needed; /* cell_work_needed() of the search with more approximations; 0: there was none */
     uint64_t needs;      /* an estimate of the work that the sweep under way will have used at its end; 0: not known */
     uint64_t saved_work; /* of a reduced search: see struct reduction */
+    uint32_t timings;    /* the file's own and its arrivals; 0: not known */
     uint32_t asked;      /* a bit for each gate that some run consulted */
     bool has_open_links; /* the search with a slow replica did not finish */
     struct search_reach reached;

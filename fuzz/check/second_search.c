@@ -21,7 +21,6 @@
  */
 #include <stdlib.h>
 
-#include "fuzz/check/set_up.h"
 #include "fuzz/check/table_part.h"
 
 #define LONG_SEARCH UINT64_C(85000000) /* about 20 seconds of CPU time, which is long with any budget */
@@ -41,12 +40,11 @@ static uint64_t work_spent(const struct design *d)
  * sees only the pass under way, so the true work is usually 2 to 4 times as much. */
 static uint64_t work_by_progress(const struct design *d)
 {
-    const uint64_t timings = d->set_up != NULL && d->set_up->n_timings > 0 ? d->set_up->n_timings : 1;
     uint64_t all = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         const struct cell_progress *s = &d->cell[row].search;
         const uint64_t so_far = s->needs > s->work ? s->needs : s->work;
-        all += s->next < TASK_ARRIVALS ? timings * so_far : so_far;
+        all += s->next < TASK_ARRIVALS && s->timings > 0 ? s->timings * so_far : so_far;
     }
     return all;
 }

@@ -57,11 +57,10 @@ static void make_next(const struct design *d, struct set_up *s)
     }
 }
 
-/* The run without faults comes first. Where it does harm, no other row is searched, so the arrivals can wait. */
-bool set_up_more(struct design *d, enum row row)
+bool set_up_more(struct design *d, bool with_arrivals)
 {
     struct set_up *s = d->set_up;
-    if (s == NULL || row >= ROW_OWN_FAULTS || s->next >= (row == ROW_NONE ? SET_UP_ARRIVALS : SET_UP_DONE))
+    if (s == NULL || s->next >= (with_arrivals ? SET_UP_DONE : SET_UP_ARRIVALS))
         return false;
     if (s->next > SET_UP_WRITTEN && s->written == NULL)
         return false;
@@ -106,7 +105,8 @@ enum space_problem take_timing(struct cell_search *c, struct space *written, con
                                struct timed *out)
 {
     struct set_up *s = c->set_up;
-    for (uint32_t i = 0; s != NULL && i < s->n_made && !row_has_own_timing(written, c->row); i++)
+    const bool is_own = row_has_own_timing(written, c->row);
+    for (uint32_t i = 0; s != NULL && i < s->n_made && !is_own; i++)
         if (s->timed[i].scenario != NULL && arrivals_are_same(&s->arrival[i], arrival)) {
             *out = s->timed[i];
             s->timed[i] = (struct timed){0};
@@ -114,7 +114,8 @@ enum space_problem take_timing(struct cell_search *c, struct space *written, con
         }
     const uint64_t before = meter.events;
     const enum space_problem problem = timed_open_row(out, c->d, written, arrival, c->row);
-    c->work += meter.events - before;
+    if (is_own) /* the common timings were counted once, also if there is no fork() */
+        c->work += meter.events - before;
     return problem;
 }
 

@@ -24,8 +24,8 @@ struct set_up {
     struct timed timed[1 + ARRIVALS_MAX]; /* without a scenario: it is not here */
 };
 
-/* Makes the next space that the search of this row will take. False: none is missing. */
-bool set_up_more(struct design *d, enum row row);
+/* Makes one more space. False: none is missing. */
+bool set_up_more(struct design *d, bool with_arrivals);
 void set_up_free(struct set_up *s);
 
 /* The design's space with the file's timing. With `patience`, its faults outlast that time too. */

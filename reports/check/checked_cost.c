@@ -271,10 +271,11 @@ struct text checked_reduction(const struct checked *k, const struct design *d)
 {
     uint32_t reduced = 0, proved = 0;
     uint64_t samples = 0;
-    for (const struct check_cell *cell = &d->cell[ROW_NONE + 1]; cell < d->cell + ROW_OWN_FAULTS; cell++) {
+    for (const struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++) {
         const bool is_harmless = cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED;
         reduced += cell_is_reduced(cell);
-        proved += is_harmless && !cell_is_reduced(cell) && approximations_of(&cell->search.reached) == 0;
+        proved += cell > d->cell && is_harmless && !cell_is_reduced(cell) &&
+                  approximations_of(&cell->search.reached) == 0;
         samples += cell_is_reduced(cell) ? cell->sample.played : 0;
     }
     if (reduced == 0)
