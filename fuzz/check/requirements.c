@@ -182,6 +182,8 @@ bool list_requirements(const struct design *d, struct answer *a)
 
 excuse_set requirement_excuses(const struct design *d, const struct requirement *r)
 {
+    if (d->c == NULL) /* real programs have no model, and no excuses */
+        return 0;
     const struct model_plan *p = &d->c->model;
     const excuse_set *of = d->answer->reached.excused.of;
     const uint32_t rule = lowest_bit(r->wanted);
