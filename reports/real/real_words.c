@@ -209,13 +209,23 @@ struct text real_outcome(const struct trial *t)
         return PHRASE("{}", t->verdict.problem.text);
     if (trial_missed(t) != 0)
         return PHRASE("this fault never happened: {}", t->plan->fault[lowest_bit(trial_missed(t))].written);
-    return PHRASE("holds: no harm in this run");
+    return PHRASE("holds: no harm in this run[?, which ended during a fault]",
+                  real_open_faults(t->plan, t->run, t->run->end) != 0);
+}
+
+/* Whether its schedule has an `until`, without which its faults may not do the same. */
+static bool has_own_end(const struct trial *t)
+{
+    return t->schedule != NULL && t->plan->n_faults > 0 &&
+           (strncmp(t->schedule, "until ", strlen("until ")) == 0 || strstr(t->schedule, "\nuntil ") != NULL);
 }
 
 void real_add_faults(struct text *out, const struct trial *t, const char *indent)
 {
     for (uint32_t i = 0; i < t->plan->n_faults; i++)
         SAY(out, "{}{:shown}" PASTED "\n", indent, t->plan->fault[i].written);
+    if (has_own_end(t))
+        SAY(out, "{}until {:duration}" PASTED "\n", indent, t->plan->until);
 }
 
 void real_json_violations(struct text *out, const struct trial *t)
@@ -234,7 +244,7 @@ void real_json_faults(struct text *out, const struct trial *t)
     json_open(out, "faults", '[');
     for (uint32_t i = 0; t != NULL && i < t->plan->n_faults; i++)
         JSON_ITEMS(out, t->plan->fault[i].written);
-    if (t != NULL && t->schedule != NULL && strstr(t->schedule, "\nuntil ") != NULL)
+    if (t != NULL && has_own_end(t))
         JSON_ITEMS(out, PHRASE("until {:duration}", t->plan->until));
     text_char(out, ']');
 }
@@ -543,6 +553,7 @@ void real_add_forced_exit(struct text *out, const struct real_plan *plan, uint32
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t)
 {
     const struct real_verdict *v = &t->verdict;
+    const uint32_t open = real_status(t) == STATUS_GOOD ? real_open_faults(t->plan, t->run, t->run->end) : 0;
     for (uint32_t i = 0; i < v->n_violations; i++)
         SAY(out, "  " VERDICT "violates {}: {:shown}[?; both still held at the end]\n", trial_broken(t, i)->rule,
             real_violation_text(t, v->violation[i].invariant),
@@ -560,7 +571,10 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
             "  " VERDICT "holds: no harm in this run, which ended at {:time}[?. That may be too soon after the faults "
             "to see whether the "
             "nodes work again; set a later `until`]\n",
-            in_milliseconds(t->run->end), ended_too_soon(t));
+            in_milliseconds(t->run->end), open == 0 && ended_too_soon(t));
+    for (uint32_t rest = open; rest != 0; rest &= rest - 1)
+        SAY(out, "Note: the run ended during this fault, so nothing after it was tested: {:shown}\n",
+            t->plan->fault[lowest_bit(rest)].written);
     if (trial_harms(t) && v->unprinted != NULL && real_printing_server(t->plan, t->run, v->unprinted) != NONE32)
         SAY(out, "Note: only a server printed {:quoted}, but only the lines of nodes are judged.\n", v->unprinted);
     for (uint32_t rest = t->run->injected & ~t->run->hit_message; rest != 0; rest &= rest - 1) {

@@ -42,6 +42,26 @@ ns real_quiet_from(const struct real_plan *plan, const struct real_run *run)
     return open != 0 || quiet > run->end ? NS_NEVER : quiet;
 }
 
+/* How long a fault lasts at most. NS_NEVER: it has no end. A worker that has crashed for good is no lasting fault. */
+static ns length_of(const struct real_plan *plan, const struct real_fault *f)
+{
+    if (f->action == REAL_DROP || f->action == REAL_JUMP || f->action == REAL_HEAL ||
+        (f->action == REAL_CRASH && f->duration == NS_NEVER && (f->nodes & plan->servers) == 0))
+        return 0;
+    return f->action == REAL_DELAY ? f->amount : f->duration;
+}
+
+uint32_t real_open_faults(const struct real_plan *plan, const struct real_run *run, ns at)
+{
+    uint32_t open = 0;
+    for (const struct real_event *e = run->events; e < run->events + run->n_events && e->at < at; e++)
+        if (e->kind == REAL_FAULT_BEGINS && length_of(plan, &plan->fault[e->number]) >= at - e->at)
+            open |= 1U << e->number;
+        else if (e->kind == REAL_FAULT_ENDS)
+            open &= ~(1U << e->number);
+    return open;
+}
+
 /* --- the fault-free run -------------------------------------------------------------------------------------- */
 
 /* Describes the event as an activity. False: it is nothing that could be recognised in another run. */
@@ -235,10 +255,22 @@ static bool is_awaited(const struct real_plan *plan, const struct real_run *run,
            last_time(plan, run, &(struct real_activity){.line = p->source}, &last) < plan->until;
 }
 
+/* The harm of a fault mostly comes after its end, so a run that stops before that has not tested it. */
+static void find_unfinished_fault(struct judging *j)
+{
+    for (uint32_t rest = real_open_faults(j->plan, j->run, j->run->end); rest != 0; rest &= rest - 1) {
+        const struct real_fault *f = &j->plan->fault[lowest_bit(rest)];
+        if (j->run->unfinished != 0 && j->run->end >= j->plan->until && length_of(j->plan, f) != NS_NEVER)
+            real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                          "the run ended before this fault did, so set a later `until`: %.300s", f->written);
+    }
+}
+
 void real_judge_progress(struct judging *j)
 {
     const struct real_rules *rules = j->plan->rules;
     bool has_stalled = false;
+    find_unfinished_fault(j);
     for (uint32_t i = 0; i < rules->n_promises; i++) {
         const struct real_promise *p = &rules->promise[i];
         if (p->harm != HARM_STALL || p->is_ignored)
@@ -282,8 +314,24 @@ static bool is_settled(const struct real_plan *plan, const struct real_run *run)
            (producers & (run->unfinished | ~succeeded)) == 0 && !real_has_open_job(plan, run);
 }
 
+/* A fault that is at work at `until` gives the run its length back, as in a search, and the nodes get time to act after
+ * it. Returns the latest end that this asks for. A fault that would outlast the extra time asks for none. */
+static ns end_after_faults(const struct real_plan *plan, const struct real_run *run)
+{
+    const uint32_t open = real_open_faults(plan, run, plan->until);
+    ns end = 0;
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
+        if (e->kind != REAL_FAULT_BEGINS || (!(open >> e->number & 1) && e->at < plan->until))
+            continue;
+        const ns length = length_of(plan, &plan->fault[e->number]);
+        if (length > 0 && length < REAL_EXTRA_TIME + (plan->until - e->at))
+            end = later(end, later(plan->until, e->at + RECOVERY) + length);
+    }
+    return end - plan->until < REAL_EXTRA_TIME ? end : plan->until + REAL_EXTRA_TIME;
+}
+
 /* Before `until`, this polls for an early end. After it, the run is extended in steps, by up to REAL_EXTRA_TIME,
- * while an `at end:` line, a `progress` line or a job may only be late. */
+ * until its faults are over, and while an `at end:` line, a `progress` line or a job may only be late. */
 ns real_next_stop(const struct real_plan *plan, const struct real_run *run)
 {
     const ns now = run->end;
@@ -295,6 +343,9 @@ ns real_next_stop(const struct real_plan *plan, const struct real_run *run)
     }
     if (now - plan->until >= REAL_EXTRA_TIME)
         return now;
+    const ns after_faults = end_after_faults(plan, run);
+    if (now < after_faults)
+        return after_faults;
     if (now - plan->until < plan->rules->extra_time && !real_checks_hold(plan, run))
         return now + NS_PER_S;
     for (uint32_t i = 0; i < plan->rules->n_promises; i++)

@@ -215,6 +215,8 @@ struct real_baseline {
 
 /* When the last fault is over; NS_NEVER: a fault outlasts the run. */
 ns real_quiet_from(const struct real_plan *plan, const struct real_run *run);
+/* The faults that had begun before this time and were not over by then, a bit each. */
+uint32_t real_open_faults(const struct real_plan *plan, const struct real_run *run, ns at);
 void real_baseline_make(struct real_baseline *b, const struct real_plan *plan, const struct real_run *run);
 /* Whether the activity is long overdue, though the faults are over. *last is the number of its last event, or 0. */
 bool real_has_stopped(const struct real_plan *plan, const struct real_run *run, const struct real_baseline *b,
