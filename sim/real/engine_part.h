@@ -161,7 +161,7 @@ struct node {
     struct shared *shared;
     int shared_file, terminal;
     struct stat terminal_file;
-    char line[REAL_TEXT_BYTES]; /* the printed line that has no newline yet */
+    char *line; /* the printed line that has no newline yet, in REAL_LINE_BYTES */
     size_t line_length;
 };
 

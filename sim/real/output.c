@@ -19,6 +19,8 @@ static struct {
     size_t length;
 } final;
 
+static char *tidied, *foreseen; /* REAL_LINE_BYTES each */
+
 static int open_pipe(struct stat *st)
 {
     int ends[2];
@@ -35,8 +37,12 @@ void output_open(struct node *n)
         n->terminal = open_pipe(&n->terminal_file);
         engine_note(n, "has no terminal, so a line counts only when it is flushed");
     }
-    if (n->index == engine.plan->n_nodes)
-        final.pipe = open_pipe(&final.file);
+    n->line = engine_alloc(REAL_LINE_BYTES);
+    if (n->index < engine.plan->n_nodes)
+        return;
+    final.pipe = open_pipe(&final.file);
+    tidied = engine_alloc(REAL_LINE_BYTES);
+    foreseen = engine_alloc(REAL_LINE_BYTES);
 }
 
 int output_for_final_command(void) { return final.pipe; }
@@ -60,13 +66,14 @@ static bool has_folder_at(const char *line, size_t length, size_t at, const char
 }
 
 /* Copies a line without colours, and without the paths that differ from run to run or from clone to clone. */
-static void tidy(const char *line, size_t length, char text[REAL_TEXT_BYTES])
+static const char *tidy(const char *line, size_t length)
 {
+    char *text = tidied;
     const char *here = engine.workspace->here;
     size_t n = 0;
     for (size_t i = 0; i < length;) {
         if (line[i] == '/' && has_folder_at(line, length, i, engine.folder)) {
-            n = append_text(text, REAL_TEXT_BYTES, n, "$RUN");
+            n = append_text(text, REAL_LINE_BYTES, n, "$RUN");
             i += strlen(engine.folder);
             continue;
         }
@@ -86,20 +93,24 @@ static void tidy(const char *line, size_t length, char text[REAL_TEXT_BYTES])
     while (n > 0 && text[n - 1] == ' ')
         n--;
     text[n] = '\0';
+    return text;
 }
 
 /* Adds bytes to a line, and tells the faults of each line that they end. */
 static bool add_lines(struct node *n, enum real_when when, char *line, size_t *length, const char *bytes, size_t size)
 {
-    char text[REAL_TEXT_BYTES];
     bool is_due = false;
     for (size_t i = 0; i < size; i++) {
         if (bytes[i] != '\n') {
-            line[*length] = bytes[i];
-            *length += *length < REAL_TEXT_BYTES - 1;
+            if (*length < REAL_LINE_BYTES - 1)
+                line[(*length)++] = bytes[i];
+            else if (when == REAL_AFTER && real_is_worker(engine.plan, n->index))
+                real_complain(&engine.run->problem, TROUBLE_UNDECIDED, NONE32,
+                              "%s printed a line of more than 1 MB, whose end was not read; print shorter lines",
+                              name_of(n));
             continue;
         }
-        tidy(line, *length, text);
+        const char *text = tidy(line, *length);
         *length = 0;
         if (when == REAL_AFTER) {
             (void)engine_record(REAL_PRINTS, n, text);
@@ -112,10 +123,11 @@ static bool add_lines(struct node *n, enum real_when when, char *line, size_t *l
 
 bool output_foresee(struct node *n, const struct stat *st, const char *bytes, size_t size)
 {
-    char line[REAL_TEXT_BYTES];
     size_t length = n->line_length;
-    memcpy(line, n->line, length);
-    return !is_same_file(st, &final.file) && add_lines(n, REAL_BEFORE, line, &length, bytes, size);
+    if (is_same_file(st, &final.file) || memchr(bytes, '\n', size) == NULL)
+        return false;
+    memcpy(foreseen, n->line, length);
+    return add_lines(n, REAL_BEFORE, foreseen, &length, bytes, size);
 }
 
 bool output_take(struct node *n, const struct stat *st, const char *bytes, size_t size)
@@ -130,8 +142,7 @@ bool output_take(struct node *n, const struct stat *st, const char *bytes, size_
 
 void output_flush(struct node *n)
 {
-    char text[REAL_TEXT_BYTES];
-    tidy(n->line, n->line_length, text);
+    const char *text = tidy(n->line, n->line_length);
     n->line_length = 0;
     if (text[0] != '\0')
         (void)engine_record(REAL_PRINTS, n, text);

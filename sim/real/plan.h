@@ -19,8 +19,9 @@ enum {
     REAL_PRESETS_MAX = 8,
     REAL_CLUSTERS_MAX = 4,
     REAL_TRAFFIC_MEGABYTES = 2000,
-    REAL_NAME_BYTES = 64,  /* a node's name is its host name */
-    REAL_TEXT_BYTES = 4096 /* of a request or a printed line; the rest is neither matched nor shown */
+    REAL_NAME_BYTES = 64,      /* a node's name is its host name */
+    REAL_LINE_BYTES = 1 << 20, /* of a printed line; a node's longer one leaves the run undecided */
+    REAL_TEXT_BYTES = 4096     /* of a request, of which the rest is neither matched nor shown */
 };
 #define REAL_EPOCH INT64_C(1700000000) /* the wall clock at 0s, in seconds: a day in November 2023 */
 #define REAL_GRACE (30 * NS_PER_S)     /* from SIGTERM to SIGKILL, as in Kubernetes */

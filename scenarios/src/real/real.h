@@ -279,7 +279,7 @@ struct real_write_line {
     const char *bad_field;     /* after a failure: the field that is missing or ambiguous; NULL: none is named */
 };
 
-/* `rest` follows the line's text in the printed `text`. False: it lacks its token, or the key that it needs. */
+/* `rest` follows the line's text in the printed `text`. False: it lacks its token, or a key that fits. */
 bool real_read_write_line(const struct real_line *line, const char *text, const char *rest,
                           struct real_write_line *out);
 bool real_may_be_claim(const char *text); /* it has a word such as "claimed" */

@@ -170,14 +170,13 @@ static bool has_time(const char *key, ns at)
 }
 
 static void complain_of_write_line(struct judging *j, const struct real_line *line, const struct real_event *e,
-                                   const char *field)
+                                   const struct real_write_line *write)
 {
-    const char *node = real_node_name(j->plan, e->node), *text = real_text(j->run, e);
-    if (strlen(text) + 1 >= REAL_TEXT_BYTES)
-        real_complain(
-            &j->verdict->problem, TROUBLE_PROGRAM, NONE32,
-            "line %u needs its token and key within the first %d bytes, but %s printed a longer line: %.100s ...",
-            (unsigned)line->line, REAL_TEXT_BYTES - 1, node, text);
+    const char *node = real_node_name(j->plan, e->node), *text = real_text(j->run, e), *field = write->bad_field;
+    if (strlen(write->key) + 1 == sizeof write->key)
+        real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+                      "line %u needs a key of at most %d bytes, but %s printed a longer one: %.100s ...",
+                      (unsigned)line->line, REAL_TEXT_BYTES - 1, node, text);
     else if (field != NULL)
         real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
                       "line %u needs one %s in the field \"%.60s\", but %s printed: %.300s", (unsigned)line->line,
@@ -203,7 +202,7 @@ static void find_bad_keys(struct judging *j)
         struct real_write_line write;
         if (line->meaning == MEANS_WRITE) {
             if (!real_read_write_line(line, real_text(j->run, e), key, &write))
-                complain_of_write_line(j, line, e, write.bad_field);
+                complain_of_write_line(j, line, e, &write);
             key = line->n_key_fields == 0 ? write.key : "";
         }
         const char *what = line->is_per_key ? "lock" : "effect";

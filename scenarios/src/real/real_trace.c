@@ -131,13 +131,16 @@ struct translator {
     uint32_t promotion[REAL_NODES_MAX]; /* by node: the number of its latest REAL_PROMOTED event */
 };
 
-/* Finds or adds a subject. Its name is one byte for the promise, and then the key. */
+/* Finds or adds a subject. Its name is one byte for the promise, and then the key. A hash stands for the end of a long
+ * key. */
 static uint32_t subject_of(struct translator *x, uint32_t promise, const char *key)
 {
     struct real_trace *t = x->trace;
-    char name[1 + REAL_TEXT_BYTES];
+    enum { HASH_BYTES = 24 };
+    char name[1 + REAL_TEXT_BYTES + HASH_BYTES];
     name[0] = (char)('1' + promise);
-    (void)append_text(name, sizeof name, 1, key);
+    if (append_text(name, sizeof name - HASH_BYTES, 1, key) > REAL_TEXT_BYTES)
+        (void)snprintf(name + REAL_TEXT_BYTES, HASH_BYTES, " %llx", (unsigned long long)hash_text(key));
     const uint32_t subject = intern(&t->arena, &x->subjects, name, strlen(name));
     if (subject == t->subjects.n && !t->arena.failed)
         *LIST_ADD(&t->arena, &t->subjects) = (struct real_subject){.promise = promise,

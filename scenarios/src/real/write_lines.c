@@ -109,12 +109,12 @@ bool real_read_write_line(const struct real_line *line, const char *text, const 
         out->bad_field = line->key_field[i];
         if (!find_field(text, line->key_field[i], &value))
             return false;
-        (void)append_text(copy, value.n + 1, 0, value.text);
+        (void)append_text(copy, value.n < sizeof copy ? value.n + 1 : sizeof copy, 0, value.text);
         const char *const parts[] = {i > 0 ? " " : "", line->key_field[i], "=", copy};
         for (size_t k = 0; k < sizeof parts / sizeof *parts; k++)
             n = append_text(out->key, sizeof out->key, n, parts[k]);
     }
-    return !line->is_per_key || n > 0;
+    return !line->is_per_key || (n > 0 && n < sizeof out->key);
 }
 
 size_t real_first_field_length(const char *key)

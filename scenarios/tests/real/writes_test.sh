@@ -94,7 +94,7 @@ logs 'a full stop is no part of a value' 1 '(job=1)' "$fields" 'wrote token=2,jo
 logs 'a comma inside a value is' 0 'no harm' "$fields" 'wrote token=2 job=a,b' 'wrote token=1 job=a,c'
 logs 'fields with colons' 1 '(job=7)' "$fields" 'wrote job: 7 token: 2' 'wrote { token: 1, job: 7 }'
 logs 'several words after a colon' 2 'one text in quotes' "$fields" 'wrote token: 2, job: send mail' ''
-logs 'a field beyond the end of a line' 2 'within the first 4095 bytes' "$fields" "wrote $(printf '%05000d' 0) token=2" ''
+logs 'a long line is read to its end' 2 'one text in quotes, in the field "job"' "$fields" "wrote $(printf '%05000d' 0) token=2" ''
 logs 'the token as the key' 2 'cannot be a part of the key' 'token field "t" per key field "t"' '' ''
 logs 'a missing field' 2 'one text in quotes, in the field "job"' "$fields" 'wrote token=2 jobs=7' 'wrote token=1 job=7'
 logs 'a field with two values' 2 'one whole number in the field "token"' "$fields" 'wrote token=2 token=3 job=7' ''
