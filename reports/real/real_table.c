@@ -59,7 +59,8 @@ static struct text why_undecided(const struct real_search *s)
                       real_node_name(s->pool->plan, lowest_bit(s->holders)));
     const struct real_rules *rules = s->pool->plan->rules;
     for (const struct real_line *l = rules->line; l < rules->line + rules->n_lines && untested != NULL; l++)
-        if (l->line == untested->line && real_longer_line(s->pool->plan, s->fault_free->run, l->text) != NULL)
+        if (l->line == untested->line && (real_longer_line(s->pool->plan, s->fault_free->run, l->text) != NULL ||
+                                          real_indented_line(s->pool->plan, s->fault_free->run, l->text) != NULL))
             return real_unprinted_words(s->fault_free, l->text);
     if (untested != NULL)
         return PHRASE("no run printed the lines of this requirement: {}", untested->sentence);

@@ -163,6 +163,10 @@ static struct text stale_write_text(const struct trial *t, const struct real_eve
 struct text real_unprinted_words(const struct trial *t, const char *text)
 {
     const struct real_line *longer = real_longer_line(t->plan, t->run, text);
+    const struct real_event *indented = real_indented_line(t->plan, t->run, text);
+    if (longer == NULL && indented != NULL)
+        return PHRASE("{} printed {:quoted} only in an indented line; " REAL_INDENT_ADVICE,
+                      real_node_name(t->plan, indented->node), text);
     if (longer == NULL)
         return PHRASE("no node printed {:quoted}; check its spelling", text);
     return PHRASE("each printed {:quoted} counted for {:quoted} (line {}) instead; " REAL_LONGER_ADVICE, text,
@@ -421,6 +425,7 @@ static void add_lock_keys(struct text *out, const struct trial *t)
 static void add_silent_rules(struct text *out, const struct trial *t)
 {
     uint32_t meanings = 0, printed = 0;
+    const struct real_event *indented;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         const char *key;
         const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
@@ -433,6 +438,9 @@ static void add_silent_rules(struct text *out, const struct trial *t)
         if ((t->plan->rules->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1)) ||
             (t->plan->rules->line[i].meaning == MEANS_WRITE && !(printed >> i & 1)))
             SAY(out, "Note: {}.\n", real_unprinted_words(t, t->plan->rules->line[i].text));
+        else if ((indented = real_indented_line(t->plan, t->run, t->plan->rules->line[i].text)) != NULL)
+            SAY(out, "Note: this line of {} was not judged, because it is indented: {:shown}\n",
+                real_node_name(t->plan, indented->node), real_cut(real_text(t->run, indented), LINE_BYTES));
     if (has_only_empty_holds(t))
         text_add(out, "Note: every hold ended in the instant in which it began. If the output goes through a pipe, "
                       "flush each line.\n");

@@ -203,7 +203,7 @@ static void judge_line(struct judging *j, uint32_t promise)
     while (a < end && a->line != line)
         a++;
     if (a == end) {
-        real_find_longer_line(j, text, TROUBLE_UNDECIDED);
+        real_find_uncounted_line(j, text, TROUBLE_UNDECIDED);
         real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
                       "no run without faults shows how often \"%.150s\" is printed; is it spelt right?", text);
         return;

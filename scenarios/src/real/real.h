@@ -266,6 +266,9 @@ enum real_meaning real_meaning_of(const struct real_plan *plan, const struct rea
                                   const char **key);
 /* If a node printed this text, but a `line` with a longer text took that line: the latter. Else NULL. */
 const struct real_line *real_longer_line(const struct real_plan *plan, const struct real_run *run, const char *text);
+/* The first line of a node that has this text, but is ignored because it is indented. Else NULL. */
+const struct real_event *real_indented_line(const struct real_plan *plan, const struct real_run *run, const char *text);
+#define REAL_INDENT_ADVICE "lines that begin with a space or a tab are ignored, so print it without that indentation"
 #define REAL_LONGER_ADVICE "a printed line has only one meaning, so print a separate line for each"
 int64_t real_term_of(const char *key); /* its first number that is no part of a name; -1: it has none */
 /* Whether a rule or an `at end:` line looks at this event. */

@@ -132,13 +132,18 @@ static void find_printing_server(struct judging *j, const char *text)
                       text, real_node_name(j->plan, server));
 }
 
-void real_find_longer_line(struct judging *j, const char *text, enum real_trouble trouble)
+void real_find_uncounted_line(struct judging *j, const char *text, enum real_trouble trouble)
 {
     const struct real_line *longer = real_longer_line(j->plan, j->run, text);
     if (longer != NULL)
         real_complain(&j->verdict->problem, trouble, NONE32,
                       "each printed \"%.100s\" counted for \"%.100s\" (line %u) instead; " REAL_LONGER_ADVICE, text,
                       longer->text, (unsigned)longer->line);
+    const struct real_event *indented = real_indented_line(j->plan, j->run, text);
+    if (indented != NULL)
+        real_complain(&j->verdict->problem, trouble, indented->node,
+                      "%s printed \"%.100s\" only in an indented line; " REAL_INDENT_ADVICE,
+                      real_node_name(j->plan, indented->node), text);
 }
 
 static void find_idle_run(struct judging *j)
@@ -149,7 +154,7 @@ static void find_idle_run(struct judging *j)
                       "`until 2m`",
                       real_node_name(j->plan, lowest_bit(j->run->unfinished)));
     if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
-        real_find_longer_line(j, j->verdict->unprinted, TROUBLE_PROGRAM);
+        real_find_uncounted_line(j, j->verdict->unprinted, TROUBLE_PROGRAM);
     if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
         find_printing_server(j, j->verdict->unprinted);
     if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)

@@ -55,6 +55,15 @@ const struct real_line *real_longer_line(const struct real_plan *plan, const str
     return NULL;
 }
 
+const struct real_event *real_indented_line(const struct real_plan *plan, const struct real_run *run, const char *text)
+{
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++)
+        if (e->kind == REAL_PRINTS && real_is_worker(plan, e->node) && !real_is_statement(plan, run, e) &&
+            strstr(real_text(run, e), text) != NULL)
+            return e;
+    return NULL;
+}
+
 int64_t real_term_of(const char *key)
 {
     static const char separators[] = " =:#,([\"'";

@@ -86,7 +86,7 @@ void real_judge_progress(struct judging *j);
 
 /* real_doubts.c: sets the verdict's problem. False: the end of this run cannot be judged. */
 bool real_find_doubts(struct judging *j);
-void real_find_longer_line(struct judging *j, const char *text, enum real_trouble trouble);
+void real_find_uncounted_line(struct judging *j, const char *text, enum real_trouble trouble);
 
 /* write_lines.c */
 bool real_claims_token(const struct real_line *line, const char *text, uint64_t token);
