@@ -256,6 +256,7 @@ struct trial *pool_play(struct pool *pool, const char *schedule)
     }
     for (uint32_t i = 0; trial != NULL && i < trial->run->lacks.n; i++)
         real_lacks_add(&pool->lacks, trial->run->lacks.lack[i].what, trial->run->lacks.lack[i].nodes);
+    pool->printed |= trial == NULL ? 0 : trial->verdict.printed;
     pool->played++;
     return trial;
 }

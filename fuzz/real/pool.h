@@ -35,6 +35,7 @@ struct pool {
     struct real_problem problem; /* why nothing can be played */
     struct trial *setup;         /* if that is a failed set-up of a server: its run */
     struct real_lacks lacks;     /* of all runs that were asked for */
+    uint32_t printed;            /* the `line` lines that matched in any of those, a bit each */
     struct real_baseline baseline;
     struct workspace *workspace;
     struct pool_job *jobs;

@@ -76,13 +76,13 @@ struct text real_unprinted_words(const struct trial *t, const char *text); /* wh
 struct text real_unreported_words(const struct trial *t); /* the verdict's write without a line; not escaped */
 struct text real_outcome(const struct trial *t);          /* one line, not escaped */
 /* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */
-const char *real_doubt_words(const struct trial *fault_free);
+const char *real_doubt_words(const struct pool *pool, const struct trial *fault_free);
 struct text real_lacks_text(const struct real_plan *plan, const struct real_lacks *lacks); /* not escaped */
 /* These add whole lines for a terminal. */
 void real_add_lacks(struct text *out, const struct real_plan *plan, const struct real_lacks *lacks);
 void real_add_problem(struct text *out, const struct real_file *f, const struct trial *t, const struct real_problem *p);
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t);
-void real_add_failed_nodes(struct text *out, const struct trial *t);
+void real_add_failed_nodes(struct text *out, const struct pool *pool, const struct trial *t);
 void real_add_forced_exit(struct text *out, const struct real_plan *plan, uint32_t node);
 void real_add_difference(struct text *out, const struct trial *a, const struct trial *b);
 void real_add_repetition(struct text *out, const struct repetition *r);

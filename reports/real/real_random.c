@@ -100,7 +100,7 @@ static struct text headline(const struct real_fuzz *z, const struct verdict_word
             w->undecided, z->played, interrupted(), z->undecided);
     return PHRASE("{} in {#schedule|schedules} of up to three faults[?, by the rules of --find]. This is a "
                   "sample, and no proof.{}",
-                  w->nothing, z->played, z->wanted != UINT32_MAX, real_doubt_words(z->fault_free));
+                  w->nothing, z->played, z->wanted != UINT32_MAX, real_doubt_words(z->pool, z->fault_free));
 }
 
 #define ANSWER_LINES 8
@@ -137,7 +137,7 @@ static void add_run(struct real_file *f, const struct real_fuzz *z, const struct
         real_add_verdict(&verdict, f, t);
     } else if (z->fault_free != NULL) {
         real_add_problem(&verdict, f, z->fault_free, &z->fault_free->verdict.problem);
-        real_add_failed_nodes(&verdict, z->fault_free);
+        real_add_failed_nodes(&verdict, z->pool, z->fault_free);
         real_add_lacks(&verdict, f->plan, &f->pool.lacks);
     }
     /* The output of a program that failed does not count against the limit. */

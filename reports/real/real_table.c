@@ -82,7 +82,7 @@ static struct text headline(const struct real_search *s)
     return PHRASE("NO HARM FOUND in {} runs with [?one or two faults|one fault] each[?, which do not repeat exactly]"
                   "[?, but a node hung in {} of them]. That is a sample, and no proof.{}",
                   s->pool->played, s->design->cell[ROW_SEVERAL].sample.played > 0, s->different != NULL, s->hung > 0,
-                  s->hung, real_doubt_words(t));
+                  s->hung, real_doubt_words(s->pool, t));
 }
 
 static void add_story(struct text *out, const struct real_finding *f)
@@ -154,7 +154,7 @@ static struct text notes_of(const struct checked_file *c)
     struct text out = {0};
     if (s->fault_free == NULL)
         return out;
-    real_add_failed_nodes(&out, s->fault_free);
+    real_add_failed_nodes(&out, s->pool, s->fault_free);
     add_other_results(&out, c);
     if (s->hung > 0)
         SAY(&out,

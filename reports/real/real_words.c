@@ -421,19 +421,16 @@ static void add_lock_keys(struct text *out, const struct trial *t)
 }
 
 /* Notes the rules that may have checked nothing. Each situation can be legitimate, so it is no error, but a misspelt
- * key or text looks the same. */
-static void add_silent_rules(struct text *out, const struct trial *t)
+ * key or text looks the same. `printed` has the lines that matched in any run. */
+static void add_silent_rules(struct text *out, const struct trial *t, uint32_t printed)
 {
-    uint32_t meanings = 0, printed = 0;
+    uint32_t meanings = 0;
     const struct real_event *indented;
-    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
-        const char *key;
-        const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
-        meanings |= line == NULL ? 0 : 1U << line->meaning;
-        printed |= line == NULL ? 0 : 1U << (line - t->plan->rules->line);
+    for (uint32_t rest = printed; rest != 0; rest &= rest - 1)
+        meanings |= 1U << t->plan->rules->line[lowest_bit(rest)].meaning;
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++)
         if (e->kind == REAL_OUTPUT && real_text(t->run, e)[0] == '\0')
             text_add(out, "Note: a command of `output` printed nothing, which counts as 0. Is it spelt right?\n");
-    }
     for (uint32_t i = 0; i < t->plan->rules->n_lines; i++)
         if ((t->plan->rules->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1)) ||
             (t->plan->rules->line[i].meaning == MEANS_WRITE && !(printed >> i & 1)))
@@ -449,12 +446,12 @@ static void add_silent_rules(struct text *out, const struct trial *t)
 }
 
 /* Notes the nodes that exited with an error. In a run with harm, an exit after a fault is expected, and is left out. */
-void real_add_failed_nodes(struct text *out, const struct trial *t)
+void real_add_failed_nodes(struct text *out, const struct pool *pool, const struct trial *t)
 {
     bool is_faulty = false;
     uint32_t told = 0;
     if (t->run->injected == 0 && real_status(t) == STATUS_GOOD)
-        add_silent_rules(out, t);
+        add_silent_rules(out, t, pool->printed);
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         is_faulty |= e->kind == REAL_FAULT_BEGINS;
         if (e->kind != REAL_EXITS || e->number == 0 || t->verdict.problem.trouble == TROUBLE_PROGRAM ||
@@ -468,10 +465,10 @@ void real_add_failed_nodes(struct text *out, const struct trial *t)
     }
 }
 
-const char *real_doubt_words(const struct trial *fault_free)
+const char *real_doubt_words(const struct pool *pool, const struct trial *fault_free)
 {
     struct text notes = {0};
-    real_add_failed_nodes(&notes, fault_free);
+    real_add_failed_nodes(&notes, pool, fault_free);
     const bool has_notes = notes.n > 0 || notes.failed;
     text_free(&notes);
     return has_notes ? " It may have tested too little: see the notes." : "";
@@ -599,7 +596,7 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
             t->plan->until, in_milliseconds(t->run->end));
     if (t->run->injected != 0 && real_status(t) == STATUS_GOOD)
         add_named_key(out, t);
-    real_add_failed_nodes(out, t);
+    real_add_failed_nodes(out, &f->pool, t);
     real_add_lacks(out, t->plan, &t->run->lacks);
 }
 

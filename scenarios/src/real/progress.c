@@ -205,7 +205,8 @@ static void judge_line(struct judging *j, uint32_t promise)
     if (a == end) {
         real_find_uncounted_line(j, text, TROUBLE_UNDECIDED);
         real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
-                      "no run without faults shows how often \"%.150s\" is printed; is it spelt right?", text);
+                      "no run without faults shows how often \"%.150s\" is printed%s", text,
+                      j->printed >> line & 1 ? "" : "; is it spelt right?");
         return;
     }
     const ns quiet = real_quiet_from(j->plan, j->run), at = last_time(j->plan, j->run, a, &last);

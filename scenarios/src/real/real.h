@@ -248,6 +248,7 @@ struct real_verdict {
     const struct real_event *declared_write[REAL_DECLARED_WRITES_MAX];
     uint32_t n_declared_writes;
     struct real_problem problem;
+    uint32_t printed;      /* the `line` lines that matched, a bit each */
     uint32_t holders;      /* the nodes that printed a line which means holding, leading or write */
     const char *unprinted; /* the text of a rule that no line had. If faults are not the cause, it is misspelt */
 };

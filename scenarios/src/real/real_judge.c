@@ -233,6 +233,7 @@ void real_judge(const struct real_plan *plan, const struct real_run *run, const 
         if (line->meaning == MEANS_HOLDING || line->meaning == MEANS_LEADING || line->meaning == MEANS_WRITE)
             verdict->holders |= 1U << e->node;
     }
+    verdict->printed = j.printed;
     const bool judges_end = real_find_doubts(&j);
     /* The node with the index n_nodes runs the `output` commands. If it has the problem, their output is useless. */
     const bool has_outputs = verdict->problem.trouble == TROUBLE_NONE || verdict->problem.node != plan->n_nodes;
