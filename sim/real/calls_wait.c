@@ -114,11 +114,20 @@ static enum next finish_try(struct thread *t, bool is_ready, ns timeout)
     return GOES_ON;
 }
 
+/* The same for poll and select. An event loop waits in epoll for its timers and its thread pool at once, so that wait
+ * never counts as a sleep. */
+static enum next finish_poll(struct thread *t, bool is_ready, ns timeout)
+{
+    if (!is_ready && t->is_repeat && deadline_after(t, timeout) < engine.now)
+        wait_has_run_out(t);
+    return finish_try(t, is_ready, timeout);
+}
+
 static ns timeout_in_milliseconds(uint64_t arg) { return (int)arg < 0 ? NS_NEVER : (int)arg * NS_PER_MS; }
 
 enum next call_poll(struct thread *t)
 {
-    return finish_try(t, run_call(t, with_arg(t->call, 2, 0)) != 0, timeout_in_milliseconds(t->call.arg[2]));
+    return finish_poll(t, run_call(t, with_arg(t->call, 2, 0)) != 0, timeout_in_milliseconds(t->call.arg[2]));
 }
 
 enum next call_signalfd(struct thread *t)
@@ -164,7 +173,7 @@ bool wait_is_in_vain(const struct thread *t)
 
 enum next call_ppoll(struct thread *t)
 {
-    return finish_try(t, run_call(t, with_arg(t->call, 2, no_time(t))) != 0, peek_timeout(t, t->call.arg[2], 1));
+    return finish_poll(t, run_call(t, with_arg(t->call, 2, no_time(t))) != 0, peek_timeout(t, t->call.arg[2], 1));
 }
 
 /* The kernel empties the three sets, and the next try needs them again. */
@@ -177,7 +186,7 @@ static enum next select_in(struct thread *t, ns unit)
     for (int i = 0; i < 3; i++)
         (void)peek(t, arg[1 + i], sets[i], size);
     ns timeout = peek_timeout(t, arg[4], unit), left = deadline_after(t, timeout) - engine.now;
-    enum next next = finish_try(t, run_call(t, with_arg(t->call, 4, no_time(t))) != 0, timeout);
+    enum next next = finish_poll(t, run_call(t, with_arg(t->call, 4, no_time(t))) != 0, timeout);
     for (int i = 0; i < 3 && t->repeats; i++)
         (void)poke(t, arg[1 + i], sets[i], size);
     if (!t->repeats)

@@ -152,6 +152,7 @@ static void set_thread(struct real_event *e, struct thread *t)
     e->waited = t->waited;
     e->slept = t->slept;
     t->slept = 0;
+    t->ran_out = 0;
     t->latest = e;
 }
 

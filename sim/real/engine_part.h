@@ -121,8 +121,13 @@ struct thread {
     uint64_t moved; /* bytes that a blocking call has written or read so far */
     uint64_t rest;  /* the address at which an interrupted sleep stores its remaining time, or 0 */
 
-    uint32_t waited, slept;     /* see struct real_event */
-    ns period, period_ends;     /* the length and the deadline of its latest sleep or wait on a futex */
+    uint32_t waited, slept; /* see struct real_event */
+    ns period, period_ends; /* the length and the deadline of its latest sleep or wait on a futex */
+    struct {
+        ns began;
+        uint32_t waited, slept; /* as they were before it */
+    } wait;                     /* its latest wait that is no sleep */
+    ns ran_out;                 /* the length of the latest such wait that ran out since its latest event, or 0 */
     struct real_event *latest;  /* its latest event since then, or NULL */
     struct real_event *reading; /* its latest reading transaction in SQLite */
 
@@ -340,6 +345,7 @@ enum next answer(struct thread *t, int64_t result);
 enum next park(struct thread *t, enum thread_state state, ns deadline);
 /* Parks the thread so that it makes the same call again. */
 enum next wait_and_repeat(struct thread *t, enum thread_state state, ns deadline);
+void wait_has_run_out(struct thread *t); /* on a futex, or in poll or select */
 /* A call that is made again keeps its first deadline. */
 static inline ns deadline_after(const struct thread *t, ns timeout)
 {

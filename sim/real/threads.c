@@ -283,6 +283,8 @@ static void finish_wait(struct thread *t, bool is_in_vain)
     const bool times_out = (is_futex || is_in_vain || t->state == THREAD_SLEEPS) && t->deadline < engine.now;
     if (!t->repeats || !(t->is_woken || times_out))
         return;
+    if (is_futex && !t->is_woken)
+        wait_has_run_out(t);
     processor_answer(t, is_futex && !t->is_woken ? -ETIMEDOUT : 0);
     t->repeats = t->is_woken = false;
 }

@@ -265,18 +265,43 @@ enum next answer(struct thread *t, int64_t result)
     return GOES_ON;
 }
 
-/* Marks the thread's latest event if it lies between two waits of one length, of which the first ran out. Shorter waits
- * than these are for locks, such as Python's. */
-static void follow_period(struct thread *t, ns deadline)
+#define SHORTEST_PERIOD (10 * NS_PER_MS) /* shorter waits are for locks, such as Python's */
+
+/* Marks the thread's latest event if it lies between two waits of one length, of which the first ran out. */
+static void follow_period(struct thread *t, ns began, ns deadline)
 {
-    const ns length = deadline - engine.now, shortest = 10 * NS_PER_MS;
-    if (length < shortest)
+    const ns length = deadline - began;
+    if (length < SHORTEST_PERIOD)
         return;
-    if (t->latest != NULL && t->period_ends <= engine.now && llabs(length - t->period) < NS_PER_MS)
+    if (t->latest != NULL && t->period_ends <= began && llabs(length - t->period) < NS_PER_MS)
         t->latest->is_periodic = true;
     t->latest = NULL;
     t->period = length;
     t->period_ends = deadline;
+}
+
+/* A wait as long as one that has just run out may be a poll for another thread's result. So those before it count as a
+ * sleep only if this one runs out too. */
+static void begin_wait(struct thread *t, ns deadline)
+{
+    t->wait.began = engine.now;
+    t->wait.waited = t->waited;
+    t->wait.slept = t->slept;
+    t->waited = engine.run->n_events;
+    if (t->ran_out != 0 && llabs(deadline - engine.now - t->ran_out) < NS_PER_MS)
+        t->slept = 0;
+}
+
+/* Some runtimes, such as Ruby and Java, sleep by a wait that nobody ends. That shows only when it has run out. */
+void wait_has_run_out(struct thread *t)
+{
+    if (t->call_ends - t->wait.began < SHORTEST_PERIOD)
+        return;
+    t->slept = t->wait.slept != 0 ? t->wait.slept : t->waited;
+    t->waited = t->wait.waited;
+    t->ran_out = t->call_ends - t->wait.began;
+    if (t->state != THREAD_WAITS_ON_FUTEX) /* a wait on a futex was followed from its start */
+        follow_period(t, t->wait.began, t->call_ends);
 }
 
 enum next park(struct thread *t, enum thread_state state, ns deadline)
@@ -284,9 +309,9 @@ enum next park(struct thread *t, enum thread_state state, ns deadline)
     if (t->state == THREAD_GONE)
         return STOPS;
     if (state >= THREAD_WAITS && !t->is_repeat && t->state == THREAD_READY)
-        t->waited = engine.run->n_events;
+        begin_wait(t, deadline);
     if ((state == THREAD_SLEEPS || state == THREAD_WAITS_ON_FUTEX) && !t->is_repeat)
-        follow_period(t, deadline);
+        follow_period(t, engine.now, deadline);
     if (state == THREAD_SLEEPS && t->slept == 0)
         t->slept = engine.run->n_events;
     if (state == THREAD_WAITS && engine.nodes_share)
