@@ -295,13 +295,26 @@ struct repetition pool_confirm(struct pool *pool, const struct trial *trial, uin
     return r;
 }
 
+static bool has_succeeded(const struct real_run *setup)
+{
+    const struct real_event *last = setup->events + setup->n_events - 1;
+    return setup->is_whole && last->kind == REAL_EXITS && last->number == 0;
+}
+
+/* The times that a schema stores must lie before the start of a run. So a slow one is loaded again, and earlier. */
 static void set_up_server(struct pool *pool, uint32_t server)
 {
     struct trial *setup = play_now(pool, NULL, real_setup_plan(pool->plan, server));
+    if (setup != NULL && has_succeeded(setup->run) && setup->run->end > setup->plan->head_start) {
+        struct real_plan *earlier = real_setup_plan(pool->plan, server);
+        if (earlier != NULL)
+            earlier->head_start = (setup->run->end / NS_PER_S + 1) * NS_PER_S;
+        trial_free(setup);
+        setup = play_now(pool, NULL, earlier);
+    }
     if (setup == NULL)
         return;
-    const struct real_event *last = setup->run->events + setup->run->n_events - 1;
-    if (setup->run->is_whole && last->kind == REAL_EXITS && last->number == 0) {
+    if (has_succeeded(setup->run)) {
         trial_free(setup);
         return;
     }

@@ -39,7 +39,7 @@ void node_prepare(struct node *n, uint32_t index)
     n->command = index < engine.plan->n_nodes ? engine.plan->node[index].command : NULL;
     n->random = split_mix(index + 1);
     /* With equal clocks, the members of etcd draw equal seeds and split the vote for ever. */
-    n->wall_offset = 37003 * (ns)index;
+    n->wall_offset = 37003 * (ns)index - engine.plan->head_start;
     make_home(n);
     vdso_make(n);
     output_open(n);

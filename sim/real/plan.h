@@ -122,6 +122,7 @@ struct real_plan {
     struct real_cluster cluster[REAL_CLUSTERS_MAX];
     uint32_t n_clusters, servers;
     ns nodes_start, until;
+    ns head_start; /* its wall clocks begin so much before REAL_EPOCH */
     bool until_is_given;
     bool records_writes; /* also to files that are no SQLite databases */
     struct real_limits limits;

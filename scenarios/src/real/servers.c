@@ -21,6 +21,7 @@ const struct real_program_folder real_program_folders[] = {
 static const char script[] =
     "data=$HOME/../../../data/$NAME\n"
     "if [ -n \"$SCHEMA\" ]; then cat \"$SCHEMA\" >/dev/null || exit; fi\n"
+    "rm -rf \"$data\" \"$data.made\"\n"
     "initdb -D \"$data\" -U app -A trust --wal-segsize=1 --no-sync --locale=C -E UTF8 >/dev/null || exit\n"
     "printf '%s\\n' fsync=off shared_buffers=4MB max_connections=40 autovacuum=off dynamic_shared_memory_type=mmap "
     "max_logical_replication_workers=0 jit=off \"listen_addresses='0.0.0.0'\" \"unix_socket_directories=''\" "
@@ -63,6 +64,7 @@ struct real_plan *real_setup_plan(const struct real_plan *plan, uint32_t server)
                                 .n_nodes = 1,
                                 .nodes_start = NS_PER_S,
                                 .until = REAL_UNTIL,
+                                .head_start = 3 * NS_PER_S, /* the script loads the schema after 2s */
                                 .limits = plan->limits,
                                 .describe = plan->describe,
                                 .rules = &no_rules};

@@ -44,6 +44,7 @@ setup)
     echo 'host replication all 192.0.2.0/24 trust' >>"$data/pg_hba.conf"
     mv "$data" "$data.made"
     for i in $(seq "$replicas"); do
+        rm -rf "${data%1}$i"
         mkdir "${data%1}$i"
         cp -R "$data.made" "${data%1}$i/data"
     done
