@@ -70,6 +70,29 @@ static const char *remark_on_write(const struct real_verdict *v, const struct re
     return NULL;
 }
 
+/* Whether the event gives Redis the script that this request names by its hash. */
+static bool loads_script_of(const struct trial *t, const struct real_event *e, const struct real_event *request)
+{
+    return request != NULL && e->node == request->node && e < request && real_answer_to(e) != NULL &&
+           real_answer_to(e)[0] != '\0' && real_begins_with(real_statement(t->run, e), "SCRIPT LOAD") &&
+           strstr(real_statement(t->run, request), real_answer_to(e)) != NULL;
+}
+
+/* If two nodes have one token, the mistake is in the requests that handed it out. */
+static const char *remark_on_grant(const struct trial *t, const struct real_event *e)
+{
+    static const char *const remarks[2][2] = {{"may have handed out the token", "handed out the token"},
+                                              {"may have handed out the same token", "handed out the same token"}};
+    for (int i = 0; i < 2; i++) {
+        const struct real_grant *g = &t->verdict.grant[i];
+        if (e == g->first || e == g->last)
+            return remarks[i][g->is_certain];
+        if (loads_script_of(t, e, g->first) || loads_script_of(t, e, g->last))
+            return "the script of the claim";
+    }
+    return NULL;
+}
+
 static struct story_row row_for(const struct trial *t, const struct real_event *e, struct story_mark mark)
 {
     struct story_row row = {.event = e, .at = e->at, .place = real_number(t->run, e), .count = 1};
@@ -82,7 +105,9 @@ static struct story_row row_for(const struct trial *t, const struct real_event *
         row.place = e->arrived;
     }
     row.last = row.at;
-    row.remark = story_breaks_rule(t, e) ? "the violation" : remark_on_write(&t->verdict, e);
+    row.remark = story_breaks_rule(t, e) ? "the violation" : remark_on_grant(t, e);
+    if (row.remark == NULL)
+        row.remark = remark_on_write(&t->verdict, e);
     if (row.remark == NULL && e == mark.event)
         row.remark = mark.remark;
     row.shape = story_is_migration(&row) ? MIGRATION_SHAPE : request_shape(t->run, e);
@@ -327,7 +352,7 @@ void story_make(struct story *s, const struct trial *t, uint32_t most)
     uint32_t kept = 0;
     *s = (struct story){0};
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++)
-        if (is_landmark(t, e) || is_told(t, e) || e == mark.event)
+        if (is_landmark(t, e) || is_told(t, e) || e == mark.event || remark_on_grant(t, e) != NULL)
             *LIST_ADD(&s->arena, &s->rows) = row_for(t, e, mark);
     if (s->rows.n > 0)
         qsort(s->rows.row, s->rows.n, sizeof *s->rows.row, by_place);

@@ -231,6 +231,12 @@ struct real_write_events {
     const struct real_event *first, *last;
 };
 
+/* The first and the last request that may have handed a node its token; both NULL: none is known. */
+struct real_grant {
+    const struct real_event *first, *last;
+    bool is_certain; /* it is the only request whose answer has the token */
+};
+
 enum { REAL_DECLARED_WRITES_MAX = 4 };
 struct real_verdict {
     /* `invariant` is the index of a promise, and `record` and `other` count events. A stall comes first. */
@@ -242,6 +248,7 @@ struct real_verdict {
     bool needs_baseline;                   /* the verdict is incomplete, because the baseline was not known */
     struct real_write_events stale, newer; /* the two writes of no-stale-write */
     bool have_same_token;
+    struct real_grant grant[2];                 /* if so: where each of the two nodes got it */
     const struct real_event *unreported_change; /* it looks like a write, but no line tells its token */
     /* The first requests and file operations that a `write` line stands for, one of each shape; and the claim
      * of the first token. */

@@ -120,6 +120,41 @@ static void leave_unjudged(const struct write_judge *x, const struct write *w)
                   why);
 }
 
+/* Whether a value of its answer is this number. PostgreSQL's answer ends with a tag, which only counts rows. */
+static bool answers_with(const struct real_operation *o, uint64_t token)
+{
+    const char *end = o->event->protocol == PROTOCOL_POSTGRES ? strrchr(o->answer, ';') : strchr(o->answer, '\0');
+    uint64_t number;
+    for (const char *at = o->answer; end != NULL && at < end; at += strcspn(at, " ,:"), at += *at != '\0')
+        if (real_token_of(at, &number) != NULL && number == token)
+            return true;
+    return false;
+}
+
+/* Looks at the node's requests before the claim's line, or else before the write, back to its previous token. If no
+ * answer has the token, the program has made it up, and may have stored it with its last change. */
+static struct real_grant find_grant(const struct write_judge *x, const struct write *w)
+{
+    const struct real_run *run = x->j->run;
+    const struct real_event *from = run->events, *to = w->claim != NULL ? w->claim : w->candidates.last->event;
+    const struct real_event *change = NULL;
+    struct real_grant grant = {0};
+    FOR_WRITES (other, x)
+        if (other->printed->process == w->printed->process && other->printed < to && other->printed > from &&
+            other->token != w->token && strcmp(other->key, w->key) == 0)
+            from = other->printed;
+    for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++) {
+        if (o->event->node != w->printed->node || o->event < from || o->event >= to || o->commit == COMMIT_NEVER)
+            continue;
+        if (o->change != CHANGE_NONE)
+            change = o->event;
+        if (answers_with(o, w->token))
+            grant = (struct real_grant){grant.first == NULL ? o->event : grant.first, o->event, false};
+    }
+    grant.is_certain = grant.first == grant.last;
+    return grant.first != NULL ? grant : (struct real_grant){change, change, false};
+}
+
 static void violate(const struct write_judge *x, const struct write *stale, const struct write *newer)
 {
     const struct real_run *run = x->j->run;
@@ -129,6 +164,8 @@ static void violate(const struct write_judge *x, const struct write *stale, cons
     for (uint32_t i = 0; i < verdict->n_violations; i++)
         if (verdict->violation[i].record == printed) {
             verdict->have_same_token = stale->token == newer->token;
+            verdict->grant[0] = verdict->have_same_token ? find_grant(x, newer) : (struct real_grant){0};
+            verdict->grant[1] = verdict->have_same_token ? find_grant(x, stale) : (struct real_grant){0};
             verdict->stale = (struct real_write_events){stale->candidates.first->event, stale->candidates.last->event};
             verdict->newer = (struct real_write_events){newer->candidates.first->event, newer->candidates.last->event};
         }
