@@ -3,7 +3,7 @@
  * operations.c - lists the operations of a run (operations.h).
  *
  *     PostgreSQL       each statement, at the answer that commits its transaction (postgres_stream.c)
- *     Redis            each command, within the instant of its answer (redis_stream.c)
+ *     Redis            each command, between its arrival and its answer (redis_stream.c)
  *     another server   each write to a socket, between its arrival and the next reply
  *     a shared file    a write, a rename, a creation or removal, or a writing transaction of SQLite
  */
@@ -271,7 +271,7 @@ static const struct real_operation *add_exchange(struct real_run *run, const str
         exchange.has_changed_data |= o->change == CHANGE_MADE;
         exchange.changes_schema |= o->changes_schema;
         if (o->is_confirmed)
-            set_exchange(run, o->to, (struct real_exchange){.confirms = e});
+            set_exchange(run, o->ends, (struct real_exchange){.confirms = e});
     }
     if (e->kind == REAL_SENDS && e->protocol != PROTOCOL_OTHER) {
         exchange.requests = arena_text(&run->arena, requests, strlen(requests));

@@ -36,7 +36,7 @@ struct real_operation {
     enum commit commit;
     uint32_t from, to; /* it took effect somewhere between these two */
     uint32_t ends;     /* the event at which its transaction ends */
-    bool is_confirmed; /* the reply at `to` tells the client of a change */
+    bool is_confirmed; /* the reply at `ends` tells the client of a change */
     bool changes_schema;
 };
 

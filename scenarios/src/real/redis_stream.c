@@ -26,6 +26,9 @@ const char redis_reads[] =
 
 /* Whether these write depends on an option, such as STORE, or on a subcommand. */
 static const char unclear_commands[] = "SORT|GEORADIUS|GEORADIUSBYMEMBER|BITFIELD|GETEX|FUNCTION|CLUSTER|MODULE|DEBUG";
+static const char blocking_commands[] =
+    "BLPOP|BRPOP|BRPOPLPUSH|BLMOVE|BLMPOP|BZPOPMIN|BZPOPMAX|BZMPOP|XREAD|XREADGROUP|"
+    "WAIT|WAITAOF";
 static const char scripts[] = "EVAL|EVALSHA|FCALL";
 static const char unmatched_answers[] = "SUBSCRIBE|PSUBSCRIBE|SSUBSCRIBE|UNSUBSCRIBE|PUNSUBSCRIBE|SUNSUBSCRIBE|MONITOR|"
                                         "SYNC|PSYNC|CLIENT REPLY";
@@ -238,13 +241,13 @@ static enum change change_by_answer(const struct command *c, enum change by_text
     return is_zero ? CHANGE_TRIED : CHANGE_MADE;
 }
 
-/* The first event that has the time of this one. */
-static uint32_t instant_begins(const struct real_run *run, const struct real_event *e)
+/* The number of the first event at this time or later. */
+static uint32_t instant_begins(const struct real_run *run, ns at)
 {
-    uint32_t low = 0, high = real_number(run, e) - 1;
+    uint32_t low = 0, high = run->n_events;
     while (low < high) {
         const uint32_t middle = low + (high - low) / 2;
-        if (run->events[middle].at < e->at)
+        if (run->events[middle].at < at)
             low = middle + 1;
         else
             high = middle;
@@ -252,15 +255,48 @@ static uint32_t instant_begins(const struct real_run *run, const struct real_eve
     return low + 1;
 }
 
-/* Redis executes the commands of all ready clients first, and then answers them in another order. So the reply dates a
- * command only to its instant. A NULL answer means that the command was discarded. */
-static void settle(struct traffic_reader *x, const struct command *c, const struct item *answer,
+struct redis_reader {
+    struct traffic_reader *traffic;
+    LIST(struct command) queued; /* since MULTI */
+    bool is_in_transaction;
+    size_t at;         /* in the received stream; SIZE_MAX: no more answers can be matched */
+    uint32_t from, to; /* the latest answered command ran between these events */
+};
+
+/* Redis executes the commands of all ready clients first, and then answers them in another order. So a reply dates a
+ * command only to its instant. And an answer, which begins at `begins`, can wait behind others that the client has not
+ * read. A command that does not block has then run as soon as it had arrived and the server was seen to work. */
+static void date_command(struct redis_reader *r, const struct command *c, size_t begins)
+{
+    const struct real_run *run = r->traffic->run;
+    const struct real_operation *o = traffic_operation(r->traffic, c->operation);
+    const ns previous = r->to == 0 ? 0 : run->events[r->to - 1].at;
+    const ns due = o->event->arrived_at > previous ? o->event->arrived_at : previous;
+    const uint32_t earliest = o->event->arrived >= r->from ? o->event->arrived + 1 : r->from;
+    r->from = instant_begins(run, o->answered->at);
+    r->to = real_number(run, o->answered);
+    if (item_is(&c->word[NAME], blocking_commands) || earliest >= r->from)
+        return;
+    r->from = earliest;
+    if (begins == 0 || stream_event(&r->traffic->received, begins - 1)->at <= due)
+        return;
+    const struct real_event *e = &run->events[instant_begins(run, due) - 1];
+    while (e < o->answered && (e->kind != REAL_SENDS || e->node != o->answered->node || real_number(run, e) < earliest))
+        e++;
+    if (e->at < o->answered->at)
+        r->to = instant_begins(run, e->at + 1) - 1;
+}
+
+/* A NULL answer means that the command was discarded. */
+static void settle(struct redis_reader *r, const struct command *c, const struct item *answer,
                    const struct real_event *reply)
 {
+    struct traffic_reader *x = r->traffic;
     struct real_operation *o = traffic_operation(x, c->operation);
     o->commit = answer == NULL ? COMMIT_NEVER : COMMIT_DONE;
-    o->from = instant_begins(x->run, reply);
-    o->to = o->ends = real_number(x->run, reply);
+    o->from = r->from;
+    o->to = r->to;
+    o->ends = real_number(x->run, reply);
     if (answer == NULL)
         return;
     o->change = change_by_answer(c, o->change, answer);
@@ -268,13 +304,6 @@ static void settle(struct traffic_reader *x, const struct command *c, const stru
     if (real_begins_with(o->text, "SCRIPT LOAD") && c->n_words > SECOND && answer->type == '$')
         remember_script(x, answer, change_of_script(&c->word[SECOND]));
 }
-
-struct redis_reader {
-    struct traffic_reader *traffic;
-    LIST(struct command) queued; /* since MULTI */
-    bool is_in_transaction;
-    size_t at; /* in the received stream; SIZE_MAX: no more answers can be matched */
-};
 
 /* `answer` is that of EXEC or DISCARD, and its elements begin at `parts`. */
 static void end_transaction(struct redis_reader *r, const struct item *answer, size_t parts,
@@ -284,9 +313,9 @@ static void end_transaction(struct redis_reader *r, const struct item *answer, s
     size_t ignored;
     for (const struct command *c = r->queued.row; c < LIST_END(&r->queued); c++) {
         if (answer->type != '*' || answer->is_nil)
-            settle(r->traffic, c, NULL, reply);
+            settle(r, c, NULL, reply);
         else if (answer->elements == r->queued.n && read_value(&r->traffic->received, &parts, &element, &ignored))
-            settle(r->traffic, c, &element, reply);
+            settle(r, c, &element, reply);
         else
             traffic_operation(r->traffic, c->operation)->commit = COMMIT_UNKNOWN;
     }
@@ -321,11 +350,12 @@ static void read_answer(struct redis_reader *r, const struct command *c)
     } while (answer.type == '>' && !real_begins_with(o->text, unmatched_answers));
     o->answered = stream_event(&x->received, begins);
     o->answer = traffic_words(x, PROTOCOL_REDIS, true, x->received.bytes + begins, r->at - begins);
+    date_command(r, c, begins);
     if (r->is_in_transaction && answer.type == '+' && item_is(&answer, "QUEUED")) {
         o->commit = COMMIT_NEVER;
         *LIST_ADD(&x->arena, &r->queued) = *c;
     } else {
-        settle(x, c, &answer, o->answered);
+        settle(r, c, &answer, o->answered);
     }
     if (item_is(&c->word[NAME], "EXEC|DISCARD|RESET"))
         end_transaction(r, &answer, parts, o->answered);
