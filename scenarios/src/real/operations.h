@@ -19,7 +19,7 @@
 
 enum change {
     CHANGE_NONE,
-    CHANGE_NO_BYTES, /* it made or removed a file, or took SQLite's write lock and changed no page */
+    CHANGE_NO_BYTES, /* it made or removed a file, published a message, or took SQLite's write lock in vain */
     CHANGE_UNKNOWN,
     CHANGE_TRIED, /* unknown too, but it is meant to write, as a script is that calls SET under a condition */
     CHANGE_MADE

@@ -24,8 +24,18 @@ const char redis_reads[] =
     "ZCOUNT|ZDIFF|ZINTER|ZINTERCARD|ZLEXCOUNT|ZMSCORE|ZRANDMEMBER|ZRANGE|ZRANGEBYLEX|ZRANGEBYSCORE|ZRANK|ZREVRANGE|"
     "ZREVRANGEBYLEX|ZREVRANGEBYSCORE|ZREVRANK|ZSCAN|ZSCORE|ZUNION";
 
-/* Whether these write depends on an option, such as STORE, or on a subcommand. */
-static const char unclear_commands[] = "SORT|GEORADIUS|GEORADIUSBYMEMBER|BITFIELD|GETEX|FUNCTION|CLUSTER|MODULE|DEBUG";
+/* Neither their names nor their answers tell whether these have written. */
+static const char unclear_commands[] = "FUNCTION|CLUSTER|MODULE|DEBUG|LTRIM|XAUTOCLAIM|XREADGROUP";
+static const char reading_subcommands[] = "LIST|STATS|DUMP|HELP|INFO|NODES|SLOTS|SHARDS|KEYSLOT|MYID";
+/* These write only with one of those options. */
+static const char optional_writes[] = "SORT|GEORADIUS|GEORADIUSBYMEMBER|BITFIELD|GETEX";
+static const char writing_options[] = "STORE|STOREDIST|SET|INCRBY|EX|PX|EXAT|PXAT|PERSIST";
+/* These answer 0, or an empty list, only if they have changed nothing. */
+static const char counted_writes[] =
+    "SETNX|MSETNX|HSETNX|RENAMENX|DEL|UNLINK|HDEL|SADD|SREM|SMOVE|SPOP|ZREM|ZREMRANGEBYLEX|ZREMRANGEBYRANK|"
+    "ZREMRANGEBYSCORE|ZPOPMIN|ZPOPMAX|LREM|LPOP|RPOP|LPUSHX|RPUSHX|LINSERT|EXPIRE|PEXPIRE|EXPIREAT|PEXPIREAT|PERSIST|"
+    "MOVE|COPY|PFADD|XACK|XDEL|XTRIM";
+static const char messages[] = "PUBLISH|SPUBLISH";
 static const char blocking_commands[] =
     "BLPOP|BRPOP|BRPOPLPUSH|BLMOVE|BLMPOP|BZPOPMIN|BZPOPMAX|BZMPOP|XREAD|XREADGROUP|"
     "WAIT|WAITAOF";
@@ -115,7 +125,8 @@ static bool item_is(const struct item *item, const char *words)
 static enum change change_of_script(const struct item *script)
 {
     const unsigned char *end = script->text + script->length;
-    bool reads = false, is_unclear = false;
+    enum change change = CHANGE_NONE;
+    bool has_calls = false, is_unclear = false;
     for (const unsigned char *at = script->text; end - at >= 4; at++) {
         if (memcmp(at, "call", 4) != 0)
             continue;
@@ -124,14 +135,17 @@ static enum change change_of_script(const struct item *script)
             quote++;
         if (quote < end && (*quote == '"' || *quote == '\''))
             closes = memchr(quote + 1, *quote, (size_t)(end - quote) - 1);
+        is_unclear |= closes == NULL;
         if (closes == NULL)
-            is_unclear = true;
-        else if (item_is(&(struct item){.text = quote + 1, .length = (size_t)(closes - quote) - 1}, redis_reads))
-            reads = true;
-        else
+            continue;
+        const struct item name = {.text = quote + 1, .length = (size_t)(closes - quote) - 1};
+        if (item_is(&name, messages))
+            change = CHANGE_NO_BYTES;
+        else if (!item_is(&name, redis_reads))
             return CHANGE_TRIED;
+        has_calls = true;
     }
-    return reads && !is_unclear ? CHANGE_NONE : CHANGE_UNKNOWN;
+    return has_calls && !is_unclear ? change : CHANGE_UNKNOWN;
 }
 
 static void remember_script(struct traffic_reader *x, const struct item *hash, enum change change)
@@ -155,10 +169,13 @@ struct command {
     struct item word[KEPT_WORDS];
     size_t n_words;
     bool returns_old_value; /* as with SET ... GET, so nil says nothing about its success */
+    bool has_writing_option;
 };
 
 static void add_word(struct command *c, struct item word)
 {
+    c->has_writing_option |= c->n_words > FIRST && item_is(&c->word[NAME], optional_writes) &&
+                             item_is(&word, writing_options);
     if (c->n_words < KEPT_WORDS)
         c->word[c->n_words] = word;
     else
@@ -199,12 +216,19 @@ static enum change change_of_command(const struct traffic_reader *x, const struc
     const struct item *name = &c->word[NAME];
     if (item_is(name, redis_reads) || item_is(name, "EXEC"))
         return CHANGE_NONE;
+    if ((item_is(name, optional_writes) && !c->has_writing_option) ||
+        (item_is(name, "FUNCTION|CLUSTER|MODULE") && c->n_words > FIRST &&
+         item_is(&c->word[FIRST], reading_subcommands)))
+        return CHANGE_NONE;
+    if (item_is(name, messages))
+        return CHANGE_NO_BYTES;
     if (item_is(name, "EVAL") && c->n_words > FIRST)
         return change_of_script(&c->word[FIRST]);
     if (item_is(name, "EVALSHA") && c->n_words > FIRST)
         return change_of_known_script(x, &c->word[FIRST]);
     /* The command of a module has a dot in its name, as JSON.GET has. */
-    if (item_is(name, scripts) || item_is(name, unclear_commands) || memchr(name->text, '.', name->length) != NULL)
+    if (item_is(name, scripts) || item_is(name, unclear_commands) || item_is(name, optional_writes) ||
+        memchr(name->text, '.', name->length) != NULL)
         return CHANGE_UNKNOWN;
     return CHANGE_TRIED;
 }
@@ -229,16 +253,22 @@ static bool is_error(const struct item *answer) { return answer->type == '-' || 
 /* A script may have written before it failed, and its answer is whatever its author chose. */
 static enum change change_by_answer(const struct command *c, enum change by_text, const struct item *answer)
 {
-    const bool is_zero = answer->type == ':' && item_is(answer, "0");
+    const bool is_zero = strchr(":*~%", answer->type) != NULL && item_is(answer, "0");
     if (item_is(&c->word[NAME], scripts))
         return is_error(answer) && item_is(answer, "NOSCRIPT|NOAUTH|LOADING|BUSY") ? CHANGE_NONE : by_text;
     if (is_error(answer))
         return CHANGE_NONE;
     if (by_text != CHANGE_TRIED || c->returns_old_value)
         return by_text;
-    if (answer->is_nil || (is_zero && item_is(&c->word[NAME], "SETNX|MSETNX|HSETNX|RENAMENX")))
+    if (answer->is_nil || (is_zero && item_is(&c->word[NAME], counted_writes)))
         return CHANGE_NONE;
-    return is_zero ? CHANGE_TRIED : CHANGE_MADE;
+    if (!is_zero)
+        return CHANGE_MADE;
+    /* A command that overwrites, or whose result is the new value, has written even so. */
+    const bool has_condition = c->n_words > SECOND && item_is(&c->word[SECOND], "NX|XX|GT|LT");
+    return item_is(&c->word[NAME], "HSET|ZADD|GEOADD|SETBIT|INCR|INCRBY|DECR|DECRBY|HINCRBY") && !has_condition
+               ? CHANGE_TRIED
+               : CHANGE_UNKNOWN;
 }
 
 /* The number of the first event at this time or later. */
@@ -300,7 +330,7 @@ static void settle(struct redis_reader *r, const struct command *c, const struct
     if (answer == NULL)
         return;
     o->change = change_by_answer(c, o->change, answer);
-    o->is_confirmed = o->change != CHANGE_NONE && !is_error(answer) && (!answer->is_nil || c->returns_old_value);
+    o->is_confirmed = o->change > CHANGE_NO_BYTES && !is_error(answer) && (!answer->is_nil || c->returns_old_value);
     if (real_begins_with(o->text, "SCRIPT LOAD") && c->n_words > SECOND && answer->type == '$')
         remember_script(x, answer, change_of_script(&c->word[SECOND]));
 }

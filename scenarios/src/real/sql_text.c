@@ -18,7 +18,7 @@ static const char quiet_verbs[] =
 /* The words that may stand before "(" without calling a function that could write: keywords, types, and built-in
  * functions. A word that is missing here only makes a statement unknown. */
 static const char harmless_words[] =
-    "ALL|AND|ANY|ARRAY|AS|BETWEEN|BY|CASE|CAST|CONFLICT|DISTINCT|ELSE|EXCEPT|EXISTS|FILTER|FROM|GROUP|HAVING|IN|"
+    "ALL|AND|ANY|ARRAY|AS|BETWEEN|BY|CASE|CAST|CONFLICT|COPY|DISTINCT|ELSE|EXCEPT|EXISTS|FILTER|FROM|GROUP|HAVING|IN|"
     "INTERSECT|IS|JOIN|LATERAL|LIKE|LIMIT|MATERIALIZED|NOT|OFFSET|ON|OR|OVER|RETURNING|ROW|SELECT|SET|SOME|THEN|UNION|"
     "USING|VALUES|WHEN|WHERE|ZONE|char|decimal|interval|numeric|timestamp|timestamptz|varchar|abs|age|array_agg|"
     "array_length|array_to_string|avg|bool_and|bool_or|cardinality|ceil|clock_timestamp|coalesce|concat|count|"
@@ -135,7 +135,7 @@ static void take_first_word(struct sql_statement *s, const char *word)
     s->is_write = real_begins_with(word, SQL_WRITES);
     s->is_procedure = real_begins_with(word, "CALL|DO");
     s->changes_schema = real_begins_with(word, "CREATE|ALTER|DROP");
-    if (s->is_procedure || real_begins_with(word, "COPY"))
+    if (s->is_procedure)
         s->change = CHANGE_TRIED;
     else if (!real_begins_with(word, quiet_verbs) && word[0] != '(')
         s->change = CHANGE_UNKNOWN;
@@ -154,16 +154,23 @@ bool sql_next_statement(const char *text, size_t n, size_t *at, struct sql_state
     if (word[0] == '\0')
         return false;
     take_first_word(out, word);
+    const bool is_with = real_begins_with(word, "WITH"), is_copy = real_begins_with(word, "COPY");
     for (int64_t depth = 0; word[0] != '\0' && (word[0] != ';' || depth > 0); next_word(&l, word)) {
         depth += (word[0] == '(') - (word[0] == ')');
-        /* A verb after a WITH clause is the main one. "FOR UPDATE" only locks. */
-        if (real_begins_with(word, SQL_WRITES) && depth == 0 && previous[0] == ')')
+        /* A verb after a WITH clause is the main one. "FOR UPDATE" only locks, and after AS it is a name or is
+         * only prepared. A write inside a clause is unknown, because no answer counts its rows. */
+        if (real_begins_with(word, SQL_WRITES) && depth == 0 && previous[0] == ')' && is_with)
             out->is_write = true;
-        else if (real_begins_with(word, SQL_WRITES) && !real_begins_with(previous, "FOR|KEY|DO") && previous[0] != '\0')
-            out->hidden = CHANGE_TRIED;
+        else if (real_begins_with(word, SQL_WRITES) && !real_begins_with(previous, "FOR|KEY|DO|AS") &&
+                 previous[0] != '\0')
+            out->hidden = CHANGE_UNKNOWN;
+        if (is_copy && depth == 0 && real_begins_with(word, "FROM"))
+            out->change = CHANGE_TRIED;
+        else if (is_copy && real_begins_with(previous, "TO") && real_begins_with(word, "STDOUT"))
+            out->change = CHANGE_NONE;
         if ((word[0] == '(' && is_unknown_call(before, previous)) || real_begins_with(word, "PREPARED") ||
             (real_begins_with(word, "INTO") && !real_begins_with(previous, "INSERT|MERGE")))
-            out->hidden = greater(out->hidden, CHANGE_UNKNOWN);
+            out->hidden = CHANGE_UNKNOWN;
         memcpy(before, previous, sizeof before);
         memcpy(previous, word, sizeof previous);
         out->ends = l.at;

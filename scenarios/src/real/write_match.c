@@ -244,7 +244,8 @@ static struct candidates_of_write as_candidate(const struct window *window, cons
                                                bool is_followed)
 {
     const bool is_open = o->ends >= window->printed && !is_followed;
-    const bool is_lost = o->commit == COMMIT_NEVER || (o->change == CHANGE_NO_BYTES && is_open);
+    const bool is_lost = o->commit == COMMIT_NEVER ||
+                         (o->change == CHANGE_NO_BYTES && o->event->kind != REAL_SENDS && is_open);
     const bool may_be_lost = is_lost || (o->commit == COMMIT_UNKNOWN && is_open);
     const uint32_t to = o->event->is_datagram ? window->printed : o->to;
     return (struct candidates_of_write){o, o, o->from, to, is_lost, may_be_lost};
@@ -290,7 +291,9 @@ static void collect(struct matcher *x, struct window *window)
         x->out->is_reported[i] = true;
         if (o->change > CHANGE_NO_BYTES || candidate.are_lost)
             later = o;
-        if (w->line->is_last_change && (o->change >= CHANGE_TRIED || candidate.are_lost) && (is_own || o < window->own))
+        const bool may_be_undone = o->change == CHANGE_MADE && o->commit == COMMIT_UNKNOWN;
+        if (w->line->is_last_change && ((o->change >= CHANGE_TRIED && !may_be_undone) || candidate.are_lost) &&
+            (is_own || o < window->own))
             return;
     }
 }

@@ -173,7 +173,13 @@ TEST("a statement changes nothing only if its text shows that")
                    {"SELECT * INTO copy FROM j", CHANGE_UNKNOWN},
                    {"COMMIT PREPARED 'x'", CHANGE_UNKNOWN},
                    {"EXECUTE finish", CHANGE_UNKNOWN},
-                   {"WITH u AS (UPDATE j SET a = 1 RETURNING a) SELECT * FROM u", CHANGE_TRIED},
+                   {"WITH u AS (UPDATE j SET a = 1 RETURNING a) SELECT * FROM u", CHANGE_UNKNOWN},
+                   {"SELECT count(*) AS update FROM j", CHANGE_NONE},
+                   {"PREPARE p AS UPDATE j SET a = 1", CHANGE_NONE},
+                   {"COPY (SELECT a FROM j) TO STDOUT", CHANGE_NONE},
+                   {"COPY (DELETE FROM j RETURNING a) TO STDOUT", CHANGE_UNKNOWN},
+                   {"COPY j TO '/srv/j'", CHANGE_UNKNOWN},
+                   {"COPY j FROM STDIN", CHANGE_TRIED},
                    {"WITH w AS (SELECT 1) DELETE FROM j", CHANGE_TRIED},
                    {"CALL finish(7)", CHANGE_TRIED}};
     for (size_t i = 0; i < sizeof samples / sizeof *samples; i++) {
