@@ -287,6 +287,10 @@ bool real_read_operations(const struct real_plan *plan, struct real_run *run)
     bool *is_unread = arena_alloc(&x.arena, run->n_events + 1);
     if (is_unread != NULL) {
         read_connections(&x, is_unread);
+        if (x.has_learnt_late) {
+            x.operations.n = 0;
+            read_connections(&x, is_unread);
+        }
         add_other_operations(&x, plan, is_unread);
         end_at_restarts(&x);
         keep_by_event(&x);

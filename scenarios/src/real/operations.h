@@ -54,9 +54,10 @@ struct traffic_reader {
     struct real_run *run;
     LIST(struct real_operation) operations; /* its rows move when it grows */
     struct stream sent, received;           /* of the current connection */
-    struct interner scripts;                /* the hashes of the Lua scripts whose text is known */
+    struct interner scripts;                /* the hashes of the Lua scripts that have been loaded or run */
     LIST(enum change) script_changes;
-    struct arena arena; /* for all that the run does not keep */
+    bool has_learnt_late; /* the text of a script came after a connection that had run it by its hash */
+    struct arena arena;   /* for all that the run does not keep */
 };
 
 const struct real_event *stream_event(const struct stream *s, size_t at); /* the write that has this byte */
@@ -72,6 +73,10 @@ size_t redis_read(struct traffic_reader *x);
 size_t postgres_read(struct traffic_reader *x);
 
 extern const char redis_reads[]; /* the commands that change no data, for real_begins_with() */
+
+/* sha1.c */
+enum { SHA1_DIGITS = 40 };
+void sha1_text(const unsigned char *bytes, size_t n, char out[SHA1_DIGITS + 1]);
 
 /* sql_text.c */
 struct sql_statement {

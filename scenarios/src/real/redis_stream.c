@@ -148,10 +148,22 @@ static enum change change_of_script(const struct item *script)
     return has_calls && !is_unclear ? change : CHANGE_UNKNOWN;
 }
 
-static void remember_script(struct traffic_reader *x, const struct item *hash, enum change change)
+static void remember_hash(struct traffic_reader *x, const char *hash, size_t n, enum change change)
 {
-    if (intern(&x->arena, &x->scripts, (const char *)hash->text, hash->length) == x->script_changes.n)
+    const uint32_t i = intern(&x->arena, &x->scripts, hash, n);
+    if (i == x->script_changes.n) {
         *LIST_ADD(&x->arena, &x->script_changes) = change;
+    } else if (i < x->script_changes.n && change != x->script_changes.row[i]) {
+        x->script_changes.row[i] = change;
+        x->has_learnt_late = true;
+    }
+}
+
+static void remember_script(struct traffic_reader *x, const struct item *script)
+{
+    char hash[SHA1_DIGITS + 1];
+    sha1_text(script->text, script->length, hash);
+    remember_hash(x, hash, SHA1_DIGITS, change_of_script(script));
 }
 
 static enum change change_of_known_script(const struct traffic_reader *x, const struct item *hash)
@@ -331,8 +343,13 @@ static void settle(struct redis_reader *r, const struct command *c, const struct
         return;
     o->change = change_by_answer(c, o->change, answer);
     o->is_confirmed = o->change > CHANGE_NO_BYTES && !is_error(answer) && (!answer->is_nil || c->returns_old_value);
-    if (real_begins_with(o->text, "SCRIPT LOAD") && c->n_words > SECOND && answer->type == '$')
-        remember_script(x, answer, change_of_script(&c->word[SECOND]));
+    if (real_begins_with(o->text, "SCRIPT LOAD") && c->n_words > SECOND)
+        remember_script(x, &c->word[SECOND]);
+    else if (item_is(&c->word[NAME], "EVAL|EVAL_RO") && c->n_words > FIRST)
+        remember_script(x, &c->word[FIRST]);
+    else if (item_is(&c->word[NAME], "EVALSHA") && c->n_words > FIRST && o->change == CHANGE_UNKNOWN &&
+             change_of_known_script(x, &c->word[FIRST]) == CHANGE_UNKNOWN)
+        remember_hash(x, (const char *)c->word[FIRST].text, c->word[FIRST].length, CHANGE_UNKNOWN);
 }
 
 /* `answer` is that of EXEC or DISCARD, and its elements begin at `parts`. */

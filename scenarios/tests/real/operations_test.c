@@ -158,6 +158,19 @@ TEST("each write on an encrypted connection may have changed data")
     real_run_free(run);
 }
 
+TEST("a script has the name that Redis gives it, also where its padding needs another block")
+{
+    static const char *const samples[][2] = {
+        {"", "da39a3ee5e6b4b0d3255bfef95601890afd80709"},
+        {"abc", "a9993e364706816aba3e25717850c26c9cd0d89d"},
+        {"abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq", "84983e441c3bd26ebaae4aa1f95129e5e54670f1"}};
+    for (size_t i = 0; i < sizeof samples / sizeof *samples; i++) {
+        char hash[SHA1_DIGITS + 1];
+        sha1_text((const unsigned char *)samples[i][0], strlen(samples[i][0]), hash);
+        CHECK(strcmp(hash, samples[i][1]) == 0);
+    }
+}
+
 TEST("a statement changes nothing only if its text shows that")
 {
     static const struct {
