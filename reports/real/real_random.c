@@ -144,8 +144,8 @@ static void add_run(struct real_file *f, const struct real_fuzz *z, const struct
     const struct trial *shown = t != NULL ? t : z->fault_free;
     if (shown != NULL && shown->verdict.problem.trouble == TROUBLE_PROGRAM)
         room = UINT32_MAX;
-    room -= answer_fold(&f->out, faults, room - 1);
-    (void)answer_fold(&f->out, verdict, room);
+    const uint32_t pasted = answer_fold(&f->out, faults, UINT32_MAX); /* joined lines could not be pasted */
+    (void)answer_fold(&f->out, verdict, room > pasted ? room - pasted : 1);
 }
 
 static void add_text(struct real_file *f, const struct real_fuzz *z)
