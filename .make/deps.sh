@@ -72,6 +72,7 @@ wants_test() {
     /usr/bin/python3 -c 'import redis' 2>/dev/null || want python3-redis
     /usr/bin/python3 -c 'import celery' 2>/dev/null || want python3-celery
     have sidekiq || want ruby-sidekiq
+    ruby -e 'require "redis"' 2>/dev/null || want ruby-redis
     python_with psycopg2 >/dev/null || want python3-psycopg2
     /usr/bin/python3 -c 'import psycopg' 2>/dev/null || want python3-psycopg
     /usr/bin/python3 -c 'import asyncpg' 2>/dev/null || want python3-asyncpg
