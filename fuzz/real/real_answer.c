@@ -17,6 +17,7 @@ static const enum invariant nearest_rule[] = {
     [HARM_TWO_LEADERS] = INV_ONE_LEADER_PER_TERM,
     [HARM_TWO_HOLDERS] = INV_SINGLE_HOLDER,
     [HARM_STALE_WRITE] = INV_NO_STALE_WRITE,
+    [HARM_ZOMBIE_WRITE] = INV_NO_STALE_WRITE,
     [HARM_TWICE] = INV_EFFECT_ONCE,
     [HARM_LOST_JOB] = INV_NO_LOST_JOB,
     [HARM_LOST_UPDATE] = INV_NO_LOST_UPDATE,
@@ -81,7 +82,7 @@ void real_fill_answer(struct real_search *search, uint64_t tested)
         const struct real_promise *p = &rules->promise[i];
         const struct real_finding *f = finding_that_breaks(search, i);
         const bool needs_two = p->harm == HARM_TWO_HOLDERS || p->harm == HARM_TWO_LEADERS ||
-                               p->harm == HARM_STALE_WRITE;
+                               p->harm == HARM_STALE_WRITE || p->harm == HARM_ZOMBIE_WRITE;
         struct requirement r = {.source = p->is_stated ? SOURCE_STATED : SOURCE_IMPLIED,
                                 .topic = TOPIC_RULE,
                                 .rule = p->rule,

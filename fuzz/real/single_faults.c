@@ -96,6 +96,10 @@ static void take_result(struct search *s, const struct candidate *c, struct tria
             out->unreported_example = t;
             return;
         }
+        if (out->claim_example == NULL && (t->verdict.zombie != NULL || t->verdict.guessed_claim != NULL)) {
+            out->claim_example = t;
+            return;
+        }
     } else if (out->undecided[c->row] == NULL || !t->run->is_whole) {
         trial_free(out->undecided[c->row]);
         out->undecided[c->row] = t;
@@ -334,6 +338,7 @@ void real_search_free(struct real_search *search)
     trial_free(search->fault_free);
     trial_free(search->different);
     trial_free(search->unreported_example);
+    trial_free(search->claim_example);
     for (enum row row = ROW_NONE; row < ROWS; row++)
         trial_free(search->undecided[row]);
     for (struct real_finding *f; (f = search->findings) != NULL; free(f)) {

@@ -35,6 +35,7 @@ struct real_search {
     uint32_t late;                    /* harmless runs in which an `at end:` line came true only after `until` */
     uint32_t unreported;              /* harmless runs with a write whose token was not printed */
     struct trial *unreported_example; /* the first of them */
+    struct trial *claim_example;      /* the first harmless run with a zombie, or that rests on a guessed claim */
     uint32_t killed;                  /* the nodes that some deployment had to kill */
     uint32_t left;                    /* candidates that were still to be played */
     bool has_told;

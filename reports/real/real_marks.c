@@ -80,7 +80,7 @@ struct story_mark story_find_mark(const struct trial *t)
     const struct real_promise *p = trial_broken(t, 0);
     if (p->harm == HARM_STALL && v->other != 0 && (p->is_stated || t->verdict.stopped.nodes != 0))
         return (struct story_mark){&events[v->other - 1], "the last of its kind"};
-    if (p->harm == HARM_STALE_WRITE) /* the verdict knows both writes */
+    if (p->harm == HARM_STALE_WRITE || p->harm == HARM_ZOMBIE_WRITE) /* the verdict knows both events */
         return (struct story_mark){0};
     if (v->record == 0 && v->other != 0)
         return (struct story_mark){&events[v->other - 1], "this job was never done"};

@@ -73,6 +73,7 @@ struct text real_violation_text(const struct trial *t, uint32_t promise); /* t m
 /* `w1 sent "BZPOPMIN" every 5s ...`, for an activity that has stopped. `last` is its last event, or 0. */
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last);
 struct text real_unprinted_words(const struct trial *t, const char *text); /* why no line counted for this text */
+void real_add_claim_notes(struct text *out, const struct trial *t); /* on the verdict's guessed claim, or its zombie */
 struct text real_unreported_words(const struct trial *t); /* the verdict's write without a line; not escaped */
 struct text real_outcome(const struct trial *t);          /* one line, not escaped */
 /* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */

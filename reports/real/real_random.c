@@ -24,6 +24,7 @@ static uint32_t wanted_harms(const struct options *o)
 {
     static const uint32_t rules[] = {[HARM_TWO_HOLDERS] = INV_SINGLE_HOLDER,
                                      [HARM_STALE_WRITE] = INV_NO_STALE_WRITE,
+                                     [HARM_ZOMBIE_WRITE] = INV_NO_ZOMBIE_WRITE,
                                      [HARM_TWICE] = INV_EFFECT_ONCE,
                                      [HARM_LOST_JOB] = INV_NO_LOST_JOB,
                                      [HARM_TWO_PRIMARIES] = INV_SINGLE_PRIMARY,
@@ -220,7 +221,7 @@ int real_command_fuzz(struct real_file *f)
         z.schedules = (all + look->shards - look->shard) / look->shards;
     if ((z.wanted & possible_harms(f->plan)) == 0) {
         front_complain("--find names no rule that %s has; files with `runs` can have single-holder, single-primary, "
-                       "no-stale-write, effect-once, no-lost-job and at-end",
+                       "no-stale-write, no-zombie-write, effect-once, no-lost-job and at-end",
                        f->path);
         return STATUS_WRONG;
     }

@@ -65,6 +65,8 @@ static const char *remark_on_write(const struct real_verdict *v, const struct re
         {"may be the write with the newer token", "may be the first write with this token"}};
     if (e == v->stale.first || e == v->stale.last)
         return stale[v->stale.first != v->stale.last][v->have_same_token];
+    if (v->is_newer_a_claim && (e == v->newer.first || e == v->newer.last))
+        return v->newer.first == v->newer.last ? "the newer claim" : "may be the newer claim";
     if (e == v->newer.first || e == v->newer.last)
         return newer[v->newer.first != v->newer.last][v->have_same_token];
     return NULL;

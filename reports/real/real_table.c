@@ -166,6 +166,8 @@ static struct text notes_of(const struct checked_file *c)
         SAY(&out,
             "Note: in {#run|runs} a write was not judged, because no line tells its token. For example: {:shown}\n",
             s->unreported, real_unreported_words(s->unreported_example));
+    if (s->claim_example != NULL && s->findings == NULL)
+        real_add_claim_notes(&out, s->claim_example);
     for (uint32_t rest = s->killed; rest != 0; rest &= rest - 1)
         real_add_forced_exit(&out, s->pool->plan, lowest_bit(rest));
     if (s->left > 0)

@@ -28,7 +28,7 @@ static const char *const harms[] = {
     [HARM_TWO_HOLDERS] = "make two holders at once",  [HARM_STALE_WRITE] = "let a stale write commit",
     [HARM_TWICE] = "make a side effect happen twice", [HARM_LOST_JOB] = "lose a job",
     [HARM_TWO_PRIMARIES] = "make two primaries",      [HARM_LOST_UPDATE] = "lose an update",
-    [HARM_WRONG_RESULT] = "give a wrong result"};
+    [HARM_WRONG_RESULT] = "give a wrong result",      [HARM_ZOMBIE_WRITE] = "let an old owner write"};
 
 const char *real_harm_words(enum real_harm harm) { return harms[harm]; }
 
@@ -148,16 +148,49 @@ static struct text stale_write_text(const struct trial *t, const struct real_eve
 {
     struct real_write_line read[2];
     const struct real_line *line = read_write(t, stale, &read[0]);
-    (void)read_write(t, newer, &read[1]);
+    const bool is_claim = read_write(t, newer, &read[1])->meaning == MEANS_CLAIM;
     const uint64_t token[2] = {read[0].token, read[1].token};
     const char *key = read[0].key, *other_key = read[1].key;
-    return PHRASE(
-        "{} wrote with token {}[ ({})], after {} had written with [?the same token, so no store can tell them "
-        "apart|token {}][?. If \"{}\" and \"{}\" have separate tokens, add `per key` to line {}]",
-        real_node_name(t->plan, stale->node), token[0], real_cut(line->is_per_key ? key : "", LINE_BYTES),
-        real_node_name(t->plan, newer->node), token[0] == token[1], token[1],
-        t->run->injected == 0 && !line->is_per_key && strcmp(key, other_key) != 0, real_cut(key, LINE_BYTES),
-        real_cut(other_key, LINE_BYTES), line->line);
+    return PHRASE("{} wrote with token {}[ ({})], after {} had [?claimed|written with] [?the same token, so no store "
+                  "can tell them "
+                  "apart|token {}][?. If \"{}\" and \"{}\" have separate tokens, add `per key` to line {}]",
+                  real_node_name(t->plan, stale->node), token[0], real_cut(line->is_per_key ? key : "", LINE_BYTES),
+                  real_node_name(t->plan, newer->node), is_claim, token[0] == token[1], token[1],
+                  t->run->injected == 0 && !line->is_per_key && strcmp(key, other_key) != 0, real_cut(key, LINE_BYTES),
+                  real_cut(other_key, LINE_BYTES), line->line);
+}
+
+static struct text guess_words(const struct trial *t)
+{
+    const struct real_event *e = t->verdict.guessed_claim;
+    return PHRASE("that {} had claimed its token, but not yet written, when it printed \"{}\". To replace this guess, "
+                  "add `line \"TEXT\" means claim`",
+                  real_node_name(t->plan, e->node), real_cut(real_text(t->run, e), LINE_BYTES));
+}
+
+/* What the verdict has taken on trust, and what it has not believed. */
+static struct text write_violation_text(const struct trial *t, const struct real_event *stale,
+                                        const struct real_event *newer)
+{
+    struct text out = stale_write_text(t, stale, newer);
+    const char *rest;
+    for (const struct real_event *e = stale; e != NULL; e = e == stale ? newer : NULL)
+        if (real_meaning_of(t->plan, t->run, e, &rest) == MEANS_REFUSED)
+            SAY(&out, ". {} printed \"{}\", but the store shows a change", real_node_name(t->plan, e->node),
+                real_cut(real_text(t->run, e), LINE_BYTES));
+    if (t->verdict.guessed_claim != NULL)
+        SAY(&out, ". This assumes {}", guess_words(t));
+    return out;
+}
+
+void real_add_claim_notes(struct text *out, const struct trial *t)
+{
+    const struct real_verdict *v = &t->verdict;
+    if (v->guessed_claim != NULL && v->stale.first == NULL)
+        SAY(out, "Note: the answer assumes {:shown}.\n", guess_words(t));
+    if (v->zombie != NULL && !trial_harms(t))
+        SAY(out, "Note: {:shown}. If that is harm, add `require rule no-zombie-write`.\n",
+            write_violation_text(t, v->zombie, v->rival));
 }
 
 struct text real_unprinted_words(const struct trial *t, const char *text)
@@ -191,8 +224,8 @@ struct text real_violation_text(const struct trial *t, uint32_t promise)
         return PHRASE("it never works again: {}", real_stopped_words(t, &t->verdict.stopped, v->other));
     const struct real_event *earlier = &t->run->events[v->other == 0 ? 0 : v->other - 1];
     const struct real_event *e = v->record == 0 ? earlier : &t->run->events[v->record - 1];
-    if (p->harm == HARM_STALE_WRITE)
-        return stale_write_text(t, e, earlier);
+    if (p->harm == HARM_STALE_WRITE || p->harm == HARM_ZOMBIE_WRITE)
+        return write_violation_text(t, e, earlier);
     const bool names_line = p->is_stated && rules->line[p->source].meaning != MEANS_JOB;
     (void)real_line_of(t->plan, t->run, e, &key);
     return PHRASE(violation_form(p, v, e, ended_without_release(t, earlier, e)),
@@ -352,7 +385,7 @@ static void add_named_key(struct text *out, const struct trial *t)
         if (workers == 1U << e->node || line == NULL || (line->meaning != MEANS_EFFECT && !line->is_per_key))
             continue;
         struct real_write_line write;
-        if (line->meaning == MEANS_WRITE)
+        if (real_has_token(line))
             key = real_read_write_line(line, real_text(t->run, e), key, &write) ? write.key : "";
         struct text words = PHRASE(" {} ", key), name = PHRASE(" {} ", node);
         const bool is_named = strchr(key, ' ') != NULL && strstr(text_c(&words), text_c(&name)) != NULL;
@@ -433,6 +466,7 @@ static void add_silent_rules(struct text *out, const struct trial *t, uint32_t p
             text_add(out, "Note: a command of `output` printed nothing, which counts as 0. Is it spelt right?\n");
     for (uint32_t i = 0; i < t->plan->rules->n_lines; i++)
         if ((t->plan->rules->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1)) ||
+            (t->plan->rules->line[i].meaning == MEANS_CLAIM && !(printed >> i & 1)) ||
             (t->plan->rules->line[i].meaning == MEANS_WRITE && !(printed >> i & 1)))
             SAY(out, "Note: {}.\n", real_unprinted_words(t, t->plan->rules->line[i].text));
         else if ((indented = real_indented_line(t->plan, t->run, t->plan->rules->line[i].text)) != NULL)
@@ -589,6 +623,7 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
     }
     if (v->unreported_change != NULL && real_status(t) == STATUS_GOOD)
         SAY(out, "Note: a write was not judged, because no line tells its token: {:shown}\n", real_unreported_words(t));
+    real_add_claim_notes(out, t);
     if (real_forced_exit(t->run) != NULL)
         real_add_forced_exit(out, t->plan, real_forced_exit(t->run)->node);
     if (t->plan->rules->extra_time > 0)

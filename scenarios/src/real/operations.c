@@ -49,6 +49,7 @@ static struct real_operation *add_operation(struct traffic_reader *x, const stru
     *o = (struct real_operation){
         .event = e, .text = real_text(x->run, e), .answer = "", .change = change, .from = number, .to = number};
     o->ends = number;
+    o->transaction = x->operations.n;
     return o;
 }
 

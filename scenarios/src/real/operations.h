@@ -37,6 +37,7 @@ struct real_operation {
     uint32_t from, to; /* it took effect somewhere between these two */
     uint32_t ends;     /* the event at which its transaction ends */
     bool is_confirmed; /* the reply at `ends` tells the client of a change */
+    uint32_t transaction; /* a number up to that of all operations, equal for those of one transaction */
     bool changes_schema;
 };
 

@@ -222,6 +222,12 @@ static void close_steps(struct postgres_reader *r, uint32_t first, enum commit c
 
 static void end_transaction(struct postgres_reader *r, enum commit commit, uint32_t from, uint32_t reply)
 {
+    for (uint32_t i = r->first_open, transaction = 0; i < r->next; i++) {
+        if (r->steps.row[i].operation == NONE32)
+            continue;
+        struct real_operation *o = traffic_operation(r->traffic, r->steps.row[i].operation);
+        o->transaction = transaction = transaction == 0 ? o->transaction : transaction;
+    }
     close_steps(r, r->first_open, commit, from, reply);
     r->first_open = r->next;
     r->first_savepoint = r->last_savepoint = 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * promises.c - reads `line "TEXT" means ...` and `ignore rule NAME`, and lists what the file's runs are judged on.
+ * promises.c - reads `line "TEXT" means ...`, `require rule` and `ignore rule`, and lists what runs are judged on.
  *
  * Each such requirement is a *promise* (real.h). For example, `line "queued" means job` and `line "sent" means effect`
  * give two: "sent" happens at most once for each key, and each "queued" is followed by "sent". Variables such as `jobs`
@@ -13,9 +13,9 @@
 #include <string.h>
 
 /* By enum real_harm. */
-static const char *const rule_names[] = {"progress",      "single-primary", "one-leader-per-term",
-                                         "single-holder", "no-stale-write", "effect-once",
-                                         "no-lost-job",   END_RULE,         NULL};
+static const char *const rule_names[] = {
+    "progress",        "single-primary", "one-leader-per-term", "single-holder", "no-stale-write",
+    "no-zombie-write", "effect-once",    "no-lost-job",         END_RULE,        NULL};
 
 static enum real_harm rule_of_harm(enum real_harm harm) { return harm == HARM_WRONG_RESULT ? HARM_LOST_UPDATE : harm; }
 
@@ -97,7 +97,8 @@ static void read_write_options(struct cursor *c, struct real_line *line)
 
 void real_read_meaning(struct cursor *c)
 {
-    static const char *const meanings[] = {"effect", "job", "holding", "not", "leading", "progress", "write", NULL};
+    static const char *const meanings[] = {"effect",   "job",   "holding", "not",     "leading",
+                                           "progress", "write", "claim",   "refused", NULL};
     struct real_rules *rules = c->plan->rules;
     const struct token *text = cursor_token(c, T_STRING, "a text in quotes that your program prints");
     struct real_line line = {.text = text->text, .line = text->line, .column = text->column};
@@ -112,7 +113,7 @@ void real_read_meaning(struct cursor *c)
         cursor_need(c, "holding");
     if (line.meaning == MEANS_HOLDING || line.meaning == MEANS_NOT_HOLDING)
         read_hold_options(c, &line);
-    if (line.meaning == MEANS_WRITE)
+    if (real_has_token(&line))
         read_write_options(c, &line);
     if (line.meaning == MEANS_LEADING && !(cursor_takes(c, "in") && cursor_takes(c, "term")))
         cursor_expected(c, "`leading in term`, or `holding` for a leader without terms");
@@ -127,6 +128,14 @@ void real_read_ignore(struct cursor *c)
 {
     cursor_need(c, "rule");
     c->plan->rules->ignored |= 1U << cursor_choice(c, "rule of real programs", rule_names);
+}
+
+void real_read_require(struct cursor *c)
+{
+    cursor_need(c, "rule");
+    c->plan->rules->zombie_line = c->at->line;
+    c->plan->rules->zombie_column = c->at->column;
+    (void)cursor_choice(c, "rule to require", (const char *const[]){rule_names[HARM_ZOMBIE_WRITE], NULL});
 }
 
 /* --- the list ------------------------------------------------------------------------------------------------ */
@@ -236,15 +245,49 @@ static void promise_leaders(struct real_plan *plan)
                       plan->cluster[i].name);
 }
 
-static void promise_writes(struct real_plan *plan)
+static bool have_same_key(const struct real_line *a, const struct real_line *b)
 {
-    const uint32_t writes = real_lines_meaning(plan->rules, MEANS_WRITE);
+    bool is_same = a->is_per_key == b->is_per_key && a->n_key_fields == b->n_key_fields;
+    for (uint32_t i = 0; i < a->n_key_fields && is_same; i++)
+        is_same = strcmp(a->key_field[i], b->key_field[i]) == 0;
+    return is_same;
+}
+
+/* A claim or a refusal with another kind of key would never be compared with a write. But a leader may claim once for
+ * all keys, as long as its claim only tells where its writes begin. */
+static void check_token_lines(const struct real_rules *rules, uint32_t writes, struct diags *diags)
+{
+    for (const struct real_line *l = rules->line; l < rules->line + rules->n_lines; l++) {
+        const struct place place = {.line = l->line, .column = l->column};
+        bool fits = l->meaning == MEANS_CLAIM && !l->is_per_key && rules->zombie_line == 0;
+        for (uint32_t rest = writes; rest != 0; rest &= rest - 1)
+            fits |= have_same_key(l, &rules->line[lowest_bit(rest)]);
+        if (real_has_token(l) && writes == 0)
+            diag_add(diags, place, "no line reports the writes with this token; add `line \"TEXT\" means write`");
+        else if (real_has_token(l) && !fits)
+            diag_add(diags, place, "expected the same `per key` as in line %u, or no write would have this line's key",
+                     (unsigned)rules->line[lowest_bit(writes)].line);
+    }
+}
+
+static void promise_writes(struct real_plan *plan, struct diags *diags)
+{
+    const struct real_rules *rules = plan->rules;
+    const uint32_t writes = real_lines_meaning(rules, MEANS_WRITE), claims = real_lines_meaning(rules, MEANS_CLAIM);
+    check_token_lines(rules, writes, diags);
+    if (rules->zombie_line != 0 && claims == 0)
+        diag_add(diags, (struct place){.line = rules->zombie_line, .column = rules->zombie_column},
+                 "this rule compares writes with claims; add `line \"TEXT\" means claim`");
     if (writes == 0)
         return;
     const struct real_line *l = &plan->rules->line[lowest_bit(writes)];
     promise(plan, HARM_STALE_WRITE, lowest_bit(writes), l->line, "no write with an old token commits%s",
             l->is_per_key ? ", for each key" : "")
         ->lines = writes;
+    if (rules->zombie_line != 0)
+        promise(plan, HARM_ZOMBIE_WRITE, lowest_bit(writes), rules->zombie_line,
+                "no write commits after a newer claim%s", l->is_per_key ? " of its key" : "")
+            ->lines = writes | claims;
 }
 
 static void promise_results(struct real_plan *plan)
@@ -274,7 +317,7 @@ void real_list_promises(struct real_plan *plan, struct diags *diags)
     promise_effects(plan, diags);
     promise_locks(plan, diags);
     promise_leaders(plan);
-    promise_writes(plan);
+    promise_writes(plan, diags);
     promise_results(plan);
     promise_progress(plan);
     for (uint32_t i = 0; i < plan->rules->n_promises; i++)

@@ -30,7 +30,9 @@ enum real_meaning {
     MEANS_NOT_HOLDING,
     MEANS_LEADING,
     MEANS_PROGRESS,
-    MEANS_WRITE
+    MEANS_WRITE, /* from here on, a line has a token, and the options of `write` */
+    MEANS_CLAIM,
+    MEANS_REFUSED
 };
 
 enum { REAL_KEY_FIELDS_MAX = 4 };
@@ -45,6 +47,7 @@ struct real_line {
     const char *key_field[REAL_KEY_FIELDS_MAX];  /* `write per key field "NAME" ...` */
     uint32_t n_key_fields;
 };
+static inline bool real_has_token(const struct real_line *line) { return line->meaning >= MEANS_WRITE; }
 
 enum real_term_kind { TERM_NUMBER, TERM_TEXT, TERM_OUTPUT, TERM_COUNT, TERM_ADD, TERM_SUBTRACT, TERM_MULTIPLY };
 
@@ -86,6 +89,7 @@ enum real_harm {
     HARM_TWO_LEADERS,
     HARM_TWO_HOLDERS,
     HARM_STALE_WRITE,
+    HARM_ZOMBIE_WRITE,
     HARM_TWICE,
     HARM_LOST_JOB,
     HARM_LOST_UPDATE,
@@ -114,7 +118,8 @@ struct real_rules {
     uint32_t n_promises;
     uint32_t ignored;   /* by `ignore rule`: bits of enum real_harm */
     uint32_t producers; /* if not 0, a run with faults ends once these nodes have ended and every job is done */
-    ns extra_time;      /* past `until`, for a run whose `at end:` line was false without it */
+    uint32_t zombie_line, zombie_column; /* of `require rule no-zombie-write`, or 0 */
+    ns extra_time;                       /* past `until`, for a run whose `at end:` line was false without it */
 };
 
 /* For `fencepost list real`. The last row has no form. */
@@ -249,6 +254,9 @@ struct real_verdict {
     struct real_write_events stale, newer; /* the two writes of no-stale-write */
     bool have_same_token;
     struct real_grant grant[2];                 /* if so: where each of the two nodes got it */
+    bool is_newer_a_claim;                      /* they are the write and the claim of no-zombie-write */
+    const struct real_event *zombie, *rival;    /* the lines that would break that rule, if the file required it */
+    const struct real_event *guessed_claim;     /* without this guess, no-stale-write would get another answer */
     const struct real_event *unreported_change; /* it looks like a write, but no line tells its token */
     /* The first requests and file operations that a `write` line stands for, one of each shape; and the claim
      * of the first token. */
@@ -282,7 +290,7 @@ int64_t real_term_of(const char *key); /* its first number that is no part of a 
 /* Whether a rule or an `at end:` line looks at this event. */
 bool real_is_judged(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);
 
-/* --- lines that mean `write` (write_lines.c) --------------------------------------------------------------------- */
+/* --- lines with a token (write_lines.c) -------------------------------------------------------------------------- */
 
 struct real_write_line {
     uint64_t token;
@@ -293,6 +301,9 @@ struct real_write_line {
 /* `rest` follows the line's text in the printed `text`. False: it lacks its token, or a key that fits. */
 bool real_read_write_line(const struct real_line *line, const char *text, const char *rest,
                           struct real_write_line *out);
+/* What the event means, if it is a readable line with a token. Else NULL. Without `per key`, the key is empty. */
+const struct real_line *real_read_token(const struct real_plan *plan, const struct real_run *run,
+                                        const struct real_event *e, struct real_write_line *out);
 bool real_may_be_claim(const char *text); /* it has a word such as "claimed" */
 /* Reads the number with which the rest of a line begins, and returns what follows it. NULL: there is none. */
 const char *real_token_of(const char *rest, uint64_t *token);

@@ -78,11 +78,11 @@ static void find_idle_clusters(struct judging *j)
                           "no node sent a request to %s, without any fault, so there is nothing to judge", c->name);
 }
 
-/* A text that the rules need but that nobody printed, or NULL. A node may lead to the end, so `not holding` is
- * exempt. */
+/* A text that the rules need but that nobody printed, or NULL. A node may lead to the end, and never be refused, so
+ * those lines are exempt. */
 static const char *unprinted_text(const struct judging *j)
 {
-    uint32_t meanings = 1U << MEANS_NOT_HOLDING, promoted = 0;
+    uint32_t meanings = 1U << MEANS_NOT_HOLDING | 1U << MEANS_REFUSED, promoted = 0;
     bool is_counted = false;
     for (const struct real_event *e = j->run->events; e < j->run->events + j->run->n_events; e++) {
         const char *key;
@@ -205,7 +205,7 @@ static void find_bad_keys(struct judging *j)
         if (line == NULL)
             continue;
         struct real_write_line write;
-        if (line->meaning == MEANS_WRITE) {
+        if (real_has_token(line)) {
             if (!real_read_write_line(line, real_text(j->run, e), key, &write))
                 complain_of_write_line(j, line, e, &write);
             key = line->n_key_fields == 0 ? write.key : "";

@@ -33,6 +33,11 @@ const struct real_syntax real_syntax[] = {
      "the token follows the text; harm is a write that commits after one with a larger token"},
     {"line \"TEXT\" means write token field \"NAME\" [per key field \"NAME\" ...]",
      "the same for a log with fields, such as token=7 job=42, or JSON"},
+    {"line \"TEXT\" means claim ...",
+     "the node has got this token, so its writes come later; it takes the options of `write`"},
+    {"line \"TEXT\" means refused ...",
+     "the store has refused a write with this token, unless it shows a change; it takes the options of `write`"},
+    {"require rule no-zombie-write", "harm is also a write after a claim of the same key with a larger token"},
     {"line \"TEXT\" means progress", "harm is that it is never printed again, though the faults are over"},
     {"ignore rule NAME", "accepts that this rule breaks"},
     {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",
@@ -216,12 +221,12 @@ static void read_at(struct cursor *c)
 static const struct line_kind {
     const char *word;
     void (*read)(struct cursor *c);
-} line_kinds[] = {{"fencepost", read_version}, {"scenario", read_title},    {"source", read_remark},
-                  {"lesson", read_remark},     {"server", read_server},     {"node", read_node},
-                  {"env", read_variable},      {"line", real_read_meaning}, {"at", read_at},
-                  {"before", read_before},     {"after", read_after},       {"may", real_read_may},
-                  {"until", read_until},       {"limit", read_limit},       {"writable", read_writable},
-                  {"ignore", real_read_ignore}};
+} line_kinds[] = {{"fencepost", read_version},  {"scenario", read_title},      {"source", read_remark},
+                  {"lesson", read_remark},      {"server", read_server},       {"node", read_node},
+                  {"env", read_variable},       {"line", real_read_meaning},   {"at", read_at},
+                  {"before", read_before},      {"after", read_after},         {"may", real_read_may},
+                  {"until", read_until},        {"limit", read_limit},         {"writable", read_writable},
+                  {"ignore", real_read_ignore}, {"require", real_read_require}};
 enum { LINE_KINDS = sizeof line_kinds / sizeof *line_kinds };
 
 static void read_line(struct cursor *c)
@@ -232,8 +237,8 @@ static void read_line(struct cursor *c)
     if (cursor_sees(c, "case"))
         cursor_fail(c, c->at, "a file with `runs` has no cases; --only plays other faults than those of the file");
     else if (c->at->kind == T_WORD && nearest_word(c->at->text, strlen(c->at->text), words, LINE_KINDS) == NULL)
-        cursor_expected(c, "a line for real programs: server, node, env, writable, line, ignore, at, before, after, "
-                           "may, until or limit");
+        cursor_expected(c, "a line for real programs: server, node, env, writable, line, require, ignore, at, "
+                           "before, after, may, until or limit");
     line_kinds[cursor_choice(c, "word", words)].read(c);
     if (c->at->kind != T_END)
         cursor_expected(c, "the end of the line");
@@ -333,7 +338,8 @@ struct real_plan *real_with_faults(const struct real_plan *plan, const char *con
     if (length > 0)
         read_lines(&c, text, length);
     const struct real_rules *before = plan->rules, *after = c.plan->rules;
-    if (after->n_lines != before->n_lines || after->n_checks != before->n_checks || after->ignored != before->ignored)
+    if (after->n_lines != before->n_lines || after->n_checks != before->n_checks || after->ignored != before->ignored ||
+        after->zombie_line != before->zombie_line)
         real_list_promises(c.plan, diags);
     return finish(&c);
 }

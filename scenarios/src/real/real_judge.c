@@ -238,9 +238,11 @@ void real_judge(const struct real_plan *plan, const struct real_run *run, const 
     /* The node with the index n_nodes runs the `output` commands. If it has the problem, their output is useless. */
     const bool has_outputs = verdict->problem.trouble == TROUBLE_NONE || verdict->problem.node != plan->n_nodes;
     judge_trace(&j, judges_end);
-    for (uint32_t i = 0; i < plan->rules->n_promises && verdict->problem.trouble < TROUBLE_PROGRAM; i++)
-        if (plan->rules->promise[i].harm == HARM_STALE_WRITE && !plan->rules->promise[i].is_ignored)
+    for (uint32_t i = 0; i < plan->rules->n_promises && verdict->problem.trouble < TROUBLE_PROGRAM; i++) {
+        const struct real_promise *p = &plan->rules->promise[i];
+        if ((p->harm == HARM_STALE_WRITE || p->harm == HARM_ZOMBIE_WRITE) && !p->is_ignored)
             real_judge_writes(&j, i);
+    }
     if (!judges_end)
         return;
     for (uint32_t i = 0; i < plan->rules->n_promises; i++) {

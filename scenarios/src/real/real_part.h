@@ -67,6 +67,7 @@ void real_read_may(struct cursor *c);
 /* promises.c */
 void real_read_meaning(struct cursor *c);
 void real_read_ignore(struct cursor *c);
+void real_read_require(struct cursor *c);
 void real_list_promises(struct real_plan *plan, struct diags *diags);
 uint32_t real_lines_meaning(const struct real_rules *rules, enum real_meaning meaning); /* a bit each */
 
@@ -90,11 +91,13 @@ void real_find_uncounted_line(struct judging *j, const char *text, enum real_tro
 
 /* write_lines.c */
 bool real_claims_token(const struct real_line *line, const char *text, uint64_t token);
+/* Whether the fields of the text have the token and the key of this write. */
+bool real_repeats_fields(const struct real_line *line, const char *text, uint64_t token, const char *key);
 bool real_mentions_key(const char *text, const char *key);
 /* How long a key is up to the end of its first `name=value`; 0: it has none. */
 size_t real_first_field_length(const char *key);
 
-/* stale_writes.c */
+/* stale_writes.c: no-stale-write or no-zombie-write */
 void real_judge_writes(struct judging *j, uint32_t promise);
 
 /* real_check.c */

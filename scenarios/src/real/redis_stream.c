@@ -400,6 +400,8 @@ static void read_answer(struct redis_reader *r, const struct command *c)
     date_command(r, c, begins);
     if (r->is_in_transaction && answer.type == '+' && item_is(&answer, "QUEUED")) {
         o->commit = COMMIT_NEVER;
+        if (r->queued.n > 0)
+            o->transaction = traffic_operation(x, r->queued.row[0].operation)->transaction;
         *LIST_ADD(&x->arena, &r->queued) = *c;
     } else {
         settle(r, c, &answer, o->answered);

@@ -13,6 +13,8 @@
  *  2. The rule holds if each interval lies before those of all larger tokens. Anything between these two is undecided,
  *     and so is a write without a candidate.
  *  3. Two nodes that write with the same token break the rule in any order, because no store can tell them apart.
+ *
+ * `no-zombie-write` is the same as points 1 and 2, but it compares a write with the declared claims of larger tokens.
  */
 #include "scenarios/src/real/write_match.h"
 
@@ -20,12 +22,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NOT_JUDGED "no-stale-write was not judged: "
+#define NOT_JUDGED "%s was not judged: "
 
 struct write_judge {
     struct judging *j;
     uint32_t promise;
-    struct writes writes;
+    struct writes writes, claims;
 };
 
 /* NOLINTBEGIN(bugprone-macro-parentheses): it declares w */
@@ -37,10 +39,9 @@ static const char *node_of(const struct write_judge *x, const struct real_event 
     return real_node_name(x->j->plan, e->node);
 }
 
-/* The write itself, if it has just one candidate. Else NULL. */
-static const struct real_operation *known_operation(const struct write *w)
+static const struct real_promise *promise_of(const struct write_judge *x)
 {
-    return w->candidates.first == w->candidates.last ? w->candidates.last : NULL;
+    return &x->j->plan->rules->promise[x->promise];
 }
 
 /* --- messages ------------------------------------------------------------------------------------------------ */
@@ -56,25 +57,30 @@ static struct excerpt excerpt(const char *text, int most)
     return e;
 }
 
+static const char *noun_of(const struct write *w) { return w->line->meaning == MEANS_CLAIM ? "claim" : "write"; }
+
 /* The ways to rule out candidates that the file and its program do not use yet. */
 static void advise(const struct write *w, char *out, size_t size)
 {
     const struct candidates_of_write *c = &w->candidates;
     const bool are_alike = c->first->shape == c->last->shape;
     const bool shows_text = !c->last->event->is_of_sqlite || strcmp(c->first->text, c->last->text) != 0;
+    const bool is_claim = w->line->meaning == MEANS_CLAIM;
     size_t n = append_text(out, size, 0, "");
-    if (are_alike && w->line->statement != NULL && c->last->event->kind == REAL_SENDS) {
+    if (are_alike && w->line->statement != NULL && c->last->event->kind == REAL_SENDS && !is_claim) {
         (void)append_text(out, size, n, ". If they are all writes, print each one's line before the next is sent");
         return;
     }
     if (shows_text && w->line->statement == NULL)
-        n = append_text(out, size, n, ". Name the write with `by \"TEXT\"`");
+        n = append_text(out, size, n,
+                        is_claim ? ". Name the claim with `by \"TEXT\"`" : ". Name the write with `by \"TEXT\"`");
     else if (shows_text)
-        n = append_text(out, size, n, ". Name the write with a longer text after `by`");
+        n = append_text(out, size, n, ". Name it with a longer text after `by`");
     if (!w->line->is_last_change)
-        n = append_text(out, size, n, ". If nothing changes between a write and its print, add `by last change`");
-    if (w->claim == NULL && !w->line->is_last_change)
-        (void)append_text(out, size, n, ". To rule out the claim, print `got token N` after it");
+        n = append_text(out, size, n, ". If nothing changes between it and its print, add `by last change`");
+    if (w->claim == NULL && !w->line->is_last_change && !is_claim)
+        (void)append_text(out, size, n,
+                          ". To rule out the claim, print its token, and declare that with `means claim`");
 }
 
 static bool uses_sqlite(const struct real_run *run)
@@ -91,23 +97,30 @@ static void say_why_unjudged(const struct write_judge *x, const struct write *w,
     const struct candidates_of_write *c = &w->candidates;
     const char *since = w->claim != NULL ? "it printed its claim" : "its start or its previous such line";
     char advice[240];
-    if (c->last == NULL && w->line->statement != NULL) {
+    if (w->line->meaning == MEANS_REFUSED && c->may_be_lost) {
+        (void)snprintf(out, size, "it had also sent %s, which changes data, and may be out of order%s",
+                       excerpt(c->last->text, 100).text,
+                       w->line->statement != NULL
+                           ? ""
+                           : ". If the store refused another request, name that one with `by \"TEXT\"`");
+    } else if (c->last == NULL && w->line->statement != NULL) {
         (void)snprintf(out, size, "the text after `by` is in none of its changes since %s. %s", since,
                        uses_sqlite(x->j->run) ? "SQLite shows no statements, so there only a file's name can match"
                                               : "`trace --real` shows its requests");
     } else if (c->last == NULL) {
-        (void)snprintf(out, size, "since %s it had changed no data, so the time of the write is unknown", since);
+        (void)snprintf(out, size, "since %s it had changed no data, so the time of the %s is unknown", since,
+                       noun_of(w));
     } else if (c->may_be_lost) {
-        (void)snprintf(out, size, "it is unknown whether that write committed");
+        (void)snprintf(out, size, "it is unknown whether that %s committed", noun_of(w));
     } else if (c->first == c->last) {
-        (void)snprintf(out, size, "the order of that write and another one is unknown");
+        (void)snprintf(out, size, "the order of that %s and another change is unknown", noun_of(w));
     } else {
         const bool differ = strcmp(c->first->text, c->last->text) != 0;
         advise(w, advice, sizeof advice);
         (void)snprintf(out, size,
-                       "it had made several changes, such as %s%s%s, and the answer depends on which was the write%s",
+                       "it had made several changes, such as %s%s%s, and the answer depends on which was the %s%s",
                        excerpt(c->first->text, 60).text, differ ? " and " : "",
-                       differ ? excerpt(c->last->text, 60).text : "", advice);
+                       differ ? excerpt(c->last->text, 60).text : "", noun_of(w), advice);
     }
 }
 
@@ -116,8 +129,8 @@ static void leave_unjudged(const struct write_judge *x, const struct write *w)
     char why[740];
     say_why_unjudged(x, w, why, sizeof why);
     real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32, NOT_JUDGED "%s printed %s (line %u), but %s",
-                  node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text, (unsigned)w->line->line,
-                  why);
+                  promise_of(x)->rule, node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text,
+                  (unsigned)w->line->line, why);
 }
 
 /* Whether a value of its answer is this number. PostgreSQL's answer ends with a tag, which only counts rows. */
@@ -155,19 +168,31 @@ static struct real_grant find_grant(const struct write_judge *x, const struct wr
     return grant.first != NULL ? grant : (struct real_grant){change, change, false};
 }
 
+/* A claim that was not seen has only its line. */
+static struct real_write_events events_of(const struct write *w)
+{
+    if (w->candidates.last == NULL)
+        return (struct real_write_events){w->printed, w->printed};
+    return (struct real_write_events){w->candidates.first->event, w->candidates.last->event};
+}
+
+/* If both rules break, the verdict keeps the events of no-stale-write, which is judged first. */
 static void violate(const struct write_judge *x, const struct write *stale, const struct write *newer)
 {
     const struct real_run *run = x->j->run;
     struct real_verdict *verdict = x->j->verdict;
     const uint32_t printed = real_number(run, stale->printed);
     real_violate(x->j, x->promise, stale->printed->at, printed, real_number(run, newer->printed));
+    if (newer->line->meaning == MEANS_CLAIM && verdict->stale.first != NULL && !verdict->is_newer_a_claim)
+        return;
     for (uint32_t i = 0; i < verdict->n_violations; i++)
         if (verdict->violation[i].record == printed) {
+            verdict->is_newer_a_claim = newer->line->meaning == MEANS_CLAIM;
             verdict->have_same_token = stale->token == newer->token;
-            verdict->grant[0] = verdict->have_same_token ? find_grant(x, newer) : (struct real_grant){0};
-            verdict->grant[1] = verdict->have_same_token ? find_grant(x, stale) : (struct real_grant){0};
-            verdict->stale = (struct real_write_events){stale->candidates.first->event, stale->candidates.last->event};
-            verdict->newer = (struct real_write_events){newer->candidates.first->event, newer->candidates.last->event};
+            verdict->grant[0] = verdict->have_same_token && !verdict->is_newer_a_claim ? find_grant(x, newer) : (struct real_grant){0};
+            verdict->grant[1] = verdict->have_same_token && !verdict->is_newer_a_claim ? find_grant(x, stale) : (struct real_grant){0};
+            verdict->stale = events_of(stale);
+            verdict->newer = events_of(newer);
         }
 }
 
@@ -244,6 +269,110 @@ static const struct write *compare_writes(const struct write_judge *x)
     return unjudged;
 }
 
+/* --- claims -------------------------------------------------------------------------------------------------- */
+
+static void sort_list(struct writes *writes, int (*order)(const void *, const void *))
+{
+    if (writes->list.n > 0)
+        qsort(writes->list.row, writes->list.n, sizeof *writes->list.row, order);
+}
+
+/* If claims and writes spell their keys differently, no two of them would ever be compared. */
+static void doubt_claim(const struct write_judge *x, const struct write *w)
+{
+    real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                  NOT_JUDGED "%s printed %s (line %u), but no line that means `claim` has that token%s",
+                  promise_of(x)->rule, node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text,
+                  (unsigned)w->line->line, w->line->is_per_key ? " and key. Print the key alike in both lines" : "");
+}
+
+/* Judges no-zombie-write in one pass over the writes and the claims, both sorted by by_key_and_token(). Unless the rule
+ * is required, it only keeps the first violation for a note. */
+static void compare_with_claims(const struct write_judge *x, bool is_required)
+{
+    struct real_verdict *verdict = x->j->verdict;
+    const struct write *claim = x->claims.list.row, *end = LIST_END(&x->claims.list);
+    const struct write *unjudged = NULL, *unclaimed = NULL;
+    struct earliest newer = {0};
+    FOR_WRITES (w, x) {
+        const struct candidates_of_write *c = &w->candidates;
+        if (newer.begins != NULL && strcmp(newer.begins->key, w->key) != 0)
+            newer = (struct earliest){0};
+        while (claim < end && strcmp(claim->key, w->key) < 0)
+            claim++;
+        for (; claim < end && strcmp(claim->key, w->key) == 0 && claim->token > w->token; claim++)
+            if (!claim->candidates.are_lost)
+                add_to_earliest(&newer, claim);
+        if (claim == end || claim->token != w->token || strcmp(claim->key, w->key) != 0)
+            unclaimed = w;
+        if (c->last == NULL)
+            unjudged = w;
+        if (c->last == NULL || c->are_lost || newer.begins == NULL || c->to <= newer.begins->candidates.from)
+            continue;
+        if (c->may_be_lost || newer.ends == NULL || newer.ends->candidates.to >= c->from) {
+            unjudged = newer.begins->candidates.last == NULL ? newer.begins : less_known(w, newer.begins);
+        } else if (is_required) {
+            violate(x, w, newer.ends);
+        } else if (verdict->zombie == NULL || w->printed < verdict->zombie) {
+            verdict->zombie = w->printed;
+            verdict->rival = newer.ends->printed;
+        }
+    }
+    if (!is_required || verdict->broken >> x->promise & 1)
+        return;
+    if (unclaimed != NULL)
+        doubt_claim(x, unclaimed);
+    if (unjudged != NULL)
+        leave_unjudged(x, unjudged);
+}
+
+/* A claim that was not seen has taken effect at some time before its line. */
+static void judge_claims(struct write_judge *x, bool is_required)
+{
+    writes_match(&x->claims, x->j->plan, x->j->run, MATCH_CLAIMS);
+    if (x->claims.arena.failed)
+        return;
+    for (struct write *claim = x->claims.list.row; claim < LIST_END(&x->claims.list); claim++)
+        if (claim->candidates.last == NULL)
+            claim->candidates.to = real_number(x->j->run, claim->printed);
+    sort_list(&x->claims, by_key_and_token);
+    compare_with_claims(x, is_required);
+}
+
+/* The guessed claim of the write with this line, or NULL. */
+static const struct real_event *guess_for(const struct write_judge *x, const struct real_event *printed)
+{
+    FOR_WRITES (w, x)
+        if (printed == NULL ? w->claim != NULL : w->printed == printed)
+            return w->claim;
+    return NULL;
+}
+
+/* Judges the run once more without guessed claims. If that changes the answer, the verdict names one of them, which is
+ * that of the stale or the undecided write if possible. */
+static void weigh_guesses(struct write_judge *x, const struct write *unjudged)
+{
+    struct real_verdict *verdict = x->j->verdict, other = {0};
+    struct judging j = {.plan = x->j->plan, .run = x->j->run, .verdict = &other};
+    struct write_judge plain = {.j = &j, .promise = x->promise};
+    if (guess_for(x, NULL) == NULL)
+        return;
+    writes_match(&plain.writes, j.plan, j.run, MATCH_WRITES_WITHOUT_GUESSES);
+    x->writes.arena.failed |= plain.writes.arena.failed;
+    if (!plain.writes.arena.failed) {
+        sort_list(&plain.writes, by_key_and_token);
+        const struct write *open = compare_writes(&plain);
+        const bool is_broken = verdict->broken >> x->promise & 1;
+        const struct real_event *printed = unjudged != NULL ? unjudged->printed : open != NULL ? open->printed : NULL;
+        for (const struct violation *v = verdict->violation; v < verdict->violation + verdict->n_violations; v++)
+            if (v->invariant == x->promise)
+                printed = &j.run->events[v->record - 1];
+        if (is_broken != (other.broken != 0) || (!is_broken && (open == NULL) != (unjudged == NULL)))
+            verdict->guessed_claim = guess_for(x, guess_for(x, printed) != NULL ? printed : NULL);
+    }
+    arena_free(&plain.writes.arena);
+}
+
 /* --- keys that go on after their field ----------------------------------------------------------------------- */
 
 static size_t first_field_length(const struct write *w)
@@ -273,8 +402,8 @@ static void doubt_keys(const struct write_judge *x, const struct write *a, const
                   "%s printed the key \"%.100s\" and %s \"%.100s\", which may be the same key with more text "
                   "after it. Name the fields of the key in line %u, as in: line \"%.60s\" means write per "
                   "key field \"%.*s\"",
-                  node_of(x, a->printed), a->key, node_of(x, b->printed), b->key, (unsigned)b->line->line,
-                  b->line->text, (int)(ends - begins), a->key + begins);
+                  promise_of(x)->rule, node_of(x, a->printed), a->key, node_of(x, b->printed), b->key,
+                  (unsigned)b->line->line, b->line->text, (int)(ends - begins), a->key + begins);
 }
 
 /* With "job=7 worker=w1" and "job=7 worker=w2" as keys, no two writes would ever be compared. The writes are sorted by
@@ -338,25 +467,95 @@ static bool fits_last_token(const struct write_judge *x, const struct real_opera
     return true;
 }
 
+/* Whether another node may have made a claim before the operation that is newer than the last one of its own node. */
+static bool may_be_zombie(const struct write_judge *x, const struct real_operation *o)
+{
+    const struct write *last = NULL, *end = LIST_END(&x->claims.list);
+    for (const struct write *c = x->claims.list.row; c < end; c++)
+        if (c->printed->node == o->event->node && c->printed < o->event && (last == NULL || c->printed > last->printed))
+            last = c;
+    for (const struct write *c = x->claims.list.row; c < end && last != NULL; c++)
+        if (c->token > last->token && c->candidates.from < o->to && strcmp(c->key, last->key) == 0)
+            return true;
+    return false;
+}
+
+static void doubt_delayed(const struct write_judge *x, const struct real_operation *o, const struct write *later)
+{
+    const char *rule = promise_of(x)->rule, *node = node_of(x, o->event), *other = node_of(x, later->printed);
+    if (o->change == CHANGE_MADE)
+        real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                      NOT_JUDGED "a delayed write of %s committed after a later one of %s, but no line tells "
+                                 "its token. It may be stale: %.200s",
+                      rule, node, other, o->text);
+    else
+        real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                      NOT_JUDGED
+                      "a delayed request of %s ran after a later write of %s, and it is unknown whether it "
+                      "changed data: %s. If %s prints that it was refused, add `line \"TEXT\" means refused`",
+                      rule, node, other, excerpt(o->text, 100).text, node);
+}
+
 /* A node that crashes or times out prints no line for its write, so that token is unknown. Every search has such runs,
  * so they only get a note, and only if the token could matter and a script has not said no. But a write that
- * another node's write has overtaken in the network is likely to be stale. The writes are sorted by_line(). */
-static void find_unreported(const struct write_judge *x, const struct real_operation *usual)
+ * another node's write has overtaken in the network is likely to be stale. The writes are sorted by_line().
+ * Unless `usual` is certain to be a write, only a known change counts, and it only gets the note. */
+static void find_unreported(const struct write_judge *x, const struct real_operation *usual, bool is_certain)
 {
     const struct real_run *run = x->j->run;
     for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++) {
-        if (x->writes.is_reported[o - run->operations] || !looks_like(run, o, usual))
+        if (x->writes.is_reported[o - run->operations] || !looks_like(run, o, usual) ||
+            (!is_certain && o->change != CHANGE_MADE))
             continue;
         const bool is_refused = real_begins_with(o->answer, "0|nil") && strcmp(o->answer, usual->answer) != 0;
-        if (!(o->event->protocol == PROTOCOL_REDIS && is_refused) && !fits_last_token(x, o))
+        if (!(o->event->protocol == PROTOCOL_REDIS && is_refused) &&
+            (!fits_last_token(x, o) || (promise_of(x)->harm == HARM_ZOMBIE_WRITE && may_be_zombie(x, o))))
             x->j->verdict->unreported_change = o->event;
         FOR_WRITES (w, x)
-            if (!w->line->is_per_key && w->candidates.last != NULL && w->printed->node != o->event->node &&
-                w->candidates.first->event->at > o->event->at && w->candidates.to < o->from)
-                real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
-                              NOT_JUDGED "a delayed write of %s committed after a later one of %s, but no line tells "
-                                         "its token. It may be stale: %.200s",
-                              node_of(x, o->event), node_of(x, w->printed), o->text);
+            if (is_certain && !w->line->is_per_key && w->candidates.last != NULL &&
+                w->printed->node != o->event->node && w->candidates.first->event->at > o->event->at &&
+                w->candidates.to < o->from)
+                doubt_delayed(x, o, w);
+    }
+}
+
+/* If no write is known exactly, as when each has several statements, all their candidates show what one looks like. */
+static void find_unreported_writes(const struct write_judge *x)
+{
+    enum { SHAPES_MAX = 64 };
+    const struct real_run *run = x->j->run;
+    uint64_t shapes[SHAPES_MAX];
+    FOR_WRITES (w, x)
+        if (known_operation(w) != NULL && w->line->meaning == MEANS_WRITE) {
+            find_unreported(x, known_operation(w), true);
+            return;
+        }
+    for (uint32_t i = 0, n = 0; i < run->n_operations && n < SHAPES_MAX; i++) {
+        uint32_t k = 0;
+        while (k < n && shapes[k] != run->operations[i].shape)
+            k++;
+        if (k < n || !x->writes.is_reported[i])
+            continue;
+        shapes[n++] = run->operations[i].shape;
+        find_unreported(x, &run->operations[i], false);
+    }
+}
+
+/* A claim without a line may have made another node's later write that of a zombie. */
+static void find_unreported_claims(const struct write_judge *x)
+{
+    const struct real_run *run = x->j->run;
+    const struct write *usual = x->claims.list.row;
+    while (usual < LIST_END(&x->claims.list) && known_operation(usual) == NULL)
+        usual++;
+    for (uint32_t i = 0; i < run->n_operations && usual < LIST_END(&x->claims.list); i++) {
+        const struct real_operation *o = &run->operations[i];
+        if (x->claims.is_reported[i] || o->change != CHANGE_MADE || !looks_like(run, o, known_operation(usual)))
+            continue;
+        FOR_WRITES (w, x)
+            if (w->printed->node != o->event->node && w->claim != NULL && real_number(run, w->claim) < o->to &&
+                w->candidates.to > o->from)
+                x->j->verdict->unreported_change = o->event;
     }
 }
 
@@ -380,7 +579,7 @@ static void list_declared_writes(const struct write_judge *x)
     const struct write *first = x->writes.list.row;
     uint64_t shapes[REAL_DECLARED_WRITES_MAX] = {0};
     FOR_WRITES (w, x) {
-        const struct real_operation *o = w->candidates.last;
+        const struct real_operation *o = w->line->meaning == MEANS_WRITE ? w->candidates.last : NULL;
         uint32_t i = 0;
         while (o != NULL && i < verdict->n_declared_writes && shapes[i] != o->shape)
             i++;
@@ -400,29 +599,38 @@ static int by_line(const void *a, const void *b)
     return (p->printed > q->printed) - (p->printed < q->printed);
 }
 
-static void sort_writes(struct write_judge *x, int (*order)(const void *, const void *))
+static void judge_stale_writes(struct write_judge *x)
 {
-    qsort(x->writes.list.row, x->writes.list.n, sizeof *x->writes.list.row, order);
+    const struct real_rules *rules = x->j->plan->rules;
+    const struct write *unjudged = compare_writes(x);
+    if (real_lines_meaning(rules, MEANS_CLAIM) == 0)
+        weigh_guesses(x, unjudged);
+    else if (rules->zombie_line == 0 && !(rules->ignored >> HARM_ZOMBIE_WRITE & 1))
+        judge_claims(x, false);
+    if (unjudged != NULL && !(x->j->verdict->broken >> x->promise & 1))
+        leave_unjudged(x, unjudged);
 }
 
 static void judge_writes(struct write_judge *x)
 {
+    const bool is_zombie_rule = promise_of(x)->harm == HARM_ZOMBIE_WRITE;
     x->j->verdict->tested |= UINT64_C(1) << x->promise;
-    list_declared_writes(x);
-    sort_writes(x, by_key_and_token);
-    const struct write *unjudged = compare_writes(x);
-    if (x->j->verdict->broken >> x->promise & 1)
+    if (x->j->verdict->n_declared_writes == 0)
+        list_declared_writes(x);
+    sort_list(&x->writes, by_key_and_token);
+    if (is_zombie_rule)
+        judge_claims(x, true);
+    else
+        judge_stale_writes(x);
+    if (x->j->verdict->broken >> x->promise & 1 || x->claims.arena.failed)
         return;
-    if (unjudged != NULL)
-        leave_unjudged(x, unjudged);
-    sort_writes(x, by_first_field);
+    sort_list(&x->writes, by_first_field);
     find_doubtful_keys(x);
-    sort_writes(x, by_line);
-    FOR_WRITES (w, x)
-        if (known_operation(w) != NULL && x->j->run->injected != 0) {
-            find_unreported(x, known_operation(w));
-            return;
-        }
+    sort_list(&x->writes, by_line);
+    if (x->j->run->injected != 0)
+        find_unreported_writes(x);
+    if (is_zombie_rule)
+        find_unreported_claims(x);
 }
 
 void real_judge_writes(struct judging *j, uint32_t promise)
@@ -431,13 +639,14 @@ void real_judge_writes(struct judging *j, uint32_t promise)
     if (j->run->lacks_file_events) {
         real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
                       NOT_JUDGED "a run has room for %u operations on files; `limit events N` gives it more",
-                      (unsigned)j->plan->limits.events);
+                      promise_of(&x)->rule, (unsigned)j->plan->limits.events);
         return;
     }
-    writes_match(&x.writes, j->plan, j->run);
-    if (x.writes.arena.failed)
-        real_complain(&j->verdict->problem, TROUBLE_MACHINE, NONE32, "out of memory");
-    else if (x.writes.list.n > 0)
+    writes_match(&x.writes, j->plan, j->run, MATCH_WRITES);
+    if (!x.writes.arena.failed && x.writes.list.n > 0)
         judge_writes(&x);
+    if (x.writes.arena.failed || x.claims.arena.failed)
+        real_complain(&j->verdict->problem, TROUBLE_MACHINE, NONE32, "out of memory");
     arena_free(&x.writes.arena);
+    arena_free(&x.claims.arena);
 }

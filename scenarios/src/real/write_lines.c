@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * write_lines.c - reads the token and the key of a printed line that means `write`, and recognises the line of a claim.
+ * write_lines.c - reads the token and the key of a printed line, and guesses the line of a claim that is not declared.
  *
  * Without named fields, the token follows the line's text, and the rest is the key: `saved token 7 job 42`. A named
  * *field* may stand anywhere in the line, in one of these forms: job=42, job="4 2", "job": 42, or job: 42.
@@ -117,6 +117,18 @@ bool real_read_write_line(const struct real_line *line, const char *text, const 
     return !line->is_per_key || (n > 0 && n < sizeof out->key);
 }
 
+const struct real_line *real_read_token(const struct real_plan *plan, const struct real_run *run,
+                                        const struct real_event *e, struct real_write_line *out)
+{
+    const char *rest;
+    const struct real_line *line = real_line_of(plan, run, e, &rest);
+    if (line == NULL || !real_has_token(line) || !real_read_write_line(line, real_text(run, e), rest, out))
+        return NULL;
+    if (!line->is_per_key)
+        out->key[0] = '\0';
+    return line;
+}
+
 size_t real_first_field_length(const char *key)
 {
     for (const char *at = key; *at != '\0'; at++) {
@@ -170,6 +182,15 @@ bool real_claims_token(const struct real_line *line, const char *text, uint64_t 
             return true;
     }
     return false;
+}
+
+bool real_repeats_fields(const struct real_line *line, const char *text, uint64_t token, const char *key)
+{
+    struct real_line fields = *line;
+    struct real_write_line read;
+    if (fields.token_field == NULL)
+        fields.token_field = "token";
+    return real_read_write_line(&fields, text, "", &read) && read.token == token && strcmp(read.key, key) == 0;
 }
 
 /* The lines may put it differently, as in "job=42" and "claimed job 42". So only the key's last word is looked for. */

@@ -18,6 +18,9 @@
  * operations of each shape, and each line uses up one of each. What is left is carried into the next window: here, one
  * of the two SETs. If a window repeats no shape of the previous one, all that the previous line may have left is
  * carried.
+ *
+ * A declared claim is matched in the same way, among the other claims. A declared refusal takes no candidate from a
+ * write, because with several requests in flight it is not known which one was refused: see match_refusal().
  */
 #include "scenarios/src/real/write_match.h"
 
@@ -34,7 +37,13 @@ struct tally {
 
 struct matcher {
     struct writes *out;
+    const struct real_plan *plan;
     const struct real_run *run;
+    enum matching matching;
+    bool has_declared_claims;
+    LIST(struct write) refusals;
+    bool *is_taken;       /* by operation: it is known to be the write of a line, or a refusal has settled it */
+    uint32_t *refusal_of; /* by transaction: the latest line of a refusal that may stand for a part of it */
     LIST(struct tally) tallies;
     LIST(uint32_t) claims;     /* the numbers of the lines so far that may announce a token */
     LIST(uint64_t) heartbeats; /* the shapes of the operations of periodic threads that print no `write` line */
@@ -90,6 +99,32 @@ static const struct write *previous_write(const struct matcher *x, const struct 
     return NULL;
 }
 
+/* Whether this line of x->claims has the token of the write. *has_key: it has the key too. */
+static bool announces(const struct matcher *x, const struct real_event *e, const struct write *w, bool *has_key)
+{
+    struct real_write_line read;
+    if (!x->has_declared_claims) {
+        *has_key = real_mentions_key(real_text(x->run, e), w->key);
+        return real_claims_token(w->line, real_text(x->run, e), w->token);
+    }
+    const struct real_line *line = real_read_token(x->plan, x->run, e, &read);
+    *has_key = line != NULL && strcmp(read.key, w->key) == 0;
+    return line != NULL && read.token == w->token && (*has_key || !line->is_per_key);
+}
+
+/* A logger may put the token into every line, also into "connection acquired". The node had its token at the first of
+ * those lines, so a guess rules out only what came before that one. */
+static const struct real_event *first_with_token(const struct matcher *x, const struct window *window,
+                                                 const struct real_event *guess)
+{
+    const struct write *w = window->write;
+    for (const struct real_event *e = x->run->events + window->begins; e < guess; e++)
+        if (e->node == guess->node && real_is_statement(x->plan, x->run, e) &&
+            real_repeats_fields(w->line, real_text(x->run, e), w->token, w->key))
+            return e;
+    return guess;
+}
+
 /* The line that announced the token. Different keys may have equal tokens, so a line with the key is preferred: the
  * first in the window, or else the latest before it. Without one, it is the thread's first in the window. */
 static const struct real_event *find_claim(const struct matcher *x, const struct window *window,
@@ -103,16 +138,18 @@ static const struct real_event *find_claim(const struct matcher *x, const struct
          i-- > 0 && x->claims.row[i] > real_number(x->run, start) && x->claims.n - i <= CLAIMS_LOOKED_AT;) {
         const struct real_event *e = &x->run->events[x->claims.row[i] - 1];
         const bool is_in_window = real_number(x->run, e) > window->begins;
+        bool has_key;
         if (!is_in_window && with_key != NULL)
             break;
-        if (e->node != w->printed->node || !real_claims_token(w->line, real_text(x->run, e), w->token))
+        if (e->node != w->printed->node || !announces(x, e, w, &has_key))
             continue;
-        if (real_mentions_key(real_text(x->run, e), w->key))
+        if (has_key)
             with_key = e;
         else if (is_in_window && e->thread == w->printed->thread)
             without_key = e;
     }
-    return with_key != NULL ? with_key : without_key;
+    const struct real_event *claim = with_key != NULL ? with_key : without_key;
+    return claim == NULL || x->has_declared_claims ? claim : first_with_token(x, window, claim);
 }
 
 /* A text with a semicolon may span several requests of a pipeline. */
@@ -324,39 +361,173 @@ static void match_write(struct matcher *x, struct write *w, const struct real_ev
         w->candidates.to = window.printed;
 }
 
-static void list_lines(struct writes *out, const struct real_plan *plan, const struct real_run *run)
+/* --- refusals ------------------------------------------------------------------------------------------------ */
+
+/* Other keys may have requests in flight, so only a line with the same key and token begins the window of a refusal. */
+static void begin_after(const struct matcher *x, struct window *window, const struct write *from,
+                        const struct write *end)
 {
-    struct real_write_line read;
-    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
-        const char *rest;
-        const struct real_line *line = real_line_of(plan, run, e, &rest);
-        if (line == NULL || line->meaning != MEANS_WRITE || !real_read_write_line(line, real_text(run, e), rest, &read))
+    const struct write *w = window->write;
+    for (; from < end && from->printed < w->printed; from++)
+        if (from->printed->thread == w->printed->thread && from->token == w->token && strcmp(from->key, w->key) == 0 &&
+            real_number(x->run, from->printed) > window->begins)
+            window->begins = real_number(x->run, from->printed);
+}
+
+/* Even a read may be the request that was refused, because a program can compare the tokens itself. */
+static bool could_be_refused(const struct matcher *x, const struct window *window, const struct real_operation *o)
+{
+    const struct write *w = window->write;
+    return o->event->node == w->printed->node && issued_until(x, o) > window->begins &&
+           !x->is_taken[o - x->run->operations] &&
+           (o->change != CHANGE_NONE || !request_is_handshake(x->run, o->event)) &&
+           (w->line->statement == NULL || has_text(x, o, w->line->statement));
+}
+
+static bool is_known_change(const struct real_operation *o)
+{
+    return o->change == CHANGE_MADE || (o->change == CHANGE_NO_BYTES && !o->event->is_of_sqlite);
+}
+
+/* Whether the node had the answer when it printed the line. A statement is answered before its transaction ends. */
+static bool is_answered(const struct matcher *x, const struct window *window, const struct real_operation *o)
+{
+    const bool is_sql = o->event->protocol == PROTOCOL_POSTGRES && o->answered != NULL;
+    const uint32_t ends = is_sql ? real_number(x->run, o->answered) : o->ends;
+    if (ends >= window->printed)
+        return false;
+    const struct real_event *reply = &x->run->events[ends - 1];
+    return o->event->kind != REAL_SENDS || (reply->arrived != 0 && reply->arrived <= window->printed);
+}
+
+/* One line settles one request. An earlier one of the same shape may have succeeded, and a program cannot know the fate
+ * of one that has no answer yet. */
+static void settle(struct matcher *x, const struct window *window, const struct real_operation *o)
+{
+    struct write *w = window->write;
+    if (o->change == CHANGE_NONE || find_tally(x, w, o->shape) != NULL)
+        return;
+    add_to_tally(x, w, (struct tally){o->shape, 1, as_candidate(window, o, false)});
+    if (!is_known_change(o) && is_answered(x, window, o))
+        x->is_taken[o - x->run->operations] = x->out->is_reported[o - x->run->operations] = true;
+}
+
+/* Marks the transactions of the requests that may be the refused one, and returns whether there is just one. */
+static bool mark_refused(struct matcher *x, struct window *window, uint32_t first)
+{
+    const struct write *w = window->write;
+    const struct real_operation *all = x->run->operations;
+    uint32_t transactions = 0;
+    for (uint32_t i = x->n; i-- > first && window->own == NULL;)
+        if (all[i].event->thread == w->printed->thread && could_be_refused(x, window, &all[i]))
+            window->own = &all[i];
+    for (uint32_t i = x->n; i-- > first;) {
+        const struct real_operation *o = &all[i];
+        const bool is_own = window->own == NULL || o->event->thread == w->printed->thread;
+        if (!could_be_refused(x, window, o) || (!is_own && !may_be_delegated(x, window, o)))
             continue;
-        const char *key = line->is_per_key ? arena_text(&out->arena, read.key, strlen(read.key)) : "";
-        *LIST_ADD(&out->arena,
-                  &out->list) = (struct write){.printed = e, .line = line, .key = key, .token = read.token};
+        transactions += x->refusal_of[o->transaction] != window->printed;
+        x->refusal_of[o->transaction] = window->printed;
+        settle(x, window, o);
+        if (w->line->is_last_change && o->change >= CHANGE_TRIED && (is_own || o < window->own))
+            break;
+    }
+    return transactions == 1;
+}
+
+/* The store wins over the log. So the candidates of a refusal are the known changes in each transaction that it may
+ * stand for. If there are several, or if the change may be another line's, it may also have changed nothing. */
+static void match_refusal(struct matcher *x, struct write *w, const struct real_event *start)
+{
+    struct window window = {
+        .write = w, .begins = real_number(x->run, start), .printed = real_number(x->run, w->printed)};
+    begin_after(x, &window, x->out->list.row, LIST_END(&x->out->list));
+    begin_after(x, &window, x->refusals.row, w);
+    w->claim = find_claim(x, &window, start);
+    if (w->claim != NULL && real_number(x->run, w->claim) > window.begins)
+        window.begins = real_number(x->run, w->claim);
+    w->first_tally = x->tallies.n;
+    const uint32_t first = first_of_window(x, &window);
+    const bool is_exact = mark_refused(x, &window, first);
+    for (uint32_t i = first; i < x->run->n_operations; i++) {
+        const struct real_operation *o = &x->run->operations[i];
+        if (x->refusal_of[o->transaction] != window.printed || !is_known_change(o) || o->commit == COMMIT_NEVER ||
+            x->is_taken[i] || issued_until(x, o) <= window.begins)
+            continue;
+        const bool may_be_lost = !is_exact || o->commit != COMMIT_DONE || x->out->is_reported[i];
+        merge(&w->candidates, &(struct candidates_of_write){o, o, o->from, o->to, false, may_be_lost});
+        x->out->is_reported[i] = true;
     }
 }
 
-void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run)
+/* --- all lines ----------------------------------------------------------------------------------------------- */
+
+static void list_lines(struct matcher *x)
 {
-    struct matcher x = {.out = out, .run = run};
+    struct writes *out = x->out;
+    struct real_write_line read;
+    for (const struct real_event *e = x->run->events; e < x->run->events + x->run->n_events; e++) {
+        const struct real_line *line = real_read_token(x->plan, x->run, e, &read);
+        if (line == NULL || (line->meaning == MEANS_CLAIM) != (x->matching == MATCH_CLAIMS))
+            continue;
+        const struct write w = {.printed = e,
+                                .line = line,
+                                .key = arena_text(&out->arena, read.key, strlen(read.key)),
+                                .token = read.token};
+        if (line->meaning == MEANS_REFUSED)
+            *LIST_ADD(&out->arena, &x->refusals) = w;
+        else
+            *LIST_ADD(&out->arena, &out->list) = w;
+    }
+}
+
+static bool may_announce(const struct matcher *x, const struct real_event *e)
+{
+    const char *rest;
+    if (x->matching != MATCH_WRITES)
+        return false;
+    if (x->has_declared_claims)
+        return real_meaning_of(x->plan, x->run, e, &rest) == MEANS_CLAIM;
+    return real_is_statement(x->plan, x->run, e) && real_may_be_claim(real_text(x->run, e));
+}
+
+static void match_lines(struct matcher *x, struct write *w, const struct write *end)
+{
+    const struct real_run *run = x->run;
     const struct real_event *start[REAL_NODES_MAX + 1] = {0}, *e = run->events;
+    x->claims.n = x->n = 0;
+    for (; w < end && !x->out->arena.failed; w++, e++) {
+        for (; e < w->printed; e++)
+            if (e->kind == REAL_STARTS && e->process == 0)
+                start[e->node] = e;
+            else if (may_announce(x, e))
+                *LIST_ADD(&x->out->arena, &x->claims) = real_number(run, e);
+        while (x->n < run->n_operations && run->operations[x->n].event < e)
+            x->n++;
+        (w->line->meaning == MEANS_REFUSED ? match_refusal
+                                           : match_write)(x, w, start[e->node] == NULL ? run->events : start[e->node]);
+    }
+}
+
+void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run, enum matching matching)
+{
+    struct matcher x = {.out = out, .plan = plan, .run = run, .matching = matching};
     *out = (struct writes){0};
     out->is_reported = arena_alloc(&out->arena, run->n_operations + 1);
-    list_lines(out, plan, run);
+    x.is_taken = arena_alloc(&out->arena, run->n_operations + 1);
+    x.refusal_of = arena_alloc(&out->arena, (run->n_operations + 1) * sizeof *x.refusal_of);
+    x.has_declared_claims = real_lines_meaning(plan->rules, MEANS_CLAIM) != 0;
+    list_lines(&x);
     list_heartbeats(&x);
     for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++)
         if (issued_until(&x, o) - real_number(run, o->event) > x.longest)
             x.longest = issued_until(&x, o) - real_number(run, o->event);
-    for (struct write *w = out->list.row; w < LIST_END(&out->list) && !out->arena.failed; w++, e++) {
-        for (; e < w->printed; e++)
-            if (e->kind == REAL_STARTS && e->process == 0)
-                start[e->node] = e;
-            else if (real_is_statement(plan, run, e) && real_may_be_claim(real_text(run, e)))
-                *LIST_ADD(&out->arena, &x.claims) = real_number(run, e);
-        while (x.n < run->n_operations && run->operations[x.n].event < e)
-            x.n++;
-        match_write(&x, w, start[e->node] == NULL ? run->events : start[e->node]);
-    }
+    match_lines(&x, out->list.row, LIST_END(&out->list));
+    for (const struct write *w = out->list.row; w < LIST_END(&out->list) && !out->arena.failed; w++)
+        if (known_operation(w) != NULL)
+            x.is_taken[known_operation(w) - run->operations] = true;
+    match_lines(&x, x.refusals.row, LIST_END(&x.refusals));
+    for (const struct write *w = x.refusals.row; w < LIST_END(&x.refusals); w++)
+        if (w->candidates.last != NULL)
+            *LIST_ADD(&out->arena, &out->list) = *w;
 }

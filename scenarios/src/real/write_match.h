@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * write_match.h - the printed lines that mean `write`, each with the operations (operations.h) that it may stand for.
+ * write_match.h - the printed lines with a token, each with the operations (operations.h) that it may stand for.
  */
 #ifndef FENCEPOST_SCENARIOS_REAL_WRITE_MATCH_H
 #define FENCEPOST_SCENARIOS_REAL_WRITE_MATCH_H
@@ -25,13 +25,21 @@ struct write {
     uint32_t first_tally, n_tallies; /* only for write_match.c */
 };
 
+/* The write itself, if it has just one candidate. Else NULL. */
+static inline const struct real_operation *known_operation(const struct write *w)
+{
+    return w->candidates.first == w->candidates.last ? w->candidates.last : NULL;
+}
+
 struct writes {
-    LIST(struct write) list; /* in the order of their lines */
+    LIST(struct write) list; /* in the order of their lines; then the refusals that may have changed data */
     bool *is_reported;       /* by operation: a line may stand for it */
     struct arena arena;
 };
 
+enum matching { MATCH_WRITES, MATCH_WRITES_WITHOUT_GUESSES, MATCH_CLAIMS };
+
 /* Check out->arena.failed afterwards. */
-void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run);
+void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run, enum matching matching);
 
 #endif
