@@ -284,18 +284,48 @@ bool points_of_recovery(const struct trial *t, struct arena *arena, struct inter
     return has_new;
 }
 
+/* The keys of the latest lines with a token before a fault. */
+enum { OWNED_MAX = 64 };
+struct owned {
+    struct kind row[OWNED_MAX]; /* a ring; `count` is 0 in a free row */
+    uint32_t n;
+};
+
+/* What the event means, if it is the first line since the fault in which a node has a key that another one had. */
+static enum real_meaning take_over(struct owned *owned, const struct trial *t, const struct real_event *e,
+                                   bool is_faulty)
+{
+    struct real_write_line read;
+    const struct real_line *line = real_read_token(t->plan, t->run, e, &read);
+    enum real_meaning meaning = MEANS_NOTHING;
+    if (line == NULL || line->meaning == MEANS_REFUSED)
+        return MEANS_NOTHING;
+    const uint64_t key = hash_text(read.key);
+    if (!is_faulty)
+        owned->row[owned->n++ % OWNED_MAX] = (struct kind){key, e->node, 1};
+    for (struct kind *k = owned->row; k < owned->row + OWNED_MAX && is_faulty; k++)
+        if (k->count != 0 && k->hash == key && k->node != e->node) {
+            k->count = 0;
+            meaning = line->meaning;
+        }
+    return meaning;
+}
+
 uint32_t lengths_of(const struct trial *t, ns lengths[MOMENTS_MAX])
 {
     struct kinds kinds = {0};
+    struct owned owned = {0};
     const struct real_fault *f = &t->plan->fault[t->plan->n_faults - 1];
     ns begins = NS_NEVER, last = NS_NEVER;
+    bool has_takeover = false;
     uint32_t n = 0;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         if (e->kind == REAL_FAULT_BEGINS && &t->plan->fault[e->number] == f)
             begins = e->at;
+        const enum real_meaning taken = take_over(&owned, t, e, begins != NS_NEVER);
         if (!real_is_worker(t->plan, e->node) ||
             (e->kind != REAL_SENDS && e->kind != REAL_PRINTS && e->kind != REAL_FILE) ||
-            count_kind(&kinds, hash_step(request_kind(t->run, e), e->node), e->node) > 0)
+            (count_kind(&kinds, hash_step(request_kind(t->run, e), e->node), e->node) > 0 && taken == MEANS_NOTHING))
             continue;
         /* Skips events before the fault, those from BURST before its end on, and those of its own nodes at the instant
          * when it begins. */
@@ -303,10 +333,15 @@ uint32_t lengths_of(const struct trial *t, ns lengths[MOMENTS_MAX])
             continue;
         /* An event within BURST of the previous one replaces that one's length. */
         n -= last != NS_NEVER && e->at - last <= BURST;
-        if (n == MOMENTS_MAX)
-            break;
-        last = e->at;
-        lengths[n++] = (e->at - begins + JUST_AFTER) / NS_PER_MS * NS_PER_MS;
+        last = NS_NEVER;
+        if (n == MOMENTS_MAX && (taken == MEANS_NOTHING || has_takeover))
+            continue;
+        n -= n == MOMENTS_MAX;
+        has_takeover |= taken != MEANS_NOTHING;
+        /* A new owner may finish within a BURST, so the fault ends at once after its claim, and that length stays. */
+        if (taken != MEANS_CLAIM)
+            last = e->at;
+        lengths[n++] = (e->at - begins + (taken == MEANS_CLAIM ? NS_PER_MS : JUST_AFTER)) / NS_PER_MS * NS_PER_MS;
     }
     return n;
 }

@@ -45,7 +45,8 @@ struct recovery {
 bool points_of_recovery(const struct trial *trial, struct arena *arena, struct interner *known, struct recovery *out);
 
 /* For a run whose last fault is long: shorter lengths, each of which ends just after a worker has done something new.
- * That may be a node that the fault hit. A window of harm usually opens at such a moment. The lengths ascend. */
+ * That may be a node that the fault hit. A window of harm usually opens at such a moment. To take over
+ * another node's key is always new. The lengths ascend. */
 uint32_t lengths_of(const struct trial *trial, ns lengths[MOMENTS_MAX]);
 
 /* "25.1s" */
