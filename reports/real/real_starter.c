@@ -8,6 +8,7 @@
  *
  *     the programs look like peers of an election   line "won term" means leading in term
  *     it prints "leading" and "not leading"         line "leading" means holding
+ *     it prints "claimed job=7 token=2"             means claim, means write, and require rule no-zombie-write
  *     it prints "wrote with token"                  line "wrote with token" means write
  *     it adds a number to a key or column           at end: expect output ... >= 10 * (count prints "done")
  *     otherwise                                     line "done" means effect
@@ -138,6 +139,63 @@ static bool find_effect(const char *script, struct text *printed)
            find_print(script, NULL, troubles, printed);
 }
 
+/* The first of these names that the script prints as a field, or NULL. */
+static const char *find_field(const char *script, const char *const *names)
+{
+    for (; *names != NULL; names++)
+        for (const char *at = script; (at = strstr(at, *names)) != NULL; at++)
+            if (at > script && (at[-1] == ' ' || is_quote(at[-1])) && at[strlen(*names)] == '=')
+                return *names;
+    return NULL;
+}
+
+/* Leaves "claimed" of "claimed job=". */
+static struct text before_fields(struct text *printed)
+{
+    const char *text = text_c(printed);
+    struct text words = {0};
+    size_t n = strcspn(text, "=");
+    for (const bool has_field = text[n] == '='; has_field && n > 0 && text[n] != ' ';)
+        n--;
+    text_bytes(&words, text, n > 0 ? n : strlen(text));
+    return words;
+}
+
+/* The lines of a program that prints its tokens, and false for any other. Only a job queue gets no-zombie-write,
+ * because a store that only compares the tokens of a lease rightly accepts an old one until it has seen a newer. */
+static bool add_token_rules(struct text *t, const char *script, struct text *printed)
+{
+    static const char *const tokens[] = {"token", "fence", "epoch", NULL};
+    static const char *const jobs[] = {"job", "job_id", "task", "task_id", NULL};
+    const char *token = find_field(script, tokens), *job = find_field(script, jobs);
+    const bool is_queue = real_shows(script, "job|task");
+    struct text claim = {0};
+    const bool has_claim = find_print(script, "claimed|acquired|got ", "fail|not |error", &claim) &&
+                           strcmp(text_c(&claim), text_c(printed)) != 0;
+    const bool has_fields = has_claim && token != NULL && job != NULL;
+    const bool has_token = has_fields || ends_with_token(printed);
+    const bool declares_claim = has_fields || (has_token && has_claim && ends_with_token(&claim));
+    if (has_fields) {
+        struct text fields = PHRASE("token field {:quoted} per key field {:quoted}", token, job);
+        SAY(t, "line {:quoted} means claim {}\n", before_fields(&claim), &fields);
+        SAY(t, "line {:quoted} means write {}\n", before_fields(printed), &fields);
+        text_done(t, &fields);
+    } else if (has_token) {
+        SAY(t, "[?line {:quoted} means claim[? per key]\n]", declares_claim, &claim, is_queue);
+        SAY(t, "line {:quoted} means write[? per key|  # add `per key` if the name of a job follows the token]\n",
+            printed, declares_claim && is_queue);
+    }
+    if (has_token && is_queue && declares_claim)
+        text_add(t, "require rule no-zombie-write  # an old owner must not finish a job that was claimed again\n");
+    else if (has_token && is_queue)
+        text_add(t, "# An old owner must not finish a job that was claimed again. To require that, print each\n"
+                    "# claim with its token and then its job, and add:\n"
+                    "#   line \"claimed with token\" means claim per key\n"
+                    "#   require rule no-zombie-write\n");
+    text_done(t, &claim);
+    return has_token;
+}
+
 static void add_rule(struct text *t, const char *script, const char *name)
 {
     struct text printed = PHRASE("done"), reader = {0}, step = {0};
@@ -151,12 +209,12 @@ static void add_rule(struct text *t, const char *script, const char *name)
         text_add(t, "# What harm is. Have your program print this text, or write another rule.\n");
     if (strstr(script, text_c(&opposite)) != NULL)
         SAY(t, "line {:quoted} means holding\nline {:quoted} means not holding\n", &printed, &opposite);
-    else if (ends_with_token(&printed))
-        SAY(t, "line {:quoted} means write  # add `per key` if the name of a job follows the token\n", &printed);
-    else if (step.n > 0)
-        SAY(t, "at end: expect output {:quoted} >= {} * (count prints {:quoted})\n", &reader, &step, &printed);
-    else
-        SAY(t, "line {:quoted} means effect  # the same line must never be printed twice\n", &printed);
+    else if (!add_token_rules(t, script, &printed))
+        SAY(t,
+            "[?at end: expect output {:quoted} >= {} * (count prints {:quoted})|line {:quoted} means effect  # the "
+            "same "
+            "line must never be printed twice]\n",
+            step.n > 0, &reader, &step, &printed, &printed);
     text_done(t, &printed);
     text_done(t, &opposite);
     text_done(t, &reader);
@@ -284,6 +342,8 @@ void real_starter(struct text *t, const char *const *words, uint32_t n_words, co
                 "#   line \"leading\" means holding        no two nodes hold at once\n"
                 "#   line \"not leading\" means not holding\n"
                 "#   line \"wrote with token\" means write   no write with an old token commits\n"
+                "#   line \"got token\" means claim        the writes with this token come later\n"
+                "#   line \"refused token\" means refused  the store has refused a write\n"
                 "#   line \"tick\" means progress          it keeps being printed once the faults are over\n"
                 "# `fencepost list real` has more, such as `effect at least once` and `holding per key`.\n");
     if (strstr(text_c(t), "\nuntil ") == NULL)
