@@ -98,11 +98,10 @@ static void say_why_unjudged(const struct write_judge *x, const struct write *w,
     const char *since = w->claim != NULL ? "it printed its claim" : "its start or its previous such line";
     char advice[240];
     if (w->line->meaning == MEANS_REFUSED && c->may_be_lost) {
-        (void)snprintf(out, size, "it had also sent %s, which changes data, and may be out of order%s",
-                       excerpt(c->last->text, 100).text,
-                       w->line->statement != NULL
-                           ? ""
-                           : ". If the store refused another request, name that one with `by \"TEXT\"`");
+        (void)snprintf(out, size,
+                       "it had also made the change %s, which may be out of order. If the store refused "
+                       "another request, name that one with `by \"TEXT\"`",
+                       excerpt(c->last->text, 100).text);
     } else if (c->last == NULL && w->line->statement != NULL) {
         (void)snprintf(out, size, "the text after `by` is in none of its changes since %s. %s", since,
                        uses_sqlite(x->j->run) ? "SQLite shows no statements, so there only a file's name can match"

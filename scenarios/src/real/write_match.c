@@ -57,6 +57,7 @@ struct window {
     const struct write *previous;     /* or NULL */
     uint32_t begins, claim, printed;  /* numbers of events; `claim` may be 0 */
     const struct real_operation *own; /* the latest candidate of the printing thread itself, or NULL */
+    bool lacks_statement; /* of a refusal: no request has the text after `by`, so each may be the refused one */
 };
 
 static void merge(struct candidates_of_write *set, const struct candidates_of_write *more)
@@ -381,7 +382,7 @@ static bool could_be_refused(const struct matcher *x, const struct window *windo
     return o->event->node == w->printed->node && issued_until(x, o) > window->begins &&
            !x->is_taken[o - x->run->operations] &&
            (o->change != CHANGE_NONE || !request_is_handshake(x->run, o->event)) &&
-           (w->line->statement == NULL || has_text(x, o, w->line->statement));
+           (w->line->statement == NULL || window->lacks_statement || has_text(x, o, w->line->statement));
 }
 
 static bool is_known_change(const struct real_operation *o)
@@ -405,15 +406,15 @@ static bool is_answered(const struct matcher *x, const struct window *window, co
 static void settle(struct matcher *x, const struct window *window, const struct real_operation *o)
 {
     struct write *w = window->write;
-    if (o->change == CHANGE_NONE || find_tally(x, w, o->shape) != NULL)
+    if (o->change == CHANGE_NONE || window->lacks_statement || find_tally(x, w, o->shape) != NULL)
         return;
     add_to_tally(x, w, (struct tally){o->shape, 1, as_candidate(window, o, false)});
     if (!is_known_change(o) && is_answered(x, window, o))
         x->is_taken[o - x->run->operations] = x->out->is_reported[o - x->run->operations] = true;
 }
 
-/* Marks the transactions of the requests that may be the refused one, and returns whether there is just one. */
-static bool mark_refused(struct matcher *x, struct window *window, uint32_t first)
+/* Marks the transactions of the requests that may be the refused one, and returns how many they are. */
+static uint32_t mark_refused(struct matcher *x, struct window *window, uint32_t first)
 {
     const struct write *w = window->write;
     const struct real_operation *all = x->run->operations;
@@ -432,7 +433,7 @@ static bool mark_refused(struct matcher *x, struct window *window, uint32_t firs
         if (w->line->is_last_change && o->change >= CHANGE_TRIED && (is_own || o < window->own))
             break;
     }
-    return transactions == 1;
+    return transactions;
 }
 
 /* The store wins over the log. So the candidates of a refusal are the known changes in each transaction that it may
@@ -448,13 +449,16 @@ static void match_refusal(struct matcher *x, struct write *w, const struct real_
         window.begins = real_number(x->run, w->claim);
     w->first_tally = x->tallies.n;
     const uint32_t first = first_of_window(x, &window);
-    const bool is_exact = mark_refused(x, &window, first);
+    const uint32_t transactions = mark_refused(x, &window, first);
+    window.lacks_statement = transactions == 0;
+    if (window.lacks_statement)
+        (void)mark_refused(x, &window, first);
     for (uint32_t i = first; i < x->run->n_operations; i++) {
         const struct real_operation *o = &x->run->operations[i];
         if (x->refusal_of[o->transaction] != window.printed || !is_known_change(o) || o->commit == COMMIT_NEVER ||
             x->is_taken[i] || issued_until(x, o) <= window.begins)
             continue;
-        const bool may_be_lost = !is_exact || o->commit != COMMIT_DONE || x->out->is_reported[i];
+        const bool may_be_lost = transactions != 1 || o->commit != COMMIT_DONE || x->out->is_reported[i];
         merge(&w->candidates, &(struct candidates_of_write){o, o, o->from, o->to, false, may_be_lost});
         x->out->is_reported[i] = true;
     }

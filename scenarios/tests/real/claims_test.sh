@@ -91,6 +91,7 @@ refusal 'a refused write that has changed a file' 1 "$stale. a printed \"fenced 
 refusal 'a change that may be the refused write' 4 'name that one with `by "TEXT"`' \
     'echo >>data; sleep 5; echo >>log; echo fenced 1' ''
 refusal 'a change that is not' 0 'no harm' 'echo >>data; sleep 5; echo >>log; echo fenced 1' 'by "data"'
+refusal 'a misspelt `by` hides no change' 4 'may be out of order' 'sleep 5; echo >>data; echo fenced 1' 'by "dta"'
 
 # --- mistakes in the file --------------------------------------------------------------------------------------------
 
