@@ -495,7 +495,8 @@ static bool may_announce(const struct matcher *x, const struct real_event *e)
     return real_is_statement(x->plan, x->run, e) && real_may_be_claim(real_text(x->run, e));
 }
 
-static void match_lines(struct matcher *x, struct write *w, const struct write *end)
+static void match_lines(struct matcher *x, struct write *w, const struct write *end,
+                        void (*match)(struct matcher *x, struct write *w, const struct real_event *start))
 {
     const struct real_run *run = x->run;
     const struct real_event *start[REAL_NODES_MAX + 1] = {0}, *e = run->events;
@@ -508,8 +509,7 @@ static void match_lines(struct matcher *x, struct write *w, const struct write *
                 *LIST_ADD(&x->out->arena, &x->claims) = real_number(run, e);
         while (x->n < run->n_operations && run->operations[x->n].event < e)
             x->n++;
-        (w->line->meaning == MEANS_REFUSED ? match_refusal
-                                           : match_write)(x, w, start[e->node] == NULL ? run->events : start[e->node]);
+        match(x, w, start[e->node] == NULL ? run->events : start[e->node]);
     }
 }
 
@@ -526,11 +526,11 @@ void writes_match(struct writes *out, const struct real_plan *plan, const struct
     for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++)
         if (issued_until(&x, o) - real_number(run, o->event) > x.longest)
             x.longest = issued_until(&x, o) - real_number(run, o->event);
-    match_lines(&x, out->list.row, LIST_END(&out->list));
+    match_lines(&x, out->list.row, LIST_END(&out->list), match_write);
     for (const struct write *w = out->list.row; w < LIST_END(&out->list) && !out->arena.failed; w++)
         if (known_operation(w) != NULL)
             x.is_taken[known_operation(w) - run->operations] = true;
-    match_lines(&x, x.refusals.row, LIST_END(&x.refusals));
+    match_lines(&x, x.refusals.row, LIST_END(&x.refusals), match_refusal);
     for (const struct write *w = x.refusals.row; w < LIST_END(&x.refusals); w++)
         if (w->candidates.last != NULL)
             *LIST_ADD(&out->arena, &out->list) = *w;
