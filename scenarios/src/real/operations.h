@@ -34,9 +34,9 @@ struct real_operation {
     uint64_t shape; /* equal for operations that one place in a program may make */
     enum change change;
     enum commit commit;
-    uint32_t from, to; /* it took effect somewhere between these two */
-    uint32_t ends;     /* the event at which its transaction ends */
-    bool is_confirmed; /* the reply at `ends` tells the client of a change */
+    uint32_t from, to;    /* it took effect somewhere between these two */
+    uint32_t ends;        /* the event at which its transaction ends */
+    bool is_confirmed;    /* the reply at `ends` tells the client of a change */
     uint32_t transaction; /* a number up to that of all operations, equal for those of one transaction */
     bool changes_schema;
 };

@@ -188,8 +188,10 @@ static void violate(const struct write_judge *x, const struct write *stale, cons
         if (verdict->violation[i].record == printed) {
             verdict->is_newer_a_claim = newer->line->meaning == MEANS_CLAIM;
             verdict->have_same_token = stale->token == newer->token;
-            verdict->grant[0] = verdict->have_same_token && !verdict->is_newer_a_claim ? find_grant(x, newer) : (struct real_grant){0};
-            verdict->grant[1] = verdict->have_same_token && !verdict->is_newer_a_claim ? find_grant(x, stale) : (struct real_grant){0};
+            verdict->grant[0] = verdict->have_same_token && !verdict->is_newer_a_claim ? find_grant(x, newer)
+                                                                                       : (struct real_grant){0};
+            verdict->grant[1] = verdict->have_same_token && !verdict->is_newer_a_claim ? find_grant(x, stale)
+                                                                                       : (struct real_grant){0};
             verdict->stale = events_of(stale);
             verdict->newer = events_of(newer);
         }
