@@ -11,6 +11,7 @@
 #define FENCEPOST_FUZZ_CHECK_CELL_H
 
 #include "fuzz/check/row_faults.h"
+#include "fuzz/exhaust/reduction.h"
 #include "fuzz/schedules/found.h"
 
 /* The order is from best to worst, and code compares these values. */
@@ -270,7 +271,7 @@ struct check_cell {
 /* Whether it shows no harm, but proves nothing, because its search was reduced (fuzz/exhaust/reduction.h). */
 static inline bool cell_is_reduced(const struct check_cell *cell)
 {
-    return cell->search.reached.is_reduced && cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED;
+    return CAN_REDUCE && cell->search.reached.is_reduced && cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED;
 }
 
 /* Whether the finding does no harm, but could never happen with a correct lock or election. */

@@ -77,7 +77,7 @@ static enum second_time time_to_skip_rounds(const struct model_plan *p)
 
 bool design_may_reduce(const struct design *d)
 {
-    return shortcut_is_on(SHORTCUT_REDUCED) && d->o->may_reduce && !d->quick && !d->thorough;
+    return CAN_REDUCE && shortcut_is_on(SHORTCUT_REDUCED) && d->o->may_reduce && !d->quick && !d->thorough;
 }
 
 /* An `ignore` line can make the answer of an approximation a plain SAFE, so a file gets those that it names. */

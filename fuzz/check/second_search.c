@@ -95,7 +95,8 @@ static row_set rows_to_search(const struct column *c)
     const struct design *d = c->d;
     if (d->second.when == SECOND_NEVER || (d->second.reduces && has_harm(d, SINGLE_ROWS | ROW_BIT(ROW_OWN_FAULTS))))
         return 0;
-    const bool is_due = d->second.when == SECOND_SOON || (d->second.when == SECOND_IF_LONG && looks_long(c));
+    const bool is_due = d->second.when == SECOND_SOON ||
+                        (CAN_REDUCE && d->second.when == SECOND_IF_LONG && looks_long(c));
     row_set rows = 0;
     for (uint32_t row = d->second.reduces ? ROW_NONE + 1 : ROW_NONE; row < ROW_OWN_FAULTS; row++)
         if (has_too_many_runs(d, row) || (is_due && has_used_first_round(d, row)))
@@ -164,7 +165,8 @@ bool gains_nothing(const struct column *c, enum row row)
 void reduce_if_too_long(struct column *c, bool is_stuck)
 {
     struct design *d = c->d;
-    if (!d->skips_polls || d->reduces || !design_may_reduce(d) || d->work_for_proof > 0 || has_harm(d, SINGLE_ROWS))
+    if (!CAN_REDUCE || !d->skips_polls || d->reduces || !design_may_reduce(d) || d->work_for_proof > 0 ||
+        has_harm(d, SINGLE_ROWS))
         return;
     const uint64_t estimate = work_by_progress(d);
     bool is_too_long = estimate > (has_had_short_search(d) ? d->work : FAR_TOO_MUCH * d->work);
@@ -273,7 +275,7 @@ void take_second_cells(const struct table *t, struct column *c)
 {
     if (c->searched_twice == 0)
         return;
-    if (c->d->work_for_proof == 0 && !c->takes_reduced)
+    if (CAN_REDUCE && c->d->work_for_proof == 0 && !c->takes_reduced)
         c->d->work_for_proof = work_beyond_budget(c);
     c->takes_reduced |= c->d->work_for_proof > 0 || (is_unsafe(c) && design_may_reduce(c->d) && c->d->second.reduces);
     c->takes_second |= c->takes_reduced || exact_polls_are_too_many(t, c);

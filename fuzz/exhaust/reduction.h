@@ -31,6 +31,13 @@
 #include "model/plan/flow.h"
 #include "sim/sim.h"
 
+/* The playground makes no reduced search, and its page is smaller without the code. */
+#ifdef __wasi__
+#define CAN_REDUCE false
+#else
+#define CAN_REDUCE true
+#endif
+
 #define LONG_FAULT (120 * NS_PER_S)
 
 enum { REDUCTION_KEYS = 1 << 19, TAIL_STATES_MAX = 4096 };
@@ -51,7 +58,7 @@ struct reduction {
     } known[REDUCTION_KEYS];
 };
 
-static inline bool is_reducing(const struct reduction *r) { return r != NULL && r->is_on; }
+static inline bool is_reducing(const struct reduction *r) { return CAN_REDUCE && r != NULL && r->is_on; }
 
 uint64_t situation_of(struct sim *s);
 /* A number to hash into keys, so that they differ from all earlier keys. */
