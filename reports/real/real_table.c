@@ -177,7 +177,7 @@ static struct text notes_of(const struct checked_file *c)
             s->left, ((machine_now() - c->file->began) / s->pool->played * s->left / NS_PER_S + 1) * NS_PER_S);
     if (s->findings != NULL && s->findings->trial->plan->n_faults > 0 && s->findings->row != ROW_OWN_FAULTS &&
         s->pool->plan->n_faults > 0)
-        text_add(&out, "To keep the finding, paste its lines in place of the file's own faults.\n");
+        text_add(&out, "To keep the finding, paste its faults, and any `until`, in place of the file's own.\n");
     SAY(&out, "[?The `may` lines choose the faults and their lengths.\n]", s->pool->plan->rules->n_mays > 0);
     real_add_lacks(&out, s->pool->plan, &s->pool->lacks);
     text_add(&out, "Not tried: late messages, power loss, most pairs of faults, and most repeats of a request.\n");

@@ -278,6 +278,9 @@ static void promise_writes(struct real_plan *plan, struct diags *diags)
     if (rules->zombie_line != 0 && claims == 0)
         diag_add(diags, (struct place){.line = rules->zombie_line, .column = rules->zombie_column},
                  "this rule compares writes with claims; add `line \"TEXT\" means claim`");
+    if (rules->zombie_line != 0 && rules->ignored >> HARM_ZOMBIE_WRITE & 1)
+        diag_add(diags, (struct place){.line = rules->zombie_line, .column = rules->zombie_column},
+                 "the file also ignores this rule; remove one of the two lines");
     if (writes == 0)
         return;
     const struct real_line *l = &plan->rules->line[lowest_bit(writes)];

@@ -284,7 +284,8 @@ static void doubt_claim(const struct write_judge *x, const struct write *w)
     real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
                   NOT_JUDGED "%s printed %s (line %u), but no line that means `claim` has that token%s",
                   promise_of(x)->rule, node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text,
-                  (unsigned)w->line->line, w->line->is_per_key ? " and key. Print the key alike in both lines" : "");
+                  (unsigned)w->line->line,
+                  w->line->is_per_key ? " and key. Print the key alike in both lines, and check the claim's text" : "");
 }
 
 /* Judges no-zombie-write in one pass over the writes and the claims, both sorted by by_key_and_token(). Unless the rule

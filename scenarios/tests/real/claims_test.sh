@@ -98,6 +98,8 @@ refusal 'a misspelt `by` hides no change' 4 'may be out of order' 'sleep 5; echo
 plays 'a misspelt meaning' 2 "did you mean 'claim'" 'line "mine" means claims' "$a"
 plays 'a claim without writes' 2 'p.fence:2:6: error: no line reports the writes' "$claim" "$a"
 plays 'the rule without claims' 2 'p.fence:2:14: error: this rule compares writes with claims' "$zombie" "$write" "$a"
+plays 'the rule both required and ignored' 2 'p.fence:2:14: error: the file also ignores this rule' "$zombie" "$write" \
+    "$claim" 'ignore rule no-zombie-write' "$a"
 plays 'a misspelt rule' 2 "did you mean 'no-zombie-write'" 'require rule no-zombie-writes' "$write" "$a"
 plays 'a refusal without the key' 2 'p.fence:3:6: error: expected the same `per key` as in line 2' "$write per key" \
     "$refused" "$a"
