@@ -20,7 +20,7 @@ grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
 step "a fast-forward passes a deadline" is_noticed scenarios/src/runner/idle.c \
     's/if ((first.value >= 0) == (step > 0))/if (true)/' "$rounds"
 step "a run ends though a snapshot has old rows" is_noticed model/queries/quiescence.c \
-    's/k->begin_mode == BEGIN_REPEATABLE/false/' 'a transaction that finds'
+    's/instr_begin_mode(k) == BEGIN_REPEATABLE/false/' 'a transaction that finds'
 step "a cut stands in for one of another link" is_noticed fuzz/exhaust/explore.c \
     's/other->text == f->text/true/' 'a link that holds'
 step "another order leaves out a sweep that met a tie" is_noticed fuzz/exhaust/ties.c \

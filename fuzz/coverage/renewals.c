@@ -46,7 +46,7 @@ static bool is_renewal(const struct steps *s, const struct kept_lease *l, const 
     const struct instr *k = l->keep->k;
     if (l->name == NONE16) {
         const uint32_t step = r->verb == V_UPDATES ? s->step_of[r - s->record] : 0;
-        struct var_span job = {.first = k->shared};
+        struct var_span job = {.first = instr_shared(k)};
         if (step != 0 && step_at(s, step)->k->step_end == 0 && node_of(p, step_at(s, step)) == node_of(p, l->keep))
             step_reads(p, step_at(s, step)->k, mark_shared, &job);
         return job.shared;
@@ -118,7 +118,7 @@ static bool runs_out(const struct steps *s, struct kept_lease *l, const struct r
         return false;
     if (r->verb == V_DISMISSES)
         return l->keep->k->op == OP_KEEP_SESSION &&
-               r->actor == name_of_service(p, p->servers[p->opens[l->keep->k->open].server].service);
+               r->actor == name_of_service(p, p->servers[p->opens[instr_open(l->keep->k)].server].service);
     for (uint32_t i = 0; record_has(r, LAPSES_OF) && i < p->n_jobs; i++)
         if (p->jobs[i].object == l->name)
             return p->jobs[i].name == r->field[LAPSES_OF];

@@ -331,7 +331,7 @@ static ns added_to_clock(const struct run_facts *f, uint32_t step, uint32_t expr
 static ns length_of_lease(const struct run_facts *f, uint32_t lead, uint32_t reading)
 {
     const struct instr *let = step_at(f->s, reading)->k;
-    const uint32_t due = step_at(f->s, lead)->k->due_expr;
+    const uint32_t due = instr_due_expr(step_at(f->s, lead)->k);
     if (reading == lead)
         return added_to_clock(f, lead, due, (struct var_span){0}, 0);
     const ns added = step_is(let, ASSIGNS) ? added_to_clock(f, reading, let->expr, (struct var_span){0}, 0) : NS_NEVER;

@@ -181,7 +181,7 @@ static bool is_update(const struct model_plan *p, const struct instr *k)
  * If a fault is needed, another statement may have raised the token, and the fault has undone that. */
 static struct blame blame_token_of_hold(const struct run_facts *f, uint32_t hold)
 {
-    const uint32_t expr = step_at(f->s, hold)->k->token_expr, update = source_of_value(f, hold, is_update);
+    const uint32_t expr = instr_token_expr(step_at(f->s, hold)->k), update = source_of_value(f, hold, is_update);
     if (f->faults != 0 || expr == NONE32 || !is_users_step(f, update))
         return NO_BLAME;
     const struct expr_op *token = &f->p->exprs[expr];

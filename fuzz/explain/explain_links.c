@@ -81,7 +81,7 @@ static bool sets_timer(const struct model_plan *p, const struct instr *assignmen
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
         if (k->op == OP_RECEIVE && step_has_due(k) && p->exprs[assignment->expr].code == EX_CLOCK &&
-            p->exprs[k->due_expr].code == EX_VAR && p->exprs[k->due_expr].arg == assignment->var)
+            p->exprs[instr_due_expr(k)].code == EX_VAR && p->exprs[instr_due_expr(k)].arg == assignment->var)
             return true;
     return false;
 }

@@ -220,7 +220,8 @@ static bool has_untried_order(const struct model_plan *p, uint32_t pc, uint16_t 
         return __builtin_popcount(earlier_receivers(p, k, k->process)) >= RECEIVERS_MAX ||
                (k->process >= BROADCAST_PROCESSES && k[1].op == OP_SEND && k[1].line == k->line);
     uint32_t receivers = 0;
-    for (uint16_t to = 0; (k->name_expr == NONE32 || p->sends[k->send].is_in_loop) && to < p->sim->n_processes; to++)
+    const bool is_broadcast = k->name_expr == NONE32 || p->sends[instr_send(k)].is_in_loop;
+    for (uint16_t to = 0; is_broadcast && to < p->sim->n_processes; to++)
         receivers += to == process || !is_worker(p, to) ? 0 : to < BROADCAST_PROCESSES ? 1 : RECEIVERS_MAX;
     return receivers > RECEIVERS_MAX;
 }

@@ -60,7 +60,7 @@ static ns length_of(const struct model_plan *p, const struct instr *k)
 {
     if ((!step_is(k, HAS_LENGTH) && k->op != OP_RECEIVE) || k->duration == NS_NEVER)
         return 0;
-    if (step_has_range(k) && p->sim->ranges[k->range - 1].is_random)
+    if (step_has_range(k) && p->sim->ranges[instr_range(k) - 1].is_random)
         return 0;
     return k->duration > 0 || k->expr == NONE32 ? k->duration : constant_part(&p->exprs[k->expr]);
 }

@@ -34,7 +34,7 @@ static const struct instr *return_of(const struct m *m, uint16_t client, uint16_
     uint32_t *known = &m->returns[(client * m->p->n_locks + lock) * (SECTION_RELEASE + 1) + section];
     const struct instr *first = &m->p->code[m->p->clients[client].code], *k = first + *known;
     ASSERT(section <= SECTION_RELEASE);
-    while (k->op != OP_RETURN || k->lock != lock || k->section != section) {
+    while (k->op != OP_RETURN || k->lock != lock || instr_section(k) != section) {
         k++;
         ASSERT(k < m->p->code + m->p->n_code);
     }
@@ -51,7 +51,7 @@ const struct instr *section_caller(const struct m *m, uint16_t client)
 bool section_only_tries(const struct m *m, uint16_t client)
 {
     return in_section(m, client) && m->sections[client].section == SECTION_ACQUIRE &&
-           section_caller(m, client)->acquire_mode == ACQUIRE_TRY;
+           instr_acquire_mode(section_caller(m, client)) == ACQUIRE_TRY;
 }
 
 static void abort_current_step(struct m *m, uint16_t client)
@@ -131,7 +131,7 @@ void custom_acquire(struct m *m, uint16_t client, const struct instr *k)
     if (m->p->locks[k->lock].shares)
         client_set(m, client, return_of(m, client, k->lock, SECTION_ACQUIRE)->var,
                    (struct var_state){.v = (k->flags & STEP_SHARED) != 0, .token = -1, .tag = TAG_BOOL});
-    limit_time(m, client, k->lock, k->acquire_mode == ACQUIRE_WITHIN ? k->duration : 0);
+    limit_time(m, client, k->lock, instr_acquire_mode(k) == ACQUIRE_WITHIN ? k->duration : 0);
     client_record(m, client, V_ASKS, name, NULL, 0);
     enter(m, client, k->lock, SECTION_ACQUIRE);
 }
@@ -147,8 +147,8 @@ static void copy_variables(struct m *m, uint16_t client, uint16_t owner, uint16_
 {
     const struct instr *to = return_of(m, client, lock, SECTION_RELEASE);
     const struct instr *from = return_of(m, owner, lock, SECTION_RELEASE);
-    ASSERT(to->n_vars == from->n_vars);
-    for (uint16_t i = 0; i < to->n_vars; i++)
+    ASSERT(instr_n_vars(to) == instr_n_vars(from));
+    for (uint16_t i = 0; i < instr_n_vars(to); i++)
         client_set(m, client, (uint16_t)(to->var + i), *client_variable(m, owner, (uint16_t)(from->var + i)));
 }
 
@@ -343,11 +343,12 @@ void act_return(struct m *m, uint16_t client, const struct instr *k)
  * grants. */
 static bool token_to_hold(struct m *m, uint16_t client, const struct instr *k, int64_t *token)
 {
+    const uint32_t expr = instr_token_expr(k);
     bool renews = m->sections[client].section == SECTION_RENEW;
     struct value v = value_int(renews ? holding_of(m, principal(m, client), k->lock)->token : 0);
-    if (k->token_expr == NONE32 && !renews)
+    if (expr == NONE32 && !renews)
         v.v = ++m->locks[k->lock].counter;
-    if (k->token_expr != NONE32 && !expr_value(m, client, k->token_expr, k->line, &v))
+    if (expr != NONE32 && !expr_value(m, client, expr, k->line, &v))
         return false;
     *token = v.v;
     if ((v.tag == TAG_INT || v.tag == TAG_NS) && !time_before(m->s, v.v, 0))
@@ -431,7 +432,7 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
     ns covered = is_over ? 0 : length.v - suspended_in_lease(m, client);
     if (k->duration > 0)
         section_holds(m, client, k, time_earlier(m->s, covered, k->duration), k->duration);
-    else if (is_over && !k->holds_anyway)
+    else if (is_over && !instr_holds_anyway(k))
         section_failed(m, client, ERR_REFUSED);
     else
         section_holds(m, client, k, covered, length.v);

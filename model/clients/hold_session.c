@@ -19,7 +19,7 @@
 
 void act_hold_while(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct session_handle *h = handle_of(m, client, k->open);
+    const struct session_handle *h = handle_of(m, client, instr_open(k));
     ASSERT(m->sections[client].section == SECTION_ACQUIRE);
     if (h->number == 0 ||
         (gate_acts(m, GATE_LEASE_CHECK) &&
@@ -31,7 +31,7 @@ void act_hold_while(struct m *m, uint16_t client, const struct instr *k)
 
 void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64_t token)
 {
-    const struct session_handle *h = handle_of(m, client, k->open);
+    const struct session_handle *h = handle_of(m, client, instr_open(k));
     ns left = session_time_left(m, h->number);
     ASSERT(h->number != 0);
     hold_of(m, client, k->lock)->session = h->number;

@@ -55,12 +55,15 @@ bool ping_is_for_replica(struct m *m, uint16_t client, const struct instr *k)
  * step or the run has failed. */
 static bool value_of_step(struct m *m, uint16_t client, const struct instr *k, uint16_t replica, int64_t *value)
 {
-    bool names_another = k->op == OP_ATTACH || k->replica_mode == REPLICA_WITH || k->replica_mode == REPLICA_WITHOUT;
-    if (!names_another) {
-        *value = k->op == OP_POWER_OFF ? k->duration : k->sync;
+    if (step_configures(k, REPLICA_SET_SYNC)) {
+        *value = instr_sync(k);
         return true;
     }
-    *value = replica_meant(m, client, k->other_replica, k->expr);
+    if (!step_names_other_replica(k)) {
+        *value = k->op == OP_POWER_OFF ? k->duration : 0;
+        return true;
+    }
+    *value = replica_meant(m, client, instr_other_replica(k), k->expr);
     if (*value == NONE16)
         return false;
     if (m->p->replicas[*value].set == m->p->replicas[replica].set)
@@ -72,13 +75,14 @@ static bool value_of_step(struct m *m, uint16_t client, const struct instr *k, u
 /* Sets *token, to -1 if the step has no token. Returns false if the run has failed. */
 static bool token_of_step(struct m *m, uint16_t client, const struct instr *k, int64_t *token)
 {
+    const uint32_t expr = step_takes_token_expr(k) ? instr_token_expr(k) : NONE32;
     struct value v = value_none();
-    if (k->token_expr != NONE32 && !expr_value(m, client, k->token_expr, k->line, &v))
+    if (expr != NONE32 && !expr_value(m, client, expr, k->line, &v))
         return false;
-    *token = k->token_expr == NONE32 ? -1 : v.v;
+    *token = expr == NONE32 ? -1 : v.v;
     /* A token must be an integer with 0 <= token < NS_MAX. It is no time, but a program can count it up, so searches
      * must see these comparisons (sim/gauge.h). */
-    if (k->token_expr == NONE32 || (v.tag == TAG_INT && !time_before(m->s, v.v, 0) && time_before(m->s, v.v, NS_MAX)))
+    if (expr == NONE32 || (v.tag == TAG_INT && !time_before(m->s, v.v, 0) && time_before(m->s, v.v, NS_MAX)))
         return true;
     client_broken(m, client, FAIL_TOKEN);
     return false;
@@ -91,7 +95,7 @@ void act_on_replica(struct m *m, uint16_t client, const struct instr *k)
     int64_t value, token;
     if (replica == NONE16 || !value_of_step(m, client, k, replica, &value))
         return;
-    bool by_name = k->replica_mode == REPLICA_BY_NAME;
+    bool by_name = instr_replica_mode(k) == REPLICA_BY_NAME;
     name_id object = by_name ? set_of_replica(m->p, replica)->name : m->p->replicas[replica].name;
     if (!client_before(m, client, row->verb, object) || !token_of_step(m, client, k, &token))
         return;
@@ -103,7 +107,7 @@ void act_on_replica(struct m *m, uint16_t client, const struct instr *k)
     struct call *c = &m->calls[call];
     c->arg[ARG_TOKEN] = token;
     c->arg[ARG_VALUE] = value;
-    c->arg[ARG_MODE] = k->replica_mode;
+    c->arg[ARG_MODE] = instr_replica_mode(k);
     /* fence-first judges only a `promote` of the scenario itself (origin 0), and not that of a protocol. */
     c->arg[ARG_FENCES] = k->origin == 0;
     struct value f[V_ATTACHES_FIELDS] = {
@@ -118,8 +122,8 @@ void act_connect(struct m *m, uint16_t client, const struct instr *k)
     uint16_t replica = replica_meant(m, client, k->replica, k->name_expr);
     if (replica == NONE16)
         return;
-    bool by_name = k->replica_mode == REPLICA_BY_NAME;
-    if (k->replica_mode == REPLICA_FOR_CLIENTS)
+    bool by_name = instr_replica_mode(k) == REPLICA_BY_NAME;
+    if (instr_replica_mode(k) == REPLICA_FOR_CLIENTS)
         route_tell(m, client, m->p->replicas[replica].set, replica);
     else
         route_choose(m, client, m->p->replicas[replica].set, by_name ? NONE16 : replica);
@@ -191,7 +195,8 @@ void replica_step_failed(struct m *m, uint16_t client, enum error e)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
     /* A failure can make the process look for its server anew. That does not apply if the step has `chosen` one
      * replica, as `promote db.2` does, because such a request did not follow the process's route. */
-    bool chosen = k->replica_mode != REPLICA_BY_NAME && call != NONE16 && call_is_about(&m->calls[call], ABOUT_REPLICA);
+    bool by_name = step_has_replica_mode(k) && instr_replica_mode(k) == REPLICA_BY_NAME;
+    bool chosen = !by_name && call != NONE16 && call_is_about(&m->calls[call], ABOUT_REPLICA);
     if (call != NONE16 && !chosen)
         route_failed(m, &m->calls[call], e);
 }

@@ -10,9 +10,9 @@
 void act_decide(struct m *m, uint16_t client, const struct instr *k)
 {
     struct value f[V_DECIDES_FIELDS] = {value_none(), value_none()};
-    const bool has_index = k->token_expr != NONE32;
+    const bool has_index = instr_token_expr(k) != NONE32;
     if (!expr_value(m, client, k->expr, k->line, &f[DECIDES_VALUE]) ||
-        (has_index && !expr_value(m, client, k->token_expr, k->line, &f[DECIDES_INDEX])))
+        (has_index && !expr_value(m, client, instr_token_expr(k), k->line, &f[DECIDES_INDEX])))
         return;
     if (f[DECIDES_VALUE].tag == TAG_NONE) {
         client_broken(m, client, FAIL_DECIDES_NONE);
@@ -28,7 +28,7 @@ static void record_false(struct m *m, uint16_t client, const struct instr *k)
 {
     struct value f[V_FINDS_FALSE_FIELDS] = {[FALSE_CONDITION] = value_text(k->text)};
     uint32_t n = FALSE_1;
-    for (const struct expr_op *op = &m->p->exprs[k->token_expr]; op->code != EX_END; op++) {
+    for (const struct expr_op *op = &m->p->exprs[instr_token_expr(k)]; op->code != EX_END; op++) {
         ASSERT(n < V_FINDS_FALSE_FIELDS);
         const struct var_state *var = op->code == EX_SHARED ? &m->vars[first_shared(m, client) + op->arg]
                                                             : client_variable(m, client, op->arg);

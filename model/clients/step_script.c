@@ -367,7 +367,7 @@ static uint32_t run_step(struct script *x, const struct instr *k, const struct i
         return NO_ERROR;
     case OP_REQUIRE:
         if (step_raises(k))
-            return refuse(x, k, k->raises - 1U);
+            return refuse(x, k, instr_raises(k) - 1U);
         return step_truth(x->m, x->client, k, &yes) && !yes ? refuse(x, k, ERR_REFUSED) : NO_ERROR;
     default: return run_statement(x, k);
     }

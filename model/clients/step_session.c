@@ -50,15 +50,15 @@ void handles_end(struct m *m, uint16_t client)
 
 void act_open(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct server_plan *server = server_for(m, k->open);
+    const struct server_plan *server = server_for(m, instr_open(k));
     if (!client_before(m, client, V_OPENS, server->name))
         return;
-    forget(m, handle_of(m, client, k->open));
+    forget(m, handle_of(m, client, instr_open(k)));
     client_set(m, client, k->var, (struct var_state){0});
     uint16_t call = client_call(m, client, server->service, REQ_OPEN);
     if (call == NONE16)
         return;
-    call_for_open(m, &m->calls[call], k->open);
+    call_for_open(m, &m->calls[call], instr_open(k));
     client_send(m, client, V_OPENS, server->name, NULL, 0, REQUEST_TIMEOUT_NS);
 }
 
@@ -73,13 +73,13 @@ void open_answered(struct m *m, uint16_t client, const struct message *msg)
 {
     const struct instr *k = client_instr(m, client);
     ASSERT(k->op == OP_OPEN && msg->tags == ANS_OK);
-    const struct open_plan *plan = &m->p->opens[k->open];
-    *handle_of(m, client, k->open) = (struct session_handle){
+    const struct open_plan *plan = &m->p->opens[instr_open(k)];
+    *handle_of(m, client, instr_open(k)) = (struct session_handle){
         .deadline = plan->ttl == 0 ? NS_NEVER : trusted_until(m, &m->calls[msg->call], plan),
         .number = (uint32_t)msg->arg[REPLY_TOKEN],
         .beat_timer = NONE32,
         .watchdog_timer = NONE32,
-        .plan = k->open};
+        .plan = instr_open(k)};
     client_set(m, client, k->var,
                (struct var_state){.v = msg->arg[REPLY_TOKEN], .token = -1, .tag = TAG_INT, .origin = ORIGIN_ATTEMPT});
 }
@@ -99,13 +99,13 @@ static struct session_handle *handle_to_close(struct m *m, uint16_t client, cons
     for (uint32_t i = 0; number != 0 && i < m->p->n_clients * m->p->n_opens; i++)
         if (m->handles[i].number == number)
             return &m->handles[i];
-    return handle_of(m, client, k->open);
+    return handle_of(m, client, instr_open(k));
 }
 
 void act_close(struct m *m, uint16_t client, const struct instr *k)
 {
     struct session_handle *h = handle_to_close(m, client, k);
-    const struct server_plan *server = server_for(m, k->open);
+    const struct server_plan *server = server_for(m, instr_open(k));
     struct value number = value_int(h->number);
     if (h->number == 0) {
         client_next(m, client);
@@ -162,7 +162,7 @@ void handle_keep(struct m *m, uint16_t client, struct session_handle *h)
 
 void act_keep_session(struct m *m, uint16_t client, const struct instr *k)
 {
-    struct session_handle *h = handle_of(m, client, k->open);
+    struct session_handle *h = handle_of(m, client, instr_open(k));
     if (h->number == 0) {
         client_fail(m, client, ERR_NOT_HOLDER);
         return;

@@ -35,7 +35,7 @@ static struct parts parts_of(const struct model_plan *p)
         const struct instr *k = &p->code[i];
         bool writes = step_writes_register(k) || k->op == OP_FENCE;
         has.writes |= writes;
-        has.tokens |= writes && k->token_expr != NONE32;
+        has.tokens |= writes && instr_token_expr(k) != NONE32;
         has.deletes |= k->op == OP_DELETE;
         has.checks |= k->op == OP_CHECK || k->for_var != NONE16;
         has.reaps |= k->op == OP_REAP;

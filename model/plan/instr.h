@@ -2,12 +2,15 @@
  *
  * instr.h - one instruction of a program. The row of its opcode in ops.h says which members it uses.
  *
- * An unused member is NONE16 or NONE32 if it is an index, and otherwise 0.
+ * An unused member is NONE16 or NONE32 if it is an index, and otherwise 0. But in a union it has the value of the
+ * member that the opcode does use. So read the members of the three unions through instr_MEMBER(), which asserts the
+ * opcode. Only those named any_* are read directly, by code that treats all members of a union alike.
  */
 #ifndef FENCEPOST_MODEL_INSTR_H
 #define FENCEPOST_MODEL_INSTR_H
 
 #include "model/plan/ops.h"
+#include "model/plan/roster.h"
 #include "sim/types/sim_plan.h"
 
 enum acquire_mode { ACQUIRE_BLOCK, ACQUIRE_TRY, ACQUIRE_WITHIN };
@@ -76,6 +79,7 @@ struct instr {
     uint32_t statement;
     uint32_t expr; /* index of its first struct expr_op; the last is EX_END */
     union {
+        uint32_t any_expr; /* only to visit whichever of the others it has */
         uint32_t token_expr;
         uint32_t due_expr; /* `until DUE`: a time on the node's boottime clock. Such a step has no token_expr */
     };
@@ -103,27 +107,173 @@ static inline bool step_is_all(const struct instr *k, uint32_t properties)
     return (op_of(k)->properties & properties) == properties;
 }
 
+/* --- the members of the unions ------------------------------------------------------------------------------------ */
+
+static inline enum acquire_mode instr_acquire_mode(const struct instr *k)
+{
+    ASSERT(step_is(k, ASKS_FOR_GRANT));
+    return (enum acquire_mode)k->acquire_mode;
+}
+
+static inline enum jump_mode instr_jump_mode(const struct instr *k)
+{
+    ASSERT(k->op == OP_JUMP);
+    return (enum jump_mode)k->jump_mode;
+}
+
+static inline enum every_mode instr_every_mode(const struct instr *k)
+{
+    ASSERT(k->op == OP_EVERY_NEXT);
+    return (enum every_mode)k->every_mode;
+}
+
+static inline enum begin_mode instr_begin_mode(const struct instr *k)
+{
+    ASSERT(k->op == OP_BEGIN);
+    return (enum begin_mode)k->begin_mode;
+}
+
+static inline enum locked_mode instr_locked_mode(const struct instr *k)
+{
+    ASSERT(step_is(k, ON_ROW));
+    return (enum locked_mode)k->locked_mode;
+}
+
+static inline bool step_has_replica_mode(const struct instr *k) { return step_is(k, ON_REPLICA) || k->op == OP_PING; }
+static inline enum replica_mode instr_replica_mode(const struct instr *k)
+{
+    ASSERT(step_has_replica_mode(k));
+    return (enum replica_mode)k->replica_mode;
+}
+
+static inline enum lock_section instr_section(const struct instr *k)
+{
+    ASSERT(k->op == OP_RETURN);
+    return (enum lock_section)k->section;
+}
+
+static inline bool instr_holds_anyway(const struct instr *k)
+{
+    ASSERT(k->op == OP_HOLD);
+    return k->holds_anyway != 0;
+}
+
+static inline bool instr_has_limit(const struct instr *k)
+{
+    ASSERT(k->op == OP_RECEIVE);
+    return k->has_limit != 0;
+}
+
+static inline uint16_t instr_raises(const struct instr *k)
+{
+    ASSERT(k->op == OP_REQUIRE);
+    return k->raises;
+}
+
+static inline uint16_t instr_range(const struct instr *k)
+{
+    ASSERT(step_is(k, HAS_RANGE));
+    return k->range;
+}
+
+static inline uint16_t instr_batch(const struct instr *k)
+{
+    ASSERT(k->op == OP_CLAIM);
+    return k->batch;
+}
+
+static inline uint16_t instr_n_emptied(const struct instr *k)
+{
+    ASSERT(k->op == OP_LET);
+    return k->n_emptied;
+}
+
+static inline uint16_t instr_n_vars(const struct instr *k)
+{
+    ASSERT(k->op == OP_RETURN);
+    return k->n_vars;
+}
+
+static inline bool step_sets_entries(const struct instr *k)
+{
+    return op_of(k)->var == VAR_ENTRY || op_of(k)->var == VAR_ENTRIES;
+}
+static inline uint16_t instr_shared(const struct instr *k)
+{
+    ASSERT(op_of(k)->var == VAR_SHARED || (step_sets_entries(k) && k->var == NONE16));
+    return k->shared;
+}
+
+static inline uint16_t instr_open(const struct instr *k)
+{
+    ASSERT(step_is(k, ON_SESSION) || (k->op == OP_HOLD && k->expr == NONE32));
+    return k->open;
+}
+
+static inline uint16_t instr_send(const struct instr *k)
+{
+    ASSERT(k->op == OP_SEND);
+    return k->send;
+}
+
+static inline bool step_configures(const struct instr *k, enum replica_mode mode)
+{
+    return k->op == OP_CONFIGURE && instr_replica_mode(k) == mode;
+}
+static inline bool step_names_other_replica(const struct instr *k)
+{
+    return k->op == OP_ATTACH || step_configures(k, REPLICA_WITH) || step_configures(k, REPLICA_WITHOUT);
+}
+static inline uint16_t instr_other_replica(const struct instr *k)
+{
+    ASSERT(step_names_other_replica(k));
+    return k->other_replica;
+}
+
+static inline uint16_t instr_sync(const struct instr *k)
+{
+    ASSERT(step_configures(k, REPLICA_SET_SYNC));
+    return k->sync;
+}
+
+static inline bool step_takes_token_expr(const struct instr *k)
+{
+    return step_is_all(k, ON_REGISTER | WRITES_DATA) || step_is(k, CHANGES_ROLE) || k->op == OP_FENCE ||
+           k->op == OP_HOLD || k->op == OP_INSERT || k->op == OP_DECIDE || k->op == OP_EXPECT;
+}
+static inline uint32_t instr_token_expr(const struct instr *k)
+{
+    ASSERT(step_takes_token_expr(k));
+    return k->token_expr;
+}
+
+static inline bool step_takes_due_expr(const struct instr *k) { return k->op == OP_LEAD || k->op == OP_RECEIVE; }
+static inline uint32_t instr_due_expr(const struct instr *k)
+{
+    ASSERT(step_takes_due_expr(k));
+    return k->due_expr;
+}
+
+/* --- questions about a step --------------------------------------------------------------------------------------- */
+
 static inline bool step_writes_rows(const struct instr *k) { return step_is_all(k, ON_ROW | WRITES_DATA); }
 static inline bool step_writes_register(const struct instr *k) { return step_is_all(k, ON_REGISTER | WRITES_DATA); }
 static inline bool step_has_for(const struct instr *k)
 {
     return k->for_lock != NONE16 || k->for_var != NONE16 || k->for_none;
 }
-static inline bool step_has_range(const struct instr *k) { return step_is(k, HAS_RANGE) && k->range > 0; }
-static inline bool step_has_due(const struct instr *k)
-{
-    return (k->op == OP_LEAD || k->op == OP_RECEIVE) && k->due_expr != NONE32;
-}
+static inline bool step_has_range(const struct instr *k) { return step_is(k, HAS_RANGE) && instr_range(k) > 0; }
+static inline bool step_has_due(const struct instr *k) { return step_takes_due_expr(k) && instr_due_expr(k) != NONE32; }
 static inline bool step_syncs(const struct instr *k) { return k->op == OP_SAVE || k->op == OP_NATIVE; }
 static inline bool step_can_throw(const struct instr *k) { return k->op == OP_WORK && !(k->flags & STEP_IN_SECTION); }
-static inline bool step_raises(const struct instr *k) { return k->op == OP_REQUIRE && k->raises > 0; }
+static inline bool step_raises(const struct instr *k) { return k->op == OP_REQUIRE && instr_raises(k) > 0; }
 static inline bool step_is_jump(const struct instr *k, enum jump_mode mode)
 {
-    return k->op == OP_JUMP && k->jump_mode == mode;
+    return k->op == OP_JUMP && instr_jump_mode(k) == mode;
 }
 static inline bool reads_for_update(const struct instr *k)
 {
-    return k->op == OP_GET && k->locked_mode != LOCKED_DEFAULT;
+    return k->op == OP_GET && instr_locked_mode(k) != LOCKED_DEFAULT;
 }
 
 /* Whether it is a side effect with this name. */

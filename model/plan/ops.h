@@ -157,7 +157,8 @@ enum op_phase {
     /* text is its name, and expr its key if it has one; for_lock or for_var */ \
     X(OP_EFFECT, 13, act_effect, "effect", CAN_FAIL | HAS_SIDE_EFFECT | CHECKS_LEASE | ACTS_AS_HOLDER, \
       .phase = PHASE_EFFECTS) \
-    /* process, replica or name_expr; duration is its time limit. The verb and request are those for a replica */ \
+    /* process, replica or name_expr; replica_mode; duration is its time limit. The verb and request are those for \
+     * a replica */ \
     X(OP_PING, 25, act_ping, "ping", IS_REQUEST | CAN_FAIL, .var = VAR_STATUS, .verb = V_PINGS, \
       .request = REQ_STATUS, .phase = PHASE_PINGS) \
     /* --- locks --- */ \
@@ -222,6 +223,7 @@ enum op_phase {
       .verb = V_READS, .request = REQ_GET, .phase = PHASE_READS) \
     X(OP_UPDATE, 21, act_statement, "update", IS_REQUEST | CAN_FAIL | TAKES_LIMIT | ON_ROW | WRITES_DATA, \
       .var = VAR_ROW, .verb = V_UPDATES, .request = REQ_UPDATE, .phase = PHASE_STATES) \
+    /* token_expr is the session of `of SESSION` */ \
     X(OP_INSERT, 22, act_statement, "insert", IS_REQUEST | CAN_FAIL | TAKES_LIMIT | ON_ROW | WRITES_DATA, \
       .var = VAR_ROW, .verb = V_INSERTS, .request = REQ_INSERT, .phase = PHASE_STATES) \
     X(OP_ERASE, 23, act_statement, "", IS_REQUEST | CAN_FAIL | TAKES_LIMIT | ON_ROW | WRITES_DATA, \

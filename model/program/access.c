@@ -12,9 +12,9 @@ struct var_span step_sets(const struct model_plan *p, const struct instr *k)
 {
     const enum var_use use = op_of(k)->var;
     if (step_sets_entries(k))
-        return (struct var_span){k->var == NONE16 ? k->shared : k->var, p->entries, k->var == NONE16};
+        return (struct var_span){k->var == NONE16 ? instr_shared(k) : k->var, p->entries, k->var == NONE16};
     if (use == VAR_SHARED)
-        return (struct var_span){k->shared, 1, true};
+        return (struct var_span){instr_shared(k), 1, true};
     if (k->var == NONE16 || use == VAR_UNUSED || use == VAR_READ)
         return (struct var_span){0, 0, false};
     struct var_span span = {k->var, 1, false};
@@ -27,21 +27,21 @@ struct var_span step_sets(const struct model_plan *p, const struct instr *k)
     else if (step_gives_row(p, k))
         span.n += p->tables[k->table].columns;
     else if (k->op == OP_LET)
-        span.n += k->n_emptied;
+        span.n += instr_n_emptied(k);
     return span;
 }
 
 uint32_t step_expr(const struct model_plan *p, const struct instr *k, uint32_t i)
 {
     const struct statement_plan *statement = k->statement == NONE32 ? NULL : &p->statements[k->statement];
-    const uint32_t own[] = {k->expr, k->token_expr, k->name_expr, statement == NULL ? NONE32 : statement->key};
+    const uint32_t own[] = {k->expr, k->any_expr, k->name_expr, statement == NULL ? NONE32 : statement->key};
     for (uint32_t at = 0; at < sizeof own / sizeof *own; at++)
         if (own[at] != NONE32 && i-- == 0)
             return own[at];
     if (statement != NULL && i < statement->captures.n)
         return p->captures[statement->captures.first + i];
-    if (k->op == OP_SEND && i < p->sends[k->send].n)
-        return p->sends[k->send].field[i].expr;
+    if (k->op == OP_SEND && i < p->sends[instr_send(k)].n)
+        return p->sends[instr_send(k)].field[i].expr;
     return NONE32;
 }
 

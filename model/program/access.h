@@ -26,11 +26,6 @@ static inline bool span_has(struct var_span span, struct var_ref v)
     return span.shared == v.shared && v.number >= span.first && v.number < span.first + span.n;
 }
 
-static inline bool step_sets_entries(const struct instr *k)
-{
-    return op_of(k)->var == VAR_ENTRY || op_of(k)->var == VAR_ENTRIES;
-}
-
 /* The variables that the instruction sets if it succeeds. */
 struct var_span step_sets(const struct model_plan *p, const struct instr *k);
 

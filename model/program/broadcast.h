@@ -24,7 +24,7 @@ enum loop_order order_of_loop(const struct instr *code, const struct expr_op *ex
 static inline uint16_t earlier_receivers(const struct model_plan *p, const struct instr *k, uint16_t to)
 {
     uint32_t earlier = 0;
-    if (k->process == NONE16 && (k->name_expr == NONE32 || p->sends[k->send].is_in_loop))
+    if (k->process == NONE16 && (k->name_expr == NONE32 || p->sends[instr_send(k)].is_in_loop))
         earlier = (1U << (to < BROADCAST_PROCESSES ? to : BROADCAST_PROCESSES)) - 1;
     for (const struct instr *j = k; k->process != NONE16 && j-- > p->code;) {
         if (j->op != OP_UNLESS && (j->op != OP_SEND || j->line != k->line || j->origin != k->origin))

@@ -57,7 +57,7 @@ static inline bool step_awaits_round(const struct instr *k) { return k->op == OP
 /* The same, where the loop has no `break`: its rounds are the thread's regular work. */
 static inline bool step_is_periodic(const struct instr *k)
 {
-    return step_awaits_round(k) && k->every_mode == EVERY_PLAIN;
+    return step_awaits_round(k) && instr_every_mode(k) == EVERY_PLAIN;
 }
 /* Whether the step closes a loop that has no count. */
 static inline bool step_repeats_uncounted(const struct instr *k)

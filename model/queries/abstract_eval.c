@@ -138,7 +138,7 @@ bool may_be_an_error(const struct m *m, const struct instr *k)
 {
     if ((k->origin != 0 || k->step_end != 0) && !m->p->has_own_protocol)
         return false;
-    if (k->job_var != NONE16 || k->for_var != NONE16 || k->name_expr != NONE32 || k->token_expr != NONE32 ||
+    if (k->job_var != NONE16 || k->for_var != NONE16 || k->name_expr != NONE32 || k->any_expr != NONE32 ||
         (k->statement != NONE32 && statement_may_fail(m, k)))
         return true;
     if (step_is(k, ASSIGNS))

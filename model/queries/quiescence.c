@@ -79,14 +79,14 @@ static uint32_t ways_of_step(const struct m *m, const struct instr *k, struct no
     if (step_ends_thread(k))
         return 0;
     switch (k->op) {
-    case OP_CLAIM: return k->batch > 0 ? WAY_NEXT : 0;
+    case OP_CLAIM: return instr_batch(k) > 0 ? WAY_NEXT : 0;
     case OP_INSERT: return insert_is_duplicate(m, k) ? 0 : WAY_CHANGES;
     case OP_UPDATE:
     case OP_ERASE:
         if (may_match(m, k))
             return WAY_CHANGES;
         return m->p->statements[k->statement].all || m->p->statements[k->statement].upsert ? WAY_NEXT : 0;
-    case OP_JUMP: return k->jump_mode == JUMP_OK ? WAY_NEXT | WAY_JUMP : WAY_JUMP;
+    case OP_JUMP: return instr_jump_mode(k) == JUMP_OK ? WAY_NEXT | WAY_JUMP : WAY_JUMP;
     case OP_EVERY_NEXT: return WAY_JUMP;
     case OP_UNLESS: {
         struct guess condition = guess_of(m, k->expr, 0, nones);
@@ -175,7 +175,7 @@ bool may_spin(const struct model_plan *p, uint16_t client, uint32_t closing)
             r.state[pc] = FOLLOWED;
             if (takes_time(p, k) || step_ends_thread(k))
                 continue;
-            if (k->op != OP_JUMP || k->jump_mode == JUMP_OK)
+            if (k->op != OP_JUMP || instr_jump_mode(k) == JUMP_OK)
                 reach(&r, pc + 1, 0);
             if (k->jump != NONE32)
                 reach(&r, k->jump, 0);
@@ -201,7 +201,7 @@ static struct nones nones_after(const struct m *m, const struct instr *k, struct
     if (step_is_script(m->p, k))
         nones.own = 0;
     else if (op_of(k)->var == VAR_SHARED)
-        nones.shared &= sets_none ? UINT32_MAX : ~bit_of(k->shared);
+        nones.shared &= sets_none ? UINT32_MAX : ~bit_of(instr_shared(k));
     else if (sets_none)
         nones.own |= bit_of(k->var);
     else if (k->var != NONE16)
@@ -289,7 +289,7 @@ static bool call_is_spent(const struct m *m, uint32_t i)
     if (!call_is_about(c, ABOUT_ROW) && !call_is_about(c, ABOUT_TRANSACTION))
         return false;
     const struct instr *k = &m->p->code[c->arg[ARG_INSTR]];
-    if (k->op == OP_BEGIN && k->begin_mode == BEGIN_REPEATABLE &&
+    if (k->op == OP_BEGIN && instr_begin_mode(k) == BEGIN_REPEATABLE &&
         c->flags & CALL_PINNED) /* its snapshot may have old rows */
         return false;
     return !(ways_of(m, k, (struct nones){0}) & WAY_CHANGES);

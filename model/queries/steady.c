@@ -51,7 +51,7 @@ static bool reads_what_grows(const struct model_plan *p, uint32_t expr)
 bool steady_rounds_are_alike(const struct model_plan *p)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
-        const struct expr_op *token = k->flags & WRITE_TOKEN_EXPR ? &p->exprs[k->token_expr] : NULL;
+        const struct expr_op *token = k->flags & WRITE_TOKEN_EXPR ? &p->exprs[instr_token_expr(k)] : NULL;
         if (k->origin == 0 &&
             (step_is(k, ON_ROW) || reads_what_grows(p, k->expr) || reads_what_grows(p, k->name_expr) ||
              (token != NULL && (token[0].code != EX_VAR_TOKEN || token[1].code != EX_END))))
@@ -127,7 +127,7 @@ static ns length_of(const struct sim_plan *plan, const struct instr *k, struct v
     if (step_is(k, IS_REQUEST))
         return longest_request(plan);
     if (step_has_range(k))
-        return plan->ranges[k->range - 1].most;
+        return plan->ranges[instr_range(k) - 1].most;
     return step_is(k, HAS_LENGTH) && k->expr != NONE32 ? v.v : k->duration;
 }
 
@@ -144,9 +144,9 @@ static bool has_constant_token(const struct analysis *a, const struct instr *k, 
 {
     if (!(k->flags & WRITE_TOKEN_EXPR))
         return true;
-    const struct expr_op *op = &a->m->p->exprs[k->token_expr];
+    const struct expr_op *op = &a->m->p->exprs[instr_token_expr(k)];
     return (op[0].code == EX_VAR_TOKEN && op[1].code == EX_END) ||
-           expr_of_constants(a->m, a->client, k->token_expr, a->value, known, &(struct value){0});
+           expr_of_constants(a->m, a->client, instr_token_expr(k), a->value, known, &(struct value){0});
 }
 
 /* Whether the store accepts the write is left to the watch, which sees the version grow. That says nothing about the
@@ -185,15 +185,15 @@ static bool follow_step(struct analysis *a, uint32_t pc)
         break;
     case OP_WRITE: idle = a->claim == REPEATS && repeats_a_write(a, pc, v); break;
     case OP_CHECK: idle = a->claim == REPEATS && k->lock != NONE16 && holding_valid(a->m, a->client, k->lock); break;
-    case OP_LET: known = assign(a, k->n_emptied == 0 ? known : 0, k->var, v); break;
+    case OP_LET: known = assign(a, instr_n_emptied(k) == 0 ? known : 0, k->var, v); break;
     case OP_UNLESS:
         idle = v.tag == TAG_BOOL;
         next = v.v ? next : k->jump;
         break;
     case OP_JUMP:
-        if (k->jump_mode == JUMP_OK && with_failures)
+        if (instr_jump_mode(k) == JUMP_OK && with_failures)
             reach(&a->reach, next, known);
-        idle = k->jump_mode != JUMP_AGAIN || !may_spin(a->m->p, a->client, pc);
+        idle = instr_jump_mode(k) != JUMP_AGAIN || !may_spin(a->m->p, a->client, pc);
         next = k->jump;
         break;
     case OP_EVERY_NEXT: next = k->jump; break;
@@ -300,7 +300,7 @@ static bool process_runs(const struct m *m, uint16_t process)
 static bool is_standby(const struct m *m, uint16_t client)
 {
     const struct instr *k = &m->p->code[query_step(m->s, client)];
-    return k->op == OP_ACQUIRE && k->acquire_mode == ACQUIRE_BLOCK && k->name_expr == NONE32 &&
+    return k->op == OP_ACQUIRE && instr_acquire_mode(k) == ACQUIRE_BLOCK && k->name_expr == NONE32 &&
            !query_holds(m->s, k->lock, client_process(m, client));
 }
 

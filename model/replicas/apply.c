@@ -101,7 +101,7 @@ static bool park(struct replica *r, uint16_t call)
     const struct item *locker = locker_of(r, rows, reg);
     if (locker == NULL)
         return false;
-    if (rows != 0 && call_step(m, call)->locked_mode == LOCKED_NOWAIT) {
+    if (rows != 0 && instr_locked_mode(call_step(m, call)) == LOCKED_NOWAIT) {
         transaction_conflict(r->view, call, UNDO_NOWAIT);
         return true;
     }

@@ -177,7 +177,7 @@ static bool is_timestamp(const struct model_plan *p, uint32_t table, uint32_t co
 static bool may_lose_rows(const struct model_plan *p, uint32_t table)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->table == table && (k->op == OP_ERASE || (k->op == OP_INSERT && k->token_expr != NONE32)))
+        if (k->table == table && (k->op == OP_ERASE || (k->op == OP_INSERT && instr_token_expr(k) != NONE32)))
             return true;
     return p->tables[table].expiry != 0;
 }

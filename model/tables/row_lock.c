@@ -49,7 +49,7 @@ bool row_is_busy(const struct m *m, uint16_t call, uint32_t row)
 bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row)
 {
     return row_is_passed(m, call, row) ||
-           (call_step(m, call)->locked_mode == LOCKED_SKIP && row_is_busy(m, call, row) &&
+           (instr_locked_mode(call_step(m, call)) == LOCKED_SKIP && row_is_busy(m, call, row) &&
             !is_repeatable(m, transaction_of_call(m, call))); /* `repeatable` first tests if the row has changed */
 }
 

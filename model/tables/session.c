@@ -186,10 +186,17 @@ ns session_time_left(const struct m *m, uint32_t number)
 
 /* --- rows -------------------------------------------------------------------------------------------- */
 
+/* The SESSION of `insert ... of SESSION`. NONE32: the call is another statement. */
+static uint32_t session_expr(const struct table *t, uint16_t call)
+{
+    const struct instr *k = instr_of(t, &t->m->calls[call]);
+    return k->op == OP_INSERT ? instr_token_expr(k) : NONE32;
+}
+
 /* Returns the number of the session in `insert ... of SESSION`, or 0 without `of`. */
 static uint32_t named_session(const struct table *t, uint16_t call)
 {
-    uint32_t expr = instr_of(t, &t->m->calls[call])->token_expr;
+    uint32_t expr = session_expr(t, call);
     if (expr == NONE32)
         return 0;
     ASSERT(t->m->p->exprs[expr].code == EX_CAPTURE);
@@ -199,7 +206,7 @@ static uint32_t named_session(const struct table *t, uint16_t call)
 bool session_is_gone(struct m *m, uint16_t call)
 {
     struct table t = table_of(m, m->calls[call].service);
-    return instr_of(&t, &m->calls[call])->token_expr != NONE32 && find(m, named_session(&t, call)) == NULL;
+    return session_expr(&t, call) != NONE32 && find(m, named_session(&t, call)) == NULL;
 }
 
 bool session_row_is_logged(struct m *m, uint16_t call)

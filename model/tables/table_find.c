@@ -103,7 +103,7 @@ static bool search(const struct table *t, uint16_t call, uint32_t *found, enum m
         if (yes && t->m->p->n_transactions > 0 && row_is_skipped(t->m, call, row))
             continue;
         if (RARELY(t->m->turn != NULL) && t->m->turn->locked & row_bit(row) &&
-            instr_of(t, k)->locked_mode == LOCKED_SKIP)
+            instr_locked_mode(instr_of(t, k)) == LOCKED_SKIP)
             continue;
         if (yes && (*found == 0 || table_comes_before(t, call, row, *found - 1)))
             *found = row + 1;

@@ -39,7 +39,7 @@ uint64_t table_rows_wanted(struct m *m, uint16_t call, uint64_t locked)
         return locked;
     if (k->flags & CALL_CHECKED)
         return locked & row_bit((uint32_t)k->arg[ARG_FOUND]);
-    if (instr_of(&t, k)->locked_mode == LOCKED_SKIP || (k->kind == REQ_INSERT && k->reg == NONE16))
+    if (instr_locked_mode(instr_of(&t, k)) == LOCKED_SKIP || (k->kind == REQ_INSERT && k->reg == NONE16))
         return 0;
     if (k->reg != NONE16)
         return locked & row_bit(k->reg);

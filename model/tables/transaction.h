@@ -47,7 +47,7 @@ static inline const struct instr *call_step(const struct m *m, uint16_t call)
 
 static inline bool is_repeatable(const struct m *m, const struct transaction *x)
 {
-    return x != NULL && x->phase != TRANSACTION_ALONE && call_step(m, x->begin)->begin_mode == BEGIN_REPEATABLE;
+    return x != NULL && x->phase != TRANSACTION_ALONE && instr_begin_mode(call_step(m, x->begin)) == BEGIN_REPEATABLE;
 }
 
 static inline ns lock_wait(const struct m *m, const struct call *k)

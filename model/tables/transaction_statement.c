@@ -100,9 +100,9 @@ static enum outcome conflict(struct table *t, uint16_t call, enum undo why)
 
 static enum outcome meet_lock(struct table *t, uint16_t call, uint32_t row)
 {
-    if (call_step(t->m, call)->locked_mode == LOCKED_SKIP)
+    if (instr_locked_mode(call_step(t->m, call)) == LOCKED_SKIP)
         return GOES_ON;
-    if (call_step(t->m, call)->locked_mode == LOCKED_NOWAIT)
+    if (instr_locked_mode(call_step(t->m, call)) == LOCKED_NOWAIT)
         return conflict(t, call, UNDO_NOWAIT);
     row_line_join(t, call, row);
     return WAITS;
@@ -184,7 +184,7 @@ static enum outcome try_row(struct table *t, struct view *v, uint16_t call, uint
 {
     struct m *m = t->m;
     bool fits = true;
-    if (call_step(m, call)->locked_mode != LOCKED_SKIP && !table_take_number(t, call))
+    if (instr_locked_mode(call_step(m, call)) != LOCKED_SKIP && !table_take_number(t, call))
         return SERVED;
     if (row_is_outdated(m, call, row))
         return conflict(t, call, UNDO_CHANGED);
@@ -259,7 +259,7 @@ bool statement_serve(struct table *t, uint16_t call)
     struct view v;
     if (is_repeatable(m, x) && !snapshot_is_taken(m, x->begin))
         snapshot_take(t, x->begin);
-    if (k->kind == REQ_GET && call_step(m, call)->locked_mode == LOCKED_DEFAULT) {
+    if (k->kind == REQ_GET && instr_locked_mode(call_step(m, call)) == LOCKED_DEFAULT) {
         if (x == NULL)
             return false;
         view_open(&v, t, call);

@@ -11,7 +11,7 @@
 static bool counts_in_place(const struct model_plan *p, const struct instr *k)
 {
     for (const struct expr_op *op = &p->exprs[k->expr]; op->code != EX_END; op++)
-        if (op->code == EX_SHARED && op->arg == k->shared)
+        if (op->code == EX_SHARED && op->arg == instr_shared(k))
             return true;
     return false;
 }
@@ -19,7 +19,7 @@ static bool counts_in_place(const struct model_plan *p, const struct instr *k)
 static bool is_counted_in(const struct model_plan *p, uint16_t variable)
 {
     for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->op == OP_SHARE && k->shared == variable && counts_in_place(p, k))
+        if (k->op == OP_SHARE && instr_shared(k) == variable && counts_in_place(p, k))
             return true;
     return false;
 }
@@ -34,8 +34,8 @@ static bool comes_from_a_read(const struct m *m, uint32_t var)
 
 uint32_t shared_count_after(const struct m *m, uint16_t client, const struct instr *k)
 {
-    uint32_t var = first_shared(m, client) + k->shared, count = m->vars[var].version;
-    if (count == NO_COUNT || !comes_from_a_read(m, var) || !is_counted_in(m->p, k->shared))
+    uint32_t var = first_shared(m, client) + instr_shared(k), count = m->vars[var].version;
+    if (count == NO_COUNT || !comes_from_a_read(m, var) || !is_counted_in(m->p, instr_shared(k)))
         return count;
     return counts_in_place(m->p, k) ? count + 1 : NO_COUNT;
 }

@@ -60,7 +60,7 @@ static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line
 static bool line_receives(const struct model_plan *p, uint32_t line)
 {
     for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (p->code[pc].line == line && p->code[pc].op == OP_RECEIVE && !p->code[pc].has_limit)
+        if (p->code[pc].line == line && p->code[pc].op == OP_RECEIVE && !instr_has_limit(&p->code[pc]))
             return true;
     return false;
 }
@@ -107,7 +107,7 @@ static struct loop busiest_loop(const struct design *d)
         best = best_own;
     for (uint32_t pc = 0; best.line > 0 && pc < x.c->model.n_code; pc++) {
         const struct instr *k = &x.c->model.code[pc];
-        best.is_acquire |= k->line == best.line && k->op == OP_ACQUIRE && k->acquire_mode != ACQUIRE_TRY;
+        best.is_acquire |= k->line == best.line && k->op == OP_ACQUIRE && instr_acquire_mode(k) != ACQUIRE_TRY;
         if (k->line == best.line && best.counted_line == 0)
             best.counted_line = counted_line_around(&x.c->model, pc);
     }

@@ -64,7 +64,7 @@ static bool event_hides_text(const struct model_plan *p, const struct instr *k)
         return k->flags & (WRITE_IF_UNCHANGED | WRITE_TOKEN_EXPR) ||
                (is_computed_expr(p, k->expr) && p->exprs[k->expr].code != EX_ME);
     if (k->op == OP_DECIDE)
-        return is_computed_expr(p, k->expr) || is_computed_expr(p, k->token_expr);
+        return is_computed_expr(p, k->expr) || is_computed_expr(p, instr_token_expr(k));
     if (step_is_keyed_effect(k))
         return is_computed_expr(p, k->expr) && k->for_var == NONE16 &&
                (p->exprs[k->expr].code != EX_VAR || p->exprs[k->expr + 1].code != EX_END);

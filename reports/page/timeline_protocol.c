@@ -76,7 +76,7 @@ bool timeline_is_protocols_thread(const struct model_plan *p, uint32_t client)
 static bool may_send(const struct model_plan *p, const struct instr *k, const struct record *r)
 {
     if (r->verb == V_BEATS) /* a session's heartbeat has no source line */
-        return k->op == OP_OPEN && p->servers[p->opens[k->open].server].name == r->object;
+        return k->op == OP_OPEN && p->servers[p->opens[instr_open(k)].server].name == r->object;
     return k->line == r->line && step_is(k, ON_ROW | ON_SESSION) && step_is(k, IS_REQUEST);
 }
 

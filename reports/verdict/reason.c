@@ -158,7 +158,7 @@ static const char *why_failed(const struct model_plan *p, const struct record *f
             continue;
         if (r->object == p->error_name[ERR_CONFLICT])
             return table_conflict(p, first, r);
-        if (r->object == p->error_name[ERR_REFUSED] && k->locked_mode == LOCKED_SKIP)
+        if (r->object == p->error_name[ERR_REFUSED] && instr_locked_mode(k) == LOCKED_SKIP)
             return "{who} skipped locked rows and found no row to take";
     }
     return by_condition;

@@ -244,9 +244,9 @@ static void follow_register(struct taint *t, const struct instr *k)
 static void follow_message(struct taint *t, const struct instr *k)
 {
     const struct var_span message = step_sets(t->p, k);
-    for (uint32_t i = 0; k->op == OP_SEND && i < t->p->sends[k->send].n; i++)
-        taint_if(may_be_name(t, t->p->sends[k->send].field[i].expr), &t->in.fields,
-                 t->p->sends[k->send].field[i].number);
+    const struct send_plan *send = k->op == OP_SEND ? &t->p->sends[instr_send(k)] : NULL;
+    for (uint32_t i = 0; send != NULL && i < send->n; i++)
+        taint_if(may_be_name(t, send->field[i].expr), &t->in.fields, send->field[i].number);
     for (uint32_t i = 0; i < message.n; i++)
         taint_if(i < MESSAGE_FIRST_FIELD || has(&t->in.fields, i - MESSAGE_FIRST_FIELD), &t->in.variables,
                  t->first_variable + message.first + i);

@@ -66,7 +66,7 @@ static bool keeps_asking(const struct model_plan *p, uint32_t line)
             continue;
         bool takes_lock = p->tables[k->table].kind == TABLE_LOCK && statement_claims(p, k);
         bool asks_the_same = p->tables[k->table].kind == TABLE_PLAIN && k->op != OP_INSERT && k->job_var == NONE16 &&
-                             p->statements[k->statement].key == NONE32 && k->locked_mode != LOCKED_SKIP &&
+                             p->statements[k->statement].key == NONE32 && instr_locked_mode(k) != LOCKED_SKIP &&
                              !asks_for_own(p, k);
         return (takes_lock || asks_the_same) && stands_in_loop(p, pc);
     }
@@ -79,7 +79,7 @@ static bool found_nothing(const struct model_plan *p, const struct poller *t, ui
     for (const struct instr *k = p->code; k < p->code + p->n_code && t->refused && !t->of_row; k++) {
         if (k->line != line || k->statement == NONE32 || !fits_refusal(p, k, t->table, false))
             continue;
-        if (k->locked_mode == LOCKED_SKIP && t->met_a_lock)
+        if (instr_locked_mode(k) == LOCKED_SKIP && t->met_a_lock)
             return false;
         if (step_is(k, READS_DATA) || statement_claims(p, k) || !asks_for_own(p, k))
             return true;

@@ -213,9 +213,10 @@ static uint64_t of_operand(const struct swap *x, const struct instr *k)
 {
     uint64_t h = 0;
     if (k->op != OP_SEND)
-        return step_has_range(k) ? of_range(x, k->range - 1U) : k->any_operand;
-    for (uint32_t i = 0; i < x->p->sends[k->send].n; i++)
-        h = HASH(h, x->p->sends[k->send].field[i].number, of_expr(x, x->p->sends[k->send].field[i].expr));
+        return step_has_range(k) ? of_range(x, instr_range(k) - 1U) : k->any_operand;
+    const struct send_plan *send = &x->p->sends[instr_send(k)];
+    for (uint32_t i = 0; i < send->n; i++)
+        h = HASH(h, send->field[i].number, of_expr(x, send->field[i].expr));
     return h;
 }
 
@@ -226,7 +227,7 @@ static uint64_t of_step(const struct swap *x, const struct instr *k, uint32_t pr
     return HASH(k->op, k->any_mode, k->flags, k->replica, k->lock, k->for_lock, k->store, k->var, k->queue, k->job,
                 k->job_var, k->for_var, k->table, k->for_none, (uint64_t)k->duration, (uint64_t)k->within,
                 k->jump == NONE32 ? 0 : k->jump - program, of_handlers(p, k->handlers, program), of_operand(x, k),
-                of_process(x, k->process), of_name(x, k->text), of_expr(x, k->expr), of_expr(x, k->token_expr),
+                of_process(x, k->process), of_name(x, k->text), of_expr(x, k->expr), of_expr(x, k->any_expr),
                 of_expr(x, k->name_expr), k->reg == NONE16 ? 0 : of_name(x, p->registers[k->reg].name),
                 k->row == NONE16 ? 0 : of_name(x, p->rows[k->row].name),
                 k->statement == NONE32 ? 0 : of_statement(x, &p->statements[k->statement]));

@@ -294,8 +294,8 @@ static bool may_count(const struct expr_op *op)
 static void sort_node_step(struct sorter *x, const struct instr *k)
 {
     const struct var_span set = step_sets(x->p, k);
-    for (uint32_t i = 0; k->op == OP_SEND && i < x->p->sends[k->send].n; i++)
-        add(x, &x->stored, sort_of(x, x->p->sends[k->send].field[i].expr));
+    for (uint32_t i = 0; k->op == OP_SEND && i < x->p->sends[instr_send(k)].n; i++)
+        add(x, &x->stored, sort_of(x, x->p->sends[instr_send(k)].field[i].expr));
     for (uint32_t i = k->expr; k->op == OP_SAVE && x->p->exprs[i].code != EX_END; i++)
         add(x, &x->stored, read_from(x, shared_of(x, x->p->exprs[i].arg)));
     for (uint32_t i = MESSAGE_FIRST_FIELD; op_of(k)->var == VAR_MESSAGE && i < set.n; i++)
@@ -329,9 +329,9 @@ static void sort_step(struct sorter *x, const struct instr *k)
 {
     uint8_t sort = sort_of(x, k->expr);
     if (step_has_due(k))
-        sort_due(x, sort_of(x, k->due_expr));
+        sort_due(x, sort_of(x, instr_due_expr(k)));
     else
-        use_exact_value(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
+        use_exact_value(x, sort_of(x, k->any_expr) | sort_of(x, k->name_expr));
     if (step_is(k, OF_NODE))
         sort_node_step(x, k);
     if (k->statement != NONE32)
@@ -454,7 +454,7 @@ static bool rules_name_a_time(const struct model_plan *p)
 
 static ns time_of_step(const struct model_plan *p, const struct instr *k)
 {
-    ns time = step_has_range(k) ? p->sim->ranges[k->range - 1].most : 0;
+    ns time = step_has_range(k) ? p->sim->ranges[instr_range(k) - 1].most : 0;
     note_time(&time, k->duration);
     note_time(&time, k->within);
     note_time(&time, (k->statement != NONE32 || k->reg != NONE16 || k->store != NONE16) && p->served == NULL

@@ -112,11 +112,12 @@ TEST("steps and expectations carry the replica that they name")
                                                   "  read docs.2/[me]\n"
                                                   "at 1s: expect orders.2/7.n = 1\n");
     const struct instr *ping = step_of(c, OP_PING), *promote = step_of(c, OP_PROMOTE);
-    CHECK(ping->replica_mode == REPLICA_BY_NAME && ping->replica == 1 && ping->var == 0);
-    CHECK(promote->replica == 0 && promote->replica_mode == REPLICA_LOSING_UNAPPLIED && promote->within == NS_PER_S);
-    CHECK(c != NULL && c->model.exprs[promote->token_expr].arg == 1 + REPLICA_TOKEN);
-    CHECK(step_of(c, OP_ATTACH)->replica == 1 && step_of(c, OP_ATTACH)->other_replica == 3);
-    CHECK(step_of(c, OP_CONFIGURE)->replica_mode == REPLICA_WITHOUT && step_of(c, OP_CONFIGURE)->expr != NONE32);
+    CHECK(instr_replica_mode(ping) == REPLICA_BY_NAME && ping->replica == 1 && ping->var == 0);
+    CHECK(promote->replica == 0 && instr_replica_mode(promote) == REPLICA_LOSING_UNAPPLIED &&
+          promote->within == NS_PER_S);
+    CHECK(c != NULL && c->model.exprs[instr_token_expr(promote)].arg == 1 + REPLICA_TOKEN);
+    CHECK(step_of(c, OP_ATTACH)->replica == 1 && instr_other_replica(step_of(c, OP_ATTACH)) == 3);
+    CHECK(instr_replica_mode(step_of(c, OP_CONFIGURE)) == REPLICA_WITHOUT && step_of(c, OP_CONFIGURE)->expr != NONE32);
     CHECK_EQ(step_of(c, OP_CONNECT)->replica, 2);
     CHECK_EQ(step_of(c, OP_GET)->replica, 3);
     CHECK_EQ(step_of(c, OP_READ)->replica, 2);

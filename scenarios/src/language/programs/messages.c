@@ -238,12 +238,12 @@ void step_receive(struct compile *c)
         i.text = name_of(c, take_text(c));
     }
     while (!c->bad && c->t->kind != T_END) {
-        if (!i.has_limit && take_word(c, "within")) {
+        if (!instr_has_limit(&i) && take_word(c, "within")) {
             const struct token *limit = c->t;
             i.has_limit = 1;
             take_time(c, &i);
             warn_of_equal_timeouts(c, limit, &i);
-        } else if (!i.has_limit && take_word(c, "until")) {
+        } else if (!instr_has_limit(&i) && take_word(c, "until")) {
             i.has_limit = 1;
             take_due(c, &i);
         } else if (at_word(c, "within") || at_word(c, "until")) {

@@ -204,7 +204,7 @@ static void mark_broadcast_loops(struct compile *c)
             continue;
         for (const struct instr *k = &code[head]; k < &code[code[head].jump]; k++)
             if (k->op == OP_SEND)
-                c->sends.row[k->send].is_in_loop = true;
+                c->sends.row[instr_send(k)].is_in_loop = true;
     }
 }
 

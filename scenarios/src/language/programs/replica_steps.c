@@ -73,7 +73,7 @@ static void take_other_replica(struct compile *c, struct instr *i)
 {
     const struct token *at = c->t;
     i->other_replica = take_replica(c, &i->expr);
-    if (i->other_replica != 0 && i->replica != 0 && set_of(c, i->other_replica) != set_of(c, i->replica))
+    if (instr_other_replica(i) != 0 && i->replica != 0 && set_of(c, instr_other_replica(i)) != set_of(c, i->replica))
         complain_no_replica(c, at, set_of(c, i->replica));
 }
 
@@ -195,7 +195,7 @@ void step_connect(struct compile *c)
     c->t++;
     if (!take_server_name(c, &i))
         i.replica = take_replica(c, &i.name_expr);
-    if (i.replica_mode != REPLICA_BY_NAME && take_word(c, "for")) {
+    if (instr_replica_mode(&i) != REPLICA_BY_NAME && take_word(c, "for")) {
         need_word(c, "clients");
         i.replica_mode = REPLICA_FOR_CLIENTS;
     }

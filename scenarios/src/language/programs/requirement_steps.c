@@ -61,9 +61,9 @@ void step_decide(struct compile *c)
     else if (c->t->kind != T_END)
         complain_expected(c, "the end of the line or 'at', as in decide x at 1");
     const struct instr *first = first_step(c, OP_DECIDE);
-    if (first != NULL && (first->token_expr == NONE32) != (i.token_expr == NONE32))
+    if (first != NULL && (instr_token_expr(first) == NONE32) != (instr_token_expr(&i) == NONE32))
         complain(c, at, "the 'decide' in line %u has %s index; give one to every 'decide' of a case, or to none",
-                 first->line, i.token_expr == NONE32 ? "an" : "no");
+                 first->line, instr_token_expr(&i) == NONE32 ? "an" : "no");
     if (!c->bad)
         emit_instr(c, i);
 }

@@ -117,7 +117,11 @@ static void capture_inputs(struct compile *c, uint32_t first)
         bool is_query = step_is(k, ON_ROW) && c->statements.row[k->statement].value != NONE32;
         capture_step(c, k, set);
         if (k->var != NONE16 && (pc >= joined || is_query)) {
-            uint32_t behind = step_is(k, ON_ROW) && !is_query ? c->tables.row[k->table].columns : k->n_emptied;
+            uint32_t behind = 0;
+            if (k->op == OP_LET)
+                behind = instr_n_emptied(k);
+            else if (step_is(k, ON_ROW) && !is_query)
+                behind = c->tables.row[k->table].columns;
             for (uint32_t i = 0; i <= behind; i++)
                 set[k->var + i] = true;
         }

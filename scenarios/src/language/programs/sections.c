@@ -65,7 +65,7 @@ void step_hold(struct compile *c)
             complain(c, c->t - 1, "the beats of its session renew this lock; remove 'to renew:' and 'hold for'");
         i.open = take_session(c);
         if (!c->bad && take_word(c, "counted"))
-            c->opens.row[i.open].traits |= OPEN_COUNTED;
+            c->opens.row[instr_open(&i)].traits |= OPEN_COUNTED;
         take_kind(c, &i);
         take_hold_token(c, &i);
         emit_instr(c, i);
@@ -85,7 +85,7 @@ void step_hold(struct compile *c)
         i.holds_anyway = take_word(c, "anyway");
     if (i.duration > 0 && at_word(c, "anyway"))
         complain(c, c->t, "a 'hold' with 'trust' never fails; remove 'anyway'");
-    c->locks.row[i.lock].holds_late |= i.duration > 0 || i.holds_anyway;
+    c->locks.row[i.lock].holds_late |= i.duration > 0 || instr_holds_anyway(&i);
     take_kind(c, &i);
     take_hold_token(c, &i);
     emit_instr(c, i);

@@ -103,7 +103,7 @@ void step_open(struct compile *c)
     i.open = (uint16_t)c->opens.n;
     if (v->table != NONE16 && c->opens.row[v->table].server != open.server)
         complain(c, at, "'%.40s' is used for sessions of two servers; use two names", v->name);
-    open.handle = v->table = v->table != NONE16 ? v->table : i.open;
+    open.handle = v->table = v->table != NONE16 ? v->table : instr_open(&i);
     if (open.traits & OPEN_FOR_STATEMENTS)
         c->out->model.has_statement_sessions = 1;
     *LIST_ADD(c->arena, &c->opens) = open;
@@ -156,14 +156,14 @@ void take_session_clause(struct compile *c, struct instr *i)
                  name_text(c, server->name));
     c->t = name;
     i->token_expr = take_expr(c).first;
-    if (!c->bad && !c->arena->failed && (c->t != name + 1 || c->exprs.row[i->token_expr].code != EX_CAPTURE))
+    if (!c->bad && !c->arena->failed && (c->t != name + 1 || c->exprs.row[instr_token_expr(i)].code != EX_CAPTURE))
         complain(c, name, "'of' takes just the name of a session, and no column may have that name");
 }
 
 static void warn_unless_kept(struct compile *c, uint32_t open)
 {
     for (uint32_t i = 0; i < c->code.n; i++)
-        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].open == c->opens.row[open].handle)
+        if (c->code.row[i].op == OP_KEEP_SESSION && instr_open(&c->code.row[i]) == c->opens.row[open].handle)
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[open],
               "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");
@@ -175,14 +175,14 @@ static void warn_if_reopened(struct compile *c, uint32_t handle)
 {
     struct worklist steps = worklist_new(c->arena, c->code.n);
     for (uint32_t i = 0; i < c->code.n; i++)
-        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].open == handle)
+        if (c->code.row[i].op == OP_KEEP_SESSION && instr_open(&c->code.row[i]) == handle)
             worklist_add(&steps, i);
     for (uint32_t at; worklist_take(&steps, &at);) {
         const struct instr *k = &c->code.row[at];
-        if (k->op == OP_CLOSE && k->open == handle)
+        if (k->op == OP_CLOSE && instr_open(k) == handle)
             continue;
-        if (k->op == OP_OPEN && c->opens.row[k->open].handle == handle)
-            diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[k->open],
+        if (k->op == OP_OPEN && c->opens.row[instr_open(k)].handle == handle)
+            diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[instr_open(k)],
                       "this 'open' stops the 'keep' of the earlier session in its variable; 'close' that session "
                       "first, or use another variable");
         worklist_add_successors(&steps, c->code.row, at);

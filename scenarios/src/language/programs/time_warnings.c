@@ -190,14 +190,15 @@ static uint8_t kinds_of(const struct inference *x, uint32_t expr)
 static void infer_send(struct inference *x)
 {
     const struct instr *k = x->k;
-    const struct send_plan *send = &x->p->sends[k->send];
+    const uint16_t index = instr_send(k);
+    const struct send_plan *send = &x->p->sends[index];
     const bool is_to_itself = k->name_expr != NONE32 ? x->p->exprs[k->name_expr].code == EX_ME
                                                      : k->process == process_of_client(x->p, x->client);
-    const bool is_to_group = (k > x->p->code && k[-1].op == OP_SEND && k[-1].send == k->send) ||
-                             (k[1].op == OP_SEND && k[1].send == k->send);
+    const bool is_to_group = (k > x->p->code && k[-1].op == OP_SEND && instr_send(k - 1) == index) ||
+                             (k[1].op == OP_SEND && instr_send(k + 1) == index);
     for (uint32_t i = 0; i < send->n; i++) {
         const uint8_t kinds = kinds_of(x, send->field[i].expr);
-        add(x, &x->fields[k->send][i], is_to_itself && !is_to_group ? kinds : passed_on(kinds));
+        add(x, &x->fields[index][i], is_to_itself && !is_to_group ? kinds : passed_on(kinds));
     }
 }
 
@@ -207,10 +208,10 @@ static void infer_receive(struct inference *x)
         if (k->op != OP_SEND || (x->k->text != NONE16 && x->k->text != k->text) ||
             (k->process != NONE16 && k->process != process_of_client(x->p, x->client)))
             continue;
-        const struct send_plan *send = &x->p->sends[k->send];
+        const struct send_plan *send = &x->p->sends[instr_send(k)];
         for (uint32_t i = 0; i < send->n; i++)
             add(x, variable(x, (uint32_t)x->k->var + MESSAGE_FIRST_FIELD + send->field[i].number, false),
-                x->fields[k->send][i]);
+                x->fields[instr_send(k)][i]);
     }
 }
 
@@ -272,7 +273,7 @@ static void check_save(const struct inference *x)
 
 static void check_due(const struct inference *x)
 {
-    const uint8_t kinds = kinds_of(x, x->k->due_expr);
+    const uint8_t kinds = kinds_of(x, instr_due_expr(x->k));
     if (is_one_of(kinds, TIME_DURATION | TIME_WALL | TIME_MONOTONIC | TIME_FOREIGN))
         warn(x, "'until' takes a time on this node's 'boottime' clock, not", kinds,
              "write 'boottime +' and a duration");

@@ -180,7 +180,7 @@ bool take_locking(struct compile *c, struct instr *i)
 {
     if (at_word(c, "skip") || at_word(c, "nowait"))
         complain(c, c->t, "'%s' must come right after 'for update', in a 'read'", c->t->text);
-    if (i->op != OP_GET || c->sql.plan.waits || i->locked_mode != LOCKED_DEFAULT || !take_word(c, "for"))
+    if (i->op != OP_GET || c->sql.plan.waits || instr_locked_mode(i) != LOCKED_DEFAULT || !take_word(c, "for"))
         return false;
     if (!c->body.in_transaction && c->checks != NULL && !c->s->checks_protocol)
         diag_warn(c->checks->warnings, DIAG_WARNING, token_place(c->t - 1),
@@ -224,8 +224,8 @@ void plan_transactions(struct compile *c)
     for (uint32_t k = 0; k < c->code.n; k++) {
         const struct instr *i = &c->code.row[k];
         m->row_locks |= i->op == OP_BEGIN || reads_for_update(i);
-        m->snapshots |= i->op == OP_BEGIN ? i->begin_mode == BEGIN_REPEATABLE
-                                          : i->locked_mode == LOCKED_WAIT && takes_first(c, i);
+        m->snapshots |= i->op == OP_BEGIN && instr_begin_mode(i) == BEGIN_REPEATABLE;
+        m->snapshots |= step_is(i, ON_ROW) && instr_locked_mode(i) == LOCKED_WAIT && takes_first(c, i);
         all = all || (step_is(i, ON_ROW) && c->statements.row[i->statement].all && !(i->flags & STEP_IN_SCRIPT));
     }
     m->snapshots |= all;

@@ -53,7 +53,7 @@ static void warn_of_unreachable(struct compile *c, const struct line *line)
 
 static void warn_of_endless_receive(struct compile *c, const struct instr *step)
 {
-    if (step->op != OP_RECEIVE || step->origin != 0 || step->has_limit || step->handlers.n != 1)
+    if (step->op != OP_RECEIVE || step->origin != 0 || instr_has_limit(step) || step->handlers.n != 1)
         return;
     if (c->handlers.row[step->handlers.first].error == ERR_TIMEOUT)
         diag_warn(c->checks->warnings, DIAG_WARNING, place_of_line(c, step->line),
@@ -101,7 +101,7 @@ static bool any_step_may_lose_lease(const struct compile *c)
     bool keeps = false, raises = false;
     for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++) {
         keeps |= k->op == OP_KEEP || k->op == OP_KEEP_SESSION;
-        raises |= step_raises(k) && k->raises == 1 + ERR_LEASE_LOST;
+        raises |= step_raises(k) && instr_raises(k) == 1 + ERR_LEASE_LOST;
     }
     return has_gate(c, GATE_LEASE_CHECK) || (keeps && has_gate(c, GATE_STOP_ON_LOSS)) || raises;
 }
