@@ -13,6 +13,7 @@
 #   calls       nothing that allocates, prints, or reads the machine, below the places named in `allowed`
 #   types       no float, no 128-bit integer, no type whose size the machine chooses
 #   structs     those that live in the world or the trace assert their size and have no padding
+#   unions      new code reads a member of a union in struct instr only through its function in instr.h
 #   scripts     none of the forms in gnu_only.awk, except in what runs only on Linux
 set -u
 root=${1:-.}
@@ -20,7 +21,8 @@ checks=$(cd "$(dirname "$0")" && pwd)
 cd "$root" || exit 2
 CC=${CC:-cc}
 bad=$(mktemp) || exit 3
-trap 'rm -f "$bad"' EXIT
+marked=$(mktemp) || exit 3
+trap 'rm -f "$bad" "$marked"' EXIT
 
 # --- top level --------------------------------------------------------------------------
 
@@ -288,6 +290,23 @@ done | LC_ALL=C sort -u | while read -r file line; do
     [ -n "$name" ] && grep -q "_Static_assert(sizeof(struct $name) " "$file" &&
         echo "$file:$line: struct $name has padding"
 done >>"$bad"
+
+# --- unions -----------------------------------------------------------------------------
+
+# Other structs have members of the same names, so the compiler tells them apart: it gets a copy of instr.h in which
+# these members are deprecated. Each line that it warns of must set that member.
+if [ -f model/plan/instr.h ]; then
+    sed '/^    union {/,/^    };/{ / any_/!s/^        [a-z]/__attribute__((deprecated)) &/; }' model/plan/instr.h >"$marked"
+    members=$(sed -n 's/^__attribute__[^ ]* *[^ ]* \([^;]*\);.*/\1/p' "$marked" | tr -s ', ' '\n\n' | paste -sd '|' -)
+    suspects=$(echo "$sources" | grep -vxFf .ci/sources.txt | grep -Ev '^sim/|^fuzz/check/|^scenarios/src/oracle/|^model/plan/instr\.h$' |
+        xargs grep -E "(\.|->)($members)([^a-z_0-9]|\$)" /dev/null | cut -d : -f 1 | uniq)
+    [ -z "$suspects" ] || LC_ALL=C "$CC" -std=c11 -I. -D_POSIX_C_SOURCE=200809L -fsyntax-only -include "$marked" -x c $suspects 2>&1 |
+        sed -En "s/^(\.\/)?([a-z][^: ]*):([0-9]+):[0-9]+: warning: '($members)' is deprecated.*/\2 \3 \4/p" | sort -u |
+        while read -r file line member; do
+            grep -qxF "$file" .ci/sources.txt || sed -n "${line}p" "$file" | grep -q "[.>]$member = " ||
+                echo "$file:$line: read $member through instr_$member(), which asserts the opcode"
+        done >>"$bad"
+fi
 
 # --- scripts ----------------------------------------------------------------------------
 

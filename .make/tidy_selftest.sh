@@ -10,7 +10,7 @@ passed=0 failed=0
 fresh() {
     rm -rf "$tree"
     mkdir -p "$tree/.make" "$tree/sim" "$tree/model/judge" "$tree/scenarios/src/language" "$tree/fuzz/low" "$tree/fuzz/high" "$tree/reports"
-    for room in sim/ model/judge/ model/ scenarios/src/language/ fuzz/low/ fuzz/high/ fuzz/ reports/; do
+    for room in sim/ model/plan/ model/judge/ model/ scenarios/src/language/ fuzz/low/ fuzz/high/ fuzz/ reports/; do
         echo "| \`$room\` | what is there |" >>"$tree/${room%%/*}/README.md"
     done
     mkdir -p "$tree/.ci" "$tree/.github" "$tree/sim/real" "$tree/scenarios/src/real" "$tree/scenarios/start" "$tree/fuzz/tests/low"
@@ -19,6 +19,11 @@ fresh() {
     : >"$tree/.make/my_test.sh"
     echo '/* SPDX-License-Identifier: MIT */' | tee "$tree/sim/a.c" "$tree/model/a.c" "$tree/model/judge/a.c" "$tree/sim/world.h" \
         "$tree/scenarios/src/language/a.c" "$tree/fuzz/a.c" "$tree/fuzz/low/a.c" "$tree/fuzz/high/a.c" "$tree/reports/a.c" >"$tree/fencepost.c"
+    mkdir "$tree/model/plan"
+    printf '%s\n' '/* SPDX-License-Identifier: MIT */' '#ifndef INSTR_H' '#define INSTR_H' 'struct instr {' '    union {' \
+        '        int any_operand;' '        int send, open; /* indexes */' '    };' '};' '#endif' >"$tree/model/plan/instr.h"
+    echo model/old.c >"$tree/.ci/sources.txt"
+    cp "$tree/model/a.c" "$tree/model/old.c"
 }
 
 verdict() { # rule, what was tried: reads the output of tidy, and its status
@@ -59,6 +64,9 @@ good fuzz/tests/low/a.fence 'fencepost 2'
 good scenarios/start/a.fence 'fencepost 2'
 good .github/CONTRIBUTING.md 'See `fuzz/low/a.c`, `high/a.c`, `world.h`, `judge/` and `fuzz/NAME.c`. Run scenarios/start/a.fence.'
 good .ci/sources.txt sim/a.c
+good model/old.c '#include "model/plan/instr.h"\nint f(struct instr *k) { return k->open; }'
+good model/a.c '#include "model/plan/instr.h"\nvoid f(struct instr *k) { k->open = k->any_operand; }'
+good model/a.c 'struct door {\n    int open;\n};\nint g(struct door *k) { return k->open; }'
 good fencepost.c '#include "reports/a.h"'
 good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct tight) == 4, "no padding");'
 tidy
@@ -126,6 +134,8 @@ bad reports/a.c 'policy.h shrinks' 'int x = shrink(p, s);'
 bad fuzz/a.c 'macros of run.h' 'int kind = FAULTS_NONE;'
 bad model/judge/a.c 'only a roster' '#include "sim/sim.h"'
 bad model/judge/a.c 'only a roster' 'struct model_plan *p;'
+bad fuzz/a.c 'through instr_open' '#include "model/plan/instr.h"\nint f(struct instr *k) { return k->open == 1; }'
+bad fuzz/a.c 'through instr_send' '#include "model/plan/instr.h"\nvoid f(struct instr *k) { k->open = k->send; }'
 bad fuzz/low/a_test.sh 'belong in TOP/tests' ': a test'
 bad fuzz/low/a.fence 'holds only code' 'fencepost 2'
 bad Makefile 'no script of that name' 'SCRIPTED += other'
