@@ -34,8 +34,9 @@
  * Files:
  *     judge.c          builds the oracle of a case; begin with prepare()
  *     verdict.c        judges one run; begin with result_judge()
+ *     references.c     caches the reference results, and sets the budget of a search for them
  *     serial.c         enumerates the reference runs
- *     values.c         reads a result from the simulator, and compares two
+ *     values.c         reads a result from the simulator, and iterates over two side by side
  *     subjects.c       numbers the subjects, and finds those that a step writes
  *     taint.c          leaves out times, tokens and leases
  *     batch_effects.c  compares only the total of a side effect that belongs to no single job
@@ -237,11 +238,11 @@ bool play_until_settled(struct result_judge *j, struct sim *s, struct observer *
 bool recover(struct result_judge *j, struct observer *o, enum remedy how); /* for a settled copy; returns the same */
 bool worker_claims_jobs(const struct model_plan *p, uint16_t process);
 
-/* --- serial.c --- */
+/* --- references.c, serial.c --- */
 
 #define STARTS_MAX 8
 
-/* The starts that a run has had. It has no padding, so two can be compared by their bytes. */
+/* The starts that a run has had, sorted by worker. It has no padding, so two can be compared by their bytes. */
 struct start_set {
     uint8_t n;
     uint8_t may_be_down; /* one bit for each worker that was down, or did not answer */
@@ -252,6 +253,11 @@ struct start_set {
         uint8_t stops;    /* it may also end between two changes of a round */
     } start[STARTS_MAX];
 };
+
+static inline bool worker_starts_again(const struct start_set *starts, uint32_t i)
+{
+    return i + 1 < starts->n && starts->start[i + 1].worker == starts->start[i].worker;
+}
 
 struct reference {
     struct result result;
@@ -285,6 +291,8 @@ struct references {
     struct references *next;
 };
 
+/* Adds the results of the next depth to `out`. After `budget` events it gives up, and marks `out` as incomplete. */
+void enumerate_references(struct result_judge *j, struct references *out, enum serial_depth depth, uint64_t budget);
 /* Both return an entry of the judge's cache, searched at least to this depth. NULL: no memory. */
 const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth);
 const struct references *references_without(struct result_judge *j, const struct start_set *starts, uint64_t lost,
@@ -375,7 +383,7 @@ struct result_judge {
     struct suspect *suspects;  /* by client; NULL: these programs cannot deadlock */
     struct references *references;
     enum effort effort;
-    enum { COST_UNKNOWN, COST_LOW, COST_HIGH } cost; /* of this case's references: see are_costly() */
+    enum { COST_UNKNOWN, COST_LOW, COST_HIGH } cost; /* of this case's references: see references.c */
     void *snapshot;
     size_t snapshot_size;
 };
