@@ -1,205 +1,213 @@
 /* SPDX-License-Identifier: MIT
  *
- * judge.c - builds the oracle of a case, and answers questions about what it compares. See result_part.h first.
+ * judge.c - builds the test oracle of a case, and answers questions about what it compares. See result_part.h first.
  *
  * prepare() finds the subjects and the workers. It then leaves out, in turn, data that never settles, the data of
- * peers, and what only failure handlers write. The order matters: the roles of the steps depend on what is left out, so
- * they are computed again, and the calm result is read last.
+ * peers, and what only failure handlers write.
+ *
+ * Example: a worker writes a heartbeat every second, adds 10 to a balance, and logs an error `on failure`. Only the
+ * balance is compared. So only that write is a change, and a crash after a heartbeat leaves nothing half done.
+ *
+ * What must stay true:
+ *  1. The roles of the steps depend on what is left out, so they are computed again after more was left out.
+ *  2. So do results. The calm result is read last, and references that were cached before are dropped.
  */
 #include <stdlib.h>
 
 #include "model/program/graph.h"
-#include "model/tables/row_data.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/verdict_part.h"
 #include "scenarios/src/runner/flow.h"
 
+/* --- the workers -------------------------------------------------------------------------------------------------- */
+
 /* Whether the program does nothing but ask for locks. No work is stuck if such a program never gets its lock. */
-static bool only_asks_for_locks(const struct model_plan *p, uint32_t client)
+static bool only_asks_for_locks(const struct model_plan *plan, uint32_t client)
 {
-    for (const struct instr *k = p->code + p->clients[client].code; k < p->code + program_end(p, client); k++)
-        if (step_asks_for(p, k) == 0 && op_of(k)->flow != FLOW_JUMP && k->op != OP_EVERY_INIT && step_has_line(k))
+    for (uint32_t pc = plan->clients[client].code; pc < program_end(plan, client); pc++) {
+        const struct instr *step = &plan->code[pc];
+        const bool is_scaffolding = op_of(step)->flow == FLOW_JUMP || step->op == OP_EVERY_INIT || !step_has_line(step);
+        if (!is_scaffolding && step_asks_for(plan, step) == 0)
             return false;
+    }
     return true;
 }
 
-static void note_worker_steps(struct result_judge *j, uint32_t client, uint16_t process)
+static void add_ask(struct result_judge *j, uint64_t locks)
 {
-    const struct model_plan *p = &j->c->model;
-    bool uses_locks = !only_asks_for_locks(p, client);
-    for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
-        uint64_t asks = step_asks_for(p, &p->code[pc]);
-        uint32_t known = 0;
-        j->is_worker[process] |= is_worker(p, process) && (asks != 0 || j->subjects.roles[pc] & STEP_CHANGES);
-        asks = j->asks_of_step[pc] = uses_locks ? asks : 0;
-        while (known < j->asks.n && j->asks.row[known] != asks)
-            known++;
-        if (asks != 0 && known == j->asks.n)
-            *LIST_ADD(&j->arena, &j->asks) = asks;
+    for (uint32_t i = 0; i < j->asks.n; i++)
+        if (j->asks.row[i] == locks)
+            return;
+    *LIST_ADD(&j->arena, &j->asks) = locks;
+}
+
+/* Notes which locks the program needs, and whether it makes its process a worker. */
+static void scan_program(struct result_judge *j, uint32_t client)
+{
+    const struct model_plan *plan = &j->c->model;
+    const uint16_t process = process_of_client(plan, client);
+    const bool needs_locks = !only_asks_for_locks(plan, client);
+    for (uint32_t pc = plan->clients[client].code, end = program_end(plan, client); pc < end; pc++) {
+        const uint64_t locks = step_asks_for(plan, &plan->code[pc]);
+        const bool is_work = locks != 0 || j->subjects.roles[pc] & STEP_CHANGES;
+        if (is_work && is_worker(plan, process))
+            j->is_worker[process] = true;
+        j->asks_of_step[pc] = needs_locks ? locks : 0;
+        if (j->asks_of_step[pc] != 0)
+            add_ask(j, locks);
     }
 }
 
-static bool is_pinged(const struct model_plan *p, uint16_t process)
+static bool may_be_pinged(const struct model_plan *plan, uint16_t process)
 {
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->op == OP_PING && (k->process == process || k->name_expr != NONE32))
+    for (uint32_t pc = 0; pc < plan->n_code; pc++) {
+        const struct instr *step = &plan->code[pc];
+        if (step->op == OP_PING && (step->process == process || step->name_expr != NONE32))
             return true;
+    }
     return false;
 }
 
+/* scope.workers counts them all, but j->worker has room only for the first RESULT_WORKERS_MAX. */
 static void find_workers(struct result_judge *j)
 {
-    const struct model_plan *p = &j->c->model;
-    for (uint32_t i = 0; i < p->n_clients; i++)
-        if (p->clients[i].keeps_for == NONE16)
-            note_worker_steps(j, i, process_of_client(p, i));
-    for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++) {
-        if (j->is_worker[process] && j->scope.workers < RESULT_WORKERS_MAX) {
-            j->worker[j->scope.workers] = process;
-            j->pinged |= (uint8_t)(is_pinged(p, process) << j->scope.workers);
-        }
-        j->scope.workers += j->is_worker[process];
+    const struct model_plan *plan = &j->c->model;
+    for (uint32_t client = 0; client < plan->n_clients; client++)
+        if (plan->clients[client].keeps_for == NONE16)
+            scan_program(j, client);
+    for (uint16_t process = 0; process < (uint16_t)plan->sim->n_processes; process++) {
+        if (!j->is_worker[process])
+            continue;
+        const uint32_t worker = j->scope.workers++;
+        if (worker >= RESULT_WORKERS_MAX)
+            continue;
+        j->worker[worker] = process;
+        if (may_be_pinged(plan, process))
+            j->pinged |= (uint8_t)(1U << worker);
     }
 }
 
-/* Hashes the step's opcode, its row and the subjects that it writes, with those of its script or transaction. Equal
- * steps of two programs must count together, or work that each does once would not show as done twice. */
-static uint64_t hash_of_targets(const struct subjects *x, uint32_t pc)
+/* The components that have a program. 0: the file has only one. */
+static uint64_t separate_components(const struct model_plan *plan)
 {
-    const struct instr *k = &x->p->code[pc];
-    uint64_t h = hash_step(k->op, k->row);
-    uint32_t cursor, value, subject;
-    for (const struct instr *part = k; part < step_parts_end(x->p, k); part++)
-        for (cursor = 0; (subject = step_target(x, part, &cursor, &value)) != NONE32;)
-            h = hash_step(h, subject);
-    for (uint32_t at = pc, begin = k->op == OP_COMMIT ? transaction_begin(x->p, pc) : pc; at > begin; at--)
-        for (cursor = 0; (subject = step_target(x, &x->p->code[at], &cursor, &value)) != NONE32;)
-            h = hash_step(h, subject);
-    return h;
+    uint64_t components = 0;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        const uint64_t component = component_of_client(plan, client);
+        if (processes_in(plan, ~component) != 0)
+            components |= component;
+    }
+    return components;
 }
 
+/* --- the kinds of changes ----------------------------------------------------------------------------------------- */
+
+static uint64_t hash_targets(const struct subjects *subjects, const struct instr *step, uint64_t hash)
+{
+    uint32_t value, subject;
+    for (uint32_t cursor = 0; (subject = step_target(subjects, step, &cursor, &value)) != NONE32;)
+        hash = hash_step(hash, subject);
+    return hash;
+}
+
+/* Hashes the step's opcode, its row and the subjects that it writes, with those of its script or transaction. */
+static uint64_t signature_of_change(const struct subjects *subjects, uint32_t pc)
+{
+    const struct model_plan *plan = subjects->p;
+    const struct instr *step = &plan->code[pc];
+    uint64_t hash = hash_step(step->op, step->row);
+    for (const struct instr *part = step; part < step_parts_end(plan, step); part++)
+        hash = hash_targets(subjects, part, hash);
+    if (step->op == OP_COMMIT)
+        for (uint32_t at = pc, begin = transaction_begin(plan, pc); at > begin; at--)
+            hash = hash_targets(subjects, &plan->code[at], hash);
+    return hash;
+}
+
+/* Equal steps of two programs must count together, or work that each does once would not show as done twice. If there
+ * are more than STEP_KINDS, some different ones count together too. */
 static void find_step_kinds(struct result_judge *j)
 {
-    uint64_t kinds[STEP_KINDS];
-    uint32_t n = 0;
+    uint64_t signatures[STEP_KINDS];
+    uint32_t n_kinds = 0;
     for (uint32_t pc = 0; pc < j->c->model.n_code; pc++) {
         if (!(j->subjects.roles[pc] & STEP_CHANGES))
             continue;
-        uint64_t h = hash_of_targets(&j->subjects, pc);
+        const uint64_t signature = signature_of_change(&j->subjects, pc);
         uint32_t kind = 0;
-        while (kind < n && kinds[kind] != h)
+        while (kind < n_kinds && signatures[kind] != signature)
             kind++;
-        if (kind == n && n < STEP_KINDS)
-            kinds[n++] = h;
-        j->step_kind[pc] = (uint8_t)(kind < STEP_KINDS ? kind : h % STEP_KINDS);
+        if (kind == STEP_KINDS)
+            kind = (uint32_t)(signature % STEP_KINDS);
+        else if (kind == n_kinds)
+            signatures[n_kinds++] = signature;
+        j->step_kind[pc] = (uint8_t)kind;
     }
 }
 
+/* --- what is compared --------------------------------------------------------------------------------------------- */
+
 static const struct references *references_of_all_workers(struct result_judge *j)
 {
+    ASSERT(j->scope.workers <= RESULT_WORKERS_MAX);
     struct start_set all = {.n = (uint8_t)j->scope.workers};
     for (uint8_t i = 0; i < all.n; i++)
         all.start[i].worker = i;
     return references_of(j, &all, SERIAL_WHOLE);
 }
 
+static void drop_cached_references(struct result_judge *j) { j->references = NULL; }
+
 /* Leaves out what only failure handlers write. `on refused: insert ...` is a usual way to write a missing row, so a
  * handler counts only if no serial order of the workers reaches it without faults. */
 static void find_failure_handlers(struct result_judge *j)
 {
-    struct subjects *x = &j->subjects;
-    uint8_t *ran = arena_alloc(&j->arena, ran_bytes(x->p));
-    const uint8_t *may_be_late = find_late_effects(&j->arena, x, NULL);
-    bool any = false, may_give_up = false;
-    for (uint32_t pc = 0; may_be_late != NULL && pc < x->p->n_code; pc++) {
-        any |= (x->after_failure[pc] || may_be_late[pc]) && x->roles[pc] & STEP_CHANGE_AHEAD;
-        may_give_up |= skipping_branch(x, pc) != 0;
-    }
-    if (!(any || may_give_up) || ran == NULL || j->scope.workers > RESULT_WORKERS_MAX)
+    struct subjects *subjects = &j->subjects;
+    uint8_t *ran = arena_alloc(&j->arena, ran_bytes(subjects->p));
+    const uint8_t *may_be_late = find_late_effects(&j->arena, subjects, NULL);
+    if (ran == NULL || may_be_late == NULL || j->scope.workers > RESULT_WORKERS_MAX)
         return;
-    j->plain.r->model.ran = ran;
+    bool handler_may_write = false, may_skip_work = false;
+    for (uint32_t pc = 0; pc < subjects->p->n_code; pc++) {
+        const bool may_follow_failure = subjects->after_failure[pc] || may_be_late[pc];
+        handler_may_write |= may_follow_failure && subjects->roles[pc] & STEP_CHANGE_AHEAD;
+        may_skip_work |= skipping_branch(subjects, pc) != 0;
+    }
+    if (!handler_may_write && !may_skip_work)
+        return;
+
+    j->plain.r->model.ran = ran; /* the serial runs note there which steps they reach */
     (void)references_of_all_workers(j);
     j->plain.r->model.ran = NULL;
-    x->ran = ran;
-    if (!any)
-        return;
-    j->references = NULL; /* the cached results have places that are left out from here on */
-    leave_out_after_failure(&j->arena, x, ran);
-}
-
-/* --- when a broken rule can be excused ------------------------------------------------------------------------- */
-
-/* Whether every attempt ends a job of this table in the same way. Only then is it enough that a result records just
- * whether the job is open. */
-static bool jobs_end_alike(const struct model_plan *p, uint32_t table)
-{
-    const struct table_plan *t = &p->tables[table];
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
-        for (uint32_t i = 0; k->op == OP_UPDATE && k->table == table && k->origin == 0 && i < t->columns; i++) {
-            uint32_t expr = statement_sets(p, k, i);
-            if (expr == NONE32 || statement_claims(p, k) || (column_has_meaning(t, i) && i != t->state))
-                continue;
-            if (!expr_is_constant(p, expr))
-                return false;
-        }
-    }
-    return !table_has_several_job_ends(p, table);
-}
-
-static void find_left_out_data(struct result_judge *j)
-{
-    const struct subjects *x = &j->subjects;
-    const struct model_plan *p = x->p;
-    for (uint32_t i = 0; i < p->n_registers; i++)
-        if (x->left_out[i] > LEFT_UNWRITTEN)
-            *LIST_ADD(&j->arena, &j->left_out_data) = i;
-    for (uint32_t row = 0; row < p->n_rows; row++) {
-        const struct table_plan *t = &p->tables[p->rows[row].table];
-        for (uint32_t i = 0, cell = cell_at(p, row, 0); i < t->columns; i++, cell++) {
-            bool left_out = x->left_out[x->columns + t->first_column + i] > LEFT_UNWRITTEN || x->ignored_row[row] ||
-                            x->ignored_cell[cell] || (!column_is_data(&p->roster, t, i) && !column_has_meaning(t, i));
-            /* No result shows what an expired row held. */
-            left_out |= t->expiry != 0 && x->left_out[x->columns + t->first_column + i] == LEFT_IN;
-            if (left_out)
-                *LIST_ADD(&j->arena, &j->left_out_data) = p->n_registers + cell;
-        }
+    subjects->ran = ran;
+    if (handler_may_write) {
+        drop_cached_references(j);
+        leave_out_after_failure(&j->arena, subjects, ran);
     }
 }
 
-/* Returns the rules whose violation a right result can excuse (verdict.c). A rule is not among them if its damage could
- * lie in data that results do not show. */
-static rule_set excusable_rules(const struct result_judge *j)
+/* `repeat every` keeps a run going only in a main program, and only if the file has `until`. */
+static bool loops_keep_run_going(const struct model_plan *plan, uint32_t client)
 {
-    const struct subjects *x = &j->subjects;
-    rule_set rules = 0;
-    for (uint32_t i = 0; i < x->n && rules == 0; i++)
-        if (j->scope.settles && x->left_out[i] == LEFT_IN && !(x->component[i] & j->endless))
-            rules = rules_excused_by(WITH_ONLY_RESULT);
-    for (uint32_t i = 0; i < x->tables; i++)
-        if (x->left_out[i] == LEFT_VARIES || x->left_out[i] == LEFT_IGNORED)
-            rules &= ~(RULE_BIT(INV_TOKEN_ORDER));
-    for (uint32_t i = 0; i < x->p->n_tables; i++)
-        if (x->p->tables[i].kind == TABLE_QUEUE && !jobs_end_alike(x->p, i))
-            rules &= ~(RULE_BIT(INV_OWNER_COMPLETES) | RULE_BIT(INV_FINAL_STAYS_FINAL));
-    return rules;
+    const uint16_t thread = plan->clients[client].thread;
+    const bool is_main = thread == plan->sim->processes[plan->sim->threads[thread].process].first_thread;
+    return is_main && plan->language >= 2 && plan->sim->horizon != NS_NEVER;
 }
 
-/* --- building and freeing the oracle ------------------------------------------------------------------------- */
-
-/* Whether a run could end while a periodic loop still makes changes. `repeat every` keeps a run going only in a main
- * program, and only if the file has `until`. */
+/* Whether a run could end while a periodic loop still makes changes. */
 static bool loops_change(const struct result_judge *j)
 {
-    const struct model_plan *p = &j->c->model;
-    for (uint32_t i = 0; i < p->n_clients && !p->endless; i++) {
-        const struct client_plan *c = &p->clients[i];
-        bool is_main = c->thread == p->sim->processes[p->sim->threads[c->thread].process].first_thread;
-        if (c->keeps_for != NONE16 || (is_main && p->language >= 2 && p->sim->horizon != NS_NEVER))
+    const struct model_plan *plan = &j->c->model;
+    if (plan->endless)
+        return false;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        if (plan->clients[client].keeps_for != NONE16 || loops_keep_run_going(plan, client))
             continue;
-        for (uint32_t pc = c->code, end = program_end(p, i); pc < end; pc++)
-            if (step_is_periodic(&p->code[pc]) && p->code[pc].origin == 0 &&
-                j->subjects.roles[p->code[pc].jump] & STEP_CHANGE_IN_ROUND)
+        for (uint32_t pc = plan->clients[client].code, end = program_end(plan, client); pc < end; pc++) {
+            const struct instr *step = &plan->code[pc];
+            const bool ends_loop_of_user = step_is_periodic(step) && step->origin == 0;
+            if (ends_loop_of_user && j->subjects.roles[step->jump] & STEP_CHANGE_IN_ROUND)
                 return true;
+        }
     }
     return false;
 }
@@ -208,50 +216,72 @@ static void find_scope(struct result_judge *j)
 {
     struct result_scope *scope = &j->scope;
     for (uint32_t i = 0; i < j->subjects.n; i++) {
-        scope->has_places |= j->subjects.left_out[i] == LEFT_IN;
-        if (j->subjects.left_out[i] == LEFT_IN && !(j->subjects.component[i] & j->of_peers))
-            scope->judges_whole_work = true;
-        if (j->subjects.left_out[i] == LEFT_UNSETTLED)
-            j->endless |= j->subjects.component[i];
+        const uint64_t component = j->subjects.component[i];
+        if (j->subjects.left_out[i] == LEFT_IN) {
+            scope->has_places = true;
+            scope->judges_whole_work |= !(component & j->of_peers);
+        } else if (j->subjects.left_out[i] == LEFT_UNSETTLED) {
+            j->endless |= component;
+        }
     }
-    scope->compares = !plan_is_opaque(&j->c->model) && scope->has_places && scope->settles &&
-                      scope->workers <= RESULT_WORKERS_MAX;
-    scope->excusable = excusable_rules(j);
-    find_left_out_data(j);
+    const bool can_run_serially = !plan_is_opaque(&j->c->model) && scope->workers <= RESULT_WORKERS_MAX;
+    scope->compares = can_run_serially && scope->has_places && scope->settles;
 }
 
+/* --- building and freeing the oracle ------------------------------------------------------------------------------ */
+
+static ns longest_clock_jump(const struct compiled *compiled)
+{
+    ns longest = 0;
+    for (uint32_t i = 0; i < compiled->sim.n_faults; i++) {
+        const struct fault_plan *fault = &compiled->sim.faults[i];
+        if (fault_table[fault->kind].traits & KIND_STEPS_WALL && fault_size(fault) > longest)
+            longest = fault_size(fault);
+    }
+    return longest;
+}
+
+/* Finds the subjects, and allocates the arrays of the oracle. Each has a spare entry, so that none is empty. */
+static void allocate(struct result_judge *j)
+{
+    const struct model_plan *plan = &j->c->model;
+    struct arena *arena = &j->arena;
+    j->subjects.flow = j->flow = plan->flow != NULL ? plan->flow : flow_new(arena, j->c);
+    j->is_worker = arena_alloc(arena, j->c->sim.n_processes + 1);
+    j->worked = arena_alloc(arena, j->c->sim.n_processes + 1);
+    j->asks_of_step = arena_alloc(arena, (plan->n_code + 1) * sizeof *j->asks_of_step);
+    j->step_kind = arena_alloc(arena, plan->n_code + 1);
+    j->says_ending = arena_alloc(arena, plan->n_own_lines + 1);
+    j->dead_in_calm = arena_alloc(arena, plan->n_jobs + 1);
+    if (arena->failed)
+        return;
+    subjects_find(arena, j->c, &j->subjects);
+    const size_t result_bytes = result_capacity(&j->subjects) * sizeof(struct result_entry);
+    j->got.entry = arena_alloc(arena, result_bytes);
+    j->recovered.entry = arena_alloc(arena, result_bytes);
+    j->scratch[0].entry = arena_alloc(arena, result_bytes);
+    j->scratch[1].entry = arena_alloc(arena, result_bytes);
+}
+
+/* Without memory it may stop early, and j->arena.failed says so. */
 static void prepare(struct result_judge *j, const struct result_judge *like)
 {
-    const struct compiled *c = j->c;
-    struct arena *arena = &j->arena;
-    j->subjects.flow = j->flow = c->model.flow != NULL ? c->model.flow : flow_new(arena, c);
-    j->is_worker = arena_alloc(arena, c->sim.n_processes + 1);
-    j->worked = arena_alloc(arena, c->sim.n_processes + 1);
-    j->asks_of_step = arena_alloc(arena, (c->model.n_code + 1) * sizeof *j->asks_of_step);
-    j->step_kind = arena_alloc(arena, c->model.n_code + 1);
-    j->says_ending = arena_alloc(arena, c->model.n_own_lines + 1);
-    j->dead_in_calm = arena_alloc(arena, c->model.n_jobs + 1);
-    if (arena->failed)
+    const struct model_plan *plan = &j->c->model;
+    allocate(j);
+    if (j->arena.failed)
         return;
-    subjects_find(arena, c, &j->subjects);
-    j->got.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
-    j->recovered.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
-    for (uint32_t i = 0; i < 2; i++)
-        j->scratch[i].entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
-    if (arena->failed)
-        return;
+
+    /* What the plan alone tells. */
     j->scope.settle = j->flow->settle;
-    for (const struct fault_plan *f = c->sim.faults; f != NULL && f < c->sim.faults + c->sim.n_faults; f++)
-        if (fault_table[f->kind].traits & KIND_STEPS_WALL && fault_size(f) > j->longest_jump)
-            j->longest_jump = fault_size(f);
+    j->longest_jump = longest_clock_jump(j->c);
     find_wall_users(j);
     find_workers(j);
-    for (uint32_t i = 0; i < c->model.n_clients; i++)
-        if (processes_in(&c->model, ~component_of_client(&c->model, i)) != 0)
-            j->components |= component_of_client(&c->model, i);
+    j->components = separate_components(plan);
     deadlock_prepare(j);
-    j->has_leaders = plan_has_leaders(&c->model);
+    j->has_leaders = plan_has_leaders(plan);
     j->scope.loops_change = loops_change(j);
+
+    /* What is left out. This takes trial runs. */
     if (!observer_begin(&j->plain, j, true))
         return;
     probe_endless(j, like);
@@ -261,22 +291,28 @@ static void prepare(struct result_judge *j, const struct result_judge *like)
     find_failure_handlers(j);
     find_roles(&j->subjects);
     find_step_kinds(j);
+
+    /* The results that verdicts compare with. */
     probe_calm(j);
-    if (!arena->failed && find_effects_of_batches(j)) {
-        j->references = NULL;
+    if (j->arena.failed)
+        return;
+    const bool drops_keys_of_effects = find_effects_of_batches(j);
+    if (drops_keys_of_effects) {
+        drop_cached_references(j);
         probe_calm(j);
     }
     find_scope(j);
+    prepare_excusable_rules(j);
     if (j->subjects.failure_value.n > 0 && j->scope.compares)
         j->finished = references_of_all_workers(j);
 }
 
-struct result_judge *result_judge_like(const struct compiled *c, const struct result_judge *like)
+struct result_judge *result_judge_like(const struct compiled *compiled, const struct result_judge *like)
 {
     struct result_judge *j = calloc(1, sizeof *j);
     if (j == NULL)
         return NULL;
-    j->c = c;
+    j->c = compiled;
     j->judged = ALL_PROCESSES;
     prepare(j, like);
     if (!j->arena.failed)
@@ -285,7 +321,7 @@ struct result_judge *result_judge_like(const struct compiled *c, const struct re
     return NULL;
 }
 
-struct result_judge *result_judge_new(const struct compiled *c) { return result_judge_like(c, NULL); }
+struct result_judge *result_judge_new(const struct compiled *compiled) { return result_judge_like(compiled, NULL); }
 
 void result_judge_free(struct result_judge *j)
 {
@@ -299,8 +335,15 @@ void result_judge_free(struct result_judge *j)
     free(j);
 }
 
+/* --- questions about the oracle ----------------------------------------------------------------------------------- */
+
 const uint16_t *result_roles(const struct result_judge *j) { return j->subjects.roles; }
-static uint64_t events_of_copy(const struct observer *o) { return o->r == NULL ? 0 : o->events + o->r->rehearsed; }
+
+static uint64_t events_of_copy(const struct observer *copy)
+{
+    return copy->r == NULL ? 0 : copy->events + copy->r->rehearsed;
+}
+
 uint64_t result_copy_events(const struct result_judge *j)
 {
     return events_of_copy(&j->settled) + events_of_copy(&j->later);
@@ -325,23 +368,30 @@ uint32_t result_subject_of(const struct result_judge *j, struct result_place pla
     return subject_of_place(&j->subjects, place);
 }
 
-void result_subject(const struct result_judge *j, uint32_t i, struct subject *out)
+static bool subject_is_queue(const struct subjects *subjects, uint32_t subject)
 {
-    const struct subjects *x = &j->subjects;
-    out->left_out = (enum left_out)x->left_out[i];
-    if (x->ignored[i] && subject_has_several_job_ends(x, i))
+    if (subject >= subjects->queues)
+        return subject < subjects->effects;
+    return subject >= subjects->tables && subjects->p->tables[subject - subjects->tables].kind == TABLE_QUEUE;
+}
+
+void result_subject(const struct result_judge *j, uint32_t subject, struct subject *out)
+{
+    const struct subjects *subjects = &j->subjects;
+    const uint8_t traits = subjects->traits[subject];
+    out->left_out = (enum left_out)subjects->left_out[subject];
+    if (subjects->ignored[subject] && subject_has_several_job_ends(subjects, subject))
         out->left_out = LEFT_IGNORED;
-    out->unseen = why_unseen(j, i);
-    out->expires = subject_expires(x, i);
-    out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
-    out->stated = x->traits[i] & TRAIT_STATED;
-    out->decided = x->traits[i] & TRAIT_DECIDED;
-    out->unwatched = x->traits[i] & TRAIT_UNWATCHED;
-    out->is_effect = i >= x->effects;
-    out->is_queue = i >= x->tables && i < x->effects &&
-                    (i >= x->queues || x->p->tables[i - x->tables].kind == TABLE_QUEUE);
-    out->owner = subject_owner(x, i);
-    subject_text(x, i, out->text);
+    out->unseen = why_unseen(j, subject);
+    out->expires = subject_expires(subjects, subject);
+    out->grows = traits & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
+    out->stated = traits & TRAIT_STATED;
+    out->decided = traits & TRAIT_DECIDED;
+    out->unwatched = traits & TRAIT_UNWATCHED;
+    out->is_effect = subject >= subjects->effects;
+    out->is_queue = subject_is_queue(subjects, subject);
+    out->owner = subject_owner(subjects, subject);
+    subject_text(subjects, subject, out->text);
 }
 
 struct value result_at_start(const struct result_judge *j, struct result_place place)
@@ -351,6 +401,10 @@ struct value result_at_start(const struct result_judge *j, struct result_place p
 
 const struct result *result_reference(struct result_judge *j, uint32_t i)
 {
-    const struct references *all = j->scope.compares && j->scope.workers > 0 ? references_of_all_workers(j) : NULL;
-    return all != NULL && i < all->n_whole ? &all->list.row[i].result : NULL;
+    if (!j->scope.compares || j->scope.workers == 0)
+        return NULL;
+    const struct references *all = references_of_all_workers(j);
+    if (all == NULL || i >= all->n_whole)
+        return NULL;
+    return &all->list.row[i].result;
 }

@@ -34,6 +34,11 @@
  * Files:
  *     judge.c          builds the oracle of a case; begin with prepare()
  *     verdict.c        judges one run; begin with result_judge()
+ *     starts.c         lists the starts that the judged run has had
+ *     compare.c        decides whether its data is right, half done or wrong
+ *     differences.c    compares a result with a list of reference results
+ *     recovery.c       tells work that is only delayed from work that is lost
+ *     only_result.c    excuses a broken rule, if every order gives the same result
  *     references.c     caches the reference results, and sets the budget of a search for them
  *     serial.c         enumerates the reference runs
  *     values.c         reads a result from the simulator, and iterates over two side by side
@@ -309,7 +314,7 @@ void note_other_ending(struct result_judge *j, const struct result *r, enum endi
 /* Whether the user need not be asked about r, the result of the run s, which had the starts `judged`. */
 bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r,
                           const struct start_set *judged);
-/* Whether pair->a only repeats a side effect, and the file allows that (verdict.c). */
+/* Whether pair->a only repeats a side effect, and the file allows that (differences.c). */
 bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair);
 
 /* --- lost_replicas.c --- */
@@ -367,8 +372,6 @@ struct result_judge {
     struct observer settled, later;      /* the judged run once its result is final; a probe that continues either */
     struct excused *excused;             /* where the judged run notes its excuses */
     bool has_unknown_line;               /* a trial for a false `at end` line met a limit, since the last verdict */
-    bool has_settled;                    /* the run that is being judged is `settled` */
-    bool ends_too_soon;                  /* its verdict has to wait until it is */
     struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;
     uint64_t events_for_endings;
