@@ -4,7 +4,11 @@
  *
  * A side effect without a key counts for its worker's job. But in `if left = 0: effect "batch done"`, it falls to
  * whichever job ends last, and the reference runs take the jobs in one order only. So if data decides which jobs have
- * an effect, only its total is compared. effect-once still sees a job that has it twice.
+ * an effect, only its total is compared.
+ *
+ * What must stay true:
+ *  1. An effect that the calm run has as often as there are jobs is still compared job by job.
+ *  2. A job that has the effect twice is still noticed: by effect-once, or by a total above 1.
  */
 #include "model/program/access.h"
 #include "model/program/graph.h"
@@ -20,41 +24,71 @@ struct job_use {
 static void note_job_read(void *context, struct var_span read)
 {
     struct job_use *use = context;
-    use->is_read |= !read.shared && read.first < use->job.first + use->job.n && use->job.first < read.first + read.n;
+    const bool overlaps = read.first < use->job.first + use->job.n && use->job.first < read.first + read.n;
+    use->is_read |= !read.shared && overlaps;
 }
 
-/* Whether the step follows a claim, and stands below an `if` that does not look at the job. */
-static bool is_decided_by_data(const struct model_plan *p, uint32_t pc)
+static bool reads_job(const struct model_plan *plan, const struct instr *step, const struct instr *claim)
 {
-    uint32_t claim = pc;
-    while (claim > 0 && p->code[claim].op != OP_END && !step_claims_job(p, &p->code[claim]))
-        claim--;
-    for (uint32_t at = claim; at < pc && step_claims_job(p, &p->code[claim]); at++) {
-        struct job_use use = {.job = step_sets(p, &p->code[claim])};
-        if (!step_is_if(&p->code[at]) || p->code[at].origin != 0 || branches_of(p, &p->code[at]).end <= &p->code[pc])
-            continue;
-        step_reads(p, &p->code[at], note_job_read, &use);
-        if (!use.is_read)
+    struct job_use use = {.job = step_sets(plan, claim)};
+    step_reads(plan, step, note_job_read, &use);
+    return use.is_read;
+}
+
+/* The nearest step above this one, in the same program, that claims a job. NULL: there is none. */
+static const struct instr *claim_above(const struct model_plan *plan, const struct instr *step)
+{
+    while (!step_claims_job(plan, step)) {
+        if (step == plan->code || step->op == OP_END)
+            return NULL;
+        step--;
+    }
+    return step;
+}
+
+/* Whether the effect follows a claim, and stands inside an `if` of the user's that does not look at the job. */
+static bool is_decided_by_data(const struct model_plan *plan, const struct instr *effect)
+{
+    const struct instr *claim = claim_above(plan, effect);
+    if (claim == NULL)
+        return false;
+    for (const struct instr *step = claim; step < effect; step++) {
+        const bool guards_effect = step_is_if(step) && step->origin == 0 && effect < branches_of(plan, step).end;
+        if (guards_effect && !reads_job(plan, step, claim))
             return true;
     }
     return false;
 }
 
+static int64_t count_jobs(const struct model_plan *plan)
+{
+    int64_t jobs = plan->n_jobs;
+    for (uint32_t row = 0; row < plan->n_rows; row++)
+        if (plan->tables[plan->rows[row].table].kind == TABLE_QUEUE && !is_spare_row(plan, row))
+            jobs++;
+    return jobs;
+}
+
+static bool is_effect_of_batch(const struct result_judge *j, const struct instr *effect, int64_t jobs)
+{
+    const int64_t total = result_effects(&j->calm, effect->text);
+    const bool only_some_jobs_have_it = total > 0 && total < jobs;
+    const bool ignores_effect_once = j->c->ignored_rules >> INV_EFFECT_ONCE & 1;
+    const bool total_could_hide_repeat = total > 1 && ignores_effect_once;
+    return only_some_jobs_have_it && !total_could_hide_repeat && is_decided_by_data(&j->c->model, effect);
+}
+
 bool find_effects_of_batches(struct result_judge *j)
 {
-    struct subjects *x = &j->subjects;
-    int64_t jobs = x->p->n_jobs;
-    bool any = false;
-    for (uint32_t row = 0; row < x->p->n_rows; row++)
-        jobs += x->p->tables[x->p->rows[row].table].kind == TABLE_QUEUE && !is_spare_row(x->p, row);
-    for (uint32_t pc = 0; pc < x->p->n_code && jobs > 1; pc++) {
-        const struct instr *k = &x->p->code[pc];
-        const int64_t total = x->roles[pc] & STEP_KEYLESS_EFFECT ? result_effects(&j->calm, k->text) : 0;
-        const bool may_repeat = total > 1 && j->c->ignored_rules >> INV_EFFECT_ONCE & 1;
-        if (total == 0 || total >= jobs || may_repeat || !is_decided_by_data(x->p, pc))
+    struct subjects *subjects = &j->subjects;
+    const struct model_plan *plan = subjects->p;
+    const int64_t jobs = count_jobs(plan);
+    bool has_found = false;
+    for (uint32_t pc = 0; pc < plan->n_code; pc++) {
+        if (!(subjects->roles[pc] & STEP_KEYLESS_EFFECT) || !is_effect_of_batch(j, &plan->code[pc], jobs))
             continue;
-        x->traits[subject_of_effect(x, k->text)] |= TRAIT_KEYS_VARY;
-        any = true;
+        subjects->traits[subject_of_effect(subjects, plan->code[pc].text)] |= TRAIT_KEYS_VARY;
+        has_found = true;
     }
-    return any;
+    return has_found;
 }

@@ -9,6 +9,10 @@
  *
  * Late side effects. A result counts side effects, but has no order. So an old leader may point DNS at itself after
  * the new one has done so.
+ *
+ * What must stay true:
+ *  1. Neither problem is harm: they are only notes beside a right result.
+ *  2. The notes do not depend on the order in which the runs are judged, because several processes share a search.
  */
 #include <string.h>
 
@@ -16,14 +20,19 @@
 #include "model/tables/statement.h"
 #include "scenarios/src/oracle/result_part.h"
 
-/* A worker that claims jobs is also turned away when there is no job. If a job still waits, verdict.c tries
+/* --- skipped work -------------------------------------------------------------------------------------------- */
+
+/* A worker that claims jobs is also turned away when there is no job. If a job still waits, the verdict tries
  * whether it can be done. If none does, what is missing was skipped. */
-uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s, bool job_waits)
+uint32_t workers_that_skipped(const struct result_judge *j, struct sim *sim, bool job_waits)
 {
     uint32_t workers = 0;
     for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++) {
-        const struct worker_starts w = query_starts(s, j->worker[i]);
-        if (w.gave_up && w.flags & START_SKIPPED && !(job_waits && worker_claims_jobs(&j->c->model, j->worker[i])))
+        const struct worker_starts starts = query_starts(sim, j->worker[i]);
+        if (!starts.gave_up || !(starts.flags & START_SKIPPED))
+            continue;
+        const bool may_still_get_done = job_waits && worker_claims_jobs(&j->c->model, j->worker[i]);
+        if (!may_still_get_done)
             workers |= UINT32_C(1) << i;
     }
     return workers;
@@ -35,49 +44,61 @@ bool each_start_is_a_request(const struct compiled *c) { return c->confirmed >> 
  * that the order of the runs does not matter. */
 void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example)
 {
-    if (skipped > all->skipped[0] ||
-        (skipped == all->skipped[0] && memcmp(example, &all->skipped_example, sizeof *example) > 0))
+    const bool is_higher_example = memcmp(example, &all->skipped_example, sizeof *example) > 0;
+    if (skipped > all->skipped[0] || (skipped == all->skipped[0] && is_higher_example))
         all->skipped_example = *example;
-    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX && skipped != all->skipped[i]; i++) {
-        if (skipped < all->skipped[i])
-            continue;
-        const uint32_t lower = all->skipped[i];
-        all->skipped[i] = skipped;
-        skipped = lower;
+    uint32_t to_insert = skipped;
+    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++) {
+        const uint32_t listed = all->skipped[i];
+        if (to_insert == listed)
+            return;
+        if (to_insert > listed) {
+            all->skipped[i] = to_insert;
+            to_insert = listed;
+        }
     }
 }
 
 /* Two workers of one cron job turn each other away on purpose. So work counts as missing only if the calm run does it,
- * or if the file says that each start is a request of its own. */
+ * or if the file says that each start is a request of its own. What a requirement demands is left to that. */
+static bool is_missing_work(const struct result_judge *j, struct result_pair pair, uint32_t subject)
+{
+    const struct value actual = pair.a, without_skips = pair.b, in_calm = result_value(&j->calm, pair.place);
+    const bool is_request = each_start_is_a_request(j->c);
+    if (pair.place.kind == PLACE_JOB)
+        return false;
+    if (pair.place.kind == PLACE_EFFECT) {
+        const bool is_too_rare = actual.v < without_skips.v && (is_request || actual.v < in_calm.v);
+        return is_too_rare && !effect_has_lower_bound(j, pair.place.index);
+    }
+    const bool differs_from_calm = result_pair_differs(&(struct result_pair){pair.place, actual, in_calm});
+    return (is_request || differs_from_calm) && !j->subjects.demanded[subject];
+}
+
 void note_skipped_work(struct result_judge *j, struct result_pair pair)
 {
     const uint32_t subject = subject_of_place(&j->subjects, pair.place);
-    const struct result_pair with_calm = {pair.place, pair.a, result_value(&j->calm, pair.place)};
-    const bool is_request = each_start_is_a_request(j->c);
-    bool is_missing = false;
-    if (pair.place.kind == PLACE_EFFECT)
-        is_missing = pair.a.v < pair.b.v && (is_request || pair.a.v < with_calm.b.v) &&
-                     !effect_has_lower_bound(j, pair.place.index);
-    else if (pair.place.kind != PLACE_JOB)
-        is_missing = (is_request || result_pair_differs(&with_calm)) && !j->subjects.demanded[subject];
-    if (is_missing)
+    if (is_missing_work(j, pair, subject))
         add_skipped(&j->endings, 1 + subject, &(struct result_entry){pair.place, pair.a});
 }
 
-static bool has_with_stable_key(const struct subjects *x, uint32_t client, name_id effect)
+/* --- late side effects --------------------------------------------------------------------------------------- */
+
+static bool has_effect_with_stable_key(const struct subjects *subjects, uint32_t client, name_id effect)
 {
-    for (uint32_t pc = x->p->clients[client].code; pc < program_end(x->p, client); pc++)
-        if (step_is_effect(&x->p->code[pc], effect) && effect_has_stable_key(x, &x->p->code[pc]))
+    const struct model_plan *plan = subjects->p;
+    const struct ids code = program_code(plan, client);
+    for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+        if (step_is_effect(&plan->code[pc], effect) && effect_has_stable_key(subjects, &plan->code[pc]))
             return true;
     return false;
 }
 
-static uint64_t locks_of(const struct result_judge *j, uint32_t client)
+static uint64_t locks_of_program(const struct result_judge *j, uint32_t client)
 {
-    const struct model_plan *p = &j->c->model;
+    const struct ids code = program_code(&j->c->model, client);
     uint64_t locks = 0;
-    for (uint32_t pc = p->clients[client].code; p->clients[client].keeps_for == NONE16 && pc < program_end(p, client);
-         pc++)
+    for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
         locks |= j->asks_of_step[pc];
     return locks;
 }
@@ -86,22 +107,26 @@ static uint64_t locks_of(const struct result_judge *j, uint32_t client)
  * deduplicates it. */
 uint32_t result_late_subject(const struct result_judge *j, uint32_t pc)
 {
-    const struct subjects *x = &j->subjects;
-    const name_id effect = x->p->code[pc].text;
-    const uint32_t subject = subject_of_effect(x, effect);
-    if (subject == x->n || x->left_out[subject] != LEFT_IN || x->read_midway[subject])
+    const struct subjects *subjects = &j->subjects;
+    const struct model_plan *plan = subjects->p;
+    const name_id effect = plan->code[pc].text;
+    const uint32_t subject = subject_of_effect(subjects, effect);
+    const bool is_compared = subject != subjects->n && subjects->left_out[subject] == LEFT_IN;
+    if (!is_compared || subjects->read_midway[subject])
         return NONE32;
     uint64_t locks = 0;
-    for (uint32_t i = 0; i < x->p->n_clients; i++)
-        if (pc >= x->p->clients[i].code && pc < program_end(x->p, i))
-            locks |= locks_of(j, i);
-    for (uint32_t i = 0; i < x->p->n_clients; i++)
-        if (locks_of(j, i) & locks && !has_with_stable_key(x, i, effect))
+    for (uint32_t client = 0; client < plan->n_clients; client++)
+        if (pc >= plan->clients[client].code && pc < program_end(plan, client))
+            locks |= locks_of_program(j, client);
+    for (uint32_t client = 0; client < plan->n_clients; client++)
+        if (locks_of_program(j, client) & locks && !has_effect_with_stable_key(subjects, client, effect))
             return subject;
     return NONE32;
 }
 
 bool result_has_effects_in_order(const struct result_judge *j)
 {
-    return j->scope.workers > 1 && j->calm.n > 1 && j->calm.entry[1].place.kind == PLACE_EFFECT;
+    /* A result lists its side effects first. */
+    const bool has_several_effects = j->calm.n > 1 && j->calm.entry[1].place.kind == PLACE_EFFECT;
+    return j->scope.workers > 1 && has_several_effects;
 }

@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * subjects.c - the keys, columns, tables, queues and effects of a case, and which of them a step may write.
+ * subjects.c - numbers the keys, columns, tables, queues and effects of a case, and finds the write set of each step.
  *
- * These are the *subjects* of result_part.h. They share one range of numbers, so that their properties are arrays:
+ * These are the *subjects* of result_part.h. They share one range of numbers, so that their properties are arrays.
+ * `struct subjects` has the first number of each kind:
  *
- *     0 .. registers | x->columns .. | x->tables .. | x->queues .. | x->effects .. | x->n
+ *     0 .. registers | columns .. | tables .. | queues .. | effects .. | n
  *
- * So table t is subject x->tables + t. subject_of_effect() returns x->n for an effect that no step has, and the arrays
- * have a spare entry for that. A subject begins as LEFT_IN if it holds data and a step of the user's writes it; later
- * analyses leave more out.
+ * Example: with the key db/total, a table `orders` with two columns, and the effect "mail", subject 0 is db/total,
+ * 1 and 2 are the columns, 3 is the rows of `orders`, and 4 is "mail". An insert of both columns writes 3, 1 and 2.
+ *
+ * What must stay true:
+ *  1. A subject begins as LEFT_IN if it holds data and a step of the user's writes it. Later analyses only leave out.
+ *  2. subject_of_effect() returns n for an effect that no step has, so each array has a spare entry.
+ *  3. With a computed key, a write set has every key of the store, because any of them may be written.
  */
 #include <stdio.h>
 
@@ -16,201 +21,263 @@
 #include "model/program/graph.h"
 #include "model/tables/row_data.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/subjects_part.h"
 
-uint32_t subject_of_effect(const struct subjects *x, name_id name)
+uint32_t subject_of_effect(const struct subjects *subjects, name_id name)
 {
     uint32_t i = 0;
-    while (i < x->effect.n && x->effect.row[i] != name)
+    while (i < subjects->effect.n && subjects->effect.row[i] != name)
         i++;
-    return x->effects + i;
+    return subjects->effects + i;
 }
 
-uint32_t subject_of_place(const struct subjects *x, struct result_place place)
+uint32_t subject_of_place(const struct subjects *subjects, struct result_place place)
 {
     switch ((enum place_kind)place.kind) {
-    case PLACE_EFFECT: return subject_of_effect(x, place.index);
+    case PLACE_EFFECT: return subject_of_effect(subjects, place.index);
     case PLACE_KEY: return place.index;
     case PLACE_CELL:
-    case PLACE_COUNT: return x->columns + x->p->tables[place.index].first_column + place.column;
-    case PLACE_JOB: return (place.column ? x->tables : x->queues) + place.index;
-    default: return x->tables + place.index;
+    case PLACE_COUNT: return subject_of_column(subjects, place.index, place.column);
+    case PLACE_JOB: return (place.column ? subjects->tables : subjects->queues) + place.index;
+    default: return subjects->tables + place.index;
     }
 }
 
-name_id subject_owner(const struct subjects *x, uint32_t subject)
+uint32_t table_of_subject(const struct subjects *subjects, uint32_t subject)
 {
-    const struct model_plan *p = x->p;
-    ASSERT(subject < x->n);
-    return subject < x->columns   ? p->stores[p->registers[subject].store].name
-           : subject < x->tables  ? p->tables[p->columns[subject - x->columns].table].name
-           : subject < x->queues  ? p->tables[subject - x->tables].name
-           : subject < x->effects ? p->queues[subject - x->queues].name
-                                  : x->effect.row[subject - x->effects];
+    if (is_column_subject(subjects, subject))
+        return subjects->p->columns[subject - subjects->columns].table;
+    if (is_table_subject(subjects, subject))
+        return subject - subjects->tables;
+    return NONE32;
 }
 
-void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TEXT_BYTES])
+uint32_t column_of_subject(const struct subjects *subjects, uint32_t subject)
 {
-    const char *const *names = x->p->sim->names->text, *owner = names[subject_owner(x, subject)];
-    if (subject < x->columns)
-        (void)snprintf(text, PLACE_TEXT_BYTES, "%s", names[x->p->registers[subject].name]);
-    else if (subject < x->tables)
-        (void)snprintf(text, PLACE_TEXT_BYTES, "%s.%s", owner, names[x->p->columns[subject - x->columns].name]);
+    ASSERT(is_column_subject(subjects, subject));
+    return subject - subject_of_column(subjects, table_of_subject(subjects, subject), 0);
+}
+
+name_id subject_owner(const struct subjects *subjects, uint32_t subject)
+{
+    const struct model_plan *plan = subjects->p;
+    ASSERT(subject < subjects->n);
+    if (is_register_subject(subjects, subject))
+        return plan->stores[plan->registers[subject].store].name;
+    if (is_queue_subject(subjects, subject))
+        return plan->queues[subject - subjects->queues].name;
+    if (is_effect_subject(subjects, subject))
+        return subjects->effect.row[subject - subjects->effects];
+    return plan->tables[table_of_subject(subjects, subject)].name;
+}
+
+void subject_text(const struct subjects *subjects, uint32_t subject, char text[PLACE_TEXT_BYTES])
+{
+    const struct model_plan *plan = subjects->p;
+    const char *const *names = plan->sim->names->text;
+    const char *owner = names[subject_owner(subjects, subject)];
+    if (is_register_subject(subjects, subject))
+        (void)snprintf(text, PLACE_TEXT_BYTES, "%s", names[plan->registers[subject].name]);
+    else if (is_column_subject(subjects, subject))
+        (void)snprintf(text, PLACE_TEXT_BYTES, "%s.%s", owner, names[plan->columns[subject - subjects->columns].name]);
+    else if (is_effect_subject(subjects, subject))
+        (void)snprintf(text, PLACE_TEXT_BYTES, "effect \"%s\"", owner);
     else
-        (void)snprintf(text, PLACE_TEXT_BYTES, subject < x->effects ? "%s" : "effect \"%s\"", owner);
+        (void)snprintf(text, PLACE_TEXT_BYTES, "%s", owner);
 }
 
 /* --- what a step writes ----------------------------------------------------------------------------------- */
 
-/* step_target() for a statement. Cursor 0 stands for the table, and cursor i + 1 for column i. */
-static uint32_t table_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value)
+/* Whether the statement can add or remove a row, or change the state of a lock or job. */
+static bool writes_table_subject(const struct model_plan *plan, const struct instr *step)
 {
-    const struct table_plan *t = &x->p->tables[k->table];
+    if (step->op != OP_UPDATE)
+        return true;
+    return plan->tables[step->table].kind != TABLE_PLAIN && !statement_sets_only_data(plan, step);
+}
+
+/* step_target() for a statement. Cursor 0 stands for the table, and cursor i + 1 for column i. */
+static uint32_t statement_target(const struct subjects *subjects, const struct instr *step, uint32_t *cursor,
+                                 uint32_t *value)
+{
     if (*cursor == 0) {
         *cursor = 1;
-        if (k->op != OP_UPDATE || (t->kind != TABLE_PLAIN && !statement_sets_only_data(x->p, k)))
-            return x->tables + k->table;
+        if (writes_table_subject(subjects->p, step))
+            return subjects->tables + step->table;
     }
-    for (; *cursor <= t->columns; ++*cursor) {
-        uint32_t column = *cursor - 1;
-        *value = statement_sets(x->p, k, column);
-        if (k->op == OP_ERASE || *value != NONE32) {
-            ++*cursor;
-            return x->columns + t->first_column + column;
-        }
+    while (*cursor <= subjects->p->tables[step->table].columns) {
+        const uint32_t column = *cursor - 1;
+        ++*cursor;
+        *value = statement_sets(subjects->p, step, column);
+        if (step->op == OP_ERASE || *value != NONE32)
+            return subject_of_column(subjects, step->table, column);
     }
     return NONE32;
 }
 
-uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value)
+uint32_t step_target(const struct subjects *subjects, const struct instr *step, uint32_t *cursor, uint32_t *value)
 {
     struct ids targets = {0, 0};
     *value = NONE32;
-    if (step_writes_rows(k))
-        return step_is_script(x->p, k) ? NONE32 : table_target(x, k, cursor, value);
-    if (step_writes_register(k)) {
-        targets = step_registers(x->p, k);
-        *value = k->expr;
-    } else if (step_is(k, HAS_SIDE_EFFECT)) {
-        targets = (struct ids){subject_of_effect(x, k->text), 1};
-    } else if (step_is(k, CHANGES_QUEUE)) {
-        targets = k->queue == NONE16 ? (struct ids){x->queues, x->p->n_queues} : (struct ids){x->queues + k->queue, 1};
+    if (step_writes_rows(step)) {
+        if (step_is_script(subjects->p, step)) /* the steps inside it count */
+            return NONE32;
+        return statement_target(subjects, step, cursor, value);
     }
-    return *cursor < targets.n ? targets.first + (*cursor)++ : NONE32;
+    if (step_writes_register(step)) {
+        targets = step_registers(subjects->p, step);
+        *value = step->expr;
+    } else if (step_is(step, HAS_SIDE_EFFECT)) {
+        targets = (struct ids){subject_of_effect(subjects, step->text), 1};
+    } else if (step_is(step, CHANGES_QUEUE) && step->queue != NONE16) {
+        targets = (struct ids){subjects->queues + step->queue, 1};
+    } else if (step_is(step, CHANGES_QUEUE)) {
+        targets = (struct ids){subjects->queues, subjects->p->n_queues};
+    }
+    if (*cursor >= targets.n)
+        return NONE32;
+    return targets.first + (*cursor)++;
 }
 
-/* --- which subjects there are ------------------------------------------------------------------------------- */
+/* --- which subjects are compared ---------------------------------------------------------------------------- */
 
-static void find_user_steps(struct subjects *x)
+/* A protocol's steps are not the user's, except those on jobs that a queue step of the user's expands to. */
+static bool is_user_step(const struct model_plan *plan, const struct instr *step)
 {
-    const struct model_plan *p = x->p;
-    for (uint32_t i = 0; i < p->n_clients; i++) {
-        if (p->clients[i].keeps_for != NONE16 || p->clients[i].background)
+    if (step->flags & STEP_IN_SECTION)
+        return false;
+    if (step->origin == 0)
+        return true;
+    const bool is_in_queue_step = step->step_end != 0;
+    return is_in_queue_step && (step->table == NONE16 || plan->tables[step->table].kind == TABLE_QUEUE);
+}
+
+static void find_user_steps_and_components(struct subjects *subjects)
+{
+    const struct model_plan *plan = subjects->p;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        if (plan->clients[client].background)
             continue;
-        for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++) {
-            const struct instr *k = &p->code[pc];
-            bool on_jobs = k->step_end != 0 && (k->table == NONE16 || p->tables[k->table].kind == TABLE_QUEUE);
-            x->of_user[pc] = !(k->flags & STEP_IN_SECTION) && (k->origin == 0 || on_jobs);
-            uint32_t cursor = 0, value, subject;
-            while ((subject = step_target(x, k, &cursor, &value)) != NONE32)
-                x->component[subject] |= component_of_client(p, i);
+        const struct ids code = program_code(plan, client);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
+            subjects->of_user[pc] = is_user_step(plan, &plan->code[pc]);
+            for (struct written written = {0}; next_written(subjects, &plan->code[pc], &written);)
+                subjects->component[written.subject] |= component_of_client(plan, client);
         }
     }
 }
 
 /* The rows of a queue count as open jobs, and those of a lock do not count. */
-static bool holds_data(const struct subjects *x, uint32_t subject)
+static bool holds_data(const struct subjects *subjects, uint32_t subject)
 {
-    if (subject < x->columns || subject >= x->queues)
+    const uint32_t table = table_of_subject(subjects, subject);
+    if (table == NONE32)
         return true;
-    if (subject >= x->tables)
-        return x->p->tables[subject - x->tables].kind != TABLE_LOCK;
-    const struct table_plan *t = &x->p->tables[x->p->columns[subject - x->columns].table];
-    return column_is_data(&x->p->roster, t, subject - x->columns - t->first_column);
+    if (is_table_subject(subjects, subject))
+        return subjects->p->tables[table].kind != TABLE_LOCK;
+    return column_is_data(&subjects->p->roster, &subjects->p->tables[table], column_of_subject(subjects, subject));
 }
 
-bool subject_notes_grant(const struct subjects *x, uint32_t subject)
+bool subject_notes_grant(const struct subjects *subjects, uint32_t subject)
 {
-    const struct model_plan *p = x->p;
-    if (subject < x->columns || subject >= x->tables || holds_data(x, subject))
+    const struct model_plan *plan = subjects->p;
+    if (!is_column_subject(subjects, subject) || holds_data(subjects, subject))
         return false;
-    const uint32_t table = p->columns[subject - x->columns].table;
-    const uint32_t column = subject - x->columns - p->tables[table].first_column;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->table == table && k->origin == 0 && statement_sets(p, k, column) != NONE32)
-            return !column_is_part_of_grant(p, table, column);
+    const uint32_t table = table_of_subject(subjects, subject), column = column_of_subject(subjects, subject);
+    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++)
+        if (step->table == table && step->origin == 0 && statement_sets(plan, step, column) != NONE32)
+            return !column_is_part_of_grant(plan, table, column);
     return false;
 }
 
-bool subject_has_several_job_ends(const struct subjects *x, uint32_t subject)
+bool subject_has_several_job_ends(const struct subjects *subjects, uint32_t subject)
 {
-    const struct model_plan *p = x->p;
-    if (subject < x->columns || subject >= x->tables)
+    if (!is_column_subject(subjects, subject))
         return false;
-    const uint32_t table = p->columns[subject - x->columns].table;
-    return subject - x->columns - p->tables[table].first_column == p->tables[table].state &&
-           table_has_several_job_ends(p, table);
+    const uint32_t table = table_of_subject(subjects, subject);
+    const bool is_job_state = column_of_subject(subjects, subject) == subjects->p->tables[table].state;
+    return is_job_state && table_has_several_job_ends(subjects->p, table);
 }
 
-static void find_written(struct subjects *x)
+static void leave_in_written_data(struct subjects *subjects)
 {
-    memset(x->left_out, LEFT_UNWRITTEN, x->n);
-    for (uint32_t pc = 0; pc < x->p->n_code; pc++) {
-        uint32_t cursor = 0, value, subject;
-        while (x->of_user[pc] && (subject = step_target(x, &x->p->code[pc], &cursor, &value)) != NONE32)
-            x->left_out[subject] = holds_data(x, subject) ? LEFT_IN : LEFT_UNWRITTEN;
+    memset(subjects->left_out, LEFT_UNWRITTEN, subjects->n);
+    for (uint32_t pc = 0; pc < subjects->p->n_code; pc++) {
+        if (!subjects->of_user[pc])
+            continue;
+        for (struct written written = {0}; next_written(subjects, &subjects->p->code[pc], &written);)
+            if (holds_data(subjects, written.subject))
+                subjects->left_out[written.subject] = LEFT_IN;
     }
 }
 
-static void ignore(struct subjects *x, const char *place)
+/* `ignore` may name a subject, or the store or table that has it. */
+static bool is_named_by(const struct subjects *subjects, uint32_t subject, const char *name)
 {
-    const struct model_plan *p = x->p;
-    const char *const *names = p->sim->names->text;
     char text[PLACE_TEXT_BYTES];
-    for (uint32_t i = 0; i < x->n; i++) {
-        subject_text(x, i, text);
-        bool named = strcmp(text, place) == 0 || (i < x->effects && strcmp(names[subject_owner(x, i)], place) == 0);
-        x->ignored[i] |= named;
-        if (named && x->left_out[i] != LEFT_UNWRITTEN)
-            x->left_out[i] = LEFT_IGNORED;
-    }
-    for (uint32_t i = 0; i < p->n_rows; i++)
-        x->ignored_row[i] |= strcmp(names[p->rows[i].name], place) == 0;
-    for (uint32_t i = 0; i < p->n_cells; i++)
-        x->ignored_cell[i] |= strcmp(names[p->cells[i].name], place) == 0;
+    subject_text(subjects, subject, text);
+    if (strcmp(text, name) == 0)
+        return true;
+    const char *owner = subjects->p->sim->names->text[subject_owner(subjects, subject)];
+    return !is_effect_subject(subjects, subject) && strcmp(owner, name) == 0;
 }
 
-void subjects_find(struct arena *arena, const struct compiled *c, struct subjects *x)
+static void ignore(struct subjects *subjects, const char *name)
 {
-    const struct model_plan *p = x->p = &c->model;
-    x->columns = p->n_registers;
-    x->tables = x->columns + p->n_columns;
-    x->queues = x->tables + p->n_tables;
-    x->effects = x->queues + p->n_queues;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (step_is(k, HAS_SIDE_EFFECT) && subject_of_effect(x, k->text) == x->effects + x->effect.n)
-            *LIST_ADD(arena, &x->effect) = k->text;
-    x->n = x->effects + x->effect.n;
-    x->left_out = arena_alloc(arena, x->n + 1);
-    x->traits = arena_alloc(arena, x->n + 1);
-    x->ignored = arena_alloc(arena, x->n + 1);
-    x->read_midway = arena_alloc(arena, x->n + 1);
-    x->demanded = arena_alloc(arena, x->n + 1);
-    x->component = arena_alloc(arena, (x->n + 1) * sizeof *x->component);
-    x->ignored_row = arena_alloc(arena, p->n_rows + 1);
-    x->ignored_cell = arena_alloc(arena, p->n_cells + 1);
-    x->roles = arena_alloc(arena, (p->n_code + 1) * sizeof *x->roles);
-    x->reached = arena_alloc(arena, p->n_code + 1);
-    x->after_failure = arena_alloc(arena, p->n_code + 1);
-    x->compensates = arena_alloc(arena, p->n_code + 1);
-    x->of_user = arena_alloc(arena, p->n_code + 1);
+    const struct model_plan *plan = subjects->p;
+    const char *const *names = plan->sim->names->text;
+    for (uint32_t subject = 0; subject < subjects->n; subject++) {
+        if (!is_named_by(subjects, subject, name))
+            continue;
+        subjects->ignored[subject] = true;
+        if (subjects->left_out[subject] != LEFT_UNWRITTEN)
+            subjects->left_out[subject] = LEFT_IGNORED;
+    }
+    for (uint32_t i = 0; i < plan->n_rows; i++)
+        subjects->ignored_row[i] |= strcmp(names[plan->rows[i].name], name) == 0;
+    for (uint32_t i = 0; i < plan->n_cells; i++)
+        subjects->ignored_cell[i] |= strcmp(names[plan->cells[i].name], name) == 0;
+}
+
+static void number_subjects(struct arena *arena, struct subjects *subjects)
+{
+    const struct model_plan *plan = subjects->p;
+    subjects->columns = plan->n_registers;
+    subjects->tables = subjects->columns + plan->n_columns;
+    subjects->queues = subjects->tables + plan->n_tables;
+    subjects->effects = subjects->queues + plan->n_queues;
+    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
+        const uint32_t next_free = subjects->effects + subjects->effect.n;
+        if (step_is(step, HAS_SIDE_EFFECT) && subject_of_effect(subjects, step->text) == next_free)
+            *LIST_ADD(arena, &subjects->effect) = step->text;
+    }
+    subjects->n = subjects->effects + subjects->effect.n;
+}
+
+void subjects_find(struct arena *arena, const struct compiled *c, struct subjects *subjects)
+{
+    const struct model_plan *plan = subjects->p = &c->model;
+    number_subjects(arena, subjects);
+    subjects->left_out = arena_alloc(arena, subjects->n + 1);
+    subjects->traits = arena_alloc(arena, subjects->n + 1);
+    subjects->ignored = arena_alloc(arena, subjects->n + 1);
+    subjects->read_midway = arena_alloc(arena, subjects->n + 1);
+    subjects->demanded = arena_alloc(arena, subjects->n + 1);
+    subjects->component = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->component);
+    subjects->ignored_row = arena_alloc(arena, plan->n_rows + 1);
+    subjects->ignored_cell = arena_alloc(arena, plan->n_cells + 1);
+    subjects->roles = arena_alloc(arena, (plan->n_code + 1) * sizeof *subjects->roles);
+    subjects->reached = arena_alloc(arena, plan->n_code + 1);
+    subjects->after_failure = arena_alloc(arena, plan->n_code + 1);
+    subjects->compensates = arena_alloc(arena, plan->n_code + 1);
+    subjects->of_user = arena_alloc(arena, plan->n_code + 1);
     if (arena->failed)
         return;
-    find_user_steps(x);
-    find_written(x);
-    leave_out_varying(arena, x);
+    find_user_steps_and_components(subjects);
+    leave_in_written_data(subjects);
+    leave_out_varying(arena, subjects);
     for (uint32_t i = 0; i < c->n_ignored; i++)
-        ignore(x, c->ignored[i]);
-    find_after_failure(arena, x);
-    find_roles(x);
+        ignore(subjects, c->ignored[i]);
+    find_after_failure(arena, subjects);
+    find_roles(subjects);
 }

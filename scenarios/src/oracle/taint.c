@@ -1,19 +1,22 @@
 /* SPDX-License-Identifier: MIT
  *
  * taint.c - which places hold values that differ between two correct runs: times, tokens, versions, `unique`, `next`.
+ * result_part.h defines the words.
  *
- * It is a taint analysis that ignores the order of steps. In `let t = wall` and then `write db/seen t`, the clock
- * taints t, and t taints db/seen. A condition taints nothing: a place that is written below `if t > deadline:` is still
- * judged.
+ * It is a flow-insensitive taint analysis. In `let t = wall` and then `write db/seen t`, the clock taints t, and t
+ * taints db/seen. operand_is_tainted() lists the sources.
  *
- * Tainted registers and columns are left out of results (result_part.h). If the keys of a table or side effect are
- * tainted, its entries are counted without their keys. Columns that implement a lease are left out too.
+ * Tainted registers and columns are left out of results. If the keys of a table or side effect are tainted, its entries
+ * are counted without their keys. Columns that implement a lease are left out too.
+ *
+ * What must stay true:
+ *  1. Taint is only ever added, so the iteration reaches a fixed point.
+ *  2. A condition taints nothing: a place that is written below `if t > deadline:` is still judged.
  */
 #include "model/program/access.h"
 #include "model/program/graph.h"
-#include "model/queries/scan.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/subjects_part.h"
 
 struct taint {
     struct subjects *x;
@@ -22,28 +25,36 @@ struct taint {
     uint8_t field[FIELD_NAMES_MAX]; /* of messages */
     bool grew;
     /* The step that is being analysed, and the first variable of its program. */
+    const struct instr *step;
     uint32_t first_var;
-    const struct instr *k;
 };
 
-static void spread(struct taint *t, uint8_t *place, bool tainted)
+static void spread(struct taint *t, uint8_t *to, bool tainted)
 {
-    t->grew |= tainted && !*place;
-    *place |= tainted;
+    t->grew |= tainted && !*to;
+    *to |= tainted;
 }
 
-static uint8_t *column_of(const struct taint *t, uint32_t table, uint32_t column)
+static uint8_t *column_taint(const struct taint *t, uint32_t table, uint32_t column)
 {
-    return &t->subject[t->x->columns + t->x->p->tables[table].first_column + column];
+    return &t->subject[subject_of_column(t->x, table, column)];
+}
+
+static bool cell_is_tainted(const struct taint *t, uint32_t cell)
+{
+    const struct table_plan *tables = t->x->p->tables;
+    uint32_t table = 0;
+    while (cell >= tables[table].first_cell + (uint32_t)tables[table].rows * tables[table].columns)
+        table++;
+    return *column_taint(t, table, (cell - tables[table].first_cell) % tables[table].columns);
 }
 
 static bool is_tainted(const struct taint *t, uint32_t expr);
 
 /* NOLINTBEGIN(misc-no-recursion): a capture has no captures of its own */
-static bool operand_is_tainted(const struct taint *t, const struct expr_op *op, const uint16_t *scanned)
+static bool operand_is_tainted(const struct taint *t, const struct expr_op *op)
 {
-    const struct model_plan *p = t->x->p;
-    const struct statement_plan *statement = t->k->statement == NONE32 ? NULL : &p->statements[t->k->statement];
+    const struct model_plan *plan = t->x->p;
     switch (op->code) {
     case EX_CLOCK:
     case EX_NOW:
@@ -52,86 +63,97 @@ static bool operand_is_tainted(const struct taint *t, const struct expr_op *op, 
     case EX_VAR_TOKEN:
     case EX_VAR_VERSION: return true;
     case EX_VAR: return t->var[t->first_var + op->arg];
-    case EX_SHARED: return t->var[p->n_vars + op->arg];
-    case EX_COLUMN: return *column_of(t, t->k->table, op->arg);
-    case EX_SCAN_COLUMN: return *column_of(t, scanned[op->imm], op->arg);
-    case EX_CELL_AT: return *column_of(t, op->arg, (uint32_t)op->imm);
-    case EX_CELL: {
-        const struct table_plan *table = p->tables;
-        while (op->arg >= table->first_cell + (uint32_t)table->rows * table->columns)
-            table++;
-        return *column_of(t, (uint32_t)(table - p->tables), (op->arg - table->first_cell) % table->columns);
+    case EX_SHARED: return t->var[plan->n_vars + op->arg];
+    case EX_COLUMN: return *column_taint(t, t->step->table, op->arg);
+    case EX_CELL_AT: return *column_taint(t, op->arg, (uint32_t)op->imm);
+    case EX_CELL: return cell_is_tainted(t, op->arg);
+    case EX_CAPTURE: {
+        ASSERT(t->step->statement != NONE32);
+        const bool is_next_number = op->arg == plan->statements[t->step->statement].next;
+        return is_next_number || is_tainted(t, captured_expr(plan, t->step, op));
     }
-    case EX_CAPTURE:
-        ASSERT(statement != NULL);
-        return op->arg == statement->next || is_tainted(t, p->captures[statement->captures.first + op->arg]);
     default: return false;
     }
 }
 
+/* What stands inside a `some`, `no` or `count` is a condition, and taints nothing. */
 static bool is_tainted(const struct taint *t, uint32_t expr)
 {
-    uint16_t scanned[SCANS_MAX] = {0};
-    uint32_t depth = 0;
-    for (; expr != NONE32 && t->x->p->exprs[expr].code != EX_END; expr++) {
-        const struct expr_op *op = &t->x->p->exprs[expr];
+    if (expr == NONE32)
+        return false;
+    uint32_t open_scans = 0;
+    for (const struct expr_op *op = &t->x->p->exprs[expr]; op->code != EX_END; op++) {
         if (op->code == EX_SCAN)
-            scanned[depth++] = op->arg;
-        depth -= op->code == EX_SCAN_END;
-        if (depth == 0 && operand_is_tainted(t, op, scanned))
+            open_scans++;
+        else if (op->code == EX_SCAN_END)
+            open_scans--;
+        else if (open_scans == 0 && operand_is_tainted(t, op))
             return true;
     }
     return false;
 }
 /* NOLINTEND(misc-no-recursion) */
 
-static void taint_statement(struct taint *t, const struct instr *k)
+static bool inserted_key_is_tainted(const struct taint *t, const struct instr *insert)
 {
-    const struct model_plan *p = t->x->p;
-    const struct statement_plan *statement = &p->statements[k->statement];
-    uint8_t *keys = &t->subject[t->x->tables + k->table];
-    if (k->op == OP_INSERT)
-        spread(t, keys,
-               statement->key != NONE32 ? is_tainted(t, statement->key) : k->row == NONE16 && k->job_var == NONE16);
+    const uint32_t key = t->x->p->statements[insert->statement].key;
+    if (key != NONE32)
+        return is_tainted(t, key);
+    const bool names_its_row = insert->row != NONE16 || insert->job_var != NONE16;
+    return !names_its_row;
+}
+
+static void taint_statement(struct taint *t, const struct instr *step)
+{
+    const struct model_plan *plan = t->x->p;
+    const struct statement_plan *statement = &plan->statements[step->statement];
+    uint8_t *keys = &t->subject[t->x->tables + step->table];
+    if (step->op == OP_INSERT)
+        spread(t, keys, inserted_key_is_tainted(t, step));
     for (uint32_t i = statement->sets.first; i < statement->sets.first + statement->sets.n; i++)
-        spread(t, column_of(t, k->table, p->sets[i].column), is_tainted(t, p->sets[i].expr));
-    if (k->var == NONE16)
+        spread(t, column_taint(t, step->table, plan->sets[i].column), is_tainted(t, plan->sets[i].expr));
+    if (step->var == NONE16)
         return;
-    uint8_t *var = &t->var[t->first_var + k->var];
-    spread(t, var, statement->value != NONE32 ? is_tainted(t, statement->value) : *keys);
-    for (uint32_t i = 0; step_gives_row(p, k) && i < p->tables[k->table].columns; i++)
-        spread(t, var + 1 + i, *column_of(t, k->table, i));
+
+    /* The answer is one value, or the key of a row. The columns of that row are in the next variables. */
+    uint8_t *answer = &t->var[t->first_var + step->var];
+    spread(t, answer, statement->value != NONE32 ? is_tainted(t, statement->value) : *keys);
+    if (step_gives_row(plan, step))
+        for (uint32_t i = 0; i < plan->tables[step->table].columns; i++)
+            spread(t, answer + 1 + i, *column_taint(t, step->table, i));
 }
 
-static void taint_registers(struct taint *t, const struct instr *k)
+static void taint_registers(struct taint *t, const struct instr *step)
 {
-    const struct ids registers = step_registers(t->x->p, k);
+    const struct ids registers = step_registers(t->x->p, step);
     for (uint32_t reg = registers.first; reg < registers.first + registers.n; reg++)
-        if (step_is(k, WRITES_DATA))
-            spread(t, &t->subject[reg], is_tainted(t, k->expr));
-        else if (k->var != NONE16)
-            spread(t, &t->var[t->first_var + k->var], t->subject[reg]);
+        if (step_is(step, WRITES_DATA))
+            spread(t, &t->subject[reg], is_tainted(t, step->expr));
+        else if (step->var != NONE16)
+            spread(t, &t->var[t->first_var + step->var], t->subject[reg]);
 }
 
-static void taint_variables(struct taint *t, const struct instr *k)
+static void taint_variables(struct taint *t, const struct instr *step)
 {
-    const struct var_span set = step_sets(t->x->p, k);
-    uint8_t *var = &t->var[(set.shared ? t->x->p->n_vars : t->first_var) + set.first];
+    const struct var_span set = step_sets(t->x->p, step);
     if (set.n == 0)
         return;
-    if (step_is(k, COMPUTES))
-        spread(t, var, is_tainted(t, k->expr));
-    else if (op_of(k)->var == VAR_OPAQUE) /* the number of a session or a grant; a job has a name of its own */
-        spread(t, var, step_is(k, IS_REQUEST) && !step_is(k, CHANGES_QUEUE));
-    for (uint32_t i = 1; op_of(k)->var == VAR_STATUS && i < set.n; i++)
-        spread(t, var + i, true);
-    for (uint32_t i = MESSAGE_FIRST_FIELD; op_of(k)->var == VAR_MESSAGE && i < set.n; i++)
-        spread(t, var + i, t->field[i - MESSAGE_FIRST_FIELD]);
+    uint8_t *var = &t->var[(set.shared ? t->x->p->n_vars : t->first_var) + set.first];
+    if (step_is(step, COMPUTES))
+        spread(t, var, is_tainted(t, step->expr));
+    else if (op_of(step)->var == VAR_OPAQUE) /* the number of a session or a grant; a job has a name of its own */
+        spread(t, var, step_is(step, IS_REQUEST) && !step_is(step, CHANGES_QUEUE));
+    if (op_of(step)->var == VAR_STATUS)
+        for (uint32_t i = 1; i < set.n; i++)
+            spread(t, var + i, true);
+    if (op_of(step)->var == VAR_MESSAGE)
+        for (uint32_t i = MESSAGE_FIRST_FIELD; i < set.n; i++)
+            spread(t, var + i, t->field[i - MESSAGE_FIRST_FIELD]);
 }
 
 static void taint_step(struct taint *t, const struct instr *k)
 {
-    t->k = k;
+    t->step = k;
     if (step_is(k, ON_ROW)) {
         taint_statement(t, k);
     } else if (step_is(k, ON_REGISTER)) {
@@ -147,16 +169,16 @@ static void taint_step(struct taint *t, const struct instr *k)
     }
 }
 
-static void taint_all(struct taint *t)
+static void spread_to_fixed_point(struct taint *t)
 {
-    const struct model_plan *p = t->x->p;
+    const struct model_plan *plan = t->x->p;
     for (t->grew = true; t->grew;) {
         t->grew = false;
-        for (uint32_t i = 0; i < p->n_clients; i++) {
-            t->first_var = p->clients[i].first_var;
-            const struct ids code = program_code(p, i);
+        for (uint32_t client = 0; client < plan->n_clients; client++) {
+            t->first_var = plan->clients[client].first_var;
+            const struct ids code = program_code(plan, client);
             for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
-                taint_step(t, &p->code[pc]);
+                taint_step(t, &plan->code[pc]);
         }
     }
 }
@@ -166,82 +188,114 @@ static void taint_all(struct taint *t)
 /* Whether the column is tainted, and some `where` reads both this column and `now`. */
 static bool is_deadline(const struct taint *t, uint32_t table, uint32_t column)
 {
-    const struct model_plan *p = t->x->p;
-    for (const struct instr *k = p->code; *column_of(t, table, column) && k < p->code + p->n_code; k++) {
-        uint32_t where = k->statement == NONE32 || k->table != table ? NONE32 : p->statements[k->statement].where;
-        if (expr_has_op(p, where, EX_NOW) && expr_reads_column(p, where, column))
+    const struct model_plan *plan = t->x->p;
+    if (!*column_taint(t, table, column))
+        return false;
+    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
+        if (step->statement == NONE32 || step->table != table)
+            continue;
+        const uint32_t where = plan->statements[step->statement].where;
+        if (expr_has_op(plan, where, EX_NOW) && expr_reads_column(plan, where, column))
             return true;
     }
     return false;
 }
 
-static bool is_me(const struct model_plan *p, const struct instr *k, uint32_t expr)
+static bool is_me(const struct model_plan *plan, const struct instr *step, uint32_t expr)
 {
-    const struct expr_op *op = &p->exprs[expr];
-    return op->code == EX_CAPTURE && op[1].code == EX_END &&
-           expr_has_op(p, p->captures[p->statements[k->statement].captures.first + op->arg], EX_ME);
+    const struct expr_op *op = &plan->exprs[expr];
+    return op[0].code == EX_CAPTURE && op[1].code == EX_END && expr_has_op(plan, captured_expr(plan, step, op), EX_ME);
 }
 
-static bool counts_up(const struct model_plan *p, uint32_t expr, uint32_t column)
+/* Whether the postfix code begins with `column + 1`. */
+static bool is_increment(const struct model_plan *plan, uint32_t expr, uint32_t column)
 {
-    const struct expr_op *op = &p->exprs[expr];
-    return op->code == EX_COLUMN && op->arg == column && op[1].code == EX_CONST && op[1].imm == 1 &&
-           op[2].code == EX_ADD;
+    const struct expr_op *op = &plan->exprs[expr];
+    if (op[0].code != EX_COLUMN || op[0].arg != column)
+        return false;
+    return op[1].code == EX_CONST && op[1].imm == 1 && op[2].code == EX_ADD;
 }
 
-/* If statement k takes a lease, leaves out the lease's columns: the deadline, an owner that is set to `me`, and a
- * counter of grants or attempts. */
-static void find_lease(struct taint *t, const struct instr *k)
+/* Whether the statement claims a lock or job, or sets a deadline. */
+static bool takes_lease(const struct taint *t, const struct instr *step)
 {
-    const struct model_plan *p = t->x->p;
-    const struct table_plan *table = &p->tables[k->table];
-    bool leases = table->kind != TABLE_PLAIN && statement_claims(p, k);
-    for (uint32_t i = 0; i < table->columns; i++)
-        leases |= statement_sets(p, k, i) != NONE32 && is_deadline(t, k->table, i);
-    for (uint32_t i = 0; leases && i < table->columns; i++) {
-        uint32_t expr = statement_sets(p, k, i);
-        uint8_t *left_out = &t->x->left_out[t->x->columns + table->first_column + i];
-        if (expr == NONE32 || p->columns[table->first_column + i].data_beside_grant)
+    const struct model_plan *plan = t->x->p;
+    const struct table_plan *table = &plan->tables[step->table];
+    for (uint32_t column = 0; column < table->columns; column++)
+        if (statement_sets(plan, step, column) != NONE32 && is_deadline(t, step->table, column))
+            return true;
+    return table->kind != TABLE_PLAIN && statement_claims(plan, step);
+}
+
+/* Leaves out the deadline, an owner that is set to `me`, and a counter of grants or attempts. Such a counter is a
+ * token, so it is a further source of taint. */
+static void leave_out_lease_columns(struct taint *t, const struct instr *step)
+{
+    const struct model_plan *plan = t->x->p;
+    const struct table_plan *table = &plan->tables[step->table];
+    for (uint32_t column = 0; column < table->columns; column++) {
+        const uint32_t expr = statement_sets(plan, step, column);
+        if (expr == NONE32 || plan->columns[table->first_column + column].data_beside_grant)
             continue;
-        if (!(is_deadline(t, k->table, i) || is_me(p, k, expr) || counts_up(p, expr, i)))
-            continue;
-        *left_out = *left_out == LEFT_IN ? LEFT_LEASE : *left_out;
-        *column_of(t, k->table, i) |= counts_up(p, expr, i);
+        const uint32_t subject = subject_of_column(t->x, step->table, column);
+        const bool is_counter = is_increment(plan, expr, column);
+        const bool is_of_lease = is_counter || is_me(plan, step, expr) || is_deadline(t, step->table, column);
+        if (is_of_lease && t->x->left_out[subject] == LEFT_IN)
+            t->x->left_out[subject] = LEFT_LEASE;
+        t->subject[subject] |= is_counter;
     }
 }
 
 /* Rows that hold nothing but a lease are a lock. */
-static void leave_out_lock_rows(struct subjects *x, uint32_t table)
+static void leave_out_lock_rows(struct subjects *subjects, uint32_t table)
 {
-    const struct table_plan *t = &x->p->tables[table];
-    uint32_t reasons = 0;
-    for (uint32_t i = 0; i < t->columns; i++)
-        reasons |= 1U << x->left_out[x->columns + t->first_column + i];
-    if (reasons >> LEFT_LEASE & 1 && !(reasons >> LEFT_IN & 1) && x->left_out[x->tables + table] == LEFT_IN)
-        x->left_out[x->tables + table] = LEFT_LEASE;
+    bool has_lease = false, has_data = false;
+    for (uint32_t column = 0; column < subjects->p->tables[table].columns; column++) {
+        const uint8_t left_out = subjects->left_out[subject_of_column(subjects, table, column)];
+        has_lease |= left_out == LEFT_LEASE;
+        has_data |= left_out == LEFT_IN;
+    }
+    if (has_lease && !has_data && subjects->left_out[subjects->tables + table] == LEFT_IN)
+        subjects->left_out[subjects->tables + table] = LEFT_LEASE;
 }
 
-void leave_out_varying(struct arena *arena, struct subjects *x)
+/* --- what follows for the comparison ----------------------------------------------------------------------- */
+
+static void note_tainted(struct subjects *subjects, uint32_t subject)
 {
-    const struct model_plan *p = x->p;
-    struct taint t = {
-        .x = x, .subject = arena_alloc(arena, x->n + 1), .var = arena_alloc(arena, p->n_vars + p->n_shared + 1)};
+    const bool is_column = is_column_subject(subjects, subject);
+    if (!is_column && !is_register_subject(subjects, subject)) {
+        subjects->traits[subject] |= TRAIT_KEYS_VARY;
+        return;
+    }
+    /* The time of a claim is still compared, as RESULT_NEW_TIME. */
+    const bool is_claim_time = is_column && subjects->p->columns[subject - subjects->columns].is_claim_time;
+    if (subjects->left_out[subject] == LEFT_IN && !is_claim_time)
+        subjects->left_out[subject] = LEFT_VARIES;
+}
+
+void leave_out_varying(struct arena *arena, struct subjects *subjects)
+{
+    const struct model_plan *plan = subjects->p;
+    struct taint t = {.x = subjects};
+    t.subject = arena_alloc(arena, subjects->n + 1);
+    t.var = arena_alloc(arena, plan->n_vars + plan->n_shared + 1);
     if (arena->failed)
         return;
-    for (uint32_t i = 0; i < p->n_tables; i++)
-        if (p->tables[i].token != NONE16)
-            *column_of(&t, i, p->tables[i].token) = 1;
-    taint_all(&t);
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (step_writes_rows(k))
-            find_lease(&t, k);
-    taint_all(&t);
-    for (uint32_t i = 0; i < x->n; i++)
-        if (t.subject[i] && i >= x->tables)
-            x->traits[i] |= TRAIT_KEYS_VARY;
-        else if (t.subject[i] && x->left_out[i] == LEFT_IN &&
-                 !(i >= x->columns && p->columns[i - x->columns].is_claim_time))
-            x->left_out[i] = LEFT_VARIES;
-    for (uint32_t i = 0; i < p->n_tables; i++)
-        leave_out_lock_rows(x, i);
+    for (uint32_t table = 0; table < plan->n_tables; table++)
+        if (plan->tables[table].token != NONE16)
+            *column_taint(&t, table, plan->tables[table].token) = true;
+    spread_to_fixed_point(&t);
+
+    /* A lease is known by its tainted deadline, and its counter then taints more. */
+    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++)
+        if (step_writes_rows(step) && takes_lease(&t, step))
+            leave_out_lease_columns(&t, step);
+    spread_to_fixed_point(&t);
+
+    for (uint32_t subject = 0; subject < subjects->n; subject++)
+        if (t.subject[subject])
+            note_tainted(subjects, subject);
+    for (uint32_t table = 0; table < plan->n_tables; table++)
+        leave_out_lock_rows(subjects, table);
 }

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * subjects_part.h - the kinds of subjects, and the subjects that a step writes. subjects.c explains their numbers.
+ */
+#ifndef FENCEPOST_SCENARIOS_SUBJECTS_PART_H
+#define FENCEPOST_SCENARIOS_SUBJECTS_PART_H
+
+#include "scenarios/src/oracle/result_part.h"
+
+static inline bool is_register_subject(const struct subjects *all, uint32_t subject) { return subject < all->columns; }
+
+static inline bool is_column_subject(const struct subjects *all, uint32_t subject)
+{
+    return subject >= all->columns && subject < all->tables;
+}
+
+/* It stands for which rows a table has, or which of its jobs are open. */
+static inline bool is_table_subject(const struct subjects *all, uint32_t subject)
+{
+    return subject >= all->tables && subject < all->queues;
+}
+
+static inline bool is_queue_subject(const struct subjects *all, uint32_t subject)
+{
+    return subject >= all->queues && subject < all->effects;
+}
+
+static inline bool is_effect_subject(const struct subjects *all, uint32_t subject) { return subject >= all->effects; }
+
+/* `column` counts within the table, here and in column_of_subject(). */
+static inline uint32_t subject_of_column(const struct subjects *all, uint32_t table, uint32_t column)
+{
+    return all->columns + all->p->tables[table].first_column + column;
+}
+
+uint32_t table_of_subject(const struct subjects *subjects, uint32_t subject);  /* NONE32: it is no column or table */
+uint32_t column_of_subject(const struct subjects *subjects, uint32_t subject); /* it must be a column */
+
+/* Iterates over what a step may write: `for (struct written w = {0}; next_written(subjects, step, &w);)`. */
+struct written {
+    uint32_t subject;
+    uint32_t expr; /* of the new value; NONE32: the step has none */
+    uint32_t cursor;
+};
+static inline bool next_written(const struct subjects *all, const struct instr *step, struct written *written)
+{
+    written->subject = step_target(all, step, &written->cursor, &written->expr);
+    return written->subject != NONE32;
+}
+
+/* The client's expression that an EX_CAPTURE of this statement stands for. */
+static inline uint32_t captured_expr(const struct model_plan *plan, const struct instr *step, const struct expr_op *op)
+{
+    return plan->captures[plan->statements[step->statement].captures.first + op->arg];
+}
+
+#endif
